@@ -14,11 +14,10 @@ import type { MarkupElement } from '../story/markup/element.ts';
 import { diagramOf, diagramWithId } from '../story/markup/find-diagram.ts';
 import { answerText, hasAnswers } from '../story/markup/parse-step.ts';
 import { inEnglish } from '../story/text/message.ts';
-import { stoppedAfter as tooManyPositions } from './answers/check.ts';
 import { answersOf } from './answers/steps.ts';
 import type { Arguments } from './arguments.ts';
 import { readChallenge } from './challenge/challenge.ts';
-import { stoppedAfter } from './challenge/check.ts';
+import { shortfallNote } from './challenge/check.ts';
 import { outcomesOf } from './challenge/outcomes.ts';
 import type { Outcome } from './challenge/outcomes.ts';
 import { preflight } from './check-story.ts';
@@ -68,7 +67,7 @@ async function listAttempts(element: SourceElement, diagram: Diagram): Promise<L
     heading: `${outcomes.filter(({ isWon }) => isWon).length} of ${outcomes.length} attempts win`,
     tests: [...challenge.goal.map(({ test }) => test), ...testsOf(challenge.reasons)],
     rows: outcomes.map((outcome) => ({ ...outcome, text: outcome.isWon ? 'Won' : lost(outcome) })),
-    note: shortfall && stoppedAfter(outcomes.length, shortfall),
+    note: shortfall && shortfallNote(shortfall, outcomes.length, 'attempts'),
   };
 }
 
@@ -83,7 +82,7 @@ async function listPositions(answers: Answers): Promise<Listed> {
       words: refusal === undefined ? words : [...words.slice(0, -1), `${words.at(-1)} (refused: ${refusal})`],
       text: reason ? textOf(reason, answers.diagram, position.measured) : 'No answer',
     })),
-    note: shortfall && tooManyPositions(positions.length, shortfall),
+    note: shortfall && shortfallNote(shortfall, positions.length, 'positions'),
   };
 }
 

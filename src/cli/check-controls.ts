@@ -1,5 +1,5 @@
 /** Tries sliders and buttons as a reader would. */
-import { offerOf } from '../story/slider/offer.ts';
+import { listsAll, offerOf } from '../story/slider/offer.ts';
 import { BadAttribute } from '../story/checks/bad-attribute.ts';
 import { refusedValue } from '../story/checks/refused-values.ts';
 import { excerpt } from '../models/kernel/grammar.ts';
@@ -16,12 +16,13 @@ import { unknownLooks } from '../story/checks/unknown-looks.ts';
 import { startRun, startWithIds, storyLength } from '../story/story.ts';
 import type { Phrase } from '../story/text/strings.ts';
 import { advance, assertReachable } from './advance.ts';
-import type { Story } from '../story/story.ts';
+import { withScenario } from './answers/steps.ts';
+import { maxAttempts } from '../story/challenge/attempt.ts';
 import { translator } from '../story/text/strings.ts';
 import { turnOf } from '../story/markup/turn.ts';
 import { sliderParameter } from '../story/run/action-parameter.ts';
 import type { Settings } from '../story/settings/settings.ts';
-import { remarkOf, remarkOn } from './source/diagnostics.ts';
+import { asUntried, remarkOf, remarkOn } from './source/diagnostics.ts';
 import type { Remark } from './source/diagnostics.ts';
 import type { Diagram } from './source/diagram.ts';
 
@@ -35,7 +36,8 @@ export async function readSlider(get: (attribute: string) => string, { story, fi
   const parameter = sliderParameter(story, await story.concept.targets?.(), named, figure.element);
   const initial = parameter.read(story.recipe.settings);
   const written = { min: get('min'), max: get('max'), step: get('step'), values: get('values'), labels: get('labels') };
-  return { parameter, initial, values: offerOf(parameter, initial, written).values };
+  const offer = offerOf(parameter, initial, written);
+  return { parameter, initial, values: offer.values, isListed: listsAll(offer) };
 }
 
 /** Rejects with the first error. */
@@ -46,51 +48,89 @@ export async function checkSlider(settings: Settings, diagram: Diagram): Promise
   if (phrase) throw new BadAttribute('values', phrase);
 }
 
-/** The stories that a reader reaches with the diagram's sliders, one slider at a time. */
-async function variationsOf(diagram: Diagram) {
-  const variations = [];
+async function validSliders(diagram: Diagram) {
+  const sliders = [];
   for (const element of slidersOf(diagram.figure.element)) {
     const slider = await readSlider((name) => element.getAttribute(name) ?? '', diagram).catch((error: unknown) => {
       // `checkSlider()` reports it.
       if (!(error instanceof BadAttribute)) throw error;
     });
-    if (!slider) continue;
-    const { parameter, initial, values } = slider;
-    for (const value of extremesOf(values).filter((each) => each !== initial))
-      variations.push({ element, parameter, value, story: withValue(diagram.story, parameter, value) });
+    if (slider) sliders.push({ element, ...slider });
   }
-  return variations;
+  return sliders;
+}
+
+type Slider = Awaited<ReturnType<typeof validSliders>>[number];
+
+/** Describes each timed action that names something that does not exist, or is malformed. */
+async function mistakesIn({ story, endMs }: Pick<Diagram, 'story' | 'endMs'>) {
+  const { actions } = story.recipe;
+  const idle = await dryRun({ ...story, own: [0, actions.length], endMs }, () => true, assertReachable);
+  return idle.flatMap(({ at, refusal }) => {
+    const action = actions[at]!;
+    if (!refusal || !isMistake(refusal, action)) return [];
+    return {
+      key: JSON.stringify(action),
+      text: `"${action.action}" at ${action.timeMs} ms has no effect: ${refusal.reason}`,
+    };
+  });
+}
+
+/** One note for each kind of fault, and one if values were left out. */
+async function tryValues(
+  { element, parameter, initial, values, isListed }: Slider,
+  diagram: Diagram,
+): Promise<Remark[]> {
+  const { story, endMs } = diagram;
+  const found: Remark[] = [];
+  const note = (value: typeof initial, text: string): void => {
+    const choice = `${parameter.name}="${settingText(parameter, value, translator('en'))}"`;
+    found.push({ ...remarkOn(element, `with ${choice}, ${text}. Narrow the slider's values`), isNote: true });
+  };
+  const onlyTried = (count: number): Remark => {
+    const text = `has too many values to check. ${count} were tried, across its whole range. The values between them were left out. Give it a larger step, or fewer values`;
+    return asUntried(remarkOn(element, text));
+  };
+  const unlisted = isListed ? [] : [onlyTried(values.length)];
+  // `checkSlider()` tries the values of an action.
+  if (parameter.action) return unlisted;
+  // The ends come first, since most faults are there.
+  const ordered = (some: typeof values) =>
+    [...new Set([...extremesOf(values), ...some])].filter((each) => each !== initial);
+  const isScenario = parameter.name === 'scenario';
+  for (const value of isScenario ? [] : ordered(values)) {
+    const [name, asked] = parameter.write(story.recipe.settings, value);
+    const used = withValue(story, parameter, value).recipe.settings[name];
+    if (used === asked) continue;
+    note(value, `the other settings allow only ${used}`);
+    break;
+  }
+  // A run can only find a fault in a timed action.
+  const isWorthRunning = isScenario || (story.recipe.actions.length > 0 && parameter.spec.change !== 'view');
+  if (!isWorthRunning) return [...found, ...unlisted];
+  const stride = Math.ceil(values.length / maxAttempts);
+  const played = ordered(values.filter((_, at) => at % stride === 0));
+  let known: string[] | undefined;
+  for (const value of played) {
+    const mistakes = await mistakesIn(
+      isScenario ? await withScenario(diagram, String(value)) : { story: withValue(story, parameter, value), endMs },
+    );
+    if (mistakes.length > 0) known ??= (await mistakesIn(diagram)).map(({ key }) => key);
+    const first = mistakes.find(({ key }) => !known!.includes(key));
+    if (!first) continue;
+    note(value, first.text);
+    return [...found, ...unlisted];
+  }
+  return stride > 1 ? [...found, onlyTried(played.length)] : found;
 }
 
 /** Notes a value that other settings overrule, or that takes away what one of the story's actions needs. */
 export async function checkSliders(diagram: Diagram): Promise<Remark[]> {
-  const { recipe } = diagram.story;
-  const mistakesIn = async (story: Story) => {
-    const idle = await dryRun(
-      { ...story, own: [0, recipe.actions.length], endMs: diagram.endMs },
-      () => true,
-      assertReachable,
-    );
-    return idle.filter(({ at, refusal }) => refusal && isMistake(refusal, recipe.actions[at]!));
-  };
   const found: Remark[] = [];
-  for (const { element, parameter, value, story } of await variationsOf(diagram)) {
-    if (parameter.action || parameter.name === 'scenario') continue;
+  for (const slider of await validSliders(diagram)) {
     // `checkFigure()` tries the switch.
-    if (diagram.figure.children.some((child) => child.element === element)) continue;
-    const note = (text: string): void => {
-      const choice = `${parameter.name}="${settingText(parameter, value, translator('en'))}"`;
-      found.push({ ...remarkOn(element, `with ${choice}, ${text}`), isNote: true });
-    };
-    const [name, asked] = parameter.write(recipe.settings, value);
-    const used = story.recipe.settings[name];
-    if (used !== asked) note(`the other settings allow only ${used}. Narrow the slider's values`);
-    const mistakes = await mistakesIn(story);
-    const known = mistakes.length > 0 ? await mistakesIn(diagram.story) : [];
-    const first = mistakes.find(({ at }) => !known.some((other) => other.at === at));
-    if (!first) continue;
-    const { action, timeMs } = recipe.actions[first.at]!;
-    note(`"${action}" at ${timeMs} ms has no effect: ${first.refusal!.reason}. Narrow the slider's values`);
+    if (diagram.figure.children.some(({ element }) => element === slider.element)) continue;
+    found.push(...(await tryValues(slider, diagram)));
   }
   return found;
 }
@@ -124,11 +164,14 @@ async function neverMatched(text: string, commands: readonly Action[], { story, 
 export async function checkButtons(diagram: Diagram): Promise<Remark[]> {
   const { figure, settings, story } = diagram;
   const buttons = buttonsOf(figure.element);
-  const varied = buttons.length > 0 ? await variationsOf(diagram) : [];
+  // A button needs to work in only one of these stories, so more values could not reveal a fault.
+  const varied = (buttons.length > 0 ? await validSliders(diagram) : []).flatMap(({ parameter, initial, values }) =>
+    extremesOf(values).flatMap((value) => (value === initial ? [] : withValue(story, parameter, value))),
+  );
   const found: Remark[] = [];
   for (const element of buttons) {
     const text = element.getAttribute('command')!;
-    const phrase = await commandFault(text, figure.element, [story, ...varied.map((each) => each.story)]);
+    const phrase = await commandFault(text, figure.element, [story, ...varied]);
     if (phrase) found.push(remarkOf({ element, phrase, attribute: 'command' }));
     const parsed = parseCommands(text);
     const looks = parsed.ok ? parsed.commands.filter(({ action }) => action === 'look') : [];

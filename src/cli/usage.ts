@@ -91,7 +91,8 @@ Exits with 1 if it finds a violation, 0 if it finds none, and 2 if it cannot sea
   poster: `ds-elements poster [options] page.html post.md …
 
 Draws every diagram of a page and inserts the still as fallback content, for feeds and readers
-without JavaScript. Replaces earlier stills and changes nothing else.
+without JavaScript. Replaces earlier stills. Also unhides and labels the answers of reading steps,
+and fills in each <ds-value> in them that is empty or a number. Changes nothing else.
 
   --width N       width in px, 120 to 4096 (default: 640); up to 460 uses the phone layout
   --theme T       light or dark, unless the diagram sets a theme (default: light)

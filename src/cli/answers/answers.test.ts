@@ -54,6 +54,14 @@ describe('check, for a step with answers', () => {
       assert.equal(code, 1);
     });
 
+  it('notes a name in a fallback that is true of only some positions', async () => {
+    const page = pageWith('<ds-slider for="store" name="seed" values="1 2 3 4 5 6 7 8"></ds-slider>', [
+      answer('term>0', '<ds-value for="store" name="leader">S1</ds-value>'),
+    ]).replace(store, '<ds-raft-cluster id="store" scenario="none" nodes="3" seed="1">A.</ds-raft-cluster>');
+    assert.match((await run('check', page)).said, /note: .*prints "S1", which is not its value for "seed=/);
+    assert.equal((await run('check', page.replace('>S1<', '>one server<'))).said, '');
+  });
+
   it('notes a control without answers', async () => {
     const { code, said } = await run('check', pageWith(slider, []));
     assert.match(said, /note: .*has a control but no answers/);
@@ -65,7 +73,7 @@ describe('check, for a step with answers', () => {
     const answers = [answer('answered=9', 'Nine.'), answer('answered>=0', 'Some.')];
     const { code, said, printed } = await run('check', pageWith(buttons.join(''), answers));
     assert.equal(printed, 'post.html: 1 diagram, only partly checked (see the notes)');
-    assert.match(said, /^post.html:3: note: .*only the first 200 were tried[^\n]*$/);
+    assert.match(said, /^post.html:3: note: .*200 were tried, including every value and button .* left out[^\n]*$/);
     assert.equal(code, 0);
   });
 
@@ -87,6 +95,31 @@ describe('check, for a step with answers', () => {
   it('reads a step in Markdown', async () => {
     const source = pageWith(slider, both.slice(1)).replace('<p>', '\n*Which?* ').replace('</p>', '\n');
     assert.match((await run('check', source, 'post.md')).said, /no answer for 1 of 2 positions/);
+  });
+});
+
+describe('check, for a slider without answers', () => {
+  const ring = (action: string, attributes: string) =>
+    `<ds-hash-ring id="r" scenario="none" servers="5">A ring.${action && `<ds-at time="1ms" do="${action}"></ds-at>`}</ds-hash-ring>
+<ds-slider for="r" ${attributes}></ds-slider>`;
+
+  it('tries the values between the ends', async () => {
+    const page = `<ds-message-queue id="q" scenario="none" brokers="1">A log.</ds-message-queue>
+<ds-slider for="q" name="replication-factor" values="1 2 3"></ds-slider>`;
+    assert.match((await run('check', page)).said, /replication-factor="2", the other settings allow only 1/);
+  });
+
+  it('notes a fault of several values once', async () => {
+    const { said } = await run('check', ring('remove s5', 'name="servers" values="2 3 4"'));
+    assert.match(said, /^[^\n]*with servers="2", "remove" at 1 ms has no effect[^\n]*$/);
+  });
+
+  it('says so if there are too many values to run, unless no run is needed', async () => {
+    const many = 'name="keys" min="10" max="211" step="1"';
+    const { said, printed } = await run('check', ring('remove s5', many));
+    assert.match(said, /too many values to check. 10\d were tried/);
+    assert.match(printed, /only partly checked/);
+    assert.match((await run('check', ring('', many))).printed, /no problems/);
   });
 });
 
@@ -178,6 +211,48 @@ describe('poster, for a step with answers', () => {
     assert.deepEqual(await printed(page), ['Servers 2: 2', 'Servers 5–10: 5–10']);
     const { said } = await run('check', page.replace('name="servers">5', 'time="1s" $&'));
     assert.match(said, /note: .*prints the fallback text/);
+  });
+
+  it('plays and labels an opening value that the slider does not offer', async () => {
+    const answers = [answer('servers<5', 'Few.'), answer('servers=5', 'Five.')];
+    const page = ring('values="2 3"', answers);
+    assert.match(
+      (await run('check', page.replace(answers[1]!, ''))).said,
+      /no answer for 1 of 3 positions: "servers=5"/,
+    );
+    assert.equal((await run('check', page)).said, '');
+    assert.deepEqual(await printed(page), ['Servers 2 / 3: Few.', 'Servers 5: Five.']);
+    assert.deepEqual(await printed(ring('values="2 3"', [answer('servers>0', 'Any.')])), ['Servers 5 / 2 / 3: Any.']);
+  });
+
+  it('hides an answer again once no position has it', async () => {
+    for (const name of ['post.html', 'post.md']) {
+      const answers = [answer('servers>2', 'More.'), answer('servers=2', 'Two.')];
+      const first = await (await run('poster', ring('values="2 5"', answers), name)).read();
+      const second = await (await run('poster', first.replace('"2 5"', '"3 5"'), name)).read();
+      assert.ok(second.includes('<p hidden data-ds-answer data-ds-when="servers=2">Two.</p>'));
+      assert.equal(await (await run('poster', second, name)).read(), second);
+    }
+  });
+
+  it('replaces a numeric fallback, and keeps a worded one', async () => {
+    const numeric = ['1,200', '20%', '800 ms–1.2 s', '12/s', '−3'];
+    const worded = ['<em>many</em>', '2 or more', '5 servers'];
+    const values = [...numeric, ...worded].map((text) => `<ds-value for="store" name="servers">${text}</ds-value>`);
+    const page = await (await run('poster', ring('values="2 5"', [answer('servers>0', values.join(' '))]))).read();
+    const texts = [...page.matchAll(/<ds-value.*?>(.*?)<\/ds-value>/g)].map(([, text]) => text);
+    assert.deepEqual(texts, [...numeric.map(() => '2–5'), ...worded]);
+  });
+
+  it('labels more positions than a page plays, which check notes until then', async () => {
+    const page = pageWith(
+      '<ds-slider for="store" target="cut" name="time" min="0ms" max="500ms" step="2ms">Cut</ds-slider>',
+      both,
+    );
+    assert.match((await run('check', page)).said, /^[^\n]*prints only its opening answer[^\n]*$/);
+    const labelled = await (await run('poster', page)).read();
+    assert.match(positions(labelled).join('|'), /^Cut 0.*\|Cut .*–500\sms$/);
+    assert.equal((await run('check', labelled)).said, '');
   });
 
   it('keeps a > at the start of an answer, also in a block quote', async () => {

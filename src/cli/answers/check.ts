@@ -1,22 +1,18 @@
 /** Proves that every position of a step's controls has an answer, and that every answer has a position. */
 import { controlsIn } from '../../story/answers/answers.ts';
 import type { Answers } from '../../story/answers/answers.ts';
-import { maxMoves, positionsOf } from '../../story/answers/positions.ts';
-import { isOwnValue, valuesIn } from '../../story/answers/values.ts';
-import type { Shortfall } from '../../story/challenge/attempts.ts';
+import { fitsPage, maxMoves, positionsOf } from '../../story/answers/positions.ts';
+import type { Position } from '../../story/answers/positions.ts';
+import { isOwnValue, isPlaceholder, textAcross, valuesIn } from '../../story/answers/values.ts';
+import { maxAttempts } from '../../story/challenge/attempt.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { hasAnswers } from '../../story/markup/parse-step.ts';
-import { examplesOf, tooLongAfter } from '../challenge/check.ts';
+import { hasAnswers, positionAttribute } from '../../story/markup/parse-step.ts';
+import { examplesOf, shortfallNote } from '../challenge/check.ts';
 import { asUntried, remarkOf, remarkOn } from '../source/diagnostics.ts';
 import type { Remark } from '../source/diagnostics.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { SourceElement } from '../source/elements.ts';
 import { answersOf } from './steps.ts';
-
-export const stoppedAfter = (count: number, why: Shortfall): string =>
-  why === 'too-long'
-    ? tooLongAfter(`${count} positions`)
-    : `has more positions than can be checked, so only the first ${count} were tried. Offer fewer values or buttons`;
 
 /** Print shows the fallback of a value that the step's own runs do not measure, under every position. */
 function unprintableValues({ reasons, diagram }: Answers): Remark[] {
@@ -28,17 +24,36 @@ function unprintableValues({ reasons, diagram }: Answers): Remark[] {
     .map((value) => ({ ...remarkOn(value as SourceElement, text), isNote: true }));
 }
 
+/** A name or a "yes" is kept like any other word, although it may be the value of another position. */
+function misplacedValues({ reasons, diagram }: Answers, positions: readonly Position[]): Remark[] {
+  return reasons.flatMap((reason) =>
+    valuesIn(reason.element).flatMap((value) => {
+      if (!isOwnValue(value, diagram) || isPlaceholder(value)) return [];
+      const written = value.textContent!.trim();
+      const fits = (position: Position): boolean => textAcross(value, [position]) === written;
+      const wrong = positions.filter((position) => position.reason === reason && !fits(position));
+      if (wrong.length === 0 || !positions.some(fits)) return [];
+      const text = `prints "${written}", which is not its value for ${examplesOf(wrong)}. Leave it empty, or use words that fit every position`;
+      return { ...remarkOn(value as SourceElement, text), isNote: true };
+    }),
+  );
+}
+
 async function checkStep(answers: Answers): Promise<Remark[]> {
   if (answers.mistakes.length > 0) return answers.mistakes.map(remarkOf);
   const step = answers.step as SourceElement;
   const { positions, shortfall } = await positionsOf(answers);
-  const found = unprintableValues(answers);
+  const found = [...unprintableValues(answers), ...misplacedValues(answers, positions)];
+  if (!fitsPage(positions) && !step.querySelector(`[${positionAttribute}]`)) {
+    const text = `has more than ${maxAttempts} positions, so it prints only its opening answer, unless ds-elements poster or build labels the others`;
+    found.push({ ...remarkOn(step, text), isNote: true });
+  }
   const bare = positions.filter(({ reason }) => !reason);
   if (bare.length > 0) {
     const count = `${bare.length} of ${positions.length} positions`;
     found.push(remarkOn(step, `has no answer for ${count}: ${examplesOf(bare)}. List them with ds-elements attempts`));
   }
-  if (shortfall) return [...found, asUntried(remarkOn(step, stoppedAfter(positions.length, shortfall)))];
+  if (shortfall) return [...found, asUntried(remarkOn(step, shortfallNote(shortfall, positions.length, 'positions')))];
   const within = positions.some(({ moves }) => moves.length === maxMoves) ? ` within ${maxMoves} presses` : '';
   const never = `is an answer that never appears${within}. It fits no position, or an earlier answer always fits too`;
   const unused = answers.reasons.filter((reason) => !positions.some((position) => position.reason === reason));

@@ -12,9 +12,16 @@ function editsFor(html: string, answer: SourceElement, position: string): Edit[]
   const { startTag, attrs } = answer.place.location ?? {};
   if (!startTag) return [];
   const earlier = answer.querySelector(`[${positionAttribute}]`)?.place.location;
-  if (!position) return earlier ? [{ from: earlier.startOffset, to: earlier.endOffset, text: '' }] : [];
   const edits: Edit[] = [];
   const hidden = attrs?.['hidden'];
+  if (!position) {
+    // Without a label, it would seem to belong to the answer above.
+    const mark = attrs?.['data-ds-answer'];
+    if (!hidden && mark) edits.push({ from: mark.startOffset, to: mark.startOffset, text: 'hidden ' });
+    if (!earlier) return edits;
+    const to = earlier.endOffset + (html[earlier.endOffset] === ' ' ? 1 : 0);
+    return [...edits, { from: earlier.startOffset, to, text: '' }];
+  }
   if (hidden) {
     const gap = /[ \t]*$/.exec(html.slice(startTag.startOffset, hidden.startOffset))![0];
     edits.push({ from: hidden.startOffset - gap.length, to: hidden.endOffset, text: '' });

@@ -10,15 +10,18 @@ import type { Diagram } from '../source/diagram.ts';
 
 addDefaults('en', strings);
 
+export async function withScenario({ figure, concept, story }: Diagram, scenario: string) {
+  const attributes = new Map(figure.attributes).set('scenario', scenario);
+  // A follower keeps its leader's seed.
+  if (attributes.delete('sync')) attributes.set('seed', story.recipe.seed);
+  return openStory(prepare({ ...figure, attributes }, concept), [], null);
+}
+
 /** One entry for each step that has answers. */
-export const answersOf = async ({ figure, concept, story, plan, endMs }: Diagram): Promise<Answers[]> => {
+export const answersOf = async (diagram: Diagram): Promise<Answers[]> => {
+  const { figure, story, plan, endMs } = diagram;
   await fetchWords(figure.language, 'value');
-  const storyOfScenario = async (scenario: string) => {
-    const attributes = new Map(figure.attributes).set('scenario', scenario);
-    // A follower keeps its leader's seed.
-    if (attributes.delete('sync')) attributes.set('seed', story.recipe.seed);
-    return (await openStory(prepare({ ...figure, attributes }, concept), [], null)).story;
-  };
+  const storyOfScenario = async (scenario: string) => (await withScenario(diagram, scenario)).story;
   return Promise.all(
     figure.steps.flatMap(({ element: step }, at) => {
       if (!hasAnswers(step)) return [];

@@ -99,7 +99,7 @@ describe('checking the reasons of a challenge', () => {
         '<p slot="hint"',
         '<button commandfor="ring" command="--remove">Remove</button>$&',
       ),
-      /^page.html:2: note: .*only the first 200[^\n]*$/,
+      /^page.html:2: note: .*200 were tried, including every value and button .* left out[^\n]*$/,
     ],
   ] as const)
     it(`notes ${name}`, async () => assert.match(await check(source), expected));

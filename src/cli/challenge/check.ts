@@ -19,13 +19,15 @@ const quoted = ({ words }: NamedAttempt): string => `"${words.join(', ')}"`;
 export const examplesOf = (attempts: readonly NamedAttempt[]): string =>
   attempts.slice(0, maxExamples).map(quoted).join(', ') + (attempts.length > maxExamples ? ' and others' : '');
 
-export const tooLongAfter = (tried: string): string =>
-  `has a run of more than ${maxEvents / 1e6} million events, so checking stopped after ${tried}. Use an earlier time, or smaller values`;
-
-export const stoppedAfter = (count: number, why: Shortfall): string =>
-  why === 'too-long'
-    ? tooLongAfter(`${count} attempts`)
-    : `allows more attempts than can be checked, so only the first ${count} were played. Lower actions, or offer fewer values`;
+/** Says what was tried, what was left out, and how to have it all tried. */
+export function shortfallNote(why: NonNullable<Shortfall>, count: number, noun: 'attempts' | 'positions'): string {
+  const cure = noun === 'attempts' ? 'Lower actions, or offer fewer values' : 'Offer fewer values or buttons';
+  return {
+    'too-long': `has a run of more than ${maxEvents / 1e6} million events, so checking stopped after ${count} ${noun}. Use an earlier time, or smaller values`,
+    'too-many': `has too many ${noun} to check. ${count} were tried, including every value and button on its own. The other combinations were left out. ${cure}`,
+    'too-fine': `has a slider with too many values to check. ${count} ${noun} were tried, across its whole range. The values between them, and combinations of controls, were left out. Give the slider a larger step`,
+  }[why];
+}
 
 /** What is wrong with a reason, given all outcomes. The absence of something counts only if `isComplete`. */
 function doubtOn(reason: Reason, outcomes: readonly Outcome[], isComplete: boolean, maxMoves: number): string | null {
@@ -51,7 +53,7 @@ async function notesOn(element: SourceElement, challenge: Challenge): Promise<Re
   if (challenge.reasons.length === 0)
     return [remarkOn(element, 'has no reasons. Add <p slot="why" data-ds-when="…"> to tell readers why they lost')];
   const { outcomes, shortfall } = await outcomesOf(challenge);
-  const notes = shortfall ? [asUntried(remarkOn(element, stoppedAfter(outcomes.length, shortfall)))] : [];
+  const notes = shortfall ? [asUntried(remarkOn(element, shortfallNote(shortfall, outcomes.length, 'attempts')))] : [];
   const lost = outcomes.filter(({ isWon }) => !isWon);
   const bare = lost.filter(({ reason }) => !reason);
   if (bare.length > 0)

@@ -20,6 +20,8 @@ export async function outcomesOf(challenge: Challenge): Promise<{ outcomes: Outc
   const { attempts, shortfall } = attemptsOf({ ...challenge, controls: { ...controls, sliders } });
   const outcomes: Outcome[] = [];
   for (const attempt of attempts) {
+    // The start is an attempt only if a reader can move a slider back to it.
+    if (attempt.moves.length === 0 && attempt.choices.every(({ isUnoffered }) => isUnoffered)) continue;
     const measured = await play(story, rules, attempt);
     if (!measured) return { outcomes, shortfall: 'too-long' };
     const isWon = standings(goal, measured).every(({ holds }) => holds);

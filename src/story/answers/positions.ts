@@ -1,7 +1,7 @@
 /** Plays every position of a step's controls on hidden runs, and finds the answer that each one gets. */
-import { withChoices } from '../challenge/attempt.ts';
+import { maxAttempts, withChoices } from '../challenge/attempt.ts';
 import type { Attempt, Move } from '../challenge/attempt.ts';
-import { attemptsOf } from '../challenge/attempts.ts';
+import { attemptsOf, openingOf } from '../challenge/attempts.ts';
 import type { NamedAttempt, Shortfall } from '../challenge/attempts.ts';
 import { maxEvents, measuredOf } from '../challenge/proof.ts';
 import { reasonFor } from '../challenge/reasons.ts';
@@ -29,7 +29,7 @@ export interface Position extends NamedAttempt, Result {
 
 /** Presses as a reader does: where the step rests, and apart from the author's later actions. */
 export async function play({ planned, ...answers }: Answers, attempt: Attempt): Promise<Result | null> {
-  const scenario = attempt.choices.find(({ parameter }) => parameter.name === 'scenario');
+  const scenario = attempt.choices.find(({ parameter, isUnoffered }) => parameter.name === 'scenario' && !isUnoffered);
   const authored = scenario ? await answers.storyOfScenario?.(String(scenario.value)) : answers.story;
   if (!authored) return null;
   const story = withChoices(authored, attempt);
@@ -60,16 +60,26 @@ export interface Played {
   readonly shortfall: Shortfall;
 }
 
-/** @throws `BadAttribute` for a mistake in a slider. */
-export async function positionsOf(answers: Answers, most = Infinity): Promise<Played> {
+/** Whether a reader's device may play these positions to label the answers for print. */
+export const fitsPage = (positions: readonly Attempt[]): boolean => positions.length <= maxAttempts;
+
+/**
+ * @param isOnPage - If there are too many positions for a page, plays only the opening one. Labels made from some of a
+ * slider's values would end their ranges in the wrong place.
+ * @throws `BadAttribute` for a mistake in a slider.
+ */
+export async function positionsOf(answers: Answers, isOnPage = false): Promise<Played> {
   const startsOver = ({ isAlternative, commands }: Move): boolean => isAlternative || isDetour(answers.story, commands);
-  const { attempts, shortfall } = attemptsOf({ ...answers, maxMoves, startsOver });
+  const offered = { ...answers, maxMoves, startsOver };
+  const all = attemptsOf(offered);
+  const { attempts, shortfall } =
+    isOnPage && !fitsPage(all.attempts) ? { attempts: [openingOf(offered)], shortfall: null } : all;
   const positions: Position[] = [];
-  for (const attempt of attempts.slice(0, most)) {
+  for (const attempt of attempts) {
     const result = await play(answers, attempt);
     if (!result) return { positions, shortfall: 'too-long' };
     const reason = reasonFor(answers.reasons, answers.story, attempt, result.measured);
     positions.push({ ...attempt, ...result, reason });
   }
-  return { positions, shortfall: attempts.length > most ? 'too-many' : shortfall };
+  return { positions, shortfall };
 }

@@ -6,7 +6,7 @@ import { settingText } from '../run/parameters.ts';
 import { labelsIn } from '../slider/labels.ts';
 import type { Answers } from './answers.ts';
 import type { Played, Position } from './positions.ts';
-import { isOwnValue, textAcross, valuesIn } from './values.ts';
+import { isOwnValue, isPlaceholder, textAcross, valuesIn } from './values.ts';
 
 export interface Printed {
   /** How a reader reaches the answer, in the words of the controls. Empty if they cannot. */
@@ -20,17 +20,22 @@ function sliderText({ story, controls }: Answers, at: number, positions: readonl
   const slider = controls.sliders[at]!;
   const { parameter } = positions[0]!.choices[at]!;
   const { values, range } = offerIn(story, slider, parameter);
-  const chosen = positions.map(({ choices }) => values.indexOf(choices[at]!.value));
+  const made = positions.map(({ choices }) => choices[at]!);
+  const opening = made.flatMap(({ value, isUnoffered }) =>
+    isUnoffered ? settingText(parameter, value, story.text) : [],
+  );
+  const chosen = made.flatMap(({ value, isUnoffered }) => (isUnoffered ? [] : values.indexOf(value)));
   const labels = labelsIn(slider.labels);
   const textAt = (index: number): string => labels[index] ?? settingText(parameter, values[index]!, story.text);
   const isInsideRun = (index: number): boolean =>
     range !== null && chosen.includes(index - 1) && chosen.includes(index + 1);
-  const text = chosen
+  const offered = chosen
     .filter((index) => !isInsideRun(index))
     .map((index, at) => (at === 0 ? '' : isInsideRun(index - 1) ? '–' : ' / ') + textAt(index))
     .join('');
+  const text = [...opening, offered].filter(Boolean).join(' / ');
   // Words speak for themselves, unless another slider could have the same ones.
-  const isClear = controls.sliders.length === 1 && /^\p{L}/u.test(labels[0] ?? '');
+  const isClear = controls.sliders.length === 1 && opening.length === 0 && /^\p{L}/u.test(labels[0] ?? '');
   return isClear ? text : `${slider.label || slider.name} ${text}`;
 }
 
@@ -45,7 +50,7 @@ export function printedOf(answers: Answers, { positions, shortfall }: Played, re
   const parts = first.choices.map((_, at) => sliderText(answers, at, listed));
   // On screen, a position without a value still shows the author's fallback.
   const measurable = valuesIn(reason.element).filter(
-    (value) => isOwnValue(value, answers.diagram) && textAcross(value, own) !== null,
+    (value) => isOwnValue(value, answers.diagram) && isPlaceholder(value) && textAcross(value, own) !== null,
   );
   return {
     label: [...parts, ...(first.moves.length > 0 ? [presses.join(' / ')] : [])].join(', '),

@@ -16,6 +16,15 @@ export const valuesIn = (answer: MarkupElement): MarkupElement[] =>
 export const isOwnValue = (value: MarkupElement, diagram: MarkupElement): boolean =>
   written(value, 'time') === '' && diagramWithId(value, written(value, 'for').replace(/^#/, '')) === diagram;
 
+/** A number, and perhaps the symbol of a unit. */
+const quantity = /^[-−+<>~≈]?\s?\d[\d.,'’\s]*(?:[%×]|\p{L}{1,3}\.?)?(?:\/\p{L}+)?$/u;
+
+/** Whether its fallback is empty, a number or a range. Anything else is the author's wording, and is never replaced. */
+export function isPlaceholder(value: MarkupElement): boolean {
+  const text = (value.textContent ?? '').trim();
+  return text === '' || text.split(/\s?–\s?|\b-/).every((end) => quantity.test(end));
+}
+
 /** With a shared unit only once, so that it takes about as much room as the number that replaces it on screen. */
 function rangeText(least: string, most: string): string {
   const unit = /\D*$/;

@@ -22,9 +22,16 @@ export interface Move {
   readonly isAlternative?: boolean;
 }
 
+interface Choice {
+  readonly parameter: Parameter;
+  readonly value: SettingValue;
+  /** The author's value, which the slider does not offer. It holds only until the reader moves the slider. */
+  readonly isUnoffered?: boolean;
+}
+
 export interface Attempt {
   /** Values that apply from the start of the run. A later one overrides an earlier one. */
-  readonly choices: readonly { readonly parameter: Parameter; readonly value: SettingValue }[];
+  readonly choices: readonly Choice[];
   /** In the order in which they were made. */
   readonly moves: readonly Move[];
 }
@@ -72,7 +79,9 @@ export function rulesOf(
 export const endOf = ({ moves }: Attempt, { endMs, turnMs }: Rules): number => endMs + moves.length * turnMs;
 
 export const withChoices = (authored: Story, { choices }: Attempt): Story =>
-  choices.reduce((varied, { parameter, value }) => withValue(varied, parameter, value), authored);
+  choices
+    .filter(({ isUnoffered }) => !isUnoffered)
+    .reduce((varied, { parameter, value }) => withValue(varied, parameter, value), authored);
 
 /** The author's story with the reader's choices and moves. Targets may still be display names. */
 export function storyOf(authored: Story, attempt: Attempt, { startMs, turnMs }: Rules): Story {

@@ -23,8 +23,8 @@ interface Offered {
   readonly startsOver?: (move: Move) => boolean;
 }
 
-/** Why some attempts were not played: there are too many, or a run exceeds the event limit. */
-export type Shortfall = 'too-many' | 'too-long' | null;
+/** Why some attempts were not played: there are too many combinations, a slider's step is too fine, or a run exceeds the event limit. */
+export type Shortfall = 'too-many' | 'too-fine' | 'too-long' | null;
 
 export const offerIn = (story: Story, slider: Slider, parameter: Parameter): Offer =>
   offerOf(parameter, parameter.read(story.recipe.settings), slider);
@@ -45,14 +45,20 @@ function optionsOf({ story, parameterOf }: Offered, slider: Slider) {
   const parameter = parameterOf(slider);
   const name = slider.target ? `${slider.target} ${parameter.name}` : parameter.name;
   const offer = offerIn(story, slider, parameter);
-  const options = offer.values.map((value) => ({
-    choices: [{ parameter, value }],
+  const initial = parameter.read(story.recipe.settings);
+  const isOffered = offer.values.includes(initial);
+  const values = isOffered ? offer.values : [initial, ...offer.values];
+  const options = values.map((value, at) => ({
+    choices: [{ parameter, value, isUnoffered: !isOffered && at === 0 }],
     moves: [],
     words: [`${name}=${settingText(parameter, value, story.text)}`],
   }));
-  const opening = options[Math.max(0, offer.values.indexOf(parameter.read(story.recipe.settings)))]!;
-  return { options, opening, isListed: listsAll(offer) };
+  return { options, opening: options[values.indexOf(initial)]!, isListed: listsAll(offer) };
 }
+
+/** Every slider as the author left it. */
+export const openingOf = (offered: Offered): NamedAttempt =>
+  joined(offered.controls.sliders.map((slider) => optionsOf(offered, slider).opening));
 
 /**
  * Fewest moves first. If there are more than `maxAttempts`, it begins with every value and every button on its own,
@@ -84,5 +90,8 @@ export function attemptsOf(offered: Offered): { attempts: NamedAttempt[]; shortf
   const keyOf = ({ choices, moves }: Attempt): string => JSON.stringify([choices.map(({ value }) => value), moves]);
   const attempts = new Map(singles.map((attempt) => [keyOf(attempt), attempt]));
   for (const attempt of all) if (attempts.size < maxAttempts) attempts.set(keyOf(attempt), attempt);
-  return { attempts: [...attempts.values()], shortfall: 'too-many' };
+  return {
+    attempts: [...attempts.values()],
+    shortfall: sliders.every(({ isListed }) => isListed) ? 'too-many' : 'too-fine',
+  };
 }

@@ -101,6 +101,26 @@ describe('data-ds-gesture', () => {
         assert.deepEqual(acts, ['crash n2']);
       });
 
+      it('starts again from the resting step for an alternative', async () => {
+        const more = 'data-ds-turn="10ms" data-ds-alternative';
+        const buttons =
+          button('crash n2', 'tap n2', more) +
+          button('crash n3', 'tap n3', more) +
+          button('drop n1>n2', 'message', more);
+        await open(`${raft()}<p data-ds-for="a" data-ds-time="240ms" data-ds-until="246ms">${buttons}</p>`, 4);
+        await tap(cues().at(-1)!);
+        await until(() => acts.join() === 'drop n1>n2' && diagram().currentTime === 256, 'the loss');
+        for (const id of ['n2', 'n3']) {
+          await frames();
+          await tap(node(id));
+          await until(() => acts.at(-1) === `crash ${id}` && diagram().currentTime === 256, `the crash of ${id}`);
+          assert.deepEqual(
+            diagram().engine.session.run.actions.map(({ target }) => target),
+            [id],
+          );
+        }
+      });
+
       it('gives a swipe across a link to the nearer of its nodes', async () => {
         await open(raft() + button('cut n1', 'swipe n1') + button('cut n2', 'swipe n2'), 2);
         const [leader, asia] = [node('n1'), node('n2')];

@@ -7,7 +7,9 @@
 export const answerStyles =
   '[data-ds-answer]{display:block!important;box-sizing:border-box}' +
   ':where([data-ds-answer]){font-size:.9em;line-height:1.35;margin-block:0 .5em;padding-inline-start:.7em;border-inline-start:3px solid var(--ds-accent,#4c84e6)}' +
-  '@media print{:where([data-ds-answer]){break-inside:avoid}}' +
+  '@media print{:where([data-ds-answer]){break-inside:avoid}' +
+  // An answer without a position would seem to belong to the one above it.
+  ':has(>[data-ds-answer] [data-ds-position])>[data-ds-answer]:not(:has([data-ds-position])){display:none!important}}' +
   '@media screen{[data-ds-answer]{margin-block-start:0!important}' +
   '[data-ds-answer]:not([data-ds-shown]){visibility:hidden}' +
   ':has(>[data-ds-answer]){contain:layout}' +

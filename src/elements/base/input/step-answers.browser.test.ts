@@ -251,6 +251,23 @@ describe('the answers of a reading step', () => {
     assert.ok(labels.every((each) => each.getClientRects().length === 0));
   });
 
+  it('print only the opening answer if a slider has too many values to play', async () => {
+    const { one, all, view } = await open(reducedMotion, (text) =>
+      text
+        .replace('<ds-at', '<ds-at id="cut"')
+        .replace(/name="choose" values[^>]*/, 'target="cut" name="time" min="0ms" max="500ms" step="1ms"'),
+    );
+    const labels = () => all('#slide [data-ds-position]').map((each) => each.textContent);
+    await until(() => labels().length > 0, 'the position');
+    assert.match(labels().join(), /^time 100\sms: $/);
+    const rules = one('body').ownerDocument.adoptedStyleSheets.flatMap(({ cssRules }) => [...cssRules]);
+    for (const { media } of rules as Partial<CSSMediaRule>[]) if (media?.mediaText === 'print') media.mediaText = 'all';
+    assert.deepEqual(
+      all('#slide [data-ds-answer]').map((each) => view.getComputedStyle(each).display),
+      ['block', 'none'],
+    );
+  });
+
   it('report a mistake on the diagram', async () => {
     const { diagram } = await open(reducedMotion, (text) => text.replace('answered=2', 'answerd=2'));
     await until(() => /answerd/.test(diagram.shadowRoot!.querySelector('.error')?.textContent ?? ''), 'the message');

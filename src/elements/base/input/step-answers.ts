@@ -4,7 +4,7 @@ import { readAnswers, stepButtonOf } from '../../../story/answers/answers.ts';
 import type { Answers } from '../../../story/answers/answers.ts';
 import { play, positionsOf } from '../../../story/answers/positions.ts';
 import { isOwnValue, valuesIn } from '../../../story/answers/values.ts';
-import { maxAttempts, untouched } from '../../../story/challenge/attempt.ts';
+import { untouched } from '../../../story/challenge/attempt.ts';
 import type { Move } from '../../../story/challenge/attempt.ts';
 import { reasonFor } from '../../../story/challenge/reasons.ts';
 import { moveOf } from '../../../story/challenge/solution.ts';
@@ -85,7 +85,7 @@ export class StepAnswers<Config extends object, State> {
     if (isLabelled() || answers.mistakes.length > 0) return;
     await whenIdle(this.#context);
     const { printedOf } = await loadPart(() => import('../../../story/answers/printed.ts'));
-    const played = await positionsOf(answers, maxAttempts);
+    const played = await positionsOf(answers, true);
     if (isLabelled() || played.positions.length === 0) return;
     for (const reason of answers.reasons) {
       const { label: text, values } = printedOf(answers, played, reason);
