@@ -44,6 +44,8 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #opened = false;
   /** Dependencies have loaded since the settings were last resolved. */
   #hasLoaded = false;
+  /** The written settings cannot be resolved until their dependencies load. */
+  #isWaiting = false;
   #isStandalone = false;
   #isUnguided = false;
   /** A saved run of another scenario has replaced the markup's own. */
@@ -143,7 +145,9 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     const { authored } = this;
     reportBadSettings(problems, settings);
     reportConflicts(problems, authored, this.#adjustments, this.#session.concept.strings);
-    if (authored.values !== this.#doubted) this.#reportDoubts(authored);
+    // `authored` does not have the waiting settings yet, so it would hide a failure to load their dependencies.
+    const checked = this.#isWaiting ? settings : authored;
+    if (checked.values !== this.#doubted) this.#reportDoubts(checked);
   }
 
   /** Reports the concept's validation errors once their messages have loaded. */
@@ -191,6 +195,7 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #awaits(written: string): boolean {
     const { host, settings, changes } = this.#context;
     const coming = this.#session.concept.loadDependencies?.(settings.values);
+    this.#isWaiting = Boolean(coming);
     if (!coming) return false;
     const take = (): void => {
       this.#hasLoaded = true;
