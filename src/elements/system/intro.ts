@@ -2,7 +2,7 @@
 import { notesOf, standaloneKey } from '../../models/kernel/scenario.ts';
 import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { Configured } from '../../models/system/configuration/index.ts';
-import { analysisOf } from '../../models/system/verdicts/index.ts';
+import { analysisOf, analyze } from '../../models/system/verdicts/index.ts';
 import { downstreamOf } from '../../models/system/verdicts/traffic.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import { isOwnSystem, systemOf } from './description.ts';
@@ -14,7 +14,10 @@ import type { Id } from './system.types.ts';
  * errors have the longest way back.
  */
 function choose(system: Configured) {
-  const { verdictOn, senders } = analysisOf(system);
+  const analysis = analysisOf(system);
+  // Nothing is certain in a loop whose start is a guess. The guess may choose the part, but not the caption.
+  const { verdictOn, senders } =
+    analysis.guessedStart === undefined ? analysis : analyze(system, { ...analysis, guessedStart: undefined });
   const candidates = [...downstreamOf(system.config, senders)].reverse().flatMap((at) => {
     const part = system.config.nodes[at]!;
     const { effect, stopsEverything, clients } = verdictOn(at);
@@ -23,9 +26,10 @@ function choose(system: Configured) {
     // That a producer waits for its queue surprises readers, which distracts from the story.
     const weight =
       ['none', 'some', 'all'].indexOf(effect) + Number(stopsEverything) - (part.kind === 'queue' ? 0.5 : 0);
-    return { at, part, effect, affected, weight };
+    return { at, part, affected, weight };
   });
-  return candidates.sort((a, b) => b.weight - a.weight)[0];
+  const [chosen] = candidates.sort((a, b) => b.weight - a.weight);
+  return chosen && { ...chosen, effect: analysis.verdictOn(chosen.at).effect };
 }
 
 const known = new WeakMap<Configured, ReturnType<typeof choose>>();

@@ -120,8 +120,19 @@ describe('a crash in a flowchart', () => {
     assert.deepEqual([...affectedLinks(answered).values()], ['certain', 'certain']);
   });
 
-  it('is chosen for the default story only if its effect is certain', () => {
+  it('is chosen for the default story if its effect is certain', () => {
     const chosen = [chart, flow, 'users > api > db'].map((each) => partToCrash(settingsOf({ flow: each }))!.part.id);
     assert.deepEqual(chosen, ['app', 'api', 'db']);
+  });
+
+  it('is also chosen in a loop without named clients, where its effect stays open', () => {
+    const loop = 'flowchart LR\n Sailor --> Almanac --> db\n Almanac --> Sailor';
+    const chosen = [loop, `${loop}\n%% <ds-node name="Sailor" kind="clients">`].map((each) =>
+      partToCrash(settingsOf({ flow: each })),
+    );
+    assert.deepEqual(
+      chosen.map((each) => `${each?.part.id} ${each?.effect}`),
+      ['db unknown', 'db all'],
+    );
   });
 });

@@ -176,6 +176,7 @@ const notes: { readonly [name in Key<'note.'>]?: Holds } = {
   'crash-all': isCrashed('all'),
   'crash-some': isCrashed('some'),
   'crash-none': isCrashed('none'),
+  'crash-unknown': isCrashed('unknown'),
   back: ({ state, settings, last }) => {
     const chosen = partToCrash(settings);
     const hasCrashed = chosen && last?.('fault.crash', ({ node }) => node === `${chosen.part.id}-1`);

@@ -95,6 +95,7 @@ export const notes: { readonly [key: string]: Says } = {
   'crash-all': (values, seen) => stopsClients(values, evidenceOf(seen)),
   'crash-some': (values, seen) => sentenceClaims['effect-some']!(values, evidenceOf(seen)),
   'crash-none': (values, seen) => sentenceClaims['down']!(values, evidenceOf(seen)),
+  'crash-unknown': (values, seen) => sentenceClaims['down']!(values, evidenceOf(seen)),
   back: ({ name }, seen) => replicasAt(seen, String(name)).every(isInRotation),
   'piled-up': (_, seen) => waitingAt(seen, 'db') > 0 && jobsAt(seen, 'db').some(({ id }) => !seen.state.calls.has(id)),
   shedding: (_, seen) => configAt(seen, 'db')!.shed === 'codel',

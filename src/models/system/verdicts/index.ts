@@ -40,8 +40,8 @@ const outcomeOf = (best: Extent, worst: Extent): Outcome => ({
   worst,
 });
 
-function analyze(system: Described): Analysis {
-  const traffic = trafficOf(system);
+/** @param traffic - Differs from the system's own to see what would follow from an assumption. */
+export function analyze(system: Described, traffic = trafficOf(system)): Analysis {
   const { senders, unconfirmed, entries, unreached, guessedStart, contested } = traffic;
   const dependencies = system.config.nodes.map((_, at) => dependenciesOf(system, at));
   const awaited = dependencies

@@ -344,6 +344,7 @@ export const strings: SystemWords = {
   'system.note.crash-all': '{name} stürzt ab, also scheitert jede Anfrage von {clients}.',
   'system.note.crash-some': '{name} stürzt ab. Anfragen, die darauf angewiesen sind, scheitern.',
   'system.note.crash-none': '{name} stürzt ab, aber Anfragen sind nicht darauf angewiesen.',
+  'system.note.crash-unknown': '{name} stürzt ab. Das Diagramm sagt nicht, ob Anfragen darauf angewiesen sind.',
   'system.note.back': '{name} läuft wieder und ist bereit für Anfragen.',
   'system.note.morning':
     'Ein kleiner Shop: Die meisten Seiten kommen aus dem Cache, Besuche werden über eine Queue gezählt.',

@@ -341,6 +341,7 @@ export const panelWords = {
   'system.note.crash-all': '{name} crashes, so every request from {clients} fails.',
   'system.note.crash-some': '{name} crashes, so the requests that need it fail.',
   'system.note.crash-none': '{name} crashes, but requests can do without it.',
+  'system.note.crash-unknown': '{name} crashes. The chart does not say whether requests need it.',
   'system.note.back': '{name} is back up, and ready for requests again.',
   'system.note.morning': 'A small shop: most pages come from the cache, and visits are counted through a queue.',
   'system.note.lunch': 'Lunchtime: three times as many customers. Workers fill up, and some requests wait.',

@@ -342,6 +342,7 @@ export const strings: SystemWords = {
   'system.note.crash-all': '{name} cae, así que fallan todas las solicitudes de {clients}.',
   'system.note.crash-some': '{name} cae, así que fallan las solicitudes que lo necesitan.',
   'system.note.crash-none': '{name} cae, pero las solicitudes no lo necesitan.',
+  'system.note.crash-unknown': '{name} cae. El diagrama no dice si las solicitudes lo necesitan.',
   'system.note.back': '{name} vuelve a estar listo para recibir solicitudes.',
   'system.note.morning':
     'Una tienda pequeña: casi todas las páginas salen de la caché, y las visitas se cuentan por una cola.',

@@ -335,6 +335,7 @@ export const strings: SystemWords = {
   'system.note.crash-all': '{name} 崩溃，来自 {clients} 的每个请求都失败。',
   'system.note.crash-some': '{name} 崩溃，需要它的请求都失败。',
   'system.note.crash-none': '{name} 崩溃，但请求并不依赖它。',
+  'system.note.crash-unknown': '{name} 崩溃。图中没有说明请求是否需要它。',
   'system.note.back': '{name} 已恢复，可以再次接收请求。',
   'system.note.morning': '一家小商店：大多数页面来自缓存，访问量经过队列统计。',
   'system.note.lunch': '午餐时间：顾客是平时的三倍。工作线程逐渐占满，部分请求需要等待。',
