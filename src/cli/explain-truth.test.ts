@@ -205,6 +205,45 @@ describe('a part that a question asks about', () => {
     });
 });
 
+describe('the question about a direction', () => {
+  const chartWith = (middle: string): string =>
+    `flowchart LR\nstaff --> api --> db\nguests --> bridge\n${middle}\n%% ds overrides="staff.rate=10; guests.rate=10"`;
+  const clientsOf: Readonly<Record<string, string>> = { api: 'staff', bridge: 'guests' };
+
+  for (const middle of ['api <--> bridge', 'bridge <--> api', 'api --> bridge --> api'])
+    it(`names the simulated caller, and states only what the runs of both answers confirm, for ${middle}`, async () => {
+      const open = await explain('s.mmd', chartWith(middle));
+      const { text, lines, parts } = open.questions.find(({ about }) => about === 'direction')!;
+      const [, caller = '', callee = ''] = /^Do calls go from (\w+) to (\w+)\?/.exec(text)!;
+      const lineOf = (from: string, to: string) =>
+        `%% <ds-link from="${from}" to="${to}" direction="forward"></ds-link>`;
+      const fails = ({ crashes }: Explanation, crashed: string, clients?: string): boolean =>
+        crashes.find(({ part }) => part === crashed)!.clients.find(({ id }) => id === clients)!.failed > 0;
+      assert.deepEqual(lines, [lineOf(caller, callee)]);
+      assert.ok(fails(open, callee, clientsOf[caller]));
+
+      for (const [from, to] of [
+        [caller, callee],
+        [callee, caller],
+      ] as const) {
+        const answered = await explain('s.mmd', chartWith(`${middle}\n${lineOf(from, to)}`));
+        assert.ok(answered.questions.every(({ about }) => about !== 'direction'));
+        assert.deepEqual([fails(answered, to, clientsOf[from]), fails(answered, from, clientsOf[to])], [true, false]);
+        for (const { part, outcomes } of open.crashes)
+          for (const { id, effect } of outcomes) {
+            const about = `${part} for ${id}, if ${from} calls`;
+            if (effect !== 'unknown') assert.equal(fails(answered, part, id), effect !== 'none', about);
+            if (!parts.includes(part)) assert.equal(fails(answered, part, id), fails(open, part, id), about);
+          }
+      }
+    });
+
+  it('is not asked about an arrow that points one way', async () => {
+    const { questions } = await explain('s.mmd', chartWith('bridge --> api'));
+    assert.ok(questions.every(({ about }) => about !== 'direction'));
+  });
+});
+
 describe('a rounded share', () => {
   it('is within the precision of its sample, and never 0% or 100%', () => {
     for (const total of [10, 37, 100, 500, 4000])

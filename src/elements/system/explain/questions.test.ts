@@ -48,6 +48,15 @@ describe('a random flowchart', () => {
         assert.deepEqual(statementsIn(rewritten), statementsIn(chart), `${chart}\n${rewritten}`);
     });
 
+    it(`keeps its statements if lines move past a subgraph, for seed ${seed}`, () => {
+      for (const [at, { chart }] of charts().entries()) {
+        const [header, first, ...rest] = chart.replace(/subgraph[^]*\nend\n/, '').split('\n');
+        const zone = `subgraph ${['Monitoring', 'CI', 'Clients', 'Data'][at % 4]}\n${first}\nend`;
+        const [before, after] = [[header, zone, ...rest].join('\n'), [header, ...rest, zone].join('\n')];
+        assert.deepEqual(statementsIn(before), statementsIn(after), before);
+      }
+    });
+
     it(`gets suggestions that close its questions and keep a database needed, for seed ${seed}`, () => {
       for (const { chart } of charts()) {
         // A stated kind changes what is inferred for the neighbours, which can raise a new question.
@@ -79,6 +88,36 @@ describe('a two-way arrow with clients on both sides', () => {
       assert.deepEqual([answered(chart), swapped].flatMap(questionsIn), []);
     });
   }
+});
+
+describe('a tag on a two-way arrow', () => {
+  const chart = 'flowchart LR\nusers --> api\npay <--> api\napi --> db[(DB)]';
+  const tagged = (attributes: string): string => `${chart}\n%% <ds-link ${attributes}></ds-link>`;
+
+  for (const ends of ['from="pay" to="api"', 'from="api" to="pay"'])
+    it(`sets a latency and decides nothing, with ${ends}`, () => {
+      const text = tagged(`${ends} latency="5ms"`);
+      assert.deepEqual([statementsIn(text), questionsIn(text)], [statementsIn(chart), questionsIn(chart)]);
+      const { source, problems, slips } = read(text);
+      assert.deepEqual([source.links.get('api>pay')?.attributes, problems, slips], [{ latency: '5ms' }, [], []]);
+    });
+
+  for (const [attributes, link] of [
+    ['from="pay" to="api" direction="forward"', 'pay>api'],
+    ['from="pay" to="api" direction="reverse"', 'api>pay'],
+    ['from="api" to="pay" direction="reverse"', 'pay>api'],
+    ['from="pay" to="api" kind="call"', 'pay>api'],
+  ] as const)
+    it(`makes the link ${link} with ${attributes}`, () =>
+      assert.ok(read(tagged(attributes)).config.links.some(({ id }) => id === link)));
+});
+
+describe('a service that a monitoring subgraph points at', () => {
+  it('is needed, whether the subgraph comes first or last', () => {
+    const lines = ['users --> api --> db', 'subgraph Monitoring\nPrometheus --> api\nend'];
+    for (const each of [lines, [...lines].reverse()])
+      assert.ok(statementsIn(['flowchart LR', ...each].join('\n')).includes('api: users all'));
+  });
 });
 
 describe('the suggested answer', () => {

@@ -223,8 +223,10 @@ class Reader {
       return this.slip('link', 'unknown-part', piece, { name }, { word: name, among });
     }
     // `worker -->|consumes| kafka` is a link from kafka, but can also be referenced in its drawn direction.
-    if (this.links.some((known) => known.inferred?.isReversed && known.to === ends[0] && known.from === ends[1]))
-      ends.reverse();
+    const opposite = this.links.find((known) => known.to === ends[0] && known.from === ends[1])?.inferred;
+    // Either end of a two-way arrow can come first, unless that names another link.
+    const hasOwn = this.links.some((known) => known.from === ends[0] && known.to === ends[1]);
+    if (opposite?.isReversed || (opposite?.heads === 'both' && !hasOwn)) ends.reverse();
     const at = this.links.findIndex((known) => known.from === ends[0] && known.to === ends[1]);
     const before = this.links[at]?.attributes ?? {};
     const [attribute] = Object.keys(attributes).filter(

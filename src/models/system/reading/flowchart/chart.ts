@@ -29,7 +29,7 @@ export interface ChartZone {
   readonly title: string;
   /** Ids of the nodes and zones that it contains. */
   readonly members: readonly string[];
-  /** Members that were written earlier, and are only pointed at here. Mermaid still moves them into the subgraph. */
+  /** Members that belong to lines elsewhere, and are only pointed at here. Mermaid still moves them into the subgraph. */
   readonly guests: readonly string[];
   readonly direction?: string | undefined;
 }
@@ -99,11 +99,27 @@ function statementsIn(text: string): string {
     .replace(/<\w+[^<>]*>/g, (tag) => tag.replace(/"/g, "'"));
 }
 
+/** One place where a node is written. */
+interface Mention {
+  readonly zone: OpenZone | undefined;
+  /** It starts its statement. */
+  readonly leads: boolean;
+  readonly hasLabel: boolean;
+}
+
+/** A node is at home where it starts a statement or has its only label, whichever lines come first. */
+function isGuest(zone: OpenZone, mentions: readonly Mention[] = []): boolean {
+  const labelled = mentions.filter(({ hasLabel }) => hasLabel);
+  return (
+    !mentions.some((each) => each.zone === zone && each.leads) &&
+    (labelled.length > 0 ? labelled : mentions).some((each) => each.zone !== zone)
+  );
+}
+
 interface OpenZone {
   readonly id: string | undefined;
   readonly title: string;
   readonly members: Set<string>;
-  readonly guests: Set<string>;
   readonly at: number;
   direction?: string;
 }
@@ -111,16 +127,16 @@ interface OpenZone {
 class Reader {
   readonly nodes = new Map<string, ChartNode>();
   readonly links: ChartLink[] = [];
-  readonly zones: ChartZone[] = [];
   readonly slips: Slip[] = [];
   direction = 'TB';
   readonly #scanner: Scanner;
   readonly #open: OpenZone[] = [];
+  readonly #zones = new Map<OpenZone, Omit<ChartZone, 'guests'>>();
+  readonly #mentions = new Map<string, Mention[]>();
   readonly #placed = new Set<string>();
   /** The names of arrows. */
   readonly #names = new Set<string>();
   #mistakes = 0;
-  #closed = 0;
   /** The offset and number of the last line looked up, to avoid recounting. */
   #line = { at: 0, number: 1 };
 
@@ -207,7 +223,7 @@ class Reader {
       this.slip('case', at, 3);
       this.#close();
     } else if (statement.is === 'chain') this.#link(statement, at);
-    else if (statement.is === 'subgraph') this.#open.push({ ...statement, members: new Set(), guests: new Set(), at });
+    else if (statement.is === 'subgraph') this.#open.push({ ...statement, members: new Set(), at });
     else if (statement.is === 'end' && zone) this.#close();
     else if (statement.is === 'end') this.slip('end', at, 3);
     else if (statement.is === 'direction' && zone) zone.direction = statement.direction;
@@ -240,8 +256,9 @@ class Reader {
     const zone = this.#open.at(-1);
     const leading = arrows[0] && isTwoWay(arrows[0]) ? [] : first!;
     for (const vertex of groups.flat()) {
-      if (leading.includes(vertex)) zone?.guests.delete(vertex.id);
-      else if (this.nodes.has(vertex.id) && !zone?.members.has(vertex.id)) zone?.guests.add(vertex.id);
+      const mentions = this.#mentions.get(vertex.id) ?? [];
+      mentions.push({ zone, leads: leading.includes(vertex), hasLabel: vertex.label !== undefined });
+      this.#mentions.set(vertex.id, mentions);
       this.#define(vertex, at);
       zone?.members.add(vertex.id);
     }
@@ -258,13 +275,20 @@ class Reader {
     });
   }
 
+  get zones(): readonly ChartZone[] {
+    return [...this.#zones].map(([written, zone]) => ({
+      ...zone,
+      guests: zone.members.filter((id) => isGuest(written, this.#mentions.get(id))),
+    }));
+  }
+
   /** Closes the innermost subgraph. Members of a subgraph that closed earlier stay there. */
   #close(): void {
-    const { id = `subGraph${this.#closed}`, title, members, guests, direction } = this.#open.pop()!;
-    this.#closed += 1;
+    const zone = this.#open.pop()!;
+    const { id = `subGraph${this.#zones.size}`, title, members, direction } = zone;
     const own = [...members].filter((member) => !this.#placed.has(member));
     for (const member of own) this.#placed.add(member);
-    this.zones.push({ id, title, members: own, guests: [...guests], direction });
+    this.#zones.set(zone, { id, title, members: own, direction });
     this.#open.at(-1)?.members.add(id);
   }
 

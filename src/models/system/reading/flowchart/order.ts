@@ -15,7 +15,7 @@ import { arrowSays, nodeIs } from './vocabulary.ts';
 /** What the author's tags say. */
 export interface Stated {
   readonly kindOf: (box: Box) => Kind | undefined;
-  /** Whether a `<ds-link>` leads from one id to the other. */
+  /** Whether a `<ds-link>` with a kind or a direction leads from one id to the other. */
   readonly hasLink: (from: string, to: string) => boolean;
 }
 

@@ -142,10 +142,12 @@ function describeLink(link: Link, links: readonly Link[], kinds: Kinds): LinkDes
   };
 }
 
+const isStatement = (child: Attributes): boolean => 'kind' in child || 'direction' in child;
+
 /** The kinds and directions that the author has set explicitly. Later ones win. */
 function statementsIn(children: readonly Attributes[], boxes: readonly Box[]) {
   const all = children
-    .filter((child) => 'kind' in child || 'direction' in child)
+    .filter(isStatement)
     .map((child) => ({ child, ends: ['name', 'from', 'to'].map((key) => boxNamed(boxes, child[key])) }))
     .reverse();
   const about = ({ from, to }: Arrow, key: string): string | undefined =>
@@ -161,7 +163,9 @@ function statementsIn(children: readonly Attributes[], boxes: readonly Box[]) {
 
 function statedIn(children: readonly Attributes[], boxes: readonly Box[]): Stated {
   const { nodeKind } = statementsIn(children, boxes);
-  const pairs = children.map((child) => ['from', 'to'].map((key) => boxNamed(boxes, child[key])?.id));
+  const pairs = children
+    .filter(isStatement)
+    .map((child) => ['from', 'to'].map((key) => boxNamed(boxes, child[key])?.id));
   return { kindOf: nodeKind, hasLink: (from, to) => pairs.some((ends) => ends[0] === from && ends[1] === to) };
 }
 
