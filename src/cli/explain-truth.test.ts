@@ -214,7 +214,7 @@ describe('the question about a direction', () => {
     it(`names the simulated caller, and states only what the runs of both answers confirm, for ${middle}`, async () => {
       const open = await explain('s.mmd', chartWith(middle));
       const { text, lines, parts } = open.questions.find(({ about }) => about === 'direction')!;
-      const [, caller = '', callee = ''] = /^Do calls go from (\w+) to (\w+)\?/.exec(text)!;
+      const [, caller = '', callee = ''] = /Do calls go from (\w+) to (\w+)\?/.exec(text)!;
       const lineOf = (from: string, to: string) =>
         `%% <ds-link from="${from}" to="${to}" direction="forward"></ds-link>`;
       const fails = ({ crashes }: Explanation, crashed: string, clients?: string): boolean =>

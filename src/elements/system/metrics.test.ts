@@ -109,8 +109,10 @@ describe('a crash in a flowchart', () => {
     const { labels } = pictureOf(concept, moment as never);
     assert.deepEqual(
       labels.flatMap(({ text, link }) => (text === '?' ? link : [])),
-      ['users>app', 'app>fines'],
+      ['users>app'],
+      'no mark covers the label of the other arrow',
     );
+    assert.deepEqual([...affectedLinks(moment).values()], ['uncertain', 'uncertain']);
   });
 
   it('names the clients once its effect is certain', () => {

@@ -167,6 +167,8 @@ export function drawPartFaults(
 }
 
 export function drawQuestionMark({ id, link, points }: Road, picture: PictureBuilder): void {
+  // It would cover the arrow's own text. The dashes and the legend say the same.
+  if (link.label !== '') return;
   picture.label({
     id: `${id}/uncertain`,
     link: link.id,

@@ -164,7 +164,7 @@ export const strings: ExplainWords = {
   'explain.question.senders':
     'Gehen Anfragen von {names} aus? Schreibe dann kind="clients". Jede andere Art bedeutet, dass die Aufrufer nicht gezeichnet sind.',
   'explain.question.direction':
-    'Gehen die Aufrufe von {names} an {targets}? Die Pfeile zeigen in beide Richtungen. Vertausche sonst from und to.',
+    'Die Pfeile zeigen in beide Richtungen. Gehen die Aufrufe von {names} an {targets}? Vertausche sonst from und to.',
   'explain.question.idle':
     'Stimmt es, dass keine Anfrage auf {names} wartet? Zeichne oder drehe sonst einen Pfeil vom Aufrufer, oder schreibe kind="clients" für einen Absender.',
   'explain.question.unlisted': 'Vermutlich von keiner gebraucht: {names}.',

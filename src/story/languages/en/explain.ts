@@ -153,7 +153,7 @@ export const strings = {
   'explain.question.senders':
     'Do requests start at {names}? If so, write kind="clients". Any other kind means that the callers are not drawn.',
   'explain.question.direction':
-    'Do calls go from {names} to {targets}? The arrows point both ways. If not, swap from and to.',
+    'The arrows point both ways. Do calls go from {names} to {targets}? If not, swap from and to.',
   'explain.question.idle':
     'Is it right that no request waits for {names}? If not, draw or turn an arrow from the caller, or write kind="clients" for a sender.',
   'explain.question.unlisted': 'The guess leaves out {names}.',

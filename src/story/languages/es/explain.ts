@@ -158,7 +158,7 @@ export const strings: ExplainWords = {
   'explain.question.senders':
     '¿Las solicitudes parten de {names}? Si es así, escribe kind="clients". Otro tipo significa que quienes llaman no están dibujados.',
   'explain.question.direction':
-    '¿Las llamadas van de {names} a {targets}? Las flechas apuntan en ambos sentidos. Si no, intercambia from y to.',
+    'Las flechas apuntan en ambos sentidos. ¿Las llamadas van de {names} a {targets}? Si no, intercambia from y to.',
   'explain.question.idle':
     '¿Es cierto que ninguna solicitud espera a {names}? Si no, dibuja o invierte una flecha desde quien llama, o escribe kind="clients" si es un emisor.',
   'explain.question.unlisted': 'Se supone que ninguna necesita: {names}.',

@@ -148,7 +148,7 @@ export const strings: ExplainWords = {
   'explain.verdict.for': '{name}（对 {names} 而言）',
   'explain.question.needs': '{names} 的哪些请求需要 {targets}：全部、部分还是没有？',
   'explain.question.senders': '请求是从 {names} 发起的吗？是则写 kind="clients"。其他类型表示调用方未画出。',
-  'explain.question.direction': '调用是从 {names} 发往 {targets} 吗？箭头是双向的。如果不是，请交换 from 和 to。',
+  'explain.question.direction': '箭头是双向的。调用是从 {names} 发往 {targets} 吗？如果不是，请交换 from 和 to。',
   'explain.question.idle':
     '确实没有请求等待 {names} 吗？如果有，请从调用方画一条箭头或调转箭头；如果它是发送方，请写 kind="clients"。',
   'explain.question.unlisted': '推测没有请求需要：{names}。',
