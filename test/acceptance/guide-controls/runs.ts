@@ -106,9 +106,9 @@ export async function resultsOf(step: Step, row: Row): Promise<Shown[]> {
     sequencesOf(step, row).map((presses): Shown => {
       const run = startRun(story);
       run.runOn(step.restMs, () => true);
-      const from = presses.findLastIndex(
-        (each) => typeof each === 'string' && buttonOf(step, each).getAttribute('data-ds-alternative') !== null,
-      );
+      const from = presses
+        .map((each) => typeof each === 'string' && buttonOf(step, each).getAttribute('data-ds-alternative') !== null)
+        .lastIndexOf(true);
       for (const pressed of presses.slice(Math.max(0, from))) press(step, row, story, run, pressed);
       const moment = momentOf(story, run);
       const idOf = (target: string): string =>

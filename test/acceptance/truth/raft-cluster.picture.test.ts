@@ -236,7 +236,7 @@ describe('a picture of a Raft cluster', () => {
       ...orders,
     ];
     const { solids } = [...framesOf(1, story, { picture: 'orders' }, 500)].at(-1)!;
-    const lastOn = (id: string) => solids.findLast(({ entry, text }) => entry?.startsWith(`${id}:`) && text)?.text;
+    const lastOn = (id: string) => solids.filter(({ entry, text }) => entry?.startsWith(`${id}:`) && text).at(-1)?.text;
     assert.deepEqual(['n1', 'n2'].map(lastOn), ['Lima', 'Rome']);
   });
 
