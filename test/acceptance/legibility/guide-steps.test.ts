@@ -179,8 +179,9 @@ describe('the guide', () => {
   });
 
   it('draws the shop’s stale read only in the step that is about it', async () => {
-    const [, tag] = scenes.find(([name]) => name === 'copies-async')!;
-    const steps = (await restingPictures(tag)).filter(({ picture }) => picture.paints.some(({ id }) => id === 'read'));
+    const withRead = scenes.filter(([name]) => ['copies-lag', 'copies-async'].includes(name));
+    const seen = await Promise.all(withRead.map(([, tag]) => restingPictures(tag)));
+    const steps = seen.flat().filter(({ picture }) => picture.paints.some(({ id }) => id === 'read'));
     assert.deepEqual([...new Set(steps.map(({ id }) => id))], ['copies-2']);
   });
 
