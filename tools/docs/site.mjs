@@ -1,9 +1,10 @@
 /**
  * `npm run site`: writes `site/`, the guide and demo pages with the built files, for static hosting at any base URL.
  */
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
+import { bundleEditor, editorEntries } from '../build/editor.mjs';
 import { llmsText } from './llms.mjs';
 import { writePages } from './pages.mjs';
 
@@ -25,6 +26,13 @@ for (const name of readdirSync(join(site, 'demo'), { recursive: true }).filter((
   if (/^(protocols|story\.js|gallery\.js)/.test(name)) source = source.replaceAll("from '/cdn/", `from '${up}cdn/`);
   writeFileSync(file, source);
 }
+
+mkdirSync(join(site, 'demo/editor'));
+for (const name of editorEntries()) {
+  const { files } = await bundleEditor(name, { minify: true, sourcemap: false });
+  for (const [path, { contents }] of files) writeFileSync(join(site, path), contents);
+}
+
 const title = 'A visual guide to Distributed Systems';
 writeFileSync(
   join(site, 'index.html'),

@@ -1,6 +1,6 @@
 /** Bundles sources in memory with esbuild. A browser or Node needs seconds to load them one module at a time. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { extname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { root, toPosix } from '../paths.mjs';
@@ -102,7 +102,7 @@ export function send(context, { path, contents, hash }, { immutable = false } = 
   context.set('Cache-Control', immutable ? 'max-age=31536000, immutable' : 'no-cache');
   if (context.fresh) context.status = 304;
   else {
-    context.type = path.endsWith('.map') ? 'json' : 'js';
+    context.type = path.endsWith('.map') ? 'json' : extname(path);
     context.body = Buffer.from(contents.buffer, contents.byteOffset, contents.byteLength);
   }
 }

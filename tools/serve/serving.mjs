@@ -7,6 +7,7 @@ import { esbuildPlugin } from '@web/dev-server-esbuild';
 import { root } from '../paths.mjs';
 import { target } from '../build/compiler-options.mjs';
 import { cdnFromSources } from './cdn.mjs';
+import { editorFromSources } from './editor.mjs';
 
 let manifest = null;
 
@@ -55,7 +56,11 @@ const sources = esbuildPlugin({
  * not bundled again when sources change.
  */
 export function serving({ built = false, fixed = false } = {}) {
-  if (built) return { middleware: [anyOrigin], plugins: [docsPlugin, sources] };
+  const editor = editorFromSources({ fixed, minify: built });
+  if (built) return { middleware: [anyOrigin, editor], plugins: [docsPlugin, sources] };
   const cdn = cdnFromSources({ fixed });
-  return { middleware: [anyOrigin, cdn.middleware], plugins: [cdn.plugin, manifestPlugin, docsPlugin, sources] };
+  return {
+    middleware: [anyOrigin, editor, cdn.middleware],
+    plugins: [cdn.plugin, manifestPlugin, docsPlugin, sources],
+  };
 }
