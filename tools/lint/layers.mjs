@@ -18,6 +18,7 @@ const layers = {
   authoring: [...belowElements, 'elements'],
   // The commands load each diagram's concept from its element's folder.
   cli: [...belowElements, 'elements', 'fences', 'loader', 'authoring'],
+  editor: [...belowElements, 'elements', 'fences', 'loader', 'authoring', 'seeds', 'cli'],
 };
 
 /** In these layers, each folder is one concept, except for the one that all concepts share. */

@@ -1,1 +1,43 @@
+/** The editor's page, `demo/editor.html`. */
 import '../editor.css';
+import '../shell/layout.css';
+import { byId, setText } from '../../authoring/preview/dom.ts';
+import { codeExtensions } from '../code/extensions.ts';
+import { Drafts } from '../drafts/drafts.ts';
+import { showOpenDialog } from '../drafts/open-dialog.ts';
+import { Preview } from '../preview/preview.ts';
+import { Session } from '../session.ts';
+import { connectTabs } from '../shell/tabs.ts';
+import { connectFigureList, connectHistory } from '../shell/toolbar.ts';
+import { fitAboveKeyboard } from '../shell/viewport.ts';
+
+const session: Session = new Session({
+  parent: byId('panel-text'),
+  extensions: codeExtensions(() => session),
+  preview: new Preview(byId('preview')),
+  showText: () => showTab('Text'),
+  announce: (text) => (byId('announcement').textContent = text),
+});
+const drafts = new Drafts(session, (text) => setText(byId('alert'), text));
+const showTab = connectTabs(session, {
+  // Words, Settings
+
+  // Record, Seeds, Colours, Review
+
+  // Problems
+});
+
+connectHistory(session);
+connectFigureList(session);
+fitAboveKeyboard(visualViewport!);
+byId('open').addEventListener('click', () => showOpenDialog(byId('open-dialog'), drafts));
+byId('status').addEventListener('click', () => showTab('Problems'));
+
+const root = document.documentElement;
+new MutationObserver(() => void session.preview.setTheme(root.dataset['theme'] === 'dark' ? 'dark' : 'light')).observe(
+  root,
+  { attributeFilter: ['data-theme'] },
+);
+
+// Tests and benchmarks find the session here, once the first text is open.
+void drafts.load().then(() => Object.assign(window, { session }));

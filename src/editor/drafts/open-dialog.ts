@@ -1,0 +1,71 @@
+/** The Open dialog: drafts, starters and the way to the gallery. */
+import { html, nothing, render } from 'lit';
+import { encodeLink } from '../links/link.ts';
+import type { Drafts } from './drafts.ts';
+import { starters } from './starters.ts';
+import type { Draft } from './store.ts';
+
+const dates = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' });
+
+/** A draft has no name, so this is its first label, or else its first words. */
+function titleOf({ text }: Draft): string {
+  const start = text.slice(0, 2000);
+  const words = /label="([^"]+)"/.exec(start)?.[1] ?? start.replace(/<[^<>]*>/g, ' ');
+  return (words.trim() || start.trim()).replace(/\s+/g, ' ').slice(0, 80) || 'Empty';
+}
+
+export function showOpenDialog(dialog: HTMLDialogElement, drafts: Drafts): void {
+  const saved = drafts.store.list();
+  /** A deleted draft stays in the list until the dialog closes, so that it can be restored. */
+  const isDeleted = ({ id }: Draft): boolean => !drafts.store.get(id);
+
+  function open(target: Draft | string): void {
+    dialog.close();
+    void drafts.open(target);
+  }
+
+  function toggle(draft: Draft, index: number): void {
+    if (isDeleted(draft)) saved[index] = drafts.store.save(draft.text, undefined, draft.savedAt);
+    else drafts.store.delete(draft.id);
+    update();
+  }
+
+  function row(draft: Draft, index: number) {
+    const [title, verb] = [titleOf(draft), isDeleted(draft) ? 'Restore' : 'Delete'];
+    return html`<li>
+      <button type="button" ?disabled=${isDeleted(draft)} @click=${() => open(draft)}>
+        <span>${title}</span>
+        <span class="hint">${dates.format(draft.savedAt)}${draft.id === drafts.current?.id ? ', open now' : ''}</span>
+      </button>
+      <button type="button" aria-label="${verb} ${title}" @click=${() => toggle(draft, index)}>${verb}</button>
+    </li>`;
+  }
+
+  function update(): void {
+    const starts = [...starters, { name: 'Empty', text: '' }].map(
+      ({ name, text }) => html`<button type="button" @click=${() => open(encodeLink(text))}>${name}</button>`,
+    );
+    render(
+      html`<div class="row">
+          <h2 id="open-title">Open</h2>
+          <button type="button" @click=${() => dialog.close()}>Close</button>
+        </div>
+        <h3>Start a new draft</h3>
+        <div class="row">${starts}</div>
+        <p>Or pick any figure in the <a href="elements.html">gallery</a> or the <a href="index.html">guide</a>.</p>
+        <h3>Your drafts</h3>
+        <p class="hint">Every text that you change is kept here, in this browser only.</p>
+        ${
+          saved.length > 0
+            ? html`<ul class="drafts">
+                ${saved.map(row)}
+              </ul>`
+            : nothing
+        }`,
+      dialog,
+    );
+  }
+
+  update();
+  dialog.showModal();
+}

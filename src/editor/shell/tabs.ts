@@ -1,0 +1,59 @@
+/** The tabs that switch between the text and the panels. */
+import { html, render } from 'lit';
+import { byId } from '../../authoring/preview/dom.ts';
+import type { Panel, Session } from '../session.ts';
+
+const idOf = (name: string): string => name.toLowerCase();
+
+/** Returns a function that shows a tab by name. A panel is set up when it is first shown. */
+export function connectTabs(session: Session, panels: Readonly<Record<string, Panel>>): (name: string) => void {
+  const names = ['Text', ...Object.keys(panels)];
+  const renderers = new Map<string, (() => void) | undefined>();
+  let shown = 'Text';
+
+  function move(event: KeyboardEvent): void {
+    const at = names.indexOf(shown);
+    const index = { ArrowLeft: at - 1, ArrowRight: (at + 1) % names.length, Home: 0, End: -1 }[event.key];
+    if (index === undefined || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    show(names.at(index)!);
+    byId(`tab-${idOf(shown)}`).focus();
+  }
+
+  const tab = (name: string) =>
+    html`<button
+      type="button"
+      role="tab"
+      id="tab-${idOf(name)}"
+      aria-controls="panel-${idOf(name)}"
+      aria-selected=${name === shown}
+      tabindex=${name === shown ? 0 : -1}
+      @click=${() => show(name)}
+      @keydown=${move}
+    >
+      ${name}
+    </button>`;
+
+  const host = (name: string) =>
+    html`<div
+      class="panel"
+      role="tabpanel"
+      id="panel-${idOf(name)}"
+      aria-labelledby="tab-${idOf(name)}"
+      tabindex="0"
+      ?hidden=${name !== shown}
+    ></div>`;
+
+  function show(name: string): void {
+    shown = name;
+    render(names.map(tab), byId('tabs'));
+    render(Object.keys(panels).map(host), byId('panels'));
+    byId('panels').hidden = name === 'Text';
+    if (!renderers.has(name)) renderers.set(name, panels[name]?.(byId(`panel-${idOf(name)}`), session));
+    renderers.get(name)?.();
+  }
+
+  session.subscribe((change) => change !== 'cursor' && renderers.get(shown)?.());
+  show(shown);
+  return show;
+}
