@@ -16,7 +16,7 @@ interface Playhead {
   readonly height: number;
 }
 
-const tagOf = (element: Element): string =>
+export const tagOf = (element: Element): string =>
   element.hasAttribute('data-ds') ? `ds-${element.getAttribute('data-ds')}` : element.localName;
 const attributeOn = (element: Element, name: string): string =>
   element.hasAttribute('data-ds') ? `data-ds-${name}` : name;
@@ -30,11 +30,11 @@ const candidatesIn = (node: Node): Element[] =>
 export const isDiagram = (element: unknown): element is Diagram =>
   typeof (element as Partial<Diagram> | null)?.snapshot === 'function';
 
-const elementOf = (candidate: Element): Element | null =>
+export const elementOf = (candidate: Element): Element | null =>
   candidate.hasAttribute('data-ds') ? candidate.querySelector(`:scope > ${CSS.escape(tagOf(candidate))}`) : candidate;
 
 /** The loader defines elements and fills stand-ins as they approach the viewport. */
-async function whenLoaded(candidate: Element): Promise<Element> {
+export async function whenLoaded(candidate: Element): Promise<Element> {
   if (!elementOf(candidate))
     await new Promise((resolve) => new MutationObserver(resolve).observe(candidate, { childList: true }));
   await candidate.ownerDocument.defaultView?.customElements.whenDefined(tagOf(candidate));
