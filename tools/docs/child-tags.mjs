@@ -5,7 +5,7 @@ await import('../ts-node-hook.mjs');
 const { kindsWith, linkSettings, nodeSettings } = await importFile('src/models/system/configuration/settings.ts');
 const { kinds } = await importFile('src/models/system/config.ts');
 const { attributeOf } = await importFile('src/models/kernel/settings.ts');
-const { durationText } = await importFile('demo/manifest.js');
+const { durationText } = await importFile('src/editor/manifest.ts');
 
 const time = { kind: 'duration' };
 

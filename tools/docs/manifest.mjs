@@ -9,6 +9,7 @@ import { isMain, root } from '../paths.mjs';
 import { slugs } from '../build/entries.mjs';
 import { codeSpans, diagrams } from './diagram-docs.mjs';
 import { grammarOf } from './grammar.mjs';
+import { plainMarkup } from './plain-markup.mjs';
 import { classOf, rangeOf, specOf } from './setting-tables.mjs';
 
 const file = join(root, 'custom-elements.json');
@@ -146,6 +147,7 @@ const conceptExtensions = {
       }
     }
     customElementsManifest['x-version'] = version;
+    customElementsManifest['x-markup'] = plainMarkup();
   },
 };
 

@@ -1,0 +1,67 @@
+/** What the worker finds out about a text. Plain data. Lines count from 1, in the editor's text. */
+import type { Unit } from '../../story/text/measures.ts';
+
+export interface Problem {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** When an action runs, a caption appears or a step rests. */
+export interface LineMoment {
+  readonly kind: 'action' | 'caption' | 'step';
+  readonly line: number;
+  readonly lastLine: number;
+  /** Simulated ms, after any waits. */
+  readonly ms: number;
+}
+
+/** An attribute, with the keywords that it accepts. */
+export interface SettingReport {
+  readonly name: string;
+  readonly isBoolean: boolean;
+  readonly words: readonly string[];
+}
+
+export interface FigureReport {
+  readonly tag: string;
+  readonly id: string;
+  readonly line: number;
+  /** There is something of the author's to draw. It may still have problems. */
+  readonly runs: boolean;
+  /** At the start of the run, with the names that readers see. */
+  readonly nodes: readonly { readonly id: string; readonly name: string }[];
+  readonly actions: readonly { readonly name: string; readonly label: string; readonly needs: string }[];
+  /** `entry` is the name in the manifest, such as `lag.<replica>` for `lag.r1`. */
+  readonly readouts: readonly { readonly name: string; readonly entry: string; readonly unit: Unit }[];
+  readonly moments: readonly LineMoment[];
+  /** The named conditions for `when`. */
+  readonly conditions: readonly string[];
+  /** What `hide` accepts besides nodes. */
+  readonly layers: readonly string[];
+  /** The element's own attributes. */
+  readonly settings: readonly SettingReport[];
+  /** The parts and links of a system. */
+  readonly parts: readonly { readonly name: string; readonly settings: readonly SettingReport[] }[];
+}
+
+export interface Report {
+  readonly text: string;
+  /** While `checking`, `figures` is complete, but problems may follow. After `failed`, a note has the reason. */
+  readonly state: 'checking' | 'done' | 'failed';
+  readonly problems: readonly Problem[];
+  /** They may be intentional. */
+  readonly notes: readonly Problem[];
+  /** A note names something that was not checked. */
+  readonly isPartial: boolean;
+  /** In the order of `Post.figures`. */
+  readonly figures: readonly FigureReport[];
+}
+
+export const failedReport = (text: string, reason: string): Report => ({
+  text,
+  state: 'failed',
+  problems: [],
+  notes: [{ line: 1, text: `The check could not run: ${reason}` }],
+  isPartial: true,
+  figures: [],
+});
