@@ -1,0 +1,59 @@
+/** The text behind `editor.html#example=<name>`. It is read from the site's own pages, so it is never out of date. */
+import { parseTree } from '../../cli/source/elements.ts';
+import type { SourceElement } from '../../cli/source/elements.ts';
+import { excerpt } from '../../models/kernel/grammar.ts';
+import { diagramSlugs } from '../../story/markup/tags.ts';
+import { textOfPassage } from './passage.ts';
+
+/** Reads a page by its path in `demo/`. Null if there is no such page. */
+export type ReadPage = (path: string) => Promise<SourceElement | null>;
+
+/** By the first part of a name. The second is an id in that page. */
+export const examplePages: ReadonlyMap<string, string> = new Map([
+  ['guide', 'index.html'],
+  ['runs', 'examples/runs.html'],
+  ['outages', 'outages.html'],
+  ['protocols', 'protocols.html'],
+  ['side-by-side', 'side-by-side.html'],
+]);
+
+const fetchPage: ReadPage = async (path) => {
+  const response = await fetch(path).catch(() => null);
+  if (response?.status === 404) return null;
+  if (!response?.ok)
+    throw new Error(`The example could not be loaded from ${path}. Check your connection, and try again.`);
+  return parseTree(await response.text(), []);
+};
+
+/** The step, section or box around the element or heading with this id. */
+export const passageIn = (page: SourceElement, id: string): SourceElement | null | undefined =>
+  (page.elementsWithId(id)[0] ?? page.querySelector(`[id=${id}-title],figure[data-example=${id}]`))?.closest(
+    'li,section,aside,figure,div:not([class])',
+  );
+
+async function find(name: string, readPage: ReadPage): Promise<string | undefined> {
+  const [, document] = /^docs\/([\w-]+)\/[\w-]+$/.exec(name) ?? [];
+  if (document) {
+    const link = (await readPage(`docs/${document}.html`))?.querySelector(
+      `.edit[href="../editor.html#example=${name}"]`,
+    );
+    return link?.parentElement?.children.find((child) => child.matches('pre'))?.textContent;
+  }
+  const [, group = '', id = ''] = /^([\w-]+)\/([\w-]+)$/.exec(name) ?? [];
+  if (diagramSlugs.includes(group)) return (await import('./scenario.ts')).textOfScenario(group, id);
+  const path = examplePages.get(group);
+  const page = path ? await readPage(path) : null;
+  const passage = page && passageIn(page, id);
+  return passage ? textOfPassage(passage) : undefined;
+}
+
+/**
+ * Rejects with a message for the user.
+ * @param name - `<slug>/<scenario>`, `<page>/<id>` or `docs/<page>/<heading>`.
+ */
+export async function textOfExample(name: string, readPage = fetchPage): Promise<string> {
+  const text = await find(name, readPage);
+  if (!text)
+    throw new Error(`There is no example "${excerpt(name)}". Check the link, or choose a figure in the gallery.`);
+  return `${text.trimEnd()}\n`;
+}
