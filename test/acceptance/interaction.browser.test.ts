@@ -1,7 +1,7 @@
 /** Direct interaction with a diagram: inspecting, acting, drawing a cut, switching branches and copying the run. */
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../assert.ts';
-import { conceptOf, runOf } from '../golden.ts';
+import { conceptOf, protocolSlugs, runOf } from '../golden.ts';
 import {
   clear,
   elements,
@@ -310,14 +310,14 @@ describe('a reader', () => {
   });
 });
 
-describe('a reader with a window as tall as a phone’s', () => {
-  // A protocol's stage and the smallest panel need nearly 700 px. In a lower window, the inspector lies over the stage.
-  before(() => setViewport({ width: 800, height: 720 }));
-  after(() => setViewport({ width: 800, height: 600 }));
+describe('a reader with a low window', () => {
+  afterEach(() => setViewport({ width: 800, height: 600 }));
   afterEach(clear);
 
   for (const { tag } of elements)
     it(`can see the whole stage of <${tag}> on a phone with the inspector, menu or table open, and gets menu controls at least 40 px high`, async () => {
+      // A protocol's stage and the smallest panel need nearly 700 px. In a lower window, the inspector lies over the stage.
+      if (protocolSlugs.includes(tag.slice(3))) await setViewport({ width: 800, height: 720 });
       for (const style of isRepresentative(tag) ? ['', '--ds-compact:1;height:230px'] : ['']) {
         const figure = await show(`<${tag} paused view="2d" style="${style}"></${tag}>`, 360);
         figure.seek(figure.pace * 5.3);

@@ -45,6 +45,13 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
   };
 }
 
+/** The scenarios whose own picture has only one or two plain nodes. */
+const sparse = new Set([
+  'chandy-lamport/default',
+  'chandy-lamport/distributed-snapshot',
+  'message-queue/dead-letter-queue',
+]);
+
 describe('3D pictures', () => {
   for (const slug of slugs)
     it(`have at most 30,000 triangles and 40 draw calls in each scenario of ${slug}`, async () => {
@@ -55,7 +62,9 @@ describe('3D pictures', () => {
           for (const seen of moments(concept, { ...sample, ...(picture && { picture }) }, [1200])) {
             const { triangles, calls } = costOf(seen);
             // The minimum shows that the bodies of nodes are counted. A scenario's own picture may be a chart without any.
-            const least = Math.min(500, 200 * seen.picture.nodes.length);
+            const nodeCount = seen.picture.nodes.length;
+            const usual = picture === 'whole' || nodeCount > 0 ? 500 : 0;
+            const least = !picture && sparse.has(`${slug}/${scenario}`) ? Math.min(usual, 200 * nodeCount) : usual;
             assert.ok(triangles > least && triangles <= 30_000, `${seen.where}: ${triangles} triangles`);
             assert.ok(calls <= 40, `${seen.where}: ${calls} draw calls`);
           }
