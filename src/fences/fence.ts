@@ -9,17 +9,17 @@ import { message, type MessageId } from './message.ts';
 import { protocolTags } from '../story/markup/protocol-tags.ts';
 import { isDiagramTag } from '../story/markup/diagram-tag.ts';
 
-const maxLength = 100_000;
+export const maxLength = 100_000;
 
 /** `%% ds`, optionally followed by attributes for the diagram, the first of which has a value. */
-const marker = /^[ \t\xa0]*%%[ \t\xa0]*ds([ \t\xa0]+[\w-]+=.*|[ \t\xa0]*)$/im;
+export const marker = /^[ \t\xa0]*%%[ \t\xa0]*ds([ \t\xa0]+[\w-]+=.*|[ \t\xa0]*)$/im;
 const comments = /^[^\S\n]*%%.*/gm;
 /** A `flow` line may start with a part named "graph". */
 const flowchart = /^\s*(?:---|(?:flowchart|graph)\b(?![^\n]*\s>\s))|-->/i;
 const frontMatter = /^\s*---[^\S\n]*\n[^]*?\n[^\S\n]*---/;
 const directives = /^[^\S\n]*%%\{(?:(?!%%\{)[^])*?\}%%/gm;
 /** The options that start a MyST directive, such as `:caption: Shop`. */
-const directiveOptions = /^(?:[ \t]*:[\w-]+:.*\n)+/;
+export const directiveOptions = /^(?:[ \t]*:[\w-]+:.*\n)+/;
 
 const refuse = (id: MessageId): Fence => ({
   nodes: [],
@@ -41,15 +41,17 @@ function withAttributes(fence: Fence, written: string, line: number): Fence {
   return { ...fence, problems: [...problems.map(({ phrase }) => ({ phrase, line })), ...fence.problems] };
 }
 
-/** Whether a text is a Mermaid sequence diagram. A `.mmd` file may still have the fence that it was copied from. */
+/** Mermaid's text without comments and front matter. A `.mmd` file may still have the fence that it was copied from. */
+export const statementsOf = (source: string): string =>
+  withPlainRules(source)
+    .replace(/^\s*(?:```|~~~).*/, '')
+    .replace(directives, '')
+    .replace(comments, '')
+    .replace(frontMatter, '');
+
+/** Whether a text is a Mermaid sequence diagram. */
 export const isSequenceDiagram = (source: string): boolean =>
-  /^\s*sequenceDiagram(?![^\s;%])/i.test(
-    withPlainRules(source)
-      .replace(/^\s*(?:```|~~~).*/, '')
-      .replace(directives, '')
-      .replace(comments, '')
-      .replace(frontMatter, ''),
-  );
+  /^\s*sequenceDiagram(?![^\s;%])/i.test(statementsOf(source));
 
 /** Reads a flow line, a flowchart or a sequence diagram. */
 function readDescription(source: string, isMermaid = false): Fence {
@@ -74,17 +76,25 @@ const belongsInside = ({ tag, attributes }: FenceElement): boolean =>
   attributes.has('slot') ||
   (/^ds-(?:chart|sequence|slider)$/.test(tag) && !attributes.has('for'));
 
-function readContent(source: string): Fence {
+/** The flow line or Mermaid diagram that a fence starts with. Empty if it has only markup. */
+export function descriptionIn(source: string): string {
   // A tag in a comment belongs to the flowchart.
   const uncommented = source.replace(comments, (line) => '%'.repeat(line.length));
   const firstTag = uncommented.search(/^\s*<|<ds-|<(?<=\n[ \t]*<)(?:p|div|button)[\s>]/i);
-  if (firstTag < 0) return readDescription(source);
+  if (firstTag < 0) return source;
   const [head, tail] = [source.slice(0, firstTag), source.slice(firstTag)];
   const isDescribed =
     /^<ds-(?:at|note|node|link)\b/i.test(tail) ||
     ((flowchart.test(head) || head.includes('>')) && /\n[ \t]*$/.test(head));
-  if (!head || !isDescribed) return parseMarkup(source);
-  // As in the system editor, markup may follow a description. The newlines keep line numbers right.
+  return isDescribed ? head : '';
+}
+
+function readContent(source: string): Fence {
+  const head = descriptionIn(source);
+  const tail = source.slice(head.length);
+  if (!tail) return readDescription(source);
+  if (!head) return parseMarkup(source);
+  // Markup may follow a description. The newlines keep line numbers right.
   const [described, rest] = [readDescription(head.trimEnd()), parseMarkup(head.replace(/[^\n]+/g, '') + tail)];
   const diagram = described.nodes[0] as FenceElement;
   // The author's own sequence takes the place of the one that a script gets.

@@ -1,0 +1,29 @@
+/** The editor's text as a file that the command line can read. */
+import { apply } from '../../cli/article/edits.ts';
+import { isPlayable } from './format.ts';
+import { unmarkedFences } from './mermaid-fences.ts';
+import type { Post } from './types.ts';
+
+/** In characters. The text is read again after each keystroke. */
+export const maxPostLength = 200_000;
+
+export interface PostFile {
+  readonly path: string;
+  readonly source: string;
+  /** The number of lines before the text: line `n` of the file is line `n - lineOffset` of the text. */
+  readonly lineOffset: number;
+}
+
+export function asFile({ text, format }: Pick<Post, 'text' | 'format'>): PostFile {
+  if (text.length > maxPostLength) return { path: 'post.html', source: '', lineOffset: 0 };
+  if (format === 'html') return { path: 'post.html', source: text, lineOffset: 0 };
+  if (format === 'description') {
+    const ticks = (text.match(/`{3,}/g) ?? []).reduce((most, run) => (run.length < most.length ? most : `${run}\``), '```');
+    return { path: 'post.md', source: `${ticks}ds\n${text}${text.endsWith('\n') ? '' : '\n'}${ticks}\n`, lineOffset: 1 };
+  }
+  // Unlike a `%% ds` line, this moves no offset.
+  const asOurs = unmarkedFences(text)
+    .filter(({ source }) => isPlayable(source))
+    .map(({ info }) => ({ ...info, text: 'ds'.padEnd(info.to - info.from) }));
+  return { path: 'post.md', source: apply(text, asOurs).text, lineOffset: 0 };
+}

@@ -1,0 +1,135 @@
+/** Reads the editor's text as the command line reads a file, and finds where each element was typed. */
+import { renderMarkdown } from '../../cli/article/markdown.ts';
+import { customDiagrams } from '../../cli/custom-diagrams.ts';
+import type { SourceElement } from '../../cli/source/elements.ts';
+import { readMarkdown } from '../../cli/source/markdown.ts';
+import type { Markup } from '../../cli/source/markdown.ts';
+import { lineIn, lineStarts } from '../../cli/source/stray-tags.ts';
+import { readFence } from '../../fences/fence.ts';
+import { toHtml } from '../../fences/render.ts';
+import { plainNameOf } from '../../loader/placeholder.ts';
+import { timedChildrenOf } from '../../story/markup/children.ts';
+import { idOfDiagram, meansAnother, referrersTo, writtenAs } from '../../story/markup/find-diagram.ts';
+import { protocolTags } from '../../story/markup/protocol-tags.ts';
+import { playedSlugs } from '../../story/markup/tags.ts';
+import { fenceAt, placesInFence } from './fence-places.ts';
+import { asFile, maxPostLength } from './file.ts';
+import { formatOf } from './format.ts';
+import { placeOf, treeOf } from './place.ts';
+import type { Place } from './place.ts';
+import { remarksOn } from './remarks.ts';
+import type { Fence, Figure, Format, Part, Post } from './types.ts';
+
+export type { Edit, Fence, Figure, Format, Part, Post, Span } from './types.ts';
+
+const builtIn = new Set(playedSlugs.map((slug) => `ds-${slug}`));
+
+/** The elements of `Post.figures`. The command line's list leaves out those that it cannot run. */
+export function diagramsIn(root: SourceElement): SourceElement[] {
+  const custom = new Set(customDiagrams({ root, path: '' }));
+  return root
+    .querySelectorAll('*')
+    .filter((element) => builtIn.has(element.localName) || protocolTags.has(element.localName) || custom.has(element));
+}
+
+function partAt(element: SourceElement, place: Place, line: number, fence: Fence | undefined): Part {
+  const host = writtenAs(element) as SourceElement;
+  const standsFor = host.place === element.place ? host.getAttribute('data-ds')?.toLowerCase() : undefined;
+  const attributes = (standsFor ? host : element).attributes.flatMap(({ name, value }) => {
+    const plain = standsFor && name !== 'id' ? plainNameOf(name) : name;
+    return plain === null ? [] : [[plain, value] as const];
+  });
+  const form = place.description ? 'description' : standsFor ? 'stand-in' : 'tag';
+  const tag = standsFor ? `ds-${standsFor}` : element.localName;
+  return { ...place, tag, form, line, fence, element, attributes: new Map(attributes) };
+}
+
+function locate(text: string, format: Format, { html, fences: spans }: Markup, root: SourceElement): Pick<Post, 'fences' | 'partOf'> {
+  const toText = (at: number): number => {
+    const last = spans.filter(({ markup }) => markup.to <= at).at(-1);
+    return last ? at + last.to - last.markup.to : at;
+  };
+  const whole = { from: 0, to: text.length };
+  const fences = spans.map(({ markup, to, prefix }) =>
+    format === 'description'
+      ? { ...whole, content: whole, prefix: '', mermaid: undefined }
+      : fenceAt(text, { from: toText(markup.from), to }, prefix),
+  );
+  const wrappers = new Map(root.querySelectorAll('div').map((div) => [div.place.start?.from, div]));
+  const fenced = new Map(
+    spans.flatMap(({ markup }, index) => {
+      const wrapper = wrappers.get(markup.from);
+      return wrapper ? [...placesInFence(text, fences[index]!, wrapper)] : [];
+    }),
+  );
+  const starts = lineStarts(text);
+  const partOf = (element: SourceElement): Part | undefined => {
+    const at = element.place.start?.from ?? -1;
+    const fence = fences[spans.findIndex(({ markup }) => markup.from <= at && at < markup.to)];
+    const place = fence ? fenced.get(element) : placeOf(element, html, toText);
+    return place && partAt(element, place, lineIn(starts, place.from), fence);
+  };
+  return { fences, partOf };
+}
+
+function figuresIn(root: SourceElement, partOf: Post['partOf']): Figure[] {
+  const diagrams = diagramsIn(root);
+  const partsOf = (elements: readonly SourceElement[]): Part[] => elements.flatMap((each) => partOf(each) ?? []);
+  return partsOf(diagrams).map((part) => {
+    const { element } = part;
+    const id = idOfDiagram(element);
+    // A stand-in is found twice: as itself, and as the element inside it.
+    const referrers = (referrersTo(element, id) as SourceElement[]).filter(
+      (other) => !other.hasAttribute('data-ds') && !diagrams.includes(other) && !meansAnother(other, element),
+    );
+    return {
+      ...part,
+      id,
+      children: partsOf(timedChildrenOf(element) as SourceElement[]),
+      steps: partsOf(referrers.filter((other) => other.hasAttribute('data-ds-for'))),
+      controls: partsOf(referrers.filter((other) => !other.hasAttribute('data-ds-for'))),
+    };
+  });
+}
+
+function htmlOf(text: string, format: Format, source: string): string {
+  if (format === 'description') return readFence('ds', text)!.nodes.map(toHtml).join('\n');
+  return format === 'html' ? text : renderMarkdown(source, 'commonmark').html;
+}
+
+function read(text: string): Post {
+  const format = formatOf(text);
+  const { source } = asFile({ text, format });
+  const markup = format === 'html' ? { html: text, fences: [], faults: [] } : readMarkdown(source, 'commonmark');
+  const { root, isCut } = treeOf(markup.html);
+  const { fences, partOf } = locate(text, format, markup, root);
+  const figures = figuresIn(root, partOf);
+  const isIncomplete =
+    isCut ||
+    figures.some(({ element }) => !element.isClosed) ||
+    // A tag that lacks its `>` takes the next tag for an attribute.
+    root.querySelectorAll('*').some(({ attributes }) => attributes.some(({ name }) => name.includes('<'))) ||
+    markup.faults.some(({ ids }) => ids?.includes('fence.unclosed-tag'));
+  const post = { text, format, isIncomplete, figures, fences, root, partOf };
+  return { ...post, html: htmlOf(text, format, source), remarks: remarksOn(post) };
+}
+
+const unread = (text: string, why: string): Post => ({ ...read(''), text, isIncomplete: true, remarks: [{ line: 1, text: why }] });
+
+/** Never throws. */
+export function readPost(text: string): Post {
+  if (text.length > maxPostLength) {
+    const [length, most] = [text.length, maxPostLength].map((count) => count.toLocaleString('en'));
+    return unread(text, `This text has ${length} characters, but the editor reads at most ${most}. Keep only the figures that you want to change`);
+  }
+  try {
+    return read(text);
+  } catch (error) {
+    // Thousands of nested tags overflow the stack.
+    return unread(text, `This text cannot be read (${String(error)}). Check it for tags that are never closed`);
+  }
+}
+
+/** The index of the figure whose tag, step or control is at an offset, or -1. */
+export const figureAt = ({ figures }: Post, offset: number): number =>
+  figures.findIndex((figure) => [figure, ...figure.steps, ...figure.controls].some(({ from, to }) => from <= offset && offset <= to));
