@@ -1,12 +1,14 @@
 /** The editor's page, `demo/editor.html`. */
 import '../editor.css';
 import '../shell/layout.css';
+import '../share/share.css';
 import { byId, setText } from '../../authoring/preview/dom.ts';
 import { codeExtensions } from '../code/extensions.ts';
 import { Drafts } from '../drafts/drafts.ts';
 import { showOpenDialog } from '../drafts/open-dialog.ts';
 import { Preview } from '../preview/preview.ts';
 import { Session } from '../session.ts';
+import { share } from '../share/session.ts';
 import { connectTabs } from '../shell/tabs.ts';
 import { connectFigureList, connectHistory } from '../shell/toolbar.ts';
 import { fitAboveKeyboard } from '../shell/viewport.ts';
@@ -31,6 +33,7 @@ connectHistory(session);
 connectFigureList(session);
 fitAboveKeyboard(visualViewport!);
 byId('open').addEventListener('click', () => showOpenDialog(byId('open-dialog'), drafts));
+byId('share').addEventListener('click', () => share(session));
 byId('status').addEventListener('click', () => showTab('Problems'));
 
 const root = document.documentElement;

@@ -102,6 +102,9 @@ export function noteLine({ fromMs, untilMs, text, look, when }: Caption): string
 export const sliderLine = ({ label, target, name, values, labels }: Question): string =>
   `<ds-slider${attributesText({ target, name, values: values || undefined, labels })}>${escapeText(label)}</ds-slider>`;
 
+export const settingText = (value: string | number, { kind }: SettingSpec): string =>
+  typeof value === 'string' ? value : kind === 'duration' ? duration(value) : decimal(value);
+
 /** The attributes for the values that differ from a scenario's `defaults`, or else from the setting's own. */
 export const settingAttributes = (
   specs: readonly (readonly [string, SettingSpec])[],
@@ -113,6 +116,5 @@ export const settingAttributes = (
     const usual = coerceSetting(defaults[name], spec)?.value ?? fallbackOf(spec);
     if (value === undefined || value === false || String(value) === String(usual)) return [];
     if (value === true) return attributeOf(name, spec);
-    const text = typeof value === 'string' ? value : spec.kind === 'duration' ? duration(value) : decimal(value);
-    return `${attributeOf(name, spec)}=${quoted(text)}`;
+    return `${attributeOf(name, spec)}=${quoted(settingText(value, spec))}`;
   });

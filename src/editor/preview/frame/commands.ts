@@ -1,4 +1,5 @@
 /** Everything that `Preview.call()` can run in the frame. Arguments and results must survive structured cloning. */
+import { setPlaying, toImage } from '../../share/frame.ts';
 import { reset, setTheme, show } from './page.ts';
 import { reveal, seek, state } from './playback.ts';
 
@@ -8,6 +9,8 @@ export const commands = {
   setTheme,
   seek,
   reveal,
+  setPlaying,
+  toImage,
   state,
 };
 

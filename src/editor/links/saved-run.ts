@@ -1,0 +1,80 @@
+/** Writes the run of a permalink into a tag. It simulates nothing, because a link may ask for a week of traffic. */
+import { reasonOf } from '../../cli/machine.ts';
+import { prepare } from '../../cli/source/diagram.ts';
+import type { AnyConcept, Prepared } from '../../cli/source/diagram.ts';
+import { findFigures } from '../../cli/source/figures.ts';
+import { attributeOf } from '../../models/kernel/settings.ts';
+import type { SettingValues } from '../../story/concept.ts';
+import { recipeOf, scenarioOf } from '../../story/markup/script.ts';
+import { commandsLine, duration, settingText } from '../../story/markup/write-markup.ts';
+import type { Recipe } from '../../story/run/run.ts';
+import { readSnapshot, recipeInAddress } from '../../story/run/snapshot.ts';
+import { storyEnd } from '../../story/times.ts';
+import { markupOf } from './written-tag.ts';
+import type { WrittenTag } from './written-tag.ts';
+
+/** A story may be a draft that does not parse. */
+function read(written: WrittenTag, concept: AnyConcept): Prepared {
+  const [figure] = findFigures(markupOf(written)).figures;
+  return figure ? prepare(figure, concept) : read({ ...written, lines: [] }, concept);
+}
+
+/** Sets the attributes that differ. Returns false if the scenario still overrides one, as it does a boolean. */
+function writeSettings(written: WrittenTag, concept: AnyConcept, values: SettingValues): boolean {
+  const differing = () => {
+    const { settings } = read(written, concept);
+    return [...settings.specs].filter(
+      ([name, { change }]) =>
+        (change !== 'view' || /^(?:picture|names)$/.test(name)) && String(settings.get(name)) !== String(values[name]),
+    );
+  };
+  written.attributes.set('scenario', String(values['scenario']));
+  for (const [name, spec] of differing()) {
+    const value = values[name]!;
+    if (value === false) written.attributes.delete(attributeOf(name, spec));
+    else written.attributes.set(attributeOf(name, spec), value === true ? '' : settingText(value, spec));
+  }
+  return differing().length === 0;
+}
+
+/** The saved actions that the markup lacks, and whether the run has all that the markup has. */
+function compare(saved: Recipe['actions'], { actions, waits }: Recipe) {
+  const left = [...actions];
+  const missing = saved.filter(({ action, timeMs, by }) => {
+    // A wait moves the actions after it.
+    const isMovable = waits && by === 'scenario';
+    const at = left.findIndex(
+      (each) => each.action === action && (isMovable || Math.abs(each.timeMs - timeMs) < 0.001),
+    );
+    if (at >= 0) left.splice(at, 1);
+    return at < 0;
+  });
+  return { missing, isContained: left.every(({ when }) => when) };
+}
+
+/** Adds the run's moment, and the settings and actions that the tag does not have yet. */
+export async function addSavedRun(written: WrittenTag, concept: AnyConcept, code: string): Promise<void> {
+  const { settings } = read(written, concept);
+  let saved;
+  try {
+    saved = readSnapshot(recipeInAddress(`ds-figure=${code}`, 'figure'), written.tag, settings.specs, settings.values);
+  } catch (error) {
+    written.remarks.push(`The saved run in the link was left out: ${reasonOf(error)}`);
+    return;
+  }
+  const { actions, seed } = saved.recipe;
+  const values = { ...saved.recipe.settings, seed };
+  const compared = (lines = written.lines) => compare(actions, recipeOf(read({ ...written, lines }, concept)));
+  written.attributes.set('time', duration(saved.timeMs));
+  // Markup cannot take an action away from a scenario.
+  const isWritten =
+    (writeSettings(written, concept, values) && compared([]).isContained) ||
+    writeSettings(written, concept, { ...values, ...(await concept.spellOut?.(values)), scenario: 'none' });
+  const { missing, isContained } = compared();
+  written.lines.push(...missing.map((action) => commandsLine([action])));
+  const result = read(written, concept);
+  if (saved.timeMs > storyEnd(result.settings.values, scenarioOf(result)))
+    written.attributes.set('until', duration(saved.timeMs));
+  if (!isWritten || !isContained || saved.damaged || saved.revision !== (concept.model.revision ?? 1))
+    written.remarks.push('This may play differently from the run that was saved in the link.');
+}

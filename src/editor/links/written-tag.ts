@@ -1,0 +1,21 @@
+/** A diagram's tag, while it is put together from a URL. */
+import { escapeText, quoted } from '../../story/markup/write-markup.ts';
+
+export interface WrittenTag {
+  readonly tag: string;
+  readonly attributes: Map<string, string>;
+  /** Its content, as markup. */
+  readonly lines: string[];
+  /** What could not be carried over. Each becomes a comment. */
+  readonly remarks: string[];
+}
+
+export function markupOf({ tag, attributes, lines, remarks }: WrittenTag): string {
+  const written = [...attributes].map(([name, value]) => (value === '' ? name : `${name}=${quoted(value)}`));
+  return [
+    ...remarks.map((remark) => `<!-- ${escapeText(remark)} -->`),
+    `<${[tag, ...written].join(' ')}>`,
+    ...lines.map((line) => `  ${line}`),
+    `</${tag}>\n`,
+  ].join('\n');
+}

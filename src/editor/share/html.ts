@@ -1,0 +1,21 @@
+import { frontMatter } from '../../cli/source/markdown.ts';
+import type { Post } from '../post/post.ts';
+import type { Form, Shared } from './form.ts';
+import { scriptsFor } from './scripts.ts';
+
+/** Anything before a doctype would put the page in quirks mode. */
+const documentStart = /^\s*(?:<!--(?:(?!-->)[^])*-->\s*)*<!doctype[^>]*>(?:\s*<html\b[^>]*>)?(?:\s*<head\b[^>]*>)?/i;
+
+/** Adds what an empty page needs to a post's HTML, and changes nothing in it. */
+export function withScripts(html: string, post: Post, page: string): Shared {
+  if (html === '') throw new Error(`${post.remarks[0]?.text ?? 'There is no text to share'}.`);
+  const { tags, notes } = scriptsFor(post, page);
+  if (/\P{ASCII}/u.test(html) && !post.root.querySelector('meta[charset]')) tags.unshift('<meta charset="utf-8">');
+  if (post.format === 'markdown' && frontMatter.test(post.text)) notes.push('The front matter is left out.');
+  if (tags.length === 0) return { text: html, notes };
+  const [start] = documentStart.exec(html) ?? [];
+  const added = tags.join('\n');
+  return { text: start ? `${start}\n${added}${html.slice(start.length)}` : `${added}\n\n${html}`, notes };
+}
+
+export const asHtml: Form = (post, page) => withScripts(post.html, post, page);

@@ -1,0 +1,32 @@
+/** Connects the Share menu to the editor. */
+import { currentReport } from '../check/status.ts';
+import type { Session } from '../session.ts';
+import type { ImageType } from './choices.ts';
+import { openShareMenu } from './menu.ts';
+import { checkWarnings } from './warnings.ts';
+
+export function share(session: Session): void {
+  const { post, preview, selected, figure } = session;
+  // The moment must not pass while the author chooses. A figure that does not run has nothing to pause.
+  const wasPlaying = preview.call('setPlaying', selected, false).catch(() => false);
+
+  async function image(type: ImageType): Promise<File> {
+    // The preview may still show an earlier text.
+    if (!figure || post.isIncomplete || currentReport(session)?.figures[selected]?.runs === false)
+      throw new Error('There is no figure to draw. Correct the text first.');
+    const blob = await preview.call('toImage', selected, type);
+    const name = (figure.attributes.get('label') || figure.id)
+      .toLowerCase()
+      .match(/[\p{L}\d]+/gu)
+      ?.join('-');
+    return new File([blob], `${name?.slice(0, 40) ?? figure.tag}.${type}`, { type: blob.type });
+  }
+
+  const menu = openShareMenu({ post, image, warnings: () => checkWarnings(currentReport(session)) });
+  // The Back button can open another text.
+  const stop = session.subscribe(() => (session.post === post ? menu.update() : menu.dialog.close()));
+  menu.dialog.addEventListener('close', async () => {
+    stop();
+    if ((await wasPlaying) && session.post === post) await preview.call('setPlaying', selected, true);
+  });
+}
