@@ -81,7 +81,7 @@ async function checkDescription(prepared: Prepared): Promise<Remark[]> {
 }
 
 /** Whether no part of a system could be read, so that there is nothing of the author's to run or draw. */
-async function isUnreadable({ figure, concept, settings }: Prepared): Promise<boolean> {
+export async function isUnreadable({ figure, concept, settings }: Prepared): Promise<boolean> {
   if (concept.scripted) return concept.scripted.isEmpty(settings.values);
   if (figure.slug !== 'system') return false;
   // An empty `flow` falls back to the default system.

@@ -11,9 +11,24 @@ export const editorEntries = () => readdirSync(join(root, entries)).map((file) =
 /** The entry that an output file belongs to. */
 export const editorEntryOf = (path) => /^demo\/editor\/([\w-]+)\./.exec(path)?.[1];
 
+/** The site's protocols are bundled only for workers, which have no custom elements to define. */
+const protocolsWithoutElements = {
+  name: 'protocols-without-elements',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^(\.\.|\/cdn)\/protocol\.js$/ }, ({ resolveDir }) =>
+      basename(resolveDir) === 'protocols' ? { path: join(root, 'src/editor/check/definitions.ts') } : undefined,
+    ),
+};
+
 /** Each entry runs in its own page or worker. Sharing chunks between them would only add requests. */
 export const bundleEditor = (name, options) =>
   bundle(
     { [`demo/editor/${name}.js`]: `import './${entries}/${name}.ts';` },
-    { splitting: true, chunkNames: `demo/editor/${name}.[hash]`, ignoreAnnotations: false, ...options },
+    {
+      splitting: true,
+      chunkNames: `demo/editor/${name}.[hash]`,
+      ignoreAnnotations: false,
+      plugins: [protocolsWithoutElements],
+      ...options,
+    },
   );

@@ -7,7 +7,9 @@ export type WorkerMessage = 'ready' | Report;
 
 export type CheckWorker = Pick<Worker, 'addEventListener' | 'terminate'> & { postMessage(text: string): void };
 
-const startWorker = (): CheckWorker => new Worker('editor/check-worker.js', { type: 'module' });
+/** @param name - With `vocabulary`, it only describes the figures, in more detail. */
+export const startWorker = (name: 'check' | 'vocabulary' = 'check'): CheckWorker =>
+  new Worker('editor/check-worker.js', { type: 'module', name });
 
 /** A new worker takes about this long to warm up, so an outdated check gets as long to end by itself. */
 const usualPatienceMs = 500;
@@ -60,12 +62,19 @@ export class Checker {
   }
 
   #send(): void {
-    const job = (this.#job = { isOutdated: false as boolean, isLong: false as boolean });
+    this.#job = { isOutdated: false, isLong: false };
+    // Reading may have to download a model first, which a new worker would only repeat.
+    this.#allow(4 * this.#patienceMs);
+    this.#worker!.postMessage(this.#text);
+  }
+
+  #allow(ms: number): void {
+    const job = this.#job!;
+    clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
       job.isLong = true;
       if (job.isOutdated) this.check(this.#text);
-    }, this.#patienceMs);
-    this.#worker!.postMessage(this.#text);
+    }, ms);
   }
 
   #endJob(): void {
@@ -83,6 +92,7 @@ export class Checker {
     // A worker remembers a module that failed to load, so only a new one can try again.
     if (message.state === 'failed') this.stop();
     else if (message.state === 'done') this.#endJob();
+    else this.#allow(this.#patienceMs);
     if (isOutdated) this.check(this.#text);
     else this.#onReport(message);
   }

@@ -19,7 +19,23 @@ export interface LineMoment {
 export interface SettingReport {
   readonly name: string;
   readonly isBoolean: boolean;
+  /** The `set` action can change it. */
+  readonly isLive: boolean;
   readonly words: readonly string[];
+}
+
+/** The other names that a figure's markup can use. */
+export interface Vocabulary {
+  /** The named conditions for `when`. */
+  readonly conditions: readonly string[];
+  /** What `hide` accepts besides nodes. */
+  readonly layers: readonly string[];
+  /** The element's own attributes. */
+  readonly settings: readonly SettingReport[];
+  /** The parts and links of a system. */
+  readonly parts: readonly { readonly name: string; readonly settings: readonly SettingReport[] }[];
+  /** By action, the nodes and parts that it applies to. */
+  readonly targets: ReadonlyMap<string, readonly string[]>;
 }
 
 export interface FigureReport {
@@ -34,14 +50,8 @@ export interface FigureReport {
   /** `entry` is the name in the manifest, such as `lag.<replica>` for `lag.r1`. */
   readonly readouts: readonly { readonly name: string; readonly entry: string; readonly unit: Unit }[];
   readonly moments: readonly LineMoment[];
-  /** The named conditions for `when`. */
-  readonly conditions: readonly string[];
-  /** What `hide` accepts besides nodes. */
-  readonly layers: readonly string[];
-  /** The element's own attributes. */
-  readonly settings: readonly SettingReport[];
-  /** The parts and links of a system. */
-  readonly parts: readonly { readonly name: string; readonly settings: readonly SettingReport[] }[];
+  /** Only if it was asked for, and the figure has a story. */
+  readonly vocabulary?: Vocabulary;
 }
 
 export interface Report {

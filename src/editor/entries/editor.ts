@@ -2,10 +2,13 @@
 import '../editor.css';
 import '../shell/layout.css';
 import '../share/share.css';
+import '../code/code.css';
+import '../panels/problems.css';
 import { byId, setText } from '../../authoring/preview/dom.ts';
 import { codeExtensions } from '../code/extensions.ts';
 import { Drafts } from '../drafts/drafts.ts';
 import { showOpenDialog } from '../drafts/open-dialog.ts';
+import { connectStatus, problemsPanel } from '../panels/problems.ts';
 import { Preview } from '../preview/preview.ts';
 import { Session } from '../session.ts';
 import { share } from '../share/session.ts';
@@ -26,7 +29,7 @@ const showTab = connectTabs(session, {
 
   // Record, Seeds, Colours, Review
 
-  // Problems
+  Problems: problemsPanel,
 });
 
 connectHistory(session);
@@ -34,6 +37,7 @@ connectFigureList(session);
 fitAboveKeyboard(visualViewport!);
 byId('open').addEventListener('click', () => showOpenDialog(byId('open-dialog'), drafts));
 byId('share').addEventListener('click', () => share(session));
+connectStatus(byId('status'), session);
 byId('status').addEventListener('click', () => showTab('Problems'));
 
 const root = document.documentElement;

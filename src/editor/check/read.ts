@@ -1,0 +1,104 @@
+/** Runs the command line's `check` on the editor's text. Needs no DOM, and reads nothing but that text. */
+import { checkPage } from '../../cli/check.ts';
+import type { Machine } from '../../cli/machine.ts';
+import type { Remark } from '../../cli/source/diagnostics.ts';
+import { oneLine, readPage } from '../../cli/source/page.ts';
+import type { Page } from '../../cli/source/page.ts';
+import { asFile } from '../post/file.ts';
+import { readPost } from '../post/post.ts';
+import { describe, vocabularyOf } from './describe.ts';
+import type { LineOf } from './describe.ts';
+import type { Problem, Report } from './report.ts';
+import { forEditor, noFiles } from './wording.ts';
+
+function unavailable(): never {
+  throw new Error(noFiles);
+}
+
+const machineWith = (source: string): Machine => ({
+  read: async () => new TextEncoder().encode(source),
+  // Every other file is found through this.
+  beside: unavailable,
+  write: unavailable,
+  writeAll: unavailable,
+  rasterize: unavailable,
+  rasterizeFrames: unavailable,
+  host: unavailable,
+  print() {},
+  complain() {},
+  progress() {},
+});
+
+/** A file that the editor cannot read may well exist beside the post. */
+function withFilesUntried(page: Page): Page {
+  const untried = page.faults.filter(({ text }) => text.endsWith(noFiles));
+  const faults = page.faults.filter((fault) => !untried.includes(fault));
+  return { ...page, faults, remote: [...page.remote, ...untried] };
+}
+
+/** `figures` is in the order of `Post.figures`. Unlike `page.figures`, it includes those that are not closed. */
+export async function pageOf(text: string) {
+  const post = readPost(text);
+  const { path, source, lineOffset } = asFile(post);
+  const machine = machineWith(source);
+  const page = withFilesUntried(await readPage(path, machine));
+  const lines = text.split('\n').length;
+  const lineOf: LineOf = (line) => Math.max(1, Math.min(lines, line - lineOffset));
+  const lineAt = (offset: number): number => text.slice(0, offset).split('\n').length;
+  const unmatched = new Set(page.figures);
+  const figures = post.figures.map(({ tag, from, to }) => {
+    const [line, lastLine] = [lineAt(from), lineAt(to)];
+    const found = [...unmatched].find((each) => each.element.localName === tag && lineOf(each.line) <= lastLine);
+    if (found) unmatched.delete(found);
+    return { tag, line, id: found?.id ?? '', diagram: found && page.diagrams.get(found) };
+  });
+  return { page, machine, lineOf, figures };
+}
+
+type Read = Awaited<ReturnType<typeof pageOf>>;
+
+const notRunning = { runs: false, nodes: [], actions: [], readouts: [], moments: [] };
+
+function problemsOf(remarks: readonly Remark[], { lineOf }: Read): Problem[] {
+  const all = remarks.map(({ line, text }) => ({ line: lineOf(line), text: forEditor(oneLine(text)) }));
+  return [...new Map(all.map((each) => [`${each.line} ${each.text}`, each])).values()].sort((a, b) => a.line - b.line);
+}
+
+async function firstReport(text: string, read: Read): Promise<Report> {
+  const figures = await Promise.all(
+    read.figures.map(async ({ diagram, ...figure }) => ({
+      ...figure,
+      ...(diagram ? await describe(diagram, read.lineOf) : notRunning),
+    })),
+  );
+  const faults = [read.page, ...read.page.prepared].flatMap((each) => each.faults).filter(({ isNote }) => !isNote);
+  return { text, state: 'checking', problems: problemsOf(faults, read), notes: [], isPartial: false, figures };
+}
+
+/** @param onFigures - Gets a first report before the slow part of the check. */
+export async function reportOn(text: string, onFigures?: (report: Report) => void): Promise<Report> {
+  const read = await pageOf(text);
+  const first = await firstReport(text, read);
+  onFigures?.(first);
+  const { problems, notes } = await checkPage(read.page, read.machine);
+  return {
+    ...first,
+    state: 'done',
+    problems: problemsOf(problems, read),
+    notes: problemsOf(notes, read),
+    isPartial: notes.some(({ isUntried }) => isUntried),
+  };
+}
+
+/** Describes the figures for completion, without checking them. */
+export async function vocabularyIn(text: string): Promise<Report> {
+  const read = await pageOf(text);
+  const first = await firstReport(text, read);
+  const figures = await Promise.all(
+    read.figures.map(async ({ diagram }, at) => ({
+      ...first.figures[at]!,
+      ...(diagram && { vocabulary: await vocabularyOf(diagram) }),
+    })),
+  );
+  return { ...first, state: 'done', isPartial: true, figures };
+}

@@ -1,0 +1,12 @@
+export const noFiles = 'the editor does not load files';
+
+/** The check's advice for the command line, and what applies in the editor. */
+const rewordings: readonly (readonly [RegExp, string])[] = [
+  [/To run its code, add --import .*/, 'The editor runs no scripts, so check it with the command-line tool'],
+  [/only paths relative to the page can be read$/, noFiles],
+  [/To edit the story, run: ds-elements new \S+$/, 'To edit the story, choose Edit this figure in the gallery.'],
+  [/unless ds-elements poster or build labels/, 'unless the command-line tool labels'],
+];
+
+export const forEditor = (text: string): string =>
+  rewordings.reduce((result, [advice, own]) => result.replace(advice, own), text);

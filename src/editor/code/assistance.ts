@@ -1,0 +1,134 @@
+/** Completion and explanations, as CodeMirror extensions. */
+import {
+  acceptCompletion,
+  autocompletion,
+  moveCompletionSelection,
+  pickedCompletion,
+  selectedCompletion,
+  startCompletion,
+} from '@codemirror/autocomplete';
+import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+import { StateEffect, StateField } from '@codemirror/state';
+import type { EditorState, Extension } from '@codemirror/state';
+import { closeHoverTooltips, EditorView, hasHoverTooltips, hoverTooltip, keymap, showTooltip } from '@codemirror/view';
+import type { Command, Tooltip } from '@codemirror/view';
+import { reasonOf } from '../../cli/machine.ts';
+import { maxPostLength } from '../post/file.ts';
+import { loadSources } from './sources.ts';
+import type { Word } from './words.ts';
+
+/** The first picture needs neither the manifest nor the catalogue. */
+const load = () => Promise.all([import('./offer.ts'), loadSources()]);
+
+const textOf = ({ doc }: EditorState): string => (doc.length > maxPostLength ? '' : doc.toString());
+
+/** Renders code spans, and the text of links. It may quote the author's names, so it never parses HTML. */
+function rendered(markdown: string): HTMLElement {
+  const box = Object.assign(document.createElement('div'), { className: 'cm-explanation' });
+  const pieces = markdown.replace(/\[([^\]]+)\]\([^)]+\)/g, '$1').split('`');
+  box.append(
+    ...pieces.map((textContent, at) =>
+      at % 2 ? Object.assign(document.createElement('code'), { textContent }) : textContent,
+    ),
+  );
+  return box;
+}
+
+const tooltipOf = (pos: number, end: number, markdown: string): Tooltip => ({
+  pos,
+  end,
+  create: () => ({ dom: rendered(markdown) }),
+});
+
+const setExplanation = StateEffect.define<Tooltip | null>();
+
+/** The explanation that a key asked for. */
+const explanation = StateField.define<Tooltip | null>({
+  create: () => null,
+  update(shown, { effects, docChanged, selection }) {
+    for (const effect of effects) if (effect.is(setExplanation)) return effect.value;
+    return docChanged || selection ? null : shown;
+  },
+  provide: (field) => showTooltip.from(field),
+});
+
+function say(view: EditorView, markdown: string): void {
+  const { head } = view.state.selection.main;
+  view.dispatch({
+    effects: [
+      setExplanation.of(tooltipOf(head, head, markdown)),
+      EditorView.announce.of(rendered(markdown).textContent),
+    ],
+  });
+}
+
+async function complete({ state, pos, explicit, view }: CompletionContext): Promise<CompletionResult | null> {
+  // After a finished value or a new line, a list would only be in the way of the arrow keys.
+  if (!explicit && /(?:[^=]["']|\n *)$/.test(state.sliceDoc(Math.max(0, pos - 40), pos))) return null;
+  const loaded = await load().catch((error) => void (explicit && view && say(view, reasonOf(error))));
+  if (!loaded) return null;
+  const [{ offerAt, insertion }, sources] = loaded;
+  const { typed, words } = await offerAt(textOf(state), pos, sources);
+  const optionOf = (word: Word, at: number): Completion => ({
+    label: word.label,
+    detail: word.detail,
+    sortText: String(at).padStart(5, '0'),
+    ...(word.info && { info: () => rendered(word.info!) }),
+    apply(editor, option, from, to) {
+      const { cursor, ...changes } = insertion(textOf(editor.state), from, to, word);
+      editor.dispatch({
+        changes,
+        selection: { anchor: cursor },
+        annotations: pickedCompletion.of(option),
+        userEvent: 'input.complete',
+        scrollIntoView: true,
+      });
+      if (changes.insert.includes('=')) startCompletion(editor);
+    },
+  });
+  return words.length > 0 ? { from: pos - typed.length, options: words.map(optionOf), validFor: /^[\w.-]+$/ } : null;
+}
+
+async function lookUp(state: EditorState, pos: number) {
+  const [{ explanationAt }, sources] = await load();
+  const found = await explanationAt(textOf(state), pos, sources);
+  return found && { ...found, markdown: `\`${found.label}\`: ${found.info}` };
+}
+
+const explainAtCursor: Command = (view) => {
+  const { state } = view;
+  const { head } = state.selection.main;
+  void lookUp(state, head)
+    .then((found) => found?.markdown ?? 'Put the cursor on a tag, attribute or value to have it explained.', reasonOf)
+    .then((markdown) => view.state.doc === state.doc && view.state.selection.main.head === head && say(view, markdown));
+  return true;
+};
+
+const dismiss: Command = (view) => {
+  if (!view.state.field(explanation) && !hasHoverTooltips(view.state)) return false;
+  view.dispatch({ effects: [setExplanation.of(null), closeHoverTooltips] });
+  return true;
+};
+
+/** Without a list, Tab moves the focus as usual. */
+const acceptFirst: Command = (view) =>
+  (selectedCompletion(view.state) !== null || moveCompletionSelection(true)(view)) && acceptCompletion(view);
+
+export const assistance = (): Extension => [
+  // Nothing is selected at first, so Enter still starts a new line.
+  autocompletion({ override: [complete], selectOnOpen: false, icons: false, interactionDelay: 0 }),
+  explanation,
+  EditorView.focusChangeEffect.of((_, hasFocus) => (hasFocus ? null : setExplanation.of(null))),
+  hoverTooltip(
+    async ({ state }, pos) => {
+      const found = await lookUp(state, pos).catch(() => undefined);
+      return found ? tooltipOf(found.from, found.to, found.markdown) : null;
+    },
+    { hideOnChange: true },
+  ),
+  keymap.of([
+    { key: 'Tab', run: acceptFirst },
+    { key: 'F1', run: explainAtCursor },
+    { key: 'Escape', run: dismiss },
+  ]),
+];

@@ -1,0 +1,27 @@
+import { forEachDiagnostic } from '@codemirror/lint';
+import type { Diagnostic } from '@codemirror/lint';
+import type { Text } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import type { Command } from '@codemirror/view';
+import type { Problem, Report } from '../check/report.ts';
+
+/** The check knows only lines, so each mark covers the text of a whole line. */
+export function marksOf({ state, problems, notes }: Report, doc: Text): Diagnostic[] {
+  const mark = ({ line, text: message }: Problem, severity: Diagnostic['severity']): Diagnostic => {
+    const { from, to, text } = doc.line(line);
+    return { from: from + Math.max(0, text.search(/\S/)), to, severity, message };
+  };
+  if (state === 'failed') return [];
+  return [...problems.map((each) => mark(each, 'error')), ...notes.map((each) => mark(each, 'info'))];
+}
+
+/** Adds the messages of the selected line, for screen readers, to a command that goes to a problem. */
+export const announcing =
+  (command: Command): Command =>
+  (view) => {
+    command(view);
+    forEachDiagnostic(view.state, ({ message }, from) => {
+      if (from === view.state.selection.main.from) view.dispatch({ effects: EditorView.announce.of(message) });
+    });
+    return true;
+  };

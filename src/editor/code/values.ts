@@ -1,0 +1,185 @@
+/** What can be written inside an attribute's value. */
+import { cargoNames, machineNames } from '../../scene/bodies/names.ts';
+import { entries } from '../../story/catalogue/entries.ts';
+import { parseCommands } from '../../story/markup/commands.ts';
+import type { AttributeInfo } from '../manifest.ts';
+import type { Written } from './cursor.ts';
+import {
+  actions,
+  argumentsOf,
+  choices,
+  followedBy,
+  infoOn,
+  nodes,
+  parts,
+  plain,
+  readouts,
+  settings,
+  settingsOf,
+  targets,
+} from './words.ts';
+import type { Offer, Subject, Word } from './words.ts';
+
+export interface Value extends Subject {
+  readonly owner: Written;
+  /** Without `data-ds-`. */
+  readonly attribute: string;
+  readonly info: AttributeInfo | undefined;
+  readonly typed: string;
+}
+
+const commonCommands: readonly Word[] = [
+  { label: 'set', info: 'Changes a setting during the run, as in `set latency=50ms`.' },
+  { label: 'look', info: 'Shows a close-up of these nodes, as in `look n1,n2`.' },
+  { label: 'pause', info: 'Pauses playback.' },
+];
+const pace: Word = { label: 'pace', info: 'Plays this many simulated milliseconds per second, as in `pace 20`.' };
+const buttonCommands: readonly Word[] = [
+  { label: 'play', info: 'Starts playback.' },
+  { label: 'reset', info: 'Starts the run again.' },
+  { label: 'seek', info: 'Goes to a time, as in `seek 2s`.' },
+  { label: 'step', info: 'Steps by a number of events, as in `step 3`.' },
+];
+
+const lastOf = (typed: string, separator: RegExp): string => typed.split(separator).at(-1)!.trimStart();
+const item = ({ typed }: Value, words: readonly Word[]): Offer => ({ typed: lastOf(typed, /[\s,;|=]/), words });
+const whole = ({ typed }: Value, words: readonly Word[]): Offer => ({ typed, words });
+
+export const fieldOf = ({ attributes }: Written, name: string): string | undefined =>
+  attributes.get(`data-ds-${name}`) ?? attributes.get(name);
+
+export function firstCommand(text = '') {
+  const parsed = parseCommands(text);
+  return parsed.ok ? parsed.commands[0] : undefined;
+}
+
+const namesNodes = /^(?:node|from|to|groups|upstream)$/;
+
+function command(value: Value): Offer {
+  const current = lastOf(value.typed, /;/);
+  const typed = lastOf(current, /\s/);
+  if (typed === current) {
+    const isButton = value.attribute === 'command';
+    const hyphens = isButton && (current === value.typed || current.startsWith('-')) ? '--' : '';
+    const words = [...actions(value), ...commonCommands, ...(isButton ? buttonCommands : [pace])];
+    return { typed, words: words.map((word) => ({ ...word, label: hyphens + word.label })) };
+  }
+  const {
+    action = '',
+    target = fieldOf(value.owner, 'target'),
+    args = {},
+  } = firstCommand(current.slice(0, current.length - typed.length)) ?? {};
+  if (action === 'look') return item(value, nodes(value));
+  // `data-ds-after` and `solution` use `set` for a slider, which can restart the run.
+  const changeable = settingsOf(value, target).filter(({ isLive }) => isLive || /after|solution/.test(value.attribute));
+  const [, argument] = /^([\w-]+)=/.exec(typed) ?? [];
+  if (argument && action === 'set')
+    return item(value, argument === 'name' ? settings(value, changeable) : choices(changeable, argument));
+  if (argument) return item(value, namesNodes.test(argument) ? nodes(value) : []);
+  const named = action === 'set' ? settings(value, changeable) : argumentsOf(value, action);
+  const fitting = target === undefined ? targets(value, action) : [];
+  return {
+    typed,
+    words: [
+      ...fitting.map((word) => ({ ...word, label: word.label.replace(' > ', '>').replace(/.*\s.*/, "'$&'") })),
+      ...followedBy(
+        '=|',
+        named.filter(({ label }) => !(label in args)),
+      ),
+    ],
+  };
+}
+
+function condition(value: Value): Offer {
+  const typed = lastOf(value.typed, /;| or |\|\|/);
+  // An answer's `data-ds-when` only compares readouts.
+  const isWait = value.attribute === 'when' && value.owner.tag.startsWith('ds-');
+  const own = isWait ? settingsOf(value) : [];
+  const [, name] = /^([^\s=!]+)\s*!?=[^:]*$/.exec(typed) ?? [];
+  if (!name) {
+    const named = isWait ? (value.figure?.vocabulary?.conditions ?? []) : [];
+    const conditions = named.map((label) => ({
+      label,
+      detail: 'condition',
+      info: 'A named condition. It needs no comparison.',
+    }));
+    return { typed, words: [...readouts(value), ...conditions, ...followedBy('=|', settings(value, own))] };
+  }
+  const unit = readouts(value).find(({ label }) => label === name)?.detail;
+  if (unit === 'name') return item(value, [...nodes(value), ...plain(['none'])]);
+  return item(value, unit === 'yes-no' ? plain(['true', 'false']) : unit ? [] : choices(own, name));
+}
+
+const pairs = (value: Value, right: readonly Word[], left: readonly Word[]): Offer =>
+  item(value, lastOf(value.typed, /[,;]/).includes('=') ? right : followedBy('=|', left));
+
+const varied = (value: Value) => settingsOf(value, fieldOf(value.owner, 'target'));
+const anyNode = (value: Value): Offer => item(value, nodes(value));
+const anyPart = (value: Value): Offer =>
+  item(
+    value,
+    parts(value).filter(({ detail }) => detail === 'part'),
+  );
+const keywordsOf = ({ element }: Value, name: string) =>
+  element?.attributes.find((each) => each.name === name)?.grammar.words ?? [];
+
+function scenarios(value: Value): Word[] {
+  return keywordsOf(value, 'scenario').map((label) => {
+    const entry = entries.find(({ tag, scenario }) => tag === value.owner.tag && scenario === label);
+    return {
+      label,
+      detail: entry?.title,
+      info: label === 'none' ? 'No built-in story, so that you can write your own.' : entry?.summary,
+    };
+  });
+}
+
+/** The first pattern that matches `tag attribute` applies. */
+const kinds: readonly (readonly [RegExp, (value: Value) => Offer])[] = [
+  [/ (?:do|solution)$|^button command$|^\w+ after$/, command],
+  [/ (?:when|goal)$|^(?:ds-note|\w+) expect$/, condition],
+  [/ readout$/, (value) => ({ typed: lastOf(value.typed, /;/), words: readouts(value) })],
+  [/^ds-value name$/, (value) => whole(value, readouts(value))],
+  [
+    /^ds-chart name$/,
+    (value) =>
+      item(
+        value,
+        readouts(value).filter(({ detail }) => !/name|word/.test(detail!)),
+      ),
+  ],
+  [/^ds-slider name$|^ds-chart vary$/, (value) => whole(value, settings(value, varied(value)))],
+  [
+    / values$/,
+    (value) => item(value, choices(varied(value), fieldOf(value.owner, 'vary') ?? fieldOf(value.owner, 'name'))),
+  ],
+  [/^ds-(?:slider|chart) target$/, (value) => whole(value, parts(value))],
+  [/ target$/, (value) => whole(value, targets(value, firstCommand(fieldOf(value.owner, 'do'))?.action ?? 'crash'))],
+  [/ (?:look|point)$|^ds-sequence nodes$|^ds-at (?:node|from|to|groups|upstream)$/, anyNode],
+  [/^ds-node (?:name|calls|needs|sometimes|standby-for)$|^ds-link (?:from|to)$/, anyPart],
+  [
+    / hide$/,
+    (value) => item(value, [...plain(value.figure?.vocabulary?.layers, 'A layer of the picture.'), ...nodes(value)]),
+  ],
+  [/^(?!ds-chart ).* names$/, (value) => pairs(value, [], nodes(value))],
+  [/ bodies$/, (value) => pairs(value, plain(machineNames), nodes(value))],
+  [/ body$/, (value) => whole(value, plain(machineNames))],
+  [/ cargo$/, (value) => item(value, plain(cargoNames))],
+  [
+    / gesture$/,
+    (value) =>
+      value.typed.includes(' ')
+        ? anyNode(value)
+        : whole(value, plain(value.owner.tag === 'button' ? ['tap', 'swipe', 'message'] : ['drag'])),
+  ],
+  [/ scenario$/, (value) => whole(value, scenarios(value))],
+  [/ picture$/, (value) => whole(value, plain(keywordsOf(value, 'picture')))],
+];
+
+export function offerInValue(value: Value): Offer {
+  const { owner, attribute, info, figure } = value;
+  const [, offer] = kinds.find(([pattern]) => pattern.test(`${owner.tag} ${attribute}`)) ?? [];
+  if (offer) return offer(value);
+  const own = owner.tag === figure?.tag ? settingsOf(value).find(({ name }) => name === attribute) : undefined;
+  return item(value, plain(info?.grammar.words ?? own?.words, info && infoOn(info)));
+}
