@@ -9,6 +9,7 @@ import { definitions } from './definitions.ts';
 async function load(tag: string, url: string): Promise<void> {
   const [{ protocolConcept }] = await Promise.all([
     import('../../elements/protocol/protocol.concept.ts'),
+    // oxlint-disable-next-line local/layers -- These are the site's scripts, which no layer contains.
     url.includes('/cdn/') ? import(`../../protocols/${tag}.js`) : import(`../../../demo/protocols/${tag}.js`),
   ]);
   importedConcepts.set(tag, protocolConcept(tag, definitions.get(tag)) as unknown as AnyConcept);

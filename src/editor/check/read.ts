@@ -44,25 +44,35 @@ export async function pageOf(text: string) {
   const page = withFilesUntried(await readPage(path, machine));
   const lines = text.split('\n').length;
   const lineOf: LineOf = (line) => Math.max(1, Math.min(lines, line - lineOffset));
-  const lineAt = (offset: number): number => text.slice(0, offset).split('\n').length;
-  const unmatched = new Set(page.figures);
-  const figures = post.figures.map(({ tag, from, to }) => {
-    const [line, lastLine] = [lineAt(from), lineAt(to)];
-    const found = [...unmatched].find((each) => each.element.localName === tag && lineOf(each.line) <= lastLine);
-    if (found) unmatched.delete(found);
-    return { tag, line, id: found?.id ?? '', diagram: found && page.diagrams.get(found) };
-  });
-  return { page, machine, lineOf, figures };
+  const running = new Map([...page.diagrams].map(([{ element }, diagram]) => [element.place.start?.from, diagram]));
+  const figures = post.figures.map(({ tag, id, line, element }) => ({
+    tag,
+    id,
+    line,
+    diagram: running.get(element.place.start?.from),
+  }));
+  return { post, page, machine, lineOf, figures };
 }
 
 type Read = Awaited<ReturnType<typeof pageOf>>;
 
 const notRunning = { runs: false, nodes: [], actions: [], readouts: [], moments: [] };
 
-function problemsOf(remarks: readonly Remark[], { lineOf }: Read): Problem[] {
-  const all = remarks.map(({ line, text }) => ({ line: lineOf(line), text: forEditor(oneLine(text)) }));
+/** @param own - The editor's remarks, whose lines are already those of the text. */
+function listed(remarks: readonly Remark[], own: readonly Remark[], { lineOf }: Read): Problem[] {
+  const all = [...own, ...remarks.map((each) => ({ ...each, line: lineOf(each.line) }))].map(({ line, text }) => ({
+    line,
+    text: forEditor(oneLine(text)),
+  }));
   return [...new Map(all.map((each) => [`${each.line} ${each.text}`, each])).values()].sort((a, b) => a.line - b.line);
 }
+
+const problemsOf = (remarks: readonly Remark[], read: Read): Problem[] =>
+  listed(
+    remarks,
+    read.post.remarks.filter(({ isNote }) => !isNote),
+    read,
+  );
 
 async function firstReport(text: string, read: Read): Promise<Report> {
   const figures = await Promise.all(
@@ -85,7 +95,11 @@ export async function reportOn(text: string, onFigures?: (report: Report) => voi
     ...first,
     state: 'done',
     problems: problemsOf(problems, read),
-    notes: problemsOf(notes, read),
+    notes: listed(
+      notes,
+      read.post.remarks.filter(({ isNote }) => isNote),
+      read,
+    ),
     isPartial: notes.some(({ isUntried }) => isUntried),
   };
 }
