@@ -2,7 +2,7 @@
 import { make } from './dom.js';
 import './folds.js';
 import './print.js';
-import './replay-links.js';
+import './step-links.js';
 import { watchSolved } from './solved.js';
 
 const bar = /** @type {HTMLDetailsElement} */ (document.querySelector('.bar'));

@@ -45,8 +45,6 @@ export function openViewer(figure, id) {
   const { scenario } = card.dataset;
   part('viewer-title').textContent = title;
   part('viewer-summary').textContent = summary;
-  const playground = one('#playground', HTMLAnchorElement);
-  playground.href = `playground.html#${new URLSearchParams({ element: tag, ...(scenario && { scenario }) })}`;
   one('#reference', HTMLAnchorElement).href = `docs/${tag}.html`;
   const address = one('#address', HTMLAnchorElement);
   address.href = `${location.pathname}#${figure.id}`;

@@ -1,5 +1,6 @@
 // Plays the run that a button names in `data-example`: beside the question in a quiz, in a dialog anywhere else.
 import { closest, make, one } from '../dom.js';
+import { editLink } from '../edit-link.js';
 
 /** @type {Document | undefined} */
 let runs;
@@ -61,6 +62,7 @@ async function runQuiz(quiz, name) {
   markAnswer(quiz);
   const example = await createExample(name);
   quiz.querySelector('.example')?.remove();
+  example.append(editLink(`runs/${name}`));
   one('output', HTMLOutputElement, quiz).after(example);
   const conclude = () => (one('details', HTMLDetailsElement, quiz).open = true);
   quiz.classList.add('ran');
@@ -87,6 +89,7 @@ async function showInDialog(name) {
     make(
       'div',
       { class: 'buttons' },
+      editLink(`runs/${name}`),
       make('button', { class: 'try replay', type: 'button', onclick: play }, 'Replay'),
       make('button', { class: 'try', type: 'button', autofocus: true, onclick: () => dialog.close() }, 'Close'),
     ),

@@ -98,11 +98,11 @@ describe('the docs renderer', () => {
   });
 
   it('rewrites links to other documents and to the demo', () => {
-    const page = pageOf('# A\n\n[b](second.md#part) [c](../demo/playground.html#element=ds-hash-ring)', {
+    const page = pageOf('# A\n\n[b](second.md#part) [c](../demo/editor.html#example=hash-ring/intro)', {
       second: '# B\n\n## Part\n',
     });
     assert.ok(page.includes('href="second.html#part"'));
-    assert.ok(page.includes('href="../playground.html#element=ds-hash-ring"'));
+    assert.ok(page.includes('href="../editor.html#example=hash-ring/intro"'));
   });
 
   it('resolves links into and out of a subfolder, and to explicit anchors', () => {

@@ -100,10 +100,9 @@ describe('the gallery on a phone', () => {
       one('#form-source').click();
       await until(() => !one<HTMLButtonElement>('#copy-markup').disabled, 'the source');
       assert.match(one('#markup').textContent, /^<ds-[a-z-]+ scenario="none" [^]*<ds-note /);
-      const query = new URLSearchParams(one<HTMLAnchorElement>('#playground').hash.slice(1));
-      assert.deepEqual(
-        [query.get('element'), query.get('scenario') ?? 'intro'],
-        [live.localName, pasted.getAttribute('scenario')],
+      assert.equal(
+        one<HTMLAnchorElement>('#further .edit').hash,
+        `#example=${live.localName.slice(3)}/${pasted.getAttribute('scenario')}`,
       );
 
       one('#close').focus();

@@ -67,9 +67,15 @@ describe("the guide's first screen, with its <ds-overview>,", () => {
     });
   }
 
-  it('puts the title and the shop before the navigation on a phone', async () => {
+  it('starts with one row of navigation on a phone, and says that the figures can be reused', async () => {
     const { one } = await openStill(phone);
-    assert.ok(one('h1').offsetTop < one('.scene').offsetTop && one('.scene').offsetTop < one('.top').offsetTop);
+    assert.equal(one('.top').offsetHeight, 44);
+    const tops = ['.top', 'h1', '.reuse', '.scene'].map((part) => one(part).getBoundingClientRect().top);
+    assert.deepEqual(
+      tops,
+      [...tops].sort((a, b) => a - b),
+    );
+    assert.match(one('.reuse').textContent, /reuse/);
   });
 
   it('turns customers away while the plug is pulled, even if it is paused', async () => {

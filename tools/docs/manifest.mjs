@@ -204,7 +204,7 @@ const publicOnly = {
       const kept = new Set(module.declarations.map(({ name }) => name));
       module.exports = module.exports.filter((entry) => kept.has(entry.declaration?.name));
       for (const declaration of module.declarations) {
-        // The playground knows a diagram by its public base class.
+        // The editor knows a diagram by its public base class.
         if (declaration.superclass?.name === 'BuiltInProtocol')
           declaration.superclass = { name: 'DsDiagram', module: '/src/elements/base/diagram.ts' };
         for (const entry of [...(declaration.attributes ?? []), ...(declaration.members ?? [])]) {

@@ -216,7 +216,7 @@ export function scenariosTable({ tagName, attributes }, scenarios) {
   return table(
     ['Scenario', 'Sets', 'Actions', 'Ends at'],
     [...scenarios].map(([name, { settings, seed, picture, actions, untilMs }]) => [
-      `[${code(name)}](../../demo/playground.html#element=${tagName}&scenario=${name})`,
+      `[${code(name)}](../../demo/editor.html#example=${tagName.slice(3)}/${name})`,
       codeList(
         Object.entries({ ...settings, seed, picture })
           .filter(([, value]) => value !== undefined && value !== false)

@@ -199,7 +199,7 @@ function elementPage(declaration) {
     ...details,
     tagName in guides && `See [the guide](../${guides[tagName]}) for more examples.`,
     diagram &&
-      `This element also has the [common API](elements.md). Try it in the [playground](../../demo/playground.html#element=${tagName}), or see [what the model simplifies](../models.md#${tagName}).`,
+      `This element also has the [common API](elements.md). See its figures in the [gallery](../../demo/elements.html#${tagName}), or [what the model simplifies](../models.md#${tagName}).`,
     diagram && picturesSection(tagName, diagram),
     section(
       'Attributes',

@@ -1,6 +1,7 @@
 /** Renders a Markdown document as an HTML page, rewriting links between documents and making examples live. */
 import { Marked, Parser, TextRenderer } from 'marked';
 import { pieces } from '../../demo/snippets.js';
+import { isWholeFigure } from './whole-figure.mjs';
 
 export const escaped = (text) =>
   text.replace(/[&<>"]/g, (sign) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[sign]);
@@ -123,6 +124,12 @@ function bodyOf(documentName, text) {
     named.set(name, (named.get(name) ?? 0) + 1);
     return named.get(name) === 1 ? name : `${name} ${named.get(name)}`;
   };
+  const examples = new Set();
+  /** The editor finds this link in the page, and opens the code beside it. */
+  const editLink = () => {
+    const name = `docs/${fileOf(documentName).replace('.html', '')}/${freeId(headings.at(-1)?.id ?? 'example', examples)}`;
+    return `<a class="edit" href="../editor.html#example=${name}">Edit this figure</a>\n`;
+  };
   const marked = new Marked({
     renderer: {
       heading({ tokens, depth }) {
@@ -143,9 +150,10 @@ function bodyOf(documentName, text) {
         if (lang === 'html' && /^<style>[^<]*<\/style>$/.test(text.trim())) return `${text}\n${code}`;
         if (frames(lang, text))
           return `<div class="example">\n<div class="live framed">\n${framed(text)}\n</div>\n${code}</div>\n`;
-        return runs(lang, text)
-          ? `<div class="example">\n<div class="live">\n${live(text, taken)}\n</div>\n${code}</div>\n`
-          : code;
+        const link = isWholeFigure(lang, text) ? editLink() : '';
+        if (runs(lang, text))
+          return `<div class="example">\n<div class="live">\n${live(text, taken)}\n</div>\n${code}${link}</div>\n`;
+        return link ? `<div class="source">\n${code}${link}</div>\n` : code;
       },
       paragraph({ text, tokens }) {
         return text.replace(anchorTag, '') === '' ? `${text}\n` : `<p>${this.parser.parseInline(tokens)}</p>\n`;
@@ -228,14 +236,9 @@ function page(chapters, documents, name) {
   <nav aria-label="Pages">
     <ul>
       <li><a href="../index.html">Guide</a></li>
-      <li><a href="../playground.html">Playground</a></li>
-      <li><a href="../system.html">System editor</a></li>
-      <li><a href="../elements.html">Elements</a></li>
-      <li><a href="../side-by-side.html">Side by side</a></li>
-      <li><a href="../outages.html">Outages</a></li>
-      <li><a href="../protocols.html">Protocols</a></li>
-      <li><a href="../blog-post.html">Blog post</a></li>
-      <li><a href="index.html"${name === 'README' ? ' aria-current="page"' : ''}>Docs</a></li>
+      <li><a href="../elements.html">Gallery</a></li>
+      <li><a href="../editor.html">Editor</a></li>
+      <li><a href="index.html" aria-current="${name === 'README' ? 'page' : 'true'}">Docs</a></li>
     </ul>
   </nav>
   <button class="theme" type="button">Theme</button>

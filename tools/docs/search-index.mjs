@@ -24,8 +24,8 @@ function recordsOf([file, html]) {
   let section;
   const visit = (node) => {
     const id = attribute(node, 'id');
-    // A live example repeats the source below it.
-    if (/\blive\b/.test(attribute(node, 'class')) || node.nodeName === 'thead') return;
+    // A live example repeats the source below it, and each has the same link.
+    if (/\b(live|edit)\b/.test(attribute(node, 'class')) || node.nodeName === 'thead') return;
     if (/^h\d$/.test(node.nodeName)) {
       section = { id: section ? `${file}#${id}` : file, title: textOf(node), path: records[0]?.title ?? '', text: '' };
       records.push(section);

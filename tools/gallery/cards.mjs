@@ -9,13 +9,14 @@ export const stillPath = ({ id }, scheme) => `${stillsFolder}/${id.replace(/^ds-
 /** These cards lead to other pages, and say so. */
 const pages = { outage: 'Outage', comparison: 'Side by side', recipe: 'Recipe' };
 
-function furtherReading({ title, citation, sourceUrl, step }) {
+function furtherReading({ title, citation, sourceUrl, step, example }) {
   const cited = citation && (sourceUrl ? `<a href=${quoted(sourceUrl)}>${escaped(citation)}</a>` : escaped(citation));
   const lines = [
     cited && `<p>Source: ${cited}</p>`,
+    `<a class="edit" href="editor.html#example=${example}">Edit this figure<span class="spoken">: ${escaped(title)}</span></a>`,
     step && `<a href="index.html#${step}">In the guide<span class="spoken">: ${escaped(title)}</span></a>`,
   ].filter(Boolean);
-  return lines.length > 0 ? `<div class="further">${lines.join('')}</div>` : '';
+  return `<div class="further">${lines.join('\n')}</div>`;
 }
 
 function card(figure, isFirst) {

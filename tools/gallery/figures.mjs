@@ -48,6 +48,7 @@ function figuresOf({ tag, name, topic = name, lede, intro = 'intro', terms = [],
     tag,
     topic,
     url: `elements.html#${figure.id}`,
+    example: `${tag.slice(3)}/${figure.kind === 'introduction' ? 'intro' : figure.scenario}`,
     markup: markupOf(tag, figure),
   }));
 }

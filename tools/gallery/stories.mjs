@@ -33,6 +33,7 @@ const sectionsOf = (page, kind, topic) =>
       title: ownText(heading),
       summary: ownText(kind === 'comparison' ? all(section, 'p')[0] : diagram),
       url: `${page}#${anchor}`,
+      example: `${page.replace('.html', '')}/${anchor.replace(/-title$/, '')}`,
       ...drawn(diagram, section),
     };
   });
@@ -54,6 +55,7 @@ const recipesOf = (file) =>
         title,
         summary: paragraph.replaceAll('`', ''),
         url: `docs/${file.replace(/md$/, 'html')}${isWholePage ? '' : `#${anchorOf(heading)}`}`,
+        example: `docs/${file.replace('.md', '')}/${anchorOf(heading)}`,
         ...drawn(firstDiagramIn(parseFragment(example)), parseFragment(`<p ${attributes}>`).childNodes[0]),
       };
     });

@@ -3,6 +3,7 @@ import { parseTree } from '../../cli/source/elements.ts';
 import type { SourceElement } from '../../cli/source/elements.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { diagramSlugs } from '../../story/markup/tags.ts';
+import { textOfCodeBlock } from './code-block.ts';
 import { textOfPassage } from './passage.ts';
 
 /** Reads a page by its path in `demo/`. Null if there is no such page. */
@@ -34,10 +35,8 @@ export const passageIn = (page: SourceElement, id: string): SourceElement | null
 async function find(name: string, readPage: ReadPage): Promise<string | undefined> {
   const [, document] = /^docs\/([\w-]+)\/[\w-]+$/.exec(name) ?? [];
   if (document) {
-    const link = (await readPage(`docs/${document}.html`))?.querySelector(
-      `.edit[href="../editor.html#example=${name}"]`,
-    );
-    return link?.parentElement?.children.find((child) => child.matches('pre'))?.textContent;
+    const page = await readPage(`docs/${document}.html`);
+    return page ? textOfCodeBlock(page, name) : undefined;
   }
   const [, group = '', id = ''] = /^([\w-]+)\/([\w-]+)$/.exec(name) ?? [];
   if (diagramSlugs.includes(group)) return (await import('./scenario.ts')).textOfScenario(group, id);

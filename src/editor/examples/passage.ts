@@ -11,15 +11,13 @@ import type { Piece } from './tidy.ts';
 const furniture = `.ds-poster,[${positionAttribute}],.cue,.edit,.ref,.rules,.about`;
 /** These only serve the page's layout, or lead to other places on the site. */
 const wrappers = 'div,span,section,aside,figure,a:not([href^="https:"])';
-const pageAttributes = ['class', 'loading', 'data-ds-still'];
+const pageAttributes = ['class', 'style', 'loading', 'data-ds-still'];
 /** A step overrides these attributes of its diagram. With only one step, the diagram can have them itself. */
 const overrides = ['picture', 'hide'];
 const sideBySide = 'display: grid; gap: 1rem; grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr))';
 
-/** The actions of a shared diagram that belong to the steps after this one. */
-function laterActions(diagram: SourceElement, step: SourceElement): SourceElement[] {
-  const steps = diagram.getRootNode().querySelectorAll(`[data-ds-for="${diagram.id}"]`);
-  const next = steps[steps.indexOf(step) + 1];
+/** The actions of a shared diagram that belong to the next step, or a later one. */
+function laterActions(diagram: SourceElement, next: SourceElement | undefined): SourceElement[] {
   const nextMs = (next && parseStep(next).timeMs) ?? Infinity;
   return diagram
     .querySelectorAll('ds-at')
@@ -39,11 +37,16 @@ export function textOfPassage(passage: SourceElement): string | undefined {
       ['for', 'data-ds-for', 'commandfor', 'sync', 'target'].flatMap((name) => idsIn(each.getAttribute(name) ?? '')),
     ),
   );
-  const later = step ? laterActions(diagrams[0]!, step).filter(({ id }) => !usedIds.has(id)) : [];
+  const steps = passage.getRootNode().querySelectorAll(`[data-ds-for="${diagrams[0]!.id}"]`);
+  const later = laterActions(diagrams[0]!, step && steps[steps.indexOf(step) + 1]).filter(({ id }) => !usedIds.has(id));
+  // The fallback text of a shared diagram also tells the other steps.
+  const fallback = steps.length > 1 ? step?.querySelector('h3')?.textContent : undefined;
 
   function attributesOf(element: SourceElement): Map<string, string> {
     const attributes = new Map(element.attributes.map(({ name, value }) => [name, value]));
     for (const name of pageAttributes) attributes.delete(name);
+    // A comparison breaks a promise on purpose, which the check of a post would report.
+    if (diagrams.length > 1 && diagrams.includes(element)) attributes.delete('expect');
     if (!usedIds.has(element.id)) attributes.delete('id');
     if (element.matches(`${answerSelector},[slot=why]`)) attributes.set('hidden', '');
     for (const name of overrides) {
@@ -56,7 +59,8 @@ export function textOfPassage(passage: SourceElement): string | undefined {
 
   function copy(element: SourceElement): Piece[] {
     const children = element.childNodes.flatMap((child) => {
-      if (!(child instanceof SourceElement)) return child.textContent;
+      if (!(child instanceof SourceElement))
+        return fallback && diagrams.includes(element) && child.textContent.trim() ? fallback : child.textContent;
       return child.matches(furniture) || diagrams.includes(child) || later.includes(child) ? [] : copy(child);
     });
     if (element !== step && element.matches(wrappers)) return children;
@@ -64,7 +68,18 @@ export function textOfPassage(passage: SourceElement): string | undefined {
     return [{ tag, attributes: attributesOf(element), children }];
   }
 
+  // A chart can compare its diagram with another scene, which then has to run unseen.
+  const unseen = diagrams
+    .flatMap((diagram) => diagram.querySelectorAll('ds-chart'))
+    .flatMap((chart) => idsIn(chart.getAttribute('for') ?? ''))
+    .flatMap((id) => passage.getRootNode().elementsWithId(id))
+    .filter((each) => !diagrams.includes(each))
+    .map((scene) => ({
+      tag: scene.localName,
+      attributes: attributesOf(scene).set('loading', 'eager').set('hidden', ''),
+      children: scene.children.filter((child) => !child.matches(`${furniture},ds-chart`)).flatMap(copy),
+    }));
   const pictures = diagrams.flatMap(copy);
   const row = { tag: 'div', attributes: new Map([['style', sideBySide]]), children: pictures };
-  return `${tidy(pictures.length > 1 ? [row] : pictures)}\n\n${tidy(copy(passage))}`;
+  return [pictures.length > 1 ? [row] : pictures, copy(passage), unseen].map(tidy).join('\n\n');
 }

@@ -240,14 +240,17 @@ describe('the guide', () => {
     assert.deepEqual([...named].sort(), [...examples.keys()].sort());
   });
 
-  it('shares its navigation with every page that it lists, except the docs', async () => {
+  it('shares its navigation with the other pages', async () => {
     const linksOf = (page: typeof guide) =>
       tagsIn(tagsIn(page).find((tag) => attribute(tag, 'aria-label') === 'Pages')!)
         .filter(({ tagName }) => tagName === 'a')
         .map((link) => [attribute(link, 'href')!, textOf(link)] as const);
     const links = linksOf(guide);
-    assert.ok(links.some(([href]) => href === 'system.html'));
-    for (const [href] of links)
-      if (!href.startsWith('docs/')) assert.deepEqual(linksOf(parse(await sourceOf(href))), links, href);
+    assert.deepEqual(
+      links.map(([, name]) => name),
+      ['Guide', 'Gallery', 'Editor', 'Docs'],
+    );
+    for (const name of ['elements', 'editor', 'outages', 'protocols', 'side-by-side', 'blog-post'])
+      assert.deepEqual(linksOf(parse(await sourceOf(`${name}.html`))), links, name);
   });
 });

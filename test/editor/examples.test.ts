@@ -1,0 +1,169 @@
+/** Every "Edit this figure" link opens a text that passes the check, and plays as its original does. */
+import { answersOf } from '../../src/cli/answers/steps.ts';
+import { checkPage } from '../../src/cli/check.ts';
+import { importProtocols } from '../../src/cli/imports.ts';
+import type { Diagram } from '../../src/cli/source/diagram.ts';
+import { parseTree } from '../../src/cli/source/elements.ts';
+import type { SourceElement } from '../../src/cli/source/elements.ts';
+import { readPage } from '../../src/cli/source/page.ts';
+import { FakeMachine } from '../../src/cli/testing.ts';
+import { examplePages, passageIn, textOfExample } from '../../src/editor/examples/example.ts';
+import { asFile } from '../../src/editor/post/file.ts';
+import { readPost } from '../../src/editor/post/post.ts';
+import { protocolScripts } from '../../src/editor/protocols.ts';
+import { parseList } from '../../src/models/kernel/grammar.ts';
+import { positionsOf } from '../../src/story/answers/positions.ts';
+import { measuredOf } from '../../src/story/challenge/proof.ts';
+import { answerText } from '../../src/story/markup/parse-step.ts';
+import { runInSlices } from '../../src/story/run/slices.ts';
+import { startWithIds } from '../../src/story/story.ts';
+import { sourceOf } from '../acceptance/guide-page.ts';
+import { assert } from '../assert.ts';
+
+// The tools have no types. A computed URL stops the compiler from looking for them.
+const tool = (path: string): Promise<unknown> => import(new URL(`../../tools/${path}`, import.meta.url).href);
+const { pages } = (await tool('docs/pages.mjs')) as { pages(): ReadonlyMap<string, string> };
+const { protocolFiles } = (await tool('build/entries.mjs')) as { protocolFiles: string[] };
+const { readStories } = (await tool('gallery/stories.mjs')) as { readStories(): { example: string; markup: string }[] };
+await importProtocols(
+  protocolFiles.map((file) => `src/${file}`),
+  new FakeMachine({}),
+);
+
+const sources = new Map([...pages()].map(([file, html]) => [`docs/${file}`, html]));
+for (const path of [...examplePages.values(), 'elements.html']) sources.set(path, await sourceOf(path));
+const trees = new Map([...sources].map(([path, html]) => [path, parseTree(html, [])]));
+const textOf = (name: string) => textOfExample(name, (path) => Promise.resolve(trees.get(path) ?? null));
+const all = (path: string, selector: string) => trees.get(path)!.querySelectorAll(selector);
+const namesIn = (parent: SourceElement): string[] =>
+  parent.querySelectorAll('a[href*="editor.html#example="]').map((link) => link.getAttribute('href')!.split('=')[1]!);
+
+// The guide's scripts add the links to its steps, folds and runs.
+const names = new Set([
+  ...all('index.html', 'li[data-ds-for]').map(({ id }) => `guide/${id}`),
+  ...all('index.html', '[picture]').flatMap((diagram) => (diagram.closest('.folds') ? `guide/${diagram.id}` : [])),
+  ...all('examples/runs.html', 'figure').map((figure) => `runs/${figure.getAttribute('data-example')}`),
+  ...[...trees.values()].flatMap(namesIn),
+]);
+
+const read = (source: string, path = 'post.html') => readPage(path, new FakeMachine({ [path]: source }));
+const diagramsOf = async (html: string): Promise<Diagram[]> => [...(await read(html)).diagrams.values()];
+const originals = new Map<string, Diagram[]>();
+for (const [group, path] of examplePages) originals.set(group, await diagramsOf(sources.get(path)!));
+
+/** The diagrams that a reader sees beside the link. A guide step's diagram has only that step. */
+async function originalsOf(name: string): Promise<Diagram[] | null> {
+  const [group, id] = name.split('/') as [string, string];
+  if (group === 'docs') {
+    const path = `docs/${id}.html`;
+    const live = all(path, '.live').find((each) => namesIn(each.parentElement!).includes(name))?.place.location;
+    return live ? diagramsOf(sources.get(path)!.slice(live.startOffset, live.endOffset)) : null;
+  }
+  const diagrams = originals.get(group);
+  if (!diagrams) return diagramsOf(`<ds-${group}${id === 'intro' ? '' : ` scenario="${id}"`}></ds-${group}>`);
+  const passage = passageIn(diagrams[0]!.figure.element.getRootNode(), id)!;
+  return diagrams.flatMap((diagram) => {
+    const { figure, plan, steps } = diagram;
+    const at = figure.steps.findIndex(({ element }) => element === passage);
+    if (at < 0) return passage.querySelectorAll('*').includes(figure.element) ? diagram : [];
+    return {
+      ...diagram,
+      steps: [steps[at]!],
+      figure: { ...figure, steps: [figure.steps[at]!] },
+      plan: { ...plan, steps: [plan.steps[at]!] },
+    };
+  });
+}
+
+async function behaviourOf(diagram: Diagram, timeMs: number) {
+  const { story, plan, steps } = diagram;
+  const run = startWithIds(story);
+  await runInSlices(run, timeMs, () => true);
+  const played = await Promise.all((await answersOf(diagram)).map((answers) => positionsOf(answers)));
+  return {
+    readouts: (await measuredOf(story, run)).readouts,
+    times: plan.steps.map(({ atMs, restMs }) => [atMs, restMs]),
+    pictures: steps.map(({ picture, hide }) => [
+      picture ?? story.recipe.settings['picture'],
+      parseList(String(hide ?? story.recipe.settings['hide'])).value,
+    ]),
+    answers: played
+      .flatMap(({ positions }) => positions)
+      .map(({ words, reason, measured }) => [words, reason && answerText(reason.element), measured.readouts]),
+  };
+}
+
+/** The text below this example explains why the check fails. */
+const intended = new Map([
+  ['docs/authors-guide/7-compare-two-diagrams', ['<ds-replication> Expected no-loss: 1 confirmed write was lost.']],
+]);
+
+describe('"Edit this figure"', () => {
+  for (const name of names)
+    it(`opens ${name}`, async () => {
+      const { source, path } = asFile(readPost(await textOf(name)));
+      const page = await read(source, path);
+      assert.deepEqual(
+        (await checkPage(page, new FakeMachine({}))).problems.map(({ text }) => text),
+        intended.get(name) ?? [],
+      );
+      const copies = [...page.diagrams.values()].filter(({ figure }) => !figure.attributes.has('hidden'));
+      const shown = await originalsOf(name);
+      assert.equal(copies.length, shown?.length ?? 1);
+      for (const [at, original] of (shown ?? []).entries()) {
+        const timeMs = [
+          original.plan.steps[0]?.restMs,
+          original.rehearsal?.endMs,
+          original.endMs,
+          original.stillMs + 1000,
+        ].find(Number.isFinite)!;
+        assert.deepEqual(await behaviourOf(copies[at]!, timeMs), await behaviourOf(original, timeMs));
+      }
+    });
+
+  it('is on every card, story and live example', () => {
+    const places = [
+      ...all('elements.html', '.card'),
+      ...['outages.html', 'protocols.html', 'side-by-side.html'].flatMap((path) => all(path, 'section')),
+      ...[...trees.keys()].flatMap((path) => all(path, '.live:not(.framed)').map((live) => live.parentElement!)),
+    ];
+    for (const place of places) assert.equal(namesIn(place).length, 1, place.textContent.slice(0, 200));
+  });
+
+  it('opens the diagram that a story’s card shows', async () => {
+    for (const { example, markup } of readStories()) {
+      const [[copy], [drawn]] = [await diagramsOf(await textOf(example)), await diagramsOf(markup)];
+      assert.deepEqual(copy!.story.recipe.settings, drawn!.story.recipe.settings, example);
+    }
+  });
+
+  it('leaves the rest of the guide behind', async () => {
+    for (const name of [...names].filter((each) => each.startsWith('guide/')))
+      assert.equal(/class=|href="(?!https:)|<img|<li|data-ds-still/.exec(await textOf(name))?.[0], undefined, name);
+    // Later steps crash the leader of this scene.
+    assert.ok(!(await textOf('guide/raft-2')).includes('crash'));
+  });
+
+  it('says so if a name is unknown', async () => {
+    for (const name of [
+      '',
+      'guide/none',
+      'guide/ending',
+      'guide/a"]',
+      'raft-cluster/x',
+      'docs/x/y',
+      'docs/cookbook/x',
+      '../x',
+    ])
+      assert.match(await textOf(name).catch(String), /^Error: There is no example/);
+  });
+
+  it('knows the script of each of the site’s protocols', () => {
+    assert.deepEqual(
+      [...protocolScripts.keys()].sort(),
+      [...new Set([...examplePages.values()].flatMap((path) => all(path, '*').map(({ localName }) => localName)))]
+        .filter((tag) => /^(?!ds-).+-/.test(tag))
+        .sort(),
+    );
+  });
+});
