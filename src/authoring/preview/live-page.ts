@@ -1,4 +1,5 @@
 /** The author's page in the preview frame. Tracks the source while preserving scroll position and diagram state. */
+import { anchorOf } from './anchor.ts';
 import { versionMeta } from './messages.ts';
 import type { Rendered } from './messages.ts';
 import { diff, isIntact, mirrorOf } from './patch.ts';
@@ -95,16 +96,3 @@ export class LivePage {
   }
 }
 
-/**
- * Records the visible blocks. The returned function gives the scroll position that puts the first surviving one back in
- * place, or 0 if there is none. Not every browser has scroll anchoring.
- */
-function anchorOf(window: Window): () => number {
-  const blocks = [...window.document.body.querySelectorAll('p, h1, h2, h3, li, pre, table, figure, .ds-fence')]
-    .map((element) => ({ element, box: element.getBoundingClientRect() }))
-    .filter(({ box }) => window.scrollY > 0 && box.bottom > 0 && box.top < window.innerHeight);
-  return () => {
-    const kept = blocks.find(({ element }) => element.isConnected);
-    return kept ? window.scrollY + kept.element.getBoundingClientRect().top - kept.box.top : 0;
-  };
-}

@@ -1,10 +1,11 @@
 /** Carries the time and pause state of diagrams over to the elements that replace them. */
 import type { Diagram } from '../story-lines.ts';
 
-/** The `time` and `paused` attributes in the source. An edit to either must take effect. */
+/** The attributes in the source that decide how a diagram opens. An edit to one must take effect. */
 interface Opening {
   readonly time: string | null;
   readonly paused: boolean;
+  readonly scenario: string | null;
 }
 
 interface Playhead {
@@ -17,7 +18,7 @@ interface Playhead {
 }
 
 export const tagOf = (element: Element): string =>
-  element.hasAttribute('data-ds') ? `ds-${element.getAttribute('data-ds')}` : element.localName;
+  element.hasAttribute('data-ds') ? `ds-${element.getAttribute('data-ds')!.toLowerCase()}` : element.localName;
 const attributeOn = (element: Element, name: string): string =>
   element.hasAttribute('data-ds') ? `data-ds-${name}` : name;
 
@@ -63,8 +64,9 @@ export class Playheads {
    * Restores the diagrams in new nodes.
    *
    * @param insert - Adds the nodes to the page, if they are not there yet.
+   * @returns For each element that continues from another, a promise that resolves once it does.
    */
-  restore(nodes: readonly Node[], insert?: () => void): void {
+  restore(nodes: readonly Node[], insert?: () => void): ReadonlyMap<Element, Promise<void> | undefined> {
     const candidates = nodes.flatMap(candidatesIn);
     const matches = new Map<Element, Playhead>();
     for (const mustMatchId of [true, false])
@@ -74,7 +76,7 @@ export class Playheads {
       }
     const resumptions = candidates.map((each) => this.#prepare(each, matches.get(each)));
     insert?.();
-    for (const resume of resumptions) void resume?.();
+    return new Map(candidates.map((each, at) => [each, resumptions[at]?.()]));
   }
 
   #read(candidate: Element): Playhead | null {
@@ -93,9 +95,11 @@ export class Playheads {
     const opening = {
       time: candidate.getAttribute(attributeOn(candidate, 'time')),
       paused: candidate.hasAttribute(paused),
+      scenario: candidate.getAttribute(attributeOn(candidate, 'scenario')),
     };
     this.#openings.set(candidate, opening);
-    if (!saved) return undefined;
+    // A time in one scenario means nothing in another.
+    if (saved?.opening.scenario !== opening.scenario) return undefined;
     this.#pending.set(candidate, saved);
     const keepsPause = opening.paused === saved.opening.paused;
     if (keepsPause) candidate.toggleAttribute(paused, !saved.isPlaying);

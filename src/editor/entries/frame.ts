@@ -1,15 +1,13 @@
 /** The script of `preview.html`. */
 import '../preview/frame/frame.css';
 import { commands } from '../preview/frame/commands.ts';
-import { figureOf } from '../preview/frame/figures.ts';
-import { emit, serve } from '../preview/frame/port.ts';
+import { listenToInput } from '../preview/frame/input.ts';
+import { serve } from '../preview/frame/port.ts';
+import { followSystemTheme } from '../preview/frame/surroundings.ts';
 import { allowOnlyOwnFiles } from '../preview/own-files.ts';
 
-function select({ target }: Event): void {
-  const figure = figureOf(target as Node);
-  if (figure >= 0) emit('select', figure);
-}
-
 allowOnlyOwnFiles();
+followSystemTheme();
+listenToInput();
 serve(commands);
-for (const type of ['pointerdown', 'focusin']) addEventListener(type, select, true);
+if (parent === window) document.querySelector('main')!.textContent = 'This page is a part of the editor, and shows nothing by itself.';

@@ -1,10 +1,65 @@
+/** Connects the editor's text and cursor to its preview. */
+import type { LineMoment, Report } from '../check/report.ts';
 import type { Session } from '../session.ts';
 
+interface Target {
+  readonly figure: number;
+  readonly moment: LineMoment;
+  /** The index among the figure's steps, or -1. */
+  readonly step: number;
+}
+
+function targetAt({ figures }: Report, line: number): Target | undefined {
+  const targets = figures.flatMap(({ moments }, figure) => {
+    const steps = moments.filter(({ kind }) => kind === 'step').sort((a, b) => a.line - b.line);
+    return moments
+      .filter((moment) => moment.line <= line && line <= moment.lastLine)
+      .map((moment) => ({ figure, moment, step: steps.indexOf(moment) }));
+  });
+  // A report has no columns, so it cannot tell which of several moments on a line is meant.
+  return targets.length === 1 ? targets[0] : undefined;
+}
+
 export function follow(session: Session): void {
-  let shown: Session['post'] | undefined;
-  const update = (): void => {
-    if (shown !== session.post) void session.preview.show((shown = session.post));
-  };
-  session.subscribe(update);
-  update();
+  const { preview, view } = session;
+  /** The cursor has moved, and its moment is not shown yet. */
+  let isDue = false;
+  /** Typing within a line must not undo what the author has since done in the picture. */
+  let last = '';
+
+  async function showMoment(): Promise<void> {
+    const shown = await preview.shown();
+    const { report, post } = session;
+    if (!isDue || shown !== post || report?.text !== post.text) return;
+    isDue = false;
+    const { head } = view.state.selection.main;
+    const target = targetAt(report, view.state.doc.lineAt(head).number);
+    const figure = target?.figure ?? post.figures.findIndex(({ from, to }) => from <= head && head <= to);
+    const key = [figure, target?.step, target?.moment.ms].join();
+    if (key === last) return;
+    last = key;
+    if (target && target.step >= 0) await preview.call('showStep', figure, target.step);
+    else if (figure >= 0) await Promise.all([preview.reveal(figure), target && preview.seek(figure, target.moment.ms)]);
+  }
+
+  // A figure that cannot run has no moment to show, and the check says why.
+  const ignore = (): void => undefined;
+  let used: number | undefined;
+  preview.on('select', (figure) => {
+    session.selected = used = figure;
+    used = undefined;
+    isDue = false;
+  });
+  view.contentDOM.addEventListener('pointerdown', () => (last = ''));
+  session.subscribe((change) => {
+    if (change === 'open' || change === 'text') void preview.show(session.post);
+    if (change === 'open') {
+      [isDue, last] = [false, ''];
+      void preview.reset();
+    }
+    // Scrolling would move a figure from under the pointer that selected it.
+    if (change === 'figure' && used === undefined) preview.reveal(session.selected).catch(ignore);
+    isDue ||= change === 'cursor';
+    if (isDue) showMoment().catch(ignore);
+  });
 }

@@ -1,22 +1,66 @@
 /** Shows a post in an isolated frame, with a line below it that says where the picture differs from the text. */
+import type { Post } from '../post/post.ts';
 import { Channel } from './channel.ts';
 import type { FrameOptions } from './channel.ts';
+import type { Commands } from './frame/commands.ts';
 import type { FigureState } from './frame/playback.ts';
+import { Notice } from './notice.ts';
 
-interface Post {
-  readonly html: string;
-  readonly figures: readonly { readonly tag: string }[];
+/** Whether one text is an edit of the other, and not something else that was pasted over it. */
+function isEditOf(before: string, after: string): boolean {
+  const most = Math.min(before.length, after.length);
+  let [head, tail] = [0, 0];
+  while (head < most && before[head] === after[head]) head++;
+  while (head + tail < most && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  return head + tail > most / 2;
 }
 
 export class Preview extends Channel {
+  readonly #notice: Notice;
+  #latest: Post | undefined;
+  #shown: Post | undefined;
+  #isDue = false;
+  #startsOver = false;
+  #mayHold = true;
+  #updating: Promise<void> | undefined;
+
   constructor(host: HTMLElement, options: FrameOptions = {}) {
     super(host, options);
     this.frame.title = 'Preview';
     host.classList.add('preview-host');
+    this.#notice = new Notice(host, () => {
+      this.#mayHold = false;
+      this.frame.focus();
+      void this.#update();
+    });
   }
 
-  async show(post: Post): Promise<void> {
-    await this.call('show', { html: post.html, tags: post.figures.map(({ tag }) => tag) });
+  /** Resolves to the post in the picture once that is drawn. While the text is half-typed, it is an earlier one. */
+  async shown(): Promise<Post | undefined> {
+    await this.#updating;
+    return this.#shown;
+  }
+
+  /** Resolves once the figures in view show this post or a later one, or the notice says why they do not. */
+  show(post: Post): Promise<void> {
+    this.#mayHold &&= isEditOf(this.#latest?.text ?? '', post.text);
+    this.#latest = post;
+    return this.#update();
+  }
+
+  /** Starts the latest post over, as a reload would. */
+  reset(): Promise<void> {
+    [this.#startsOver, this.#mayHold] = [true, false];
+    return this.#update();
+  }
+
+  /** Runs a command of `frame/commands.ts`, after the latest post has been shown. */
+  override async call<Name extends keyof Commands>(
+    name: Name,
+    ...args: Parameters<Commands[Name]>
+  ): Promise<Awaited<ReturnType<Commands[Name]>>> {
+    await this.#updating;
+    return super.call(name, ...args);
   }
 
   /** Pauses a figure at a time. */
@@ -24,6 +68,7 @@ export class Preview extends Channel {
     return this.call('seek', figure, ms);
   }
 
+  /** Scrolls to a figure, unless it is in view. */
   reveal(figure: number): Promise<void> {
     return this.call('reveal', figure);
   }
@@ -32,11 +77,29 @@ export class Preview extends Channel {
     return this.call('state', figure);
   }
 
-  reset(): Promise<void> {
-    return this.call('reset');
+  setTheme(theme: 'light' | 'dark'): Promise<void> {
+    return super.call('setTheme', theme);
   }
 
-  setTheme(theme: 'light' | 'dark'): Promise<void> {
-    return this.call('setTheme', theme);
+  /** One update runs at a time. Of the posts that arrive meanwhile, only the last is shown. */
+  #update(): Promise<void> {
+    this.#isDue = true;
+    return (this.#updating ??= Promise.resolve().then(async () => {
+      while (this.#isDue && this.#latest)
+        await this.#send(this.#latest).catch((error: Error) => this.#notice.fail(error.message));
+      this.#updating = undefined;
+    }));
+  }
+
+  async #send(post: Post): Promise<void> {
+    const startsOver = this.#startsOver;
+    const mayHold = this.#mayHold && !!this.#shown?.figures.length;
+    [this.#isDue, this.#startsOver, this.#mayHold] = [false, false, true];
+    if (mayHold && post.isIncomplete && !this.#shown!.isIncomplete) return this.#notice.hold('markup');
+    const tags = post.figures.map(({ tag }) => tag);
+    const result = await super.call('show', { html: post.html, tags, startsOver, mayHold });
+    if (!result) return this.#notice.hold('description');
+    this.#shown = post;
+    this.#notice.describe(post, result.leftOut);
   }
 }

@@ -1,11 +1,13 @@
 /** Everything that `Preview.call()` can run in the frame. Arguments and results must survive structured cloning. */
 import { setPlaying, toImage } from '../../share/frame.ts';
-import { reset, setTheme, show } from './page.ts';
-import { reveal, seek, state } from './playback.ts';
+import { show } from './page.ts';
+import { reveal, seek, showStep, state } from './playback.ts';
+import { embed, setTheme } from './surroundings.ts';
 
 export const commands = {
   show,
-  reset,
+  embed,
+  showStep,
   setTheme,
   seek,
   reveal,

@@ -1,29 +1,96 @@
-import { diff, mirrorOf } from '../../../authoring/preview/patch.ts';
+/** Updates the frame to a new version of the post. */
+import { anchorOf } from '../../../authoring/preview/anchor.ts';
+import { diff, isIntact, mirrorOf } from '../../../authoring/preview/patch.ts';
 import type { Mirror } from '../../../authoring/preview/patch.ts';
-import { Playheads, tagOf } from '../../../authoring/preview/playheads.ts';
-import { setFigures } from './figures.ts';
+import { tagOf } from '../../../authoring/preview/playheads.ts';
+import { protocolsIn } from '../../protocols.ts';
+import { cover, isInView } from './cover.ts';
+import { Editions } from './editions.ts';
+import { allFigures, diagramAt, setFigures } from './figures.ts';
+import { keepMoments } from './moments.ts';
 import { sanitize } from './sanitize.ts';
+import { stepsOf } from './steps.ts';
+
+interface Version {
+  readonly html: string;
+  /** Those of the post's figures. */
+  readonly tags: readonly string[];
+  /** Keeps no element, moment or scroll position. */
+  readonly startsOver: boolean;
+  /** Keeps the picture if the edit breaks a line of a description. */
+  readonly mayHold: boolean;
+}
+
+/** How long an update waits for its diagrams, in ms. After that, they show their own progress. */
+const drawingMs = 2000;
 
 const root = document.querySelector('main')!;
-const playheads = new Playheads();
+const editions = new Editions();
 let mirror = mirrorOf(root);
+let shown: Version | undefined;
 
-const elementsOf = ({ children }: Mirror): Element[] =>
-  children.flatMap((child) => (child.live instanceof Element ? [child.live, ...elementsOf(child)] : []));
-
-export function show({ html, tags }: { html: string; tags: readonly string[] }): void {
-  const { removed, added, result, apply } = diff(mirror, mirrorOf(sanitize(html).body));
-  playheads.save(removed);
-  for (const node of added) document.adoptNode(node);
-  playheads.restore(added, apply);
-  mirror = result;
-  setFigures(elementsOf(mirror).filter((element) => tags.includes(tagOf(element))));
+function parse({ html, tags }: Version) {
+  const { body, leftOut } = sanitize(html);
+  return { body, leftOut, figures: [...body.querySelectorAll('*')].filter((each) => tags.includes(tagOf(each))) };
 }
 
-export function reset(): void {
-  playheads.forget();
+/** Unlike the page, a mirror has nothing that the library added. */
+const figuresIn = ({ children }: Mirror, tags: readonly string[]): Mirror[] =>
+  children.flatMap((child) => [
+    ...(child.live instanceof Element && tags.includes(tagOf(child.live)) ? [child] : []),
+    ...figuresIn(child, tags),
+  ]);
+
+async function breaksLine(figures: readonly Element[]): Promise<boolean> {
+  if (!shown || !figures.some((each) => /^ds-(?:system|script)$/.test(tagOf(each)))) return false;
+  const { countUnreadable } = await import('./unreadable.ts');
+  const count = countUnreadable(figures);
+  return count > 0 && count > countUnreadable(parse(shown).figures);
 }
 
-export function setTheme(theme: 'light' | 'dark'): void {
-  document.documentElement.dataset['dsPreviewTheme'] = theme;
+/** Tells the style sheet how to fit each figure into the frame. `<ds-steps>` does that itself. */
+function markLayout(body: HTMLElement, figures: readonly Element[]): void {
+  root.toggleAttribute('data-single', figures.length === 1);
+  for (const figure of figures.filter((each) => !each.closest('ds-steps')))
+    figure.setAttribute('data-preview', body.querySelector(stepsOf(figure)) ? 'steps' : 'story');
+}
+
+async function whenDrawn(figures: readonly Element[]): Promise<void> {
+  const drawn = figures.map(async (each) => (await diagramAt(allFigures().indexOf(each))).updateComplete);
+  let timer: number | undefined;
+  await Promise.race([Promise.allSettled(drawn), new Promise((resolve) => (timer = window.setTimeout(resolve, drawingMs)))]);
+  clearTimeout(timer);
+}
+
+/** Resolves to null if it keeps the previous version. */
+export async function show(version: Version): Promise<{ readonly leftOut: readonly string[] } | null> {
+  const { body, leftOut, figures } = parse(version);
+  if (version.mayHold && (await breaksLine(figures))) return null;
+  await Promise.all(protocolsIn(version.html).map(({ url }) => import(new URL(url, location.href).href)));
+  // A new diagram would open the run of a link that the author tried earlier.
+  if (location.hash) history.replaceState(null, '', location.pathname);
+  if (version.startsOver || !isIntact(mirror)) {
+    root.replaceChildren();
+    mirror = mirrorOf(root);
+    scrollTo(0, 0);
+  }
+  markLayout(body, figures);
+  const patch = diff(mirror, editions.mark(mirrorOf(body), figures));
+  const before = figuresIn(mirror, shown?.tags ?? []);
+  const after = figuresIn(patch.result, version.tags);
+  const edited = after.filter((each) => !before.includes(each)).map(({ live }) => live as Element);
+
+  const top = scrollY;
+  const anchor = anchorOf(window, allFigures());
+  const uncover = cover([...patch.removed, ...edited]);
+  try {
+    [mirror, shown] = [patch.result, version];
+    keepMoments(patch, edited);
+    setFigures(after.map(({ live }) => live as Element));
+    scrollTo(scrollX, Math.round(anchor() || top));
+    await whenDrawn(edited.filter(isInView));
+  } finally {
+    uncover();
+  }
+  return { leftOut };
 }

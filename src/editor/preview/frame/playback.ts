@@ -1,6 +1,10 @@
 /** Reads and sets the moment that a figure shows. */
+import { elementOf } from '../../../authoring/preview/playheads.ts';
+import { isHiddenScene } from '../../../elements/base/page/scene.ts';
+import { coveredBy } from '../../../elements/base/place/reading-line.ts';
 import type { Readouts } from '../../../story/concept.ts';
 import { diagramAt, elementAt } from './figures.ts';
+import { restAtStep, stepsOf } from './steps.ts';
 
 export interface FigureState {
   /** In simulated ms. */
@@ -16,10 +20,35 @@ export async function state(figure: number): Promise<FigureState> {
 
 export async function seek(figure: number, ms: number): Promise<void> {
   const diagram = await diagramAt(figure);
+  const { readingSteps, session } = diagram.engine;
+  // Otherwise a step that is about to take over would undo the seek.
+  if (readingSteps.all.length > 0) await restAtStep(diagram, session.stepDriver.index);
   diagram.pause();
-  await diagram.seek(ms);
+  // The text describes the first branch, whatever the author has tried in the picture.
+  await diagram.seek(ms, diagram.branches[0]?.id);
 }
 
-export function reveal(figure: number): void {
-  scrollBy(0, elementAt(figure).getBoundingClientRect().top);
+/** The space above what is scrolled to, in px. */
+const gap = 4;
+
+/** `scrollIntoView()` would also scroll the page that holds the frame. */
+export function scrollToShow(element: Element, covered = 0): void {
+  const { top, bottom } = element.getBoundingClientRect();
+  if (top < covered || bottom > innerHeight) scrollBy(0, top - covered - gap);
+}
+
+export async function reveal(figure: number): Promise<void> {
+  const element = elementAt(figure);
+  if (isHiddenScene(elementOf(element) ?? element)) await showStep(figure, 0);
+  else scrollToShow(element);
+}
+
+/** Shows the moment at which a step rests, and its text if that fits beside the picture. */
+export async function showStep(figure: number, index: number): Promise<void> {
+  const element = elementAt(figure);
+  const step = document.querySelectorAll(stepsOf(element))[index];
+  if (!step) return;
+  const covered = coveredBy(element, step);
+  scrollToShow(covered > 0 || element.closest('ds-steps') ? step : element, covered);
+  await restAtStep(await diagramAt(figure), index);
 }

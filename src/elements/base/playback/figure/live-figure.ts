@@ -89,6 +89,10 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     return this.isFigure && !this.#session.leader && this.followers.size === 0;
   }
 
+  get isPreparing(): boolean {
+    return this.#isPreparing;
+  }
+
   get hasCaptions(): boolean {
     return this.isFigure && (this.#isPreparing || this.#prepared !== null);
   }

@@ -1,0 +1,36 @@
+/** Adapts links and the diagrams' menus to the frame, and reports which figure is used. */
+import { figureOf } from './figures.ts';
+import { scrollToShow } from './playback.ts';
+import { emit } from './port.ts';
+
+/** The frame can neither download nor copy, and a link to it would be empty. The editor's Share menu does all that. */
+const withoutExports = new CSSStyleSheet();
+withoutExports.replaceSync('.button.export{display:none!important}');
+
+function use({ target }: Event): void {
+  const figure = figureOf(target as Node);
+  if (figure >= 0) emit('select', figure);
+}
+
+function hideExports({ target }: Event): void {
+  const root = (target as Element).shadowRoot;
+  if (root && !root.adoptedStyleSheets.includes(withoutExports))
+    root.adoptedStyleSheets = [...root.adoptedStyleSheets, withoutExports];
+}
+
+/** Follows a link within the post without adding to the tab's history. No other link leads anywhere. */
+function followLink(event: Event): void {
+  const link = event.composedPath().find((each): each is Element => each instanceof Element && each.matches(':any-link'));
+  if (!link || event.defaultPrevented) return;
+  event.preventDefault();
+  const address = link.getAttribute('href') ?? '';
+  const target = document.getElementById(address.slice(1));
+  if (target) scrollToShow(target);
+  else if (address.startsWith('#ds-')) location.replace(address);
+}
+
+export function listenToInput(): void {
+  for (const type of ['pointerdown', 'focusin']) addEventListener(type, use, true);
+  addEventListener('ds-ready', hideExports, true);
+  addEventListener('click', followLink);
+}

@@ -1,0 +1,47 @@
+/** Carries the time, and the reading step, of edited diagrams over to the elements that replace them. */
+import type { Patch } from '../../../authoring/preview/patch.ts';
+import { Playheads, tagOf } from '../../../authoring/preview/playheads.ts';
+import { isHiddenScene } from '../../../elements/base/page/scene.ts';
+import { allFigures, setRestore, startedDiagram } from './figures.ts';
+import { restAtStep } from './steps.ts';
+
+interface Place {
+  readonly step: number;
+  /** The time that the author went to. Null if it is the step's own, which an edit may change. */
+  readonly timeMs: number | null;
+}
+
+const playheads = new Playheads();
+/** The places of elements that have not reached them yet. */
+const pending = new WeakMap<Element, Place>();
+
+const keyOf = (figure: Element): string => `${tagOf(figure)} ${figure.id}`;
+
+function placeOf(figure: Element): Place | undefined {
+  const diagram = startedDiagram(figure);
+  if (!diagram?.engine.readingSteps.current || isHiddenScene(diagram)) return undefined;
+  const { stepDriver, touched } = diagram.engine.session;
+  return { step: stepDriver.index, timeMs: stepDriver.isInStep || touched ? null : diagram.currentTime };
+}
+
+async function returnTo(figure: Element, place: Place, resumed: Promise<void>): Promise<void> {
+  pending.set(figure, place);
+  await resumed;
+  const diagram = startedDiagram(figure);
+  if (diagram) await restAtStep(diagram, place.step);
+  if (place.timeMs !== null) await diagram?.seek(place.timeMs);
+  pending.delete(figure);
+}
+
+/** Applies a patch. */
+export function keepMoments({ removed, added, apply }: Patch, edited: readonly Element[]): void {
+  const places = new Map(allFigures().map((each) => [keyOf(each), pending.get(each) ?? placeOf(each)]));
+  playheads.save(removed);
+  for (const node of added) document.adoptNode(node);
+  const resumptions = playheads.restore(added, apply);
+  playheads.forget();
+  for (const figure of edited) {
+    const [resumed, place] = [resumptions.get(figure), places.get(keyOf(figure))];
+    if (resumed) setRestore(figure, place ? returnTo(figure, place, resumed) : resumed);
+  }
+}

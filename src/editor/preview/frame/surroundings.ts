@@ -1,0 +1,40 @@
+/** What the frame has in place of the author's page: a theme, a language and a height. */
+import { emit } from './port.ts';
+
+const root = document.documentElement;
+const prefersDark = matchMedia('(prefers-color-scheme: dark)');
+let chosen: 'light' | 'dark' | undefined;
+
+/** `<ds-steps>` is always several windows tall, so it scrolls in a frame of this height, in px. */
+const stepsHeight = 640;
+
+function applyTheme(): void {
+  root.dataset['dsPreviewTheme'] = chosen ?? (prefersDark.matches ? 'dark' : 'light');
+}
+
+export function followSystemTheme(): void {
+  prefersDark.addEventListener('change', applyTheme);
+  applyTheme();
+}
+
+export function setTheme(theme: 'light' | 'dark'): void {
+  chosen = theme;
+  applyTheme();
+}
+
+/** The height at which no figure has to shrink. */
+function naturalHeight(): number {
+  if (document.querySelector('ds-steps')) return stepsHeight;
+  root.classList.add('natural');
+  const { height } = document.body.getBoundingClientRect();
+  root.classList.remove('natural');
+  return Math.ceil(height);
+}
+
+/** Prepares the frame for readers, and starts to emit `height`. */
+export function embed(language: { readonly lang: string; readonly dir: string }): void {
+  Object.assign(root, language).classList.add('embedded');
+  const report = (): void => void (document.querySelector('main')!.hasChildNodes() && emit('height', naturalHeight()));
+  new ResizeObserver(report).observe(document.body);
+  addEventListener('ds-ready', report, true);
+}

@@ -1,0 +1,19 @@
+/** Counts syntax errors in flows, flowcharts and sequence diagrams, before a diagram would draw only a part of them. */
+import { tagOf } from '../../../authoring/preview/playheads.ts';
+import { children as script } from '../../../elements/script/children.ts';
+import { children as system } from '../../../elements/system/children.ts';
+import { systemOf } from '../../../elements/system/description.ts';
+import '../../../elements/system/system.late.ts';
+import { readScript } from '../../../models/script/read.ts';
+import { isHarmless } from '../../../models/script/script.ts';
+
+function errorsOf(figure: Element): readonly unknown[] {
+  const written = (name: string): string => figure.getAttribute(name) ?? figure.getAttribute(`data-ds-${name}`) ?? '';
+  if (tagOf(figure) === 'ds-script')
+    return readScript(script.read(figure) || written('source')).problems.filter((each) => !isHarmless(each));
+  if (tagOf(figure) !== 'ds-system') return [];
+  const { slips } = systemOf({ flow: written('flow'), parts: system.read(figure), scenario: 'none' });
+  return slips.filter(({ source }) => source === 'flow' || source === 'flowchart');
+}
+
+export const countUnreadable = (figures: readonly Element[]): number => figures.flatMap(errorsOf).length;
