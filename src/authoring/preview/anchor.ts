@@ -3,7 +3,10 @@
  * place, or 0 if there is none. Not every browser has scroll anchoring.
  */
 export function anchorOf(window: Window, others: readonly Element[] = []): () => number {
-  const blocks = [...others, ...window.document.body.querySelectorAll('p, h1, h2, h3, li, pre, table, figure, .ds-fence')]
+  const blocks = [
+    ...others,
+    ...window.document.body.querySelectorAll('p, h1, h2, h3, li, pre, table, figure, .ds-fence'),
+  ]
     .map((element) => ({ element, box: element.getBoundingClientRect() }))
     .filter(({ box }) => window.scrollY > 0 && box.bottom > 0 && box.top < window.innerHeight);
   return () => {

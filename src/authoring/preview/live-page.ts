@@ -95,4 +95,3 @@ export class LivePage {
     this.#displaced = Math.abs(window.scrollY - top) < 1 ? undefined : { from: top, to: window.scrollY };
   }
 }
-

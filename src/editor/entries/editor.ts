@@ -1,5 +1,6 @@
 /** The editor's page, `demo/editor.html`. */
 import '../editor.css';
+import '../preview/preview.css';
 import '../shell/layout.css';
 import '../share/share.css';
 import '../code/code.css';
@@ -9,6 +10,7 @@ import { codeExtensions } from '../code/extensions.ts';
 import { Drafts } from '../drafts/drafts.ts';
 import { showOpenDialog } from '../drafts/open-dialog.ts';
 import { connectStatus, problemsPanel } from '../panels/problems.ts';
+import { follow } from '../preview/follow.ts';
 import { Preview } from '../preview/preview.ts';
 import { Session } from '../session.ts';
 import { share } from '../share/session.ts';
@@ -32,6 +34,7 @@ const showTab = connectTabs(session, {
   Problems: problemsPanel,
 });
 
+follow(session);
 connectHistory(session);
 connectFigureList(session);
 fitAboveKeyboard(visualViewport!);

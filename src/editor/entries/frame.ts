@@ -10,4 +10,5 @@ allowOnlyOwnFiles();
 followSystemTheme();
 listenToInput();
 serve(commands);
-if (parent === window) document.querySelector('main')!.textContent = 'This page is a part of the editor, and shows nothing by itself.';
+if (parent === window)
+  document.querySelector('main')!.textContent = 'This page is a part of the editor, and shows nothing by itself.';

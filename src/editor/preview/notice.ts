@@ -21,12 +21,20 @@ export class Notice {
     host.append(this.#box);
   }
 
-  describe({ text }: Post, leftOut: readonly string[]): void {
+  describe({ text, figures, remarks }: Post, leftOut: readonly string[]): void {
     if (text.trim() === '')
-      return this.#say('empty', 'Paste a figure’s HTML or a Mermaid chart, or type a flow such as users > api > database.');
+      return this.#say(
+        'empty',
+        'Paste a figure’s HTML or a Mermaid chart, or type a flow such as users > api > database.',
+      );
     const more = leftOut.length > mostListed ? `, and ${leftOut.length - mostListed} more` : '';
-    const list = leftOut.slice(0, mostListed).map((each) => excerpt(each)).join(', ') + more;
-    this.#say('left-out', list && `Left out here, but kept in the text: ${list}.`);
+    const list =
+      leftOut
+        .slice(0, mostListed)
+        .map((each) => excerpt(each))
+        .join(', ') + more;
+    const why = figures.length === 0 && remarks[0] ? remarks[0].text.replace(/[^.?]$/, '$&.') : '';
+    this.#say('left-out', `${why} ${list && `Left out here, but kept in the text: ${list}.`}`.trim());
   }
 
   hold(reason: keyof typeof reasons): void {

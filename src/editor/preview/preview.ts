@@ -95,7 +95,9 @@ export class Preview extends Channel {
     const startsOver = this.#startsOver;
     const mayHold = this.#mayHold && !!this.#shown?.figures.length;
     [this.#isDue, this.#startsOver, this.#mayHold] = [false, false, true];
-    if (mayHold && post.isIncomplete && !this.#shown!.isIncomplete) return this.#notice.hold('markup');
+    // A text that was not read at all has no HTML, and a remark says why.
+    if (mayHold && post.isIncomplete && post.html !== '' && !this.#shown!.isIncomplete)
+      return this.#notice.hold('markup');
     const tags = post.figures.map(({ tag }) => tag);
     const result = await super.call('show', { html: post.html, tags, startsOver, mayHold });
     if (!result) return this.#notice.hold('description');

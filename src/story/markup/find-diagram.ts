@@ -82,7 +82,7 @@ export const meansAnother = (referrer: Near, diagram: MarkupElement): boolean =>
   elementsWithId(referrer, idOfDiagram(diagram)).length > 1 &&
   diagramWithId(referrer, idOfDiagram(diagram)) !== diagram;
 
-export const references = ['for', 'sync', 'commandfor', 'data-ds-for', 'data-ds-sync'];
+const references = ['for', 'sync', 'commandfor', 'data-ds-for', 'data-ds-sync'];
 
 /** The steps, buttons, companions and other diagrams that name this id. */
 export function referrersTo(near: Near, id: string): MarkupElement[] {

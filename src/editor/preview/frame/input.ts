@@ -20,7 +20,9 @@ function hideExports({ target }: Event): void {
 
 /** Follows a link within the post without adding to the tab's history. No other link leads anywhere. */
 function followLink(event: Event): void {
-  const link = event.composedPath().find((each): each is Element => each instanceof Element && each.matches(':any-link'));
+  const link = event
+    .composedPath()
+    .find((each): each is Element => each instanceof Element && each.matches(':any-link'));
   if (!link || event.defaultPrevented) return;
   event.preventDefault();
   const address = link.getAttribute('href') ?? '';

@@ -58,7 +58,10 @@ function markLayout(body: HTMLElement, figures: readonly Element[]): void {
 async function whenDrawn(figures: readonly Element[]): Promise<void> {
   const drawn = figures.map(async (each) => (await diagramAt(allFigures().indexOf(each))).updateComplete);
   let timer: number | undefined;
-  await Promise.race([Promise.allSettled(drawn), new Promise((resolve) => (timer = window.setTimeout(resolve, drawingMs)))]);
+  await Promise.race([
+    Promise.allSettled(drawn),
+    new Promise((resolve) => (timer = window.setTimeout(resolve, drawingMs))),
+  ]);
   clearTimeout(timer);
 }
 

@@ -51,7 +51,8 @@ purifier.addHook('uponSanitizeAttribute', (element, event) => {
   const name = event.attrName;
   if (isRefused(element, name, element.getAttribute(name) ?? '')) event.keepAttr = false;
   // These values are text to the browser. The sanitizer would trim them, and take `web: 3` for a URL.
-  else if (element.localName.includes('-') || element instanceof HTMLUnknownElement || name.startsWith('data-ds')) event.forceKeepAttr = true;
+  else if (element.localName.includes('-') || element instanceof HTMLUnknownElement || name.startsWith('data-ds'))
+    event.forceKeepAttr = true;
 });
 
 /** The frame loads the library and the site's protocols itself. */

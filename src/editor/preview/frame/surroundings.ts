@@ -35,6 +35,11 @@ function naturalHeight(): number {
 export function embed(language: { readonly lang: string; readonly dir: string }): void {
   Object.assign(root, language).classList.add('embedded');
   const report = (): void => void (document.querySelector('main')!.hasChildNodes() && emit('height', naturalHeight()));
-  new ResizeObserver(report).observe(document.body);
+  let [width, height] = [innerWidth, innerHeight];
+  new ResizeObserver(() => {
+    // Content that is sized in `vh` would grow without end if it answered each new height with another.
+    if (innerHeight === height || innerWidth !== width) report();
+  }).observe(document.body);
+  addEventListener('resize', () => setTimeout(() => ([width, height] = [innerWidth, innerHeight])));
   addEventListener('ds-ready', report, true);
 }

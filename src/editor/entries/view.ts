@@ -1,0 +1,60 @@
+/** `view.html?theme=dark&lang=de#<link>`: a whole story for readers, by itself or in another site's frame. */
+import '../preview/view.css';
+import { byId } from '../../authoring/preview/dom.ts';
+import { excerpt } from '../../models/kernel/grammar.ts';
+import { textOfFragment } from '../links/open.ts';
+import { readPost } from '../post/post.ts';
+import { allowOnlyOwnFiles } from '../preview/own-files.ts';
+import { Preview } from '../preview/preview.ts';
+
+const query = new URLSearchParams(location.search);
+const [host, alert] = [byId('preview'), byId('alert')];
+
+function parameter(name: string, valid: RegExp, expected: string): string | undefined {
+  const value = query.get(name) ?? undefined;
+  if (value === undefined || valid.test(value)) return value;
+  alert.append(`${name}=${excerpt(value)} in the URL is ignored. Use ${expected}. `);
+  return undefined;
+}
+
+/** Posts `{type: 'ds-height', element, height}` to the parent, as `embed.html` does. */
+function reportHeight(preview: Preview, element: string | undefined): void {
+  let [content, told] = [0, 0];
+  function tell(): void {
+    const around = byId('foot').getBoundingClientRect().bottom + scrollY - preview.frame.getBoundingClientRect().height;
+    const height = Math.ceil(content + around);
+    if (content === 0 || height === told) return;
+    parent.postMessage({ type: 'ds-height', element, height: (told = height) }, '*');
+  }
+  new ResizeObserver(tell).observe(preview.frame);
+  preview.on('height', (height) => {
+    content = height;
+    tell();
+  });
+}
+
+async function open(): Promise<void> {
+  const text = await textOfFragment(location.hash.slice(1));
+  if (!text?.trim()) throw new Error('This link has no figure. Copy the whole link, including the part after #.');
+  Object.assign(byId('edit'), { hash: location.hash, textContent: 'Edit this figure' });
+  const post = readPost(text);
+  const [first] = post.figures;
+  const preview = new Preview(host);
+  preview.frame.title = first?.attributes.get('label') || 'A live diagram';
+  document.title = `${preview.frame.title} · ds-elements`;
+  if (parent !== window) reportHeight(preview, first?.tag);
+
+  const theme = parameter('theme', /^(?:light|dark|auto)$/, 'light, dark or auto') ?? first?.attributes.get('theme');
+  const lang = parameter('lang', /^[a-z]{2,3}(?:-[a-z\d]{2,8})*$/i, 'a language tag such as de') ?? 'en';
+  const dir = parameter('dir', /^(?:ltr|rtl|auto)$/, 'ltr, rtl or auto') ?? '';
+  if (theme === 'light' || theme === 'dark')
+    await preview.setTheme((document.documentElement.dataset['theme'] = theme));
+  await preview.call('embed', { lang, dir });
+  await preview.show(post);
+}
+
+allowOnlyOwnFiles();
+alert.replaceChildren();
+alert.classList.remove('waiting');
+addEventListener('hashchange', () => location.reload());
+open().catch((error: Error) => alert.replaceChildren(error.message));
