@@ -26,7 +26,12 @@ const aftermathSeconds = 5;
 /** Model time is in whole microseconds. */
 const rounded = (ms: number): number => Number(ms.toFixed(3));
 
-function laterEnd({ currentTime, pace, duration: endMs }: Recordable): string | null {
+/** A later value for `until`, or null if the story is long enough for a line at the current time. */
+export function laterEnd({
+  currentTime,
+  pace,
+  duration: endMs,
+}: Pick<Diagram, 'currentTime' | 'pace' | 'duration'>): string | null {
   const neededMs = currentTime + aftermathSeconds * pace;
   return neededMs > endMs ? duration(Math.ceil(neededMs / 100) * 100) : null;
 }
@@ -40,7 +45,7 @@ export const hasStandaloneMarkup = (diagram: HTMLElement): boolean =>
   });
 
 /** What the library chose for a standalone diagram. It no longer chooses once the diagram has a line. */
-function chosenFor(diagram: Recordable): Attributes {
+export function chosenFor(diagram: Recordable): Attributes {
   if (!hasStandaloneMarkup(diagram)) return [];
   return (['scenario', 'picture'] as const)
     .filter((name) => !diagram.hasAttribute(name) && ![undefined, 'default', 'auto'].includes(diagram[name]))

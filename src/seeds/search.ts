@@ -70,27 +70,37 @@ function exceeds(story: Story, run: StoryRun, { name, value, byMs }: Wish): bool
   return isOver;
 }
 
+/** When a story meets the condition with its own seed, or null if it does not. Its waits must be settled. */
+export function whenMet(story: Story, wish: Wish): number | null {
+  const timeMs = fulfilled(story, startRun(story), wish);
+  const needsProof = timeMs !== null && wish.is === 'most' && wish.of === 'readout';
+  return needsProof && exceeds(story, startRun(story), wish) ? null : timeMs;
+}
+
+type Results = Generator<{ readonly tried: number; readonly found: Found | null }>;
+
 /**
  * Yields the result for each seed, starting at `from`, until the caller stops.
  *
- * @param children - The diagram's timed children, as written.
+ * @param story - With ids as targets.
  */
-export function* seeds(
+export function* seedsOf(story: Story, wish: Wish, from: number, settler?: Settler): Results {
+  for (let seed = from; ; seed += 1) {
+    const seeded = { ...story, recipe: { ...story.recipe, seed: String(seed) } };
+    const timeMs = whenMet(settler?.(seeded)(() => true) ?? seeded, wish);
+    yield { tried: seed, found: timeMs === null ? null : { seed, timeMs } };
+  }
+}
+
+/** As `seedsOf`, for a diagram's attributes and timed children as they are written. */
+export function seeds(
   concept: AnyConcept,
   attributes: ReadonlyMap<string, string>,
   wish: Wish,
   from = 1,
   children: readonly Child[] = [],
   settler?: Settler,
-): Generator<{ readonly tried: number; readonly found: Found | null }> {
+): Results {
   const story = storyOf(concept, attributes, children, true);
-  const { recipe } = startWithIds(story);
-  for (let seed = from; ; seed += 1) {
-    const seeded = { ...story, recipe: { ...recipe, seed: String(seed) } };
-    const settled = settler?.(seeded)(() => true) ?? seeded;
-    const start = () => startRun(settled);
-    const timeMs = fulfilled(story, start(), wish);
-    const isMet = timeMs !== null && !(wish.is === 'most' && wish.of === 'readout' && exceeds(story, start(), wish));
-    yield { tried: seed, found: isMet ? { seed, timeMs } : null };
-  }
+  return seedsOf({ ...story, recipe: startWithIds(story).recipe }, wish, from, settler);
 }

@@ -1,5 +1,5 @@
 /**
- * The worker for the playground's seed search. It receives one `Order`, reports progress a few times per second, and
+ * The worker in each `cdn/seeds/<name>.js`. It receives one `Order`, reports progress a few times per second, and
  * then reports the result. The caller terminates it.
  */
 import type { Concept } from '../story/concept.ts';

@@ -11,6 +11,10 @@ import { Drafts } from '../drafts/drafts.ts';
 import { showOpenDialog } from '../drafts/open-dialog.ts';
 import { connectStatus, problemsPanel } from '../panels/problems.ts';
 import { follow } from '../preview/follow.ts';
+import { coloursPanel } from '../panels/colours/panel.ts';
+import { recordPanel } from '../panels/record/panel.ts';
+import { reviewPanel } from '../panels/review/panel.ts';
+import { seedsPanel } from '../panels/seeds/panel.ts';
 import { Preview } from '../preview/preview.ts';
 import { Session } from '../session.ts';
 import { share } from '../share/session.ts';
@@ -29,7 +33,10 @@ const drafts = new Drafts(session, (text) => setText(byId('alert'), text));
 const showTab = connectTabs(session, {
   // Words, Settings
 
-  // Record, Seeds, Colours, Review
+  Record: recordPanel,
+  Seeds: seedsPanel,
+  Colours: coloursPanel,
+  Review: reviewPanel,
 
   Problems: problemsPanel,
 });

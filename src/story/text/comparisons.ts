@@ -31,7 +31,7 @@ const spellings: readonly (readonly [RegExp, string])[] = [
 /** The last operator separates name and value, because the name of a link contains `>`. */
 const conditionPattern = /^([^=<!]*[^=<>!])(<=|>=|!=|=|<|>)([^=<>]+)$/;
 
-function parseAmount(text: string, unit: Unit): number | undefined {
+export function parseAmount(text: string, unit: Unit): number | undefined {
   const parse =
     unit === 'share' ? parseShare : unit === 'ms' ? parseDuration : unit === 'count' ? parseInteger : parseNumber;
   const { value, fault } = parse(unit === 'per-second' ? text.replace(/\/ ?s$|rps$/i, '') : text);

@@ -1,4 +1,13 @@
 /** Everything that `Preview.call()` can run in the frame. Arguments and results must survive structured cloning. */
+import {
+  captionNow,
+  isPlayedWith,
+  play,
+  recentEvents,
+  recordCommand,
+  setRecording,
+} from '../../panels/record/frame.ts';
+import { showTrial } from '../../panels/review/frame.ts';
 import { setPlaying, toImage } from '../../share/frame.ts';
 import { show } from './page.ts';
 import { reveal, seek, showStep, state } from './playback.ts';
@@ -14,6 +23,13 @@ export const commands = {
   setPlaying,
   toImage,
   state,
+  captionNow,
+  isPlayedWith,
+  play,
+  recentEvents,
+  recordCommand,
+  setRecording,
+  showTrial,
 };
 
 export type Commands = typeof commands;

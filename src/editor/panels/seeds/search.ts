@@ -1,0 +1,89 @@
+/** Searches for seeds with which a figure, as it is written, meets a condition. */
+import type { Diagram } from '../../../cli/source/diagram.ts';
+import { seedsOf, whenMet } from '../../../seeds/search.ts';
+import type { Found, Wish } from '../../../seeds/search.ts';
+import { loadSettler } from '../../../story/figure/settle.ts';
+import { playedSpan } from '../../../story/figure/span.ts';
+import { duration } from '../../../story/markup/write-markup.ts';
+import { startRun, storyLength } from '../../../story/story.ts';
+import { entryOf } from '../../../story/text/measures.ts';
+import { withIds } from '../../../story/text/node-ids.ts';
+import type { Change } from '../../post/attributes.ts';
+import { applyEdits, setAttributes } from '../../post/edits.ts';
+import { readPost } from '../../post/post.ts';
+import { diagramOf } from '../tools/diagram.ts';
+import type { OpenWish } from './wish.ts';
+
+export interface SeedOrder {
+  readonly text: string;
+  readonly figure: number;
+  readonly wish: OpenWish;
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Match extends Found {
+  /** What to write on the figure. */
+  readonly attributes: readonly Change[];
+}
+
+export interface SeedProgress {
+  /** The last seed tried. */
+  readonly tried: number;
+  /** How much of each run is searched, in simulated ms. */
+  readonly byMs: number;
+  readonly match: Match | undefined;
+}
+
+const mostMatches = 5;
+const everyMs = 100;
+
+/** Where playback stops. Infinity if it goes on, as it does after an introduction. */
+const endOf = (diagram: Diagram): number =>
+  Math.min(diagram.endMs, diagram.rehearsal ? playedSpan(diagram)!.endMs : Infinity);
+
+async function completed(wish: OpenWish, diagram: Diagram): Promise<Wish> {
+  const { story, concept } = diagram;
+  const endMs = endOf(diagram);
+  const { byMs = endMs < Infinity ? endMs : storyLength(story) } = wish;
+  if (byMs > endMs)
+    throw new Error(
+      `The story ends at ${duration(endMs)}, before ${duration(byMs)}. Search until an earlier time, or set a later until.`,
+    );
+  const measures = (await concept.measures?.()) ?? {};
+  if (wish.of === 'event' || measures[entryOf(wish.name, measures) ?? ''] !== 'name') return { ...wish, byMs };
+  const { state } = startRun(story).timeline;
+  const { target } = withIds({ action: '', target: String(wish.value) }, concept.nodes(state), (id) =>
+    story.nameOf(id, state),
+  );
+  return { ...wish, byMs, value: target };
+}
+
+/** Ends after a few matches, or at the last seed. Rejects with a message for the user. */
+export async function searchSeeds(order: SeedOrder, send: (progress: SeedProgress) => void): Promise<void> {
+  const { text, figure, from, to } = order;
+  const post = readPost(text);
+  const open = (attributes: readonly Change[]) =>
+    diagramOf(applyEdits(text, setAttributes(post, post.figures[figure]!, attributes)), figure);
+  const diagram = await open([]);
+  const { story, concept } = diagram;
+  const wish = await completed(order.wish, diagram);
+
+  /** A seed can also move the end of the story, so a match counts only if it holds in the text that the author gets. */
+  async function confirm(seed: number): Promise<Match | undefined> {
+    const attributes: Change[] = [['seed', String(seed)]];
+    const written = await open(attributes);
+    const timeMs = whenMet(written.story, wish);
+    return timeMs === null || timeMs > endOf(written) ? undefined : { seed, timeMs, attributes };
+  }
+
+  let [matches, sentMs] = [0, -Infinity];
+  for (const { tried, found } of seedsOf(story, wish, from, await loadSettler(concept))) {
+    const match = found ? await confirm(tried) : undefined;
+    const isLast = (match && ++matches === mostMatches) || tried >= to;
+    if (!match && !isLast && performance.now() - sentMs < everyMs) continue;
+    sentMs = performance.now();
+    send({ tried, byMs: wish.byMs, match });
+    if (isLast) return;
+  }
+}
