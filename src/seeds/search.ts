@@ -46,7 +46,9 @@ function read(readouts: Plain, name: string): Plain | undefined {
 function fulfilled(story: Story, run: StoryRun, wish: Wish): number | null {
   let count = 0;
   for (let look = 1; look <= sampleCount; look += 1) {
-    const { events } = run.advance((wish.byMs * look) / sampleCount, () => false);
+    // A new run is already past the events at time 0.
+    const opening = look === 1 ? run.events(0, 0.001) : [];
+    const events = opening.concat(run.advance((wish.byMs * look) / sampleCount, () => false).events);
     const fitting = wish.of === 'event' ? events.filter(({ type }) => type === wish.name) : [];
     count += fitting.length;
     const value = wish.of === 'event' ? count : read(story.concept.readouts(momentOf(story, run)), wish.name);

@@ -1,11 +1,17 @@
 /** Runs one job for a panel. The page terminates it. */
 import { reasonOf } from '../../cli/machine.ts';
+import { loadProtocols } from '../check/load-protocols.ts';
 import { jobs } from '../panels/tools/jobs.ts';
-import type { Jobs } from '../panels/tools/jobs.ts';
+import type { Jobs, OrderOf } from '../panels/tools/jobs.ts';
 
-addEventListener('message', ({ data: { name, order } }: MessageEvent<{ name: keyof Jobs; order: never }>) => {
-  jobs[name](order, (progress) => postMessage({ progress })).then(
-    () => postMessage({}),
-    (error: unknown) => postMessage({ error: reasonOf(error) }),
-  );
-});
+async function run({ name, order }: { name: keyof Jobs; order: OrderOf<keyof Jobs> }): Promise<void> {
+  try {
+    await loadProtocols(order.text);
+    await jobs[name](order as never, (progress) => postMessage({ progress }));
+    postMessage({});
+  } catch (error) {
+    postMessage({ error: reasonOf(error) });
+  }
+}
+
+addEventListener('message', ({ data }) => void run(data));

@@ -11,6 +11,8 @@ import { hint, modeBar, showAsWritten, useManifest } from '../tools/ui.ts';
 import { eventLog } from './event-log.ts';
 import type { Addition } from './frame.ts';
 
+const recordingText = 'Recording. Your actions are added to the text.';
+
 function resultOf({ lines, ms, isMoved, attributes }: Addition): string {
   const moved = isMoved ? ', just before the story waits for an event' : '';
   const set = attributes.map(([name, value]) => `${name}="${value}"`).join(' ');
@@ -33,7 +35,10 @@ export const recordPanel: Panel = (host, session) => {
   }
 
   function attempt(work: () => Promise<void>): void {
-    work().catch((error: unknown) => tell(reasonOf(error), true));
+    work().catch((error: unknown) => {
+      tell(reasonOf(error), true);
+      if (isRecording && host.hidden) setBar(reasonOf(error));
+    });
   }
 
   async function resume(figure: number, ms: number, isPlaying: boolean): Promise<void> {
@@ -53,12 +58,14 @@ export const recordPanel: Panel = (host, session) => {
     if (isOn) await discardPlay();
     await preview.call('setRecording', isOn);
     isRecording = isOn;
-    setBar(isOn ? 'Recording. Your actions are added to the text.' : '');
+    setBar(isOn ? recordingText : '');
     draw();
   }
 
   async function add(additions: readonly Addition[]): Promise<void> {
-    const { post } = session;
+    const post = await preview.shown();
+    if (post !== session.post)
+      throw new Error('Nothing was added, because the picture shows an earlier text. See Problems for the reason.');
     const edits = additions.flatMap(({ figure: index, attributes, lines }) => {
       const figure = post.figures[index]!;
       const why = whyNoStory({ post, figure });
@@ -68,6 +75,7 @@ export const recordPanel: Panel = (host, session) => {
     session.apply(edits);
     const first = additions[0]!;
     await resume(first.figure, first.ms, first.wasPlaying);
+    if (isRecording) setBar(recordingText);
     tell(resultOf(first));
   }
 

@@ -34,7 +34,11 @@ function addComment(post: Post, figure: Figure, line: string): Edit {
  *
  * @param lines - As the review gives them: comments for a flowchart, and otherwise tags.
  */
-export function addAnswers(post: Post, figure: Figure, lines: readonly string[], labels: BareSystem['labels']): Edit[] {
+export function addAnswers(post: Post, figure: Figure, lines: readonly string[], system: BareSystem): Edit[] {
+  if (system.isSample)
+    throw new Error(
+      'This is the sample system, which a correction would replace. Describe your own system with flow first.',
+    );
   const nodes = partsIn(post, figure, 'ds-node,[data-ds=node]');
   const nodeNamed = (name: string | undefined) =>
     nodes.find(
@@ -48,7 +52,7 @@ export function addAnswers(post: Post, figure: Figure, lines: readonly string[],
     const { attributes } = readCorrections(`%% ${asTag(line)}`).corrections[0]!;
     const { name = '', ...answer } = Object.fromEntries([...attributes].map((each) => [each.name, each.value]));
     // A part can have only one tag.
-    const node = nodeNamed(name) ?? nodeNamed(labels.get(name));
+    const node = nodeNamed(name) ?? nodeNamed(system.labels.get(name));
     // On its own, `needs` lists start-up dependencies, which an answer about requests must not replace.
     const isTaken = 'needs' in answer && node?.attributes.has('needs') && !node.attributes.has('sometimes');
     if (node && !isTaken) edits.push(...setAttributes(post, node, Object.entries(answer)));

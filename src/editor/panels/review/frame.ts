@@ -26,6 +26,8 @@ export async function showTrial(trial: Trial | null): Promise<void> {
   const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
   const system = create('ds-system', [...attributes, ['time', `${isStill ? effectMs : crashMs}ms`]]) as DsSystem;
   system.append(create('ds-at', Object.entries({ time: `${crashMs}ms`, do: 'crash', target: part })));
+  // The frame's style sheet fits it as it fits the post's figures.
+  system.dataset['preview'] = 'story';
   cover.append(system);
   document.body.append(cover);
   await customElements.whenDefined('ds-system');

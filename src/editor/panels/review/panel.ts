@@ -50,7 +50,7 @@ export const reviewPanel: Panel = (host, session) => {
 
   function answer(lines: readonly string[]): void {
     try {
-      const edits = addAnswers(session.post, session.figure!, lines, review.system!.labels);
+      const edits = addAnswers(session.post, session.figure!, lines, review.system!);
       const [first] = [...edits].sort((a, b) => a.from - b.from);
       // The button is about to go.
       host.focus();

@@ -7,9 +7,9 @@ import { playedSpan } from '../../../story/figure/span.ts';
 import { duration } from '../../../story/markup/write-markup.ts';
 import { startRun, storyLength } from '../../../story/story.ts';
 import { entryOf } from '../../../story/text/measures.ts';
+import type { Measures } from '../../../story/text/measures.ts';
 import { withIds } from '../../../story/text/node-ids.ts';
-import type { Change } from '../../post/attributes.ts';
-import { applyEdits, setAttributes } from '../../post/edits.ts';
+import { applyEdits, setAttribute } from '../../post/edits.ts';
 import { readPost } from '../../post/post.ts';
 import { diagramOf } from '../tools/diagram.ts';
 import type { OpenWish } from './wish.ts';
@@ -22,17 +22,12 @@ export interface SeedOrder {
   readonly to: number;
 }
 
-export interface Match extends Found {
-  /** What to write on the figure. */
-  readonly attributes: readonly Change[];
-}
-
 export interface SeedProgress {
   /** The last seed tried. */
   readonly tried: number;
   /** How much of each run is searched, in simulated ms. */
   readonly byMs: number;
-  readonly match: Match | undefined;
+  readonly match: Found | undefined;
 }
 
 const mostMatches = 5;
@@ -50,7 +45,7 @@ async function completed(wish: OpenWish, diagram: Diagram): Promise<Wish> {
     throw new Error(
       `The story ends at ${duration(endMs)}, before ${duration(byMs)}. Search until an earlier time, or set a later until.`,
     );
-  const measures = (await concept.measures?.()) ?? {};
+  const measures: Measures = (await concept.measures?.()) ?? {};
   if (wish.of === 'event' || measures[entryOf(wish.name, measures) ?? ''] !== 'name') return { ...wish, byMs };
   const { state } = startRun(story).timeline;
   const { target } = withIds({ action: '', target: String(wish.value) }, concept.nodes(state), (id) =>
@@ -63,18 +58,16 @@ async function completed(wish: OpenWish, diagram: Diagram): Promise<Wish> {
 export async function searchSeeds(order: SeedOrder, send: (progress: SeedProgress) => void): Promise<void> {
   const { text, figure, from, to } = order;
   const post = readPost(text);
-  const open = (attributes: readonly Change[]) =>
-    diagramOf(applyEdits(text, setAttributes(post, post.figures[figure]!, attributes)), figure);
-  const diagram = await open([]);
+  const diagram = await diagramOf(text, figure);
   const { story, concept } = diagram;
   const wish = await completed(order.wish, diagram);
 
   /** A seed can also move the end of the story, so a match counts only if it holds in the text that the author gets. */
-  async function confirm(seed: number): Promise<Match | undefined> {
-    const attributes: Change[] = [['seed', String(seed)]];
-    const written = await open(attributes);
+  async function confirm(seed: number): Promise<Found | undefined> {
+    const edits = setAttribute(post, post.figures[figure]!, 'seed', String(seed));
+    const written = await diagramOf(applyEdits(text, edits), figure);
     const timeMs = whenMet(written.story, wish);
-    return timeMs === null || timeMs > endOf(written) ? undefined : { seed, timeMs, attributes };
+    return timeMs === null || timeMs > endOf(written) ? undefined : { seed, timeMs };
   }
 
   let [matches, sentMs] = [0, -Infinity];

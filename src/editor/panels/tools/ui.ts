@@ -35,7 +35,7 @@ export function modeBar(
   return (text) => {
     render(html`<span>${text}</span><button type="button" @click=${leave}>${label}</button>`, bar);
     if (text) {
-      frame.before(bar);
+      if (!bar.isConnected) frame.before(bar);
       session.announce(text);
       return;
     }
@@ -47,7 +47,7 @@ export function modeBar(
 /** Pauses a figure at a moment of the latest text, without anything that the author has only tried on the picture. */
 export async function showAsWritten(session: Session, figure: number, ms: number): Promise<void> {
   const { preview } = session;
-  await preview.show(session.post);
+
   if (await preview.call('isPlayedWith', figure)) await preview.reset();
   await preview.seek(figure, ms);
 }
