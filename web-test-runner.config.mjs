@@ -11,6 +11,7 @@ import { bundledTests } from './tools/test/bundled-tests.mjs';
 import { driverCommands } from './tools/test/driver-commands.mjs';
 import { testsForBrowser } from './tools/test/files.mjs';
 import { options } from './tools/test/options.mjs';
+import { otherHosts } from './tools/test/other-hosts.mjs';
 import { closingReporter } from './tools/test/reporter.mjs';
 import { withStyle } from './tools/test/with-style.mjs';
 
@@ -42,6 +43,6 @@ export default {
     driver.reporter,
     closingReporter(),
   ],
-  middleware: [losing, withStyle, ...server.middleware, tests.middleware],
+  middleware: [losing, otherHosts, withStyle, ...server.middleware, tests.middleware],
   plugins: [listenOn(loopback), tests.plugin, driver.plugin, ...server.plugins],
 };

@@ -10,6 +10,7 @@ import { root } from '../paths.mjs';
 import { chartResults } from './chart.mjs';
 import { commandResults } from './commands.mjs';
 import { distantResults } from './distant.mjs';
+import { editorResults } from './editor.mjs';
 import { sequenceResults } from './sequence.mjs';
 import { stepResults } from './steps.mjs';
 import { flowchartResults } from './flowchart.mjs';
@@ -65,6 +66,7 @@ if (isWanted('pixels')) for (const [title, results] of await pixelResults({ buil
 if (isWanted('chart')) print('chart', await chartResults({ built }));
 if (isWanted('sequence')) print('sequence on a page', await sequenceResults({ built }));
 if (isWanted('preview')) print('preview of a post with five diagrams', await previewResults({ built }));
+if (isWanted('editor')) print('editor', await editorResults({ built }));
 for (const [name, resultsOf] of [
   ['page', pageResults],
   ['many', manyResults],

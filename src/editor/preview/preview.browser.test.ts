@@ -1,0 +1,144 @@
+import { assert } from '../../../test/assert.ts';
+import { closeEditors, openEditor } from '../../../test/editor/page.ts';
+import { closePreviews, openPreview } from '../../../test/editor/preview.ts';
+import { frames, until } from '../../../test/until.ts';
+
+const ring = (id: string): string => `<ds-hash-ring id="${id}" view="2d" scenario="none" servers="4" until="20s" paused>
+  <ds-at time="2s" do="crash s1"></ds-at>
+  <ds-note time="3s">A server is down.</ds-note>
+</ds-hash-ring>\n`;
+const steps = (
+  id: string,
+): string => `<div data-ds-for="${id}" data-ds-time="1s" data-ds-until="1500ms"><p>Before</p></div>
+<div data-ds-for="${id}" data-ds-time="4s" data-ds-until="5s">
+  <p>After <ds-slider for="${id}" name="servers" values="4; 5; 6">Servers</ds-slider></p>
+</div>\n`;
+const chart = '<ds-system view="2d" paused><pre>flowchart LR\nusers --> api[Orders]\napi --> db</pre></ds-system>';
+
+describe('the preview', () => {
+  afterEach(() => {
+    closePreviews();
+    closeEditors();
+  });
+
+  it('keeps the moment, the scroll position and other figures, and always shows a picture', async () => {
+    const { preview, page, one, edit } = await openPreview(ring('a') + ring('b'));
+    await preview.reveal(1);
+    await preview.seek(1, 4000);
+    const [first, top] = [one('#a'), one('#b').getBoundingClientRect().top];
+    const update = { isDone: false };
+    void edit('id="b"', 'id="b" names="Oslo"').then(() => (update.isDone = true));
+    for (; !update.isDone; await frames(1)) {
+      assert.ok(page.querySelector('.preview-cover') ?? one('#b').shadowRoot?.querySelector('.node'));
+      assert.ok(Math.abs(one('#b').getBoundingClientRect().top - top) <= 1);
+    }
+    const { time, playing } = await preview.state(1);
+    assert.deepEqual([time, playing, one('#a') === first, one('#b').nameOf('s1')], [4000, false, true, 'Oslo']);
+
+    const second = one('#b');
+    await edit('A server is down', 'Oslo is down');
+    assert.ok(one('#a') === first && one('#b') === second);
+    await until(() => first.notes[0]?.text === 'Oslo is down.', 'the caption');
+  });
+
+  it('equals a fresh page after edits, whatever was tried in the picture', async () => {
+    const { preview, one, edit } = await openPreview('<ds-hash-ring id="a" view="2d" paused></ds-hash-ring>');
+    async function run() {
+      await preview.seek(0, 4000);
+      return [one('#a').snapshot(), one('#a').picture];
+    }
+    for (const [from, to] of [
+      ['</ds-hash-ring>', '$&<button commandfor="a" command="--reset">Reset</button>'],
+      ['</ds-hash-ring>', '<ds-at time="1s" do="crash s1"></ds-at>$&'],
+      ['</button>', `$&${steps('a')}`],
+      ['data-ds-time="1s"', '$& data-ds-do="crash s3"'],
+    ] as const) {
+      one('#a').act('crash', 's2');
+      await edit(from, to);
+      const edited = await run();
+      await preview.reset();
+      assert.deepEqual(edited, await run());
+    }
+  });
+
+  for (const [name, text, figure] of [
+    ['a plain page', ring('b') + steps('b'), 0],
+    ['scenes', `<ds-steps><figure>${ring('a')}${ring('b')}</figure>${steps('a')}${steps('b')}</ds-steps>`, 1],
+  ] as const)
+    it(`stays at a step of ${name} while it is edited`, async () => {
+      const { preview, show, one } = await openPreview(text);
+      await preview.call('showStep', figure, 1);
+      assert.equal((await preview.state(figure)).time, 5000);
+      await show(text.replace('"b" data-ds-time="4s" data-ds-until="5s"', '"b" data-ds-time="4s" data-ds-until="6s"'));
+      const { time, playing } = await preview.state(figure);
+      assert.deepEqual([time, playing, one('[aria-current]').dataset['dsUntil']], [6000, false, '6s']);
+    });
+
+  it('shows only the last of the texts that arrive together', async () => {
+    const { preview, page, show, one } = await openPreview(ring('a'));
+    let added = 0;
+    new MutationObserver((records) => (added += records.filter(({ addedNodes }) => addedNodes.length).length)).observe(
+      page.querySelector('main')!,
+      { childList: true },
+    );
+    for (const id of 'bcdef') void show(ring(id));
+    await preview.state(0);
+    assert.deepEqual([added, one('ds-hash-ring').id], [1, 'f']);
+  });
+
+  it('keeps the last good picture of half-typed text, and says so', async () => {
+    const { host, preview, show, one, notice } = await openPreview(chart);
+    const good = one('ds-system');
+    for (const text of [
+      chart.slice(0, -5),
+      chart.replace('paused', 'label="a paused'),
+      chart.replace('Orders]', 'Ord'),
+    ]) {
+      await show(chart);
+      assert.equal(notice(), '');
+      await show(text);
+      assert.match(notice(), /last good picture/);
+      assert.deepEqual([good.isConnected, (await preview.shown())?.text], [true, chart]);
+    }
+    host.querySelector('button')!.click();
+    await preview.shown();
+    assert.deepEqual([good.isConnected, notice()], [false, '']);
+  });
+
+  it('keeps no picture of a text that was replaced or emptied', async () => {
+    const { show, one, notice } = await openPreview(ring('a'));
+    await show(chart.replace('Orders]', 'Ord'));
+    assert.ok(one('ds-system'));
+    await show('');
+    assert.equal(one('main').childNodes.length, 0);
+    assert.match(notice(), /^Paste/);
+  });
+
+  it('fits picture and caption on a phone, and offers no export that would fail', async () => {
+    const standIn = '<div data-ds="hash-ring" data-ds-view="2d" data-ds-scenario="none" data-ds-paused></div>';
+    const { one } = await openPreview(standIn, { width: 390, height: 260 });
+    const root = one('ds-hash-ring').shadowRoot!;
+    const box = (selector: string) => root.querySelector(selector)!.getBoundingClientRect();
+    assert.ok(box('.stage').height > 150 && box('.line').height > 20 && box('.line').bottom <= 260);
+    await until(() => !!root.querySelector('[aria-label^=More]'), 'the controls');
+    root.querySelector<HTMLElement>('[aria-label^=More]')!.click();
+    await until(() => !!root.querySelector('.foot'), 'the menu');
+    const { innerText } = root.querySelector<HTMLElement>('.foot')!;
+    assert.ok(innerText !== '' && !/Copy|Save/.test(innerText), innerText);
+  });
+
+  it('shows the moment of the action, caption or step at the cursor', async () => {
+    const text = ring('a') + ring('b') + steps('b');
+    const { session } = await openEditor(text);
+    for (const [piece, ms] of [
+      ['crash', 2000],
+      ['After', 5000],
+      ['is down', 3000],
+      ['Before', 1500],
+    ] as const) {
+      session.reveal(text.lastIndexOf(piece));
+      while ((await session.preview.state(1)).time !== ms) await frames(1);
+      assert.equal(session.selected, 1);
+    }
+  });
+});
