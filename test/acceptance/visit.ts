@@ -49,9 +49,11 @@ async function prepare(address: string): Promise<void> {
 }
 
 /** Opens a demo URL and waits for it to load. */
-export async function visit(address: string, { width = 1280, height = 800 } = {}): Promise<Visit> {
+export async function visit(address: string, { width = 1280, height = 800, isInspected = false } = {}): Promise<Visit> {
   await prepare(address);
   const frame = frameOf(width, height);
+  // Lets a test look into the editor's preview.
+  frame.toggleAttribute('data-inspect', isInspected);
   frame.src = address;
   const loaded = new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));
   document.body.append(frame);

@@ -8,10 +8,10 @@ export type Editor = Awaited<ReturnType<typeof openEditor>>;
 
 export async function openEditor(
   source: string | { readonly fragment: string },
-  { width = 1200, height = 800, query = '' } = {},
+  { width = 1200, height = 800, query = '', isInspected = false } = {},
 ) {
   const fragment = typeof source === 'string' ? encodeLink(source) : source.fragment;
-  const page = await visit(`/demo/editor.html${query}#${fragment}`, { width, height });
+  const page = await visit(`/demo/editor.html${query}#${fragment}`, { width, height, isInspected });
   await until(() => 'session' in page.view, 'the editor');
   const session = Reflect.get(page.view, 'session') as Session;
   return {
