@@ -102,7 +102,7 @@ export function tagsOf(html: string): Tag[] {
 }
 
 /** Resolves character references. Unknown names are kept as written. */
-function decodeReferences(text: string): string {
+export function decodeReferences(text: string): string {
   if (!text.includes('&')) return text;
   const [node] = parseFragment(text.replaceAll('<', '&lt;')).childNodes;
   return node && 'value' in node ? node.value : '';

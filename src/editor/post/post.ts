@@ -12,6 +12,7 @@ import { timedChildrenOf } from '../../story/markup/children.ts';
 import { idOfDiagram, meansAnother, referrersTo, writtenAs } from '../../story/markup/find-diagram.ts';
 import { protocolTags } from '../../story/markup/protocol-tags.ts';
 import { playedSlugs } from '../../story/markup/tags.ts';
+import { protocolScripts } from '../protocols.ts';
 import { fenceAt, placesInFence } from './fence-places.ts';
 import { asFile, maxPostLength } from './file.ts';
 import { formatOf } from './format.ts';
@@ -21,6 +22,9 @@ import { remarksOn } from './remarks.ts';
 import type { Fence, Figure, Format, Part, Post } from './types.ts';
 
 export type { Edit, Fence, Figure, Format, Part, Post, Span } from './types.ts';
+
+// The editor's page runs no protocol, but its parsers must know these tags as diagrams.
+for (const tag of protocolScripts.keys()) protocolTags.add(tag);
 
 const builtIn = new Set(playedSlugs.map((slug) => `ds-${slug}`));
 

@@ -1,0 +1,36 @@
+/** Edits to a tag that leaves its story to the library. */
+import { isStandalone } from '../../story/markup/standalone.ts';
+import type { Change } from '../post/attributes.ts';
+import { addLines, setAttributes } from '../post/edits.ts';
+import { readPost } from '../post/post.ts';
+import type { Edit, Figure, Post } from '../post/types.ts';
+import type { Facts } from './facts.ts';
+
+/**
+ * The change, with what the figure needs to keep its story and picture. Some attributes, such as `until`, stop the
+ * library from choosing them, and `names` can make it choose others.
+ */
+export function keepingChoice(figure: Figure, chosen: Facts['chosen'], change: Change): Change[] {
+  const [name, value] = change;
+  const textOf = (each: string): string | null => (each === name ? value : (figure.attributes.get(each) ?? null));
+  const values = { hide: textOf('hide') ?? '', follow: textOf('follow') !== null };
+  const stillChooses = isStandalone(figure.element, { textOf, get: (each) => (each === 'follow' ? values.follow : (textOf(each) ?? '')), values });
+  const kept = chosen.filter(([each]) => !stillChooses || (name === 'names' && each === 'scenario'));
+  return value === null ? [change] : [...kept.filter(([each]) => textOf(each) === null), change];
+}
+
+/** The source has the author's value combined with the story's. Any other attribute stays as it was typed. */
+const combined = ['scenario', 'names', 'hide', 'bodies', 'cargo', 'time', 'until'];
+
+/** Gives a bare tag the attributes and children of its source. */
+export function writeOut(post: Post, figure: Figure, source: string): Edit[] {
+  const { attributes } = readPost(source).figures[0]!;
+  const changes = [...attributes].filter(([name]) => combined.includes(name) || !figure.attributes.has(name));
+  const hasText = figure.element.childNodes.some(({ nodeValue }) => nodeValue?.trim());
+  const lines = source
+    .split('\n')
+    .slice(1, -1)
+    .map((line) => line.trim())
+    .filter((line) => line.startsWith('<') || !hasText);
+  return [...setAttributes(post, figure, changes), ...addLines(post, figure, lines)];
+}

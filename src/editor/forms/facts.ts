@@ -1,0 +1,101 @@
+/** What the forms need to know about a figure that only its model can tell. This runs in a worker. */
+import { prepare } from '../../cli/source/diagram.ts';
+import type { Diagram } from '../../cli/source/diagram.ts';
+import { attributeOf, wordsOf } from '../../models/kernel/settings.ts';
+import { namedFigure, storySpan } from '../../story/figure/span.ts';
+import { isStandalone } from '../../story/markup/standalone.ts';
+import { momentOf } from '../../story/moment.ts';
+import { pictureOf } from '../../story/picture/picture-of.ts';
+import { runInSlices } from '../../story/run/slices.ts';
+import { writeSource } from '../../story/source/write-source.ts';
+import { startRun, storyLength } from '../../story/story.ts';
+import { formerMark } from '../../story/text/node-names.ts';
+import { titlesOf } from '../../story/text/titles.ts';
+import { pageOf } from '../check/read.ts';
+import { textOf } from '../manifest.ts';
+import type { Grammar } from '../manifest.ts';
+import { diagramsIn } from '../post/post.ts';
+
+export interface NamedNode {
+  readonly id: string;
+  readonly name: string;
+  /** Its name without items of `names` such as `Europe=Dublin`. */
+  readonly former: string;
+}
+
+export interface Facts {
+  /** The heading that it has without a `label`. */
+  readonly title: string;
+  readonly nodes: readonly NamedNode[];
+  /** The scenario's `names`, if the author's would replace them instead of adding to them. */
+  readonly inheritedNames: string;
+  /** By attribute. `fallback` is the value that it would have if it were removed. */
+  readonly settings: ReadonlyMap<string, { readonly fallback: string; readonly grammar: Grammar }>;
+  /** The `scenario` and `picture` that the library chose for a standalone diagram. */
+  readonly chosen: readonly (readonly [name: string, value: string])[];
+  /** The markup of the built-in story that a bare tag plays. */
+  readonly source: string | undefined;
+}
+
+const samples = 12;
+/** After this long, the nodes that join a heavy run later are not listed. */
+const patienceMs = 2000;
+
+/** Clients are only in the picture, and nodes come and go, so the story is looked at several times. */
+async function nodesOf({ story, concept, settings, endMs }: Diagram): Promise<NamedNode[]> {
+  const nodes = new Map<string, NamedNode>();
+  const run = startRun(story);
+  const lengthMs = Math.min(endMs, storyLength(story));
+  const deadline = performance.now() + patienceMs;
+  for (let at = 0; at <= samples; at++) {
+    if (!(await runInSlices(run, (lengthMs * at) / samples, () => at === 0 || performance.now() < deadline))) break;
+    const moment = momentOf(story, run, { settings });
+    await concept.growth?.load(moment);
+    const asked = new Set<string>();
+    const name = (id: string): string => {
+      asked.add(id);
+      return moment.name(id);
+    };
+    const drawn = pictureOf(concept, { ...moment, name }).nodes.map(({ id }) => id);
+    for (const id of [...concept.nodes(moment.state), ...drawn.filter((each) => asked.has(each))])
+      if (!nodes.has(id)) nodes.set(id, { id, name: moment.name(id), former: moment.name(formerMark + id) });
+  }
+  return [...nodes.values()];
+}
+
+function settingsOf({ figure, concept, settings }: Diagram): Facts['settings'] {
+  return new Map(
+    [...settings.specs].map(([name, spec]) => {
+      const attribute = attributeOf(name, spec);
+      const attributes = new Map(figure.attributes);
+      const without = attributes.delete(attribute) ? prepare({ ...figure, attributes }, concept).settings : settings;
+      const { kind, min, max } = spec as Grammar;
+      const grammar = { kind, min, max, ...(spec.kind === 'enum' && { words: wordsOf(spec) }) } as Grammar;
+      return [attribute, { fallback: textOf(without.get(name), kind), grammar }];
+    }),
+  );
+}
+
+/** Undefined if the figure does not run. */
+export async function factsOf(text: string, index: number): Promise<Facts | undefined> {
+  const { page } = await pageOf(text);
+  const element = diagramsIn(page.root)[index];
+  const diagram = [...page.diagrams.values()].find(({ figure }) => figure.element === element);
+  if (!diagram || !element) return undefined;
+  const { concept, settings, story, figure } = diagram;
+  const all = settingsOf(diagram);
+  const chosen = (isStandalone(element, settings) ? ['scenario', 'picture'] : [])
+    .map((name) => [name, String(settings.get(name))] as const)
+    .filter(([name, value]) => !element.hasAttribute(name) && !['default', 'auto'].includes(value));
+  // The source would repeat the author's own children.
+  const isBare = figure.children.length === 0 && !concept.children?.read(element);
+  const isBuiltIn = isBare && settings.get('scenario') !== 'none' && storySpan(diagram) !== null;
+  return {
+    title: titlesOf(concept, { ...settings.values, label: '' }, story.text).heading,
+    nodes: await nodesOf(diagram),
+    inheritedNames: namedFigure(diagram) ? '' : all.get('names')!.fallback,
+    settings: all,
+    chosen,
+    source: isBuiltIn ? await writeSource(diagram, story, { tag: element.localName }) : undefined,
+  };
+}

@@ -1,0 +1,91 @@
+/** Renames a node through `names`, which every kind of diagram has. Ids stay, so the run does not change. */
+import { listText, parseList } from '../../models/kernel/grammar.ts';
+import { hasOnlyWords, isId, meantBy, parseNames } from '../../story/text/node-names.ts';
+import { applyEdits, setAttributes } from '../post/edits.ts';
+import { replaceSpan } from '../post/lines.ts';
+import { readPost } from '../post/post.ts';
+import type { Edit, Figure, Post, Span } from '../post/types.ts';
+import { keepingChoice } from './built-in.ts';
+import type { Facts, NamedNode } from './facts.ts';
+import { hasWords, wordingsOf } from './wordings.ts';
+import type { Wording } from './wordings.ts';
+
+const letter = String.raw`(?!\p{sc=Han})[\p{L}\p{N}]`;
+
+/** Where a text has a name as whole words. Capitals matter only in a name as short as “A”. */
+function spansOf(name: string, text: string): Span[] {
+  const literal = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const pattern = new RegExp(`(?<!${letter})${literal}(?!${letter})`, name.length > 2 ? 'giu' : 'gu');
+  return name ? [...text.matchAll(pattern)].map(({ 0: found, index }) => ({ from: index, to: index + found.length })) : [];
+}
+
+/** Whether a command, a placeholder or a pointing word may find the node by this name. */
+function isTarget(figure: Figure, name: string): boolean {
+  const elements = [figure, ...figure.steps, ...figure.controls].flatMap(({ element }) => [element, ...element.querySelectorAll('*')]);
+  const texts = elements.flatMap((element) => [
+    ...element.attributes.flatMap(({ name: each, value }) => (hasWords(each) || /^(?:names|alt|id|.*for)$/.test(each) ? [] : value)),
+    ...(element.getAttribute('data-ds-point') === '' ? [element.textContent] : (element.textContent.match(/\{[^{}]*\}/g) ?? [])),
+  ]);
+  return texts.some((text) => spansOf(name.toLowerCase(), text.toLowerCase()).length > 0);
+}
+
+/** The items of a list, each with the spaces that it was typed with. */
+const itemsOf = (list: string): string[] =>
+  /^[^["“«，、]*,[^，、]*$/.test(list)
+    ? list.replace(/,\s*$/, '').split(',')
+    : (parseList(list.includes('=') && list.split('=').length === 2 && !/[，、;|"[]/.test(list) ? `${list},` : list, { gaps: true }).value ?? []).map((item, at) => (at > 0 ? ` ${item}` : item));
+
+const keyOf = (item: string): string | undefined => [...parseNames(`${item},`).byId.keys()][0];
+
+function namesWith(figure: Figure, facts: Facts, { id, former }: NamedNode, name: string): string {
+  const written = figure.attributes.get('names') ?? '';
+  const items = itemsOf(written);
+  const indexOf = (key: string): number => items.findIndex((item) => meantBy(keyOf(item) ?? '') === meantBy(key));
+  const isUnique = facts.nodes.every((other) => other.id === id || ![other.former, other.id].map(meantBy).includes(meantBy(former)));
+  const canBeWord = isUnique && meantBy(former) !== meantBy(id) && !isId(former) && keyOf(`${former}=x`) === former;
+  // After `Europe=Dublin`, markup can use both names. The id of a participant changes when another is added before it.
+  const byWord = canBeWord && (indexOf(former) >= 0 || isTarget(figure, former) || figure.tag === 'ds-script');
+  if (!byWord && (written === '' || hasOnlyWords(written))) items.unshift(...itemsOf(facts.inheritedNames));
+  const key = byWord ? former : id;
+  const keyed = byWord ? indexOf(key) : items.findIndex((item) => keyOf(item) === id);
+  const listed = byWord || keyOf(name) ? -1 : items.findIndex((item) => item.trim() === former);
+  if (keyed >= 0) items[keyed] = items[keyed]!.replace(/(?<=[=＝]\s*)\S(?:.*\S)?/, () => name);
+  else if (listed >= 0) items[listed] = items[listed]!.replace(former, () => name);
+  else items.push(`${items.length > 0 ? ' ' : ''}${key}=${name}`);
+  return listText(items);
+}
+
+/** Returns the edits, or the reason why the name cannot be used. */
+export function rename(post: Post, figure: Figure, facts: Facts, node: NamedNode, name: string): Edit[] | string {
+  if (name === node.name) return [];
+  if (name === '') return 'Type a name.';
+  if (/[,，、]/.test(name)) return 'Remove the comma, which separates names.';
+  if (facts.nodes.some((other) => other.id !== node.id && other.name === name)) return `Another node is called “${name}”. Rename that one first.`;
+  return setAttributes(post, figure, keepingChoice(figure, facts.chosen, ['names', namesWith(figure, facts, node, name)]));
+}
+
+export interface Mention {
+  readonly wording: Wording;
+  readonly spans: readonly Span[];
+}
+
+/** The author's words that spell out a former name, other than in a placeholder or in one of the `current` names. */
+export function mentionsOf(post: Post, figure: Figure, old: string, current: readonly string[]): Mention[] {
+  return wordingsOf(post, figure).flatMap((wording) => {
+    const taken = [...current, ...(wording.text.match(/\{[^{}]*\}/g) ?? [])].flatMap((name) => spansOf(name, wording.text));
+    const spans = spansOf(old, wording.text).filter(({ from, to }) => !taken.some((other) => other.from <= from && to <= other.to));
+    return spans.length > 0 ? { wording, spans } : [];
+  });
+}
+
+export function replaceMentions(post: Post, index: number, old: string, name: string, current: readonly string[]): Edit[] {
+  const find = (each: Post): Mention[] => mentionsOf(each, each.figures[index]!, old, [name, ...current]);
+  let next = post;
+  // One at a time, because several may be in one attribute.
+  for (const { key } of find(post).map(({ wording }) => wording)) {
+    const mention = find(next).find(({ wording }) => wording.key === key);
+    const edits = mention?.wording.change(mention.spans.map((span) => ({ ...span, text: name })));
+    if (Array.isArray(edits)) next = readPost(applyEdits(next.text, edits));
+  }
+  return replaceSpan(post.text, { from: 0, to: post.text.length }, next.text);
+}

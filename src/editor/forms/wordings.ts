@@ -1,0 +1,133 @@
+/** Finds everything in a figure that is the author's own words, whether it is content or part of an attribute. */
+import type { SourceElement } from '../../cli/source/elements.ts';
+import { applyEdits, setAttribute } from '../post/edits.ts';
+import type { Edit, Figure, Part, Post, Span } from '../post/types.ts';
+import { changePassage, collapsed, readPassage } from './passage.ts';
+import { wordDiff } from './word-diff.ts';
+
+export interface Wording {
+  /** It stays the same while words change. */
+  readonly key: string;
+  readonly label: string;
+  readonly text: string;
+  /** Takes changes to `text`. Returns edits to the post, or the reason why the words cannot be used. */
+  change(changes: readonly Edit[]): Edit[] | string;
+}
+
+export interface Section {
+  readonly heading: string;
+  readonly wordings: readonly Wording[];
+}
+
+const inlineTags = 'a,abbr,b,bdi,br,cite,code,del,dfn,em,i,ins,kbd,mark,q,s,small,span,strong,sub,sup,time,u,var,wbr';
+const withoutWords = 'pre,.mermaid,script,style,svg,img,textarea';
+
+/** The first match names a field. */
+const labels = Object.entries({
+  'ds-slider': 'Control label',
+  button: 'Button',
+  'ds-chart,ds-sequence': 'Fallback text of the chart',
+  'h1,h2,h3,h4,h5,h6,[role=heading]': 'Heading',
+  '[data-ds-answer]': 'Answer',
+  '[slot=hint]': 'Hint',
+  '[slot=solved]': 'When solved',
+  '[slot=why]': 'When not solved',
+  'figcaption,[slot=caption]': 'Caption',
+});
+
+const isInline = (element: SourceElement): boolean =>
+  element.matches('ds-value,[data-ds=value i]') ||
+  (element.matches(inlineTags) && !element.matches('[slot],[data-ds],[data-ds-answer],[data-ds-for]') && element.children.every(isInline));
+
+function labelOf({ tag, attributes, element }: Part, text: string): string {
+  if (tag === 'ds-note') return `Caption at ${attributes.get('time') ?? 0}`;
+  return labels.find(([selector]) => element.matches(selector))?.[1] ?? (/[?？]$/.test(text) ? 'Question' : 'Text');
+}
+
+function passagesOf(post: Post, part: Part, name?: string): Wording[] {
+  if (part.description || part.to === part.content.from) return [];
+  const { content, element } = part;
+  const blocks: Span[] = [...element.children.flatMap((child) => (isInline(child) ? [] : (post.partOf(child) ?? []))), ...post.fences]
+    .filter(({ from, to }) => content.from <= from && to <= content.to)
+    .sort((a, b) => a.from - b.from);
+  const passages = [content.from, ...blocks.map(({ to }) => to)].map((from, at) => readPassage(post, part, { from, to: blocks[at]?.from ?? content.to }));
+  // A field that was emptied must not disappear.
+  const needsOne = passages.every(({ text }) => text === '') && (name !== undefined || /^(?:p|h\d|button|ds-note|ds-slider)$/.test(part.tag));
+  return passages.flatMap((passage, at): Wording | [] =>
+    passage.text || (needsOne && at === 0)
+      ? { key: String(at), label: name ?? labelOf(part, passage.text), text: passage.text, change: (changes) => changePassage(post, passage, changes) }
+      : [],
+  );
+}
+
+const afterColon = /(?<=[:：]\s*)[^;；\s](?:[^;；]*[^;；\s])?/g;
+/** The attributes that have words, and where. */
+const wordedAttributes = [
+  { name: 'labels', label: 'Choice', pattern: /[^;；\s](?:[^;；]*[^;；\s])?/g },
+  { name: 'readout', label: 'Readout label', pattern: afterColon },
+  { name: 'data-ds-readout', label: 'Readout label', pattern: /(?<=[:：]\s*)\S.*/g },
+  { name: 'goal', label: 'Goal', pattern: afterColon },
+  { name: 'label', label: 'Label', pattern: /\S.*/g },
+];
+
+export const hasWords = (attribute: string): boolean => wordedAttributes.some(({ name }) => name === attribute);
+
+function attributesOf(post: Post, part: Part): Wording[] {
+  return wordedAttributes.flatMap(({ name, label, pattern }) => {
+    const value = part.attributes.get(name) ?? '';
+    return [...value.matchAll(pattern)].map(({ 0: text, index }, at) => ({
+      key: `${name}-${at}`,
+      label,
+      text,
+      change(changes: readonly Edit[]) {
+        const words = collapsed(applyEdits(text, changes));
+        if (words === '') return 'Type at least one character.';
+        if (pattern.source.includes(';') && /[;；]/.test(words)) return 'Remove the semicolon, which separates labels.';
+        return setAttribute(post, part, name, value.slice(0, index) + words + value.slice(index + text.length));
+      },
+    }));
+  });
+}
+
+/** Fields with the same label get numbers. */
+const numbered = (wordings: readonly Wording[]): Wording[] =>
+  wordings.map((wording) => {
+    const alike = wordings.filter(({ label }) => label === wording.label);
+    return alike.length > 1 ? { ...wording, label: `${wording.label} (${alike.indexOf(wording) + 1})` } : wording;
+  });
+
+export function titleOf(post: Post, figure: Figure): Wording {
+  const text = figure.attributes.get('label') ?? '';
+  return { key: 'title', label: 'Title', text, change: (changes) => setAttribute(post, figure, 'label', applyEdits(text, changes) || null) };
+}
+
+/** All but the title and the names. */
+export function sectionsOf(post: Post, figure: Figure): Section[] {
+  const seen = new Set(post.figures.map(({ element }) => element));
+  const within = (element: SourceElement): Wording[] => {
+    if (seen.has(element) || element.matches(withoutWords)) return [];
+    const number = seen.add(element).size;
+    // The element inside a stand-in has the same place.
+    const part = element.children[0]?.place === element.place ? undefined : post.partOf(element);
+    // A part's label is its name.
+    const own = part && !/^ds-(?:node|value)$/.test(part.tag) ? [passagesOf(post, part), attributesOf(post, part)] : [];
+    const [passages = [], attributes = []] = own.map((all) => all.map((each) => ({ ...each, key: `${number}-${each.key}` })));
+    return [...passages, ...inside(element), ...attributes];
+  };
+  const inside = ({ children }: SourceElement): Wording[] => children.filter((child) => !isInline(child)).flatMap(within);
+  const inAll = (parts: readonly Part[]): Wording[] => parts.flatMap(({ element }) => within(element));
+  const captions = [...figure.element.querySelectorAll('[slot=caption]'), ...(figure.element.closest('figure')?.querySelectorAll('figcaption') ?? [])];
+  const sections: (readonly [string, Wording[]])[] = [
+    ['Captions', [...inAll(figure.children.filter(({ tag }) => tag === 'ds-note')), ...captions.flatMap(within)]],
+    ...figure.steps.map((step, at) => [figure.steps.length > 1 ? `Step ${at + 1}` : 'Step', inAll([step])] as const),
+    ['Challenge', inAll(figure.controls.filter(({ tag }) => tag === 'ds-challenge'))],
+    ['Controls and labels', [...inAll(figure.controls), ...inside(figure.element), ...attributesOf(post, figure).filter(({ label }) => label !== 'Label')]],
+    ['Where the diagram cannot run', passagesOf(post, figure, 'Fallback text')],
+  ];
+  return sections.flatMap(([heading, wordings]) => (wordings.length > 0 ? { heading, wordings: numbered(wordings) } : []));
+}
+
+export const wordingsOf = (post: Post, figure: Figure): Wording[] => [titleOf(post, figure), ...sectionsOf(post, figure).flatMap(({ wordings }) => wordings)];
+
+/** The edits that make a wording read as it was typed into its field. */
+export const reword = (wording: Wording, typed: string): Edit[] | string => wording.change(wordDiff(wording.text, collapsed(typed)));

@@ -1,0 +1,68 @@
+/** The control for one attribute. What is typed goes into the text unchanged, and the checker judges it. */
+import { html, nothing } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { hintOf, nearestStep, stepsOf } from '../forms/grammar.ts';
+import type { AttributeInfo } from '../manifest.ts';
+
+export type Setting = Pick<AttributeInfo, 'name' | 'description' | 'grammar' | 'fallback' | 'common'>;
+
+export interface SettingField extends Setting {
+  /** Undefined if the attribute is not written. */
+  readonly value: string | undefined;
+  readonly fault: string;
+  /** A keystroke, or a move of the slider. */
+  type(value: string): void;
+  settle(): void;
+  set(value: string | null): void;
+}
+
+const inputOf = ({ target }: Event): HTMLInputElement => target as HTMLInputElement;
+
+/** Of a description's Markdown, only code spans are shown as such. */
+const prose = (markdown: string) =>
+  markdown
+    .replace(/\[([^\]]+)\]\([^)]+\)/g, '$1')
+    .split(/`([^`]+)`/)
+    .map((piece, at) => (at % 2 === 1 ? html`<code>${piece}</code>` : piece));
+
+function control({ grammar, fallback, value, fault, type, settle, set }: SettingField, id: string) {
+  const about = `${id}-about ${id}-fault`;
+  if (grammar.kind === 'boolean')
+    return html`<input type="checkbox" id=${id} aria-describedby=${about} ?disabled=${fallback === 'true'} .checked=${live(value !== undefined || fallback === 'true')} @change=${(event: Event) => set(inputOf(event).checked ? '' : null)} />`;
+  if (grammar.kind === 'enum' && grammar.words?.length)
+    return html`<select id=${id} aria-describedby=${about} aria-invalid=${fault !== ''} @change=${(event: Event) => set(inputOf(event).value || null)}>
+      ${[...new Set(['', ...grammar.words, value ?? ''])].map(
+        (word) => html`<option value=${word} .selected=${live(word === (value ?? ''))}>${word || (fallback ? `Not set (${fallback})` : 'Not set')}</option>`,
+      )}
+    </select>`;
+  return html`<input type="text" id=${id} autocomplete="off" autocapitalize="off" spellcheck="false" placeholder=${fallback} aria-describedby=${about} aria-invalid=${fault !== ''} .value=${live(value ?? '')} @input=${(event: Event) => type(inputOf(event).value)} @blur=${settle} />`;
+}
+
+function slider({ name, grammar, fallback, value, type, settle }: SettingField) {
+  const steps = stepsOf(grammar);
+  if (steps.length === 0) return nothing;
+  return html`<input type="range" max=${steps.length - 1} aria-label="${name}, slider" aria-valuetext=${value || fallback} .value=${live(String(nearestStep(steps, value || fallback)))} @input=${(event: Event) => type(String(steps[inputOf(event).valueAsNumber]))} @change=${settle} />`;
+}
+
+function defaultOf({ grammar, fallback }: Setting): string {
+  if (grammar.kind === 'boolean') return fallback === 'true' ? 'The scenario turns this on.' : '';
+  return fallback && `Default: ${fallback}.`;
+}
+
+export function settingField(field: SettingField) {
+  const { name, description, grammar, value, fault, set } = field;
+  const id = `setting-${name}`;
+  const reset = (): void => {
+    set(null);
+    document.getElementById(id)?.focus();
+  };
+  return html`<div class="field setting">
+    <div class="row">
+      <label for=${id}>${name}</label>
+      ${control(field, id)} ${slider(field)}
+      <button type="button" aria-label="Reset ${name}" ?disabled=${value === undefined} @click=${reset}>Reset</button>
+    </div>
+    <p class="hint" id="${id}-about">${prose(description)} ${hintOf(grammar, description)} ${defaultOf(field)}</p>
+    <p class="field-fault" id="${id}-fault" .textContent=${fault}></p>
+  </div>`;
+}

@@ -1,0 +1,174 @@
+/** The Settings panel: a control for each attribute of the selected figure. */
+import { html, nothing, render } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { repeat } from 'lit/directives/repeat.js';
+import { lineAt } from '../../cli/source/html.ts';
+import { keepingChoice } from '../forms/built-in.ts';
+import { Form } from '../forms/form.ts';
+import '../forms/forms.css';
+import { loadManifest } from '../manifest.ts';
+import type { Manifest } from '../manifest.ts';
+import { addLines, remove, setAttributes } from '../post/edits.ts';
+import type { Edit, Figure } from '../post/types.ts';
+import type { Panel, Session } from '../session.ts';
+import { settingField } from './settings-field.ts';
+import type { Setting } from './settings-field.ts';
+
+const strips = Object.entries({ 'ds-chart': 'Chart', 'ds-sequence': 'Sequence diagram' });
+
+class Settings {
+  readonly #host: HTMLElement;
+  readonly #session: Session;
+  readonly #form: Form;
+  #manifest: Manifest | undefined;
+  #failure = '';
+  #filter = '';
+  /** The attributes that are listed first. The form's own edits do not change them, so that no field moves away. */
+  #written: readonly string[] | undefined;
+  /** The latest edit, and the scenario that the library had chosen before it. */
+  #last: { readonly name: string; readonly scenario: string | undefined } | undefined;
+
+  constructor(host: HTMLElement, session: Session) {
+    this.#host = host;
+    this.#session = session;
+    this.#form = new Form(host, session, this.render, () => {
+      this.#last = undefined;
+      if (!host.contains(document.activeElement)) this.#written = undefined;
+    });
+    void this.#load();
+  }
+
+  async #load(): Promise<void> {
+    try {
+      this.#manifest = await loadManifest();
+    } catch (error) {
+      this.#failure = (error as Error).message;
+    }
+    this.render();
+  }
+
+  readonly render = (): void => void render(this.#content(), this.#host);
+
+  #content() {
+    const refusal = this.#form.update();
+    const { figure } = this.#session;
+    if (refusal || !figure) return html`<p class="hint">${refusal}</p>`;
+    if (this.#manifest) return this.#fields(figure, this.#manifest);
+    if (!this.#failure) return html`<p class="hint">Loading…</p>`;
+    return html`<p class="row"><span role="alert">${this.#failure}</span> <button type="button" @click=${() => this.#load()}>Try again</button></p>`;
+  }
+
+  /** Defaults come from the model, because a scenario replaces those of the manifest. */
+  #settingsOf({ tag, attributes, description: isDescribed }: Figure, { elements, commonAttributes }: Manifest): Setting[] {
+    const known = this.#form.facts?.settings;
+    const listed = elements.get(tag)?.attributes;
+    const documented = listed ?? commonAttributes;
+    const names = new Set([...documented.map(({ name }) => name), ...(listed ? [] : (known?.keys() ?? [])), ...attributes.keys(), ...this.#written!]);
+    // The text itself is the flow.
+    if (isDescribed) names.delete('flow');
+    return [...names].map((name) => {
+      const [info, fact] = [documented.find((each) => each.name === name), known?.get(name)];
+      const grammar = (listed && info?.grammar) ?? fact?.grammar ?? info?.grammar ?? { kind: 'string' };
+      const common = name !== 'scenario' && name !== 'picture' && info?.common === true;
+      return { name, grammar, common, description: info?.description ?? '', fallback: fact?.fallback ?? '' };
+    });
+  }
+
+  #matches(text: string): boolean {
+    return this.#filter.toLowerCase().split(/\s+/).every((word) => text.toLowerCase().includes(word));
+  }
+
+  #fields(figure: Figure, manifest: Manifest) {
+    const written = (this.#written ??= [...figure.attributes.keys()]);
+    const all = this.#settingsOf(figure, manifest).filter(({ name, description }) => this.#matches(`${name} ${description}`));
+    const others = all.filter(({ name }) => !written.includes(name));
+    const groups = Object.entries({
+      'In your text': written.flatMap((name) => all.find((each) => each.name === name) ?? []),
+      'This kind of diagram': others.filter(({ common }) => !common),
+      'Every diagram': others.filter(({ common }) => common),
+    });
+    const shownStrips = strips.filter(([, label]) => this.#matches(label));
+    const filter = ({ target }: Event): void => {
+      this.#filter = (target as HTMLInputElement).value;
+      this.render();
+    };
+    return html`<input type="search" aria-label="Filter settings" placeholder="Filter settings" .value=${live(this.#filter)} @input=${filter} />
+      ${groups.map(
+        ([heading, settings]) => html`<fieldset class="fields" ?hidden=${settings.length === 0}>
+          <legend>${heading}</legend>
+          ${repeat(settings, ({ name }) => name, (setting) => [this.#field(figure, setting), this.#swap(setting.name)])}
+        </fieldset>`,
+      )}
+      <fieldset class="fields" ?hidden=${shownStrips.length === 0}>
+        <legend>Below the picture</legend>
+        ${shownStrips.map(([tag, label]) => this.#strip(figure, tag, label))}
+      </fieldset>
+      <p class="hint" role="status">${all.length + shownStrips.length === 0 ? `No setting matches “${this.#filter}”.` : ''}</p>`;
+  }
+
+  #chosenScenario(): string | undefined {
+    return new Map(this.#form.facts?.chosen).get('scenario');
+  }
+
+  #writer(name: string): (value: string | null) => Edit[] {
+    const { post, figure } = this.#session;
+    const chosen = this.#form.facts?.chosen ?? [];
+    this.#last = { name, scenario: this.#chosenScenario() };
+    return (value) => setAttributes(post, figure!, keepingChoice(figure!, chosen, [name, value]));
+  }
+
+  #field(figure: Figure, setting: Setting) {
+    const { name } = setting;
+    const form = this.#form;
+    const written = figure.attributes.get(name);
+    const start = () => {
+      const write = this.#writer(name);
+      return (typed: string) => write(typed.trim() || null);
+    };
+    return settingField({
+      ...setting,
+      value: form.shownIn(name, '') || written,
+      fault: this.#faultOf(figure, name),
+      type: (value) => form.type(name, value, start),
+      settle: () => form.settle(),
+      set: (value) => form.apply(this.#writer(name)(value)),
+    });
+  }
+
+  /** The checker's messages that are on the attribute's line, and name it. */
+  #faultOf(figure: Figure, name: string): string {
+    const { report, post } = this.#session;
+    const written = figure.written.find((each) => [name, `data-ds-${name}`].includes(each.name));
+    if (!written || !report) return '';
+    const lines = [figure.line, lineAt(post.text, written.from)];
+    const namesIt = (text: string): boolean => ` ${text}`.includes(` ${name}=`) || text.includes(`“${name}”`);
+    return report.problems.flatMap(({ line, text }) => (lines.includes(line) && namesIt(text) ? text : [])).join(' ');
+  }
+
+  /** The library has other introductions for the settings that its usual one cannot show. */
+  #swap(name: string) {
+    const { scenario, name: edited } = this.#last ?? {};
+    const isSwapped = this.#form.isCurrent && edited === name && scenario !== this.#chosenScenario();
+    if (!scenario || !isSwapped || this.#session.figure!.attributes.has('scenario')) return nothing;
+    const keep = (): void => {
+      this.#form.apply(this.#writer('scenario')(scenario));
+      document.getElementById(`setting-${name}`)?.focus();
+    };
+    return html`<p class="row form-offer">
+      <span role="status">To suit this value, the diagram now plays another built-in story.</span>
+      <button type="button" @click=${keep}>Keep the previous story</button>
+    </p>`;
+  }
+
+  #strip(figure: Figure, tag: string, label: string) {
+    const { post } = this.#session;
+    const element = figure.element.querySelector(tag);
+    const part = element && post.partOf(element);
+    const chosen = (this.#form.facts?.chosen ?? []).filter(([name]) => !figure.attributes.has(name));
+    const toggle = (): void =>
+      this.#form.apply(part ? remove(post, part) : [...setAttributes(post, figure, chosen), ...addLines(post, figure, [`<${tag}></${tag}>`])]);
+    return html`<label class="row setting"><input type="checkbox" .checked=${live(element !== null)} ?disabled=${element !== null && !part} @change=${toggle} />${label}</label>`;
+  }
+}
+
+export const settingsPanel: Panel = (host, session) => new Settings(host, session).render;

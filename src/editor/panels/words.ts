@@ -1,0 +1,149 @@
+/** The Words panel: a figure's title, names and sentences as plain text fields. */
+import { html, nothing, render } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { repeat } from 'lit/directives/repeat.js';
+import { counted } from '../check/status.ts';
+import { writeOut } from '../forms/built-in.ts';
+import type { Facts, NamedNode } from '../forms/facts.ts';
+import { Form } from '../forms/form.ts';
+import type { Write } from '../forms/form.ts';
+import '../forms/forms.css';
+import { collapsed, valueSign } from '../forms/passage.ts';
+import { mentionsOf, rename, replaceMentions } from '../forms/rename.ts';
+import { reword, sectionsOf, titleOf, wordingsOf } from '../forms/wordings.ts';
+import type { Section, Wording } from '../forms/wordings.ts';
+import type { Panel, Session } from '../session.ts';
+
+/** For browsers without `field-sizing`, at the width of a phone. */
+const charactersInRow = 40;
+
+const idOf = (key: string): string => `words-${encodeURIComponent(key)}`;
+
+class Words {
+  readonly #host: HTMLElement;
+  readonly #session: Session;
+  readonly #form: Form;
+  /** By id. `old` is the name that the sentences still have. */
+  readonly #renamed = new Map<string, { readonly old: string; readonly name: string }>();
+
+  constructor(host: HTMLElement, session: Session) {
+    this.#host = host;
+    this.#session = session;
+    this.#form = new Form(host, session, this.render, () => this.#renamed.clear());
+  }
+
+  readonly render = (): void => {
+    const refusal = this.#form.update();
+    render(refusal ? html`<p class="hint">${refusal}</p>` : this.#fields(), this.#host);
+  };
+
+  #fields() {
+    const { post, facts, status } = this.#form;
+    const figure = post.figures[this.#session.selected]!;
+    const nodes = this.#nodes();
+    return html`${this.#wording(titleOf(post, figure), facts?.title)}
+      <fieldset class="fields">
+        <legend>Names</legend>
+        <div class="node-names">${repeat(nodes, ({ id }) => id, (node) => this.#name(node))}</div>
+        ${facts ? nodes.map((node) => this.#offer(node)) : html`<p class="hint">${status}</p>`}
+      </fieldset>
+      ${facts?.source && figure.children.length === 0 ? this.#builtIn() : nothing}
+      ${repeat(sectionsOf(post, figure), ({ heading }) => heading, (section) => this.#section(section))}`;
+  }
+
+  /** With the names that the worker has not seen yet. */
+  #nodes(): Facts['nodes'] {
+    const { facts, isCurrent } = this.#form;
+    return (facts?.nodes ?? []).map((node) => (isCurrent ? node : { ...node, name: this.#renamed.get(node.id)?.name ?? node.name }));
+  }
+
+  #field({ key, label, text }: Omit<Wording, 'change'>, start: () => Write, placeholder = '') {
+    const form = this.#form;
+    const [id, value, fault] = [idOf(key), form.shownIn(key, text), form.faultOf(key)];
+    return html`<div class="field">
+      <label for=${id}>${label}</label>
+      <textarea
+        id=${id}
+        class="words"
+        dir="auto"
+        rows=${Math.ceil((value.length + 1) / charactersInRow)}
+        placeholder=${placeholder || nothing}
+        aria-invalid=${fault !== ''}
+        aria-describedby="${id}-fault"
+        .value=${live(value)}
+        @beforeinput=${(event: InputEvent) => /^insert(?:LineBreak|Paragraph)$/.test(event.inputType) && event.preventDefault()}
+        @input=${({ target }: Event) => form.type(key, (target as HTMLTextAreaElement).value, start)}
+        @blur=${() => form.settle()}
+      ></textarea>
+      <p class="field-fault" id="${id}-fault" aria-live="polite" .textContent=${fault}></p>
+    </div>`;
+  }
+
+  #wording(shown: Wording, placeholder?: string) {
+    const start = (): Write => {
+      const { post, figure } = this.#session;
+      const wording = wordingsOf(post, figure!).find(({ key }) => key === shown.key)!;
+      return (typed) => reword(wording, typed);
+    };
+    return this.#field(shown, start, placeholder);
+  }
+
+  #section({ heading, wordings }: Section) {
+    const all = wordings.map(({ text }) => text).join();
+    const placeholder = /\{[\w.-]+\}/.exec(all)?.[0];
+    return html`<fieldset class="fields">
+      <legend>${heading}</legend>
+      ${repeat(wordings, ({ key }) => key, (wording) => this.#wording(wording))}
+      ${placeholder && heading === 'Captions' ? html`<p class="hint">The diagram fills in words in braces, such as ${placeholder}.</p>` : nothing}
+      ${all.includes(valueSign) ? html`<p class="hint">${valueSign} stands for a live value.</p>` : nothing}
+    </fieldset>`;
+  }
+
+  #name(node: NamedNode) {
+    const start = (): Write => {
+      const { post, figure } = this.#session;
+      const facts = { ...this.#form.facts!, nodes: this.#nodes() };
+      const old = this.#renamed.get(node.id)?.old ?? node.name;
+      return (typed) => {
+        const result = rename(post, figure!, facts, node, collapsed(typed));
+        this.#renamed.set(node.id, { old, name: typeof result === 'string' ? node.name : collapsed(typed) });
+        return result;
+      };
+    };
+    return this.#field({ key: `name-${node.id}`, label: node.id, text: node.name }, start);
+  }
+
+  #offer({ id }: NamedNode) {
+    const { post, figure, selected } = this.#session;
+    const { old = '', name = '' } = this.#renamed.get(id) ?? {};
+    const current = this.#nodes().map((node) => node.name);
+    const count = old && figure ? mentionsOf(post, figure, old, current).flatMap(({ spans }) => spans).length : 0;
+    if (count === 0) return nothing;
+    const replace = (): void => {
+      this.#renamed.set(id, { old: name, name });
+      this.#form.apply(replaceMentions(post, selected, old, name, current));
+      this.#session.announce(`Replaced “${old}” with “${name}”.`);
+      // Focus on a field would bring up a phone's keyboard.
+      this.#host.focus({ preventScroll: true });
+    };
+    return html`<p class="row form-offer">
+      <span role="status">Your text still says “${old}” in ${counted(count, 'place')}.</span>
+      <button type="button" class="primary" @click=${replace}>Replace with “${name}”</button>
+    </p>`;
+  }
+
+  #builtIn() {
+    const write = (): void => {
+      const { post, figure } = this.#session;
+      this.#form.apply(writeOut(post, figure!, this.#form.facts!.source!));
+      this.#session.announce('The story is now in your text.');
+      this.#host.focus({ preventScroll: true });
+    };
+    return html`<p class="row form-offer">
+      <span>This diagram plays a built-in story. To change its captions, write it out.</span>
+      <button type="button" ?disabled=${!this.#form.isCurrent} @click=${write}>Write out the story</button>
+    </p>`;
+  }
+}
+
+export const wordsPanel: Panel = (host, session) => new Words(host, session).render;
