@@ -6,7 +6,7 @@ import type { MarkupElement, MarkupNode } from '../../story/markup/element.ts';
 import { protocolTags } from '../../story/markup/protocol-tags.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import type { Tag } from './html.ts';
-import { lessThan } from './html.ts';
+import { lessThan, linesUp } from './html.ts';
 import { matches } from './selector.ts';
 
 class SourceNode implements MarkupNode {
@@ -203,6 +203,13 @@ function fillStandIn(host: SourceElement, written: readonly DefaultTreeAdapterMa
   return element;
 }
 
+function moveUp(location: Token.ElementLocation, lines: number): void {
+  for (const each of [location, ...Object.values(location.attrs!)]) {
+    each.startLine -= lines;
+    each.endLine -= lines;
+  }
+}
+
 class JsxParser extends Parser<DefaultTreeAdapterMap> {
   override onStartTag(token: Token.TagToken): void {
     super.onStartTag(token);
@@ -219,6 +226,7 @@ export function parseTree(html: string, tags: readonly Tag[], isJsx = false): So
       if ('value' in node) parent.append(new SourceNode(3, node.value.replaceAll(lessThan, '<')));
       if (!('tagName' in node)) continue;
       const { tagName, attrs, sourceCodeLocation: location } = node;
+      if (attrs.at(-1)?.name === linesUp) moveUp(location!, Number(attrs.pop()!.value));
       const standsFor = attrs.find(({ name }) => name === 'data-ds')?.value;
       const label = standsFor === undefined ? `<${tagName}>` : `<${tagName} data-ds="${standsFor}">`;
       const element = new (protocolTags.has(tagName) ? ProtocolElement : SourceElement)(tagName, attrs, {

@@ -5,6 +5,9 @@ import type { DefaultTreeAdapterMap, Token } from 'parse5';
 /** Stands for a `<` that is text. Unlike `&lt;`, it keeps offsets, and means the same inside code. */
 export const lessThan = '\u0001';
 
+/** An attribute on an element that a fence has moved below later ones. It was typed this many lines further up. */
+export const linesUp = 'ds:lines-up';
+
 export interface Attribute {
   /** Lowercase. */
   readonly name: string;

@@ -12,7 +12,7 @@ import { indentedMarkup } from '../../story/checks/content.ts';
 import { isDiagramTag } from '../../story/markup/diagram-tag.ts';
 import { scanComments, withoutComments } from './comments.ts';
 import { mkDocsAsLists, toCommonMark } from './commonmark.ts';
-import { lineAt } from './html.ts';
+import { lineAt, linesUp } from './html.ts';
 import { withoutExpressions } from './jsx.ts';
 import { remarkOn } from './diagnostics.ts';
 import { markStrayTags } from './stray-tags.ts';
@@ -67,6 +67,7 @@ function markupOf(nodes: readonly FenceNode[], content: string, lastLine: number
   const write = (node: FenceNode): string => {
     if (typeof node === 'string') return escape(node);
     const attributes = [...node.attributes].map(([name, value]) => ` ${name}="${escape(value)}"`);
+    if (node.line > 1 && node.line < line) attributes.push(` ${linesUp}="${line - node.line}"`);
     return `${goTo(node.tag === 'pre' ? firstTextLine(content, node.line) : node.line)}<${node.tag}${attributes.join('')}>${node.children.map(write).join('')}</${node.tag}>`;
   };
   return `<div>${nodes.map(write).join('')}${goTo(lastLine)}</div>`;

@@ -15,6 +15,8 @@ import { coloursPanel } from '../panels/colours/panel.ts';
 import { recordPanel } from '../panels/record/panel.ts';
 import { reviewPanel } from '../panels/review/panel.ts';
 import { seedsPanel } from '../panels/seeds/panel.ts';
+import { settingsPanel } from '../panels/settings.ts';
+import { wordsPanel } from '../panels/words.ts';
 import { Preview } from '../preview/preview.ts';
 import { Session } from '../session.ts';
 import { share } from '../share/session.ts';
@@ -31,7 +33,8 @@ const session: Session = new Session({
 });
 const drafts = new Drafts(session, (text) => setText(byId('alert'), text));
 const showTab = connectTabs(session, {
-  // Words, Settings
+  Words: wordsPanel,
+  Settings: settingsPanel,
 
   Record: recordPanel,
   Seeds: seedsPanel,

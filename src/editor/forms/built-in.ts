@@ -14,9 +14,13 @@ export function keepingChoice(figure: Figure, chosen: Facts['chosen'], change: C
   const [name, value] = change;
   const textOf = (each: string): string | null => (each === name ? value : (figure.attributes.get(each) ?? null));
   const values = { hide: textOf('hide') ?? '', follow: textOf('follow') !== null };
-  const stillChooses = isStandalone(figure.element, { textOf, get: (each) => (each === 'follow' ? values.follow : (textOf(each) ?? '')), values });
-  const kept = chosen.filter(([each]) => !stillChooses || (name === 'names' && each === 'scenario'));
-  return value === null ? [change] : [...kept.filter(([each]) => textOf(each) === null), change];
+  const stillChooses = isStandalone(figure.element, {
+    textOf,
+    get: (each) => (each === 'follow' ? values.follow : (textOf(each) ?? '')),
+    values,
+  });
+  const needsThem = value !== null && (!stillChooses || name === 'names');
+  return [...chosen.filter(([each]) => needsThem && textOf(each) === null), change];
 }
 
 /** The source has the author's value combined with the story's. Any other attribute stays as it was typed. */
@@ -26,7 +30,7 @@ const combined = ['scenario', 'names', 'hide', 'bodies', 'cargo', 'time', 'until
 export function writeOut(post: Post, figure: Figure, source: string): Edit[] {
   const { attributes } = readPost(source).figures[0]!;
   const changes = [...attributes].filter(([name]) => combined.includes(name) || !figure.attributes.has(name));
-  const hasText = figure.element.childNodes.some(({ nodeValue }) => nodeValue?.trim());
+  const hasText = figure.form === 'description' || figure.element.childNodes.some(({ nodeValue }) => nodeValue?.trim());
   const lines = source
     .split('\n')
     .slice(1, -1)

@@ -31,7 +31,10 @@ export class FactsSource extends EventTarget {
     if (this.#asked) return undefined;
     this.#asked = question;
     (this.#worker ??= this.#start()).postMessage(question);
-    this.#timer = setInterval(() => isSame(this.#wanted, question) || this.#receive({ failure: 'it took too long' }), patienceMs);
+    this.#timer = setInterval(
+      () => isSame(this.#wanted, question) || this.#receive({ failure: 'it took too long' }),
+      patienceMs,
+    );
     return undefined;
   }
 

@@ -14,7 +14,6 @@ import { titlesOf } from '../../story/text/titles.ts';
 import { pageOf } from '../check/read.ts';
 import { textOf } from '../manifest.ts';
 import type { Grammar } from '../manifest.ts';
-import { diagramsIn } from '../post/post.ts';
 
 export interface NamedNode {
   readonly id: string;
@@ -33,7 +32,7 @@ export interface Facts {
   readonly settings: ReadonlyMap<string, { readonly fallback: string; readonly grammar: Grammar }>;
   /** The `scenario` and `picture` that the library chose for a standalone diagram. */
   readonly chosen: readonly (readonly [name: string, value: string])[];
-  /** The markup of the built-in story that a bare tag plays. */
+  /** The markup of the built-in story that a bare tag plays, without the author's flowchart or parts. */
   readonly source: string | undefined;
 }
 
@@ -76,26 +75,33 @@ function settingsOf({ figure, concept, settings }: Diagram): Facts['settings'] {
   );
 }
 
+async function sourceOf(diagram: Diagram): Promise<string | undefined> {
+  const { concept, settings, story, figure } = diagram;
+  // The source would rewrite the author's own actions and captions.
+  if (figure.children.length > 0 || settings.get('scenario') === 'none' || !storySpan(diagram)) return undefined;
+  const { children } = concept;
+  const withoutParts = children?.read(figure.element)
+    ? { ...concept, children: { ...children, markup: () => [] } }
+    : concept;
+  return writeSource(diagram, { ...story, concept: withoutParts }, { tag: figure.element.localName });
+}
+
 /** Undefined if the figure does not run. */
 export async function factsOf(text: string, index: number): Promise<Facts | undefined> {
-  const { page } = await pageOf(text);
-  const element = diagramsIn(page.root)[index];
-  const diagram = [...page.diagrams.values()].find(({ figure }) => figure.element === element);
-  if (!diagram || !element) return undefined;
+  const diagram = (await pageOf(text)).figures[index]?.diagram;
+  if (!diagram) return undefined;
   const { concept, settings, story, figure } = diagram;
+  const { element } = figure;
   const all = settingsOf(diagram);
   const chosen = (isStandalone(element, settings) ? ['scenario', 'picture'] : [])
     .map((name) => [name, String(settings.get(name))] as const)
     .filter(([name, value]) => !element.hasAttribute(name) && !['default', 'auto'].includes(value));
-  // The source would repeat the author's own children.
-  const isBare = figure.children.length === 0 && !concept.children?.read(element);
-  const isBuiltIn = isBare && settings.get('scenario') !== 'none' && storySpan(diagram) !== null;
   return {
     title: titlesOf(concept, { ...settings.values, label: '' }, story.text).heading,
     nodes: await nodesOf(diagram),
     inheritedNames: namedFigure(diagram) ? '' : all.get('names')!.fallback,
     settings: all,
     chosen,
-    source: isBuiltIn ? await writeSource(diagram, story, { tag: element.localName }) : undefined,
+    source: await sourceOf(diagram),
   };
 }

@@ -44,7 +44,8 @@ export class Form {
     session.subscribe((change) => {
       if (change === 'cursor' || change === 'report' || this.#isApplying) return;
       // After Undo, the fields stay, so that one of them can keep the focus.
-      if (change !== 'text' || !host.contains(document.activeElement) || session.figure?.tag !== this.#tag) this.facts = undefined;
+      if (change !== 'text' || !host.contains(document.activeElement) || session.figure?.tag !== this.#tag)
+        this.facts = undefined;
       this.#typing = undefined;
       this.#typed.clear();
       onOtherChange();
@@ -66,7 +67,11 @@ export class Form {
     this.#tag = figure?.tag;
     this.isCurrent = answer !== undefined;
     this.facts = answer?.facts ?? this.facts;
-    this.status = answer?.failure ? `The diagram could not be loaded: ${answer.failure}` : answer ? 'The diagram does not run: see Problems.' : 'Loading…';
+    this.status = answer?.failure
+      ? `The diagram could not be loaded: ${answer.failure}`
+      : answer
+        ? 'The diagram does not run: see Problems.'
+        : 'Loading…';
     return undefined;
   }
 

@@ -9,7 +9,7 @@ export function stepsOf({ kind, min = 0, max = kind === 'share' ? 1 : Infinity }
   const unit = kind === 'integer' ? 1 : 10 ** Math.floor(Math.log10(span / 20));
   const even = span / unit > 100 ? unit * 2 : unit;
   const steps = [];
-  for (let at = min; at < max && steps.length < 400; ) {
+  for (let at = min; at < max && steps.length < 400;) {
     steps.push(at);
     const size = span > 100 ? 10 ** (Math.floor(Math.log10(Math.max(1, at))) - 1) * (at < 20 ? 1 : 5) : even;
     const step = kind === 'integer' ? Math.max(1, Math.round(size)) : size;

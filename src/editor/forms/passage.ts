@@ -32,7 +32,10 @@ export function readPassage(post: Post, owner: Part, { from, to }: Span): Passag
     .querySelectorAll('*')
     .flatMap((element) => post.partOf(element) ?? [])
     .filter((part) => contains({ from, to }, part));
-  const source = unquoted(`_${post.text.slice(from, to)}`, owner.fence?.prefix ?? breakLike(post.text, owner.from)).slice(1);
+  const source = unquoted(
+    `_${post.text.slice(from, to)}`,
+    owner.fence?.prefix ?? breakLike(post.text, owner.from),
+  ).slice(1);
   const units: Unit[] = [];
   for (const { 0: all, 1: space, 2: tag, index } of source.matchAll(piece)) {
     const span = { from: from + index, to: from + index + all.length };
@@ -74,20 +77,32 @@ export function changePassage(post: Post, passage: Passage, changes: readonly Ed
   const { units, inline, owner } = passage;
   const gone = new Set(changes.flatMap(({ from, to }) => units.slice(from, to)));
   // A value that was cut and pasted moves with its sign.
-  const values = [...gone].filter(({ text }) => text === valueSign).map(({ spans }) => post.text.slice(spans[0]!.from, spans[0]!.to));
-  const added = changes.filter(({ text }) => text !== '').map((change) => {
-    const at = insertionPoint(passage, change);
-    return { from: at, to: at, text: escapeIn(post, owner, change.text).replaceAll(valueSign, (sign) => values.shift() ?? sign) };
-  });
+  const values = [...gone]
+    .filter(({ text }) => text === valueSign)
+    .map(({ spans }) => post.text.slice(spans[0]!.from, spans[0]!.to));
+  const added = changes
+    .filter(({ text }) => text !== '')
+    .map((change) => {
+      const at = insertionPoint(passage, change);
+      return {
+        from: at,
+        to: at,
+        text: escapeIn(post, owner, change.text).replaceAll(valueSign, (sign) => values.shift() ?? sign),
+      };
+    });
   const ofTags = inline.flatMap((part) => {
     const own = units.filter(({ spans }) => contains(part.content, spans[0]!));
     const gains = added.some((edit) => contains(part.content, edit));
     if (!gains && !own.some((unit) => gone.has(unit))) return [];
     if (!gains && own.every((unit) => gone.has(unit))) return { from: part.from, to: part.to, text: '' };
     // Its text was its target.
-    return part.attributes.get('data-ds-point') === '' ? setAttribute(post, part, 'data-ds-point', collapsed(part.element.textContent)) : [];
+    return part.attributes.get('data-ds-point') === ''
+      ? setAttribute(post, part, 'data-ds-point', collapsed(part.element.textContent))
+      : [];
   });
   const removed = [...gone].flatMap(({ spans }) => spans.map(({ from, to }) => ({ from, to, text: '' })));
   // In Markdown, a blank line would end the block of HTML.
-  return joined(joined([...removed, ...added, ...ofTags]).map((edit) => (edit.text ? edit : removeSpan(post.text, edit))));
+  return joined(
+    joined([...removed, ...added, ...ofTags]).map((edit) => (edit.text ? edit : removeSpan(post.text, edit))),
+  );
 }

@@ -1,5 +1,7 @@
 /** Renames a node through `names`, which every kind of diagram has. Ids stay, so the run does not change. */
 import { listText, parseList } from '../../models/kernel/grammar.ts';
+import { parseSetting } from '../../models/kernel/settings.ts';
+import { common } from '../../story/settings/common-settings.ts';
 import { hasOnlyWords, isId, meantBy, parseNames } from '../../story/text/node-names.ts';
 import { applyEdits, setAttributes } from '../post/edits.ts';
 import { replaceSpan } from '../post/lines.ts';
@@ -16,24 +18,34 @@ const letter = String.raw`(?!\p{sc=Han})[\p{L}\p{N}]`;
 function spansOf(name: string, text: string): Span[] {
   const literal = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
   const pattern = new RegExp(`(?<!${letter})${literal}(?!${letter})`, name.length > 2 ? 'giu' : 'gu');
-  return name ? [...text.matchAll(pattern)].map(({ 0: found, index }) => ({ from: index, to: index + found.length })) : [];
+  return name
+    ? [...text.matchAll(pattern)].map(({ 0: found, index }) => ({ from: index, to: index + found.length }))
+    : [];
 }
 
 /** Whether a command, a placeholder or a pointing word may find the node by this name. */
 function isTarget(figure: Figure, name: string): boolean {
-  const elements = [figure, ...figure.steps, ...figure.controls].flatMap(({ element }) => [element, ...element.querySelectorAll('*')]);
+  const elements = [figure, ...figure.steps, ...figure.controls].flatMap(({ element }) => [
+    element,
+    ...element.querySelectorAll('*'),
+  ]);
   const texts = elements.flatMap((element) => [
-    ...element.attributes.flatMap(({ name: each, value }) => (hasWords(each) || /^(?:names|alt|id|.*for)$/.test(each) ? [] : value)),
-    ...(element.getAttribute('data-ds-point') === '' ? [element.textContent] : (element.textContent.match(/\{[^{}]*\}/g) ?? [])),
+    ...element.attributes.flatMap(({ name: each, value }) =>
+      hasWords(each) || /^(?:names|alt|id|.*for)$/.test(each) ? [] : value,
+    ),
+    ...(element.getAttribute('data-ds-point') === ''
+      ? [element.textContent]
+      : (element.textContent.match(/\{[^{}]*\}/g) ?? [])),
   ]);
   return texts.some((text) => spansOf(name.toLowerCase(), text.toLowerCase()).length > 0);
 }
 
 /** The items of a list, each with the spaces that it was typed with. */
-const itemsOf = (list: string): string[] =>
-  /^[^["“«，、]*,[^，、]*$/.test(list)
-    ? list.replace(/,\s*$/, '').split(',')
-    : (parseList(list.includes('=') && list.split('=').length === 2 && !/[，、;|"[]/.test(list) ? `${list},` : list, { gaps: true }).value ?? []).map((item, at) => (at > 0 ? ` ${item}` : item));
+function itemsOf(list: string): string[] {
+  if (/^[^["“«，、]*,[^，、]*$/.test(list)) return list.replace(/,\s*$/, '').split(',');
+  const items = parseList(String(parseSetting(list, common.names).value ?? ''), { gaps: true }).value ?? [];
+  return items.map((item, at) => (at > 0 ? ` ${item}` : item));
+}
 
 const keyOf = (item: string): string | undefined => [...parseNames(`${item},`).byId.keys()][0];
 
@@ -41,7 +53,9 @@ function namesWith(figure: Figure, facts: Facts, { id, former }: NamedNode, name
   const written = figure.attributes.get('names') ?? '';
   const items = itemsOf(written);
   const indexOf = (key: string): number => items.findIndex((item) => meantBy(keyOf(item) ?? '') === meantBy(key));
-  const isUnique = facts.nodes.every((other) => other.id === id || ![other.former, other.id].map(meantBy).includes(meantBy(former)));
+  const isUnique = facts.nodes.every(
+    (other) => other.id === id || ![other.former, other.id].map(meantBy).includes(meantBy(former)),
+  );
   const canBeWord = isUnique && meantBy(former) !== meantBy(id) && !isId(former) && keyOf(`${former}=x`) === former;
   // After `Europe=Dublin`, markup can use both names. The id of a participant changes when another is added before it.
   const byWord = canBeWord && (indexOf(former) >= 0 || isTarget(figure, former) || figure.tag === 'ds-script');
@@ -52,7 +66,8 @@ function namesWith(figure: Figure, facts: Facts, { id, former }: NamedNode, name
   if (keyed >= 0) items[keyed] = items[keyed]!.replace(/(?<=[=＝]\s*)\S(?:.*\S)?/, () => name);
   else if (listed >= 0) items[listed] = items[listed]!.replace(former, () => name);
   else items.push(`${items.length > 0 ? ' ' : ''}${key}=${name}`);
-  return listText(items);
+  // A single item with spaces may need a comma after it.
+  return itemsOf(items.join()).length === items.length ? items.join() : listText(items);
 }
 
 /** Returns the edits, or the reason why the name cannot be used. */
@@ -60,8 +75,12 @@ export function rename(post: Post, figure: Figure, facts: Facts, node: NamedNode
   if (name === node.name) return [];
   if (name === '') return 'Type a name.';
   if (/[,，、]/.test(name)) return 'Remove the comma, which separates names.';
-  if (facts.nodes.some((other) => other.id !== node.id && other.name === name)) return `Another node is called “${name}”. Rename that one first.`;
-  return setAttributes(post, figure, keepingChoice(figure, facts.chosen, ['names', namesWith(figure, facts, node, name)]));
+  if (facts.nodes.some((other) => other.id !== node.id && other.name === name))
+    return `Another node is called “${name}”. Rename that one first.`;
+  const names = namesWith(figure, facts, node, name);
+  if (!String(parseSetting(names, common.names).value).includes(name))
+    return 'Use a shorter name, without quotes around it.';
+  return setAttributes(post, figure, keepingChoice(figure, facts.chosen, ['names', names]));
 }
 
 export interface Mention {
@@ -72,13 +91,23 @@ export interface Mention {
 /** The author's words that spell out a former name, other than in a placeholder or in one of the `current` names. */
 export function mentionsOf(post: Post, figure: Figure, old: string, current: readonly string[]): Mention[] {
   return wordingsOf(post, figure).flatMap((wording) => {
-    const taken = [...current, ...(wording.text.match(/\{[^{}]*\}/g) ?? [])].flatMap((name) => spansOf(name, wording.text));
-    const spans = spansOf(old, wording.text).filter(({ from, to }) => !taken.some((other) => other.from <= from && to <= other.to));
+    const taken = [...current, ...(wording.text.match(/\{[^{}]*\}/g) ?? [])].flatMap((name) =>
+      spansOf(name, wording.text),
+    );
+    const spans = spansOf(old, wording.text).filter(
+      ({ from, to }) => !taken.some((other) => other.from <= from && to <= other.to),
+    );
     return spans.length > 0 ? { wording, spans } : [];
   });
 }
 
-export function replaceMentions(post: Post, index: number, old: string, name: string, current: readonly string[]): Edit[] {
+export function replaceMentions(
+  post: Post,
+  index: number,
+  old: string,
+  name: string,
+  current: readonly string[],
+): Edit[] {
   const find = (each: Post): Mention[] => mentionsOf(each, each.figures[index]!, old, [name, ...current]);
   let next = post;
   // One at a time, because several may be in one attribute.

@@ -14,9 +14,10 @@ function common(a: readonly Edit[], b: readonly Edit[]): (readonly [number, numb
   const lengths = Array.from({ length: rows + 1 }, () => new Uint16Array(b.length + 1));
   for (let i = rows - 1; i >= 0; i--)
     for (let j = b.length - 1; j >= 0; j--)
-      lengths[i]![j] = a[i]!.text === b[j]!.text ? lengths[i + 1]![j + 1]! + 1 : Math.max(lengths[i + 1]![j]!, lengths[i]![j + 1]!);
+      lengths[i]![j] =
+        a[i]!.text === b[j]!.text ? lengths[i + 1]![j + 1]! + 1 : Math.max(lengths[i + 1]![j]!, lengths[i]![j + 1]!);
   const pairs: (readonly [number, number])[] = [];
-  for (let [i, j] = [0, 0]; i < rows && j < b.length; ) {
+  for (let [i, j] = [0, 0]; i < rows && j < b.length;) {
     if (a[i]!.text === b[j]!.text) pairs.push([i++, j++]);
     // On a tie, a word was replaced, even if the new one also comes later.
     else if (lengths[i + 1]![j + 1] === lengths[i]![j]) [i, j] = [i + 1, j + 1];

@@ -37,7 +37,9 @@ const labels = Object.entries({
 
 const isInline = (element: SourceElement): boolean =>
   element.matches('ds-value,[data-ds=value i]') ||
-  (element.matches(inlineTags) && !element.matches('[slot],[data-ds],[data-ds-answer],[data-ds-for]') && element.children.every(isInline));
+  (element.matches(inlineTags) &&
+    !element.matches('[slot],[data-ds],[data-ds-answer],[data-ds-for]') &&
+    element.children.every(isInline));
 
 function labelOf({ tag, attributes, element }: Part, text: string): string {
   if (tag === 'ds-note') return `Caption at ${attributes.get('time') ?? 0}`;
@@ -47,15 +49,27 @@ function labelOf({ tag, attributes, element }: Part, text: string): string {
 function passagesOf(post: Post, part: Part, name?: string): Wording[] {
   if (part.description || part.to === part.content.from) return [];
   const { content, element } = part;
-  const blocks: Span[] = [...element.children.flatMap((child) => (isInline(child) ? [] : (post.partOf(child) ?? []))), ...post.fences]
+  const blocks: Span[] = [
+    ...element.children.flatMap((child) => (isInline(child) ? [] : (post.partOf(child) ?? []))),
+    ...post.fences,
+  ]
     .filter(({ from, to }) => content.from <= from && to <= content.to)
     .sort((a, b) => a.from - b.from);
-  const passages = [content.from, ...blocks.map(({ to }) => to)].map((from, at) => readPassage(post, part, { from, to: blocks[at]?.from ?? content.to }));
+  const passages = [content.from, ...blocks.map(({ to }) => to)].map((from, at) =>
+    readPassage(post, part, { from, to: blocks[at]?.from ?? content.to }),
+  );
   // A field that was emptied must not disappear.
-  const needsOne = passages.every(({ text }) => text === '') && (name !== undefined || /^(?:p|h\d|button|ds-note|ds-slider)$/.test(part.tag));
+  const needsOne =
+    passages.every(({ text }) => text === '') &&
+    (name !== undefined || /^(?:p|h\d|button|ds-note|ds-slider)$/.test(part.tag));
   return passages.flatMap((passage, at): Wording | [] =>
     passage.text || (needsOne && at === 0)
-      ? { key: String(at), label: name ?? labelOf(part, passage.text), text: passage.text, change: (changes) => changePassage(post, passage, changes) }
+      ? {
+          key: String(at),
+          label: name ?? labelOf(part, passage.text),
+          text: passage.text,
+          change: (changes) => changePassage(post, passage, changes),
+        }
       : [],
   );
 }
@@ -98,7 +112,12 @@ const numbered = (wordings: readonly Wording[]): Wording[] =>
 
 export function titleOf(post: Post, figure: Figure): Wording {
   const text = figure.attributes.get('label') ?? '';
-  return { key: 'title', label: 'Title', text, change: (changes) => setAttribute(post, figure, 'label', applyEdits(text, changes) || null) };
+  return {
+    key: 'title',
+    label: 'Title',
+    text,
+    change: (changes) => setAttribute(post, figure, 'label', applyEdits(text, changes) || null),
+  };
 }
 
 /** All but the title and the names. */
@@ -111,23 +130,42 @@ export function sectionsOf(post: Post, figure: Figure): Section[] {
     const part = element.children[0]?.place === element.place ? undefined : post.partOf(element);
     // A part's label is its name.
     const own = part && !/^ds-(?:node|value)$/.test(part.tag) ? [passagesOf(post, part), attributesOf(post, part)] : [];
-    const [passages = [], attributes = []] = own.map((all) => all.map((each) => ({ ...each, key: `${number}-${each.key}` })));
+    const [passages = [], attributes = []] = own.map((all) =>
+      all.map((each) => ({ ...each, key: `${number}-${each.key}` })),
+    );
     return [...passages, ...inside(element), ...attributes];
   };
-  const inside = ({ children }: SourceElement): Wording[] => children.filter((child) => !isInline(child)).flatMap(within);
+  const inside = ({ children }: SourceElement): Wording[] =>
+    children.filter((child) => !isInline(child)).flatMap(within);
   const inAll = (parts: readonly Part[]): Wording[] => parts.flatMap(({ element }) => within(element));
-  const captions = [...figure.element.querySelectorAll('[slot=caption]'), ...(figure.element.closest('figure')?.querySelectorAll('figcaption') ?? [])];
+  const captions = [
+    ...figure.element.querySelectorAll('[slot=caption]'),
+    ...(figure.element.closest('figure')?.querySelectorAll('figcaption') ?? []),
+  ];
   const sections: (readonly [string, Wording[]])[] = [
     ['Captions', [...inAll(figure.children.filter(({ tag }) => tag === 'ds-note')), ...captions.flatMap(within)]],
     ...figure.steps.map((step, at) => [figure.steps.length > 1 ? `Step ${at + 1}` : 'Step', inAll([step])] as const),
     ['Challenge', inAll(figure.controls.filter(({ tag }) => tag === 'ds-challenge'))],
-    ['Controls and labels', [...inAll(figure.controls), ...inside(figure.element), ...attributesOf(post, figure).filter(({ label }) => label !== 'Label')]],
+    [
+      'Controls and labels',
+      [
+        ...inAll(figure.controls),
+        ...inside(figure.element),
+        ...attributesOf(post, figure).filter(({ label }) => label !== 'Label'),
+      ],
+    ],
     ['Where the diagram cannot run', passagesOf(post, figure, 'Fallback text')],
   ];
-  return sections.flatMap(([heading, wordings]) => (wordings.length > 0 ? { heading, wordings: numbered(wordings) } : []));
+  return sections.flatMap(([heading, wordings]) =>
+    wordings.length > 0 ? { heading, wordings: numbered(wordings) } : [],
+  );
 }
 
-export const wordingsOf = (post: Post, figure: Figure): Wording[] => [titleOf(post, figure), ...sectionsOf(post, figure).flatMap(({ wordings }) => wordings)];
+export const wordingsOf = (post: Post, figure: Figure): Wording[] => [
+  titleOf(post, figure),
+  ...sectionsOf(post, figure).flatMap(({ wordings }) => wordings),
+];
 
 /** The edits that make a wording read as it was typed into its field. */
-export const reword = (wording: Wording, typed: string): Edit[] | string => wording.change(wordDiff(wording.text, collapsed(typed)));
+export const reword = (wording: Wording, typed: string): Edit[] | string =>
+  wording.change(wordDiff(wording.text, collapsed(typed)));

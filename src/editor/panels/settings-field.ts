@@ -25,23 +25,72 @@ const prose = (markdown: string) =>
     .split(/`([^`]+)`/)
     .map((piece, at) => (at % 2 === 1 ? html`<code>${piece}</code>` : piece));
 
-function control({ grammar, fallback, value, fault, type, settle, set }: SettingField, id: string) {
+function control({ name, grammar, fallback, value, fault, type, settle, set }: SettingField, id: string) {
   const about = `${id}-about ${id}-fault`;
   if (grammar.kind === 'boolean')
-    return html`<input type="checkbox" id=${id} aria-describedby=${about} ?disabled=${fallback === 'true'} .checked=${live(value !== undefined || fallback === 'true')} @change=${(event: Event) => set(inputOf(event).checked ? '' : null)} />`;
+    return html`<input
+      type="checkbox"
+      id=${id}
+      aria-describedby=${about}
+      ?disabled=${fallback === 'true'}
+      .checked=${live(value !== undefined || fallback === 'true')}
+      @change=${(event: Event) => set(inputOf(event).checked ? '' : null)}
+    />`;
   if (grammar.kind === 'enum' && grammar.words?.length)
-    return html`<select id=${id} aria-describedby=${about} aria-invalid=${fault !== ''} @change=${(event: Event) => set(inputOf(event).value || null)}>
+    return html`<select
+      id=${id}
+      aria-describedby=${about}
+      aria-invalid=${fault !== ''}
+      @change=${(event: Event) => set(inputOf(event).value || null)}
+    >
       ${[...new Set(['', ...grammar.words, value ?? ''])].map(
-        (word) => html`<option value=${word} .selected=${live(word === (value ?? ''))}>${word || (fallback ? `Not set (${fallback})` : 'Not set')}</option>`,
+        (word) =>
+          html`<option value=${word} .selected=${live(word === (value ?? ''))}>
+            ${word || (fallback ? `Not set (${fallback})` : 'Not set')}
+          </option>`,
       )}
     </select>`;
-  return html`<input type="text" id=${id} autocomplete="off" autocapitalize="off" spellcheck="false" placeholder=${fallback} aria-describedby=${about} aria-invalid=${fault !== ''} .value=${live(value ?? '')} @input=${(event: Event) => type(inputOf(event).value)} @blur=${settle} />`;
+  // An `<input>` would drop the line breaks, which have a meaning in a flow.
+  if (name === 'flow' || value?.includes('\n'))
+    return html`<textarea
+      id=${id}
+      class="words"
+      autocapitalize="off"
+      spellcheck="false"
+      placeholder=${fallback}
+      aria-describedby=${about}
+      aria-invalid=${fault !== ''}
+      .value=${live(value ?? '')}
+      @input=${(event: Event) => type(inputOf(event).value)}
+      @blur=${settle}
+    ></textarea>`;
+  return html`<input
+    type="text"
+    id=${id}
+    autocomplete="off"
+    autocapitalize="off"
+    spellcheck="false"
+    placeholder=${fallback}
+    aria-describedby=${about}
+    aria-invalid=${fault !== ''}
+    .value=${live(value ?? '')}
+    @input=${(event: Event) => type(inputOf(event).value)}
+    @blur=${settle}
+  />`;
 }
 
 function slider({ name, grammar, fallback, value, type, settle }: SettingField) {
   const steps = stepsOf(grammar);
   if (steps.length === 0) return nothing;
-  return html`<input type="range" max=${steps.length - 1} aria-label="${name}, slider" aria-valuetext=${value || fallback} .value=${live(String(nearestStep(steps, value || fallback)))} @input=${(event: Event) => type(String(steps[inputOf(event).valueAsNumber]))} @change=${settle} />`;
+  return html`<input
+    type="range"
+    max=${steps.length - 1}
+    aria-label="${name}, slider"
+    aria-valuetext=${value || fallback}
+    .value=${live(String(nearestStep(steps, value || fallback)))}
+    @input=${(event: Event) => type(String(steps[inputOf(event).valueAsNumber]))}
+    @change=${settle}
+  />`;
 }
 
 function defaultOf({ grammar, fallback }: Setting): string {

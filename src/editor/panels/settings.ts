@@ -55,15 +55,25 @@ class Settings {
     if (refusal || !figure) return html`<p class="hint">${refusal}</p>`;
     if (this.#manifest) return this.#fields(figure, this.#manifest);
     if (!this.#failure) return html`<p class="hint">Loading…</p>`;
-    return html`<p class="row"><span role="alert">${this.#failure}</span> <button type="button" @click=${() => this.#load()}>Try again</button></p>`;
+    return html`<p class="row">
+      <span role="alert">${this.#failure}</span> <button type="button" @click=${() => this.#load()}>Try again</button>
+    </p>`;
   }
 
   /** Defaults come from the model, because a scenario replaces those of the manifest. */
-  #settingsOf({ tag, attributes, description: isDescribed }: Figure, { elements, commonAttributes }: Manifest): Setting[] {
+  #settingsOf(
+    { tag, attributes, description: isDescribed }: Figure,
+    { elements, commonAttributes }: Manifest,
+  ): Setting[] {
     const known = this.#form.facts?.settings;
     const listed = elements.get(tag)?.attributes;
     const documented = listed ?? commonAttributes;
-    const names = new Set([...documented.map(({ name }) => name), ...(listed ? [] : (known?.keys() ?? [])), ...attributes.keys(), ...this.#written!]);
+    const names = new Set([
+      ...documented.map(({ name }) => name),
+      ...(listed ? [] : (known?.keys() ?? [])),
+      ...attributes.keys(),
+      ...this.#written!,
+    ]);
     // The text itself is the flow.
     if (isDescribed) names.delete('flow');
     return [...names].map((name) => {
@@ -75,12 +85,17 @@ class Settings {
   }
 
   #matches(text: string): boolean {
-    return this.#filter.toLowerCase().split(/\s+/).every((word) => text.toLowerCase().includes(word));
+    return this.#filter
+      .toLowerCase()
+      .split(/\s+/)
+      .every((word) => text.toLowerCase().includes(word));
   }
 
   #fields(figure: Figure, manifest: Manifest) {
     const written = (this.#written ??= [...figure.attributes.keys()]);
-    const all = this.#settingsOf(figure, manifest).filter(({ name, description }) => this.#matches(`${name} ${description}`));
+    const all = this.#settingsOf(figure, manifest).filter(({ name, description }) =>
+      this.#matches(`${name} ${description}`),
+    );
     const others = all.filter(({ name }) => !written.includes(name));
     const groups = Object.entries({
       'In your text': written.flatMap((name) => all.find((each) => each.name === name) ?? []),
@@ -92,18 +107,31 @@ class Settings {
       this.#filter = (target as HTMLInputElement).value;
       this.render();
     };
-    return html`<input type="search" aria-label="Filter settings" placeholder="Filter settings" .value=${live(this.#filter)} @input=${filter} />
+    return html`<input
+        type="search"
+        aria-label="Filter settings"
+        placeholder="Filter settings"
+        .value=${live(this.#filter)}
+        @input=${filter}
+      />
       ${groups.map(
-        ([heading, settings]) => html`<fieldset class="fields" ?hidden=${settings.length === 0}>
-          <legend>${heading}</legend>
-          ${repeat(settings, ({ name }) => name, (setting) => [this.#field(figure, setting), this.#swap(setting.name)])}
-        </fieldset>`,
+        ([heading, settings]) =>
+          html`<fieldset class="fields" ?hidden=${settings.length === 0}>
+            <legend>${heading}</legend>
+            ${repeat(
+              settings,
+              ({ name }) => name,
+              (setting) => [this.#field(figure, setting), this.#swap(setting.name)],
+            )}
+          </fieldset>`,
       )}
       <fieldset class="fields" ?hidden=${shownStrips.length === 0}>
         <legend>Below the picture</legend>
         ${shownStrips.map(([tag, label]) => this.#strip(figure, tag, label))}
       </fieldset>
-      <p class="hint" role="status">${all.length + shownStrips.length === 0 ? `No setting matches “${this.#filter}”.` : ''}</p>`;
+      <p class="hint" role="status">
+        ${all.length + shownStrips.length === 0 ? `No setting matches “${this.#filter}”.` : ''}
+      </p>`;
   }
 
   #chosenScenario(): string | undefined {
@@ -166,8 +194,19 @@ class Settings {
     const part = element && post.partOf(element);
     const chosen = (this.#form.facts?.chosen ?? []).filter(([name]) => !figure.attributes.has(name));
     const toggle = (): void =>
-      this.#form.apply(part ? remove(post, part) : [...setAttributes(post, figure, chosen), ...addLines(post, figure, [`<${tag}></${tag}>`])]);
-    return html`<label class="row setting"><input type="checkbox" .checked=${live(element !== null)} ?disabled=${element !== null && !part} @change=${toggle} />${label}</label>`;
+      this.#form.apply(
+        part
+          ? remove(post, part)
+          : [...setAttributes(post, figure, chosen), ...addLines(post, figure, [`<${tag}></${tag}>`])],
+      );
+    return html`<label class="row setting"
+      ><input
+        type="checkbox"
+        .checked=${live(element !== null)}
+        ?disabled=${element !== null && !part}
+        @change=${toggle}
+      />${label}</label
+    >`;
   }
 }
 

@@ -44,17 +44,29 @@ class Words {
     return html`${this.#wording(titleOf(post, figure), facts?.title)}
       <fieldset class="fields">
         <legend>Names</legend>
-        <div class="node-names">${repeat(nodes, ({ id }) => id, (node) => this.#name(node))}</div>
+        <div class="node-names">
+          ${repeat(
+            nodes,
+            ({ id }) => id,
+            (node) => this.#name(node),
+          )}
+        </div>
         ${facts ? nodes.map((node) => this.#offer(node)) : html`<p class="hint">${status}</p>`}
       </fieldset>
       ${facts?.source && figure.children.length === 0 ? this.#builtIn() : nothing}
-      ${repeat(sectionsOf(post, figure), ({ heading }) => heading, (section) => this.#section(section))}`;
+      ${repeat(
+        sectionsOf(post, figure),
+        ({ heading }) => heading,
+        (section) => this.#section(section),
+      )}`;
   }
 
   /** With the names that the worker has not seen yet. */
   #nodes(): Facts['nodes'] {
     const { facts, isCurrent } = this.#form;
-    return (facts?.nodes ?? []).map((node) => (isCurrent ? node : { ...node, name: this.#renamed.get(node.id)?.name ?? node.name }));
+    return (facts?.nodes ?? []).map((node) =>
+      isCurrent ? node : { ...node, name: this.#renamed.get(node.id)?.name ?? node.name },
+    );
   }
 
   #field({ key, label, text }: Omit<Wording, 'change'>, start: () => Write, placeholder = '') {
@@ -93,7 +105,11 @@ class Words {
     const placeholder = /\{[\w.-]+\}/.exec(all)?.[0];
     return html`<fieldset class="fields">
       <legend>${heading}</legend>
-      ${repeat(wordings, ({ key }) => key, (wording) => this.#wording(wording))}
+      ${repeat(
+        wordings,
+        ({ key }) => key,
+        (wording) => this.#wording(wording),
+      )}
       ${placeholder && heading === 'Captions' ? html`<p class="hint">The diagram fills in words in braces, such as ${placeholder}.</p>` : nothing}
       ${all.includes(valueSign) ? html`<p class="hint">${valueSign} stands for a live value.</p>` : nothing}
     </fieldset>`;

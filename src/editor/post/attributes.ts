@@ -1,4 +1,5 @@
 /** Edits attributes where the author keeps them: in a tag, on a stand-in, on a `%% ds` line or on a fence's first line. */
+import { decodeReferences } from '../../cli/source/html.ts';
 import { quoted } from '../../story/markup/write-markup.ts';
 import { markersIn } from './fence-places.ts';
 import { breakLike, lineBefore, newlineOf, removeSpan, replaceSpan, startsLine } from './lines.ts';
@@ -11,16 +12,38 @@ export type Change = readonly [name: string, value: string | null];
 const escaped = (value: string): string =>
   quoted(value)
     .slice(1, -1)
-    .replace(/(?<!--)&gt;/g, '>')
-    .replace(/[\r\n\u2028\u2029`]|\{(?=[{%#/:])/g, reference);
+    .replace(/[\r\n\u2028\u2029`]|\{(?=[{%#/:]|$)/g, reference);
 
 export const reference = (character: string): string => `&#${character.codePointAt(0)};`;
+
+/** Escapes only the part of a value that changes, so that the rest keeps its references and line breaks. */
+function rewritten(raw: string, value: string, escape: (text: string) => string): string {
+  const pieces: string[] = raw.match(/&#?\w+;|[^]/gu) ?? [];
+  let [start, end, rest] = ['', '', value];
+  for (let piece; pieces[0] && rest.startsWith((piece = decodeReferences(pieces[0]))); rest = rest.slice(piece.length))
+    start += pieces.shift()!;
+  for (
+    let piece;
+    pieces[0] && rest.endsWith((piece = decodeReferences(pieces.at(-1)!)));
+    rest = rest.slice(0, -piece.length)
+  )
+    end = pieces.pop()! + end;
+  const next = start + escape(rest) + end;
+  // A bare `&` may have become the start of a reference.
+  return decodeReferences(next) === value ? next : escape(value);
+}
 
 function changeValue(text: string, { to, value: span }: WrittenAttribute, value: string): Edit[] {
   if (!span) return [{ from: to, to, text: `="${escaped(value)}"` }];
   const quote = text.slice(span.to, to) && text[span.from - 1];
   if (!quote) return replaceSpan(text, span, /^[\w.%-]+$/.test(value) ? value : `"${escaped(value)}"`);
-  return replaceSpan(text, span, quote === '"' ? escaped(value) : escaped(value).replace(quote === "'" ? /'/g : /[“”]/g, reference));
+  const raw = text.slice(span.from, span.to);
+  const closing = quote === '"' || quote === "'" ? quote : /[“”]/g;
+  const escape = (part: string): string =>
+    escaped(part)
+      .replaceAll(closing, reference)
+      .replaceAll('&gt;', raw.includes('>') ? '>' : '&gt;');
+  return replaceSpan(text, span, rewritten(raw, value, escape));
 }
 
 function removeAttribute(text: string, { from, to }: Span): Edit {
@@ -31,7 +54,10 @@ function removeAttribute(text: string, { from, to }: Span): Edit {
 }
 
 const insert = (at: number, text: string): Edit => ({ from: at, to: at, text });
-const isIn = (outer: Span) => (inner: Span): boolean => outer.from <= inner.from && inner.to <= outer.to;
+const isIn =
+  (outer: Span) =>
+  (inner: Span): boolean =>
+    outer.from <= inner.from && inner.to <= outer.to;
 
 function addToTag(text: string, part: Part, added: readonly string[]): Edit {
   const last = part.written.filter(isIn(part)).at(-1);
@@ -50,7 +76,12 @@ export function addMarker(text: string, { description, fence }: Part, attributes
   return insert(end, `${newline}%% ds${attributes}${text[end] === '<' ? newline : ''}`);
 }
 
-function editMarkers(text: string, part: Part, changes: ReadonlyMap<string, string | null>, added: readonly string[]): Edit[] {
+function editMarkers(
+  text: string,
+  part: Part,
+  changes: ReadonlyMap<string, string | null>,
+  added: readonly string[],
+): Edit[] {
   const markers = markersIn(text, part.description!, part.fence!.prefix);
   const addition = added.map((attribute) => ` ${attribute}`).join('');
   if (markers.length === 0) return addition ? [addMarker(text, part, addition)] : [];
@@ -77,7 +108,11 @@ export function setAttributes({ text }: Post, part: Part, changes: Iterable<Chan
     else if (written[0]) edits.push(...changeValue(text, written[0], value));
     else added.push(`${full}="${escaped(value)}"`);
   }
-  const more = part.description ? editMarkers(text, part, wanted, added) : added.length > 0 ? [addToTag(text, part, added)] : [];
+  const more = part.description
+    ? editMarkers(text, part, wanted, added)
+    : added.length > 0
+      ? [addToTag(text, part, added)]
+      : [];
   const kept = edits.filter((edit) => !more.some((line) => line.from < line.to && isIn(line)(edit)));
   return [...kept, ...more].sort((a, b) => a.from - b.from || a.to - b.to);
 }

@@ -24,7 +24,9 @@ function asStandIns(markup: string): string {
     if (kind === 'end') return { from, to, text: `</${host}>` };
     return [
       { from: from + 1, to: from + 1 + name.length, text: `${host} data-ds="${name.slice(3)}"` },
-      ...attributes.flatMap(({ name: each, at }) => (/^(?:id$|slot$|data-)/.test(each) ? [] : { from: at, to: at, text: 'data-ds-' })),
+      ...attributes.flatMap(({ name: each, at }) =>
+        /^(?:id$|slot$|data-)/.test(each) ? [] : { from: at, to: at, text: 'data-ds-' },
+      ),
     ];
   });
   return applyEdits(markup, edits);
@@ -61,7 +63,11 @@ export function addLines(post: Post, figure: Figure, lines: readonly string[]): 
   const added = written.map((line) => gap + line.replaceAll('\n', gap)).join('');
   const at = (last ?? description ?? inner).to;
   if (!description)
-    return fillEmptyTag(post, figure, added + outer) ?? [{ from: at, to: at, text: at === content.to ? added + outer : added }];
+    return (
+      fillEmptyTag(post, figure, added + outer) ?? [
+        { from: at, to: at, text: at === content.to ? added + outer : added },
+      ]
+    );
   const end = at + /^[ \t]*/.exec(text.slice(at))![0].length;
   return [...(fence!.mermaid ? [{ ...fence!.mermaid, text: 'ds' }] : []), { from: end, to: end, text: added }];
 }
@@ -89,6 +95,12 @@ export const remove = ({ text }: Post, part: Part): Edit[] => [removeSpan(text, 
 export function asMarkdown(post: Post): string {
   const { text, format, figures } = post;
   if (format === 'description') return asFile(post).source;
-  const unmarked = figures.filter(({ fence, description }) => fence?.mermaid && description && markersIn(text, description, fence.prefix).length === 0);
-  return applyEdits(text, unmarked.map((figure) => addMarker(text, figure)));
+  const unmarked = figures.filter(
+    ({ fence, description }) =>
+      fence?.mermaid && description && markersIn(text, description, fence.prefix).length === 0,
+  );
+  return applyEdits(
+    text,
+    unmarked.map((figure) => addMarker(text, figure)),
+  );
 }

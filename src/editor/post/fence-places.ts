@@ -36,9 +36,14 @@ export function fenceAt(text: string, { from, to }: Span, prefix: string): Fence
 const asHtml = (markup: string): string =>
   markup
     .replaceAll('\xa0', ' ')
-    .replace(/(<pre\b[^<>]*>(?:\s*<code\b[^<>]*>)?)([^]*?)(?=(?:<\/code>\s*)?<\/(?:pre|ds-)|$)/gi, (_, start: string, code: string) => start + code.replaceAll('<', '_'))
-    .replace(/(=\s*)(?:"[^"]*"|'[^']*'|[“„”]([^“”"]*)[“”"]|([^\s"'>]+)\/>)/g, (all, equals: string, curly?: string, bare?: string) =>
-      curly === undefined ? (bare ? `${equals}${bare} >` : all) : `${equals}"${curly}"`,
+    .replace(
+      /(<pre\b[^<>]*>(?:\s*<code\b[^<>]*>)?)([^]*?)(?=(?:<\/code>\s*)?<\/(?:pre|ds-)|$)/gi,
+      (_, start: string, code: string) => start + code.replaceAll('<', '_'),
+    )
+    .replace(
+      /(=\s*)(?:"[^"]*"|'[^']*'|[“„”]([^“”"]*)[“”"]|([^\s"'>]+)\/>)/g,
+      (all, equals: string, curly?: string, bare?: string) =>
+        curly === undefined ? (bare ? `${equals}${bare} >` : all) : `${equals}"${curly}"`,
     );
 
 /** Attributes without a tag around them. */
@@ -50,10 +55,12 @@ function looseAttributes(written: string, from: number): readonly WrittenAttribu
 
 /** What follows `%% ds` on each such line. */
 export const markersIn = (text: string, { from, to }: Span, prefix: string): Span[] =>
-  [...unquoted(text.slice(from, to), prefix).matchAll(new RegExp(marker, 'gim'))].map(({ 0: line, 1: rest, index }) => ({
-    from: from + index + line.length - rest!.length,
-    to: from + index + line.length,
-  }));
+  [...unquoted(text.slice(from, to), prefix).matchAll(new RegExp(marker, 'gim'))].map(
+    ({ 0: line, 1: rest, index }) => ({
+      from: from + index + line.length - rest!.length,
+      to: from + index + line.length,
+    }),
+  );
 
 function infoAttributes(text: string, { from, content }: Fence): readonly WrittenAttribute[] {
   const [, lead = '', info = ''] = openingLine.exec(text.slice(from, content.from)) ?? [];
@@ -65,7 +72,10 @@ function infoAttributes(text: string, { from, content }: Fence): readonly Writte
 /** @param wrapper - The element that has taken the place of the fence. */
 export function placesInFence(text: string, fence: Fence, wrapper: SourceElement): Map<SourceElement, Place> {
   const { from, to } = fence.content;
-  const content = unquoted(text.slice(from, to), fence.prefix).replace(/\r\n/g, ' \n').replaceAll('\r', '\n').replace(directiveOptions, blank);
+  const content = unquoted(text.slice(from, to), fence.prefix)
+    .replace(/\r\n/g, ' \n')
+    .replaceAll('\r', '\n')
+    .replace(directiveOptions, blank);
   const head = descriptionIn(content);
   const html = blank(head) + asHtml(content.slice(head.length));
   const tags = treeOf(html, true).root.querySelectorAll('*');
@@ -75,7 +85,9 @@ export function placesInFence(text: string, fence: Fence, wrapper: SourceElement
   if (head && diagram) {
     const inner = trimmed(content, { from: 0, to: head.length });
     const description = { from: from + inner.from, to: from + inner.to };
-    const written = markersIn(text, description, fence.prefix).flatMap((line) => looseAttributes(text.slice(line.from, line.to), line.from));
+    const written = markersIn(text, description, fence.prefix).flatMap((line) =>
+      looseAttributes(text.slice(line.from, line.to), line.from),
+    );
     places.set(diagram, { from: fence.from, to: fence.to, content: fence.content, description, written });
   }
   for (const element of elements) {
@@ -83,11 +95,16 @@ export function placesInFence(text: string, fence: Fence, wrapper: SourceElement
     // The fence drops some tags and moves others, so their order alone does not identify them.
     const alike = tags.filter(({ localName, place }) => place.start && localName === element.localName);
     const isSame = (tag: SourceElement): boolean =>
-      ['for', 'slot', 'command', 'data-ds-for', 'data-ds-point'].every((name) => tag.getAttribute(name) === element.getAttribute(name));
+      ['for', 'slot', 'command', 'data-ds-for', 'data-ds-point'].every(
+        (name) => tag.getAttribute(name) === element.getAttribute(name),
+      );
     const tag = alike.find(isSame) ?? alike[0];
     if (!tag) continue;
     tags.splice(tags.indexOf(tag), 1);
-    places.set(element, placeOf(tag, html, (at) => from + at)!);
+    places.set(
+      element,
+      placeOf(tag, html, (at) => from + at)!,
+    );
   }
   const place = diagram && places.get(diagram);
   if (place) places.set(diagram, { ...place, written: [...place.written, ...infoAttributes(text, fence)] });

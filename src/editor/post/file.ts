@@ -18,8 +18,15 @@ export function asFile({ text, format }: Pick<Post, 'text' | 'format'>): PostFil
   if (text.length > maxPostLength) return { path: 'post.html', source: '', lineOffset: 0 };
   if (format === 'html') return { path: 'post.html', source: text, lineOffset: 0 };
   if (format === 'description') {
-    const ticks = (text.match(/`{3,}/g) ?? []).reduce((most, run) => (run.length < most.length ? most : `${run}\``), '```');
-    return { path: 'post.md', source: `${ticks}ds\n${text}${text.endsWith('\n') ? '' : '\n'}${ticks}\n`, lineOffset: 1 };
+    const ticks = (text.match(/`{3,}/g) ?? []).reduce(
+      (most, run) => (run.length < most.length ? most : `${run}\``),
+      '```',
+    );
+    return {
+      path: 'post.md',
+      source: `${ticks}ds\n${text}${text.endsWith('\n') ? '' : '\n'}${ticks}\n`,
+      lineOffset: 1,
+    };
   }
   // Unlike a `%% ds` line, this moves no offset.
   const asOurs = unmarkedFences(text)

@@ -3,7 +3,7 @@ import { frontMatter } from '../../cli/source/markdown.ts';
 import { descriptionIn, isSequenceDiagram, marker, statementsOf } from '../../fences/fence.ts';
 import type { Format } from './types.ts';
 
-const fenceLine = /^[ \t>\ufeff]*(?:(?:[-*+]|\d+[.)])[ \t]+)?(?:```|~~~|:::)/m;
+const fenceLine = /^[ \t>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?(?:```|~~~|:::)/m;
 const flowchartHeader = /^(?:flowchart(?:-elk|-v2)?|graph)(?:\s+(?:TB|TD|BT|LR|RL)\b|(?:\s+\S{1,2})?\s*(?:;|%%|$))/i;
 const otherHeader =
   /^(?:(?:[a-z]+(?:Diagram(?:-v2)?|Chart|-beta)|gitGraph|C4[A-Z]\w+|zenuml)\b|(?:gantt|pie|journey|mindmap|timeline|kanban|block|packet|sankey|xychart|treemap)(?=\s*$|\s+(?:title|showData)\b))/;
@@ -28,23 +28,27 @@ function isFlow(text: string): boolean {
     .replace(/&gt;|[→⇒⟶➔➜＞]/g, '>');
   const mostWords = /[.!?:](?:\s+\p{Lu}|\s*$)/u.test(line) ? 1 : 4;
   const isName = (name: string): boolean => (name.match(/\p{L}\S*/gu) ?? []).length <= mostWords;
-  return /^[^>*-].*>/.test(line) && !/`|<[a-z/!?]/i.test(line) && line.split(/--|[>,;+|&]/).every(isName);
+  return /^[^>*-].*>/.test(line) && !/`| = |<[a-z/!?]/i.test(line) && line.split(/--|[>,;+|&]/).every(isName);
 }
 
 function hasMarkdown(text: string): boolean {
   const beforeTags = text.split(/<[a-z!]/i, 1)[0]!;
-  return beforeTags === text || /\S[^\S\n]*\n\s*\n|`/.test(beforeTags) || /(?:^\ufeff?|\n\n)#{1,6} /.test(text);
+  return beforeTags === text || /\S[^\S\n]*\n\s*\n|`/.test(beforeTags) || /(?:^|\n\n)#{1,6} /.test(text);
 }
 
 export function formatOf(written: string): Format {
-  const text = withNewlines(written);
+  const text = withNewlines(written).replace(/^\ufeff/, '');
   if (/^\s*(?:$|<!doctype|<html)/i.test(text)) return 'html';
   const visible = text.replace(verbatim, '<br>');
   if (fenceLine.test(visible) && (fenceLine.test(/\S.*/.exec(text)![0]) || !isPlayable(text))) return 'markdown';
   const head = descriptionIn(text);
   if (isPlayable(head)) return 'description';
   if (otherMermaidType(text)) return 'markdown';
-  if (isFlow(head) || marker.test(head) || (head && /^<ds-(?:node|link)\b/i.test(text.slice(head.length)) && !/</.test(head)))
+  if (
+    isFlow(head) ||
+    marker.test(head) ||
+    (head && /^<ds-(?:node|link)\b/i.test(text.slice(head.length)) && !/</.test(head))
+  )
     return 'description';
   return frontMatter.test(text) || hasMarkdown(visible) ? 'markdown' : 'html';
 }

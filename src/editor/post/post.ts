@@ -48,7 +48,12 @@ function partAt(element: SourceElement, place: Place, line: number, fence: Fence
   return { ...place, tag, form, line, fence, element, attributes: new Map(attributes) };
 }
 
-function locate(text: string, format: Format, { html, fences: spans }: Markup, root: SourceElement): Pick<Post, 'fences' | 'partOf'> {
+function locate(
+  text: string,
+  format: Format,
+  { html, fences: spans }: Markup,
+  root: SourceElement,
+): Pick<Post, 'fences' | 'partOf'> {
   const toText = (at: number): number => {
     const last = spans.filter(({ markup }) => markup.to <= at).at(-1);
     return last ? at + last.to - last.markup.to : at;
@@ -98,7 +103,7 @@ function figuresIn(root: SourceElement, partOf: Post['partOf']): Figure[] {
 
 function htmlOf(text: string, format: Format, source: string): string {
   if (format === 'description') return readFence('ds', text)!.nodes.map(toHtml).join('\n');
-  return format === 'html' ? text : renderMarkdown(source, 'commonmark').html;
+  return format === 'html' ? text : renderMarkdown(source.replace(/^\ufeff/, ''), 'commonmark').html;
 }
 
 function read(text: string): Post {
@@ -118,13 +123,21 @@ function read(text: string): Post {
   return { ...post, html: htmlOf(text, format, source), remarks: remarksOn(post) };
 }
 
-const unread = (text: string, why: string): Post => ({ ...read(''), text, isIncomplete: true, remarks: [{ line: 1, text: why }] });
+const unread = (text: string, why: string): Post => ({
+  ...read(''),
+  text,
+  isIncomplete: true,
+  remarks: [{ line: 1, text: why }],
+});
 
 /** Never throws. */
 export function readPost(text: string): Post {
   if (text.length > maxPostLength) {
     const [length, most] = [text.length, maxPostLength].map((count) => count.toLocaleString('en'));
-    return unread(text, `This text has ${length} characters, but the editor reads at most ${most}. Keep only the figures that you want to change`);
+    return unread(
+      text,
+      `This text has ${length} characters, but the editor reads at most ${most}. Keep only the figures that you want to change`,
+    );
   }
   try {
     return read(text);
@@ -136,4 +149,6 @@ export function readPost(text: string): Post {
 
 /** The index of the figure whose tag, step or control is at an offset, or -1. */
 export const figureAt = ({ figures }: Post, offset: number): number =>
-  figures.findIndex((figure) => [figure, ...figure.steps, ...figure.controls].some(({ from, to }) => from <= offset && offset <= to));
+  figures.findIndex((figure) =>
+    [figure, ...figure.steps, ...figure.controls].some(({ from, to }) => from <= offset && offset <= to),
+  );

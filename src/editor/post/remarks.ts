@@ -8,17 +8,28 @@ import type { Post } from './types.ts';
 const unsupported = (type: string): string =>
   `Mermaid's ${type} is not supported. Use a flowchart or a sequenceDiagram`;
 
-export function remarksOn({ text, format, figures, fences, isIncomplete }: Pick<Post, 'text' | 'format' | 'figures' | 'fences' | 'isIncomplete'>): Remark[] {
+export function remarksOn({
+  text,
+  format,
+  figures,
+  fences,
+  isIncomplete,
+}: Pick<Post, 'text' | 'format' | 'figures' | 'fences' | 'isIncomplete'>): Remark[] {
   const isNote = figures.length > 0;
   const remarks = (format === 'markdown' ? unmarkedFences(text) : []).flatMap(({ info, source }): Remark | [] => {
     const [line, type] = [lineAt(text, info.from), otherMermaidType(source)];
     if (fences.some(({ from, to }) => from < info.from && info.to <= to))
-      return { line, text: 'To play this diagram in a Markdown post, add the line %% ds inside its fence', isNote: true };
+      return {
+        line,
+        text: 'To play this diagram in a Markdown post, add the line %% ds inside its fence',
+        isNote: true,
+      };
     return type ? { line, text: unsupported(type), ...(isNote && { isNote }) } : [];
   });
   if (isNote || isIncomplete || remarks.length > 0 || text.trim() === '') return remarks;
   const type = otherMermaidType(text);
   if (type) return [{ line: lineAt(text, text.indexOf(type)), text: unsupported(type) }];
-  const advice = 'Add a tag such as <ds-raft-cluster></ds-raft-cluster>, or start with a Mermaid flowchart or a line such as users > api > db';
+  const advice =
+    'Add a tag such as <ds-raft-cluster></ds-raft-cluster>, or start with a Mermaid flowchart or a line such as users > api > db';
   return [{ line: 1, text: `This text has no diagram. ${advice}`, isNote: true }];
 }

@@ -1,0 +1,65 @@
+import { assert } from '../../../test/assert.ts';
+import { reportOn } from '../check/read.ts';
+import { applyEdits } from '../post/edits.ts';
+import { readPost } from '../post/post.ts';
+import { factsOf } from './facts.ts';
+import { rename, replaceMentions } from './rename.ts';
+
+async function renamed(text: string, old: string, name: string): Promise<string> {
+  const [post, facts] = [readPost(text), (await factsOf(text, 0))!];
+  const result = rename(
+    post,
+    post.figures[0]!,
+    facts,
+    facts.nodes.find((node) => node.name === old)!,
+    name,
+  );
+  return typeof result === 'string' ? result : applyEdits(text, result);
+}
+
+const namesIn = async (text: string): Promise<string[]> => (await factsOf(text, 0))!.nodes.map(({ name }) => name);
+const raft = (names: string, content = ''): string =>
+  `<ds-raft-cluster scenario="none" nodes="3" until="1s" names="${names}">${content}</ds-raft-cluster>`;
+
+describe('renaming a node', () => {
+  for (const [title, text, old] of [
+    ['a node of an introduction', '<ds-load-balancer></ds-load-balancer>', 'Backend 2'],
+    ['a client of a built-in figure', '<div data-ds="network-partition" data-ds-scenario="crdt"></div>', 'Tokyo'],
+    ['a node in a plain list', raft('Oslo Rome Lima'), 'Rome'],
+    ['a node that an action names', raft('n2=Rome', '<ds-at time="500ms" do="crash Rome"></ds-at>'), 'Rome'],
+    ['a part of a flowchart', 'graph LR\n  %% ds until="1s"\n  A[Users] --> B[Front<br>desk]', 'Front desk'],
+    ['a participant', 'sequenceDiagram\n  Till->>Ledger: Book', 'Till'],
+  ] as const)
+    it(`renames ${title} twice, and no other`, async () => {
+      const next = await renamed(await renamed(text, old, 'Cork'), 'Cork', 'New York');
+      assert.deepEqual(
+        await namesIn(next),
+        (await namesIn(text)).map((name) => (name === old ? 'New York' : name)),
+      );
+      assert.ok(!next.includes('Cork'), next);
+      assert.deepEqual((await reportOn(next)).problems, []);
+    });
+
+  it('changes a written name in place', async () => {
+    assert.equal(await renamed(raft('n1 = Oslo ,n2=Rome'), 'Oslo', 'Cork'), raft('n1 = Cork ,n2=Rome'));
+  });
+
+  it('says why a name cannot be used', async () => {
+    for (const [name, why] of [
+      ['', /Type a name/],
+      ['a, b', /comma/],
+      ['Rome', /Another node/],
+      ['x'.repeat(70), /shorter/],
+    ] as const)
+      assert.match(await renamed(raft('Oslo, Rome'), 'Oslo', name), why);
+  });
+
+  it('replaces the old name in sentences, but not in placeholders or other names', () => {
+    const text = (name: string): string =>
+      raft('', `${name}'s log. <ds-note time="0"><b>${name}</b>, Romeo, {Rome} and Rome 2</ds-note>`);
+    assert.equal(
+      applyEdits(text('Rome'), replaceMentions(readPost(text('Rome')), 0, 'Rome', 'Old Rome', ['Rome 2'])),
+      text('Old Rome'),
+    );
+  });
+});
