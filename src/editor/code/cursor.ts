@@ -124,6 +124,8 @@ export function cursorAt(text: string, offset: number): Cursor | undefined {
     return { ...found, line: lines.length, finished: text.slice(0, from) + found.finished + text.slice(to) };
   };
   const [, attributes] = /^[ \t>]*(?:%%|`{3,}|~{3,})[ \t]*ds[ \t](.*)/.exec(lines.at(-1)!) ?? [];
+  // In a chart, this starts an arrow.
+  if (/^[^<]*[^\s%>]\s*<$/.test(lines.at(-1)!)) return undefined;
   if (attributes === undefined) return offset < block.from ? undefined : within(block.from, block.to, inMarkup);
   const content = text.slice(block.from, block.to);
   const [, tag = isSequenceDiagram(content) ? 'ds-script' : 'ds-system'] = /^\s*<(\w+-[\w-]+)/.exec(content) ?? [];

@@ -146,7 +146,14 @@ export async function explanationAt(text: string, offset: number, sources: Sourc
   const { typed, words } = await offerAt(text, to, sources);
   const word = words.find(({ label, detail }) => label === typed || detail === typed);
   const info = word?.info ?? word?.detail;
-  return word && info ? { from: to - typed.length, to, label: word.label, info } : undefined;
+  if (word && info) return { from: to - typed.length, to, label: word.label, info };
+  // Any other value is explained by its attribute.
+  const cursor = cursorAt(text, to);
+  if (cursor?.in !== 'value') return undefined;
+  const attribute = (await attributesAt(cursor, sources)).find(({ label }) => label === cursor.attribute);
+  return attribute?.info
+    ? { from: Math.min(offset, to - typed.length), to, label: attribute.label, info: attribute.info }
+    : undefined;
 }
 
 /** Puts a word in place of the one that starts at `from`. What already follows it is not added again. */
@@ -155,5 +162,6 @@ export function insertion(text: string, from: number, offset: number, { label, s
   const rest = text.slice(to);
   const isThere = suffix.startsWith('|>') ? /^(?:\s+[\w-]+(?:=|\s*>)|\s*\/?>)/.test(rest) : rest[0] === suffix[0];
   const [before = '', after = ''] = isThere ? [] : suffix.split('|');
-  return { from, to, insert: label + before + after, cursor: from + label.length + before.length };
+  const gap = wordEnd(text, to) > to ? ' ' : '';
+  return { from, to, insert: label + before + after + gap, cursor: from + label.length + before.length };
 }

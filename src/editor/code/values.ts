@@ -114,6 +114,11 @@ const pairs = (value: Value, right: readonly Word[], left: readonly Word[]): Off
   item(value, lastOf(value.typed, /[,;]/).includes('=') ? right : followedBy('=|', left));
 
 const varied = (value: Value) => settingsOf(value, fieldOf(value.owner, 'target'));
+const seed: Word = { label: 'seed', detail: 'setting', info: 'Each seed gives another run with the same settings.' };
+const variable = (value: Value): Word[] => [
+  ...settings(value, varied(value)),
+  ...(fieldOf(value.owner, 'target') ? [] : [seed]),
+];
 const anyNode = (value: Value): Offer => item(value, nodes(value));
 const anyPart = (value: Value): Offer =>
   item(
@@ -148,7 +153,7 @@ const kinds: readonly (readonly [RegExp, (value: Value) => Offer])[] = [
         readouts(value).filter(({ detail }) => !/name|word/.test(detail!)),
       ),
   ],
-  [/^ds-slider name$|^ds-chart vary$/, (value) => whole(value, settings(value, varied(value)))],
+  [/^ds-slider name$|^ds-chart vary$/, (value) => whole(value, variable(value))],
   [
     / values$/,
     (value) => item(value, choices(varied(value), fieldOf(value.owner, 'vary') ?? fieldOf(value.owner, 'name'))),
