@@ -96,6 +96,9 @@ export async function vocabularyOf({ concept, story }: Diagram): Promise<Vocabul
       .filter(([name]) => name !== concept.children?.setting)
       .map(([name, spec]) => settingOf(attributeOf(name, spec), spec)),
     parts,
+    scenarios: new Map(
+      [...concept.scenarios].map(([name, { actions }]) => [name, [...new Set(actions.map(({ action }) => action))]]),
+    ),
     targets: new Map(
       actionsOf(story)
         .filter(({ needs }) => needs === 'node')

@@ -1,10 +1,11 @@
 import { assert } from '../../../test/assert.ts';
 import { runCommand } from '../../cli/main.ts';
 import { FakeMachine } from '../../cli/testing.ts';
-import { reportOn } from './read.ts';
+import { reportOn, vocabularyIn } from './read.ts';
 import { failedReport } from './report.ts';
 import type { Report } from './report.ts';
 import { statusOf } from './status.ts';
+import { forEditor } from './wording.ts';
 
 const raft = (children: string, attributes = ''): string =>
   `<ds-raft-cluster id="r" nodes="3" scenario="none"${attributes}>\n${children}\n</ds-raft-cluster>`;
@@ -30,7 +31,7 @@ describe('the editor’s check', () => {
       const all = [...notes.map((note) => ({ ...note, text: `note: ${note.text}` })), ...problems];
       assert.deepEqual(
         all.map((each) => `${path}:${each.line}: ${each.text}`),
-        machine.complaints,
+        machine.complaints.map((line) => line.replace(/(?<=: ).*/, forEditor)),
       );
     });
 
@@ -54,7 +55,7 @@ describe('the editor’s check', () => {
     });
 
   it('counts the lines of a bare flowchart as the author sees them', async () => {
-    assert.match(status(await reportOn(brokenChart)), /^Line 3: .*line 3\b/i);
+    assert.match(status(await reportOn(brokenChart)), /^Line 3: A bracket is not closed/);
   });
 
   it('describes the figures first, without claiming a result', async () => {
@@ -73,8 +74,11 @@ describe('the editor’s check', () => {
   });
 
   it('times an action by the end of its wait, and not at all if that never comes', async () => {
-    const { figures } = await reportOn(
-      raft('<ds-at when="leader!=none" do="crash leader"></ds-at>\n<ds-at when="term=99" do="heal"></ds-at>'),
+    const { figures } = await vocabularyIn(
+      raft(
+        '<ds-at when="leader!=none" do="crash leader"></ds-at>\n<ds-at when="term=99" do="heal"></ds-at>',
+        ' until="2s"',
+      ),
     );
     assert.deepEqual(
       figures[0]!.moments.map(({ line, ms }) => [line, ms > 150]),

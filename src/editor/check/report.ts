@@ -34,6 +34,8 @@ export interface Vocabulary {
   readonly settings: readonly SettingReport[];
   /** The parts and links of a system. */
   readonly parts: readonly { readonly name: string; readonly settings: readonly SettingReport[] }[];
+  /** By scenario, the names of its actions. */
+  readonly scenarios: ReadonlyMap<string, readonly string[]>;
   /** By action, the nodes and parts that it applies to. */
   readonly targets: ReadonlyMap<string, readonly string[]>;
 }

@@ -2,6 +2,8 @@ export const noFiles = 'the editor does not load files';
 
 /** The check's advice for the command line, and what applies in the editor. */
 const rewordings: readonly (readonly [RegExp, string])[] = [
+  // These count from the start of the chart, which would contradict the line number beside them.
+  [/^<[^>]+> (?:Flowchart, line \d+|Line \d+ of the sequence diagram): /, ''],
   [/To run its code, add --import .*/, 'The editor runs no scripts, so check it with the command-line tool'],
   [/only paths relative to the page can be read$/, noFiles],
   [/To edit the story, run: ds-elements new \S+$/, 'To edit the story, choose Edit this figure in the gallery.'],

@@ -62,11 +62,14 @@ function say(view: EditorView, markdown: string): void {
   });
 }
 
-async function complete({ state, pos, explicit, view }: CompletionContext): Promise<CompletionResult | null> {
+async function complete(context: CompletionContext): Promise<CompletionResult | null> {
+  const { state, pos, explicit, view } = context;
+  // Otherwise a slow, empty answer swallows the list for what was typed in the meantime.
+  context.addEventListener('abort', () => undefined, { onDocChange: true });
   // After a finished value or a new line, a list would only be in the way of the arrow keys.
   if (!explicit && /(?:[^=]["']|\n *)$/.test(state.sliceDoc(Math.max(0, pos - 40), pos))) return null;
   const loaded = await load().catch((error) => void (explicit && view && say(view, reasonOf(error))));
-  if (!loaded) return null;
+  if (!loaded || context.aborted) return null;
   const [{ offerAt, insertion }, sources] = loaded;
   const { typed, words } = await offerAt(textOf(state), pos, sources);
   const optionOf = (word: Word, at: number): Completion => ({
@@ -117,6 +120,8 @@ const acceptFirst: Command = (view) =>
 export const assistance = (): Extension => [
   // Nothing is selected at first, so Enter still starts a new line.
   autocompletion({ override: [complete], selectOnOpen: false, icons: false, interactionDelay: 0 }),
+  // The list scrolls, and Safari does not make such an element focusable by itself.
+  EditorView.updateListener.of(({ view }) => view.dom.querySelector('[role=listbox]')?.setAttribute('tabindex', '0')),
   explanation,
   EditorView.focusChangeEffect.of((_, hasFocus) => (hasFocus ? null : setExplanation.of(null))),
   hoverTooltip(

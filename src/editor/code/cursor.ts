@@ -82,13 +82,16 @@ function inMarkup(before: string, after: string): Found {
   }
   const last = current.attributes.at(-1);
   if (!last) return { ...plain, in: current.kind === 'end' ? 'end-tag' : 'tag', typed: current.name.slice(0, -1) };
+  const isValue = last.raw !== '';
+  const typed = (isValue ? last.raw : last.name).slice(0, -1);
+  // The parser drops a repeated attribute, so the last one may not be at the cursor.
+  if (!`${before}z`.toLowerCase().endsWith((last.raw || last.name).toLowerCase()))
+    return { ...plain, in: 'text', typed: '' };
   const rest = after.replace(restOfAttribute[quote]!, '');
   const [end = ''] = restOfTag.exec(rest) ?? [];
   const start = before.slice(current.from, last.at) + (end || '>');
   open.unshift(writtenOf(parsed(start)?.[0] ?? current));
   const finished = closed(before.slice(0, current.from) + start, rest.slice(end.length), open);
-  const isValue = last.raw !== '';
-  const typed = (isValue ? last.raw : last.name).slice(0, -1);
   return { in: isValue ? 'value' : 'attribute', typed, attribute: last.name, open, finished };
 }
 

@@ -140,18 +140,18 @@ describe('completion', () => {
       await check(await each('<ds-value for="d" name="‸"></ds-value>'));
       await check(await each('<p data-ds-for="d" data-ds-time="0" data-ds-hide="‸">Text</p>'));
       await check(await each('<button commandfor="d" command="--crash ‸">Go</button>'));
-      await check(await each('<button commandfor="d" command="‸">Go</button>'), /./);
+      await check(await each('<button commandfor="d" command="‸">Go</button>'), /no action|Choose from|Did you mean/);
       await check(await each('<ds-slider for="d" name="‸">Go</ds-slider>'), /name=/);
       const attributes = await labels(tag('‸'));
       assert.ok(attributes.includes('speed'));
-      await check(tag([...attributes, 'zork'].join(' ')), /zork|no attribute|unknown/i);
+      await check(tag(attributes.join(' ')), /has no attribute/);
       const keywords = sources.manifest.elements
         .get(`ds-${slug}`)!
         .attributes.filter(({ grammar }) => grammar.kind === 'enum');
-      for (const { name } of sample(keywords, 3, slug))
+      for (const { name } of sample(keywords, 2, slug))
         for (const label of sample(await labels(tag(`${name}="‸"`)), 1, name))
-          await check(tag(`${name}="${label}"`), /./);
-      console.log(found.map((x) => `@@ ${slug} ${x.slice(0, 190)}`).join('\n'));
+          await check(tag(`${name}="${label}"`), new RegExp(`${name}="${label}" is not`));
+      assert.deepEqual(found, []);
     });
 });
 
@@ -160,7 +160,8 @@ describe('explanations', () => {
     ['<ds-ra‸ft-cluster>', /Leader election/],
     ['<ds-raft-cluster no‸des="3">', /voting servers.*Default: `5`/],
     ['<ds-raft-cluster nodes="‸3">', /voting servers/],
-    ['<ds-raft-cluster scenario="lea‸der-crash">', /leader/],
+    ['<ds-raft-cluster scenario="lea‸der-crash">', /Its actions: .*`crash`/],
+    ['<ds-raft-cluster scenario="lea‸der-election">', /^leader-election (?!A built-in)/],
     [raft('<ds-at do="time‸out n1"></ds-at>'), /election timeout/],
     [raft('<ds-at do="crash n‸1"></ds-at>'), /Oslo/],
     [raft('<ds-at do="crash Os‸lo"></ds-at>'), /^n1/],

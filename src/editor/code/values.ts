@@ -128,15 +128,23 @@ const anyPart = (value: Value): Offer =>
 const keywordsOf = ({ element }: Value, name: string) =>
   element?.attributes.find((each) => each.name === name)?.grammar.words ?? [];
 
+/** Those of the gallery come first. */
 function scenarios(value: Value): Word[] {
-  return keywordsOf(value, 'scenario').map((label) => {
-    const entry = entries.find(({ tag, scenario }) => tag === value.owner.tag && scenario === label);
-    return {
-      label,
-      detail: entry?.title,
-      info: label === 'none' ? 'No built-in story, so that you can write your own.' : entry?.summary,
-    };
-  });
+  const known = value.figure?.vocabulary?.scenarios;
+  const names = [...keywordsOf(value, 'scenario'), ...(known?.keys() ?? [])];
+  return [
+    ...entries.flatMap(({ tag, scenario: label, title, summary }) =>
+      label && tag === value.owner.tag ? { label, detail: title, info: summary } : [],
+    ),
+    ...plain(
+      names.filter((name) => name === 'none'),
+      'No built-in story, so that you can write your own.',
+    ),
+    ...names.map((label) => {
+      const used = known?.get(label)?.join('`, `');
+      return { label, info: used ? `A built-in story. Its actions: \`${used}\`.` : 'A built-in story.' };
+    }),
+  ];
 }
 
 /** The first pattern that matches `tag attribute` applies. */

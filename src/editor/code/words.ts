@@ -43,10 +43,11 @@ export const nodes = ({ figure }: Subject): Word[] =>
 export const parts = ({ figure }: Subject): Word[] =>
   (figure?.vocabulary?.parts ?? []).map(({ name }) => ({ label: name, detail: name.includes('>') ? 'link' : 'part' }));
 
-/** The manifest lists examples of ids among the roles. */
+/** Among the roles, the manifest lists examples of ids, and nodes that exist only with the attribute of that name. */
 const roles = ({ element }: Subject): Word[] =>
   (element?.targets ?? [])
     .filter((target) => /^[a-z-]+$/.test(target))
+    .filter((target) => !element!.attributes.some(({ name, grammar }) => name === target && grammar.kind === 'boolean'))
     .map((label) => ({ label, detail: 'role', info: 'A node that has this role when the action runs.' }));
 
 export function targets(subject: Subject, action: string): Word[] {

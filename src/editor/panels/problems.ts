@@ -39,7 +39,7 @@ export const problemsPanel: Panel = (host, session) => {
               </ul>`
           : nothing
       }
-      <p class="hint">
+      <p class="hint shortcuts">
         In the text, <kbd>F8</kbd> goes to the next problem, <kbd>Ctrl+Space</kbd> lists what you can write, and
         <kbd>F1</kbd> explains the word at the cursor.
       </p>
