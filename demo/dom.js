@@ -1,10 +1,4 @@
-// Helpers for the demo pages: finding elements, creating them without HTML strings, tabs, and time formatting.
-
-/**
- * A child of a diagram, as plain data.
- *
- * @typedef {{ localName: string, attributes: { name: string, value: string }[], textContent: string }} Child
- */
+// Helpers for the demo pages: finding elements, creating them without HTML strings, tabs, and copying.
 
 /**
  * The first element that matches. Throws if the page has none, or if it is of another class.
@@ -35,17 +29,6 @@ export const closest = ({ target }, selector) => (target instanceof Element ? ta
 export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
 
 /**
- * An empty `aria-invalid` means valid, so `toggleAttribute()` does not work here.
- *
- * @param {Element} input
- * @param {boolean} isInvalid
- */
-export function markInvalid(input, isInvalid) {
-  if (isInvalid) input.setAttribute('aria-invalid', 'true');
-  else input.removeAttribute('aria-invalid');
-}
-
-/**
  * Creates an element. `true` sets a boolean attribute; `false`, `null` and `undefined` omit it; functions under
  * `on…` keys add listeners.
  *
@@ -63,60 +46,6 @@ export function make(name, attributes = {}, ...children) {
   }
   made.append(...children.filter((child) => child !== null && child !== undefined));
   return /** @type {Name extends keyof HTMLElementTagNameMap ? HTMLElementTagNameMap[Name] : HTMLElement} */ (made);
-}
-
-const timed = /<(ds-at|ds-note)\b((?:[^>"']|"[^"]*"|'[^']*')*)>([^<]*)<\/\1>/g;
-const attribute = /([a-z-]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"']+)))?/g;
-
-/** @type {Record<string, string>} */
-const characters = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", '#39': "'", nbsp: '\u00a0' };
-/** @param {string} text */
-const decoded = (text) => text.replace(/&(amp|lt|gt|quot|apos|#39|nbsp);/g, (all, name) => characters[name] ?? all);
-
-/**
- * Parses `<ds-at>` and `<ds-note>` tags without creating DOM nodes. Returns null if the text has anything else.
- *
- * @param {string} text
- * @returns {Child[] | null}
- */
-export function timedChildren(text) {
-  if (text.replace(timed, '').trim() !== '') return null;
-  return [...text.matchAll(timed)].map(([, localName = '', attributes = '', textContent = '']) => ({
-    localName,
-    attributes: [...attributes.matchAll(attribute)]
-      .map(([, name = '', ...values]) => ({ name, value: decoded(values.find((value) => value !== undefined) ?? '') }))
-      // The text may come from a shared link.
-      .filter(({ name }) => !name.startsWith('on') && !['style', 'id'].includes(name)),
-    textContent: decoded(textContent),
-  }));
-}
-
-/**
- * Turns backtick spans into `<code>` elements.
- *
- * @param {string} text
- */
-export function prose(text) {
-  return text.split(/`([^`]+)`/).map((piece, at) => (at % 2 === 1 ? make('code', {}, piece) : piece));
-}
-
-/**
- * A 16 px icon, coloured by CSS.
- *
- * @param {{ paths: string[] }} icon
- */
-export function glyph({ paths }) {
-  const space = 'http://www.w3.org/2000/svg';
-  const drawing = document.createElementNS(space, 'svg');
-  drawing.setAttribute('viewBox', '0 0 16 16');
-  drawing.setAttribute('aria-hidden', 'true');
-  for (const d of paths) {
-    const path = document.createElementNS(space, 'path');
-    path.setAttribute('d', d);
-    path.setAttribute('fill-rule', 'evenodd');
-    drawing.append(path);
-  }
-  return drawing;
 }
 
 /**
@@ -154,19 +83,6 @@ export function tabs(list, chosen) {
     choose(buttons[(to + buttons.length) % buttons.length], true);
   });
 }
-
-/**
- * Formats simulated ms as `0:07.412`.
- *
- * @param {number} ms
- */
-export function clock(ms) {
-  const whole = Math.max(0, Math.round(ms));
-  return `${Math.floor(whole / 60_000)}:${String(Math.floor(whole / 1000) % 60).padStart(2, '0')}.${String(whole % 1000).padStart(3, '0')}`;
-}
-
-/** Lets the browser paint and handle input in the middle of long work. */
-export const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
 /**
  * Copies text, and reports the result in the page's `#told`.

@@ -1,16 +1,18 @@
 // `embed.html?element=ds-hash-ring&servers=6`: a single diagram for sites that allow only iframes. Each parameter
 // becomes an attribute, which the element validates. Unknown parameters are ignored and listed below the diagram.
-import { catalogue, entryOf } from './catalogue.js';
+import { catalogue } from './catalogue.js';
 import { make, one, part } from './dom.js';
-import { classOf, readBy } from './manifest.js';
 
 /** @import { Diagram } from '/cdn/story-lines.js' */
+/** @import { Entry } from './catalogue.js' */
 
 const root = document.documentElement;
 const place = part('place');
 const query = new URLSearchParams(location.search);
 /** Parameters that configure the page, not the element. */
 const pageParameters = new Set(['element', 'lang', 'dir']);
+/** Standard HTML attributes, which diagrams observe although they are not settings. */
+const standard = /^(?:id|title|class|role|aria-label|aria-labelledby)$|^data-/;
 const maxParameters = 64;
 
 /**
@@ -31,11 +33,12 @@ function note(text, lines = []) {
 /** @param {string} text */
 const short = (text) => (text.length > 60 ? `${text.slice(0, 60)}…` : text);
 
-/** Returns the requested tag. If there is no such element, shows a note and returns null. */
+/** Returns the requested element. If there is none, shows a note and returns null. */
 function wanted() {
   const given = query.get('element');
   const tag = given?.startsWith('ds-') ? given : `ds-${given}`;
-  if (catalogue.some((entry) => entry.tag === tag)) return tag;
+  const found = catalogue.find((entry) => entry.tag === tag);
+  if (found) return found;
   note(
     given
       ? `There is no element “${short(given)}”. Available elements:`
@@ -72,11 +75,13 @@ function applyLanguage(refused) {
 /**
  * The URL parameters that are attributes of the element.
  *
- * @param {import('./manifest.js').DiagramClass} type
+ * @param {string} tag
  * @param {string[]} refused
  */
-function attributesFor(type, refused) {
-  const names = new Set(readBy(type));
+function attributesFor(tag, refused) {
+  /** @type {string[]} */
+  const observed = Reflect.get(customElements.get(tag) ?? {}, 'observedAttributes');
+  const names = new Set(observed.filter((name) => !standard.test(name)));
   /** @type {Map<string, string>} */
   const taken = new Map();
   const entries = [...query].filter(([name]) => !pageParameters.has(name));
@@ -117,21 +122,25 @@ function reportHeight(tag) {
 }
 
 /**
- * @param {import('./catalogue.js').Entry} entry
+ * @param {Entry} entry
  * @param {Map<string, string>} attributes
  */
 function links({ tag, chapter, name }, attributes) {
   const guide = one('#guide', HTMLAnchorElement);
   if (chapter) guide.href = `index.html#${chapter}`;
-  one('#playground', HTMLAnchorElement).href =
-    `playground.html#${new URLSearchParams([['element', tag], ...attributes])}`;
+  const edited = new URLSearchParams([['element', tag], ...attributes]);
+  if (root.lang !== 'en') edited.set('lang', root.lang);
+  if (root.dir) edited.set('dir', root.dir);
+  const run = new URLSearchParams(location.hash.slice(1)).get('ds-figure') ?? query.get('ds-figure');
+  if (run) edited.set('ds-figure', run);
+  one('#edit', HTMLAnchorElement).href = `editor.html#${edited}`;
   document.title = `${name} · ds-elements`;
   part('title').textContent = name;
 }
 
-/** @param {string} tag */
-async function show(tag) {
-  const entry = entryOf(tag);
+/** @param {Entry} entry */
+async function show(entry) {
+  const { tag } = entry;
   const module = new URL(`../cdn/elements/${tag.slice(3)}.js`, import.meta.url).href;
   try {
     await import(module);
@@ -142,7 +151,7 @@ async function show(tag) {
   /** @type {string[]} */
   const refused = [];
   applyLanguage(refused);
-  const attributes = attributesFor(classOf(tag), refused);
+  const attributes = attributesFor(tag, refused);
   links(entry, attributes);
   const theme = attributes.get('theme');
   if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
@@ -166,5 +175,5 @@ function allowOnlyOwnFiles() {
 }
 
 allowOnlyOwnFiles();
-const tag = wanted();
-if (tag) await show(tag);
+const entry = wanted();
+if (entry) await show(entry);

@@ -77,7 +77,10 @@
       diagram && h(Preview, { content }),
       h(components.TextareaControl, {
         label: __('Markup', 'ds-elements'),
-        help: __('Attributes, timed actions and notes. You can paste markup from the playground.', 'ds-elements'),
+        help: __(
+          'Attributes, timed actions and notes. You can paste markup from the ds-elements editor.',
+          'ds-elements',
+        ),
         value: content,
         rows: 6,
         onChange: (next) => setAttributes({ content: next }),

@@ -44,7 +44,9 @@ describe('an embedded diagram', () => {
       // The guide has no chapter for most protocols.
       const guide = protocolSlugs.includes(tag.slice(3)) ? /\/demo\/index\.html/ : /\/demo\/index\.html#[a-z]+$/;
       assert.match(one<HTMLAnchorElement>('#guide').href, guide);
-      assert.ok(one<HTMLAnchorElement>('#playground').href.includes(`#element=${tag}&seed=abc&view=2d&paused=&label=`));
+      assert.ok(
+        one<HTMLAnchorElement>('#edit').href.includes(`/editor.html#element=${tag}&seed=abc&view=2d&paused=&label=`),
+      );
     });
   }
 
@@ -87,6 +89,12 @@ describe('an embedded diagram', () => {
       [page.documentElement.dataset['theme'], page.documentElement.lang, figure.theme],
       ['dark', 'de', 'dark'],
     );
+  });
+
+  it('passes its language and its saved run on to the editor', async () => {
+    const run = new URL((await embedded('element=checkout&view=2d&paused')).figure.permalink()).hash.slice(1);
+    const { one } = await embedded(`element=checkout&view=2d&lang=de#${run}`);
+    assert.equal(one<HTMLAnchorElement>('#edit').hash, `#element=ds-checkout&view=2d&lang=de&${run}`);
   });
 
   it('lists the elements if the URL names none or an unknown one', async () => {

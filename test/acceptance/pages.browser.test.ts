@@ -20,13 +20,12 @@ addEventListener('error', (event) => heard.push('error: ' + (event.message ?? 'c
 addEventListener('unhandledrejection', (event) => heard.push('rejection: ' + event.reason));
 addEventListener('securitypolicyviolation', (event) => heard.push('policy: ' + event.violatedDirective));`;
 
-const wide = ['index', 'blog-post', 'elements', 'playground', 'side-by-side', 'outages', 'docs/authors-guide'];
+// The editor's policy blocks the recorder, so `tools/check/demo-pages.mjs` watches its console.
+const wide = ['index', 'blog-post', 'elements', 'side-by-side', 'outages', 'docs/authors-guide'];
 const narrow = [
   'index',
-  'system',
   'blog-post',
   'elements',
-  'playground',
   'side-by-side',
   'outages',
   'protocols',
@@ -75,7 +74,7 @@ for (const [width, pages] of [
               : 'ds-hash-ring, ds-raft-cluster, ds-replication, ds-cap-theorem, ds-system, logical-clocks',
           ),
         ];
-        if (!isStatic && /<ds-|class="live"|playground\.js/.test(source)) {
+        if (!isStatic && /<ds-|class="live"/.test(source)) {
           await until(() => figures().length > 0, 'diagrams');
           const first = figures()[0]!;
           // Content above may still be growing.

@@ -1,7 +1,8 @@
 /** iOS zooms in when a field with text below 16 px gets the focus, and does not zoom out again. */
 import { assert } from '../assert.ts';
+import { openEditor } from '../editor/page.ts';
 import { until } from '../until.ts';
-import { leave, visit, visitAfter } from './visit.ts';
+import { leave, visitAfter } from './visit.ts';
 
 const phone = { width: 390, height: 844 };
 const fieldSelector = 'select, textarea, input:not([type=range], [type=radio], [type=checkbox], [type=color])';
@@ -41,10 +42,13 @@ describe('on a touch screen, fields have text of at least 16 px', () => {
     assert.deepEqual(smallFields(page), []);
   });
 
-  for (const name of ['playground', 'system'])
-    it(`in demo/${name}.html`, async () => {
-      const { page } = await visit(`/demo/${name}.html`, phone);
-      await until(() => fieldsOf(page).length > 2, 'the fields');
-      assert.deepEqual(smallFields(page), []);
-    });
+  it('in the panels of the editor, and in its Share menu', async () => {
+    const { page, one, tab } = await openEditor('<ds-hash-ring view="2d" paused>A ring.</ds-hash-ring>', phone);
+    for (const name of ['Words', 'Settings', 'Record', 'Seeds']) {
+      const panel = tab(name);
+      await until(() => panel.querySelector(fieldSelector) !== null, `the fields under ${name}`);
+    }
+    one('#share').click();
+    assert.deepEqual(smallFields(page), []);
+  });
 });

@@ -43,9 +43,9 @@ function visitOf(frame: HTMLIFrameElement): Visit {
   };
 }
 
-/** The server generates the manifest on the first request, which can take longer than the playground waits for it. */
+/** The server generates the manifest on the first request, which can take longer than the editor waits for it. */
 async function prepare(address: string): Promise<void> {
-  if (address.includes('playground')) await (await fetch('/custom-elements.json')).text();
+  if (address.includes('editor.html')) await (await fetch('/custom-elements.json')).text();
 }
 
 /** Opens a demo URL and waits for it to load. */

@@ -13,14 +13,18 @@ const types = {
   '.svg': 'image/svg+xml',
 };
 
-/** @param pages - HTML by path, served instead of a file. */
-export async function serveGzipped(folder, pages = {}) {
+/**
+ * @param pages - HTML by path, served instead of a file.
+ * @param base - The path that the folder is served at.
+ */
+export async function serveGzipped(folder, pages = {}, base = '') {
   const compressed = new Map();
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url, 'http://localhost');
+    if (!(pathname in pages) && !pathname.startsWith(`${base}/`)) return response.writeHead(404).end();
     try {
       if (!compressed.has(pathname))
-        compressed.set(pathname, gzipSync(pages[pathname] ?? readFileSync(join(folder, pathname))));
+        compressed.set(pathname, gzipSync(pages[pathname] ?? readFileSync(join(folder, pathname.slice(base.length)))));
     } catch {
       return response.writeHead(404).end();
     }

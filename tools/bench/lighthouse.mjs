@@ -2,6 +2,7 @@
  * Lighthouse's mobile scores for the demo pages, compared with a page with one mermaid flowchart. Lighthouse is
  * installed on demand.
  */
+import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -14,6 +15,8 @@ import { flowchart } from './flowchart.mjs';
 import { serveGzipped } from './gzip-server.mjs';
 
 const runs = 3;
+/** These redirect, or are empty without a diagram in their URL. */
+const skipped = /^(?:playground|system|embed|view|preview)\./;
 
 export const mermaidScript = `<script type="module">
   import mermaid from '/node_modules/mermaid/dist/mermaid.esm.min.mjs';
@@ -71,13 +74,17 @@ export async function lighthouseResults() {
   try {
     const yardstick = resultsOf(await audit(lighthouse, browser, `${servers[0].address}/mermaid.html`));
     const results = [[title('yardstick: one mermaid flowchart'), yardstick]];
-    // The embed page is empty without a diagram in its URL.
-    for (const page of readdirSync(join(root, 'demo')).filter(
-      (name) => name.endsWith('.html') && name !== 'embed.html',
-    ))
+    for (const page of readdirSync(join(root, 'demo')).filter((name) => name.endsWith('.html') && !skipped.test(name)))
       for (const [at, [prefix, folder]] of checkouts.entries()) {
         if (!existsSync(join(folder, 'demo', page))) continue;
-        const audited = await audit(lighthouse, browser, `${servers[at].address}/demo/${page}`);
+        // Only the site has the editor's bundles.
+        const isEditor = page === 'editor.html';
+        if (isEditor) execFileSync(process.execPath, ['tools/docs/site.mjs'], { cwd: folder });
+        const audited = await audit(
+          lighthouse,
+          browser,
+          `${servers[at].address}${isEditor ? '/site' : ''}/demo/${page}`,
+        );
         results.push([prefix + title(page), resultsOf(audited, yardstick[0].value)]);
       }
     return results;

@@ -1,10 +1,12 @@
 /**
  * Opens the demo pages at phone size with the built files, and checks for console errors, overflow and diagrams that
- * never render. Also prints the guide, and counts its pages.
+ * never render. Also uses the editor on the built site, and counts the pages of the printed guide.
  */
+import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { root } from '../paths.mjs';
+import { serveGzipped } from '../bench/gzip-server.mjs';
 import { protocolFiles, slugs } from '../build/entries.mjs';
 import { pages } from '../docs/pages.mjs';
 
@@ -20,9 +22,10 @@ const diagrams = [
   ...slugs().map((slug) => `ds-${slug}`),
   ...[...protocolFiles, ...guideProtocols].map((file) => basename(file, '.js')),
 ];
+const editorPages = /^(?:editor|view|preview|playground|system)\./;
 const demoPages = [
   ...readdirSync(join(root, 'demo'))
-    .filter((name) => name.endsWith('.html'))
+    .filter((name) => name.endsWith('.html') && !editorPages.test(name))
     .sort(),
   ...[...(await pages()).keys()].map((name) => `docs/${name}`),
 ];
@@ -80,8 +83,8 @@ async function emptyFrames(tab) {
   return empty;
 }
 
-/** Returns a page's errors, or null. */
-async function visit(browser, address) {
+/** Returns a page's errors, or null. `use(tab)` runs first. */
+async function visit(browser, address, use) {
   const tab = await browser.newPage();
   const said = [];
   tab.on('console', (message) => ['warn', 'error'].includes(message.type()) && said.push(message.text()));
@@ -90,9 +93,9 @@ async function visit(browser, address) {
   try {
     await tab.setViewport({ width: widths[0], height: 740 });
     await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
-    const source = await (await tab.goto(address)).text();
-    const has = source.includes('<ds-') || source.includes('playground.js');
-    if (has)
+    const response = await tab.goto(address);
+    if (use) await use(tab).catch((error) => said.push(error.message));
+    else if ((await response.text()).includes('<ds-'))
       await tab.waitForSelector(diagrams.join(), { timeout: timeoutMs }).catch(() => said.push('no diagram comes'));
     said.push(...(await tab.evaluate(findEmptyElements, timeoutMs, diagrams)), ...(await emptyFrames(tab)));
     for (const width of widths) {
@@ -139,10 +142,45 @@ export async function printGuide(browser, address) {
   return said.length > 0 ? said.join('\n') : null;
 }
 
+/** Waits for a check without problems, and returns a form of the text from the Share menu. */
+async function share(tab, form) {
+  await tab.waitForSelector('#status::-p-text(No problems)', { timeout: 4 * timeoutMs });
+  await tab.click('#share');
+  await tab.click(`.share label::-p-text(${form})`);
+  const text = await tab.$eval('.share textarea', ({ value }) => value);
+  await tab.keyboard.press('Escape');
+  await tab.waitForFunction(() => !document.querySelector('.share'));
+  return text;
+}
+
+/** Builds the site, serves it from a subfolder without CORS headers, and takes figures from the editor to a post. */
+export async function checkEditor(browser, report) {
+  execFileSync(process.execPath, ['tools/docs/site.mjs'], { cwd: root });
+  const posts = { '/favicon.ico': '' };
+  const { address, stop } = await serveGzipped(join(root, 'site'), posts, '/sub/folder');
+  const links = ['editor.html#example=guide/raft-sold-twice', 'playground.html#element=ds-checkout', 'system.html'];
+  try {
+    for (const [at, link] of links.entries()) {
+      let view;
+      const copy = async (tab) => {
+        posts[`/post-${at}.html`] = `<!doctype html>${await share(tab, 'HTML')}`;
+        view = await share(tab, 'View link');
+      };
+      report(`${link} on the site`, await visit(browser, `${address}/sub/folder/demo/${link}`, copy));
+      if (!view) continue;
+      report(`the HTML from ${link}`, await visit(browser, `${address}/post-${at}.html`));
+      report(`the view link from ${link}`, await visit(browser, view, (tab) => tab.waitForSelector('iframe')));
+    }
+  } finally {
+    stop();
+  }
+}
+
 /** Calls `report(title, problem)` for each page, given a server for the built files. */
 export async function checkDemoPages(browser, address, report) {
   for (const name of demoPages) {
     report(`demo/${name} on a phone`, await visit(browser, `${address}/demo/${name}`));
   }
+  await checkEditor(browser, report);
   report('the guide on paper', await printGuide(browser, address));
 }

@@ -1,7 +1,10 @@
 /** The Markdown tables of the reference. Each function returns an empty string if it has no rows. */
-import { durationText } from '../../demo/manifest.js';
 import { figureFiles } from '../figures/files.mjs';
+import { importFile } from '../paths.mjs';
 import { emittedEvents, fieldsOf } from './source-facts.mjs';
+
+await import('../ts-node-hook.mjs');
+const { durationText } = await importFile('src/editor/manifest.ts');
 
 export const code = (text) => (text === undefined || text === '' ? '' : `\`${text}\``);
 const codeList = (items) => items.map(code).join(', ');

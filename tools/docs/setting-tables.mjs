@@ -1,11 +1,11 @@
 /** Finds the setting behind a `@setting` property, for the manifest and the published declarations. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { durationText } from '../../demo/manifest.js';
 import { companionSlugs, conceptPathOf, firstPictureOf, firstPictureSlugs, protocolSlugs } from '../build/entries.mjs';
 import { importFile, root } from '../paths.mjs';
 
 await import('../ts-node-hook.mjs');
+const { durationText } = await importFile('src/editor/manifest.ts');
 
 export const classOf = (slug) => `Ds${slug.replace(/(^|-)([a-z])/g, (_all, _dash, letter) => letter.toUpperCase())}`;
 

@@ -23,7 +23,7 @@ for (const name of readdirSync(join(site, 'demo'), { recursive: true }).filter((
   let source = readFileSync(file, 'utf8');
   if (name.endsWith('.html')) source = source.replaceAll('src="/cdn/', `src="${up}cdn/`);
   // The docs only quote such imports.
-  if (/^(protocols|story\.js|gallery\.js)/.test(name)) source = source.replaceAll("from '/cdn/", `from '${up}cdn/`);
+  if (/^(protocols|gallery\.js)/.test(name)) source = source.replaceAll("from '/cdn/", `from '${up}cdn/`);
   writeFileSync(file, source);
 }
 

@@ -7,7 +7,7 @@ export const bundlePath = 'bundled-tests.js';
 
 const platforms = {
   browser: {
-    // An import such as `/demo/controls.js` is a request to the server.
+    // An import such as `/demo/dom.js` is a request to the server.
     external: ['/__web-dev-server__web-socket.js', '/demo/*', '/cdn/*', 'node:*'],
     plugins: [sourceUrls((path) => `new URL('/${toPosix(relative(root, path))}', import.meta.url).href`)],
   },

@@ -1,6 +1,6 @@
 /**
  * A concept declares its settings once, in a table keyed by property name. Its attributes, properties, defaults, model
- * configuration, manifest, playground and reference docs are all derived from that table.
+ * configuration, manifest, editor and reference docs are all derived from that table.
  */
 import {
   clamp,

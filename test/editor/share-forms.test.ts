@@ -1,0 +1,145 @@
+/** Each form of the Share menu, read back by the command line, has no problem and plays the same run. */
+import fc from 'fast-check';
+import { checkPage } from '../../src/cli/check.ts';
+import { builtInFigures, fullName } from '../../src/cli/figure-source.ts';
+import { parseTree } from '../../src/cli/source/elements.ts';
+import { readPage } from '../../src/cli/source/page.ts';
+import { FakeMachine } from '../../src/cli/testing.ts';
+import { textOfExample } from '../../src/editor/examples/example.ts';
+import { decodeLink } from '../../src/editor/links/link.ts';
+import { asFile } from '../../src/editor/post/file.ts';
+import { readPost } from '../../src/editor/post/post.ts';
+import type { Form } from '../../src/editor/share/form.ts';
+import { asHtml } from '../../src/editor/share/html.ts';
+import { asEditLink, asFrame, asViewLink } from '../../src/editor/share/links.ts';
+import { asMarkdownPost } from '../../src/editor/share/markdown.ts';
+import { asStandIns } from '../../src/editor/share/stand-ins.ts';
+import { contentWarnings } from '../../src/editor/share/warnings.ts';
+import { escapeText, quoted } from '../../src/story/markup/write-markup.ts';
+import { sourceOf } from '../acceptance/guide-page.ts';
+import { assert } from '../assert.ts';
+import { sample } from '../sample.ts';
+
+const site = 'https://example.org/ds/demo/editor.html#x';
+const script = '<script type="module" src="https://example.org/ds/cdn/ds-elements.js"></script>';
+const ring = '<ds-hash-ring id="ring">A ring.</ds-hash-ring>';
+const guide = parseTree(await sourceOf('index.html'), []);
+
+const shared = (form: Form, text: string, page = site) => form(readPost(text), page);
+const notesOf = (form: Form, text: string, page = site): string => shared(form, text, page).notes.join('\n');
+
+/** A run depends only on its recipe. */
+async function read({ path, source }: { path: string; source: string }, isChecked: boolean) {
+  const machine = new FakeMachine({ [path]: source });
+  const page = await readPage(path, machine);
+  assert.deepEqual(isChecked ? (await checkPage(page, machine)).problems : page.faults, [], source);
+  assert.ok(page.diagrams.size > 0, source);
+  return {
+    diagrams: [...page.diagrams.values()].map(({ story, children, plan, endMs, faults }) => [
+      story.recipe,
+      children,
+      plan,
+      endMs,
+      faults,
+    ]),
+    controls: page.root
+      .querySelectorAll('ds-slider,ds-value,ds-chart,ds-challenge,button,[data-ds-answer]')
+      .map(({ textContent }) => textContent.replace(/\s+/g, ' ')),
+  };
+}
+
+async function assertTravels(text: string, isChecked = true): Promise<void> {
+  const post = readPost(text);
+  const original = await read(asFile(post), false);
+  for (const form of [asHtml, asMarkdownPost, asStandIns]) {
+    const [path, source] = [form === asMarkdownPost ? 'post.md' : 'post.html', form(post, site).text];
+    assert.deepEqual(await read({ path, source }, isChecked), original, source);
+  }
+  assert.ok(!/<\/?ds-/.test(asStandIns(post, site).text));
+  for (const form of [asEditLink, asViewLink, asFrame])
+    assert.equal(decodeLink(form(post, site).text.split('.html#')[1]!), text);
+}
+
+describe('every form keeps', () => {
+  const steps = guide.querySelectorAll('li[data-ds-for]').map(({ id }) => `guide/${id}`);
+  const names = [...builtInFigures.map(fullName), ...steps];
+  // The whole check plays every position of every control.
+  const checked = sample(names, 6, 'shared figures');
+  for (const name of names)
+    it(name, async () =>
+      assertTravels(await textOfExample(name, () => Promise.resolve(guide)), checked.includes(name)),
+    );
+
+  for (const [name, text] of Object.entries({
+    'a flow with an action': 'users > api > db\n<ds-at time="1s" do="crash db"></ds-at>',
+    'a flowchart': 'flowchart LR\n  users --> api["Café<br>API"]\n\n  api --> db[(Orders)]',
+    'a sequence diagram': 'sequenceDiagram\n  A->>B: Hello',
+    'a Markdown post': '---\ntitle: Shop\n---\n# Shop\n\n```mermaid\nflowchart LR\n  users --> api\n```\n',
+    'blank lines and indentation':
+      '<h2>Shop</h2>\n\n    <ds-system><pre>flowchart LR\n\n\n  users --> api</pre></ds-system>',
+    'values in a sentence': `${ring}<p>It has <ds-slider for="ring" name="servers">servers</ds-slider>.</p>`,
+    'the data-ds form': '<div data-ds="hash-ring" data-ds-servers="3">A ring.</div>',
+    'a copy that was pasted back': `<meta charset="utf-8">\n${script}\n\n${ring}`,
+  }))
+    it(name, () => assertTravels(text));
+
+  it('any caption and label', async () => {
+    const words = fc.string({ unit: fc.constantFrom(...'a <>&"\'€*$\\'.split(''), '```', '&amp;', '$&', '-->') });
+    await fc.assert(
+      fc.asyncProperty(words, fc.constantFrom('', '<h2>Ring</h2>\n\n'), (each, before) =>
+        assertTravels(
+          `${before}<ds-hash-ring label=${quoted(each)}>\n\n<ds-note time="1s">A${escapeText(each)}</ds-note></ds-hash-ring>`,
+          false,
+        ),
+      ),
+      { seed: 1, numRuns: 40 },
+    );
+  });
+});
+
+describe('a copy', () => {
+  it('passes HTML on byte for byte, and names its encoding', () => {
+    const text = "<!-- € -->\n<DS-Hash-Ring  servers=3 label='&eacute;'>\t\n\n</DS-Hash-Ring >  ";
+    assert.deepEqual(shared(asHtml, text), { text: `<meta charset="utf-8">\n${script}\n\n${text}`, notes: [] });
+  });
+
+  it('keeps a doctype or front matter first', () => {
+    assert.equal(
+      shared(asHtml, `<!doctype html><head></head>${ring}`).text,
+      `<!doctype html><head>\n${script}</head>${ring}`,
+    );
+    assert.match(shared(asMarkdownPost, `---\na: b\n---\n${ring}`).text, /^---\na: b\n---\n\n<script.*\n\n<ds-/);
+  });
+
+  it('has each script once', () => {
+    for (const form of [asHtml, asMarkdownPost, asStandIns]) {
+      const { text } = shared(form, '<single-paxos>€</single-paxos>');
+      assert.deepEqual(text.match(/cdn\/[^"]+/g), ['cdn/ds-elements.js', 'cdn/protocols/single-paxos.js']);
+      assert.equal(shared(form, text).text.match(/<script/g)?.length, 2);
+    }
+    assert.match(shared(asMarkdownPost, `${script}\n${ring}`).text, /^<script data-ds-fences [^\n]+\n\n```ds\n<ds-/);
+    assert.ok(shared(asHtml, `<!-- ${script} -->${ring}`).text.startsWith(script));
+  });
+
+  it('says that readers cannot reach a local site', () => {
+    for (const form of [asHtml, asMarkdownPost, asStandIns, asEditLink, asViewLink, asFrame]) {
+      assert.match(notesOf(form, ring, 'http://localhost:8000/demo/'), /points to localhost/);
+      assert.equal(notesOf(form, ring), '');
+    }
+  });
+
+  it('says what it cannot carry', () => {
+    assert.match(notesOf(asStandIns, `${ring}<button commandfor="ring" command="--add">Add</button>`), /buttons/);
+    assert.match(notesOf(asStandIns, '<single-paxos></single-paxos>'), /<single-paxos>/);
+    assert.match(notesOf(asMarkdownPost, `<h2>Ring</h2>${ring}`), /raw HTML/);
+    assert.match(notesOf(asHtml, '<ds-hash-ring src="run.json"></ds-hash-ring>'), /run\.json/);
+    assert.throws(() => shared(asStandIns, '<ds-system><ds-node name="a" /></ds-system>'), /Add <\/ds-node>/);
+    assert.throws(() => shared(asViewLink, '<ds-system flow="'), /edit link/);
+  });
+
+  it('names a script from another site, even if it is called like ours', () => {
+    const warnings = (text: string) => contentWarnings(readPost(text + ring), site, [], 'markup').join();
+    assert.equal(warnings(script), '');
+    assert.match(warnings(script.replace('example.org', 'other.test')), /other\.test/);
+  });
+});
