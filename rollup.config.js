@@ -3,7 +3,7 @@
  * - ds-elements.js, elements/<slug>.js, chunks/: ES modules; the loader imports the rest by relative URL
  * - protocol.js: defineProtocol(); uses the same chunks
  * - protocols/<tag>.js: the protocol collection, as written; imports protocol.js
- * - seeds/<slug>.js: seed search workers for the editor
+ * - seeds/<slug>.js: seed search workers
  * - story-lines.js: records actions and captions as markup, for the demo's editors
  * - gallery-search.js: the search of the demo's gallery
  * - ds-elements.classic.js: the loader as a classic script

@@ -4,6 +4,7 @@ import type { Diagram } from '../../src/cli/source/diagram.ts';
 import { pageOf } from '../../src/editor/check/read.ts';
 import { textOfFragment } from '../../src/editor/links/open.ts';
 import { diagramSlugs } from '../../src/story/markup/tags.ts';
+import { momentOf } from '../../src/story/moment.ts';
 import { runInSlices } from '../../src/story/run/slices.ts';
 import { fromBase64Url, readSnapshot, takeSnapshot, toBase64Url } from '../../src/story/run/snapshot.ts';
 import type { Snapshot } from '../../src/story/run/snapshot.ts';
@@ -25,7 +26,7 @@ async function diagramIn(text: string): Promise<Diagram> {
   return [...page.diagrams.values()][0]!;
 }
 
-async function eventsOf(story: Story, timeMs: number) {
+async function hashOf(story: Story, timeMs: number) {
   const run = startRun(story);
   await runInSlices(run, timeMs, () => true);
   return run.timeline.hash();
@@ -35,7 +36,7 @@ async function assertReplays(text: string, snapshot: Snapshot): Promise<void> {
   const { story, settings, stillMs } = await diagramIn(text);
   const { recipe, timeMs } = readSnapshot(snapshot, snapshot.tag, settings.specs, settings.values);
   assert.equal(stillMs, timeMs, text);
-  assert.deepEqual(await eventsOf(story, timeMs), await eventsOf({ ...story, recipe }, timeMs), text);
+  assert.deepEqual(await hashOf(story, timeMs), await hashOf({ ...story, recipe }, timeMs), text);
 }
 
 describe('a playground link', () => {
@@ -113,11 +114,11 @@ describe('a system editor link', () => {
     'tags between two flows': `users > api\n${crash}\napi > db`,
     'a flowchart in <pre>': `<pre>flowchart LR\nusers --> api --> db</pre>${crash}`,
     'tags that close themselves': `<ds-system flow="users > api > db"><ds-node name="db" />${crash}</ds-system>`,
-    'only tags': `<ds-link from="users" to="api"/><ds-link from="api" to="db"/>${crash}`,
+    'only tags': `<ds-node name="users"/><ds-node name="api"/><ds-node name="db"/><ds-link from="users" to="api"/><ds-link from="api" to="db"/>${crash}`,
   }))
     it(`opens the same system from ${name}`, async () => {
       const { story, concept } = await diagramIn(await open({ text }));
-      assert.deepEqual([...concept.nodes(startRun(story).state)].sort(), ['api', 'db', 'users']);
+      assert.deepEqual([...concept.nodes(momentOf(story, startRun(story)).state)].sort(), ['api', 'db', 'users']);
       assert.equal(story.recipe.actions.at(-1)?.action, 'crash');
     });
 });

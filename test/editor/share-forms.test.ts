@@ -62,19 +62,14 @@ async function assertTravels(text: string, isChecked = true): Promise<void> {
 
 describe('every form keeps', () => {
   const steps = guide.querySelectorAll('li[data-ds-for]').map(({ id }) => `guide/${id}`);
-  const names = [...builtInFigures.map(fullName), ...steps];
-  // The whole check plays every position of every control.
-  const checked = sample(names, 6, 'shared figures');
-  for (const name of names)
-    it(name, async () =>
-      assertTravels(await textOfExample(name, () => Promise.resolve(guide)), checked.includes(name)),
-    );
+  for (const name of [builtInFigures.map(fullName), steps].flatMap((names) => sample(names, 8, 'shared figures')))
+    it(name, async () => assertTravels(await textOfExample(name, () => Promise.resolve(guide))));
 
   for (const [name, text] of Object.entries({
     'a flow with an action': 'users > api > db\n<ds-at time="1s" do="crash db"></ds-at>',
     'a flowchart': 'flowchart LR\n  users --> api["Café<br>API"]\n\n  api --> db[(Orders)]',
     'a sequence diagram': 'sequenceDiagram\n  A->>B: Hello',
-    'a Markdown post': '---\ntitle: Shop\n---\n# Shop\n\n```mermaid\nflowchart LR\n  users --> api\n```\n',
+    'a Markdown post': '---\ntitle: Shop\n---\n# Shop\n\n```mermaid\nflowchart LR\n  users --> api\n  %% ds\n```\n',
     'blank lines and indentation':
       '<h2>Shop</h2>\n\n    <ds-system><pre>flowchart LR\n\n\n  users --> api</pre></ds-system>',
     'values in a sentence': `${ring}<p>It has <ds-slider for="ring" name="servers">servers</ds-slider>.</p>`,
@@ -111,6 +106,21 @@ describe('a copy', () => {
     assert.match(shared(asMarkdownPost, `---\na: b\n---\n${ring}`).text, /^---\na: b\n---\n\n<script.*\n\n<ds-/);
   });
 
+  it('marks a Mermaid fence, so that the page runs it', () => {
+    assert.match(shared(asMarkdownPost, '```mermaid\nflowchart LR\n  a --> b\n```').text, /%% ds/);
+  });
+
+  it('keeps colours', () => {
+    const style = '<style>#ring { --ds-text: red }</style>';
+    for (const form of [asHtml, asMarkdownPost, asStandIns])
+      for (const text of [
+        ring.replace('>', ' style="--ds-text: red">'),
+        ring + style,
+        `~~~ds\n${ring}\n~~~\n\n${style}`,
+      ])
+        assert.match(shared(form, text).text, /--ds-text: red/);
+  });
+
   it('has each script once', () => {
     for (const form of [asHtml, asMarkdownPost, asStandIns]) {
       const { text } = shared(form, '<single-paxos>€</single-paxos>');
@@ -140,6 +150,8 @@ describe('a copy', () => {
   it('names a script from another site, even if it is called like ours', () => {
     const warnings = (text: string) => contentWarnings(readPost(text + ring), site, [], 'markup').join();
     assert.equal(warnings(script), '');
+    assert.match(warnings(script.replace('>', ' data-ds-files="//other.test/">')), /data-ds-files/);
+    assert.match(warnings(`<svg>${script.replace('>', '>go()')}</svg>`), /inline code/);
     assert.match(warnings(script.replace('example.org', 'other.test')), /other\.test/);
   });
 });

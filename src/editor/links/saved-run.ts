@@ -31,7 +31,8 @@ function writeSettings(written: WrittenTag, concept: AnyConcept, values: Setting
   written.attributes.set('scenario', String(values['scenario']));
   for (const [name, spec] of differing()) {
     const value = values[name]!;
-    if (value === false) written.attributes.delete(attributeOf(name, spec));
+    if (name === concept.children?.setting) written.lines.unshift(...concept.children.markup(String(value)));
+    else if (value === false) written.attributes.delete(attributeOf(name, spec));
     else written.attributes.set(attributeOf(name, spec), value === true ? '' : settingText(value, spec));
   }
   return differing().length === 0;
@@ -54,14 +55,18 @@ function compare(saved: Recipe['actions'], { actions, waits }: Recipe) {
 
 /** Adds the run's moment, and the settings and actions that the tag does not have yet. */
 export async function addSavedRun(written: WrittenTag, concept: AnyConcept, code: string): Promise<void> {
-  const { settings } = read(written, concept);
-  let saved;
+  const readRun = () => {
+    const { specs, values } = read(written, concept).settings;
+    return readSnapshot(recipeInAddress(`ds-figure=${code}`, 'figure'), written.tag, specs, values);
+  };
   try {
-    saved = readSnapshot(recipeInAddress(`ds-figure=${code}`, 'figure'), written.tag, settings.specs, settings.values);
+    // A run saves neither its names nor its picture, which come from its scenario.
+    written.attributes.set('scenario', readRun().recipe.scenario || 'default');
   } catch (error) {
     written.remarks.push(`The saved run in the link was left out: ${reasonOf(error)}`);
     return;
   }
+  const saved = readRun();
   const { actions, seed } = saved.recipe;
   const values = { ...saved.recipe.settings, seed };
   const compared = (lines = written.lines) => compare(actions, recipeOf(read({ ...written, lines }, concept)));

@@ -12,7 +12,7 @@ export function share(session: Session): void {
 
   async function image(type: ImageType): Promise<File> {
     // The preview may still show an earlier text.
-    if (!figure || post.isIncomplete || currentReport(session)?.figures[selected]?.runs === false)
+    if (!figure || (await preview.shown()) !== post)
       throw new Error('There is no figure to draw. Correct the text first.');
     const blob = await preview.call('toImage', selected, type);
     const name = (figure.attributes.get('label') || figure.id)

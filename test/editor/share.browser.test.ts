@@ -1,0 +1,84 @@
+/** The Share menu and the redirects, in the editor's page. */
+import { sendKeys } from '@web/test-runner-commands';
+import type { Session } from '../../src/editor/session.ts';
+import { frameOf } from '../acceptance/visit.ts';
+import { assert } from '../assert.ts';
+import { until } from '../until.ts';
+import { closeEditors, openEditor } from './page.ts';
+
+const ring = `<ds-hash-ring label="Zürich" view="2d" scenario="none" paused>
+  A ring.
+  <ds-note time="2s">Later.</ds-note>
+</ds-hash-ring>`;
+
+async function openMenu(text: string) {
+  const editor = await openEditor(text, { width: 390, height: 600 });
+  editor.one('#share').focus();
+  editor.one('#share').click();
+  return {
+    ...editor,
+    choose: (name: string) =>
+      editor
+        .all('.share label')
+        .find(({ textContent }) => textContent.trim() === name)!
+        .click(),
+    field: () => editor.one<HTMLTextAreaElement>('.share textarea'),
+  };
+}
+
+describe('the Share menu', () => {
+  afterEach(closeEditors);
+
+  it('copies by keyboard, and selects the text if the clipboard is blocked', async () => {
+    const { view, page, one, field } = await openMenu(ring);
+    let copied = '';
+    view.navigator.clipboard.writeText = async (text) => void (copied = text);
+    for (const press of ['ArrowRight', 'Tab', 'Tab', 'Enter']) await sendKeys({ press });
+    await until(() => one('.share [role=status]').textContent === 'Copied.', 'the confirmation');
+    assert.ok(copied.includes(`\`\`\`ds\n${ring}`), copied);
+    view.navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
+    await sendKeys({ press: 'Enter' });
+    await until(() => page.activeElement === field(), 'the focus in the text');
+    assert.equal(field().value.slice(field().selectionStart, field().selectionEnd), copied);
+    await sendKeys({ press: 'Escape' });
+    await until(() => !page.querySelector('.share') && page.activeElement === one('#share'), 'the focus on Share');
+  });
+
+  it('warns of problems and of what the preview left out', async () => {
+    const { one, field } = await openMenu(
+      `${ring.replace('paused', 'paused servers="x"')}<p onclick="go()">A</p><script>go()</script>`,
+    );
+    const notes = () => one('#share-notes').textContent;
+    for (const part of [/left out:[^.]*script/, /left out:[^.]*(?:onclick|handler)/]) assert.match(notes(), part);
+    assert.ok(field().value.endsWith('<script>go()</script>'));
+    await until(() => /1 problem\. Line 1:.*servers/.test(notes()), 'the problem');
+  });
+
+  it('exports the moment shown', async () => {
+    const { session, page, one, choose } = await openMenu(ring);
+    await session.preview.seek(0, 2500);
+    for (const type of ['png', 'svg']) {
+      choose(type.toUpperCase());
+      await until(() => !!page.querySelector<HTMLImageElement>('.share img')?.naturalWidth, 'the picture');
+      assert.equal(one<HTMLAnchorElement>('.share a').download, `zürich.${type}`);
+    }
+    assert.match(await (await fetch(one<HTMLAnchorElement>('.share a').href)).text(), /Later\./);
+  });
+});
+
+describe('a redirect', () => {
+  afterEach(closeEditors);
+
+  for (const [url, start] of Object.entries({
+    'playground.html': '<ds-hash-ring>',
+    'playground.html#view=2d&element=checkout&label=a%2Bb+c': '<ds-checkout view="2d" label="a+b c">',
+    'system.html': 'readers > cdn > api > redis, postgres',
+    'system.html#text=a+%3E+b%0Ab+%3E+c': 'a > b\nb > c',
+  }))
+    it(`opens ${url} in the editor`, async () => {
+      const frame = document.body.appendChild(Object.assign(frameOf(400, 400), { src: `/demo/${url}` }));
+      await until(() => 'session' in frame.contentWindow!, 'the editor');
+      const { text } = (Reflect.get(frame.contentWindow!, 'session') as Session).post;
+      assert.ok(text.startsWith(start), text);
+    });
+});
