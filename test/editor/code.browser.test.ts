@@ -82,9 +82,9 @@ describe('the editor’s text', function () {
     await shows('#status', /^Line 2/);
     for (const theme of ['dark', 'light']) {
       editor.page.documentElement.dataset['theme'] = theme;
-      assert.deepEqual(await pageViolations(editor.page, editor.one('#panel-text')), []);
+      assert.deepEqual([...(await pageViolations(editor.page, editor.one('#panel-text')))], []);
     }
-    assert.deepEqual(await pageViolations(editor.page, editor.tab('Problems')), []);
+    assert.deepEqual([...(await pageViolations(editor.page, editor.tab('Problems')))], []);
   });
 });
 

@@ -6,7 +6,7 @@ const rewordings: readonly (readonly [RegExp, string])[] = [
   [/^<[^>]+> (?:Flowchart, line \d+|Line \d+ of the sequence diagram): /, ''],
   [/To run its code, add --import .*/, 'The editor runs no scripts, so check it with the command-line tool'],
   [/only paths relative to the page can be read$/, noFiles],
-  [/To edit the story, run: ds-elements new \S+$/, 'To edit the story, choose Edit this figure in the gallery.'],
+  [/To edit the story, run: ds-elements new \S+$/, 'To edit the story, choose “Write out the story” in Words.'],
   [/unless ds-elements poster or build labels/, 'unless the command-line tool labels'],
 ];
 
