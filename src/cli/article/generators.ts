@@ -27,11 +27,11 @@ const otherSyntax = [
   // kramdown
   /\{:.*?\}|^\*\[[^\]\n]+\]:/gm,
   // MkDocs
-  /(?<=^[ \t]*)(?:(?:!!!|\?\?\?\+?) +[a-z].*|(?:===|--8<--) +".*|\[TOC\])/gm,
+  /(?=\S)(?<=^[ \t]*)(?:(?:!!!|\?\?\?\+?) +[a-z].*|(?:===|--8<--) +".*|\[TOC\])/gm,
   // Directives, and MyST's roles and targets
-  /(?<=^[ \t>]*)(?::::|::[a-z]).*|(?<!\S):[a-z][\w-]*\[.*?\]|\{[a-z:]+\}(?=\0)|^\([\w-]+\)=$/gm,
+  /(?=:)(?<=^[ \t>]*)(?::::|::[a-z]).*|(?<!\S):[a-z][\w-]*\[.*?\]|\{[a-z:]+\}(?=\0)|^\([\w-]+\)=$/gm,
   // Obsidian and VitePress
-  /!?\[\[\p{L}[^[\]\n]*\]\](?![([])|(?<!\S)%%[^]{1,2000}?%%|^<<< .*|(?<=^[ >]*>[ ]*)\[!(?!note|tip|important|warning|caution)\w+\]/gimu,
+  /!?\[\[\p{L}[^[\]\n]*\]\](?![([])|(?<!\S)%%[^]{1,2000}?%%|^<<< .*|(?=\[)(?<=^[ >]*>[ ]*)\[!(?!note|tip|important|warning|caution)\w+\]/gimu,
   // MDX in a .md file
   /^import .* from ['"].*/gm,
 ];
@@ -55,7 +55,7 @@ function removal(source: string, { from, to }: Span): Edit {
 }
 
 function highlightAsFence(source: string, prose: string): Edit[] {
-  return [...prose.matchAll(/(?<=^([ \t]*))\{(?:%-?|\{<) *highlight\b *([\w+#-]*)/gm)].flatMap((match) => {
+  return [...prose.matchAll(/(?=\{)(?<=^([ \t]*))\{(?:%-?|\{<) *highlight\b *([\w+#-]*)/gm)].flatMap((match) => {
     const { 1: indent, 2: language, index: from } = match;
     const [all, start = '', end = ''] = Object.assign(highlighted, { lastIndex: from }).exec(source) ?? [];
     if (!all) return [];
@@ -119,7 +119,7 @@ function noteTheRest(source: string, prose: string, dialect: Dialect, note: Note
     rest = rest.replace(pattern, hide);
   };
   // JSX attributes. Docusaurus allows them in .md files too.
-  rest = rest.replace(/(?<=\s[\w-]+)=\{(?:[^{}]|\{[^{}]*\})*\}/g, hide);
+  rest = rest.replace(/(?==)(?<=\s[\w-]+)=\{(?:[^{}]|\{[^{}]*\})*\}/g, hide);
   report(templateTag, 'templates are not run');
   rest = rest.replace(new RegExp(attributeList, 'gu'), hide);
   for (const pattern of otherSyntax) report(pattern, 'only a site generator reads it');

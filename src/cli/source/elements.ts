@@ -218,8 +218,16 @@ class JsxParser extends Parser<DefaultTreeAdapterMap> {
   }
 }
 
-/** @param tags - The result of `tagsOf(html)`. */
-export function parseTree(html: string, tags: readonly Tag[], isJsx = false): SourceElement {
+/**
+ * @param tags - The result of `tagsOf(html)`.
+ * @param parsed - The document from `parseHtml()`, which saves a second pass.
+ */
+export function parseTree(
+  html: string,
+  tags: readonly Tag[],
+  isJsx = false,
+  parsed?: DefaultTreeAdapterMap['document'],
+): SourceElement {
   const pairs = pairsOf(tags, isJsx);
   const fill = (parent: SourceElement, nodes: readonly DefaultTreeAdapterMap['childNode'][]): void => {
     for (const node of nodes) {
@@ -244,9 +252,10 @@ export function parseTree(html: string, tags: readonly Tag[], isJsx = false): So
     }
   };
   const root = new SourceElement('', [], { label: '', location: null });
-  fill(
-    root,
-    (isJsx ? JsxParser : Parser).parse<DefaultTreeAdapterMap>(html, { sourceCodeLocationInfo: true }).childNodes,
-  );
+  const document =
+    parsed && !isJsx
+      ? parsed
+      : (isJsx ? JsxParser : Parser).parse<DefaultTreeAdapterMap>(html, { sourceCodeLocationInfo: true });
+  fill(root, document.childNodes);
   return root;
 }

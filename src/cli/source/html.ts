@@ -97,12 +97,14 @@ function unclosedTag(html: string): HtmlFault {
   return new HtmlFault(at, `the quote after ${name.slice(0, 40)}= in <${quoted.name.slice(0, 40)}> is never closed`);
 }
 
-/** All tags in source order. Throws `HtmlFault` if the text ends inside one. */
-export function tagsOf(html: string): Tag[] {
-  const { tags, endsInTag } = new TagRecorder(html);
+/** All tags in source order, and the tree that they make. Throws `HtmlFault` if the text ends inside one. */
+export function parseHtml(html: string): { tags: Tag[]; document: DefaultTreeAdapterMap['document'] } {
+  const { tags, document, endsInTag } = new TagRecorder(html);
   if (endsInTag) throw unclosedTag(html);
-  return [...tags.values()];
+  return { tags: [...tags.values()], document };
 }
+
+export const tagsOf = (html: string): Tag[] => parseHtml(html).tags;
 
 /** Resolves character references. Unknown names are kept as written. */
 export function decodeReferences(text: string): string {

@@ -22,12 +22,14 @@ interface Typing {
 const source = new FactsSource();
 
 export class Form {
-  /** After the form's own edit, they may be those of the text before it. */
+  /** Just after an edit, they may be those of the text before it. */
   facts: Facts | undefined;
   /** Why there are no facts. */
   status = '';
   /** Whether the worker has answered for the present text. */
   isCurrent = false;
+  /** The worker has not answered for this figure yet. */
+  isLoading = true;
   readonly #session: Session;
   readonly #render: () => void;
   /** What a field shows instead of the text's value: it is being typed, or was rejected. */
@@ -43,9 +45,9 @@ export class Form {
     source.addEventListener('answer', this.#render);
     session.subscribe((change) => {
       if (change === 'cursor' || change === 'report' || this.#isApplying) return;
-      // After Undo, the fields stay, so that one of them can keep the focus.
-      if (change !== 'text' || !host.contains(document.activeElement) || session.figure?.tag !== this.#tag)
-        this.facts = undefined;
+      // The fields stay through an edit, so that the panel keeps its focus and its scroll position.
+      if (change !== 'text' || host.hidden || session.figure?.tag !== this.#tag)
+        [this.facts, this.isLoading] = [undefined, true];
       this.#typing = undefined;
       this.#typed.clear();
       onOtherChange();
@@ -66,7 +68,8 @@ export class Form {
     const answer = source.ask({ text: post.text, index: selected });
     this.#tag = figure?.tag;
     this.isCurrent = answer !== undefined;
-    this.facts = answer?.facts ?? this.facts;
+    if (answer) this.isLoading = false;
+    if (answer?.facts || (answer && !this.#typing)) this.facts = answer.facts;
     this.status = answer?.failure
       ? `The diagram could not be loaded: ${answer.failure}`
       : answer

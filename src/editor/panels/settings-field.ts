@@ -111,7 +111,7 @@ export function settingField(field: SettingField) {
       ${control(field, id)} ${slider(field)}
       <button type="button" aria-label="Reset ${name}" ?disabled=${value === undefined} @click=${reset}>Reset</button>
     </div>
-    <p class="hint" id="${id}-about">${prose(description)} ${hintOf(grammar, description)} ${defaultOf(field)}</p>
     <p class="field-fault" id="${id}-fault" .textContent=${fault}></p>
+    <p class="hint" id="${id}-about">${prose(description)} ${hintOf(grammar, description)} ${defaultOf(field)}</p>
   </div>`;
 }

@@ -53,8 +53,9 @@ class Settings {
     const refusal = this.#form.update();
     const { figure } = this.#session;
     if (refusal || !figure) return html`<p class="hint">${refusal}</p>`;
-    if (this.#manifest) return this.#fields(figure, this.#manifest);
-    if (!this.#failure) return html`<p class="hint">Loading…</p>`;
+    // Without the facts, an edit could not keep what the library chose.
+    if (this.#manifest && !this.#form.isLoading) return this.#fields(figure, this.#manifest);
+    if (this.#manifest || !this.#failure) return html`<p class="hint">Loading…</p>`;
     return html`<p class="row">
       <span role="alert">${this.#failure}</span> <button type="button" @click=${() => this.#load()}>Try again</button>
     </p>`;
@@ -74,6 +75,8 @@ class Settings {
       ...attributes.keys(),
       ...this.#written!,
     ]);
+    // Steps and controls would lose their diagram.
+    names.delete('id');
     // The text itself is the flow.
     if (isDescribed) names.delete('flow');
     return [...names].map((name) => {

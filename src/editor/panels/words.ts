@@ -42,6 +42,7 @@ class Words {
     const figure = post.figures[this.#session.selected]!;
     const nodes = this.#nodes();
     return html`${this.#wording(titleOf(post, figure), facts?.title)}
+      ${figure.attributes.has('minimal') ? html`<p class="hint">This diagram shows no title, but screen readers announce it.</p>` : nothing}
       <fieldset class="fields">
         <legend>Names</legend>
         <div class="node-names">

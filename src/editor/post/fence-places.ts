@@ -48,6 +48,7 @@ const asHtml = (markup: string): string =>
 
 /** Attributes without a tag around them. */
 function looseAttributes(written: string, from: number): readonly WrittenAttribute[] {
+  if (written.trim() === '') return [];
   const html = `<p ${asHtml(written)}>`;
   const element = treeOf(html).root.querySelector('p');
   return element ? placeOf(element, html, (at) => from + at - '<p '.length)!.written : [];
@@ -65,8 +66,21 @@ export const markersIn = (text: string, { from, to }: Span, prefix: string): Spa
 function infoAttributes(text: string, { from, content }: Fence): readonly WrittenAttribute[] {
   const [, lead = '', info = ''] = openingLine.exec(text.slice(from, content.from)) ?? [];
   const used = looseAttributes(readInfo(info)?.attributes ?? '', 0).map(({ name }) => name);
+  if (used.length === 0) return [];
   const words = info.replace(/("[^"]*"|'[^']*')|[{},]/g, (_, quoted?: string) => quoted ?? ' ');
   return looseAttributes(words, from + lead.length).filter(({ name }) => used.includes(name));
+}
+
+/** A keystroke changes only one fence. */
+const recent = new Map<string, readonly SourceElement[]>();
+const mostRecent = 24;
+
+function tagsIn(html: string): SourceElement[] {
+  const tags = recent.get(html) ?? treeOf(html, true).root.querySelectorAll('*');
+  recent.delete(html);
+  recent.set(html, tags);
+  if (recent.size > mostRecent) recent.delete(recent.keys().next().value!);
+  return [...tags];
 }
 
 /** @param wrapper - The element that has taken the place of the fence. */
@@ -78,7 +92,7 @@ export function placesInFence(text: string, fence: Fence, wrapper: SourceElement
     .replace(directiveOptions, blank);
   const head = descriptionIn(content);
   const html = blank(head) + asHtml(content.slice(head.length));
-  const tags = treeOf(html, true).root.querySelectorAll('*');
+  const tags = tagsIn(html);
   const elements = wrapper.querySelectorAll('*');
   const diagram = elements.find(isDiagram);
   const places = new Map<SourceElement, Place>();

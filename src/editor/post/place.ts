@@ -1,7 +1,7 @@
 /** Where an element of parsed HTML is in the editor's text. */
 import { parseTree } from '../../cli/source/elements.ts';
 import type { SourceElement } from '../../cli/source/elements.ts';
-import { HtmlFault, tagsOf } from '../../cli/source/html.ts';
+import { HtmlFault, parseHtml } from '../../cli/source/html.ts';
 import type { Part, WrittenAttribute } from './types.ts';
 
 export type Place = Pick<Part, 'from' | 'to' | 'content' | 'written' | 'description'>;
@@ -12,7 +12,8 @@ export type ToText = (offset: number) => number;
 /** If the HTML ends inside a tag, the tree has what comes before it. */
 export function treeOf(html: string, isJsx = false): { readonly root: SourceElement; readonly isCut: boolean } {
   try {
-    return { root: parseTree(html, tagsOf(html), isJsx), isCut: false };
+    const { tags, document } = parseHtml(html);
+    return { root: parseTree(html, tags, isJsx, document), isCut: false };
   } catch (error) {
     if (!(error instanceof HtmlFault)) throw error;
     return { root: treeOf(html.slice(0, error.at), isJsx).root, isCut: true };

@@ -126,7 +126,16 @@ describe('readPost', () => {
       assert.equal(readPost(text).isIncomplete, true, text);
   });
 
-  it('states its limit', () => {
+  it('gives each copy of a figure its own steps', () => {
+    const { figures } = readPost('<ds-gossip id="a"></ds-gossip><p data-ds-for="a">x</p>\n'.repeat(2));
+    assert.deepEqual(
+      figures.map(({ steps }) => steps.map(({ line }) => line)),
+      [[1], [2]],
+    );
+  });
+
+  it('states its limits', () => {
+    assert.match(readPost(raft.repeat(101)).remarks[0]!.text, /101 diagrams.* 100/);
     assert.equal(readPost(raft.padEnd(maxPostLength)).figures.length, 1);
     assert.match(readPost(raft.padEnd(maxPostLength + 1)).remarks[0]!.text, /200,001 .* 200,000/);
   });

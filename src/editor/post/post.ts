@@ -9,7 +9,7 @@ import { readFence } from '../../fences/fence.ts';
 import { toHtml } from '../../fences/render.ts';
 import { plainNameOf } from '../../loader/placeholder.ts';
 import { timedChildrenOf } from '../../story/markup/children.ts';
-import { idOfDiagram, meansAnother, referrersTo, writtenAs } from '../../story/markup/find-diagram.ts';
+import { diagramWithId, elementsWithId, idOfDiagram, referrersTo, writtenAs } from '../../story/markup/find-diagram.ts';
 import { protocolTags } from '../../story/markup/protocol-tags.ts';
 import { playedSlugs } from '../../story/markup/tags.ts';
 import { protocolScripts } from '../protocols.ts';
@@ -27,13 +27,17 @@ export type { Edit, Fence, Figure, Format, Part, Post, Span } from './types.ts';
 for (const tag of protocolScripts.keys()) protocolTags.add(tag);
 
 const builtIn = new Set(playedSlugs.map((slug) => `ds-${slug}`));
+const isKnown = ({ localName }: SourceElement): boolean => builtIn.has(localName) || protocolTags.has(localName);
+
+const maxFigures = 100;
+
+const tooMany = (count: number, things: string, most: number): string =>
+  `This text has ${count.toLocaleString('en')} ${things}, but the editor reads at most ${most.toLocaleString('en')}. Keep only the figures that you want to change`;
 
 /** The elements of `Post.figures`. The command line's list leaves out those that it cannot run. */
-export function diagramsIn(root: SourceElement): SourceElement[] {
+function diagramsIn(root: SourceElement): SourceElement[] {
   const custom = new Set(customDiagrams({ root, path: '' }));
-  return root
-    .querySelectorAll('*')
-    .filter((element) => builtIn.has(element.localName) || protocolTags.has(element.localName) || custom.has(element));
+  return root.querySelectorAll('*').filter((element) => isKnown(element) || custom.has(element));
 }
 
 function partAt(element: SourceElement, place: Place, line: number, fence: Fence | undefined): Part {
@@ -84,13 +88,23 @@ function locate(
 function figuresIn(root: SourceElement, partOf: Post['partOf']): Figure[] {
   const diagrams = diagramsIn(root);
   const partsOf = (elements: readonly SourceElement[]): Part[] => elements.flatMap((each) => partOf(each) ?? []);
+  // Copies of a figure share its id, so each id is resolved only once. `meant` is null if there is no choice.
+  const byId = new Map<string, (readonly [referrer: SourceElement, meant: unknown])[]>();
+  const referrersOf = (id: string) => {
+    const isShared = elementsWithId(root, id).length > 1;
+    const found =
+      byId.get(id) ??
+      (referrersTo(root, id) as SourceElement[])
+        // A stand-in is found twice: as itself, and as the element inside it.
+        .filter((other) => !other.hasAttribute('data-ds') && !diagrams.includes(other))
+        .map((other) => [other, isShared ? diagramWithId(other, id) : null] as const);
+    byId.set(id, found);
+    return found;
+  };
   return partsOf(diagrams).map((part) => {
     const { element } = part;
     const id = idOfDiagram(element);
-    // A stand-in is found twice: as itself, and as the element inside it.
-    const referrers = (referrersTo(element, id) as SourceElement[]).filter(
-      (other) => !other.hasAttribute('data-ds') && !diagrams.includes(other) && !meansAnother(other, element),
-    );
+    const referrers = referrersOf(id).flatMap(([other, meant]) => (meant === element || meant === null ? other : []));
     return {
       ...part,
       id,
@@ -111,6 +125,8 @@ function read(text: string): Post {
   const { source } = asFile({ text, format });
   const markup = format === 'html' ? { html: text, fences: [], faults: [] } : readMarkdown(source, 'commonmark');
   const { root, isCut } = treeOf(markup.html);
+  const count = root.querySelectorAll('*').filter(isKnown).length;
+  if (count > maxFigures) return unread(text, tooMany(count, 'diagrams', maxFigures));
   const { fences, partOf } = locate(text, format, markup, root);
   const figures = figuresIn(root, partOf);
   const isIncomplete =
@@ -132,13 +148,7 @@ const unread = (text: string, why: string): Post => ({
 
 /** Never throws. */
 export function readPost(text: string): Post {
-  if (text.length > maxPostLength) {
-    const [length, most] = [text.length, maxPostLength].map((count) => count.toLocaleString('en'));
-    return unread(
-      text,
-      `This text has ${length} characters, but the editor reads at most ${most}. Keep only the figures that you want to change`,
-    );
-  }
+  if (text.length > maxPostLength) return unread(text, tooMany(text.length, 'characters', maxPostLength));
   try {
     return read(text);
   } catch (error) {

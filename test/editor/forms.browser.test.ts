@@ -1,0 +1,115 @@
+import { sendKeys } from '@web/test-runner-commands';
+import { stepsOf } from '../../src/editor/forms/grammar.ts';
+import { manifestOf } from '../../src/editor/manifest.ts';
+import { assert } from '../assert.ts';
+import { pageViolations } from '../axe.ts';
+import { until } from '../until.ts';
+import { closeEditors, openEditor } from './page.ts';
+
+const lesson = `<ds-gossip id="g" scenario="none" names="n1=Oslo" until="1s" view="2d" paused>Oslo knows.</ds-gossip>
+<p data-ds-for="g" data-ds-time="0">Now <b data-ds-point="n1">Oslo</b> tells.</p>`;
+
+async function openPanel(name: string, text: string) {
+  const editor = await openEditor(text, { width: 390 });
+  const panel = editor.tab(name);
+  const named = (selector: string, words: string) =>
+    [...panel.querySelectorAll<HTMLLabelElement>(selector)].find(
+      (each) => each.textContent.trim() === words && !each.matches(':disabled'),
+    );
+  return {
+    ...editor,
+    panel,
+    async focus(label: string): Promise<HTMLInputElement> {
+      await until(() => !!named('label', label), label);
+      const field = named('label', label)!.control as HTMLInputElement;
+      field.focus();
+      return field;
+    },
+    async press(label: string): Promise<void> {
+      await until(() => !!named('button', label), label);
+      named('button', label)!.click();
+    },
+    async audit(): Promise<void> {
+      assert.ok(panel.scrollWidth <= panel.clientWidth, 'it fits a phone');
+      assert.deepEqual([...(await pageViolations(editor.page, panel))], []);
+    },
+  };
+}
+
+describe("the editor's forms", function () {
+  this.timeout(240_000);
+  afterEach(closeEditors);
+
+  it('changes names and sentences, and keeps the caret and the markup', async () => {
+    const { session, page, focus, press, audit, one } = await openPanel('Words', lesson);
+    (await focus('n1')).select();
+    await sendKeys({ type: 'St Ives' });
+    await audit();
+    await press('Replace with “St Ives”');
+    const renamed = lesson.replaceAll('Oslo', 'St Ives');
+    assert.equal(session.post.text, renamed);
+
+    const field = await focus('Text');
+    field.setSelectionRange(4, 11);
+    await sendKeys({ press: 'Backspace' });
+    await sendKeys({ type: 'a b' });
+    assert.equal(session.post.text, renamed.replace('St Ives</b>', 'a b</b>'));
+    assert.ok(page.activeElement === field);
+    assert.equal(field.selectionStart, 7);
+
+    // How many steps the typing made depends on its speed.
+    for (let keys = 4; keys > 0 && session.post.text !== renamed; keys--) one('#undo').click();
+    assert.equal(field.value, 'Now St Ives tells.');
+
+    session.open('<ds-gossip view="2d" paused></ds-gossip>');
+    await press('Write out the story');
+    assert.match(session.post.text, /<ds-note /);
+  });
+
+  it('sets, explains, resets and filters attributes', async () => {
+    const text = '<ds-load-balancer view="2d" paused></ds-load-balancer>';
+    const { session, page, panel, focus, press, audit, one } = await openPanel('Settings', text);
+    const labels = (): string[] => [...panel.querySelectorAll('label')].map((each) => each.textContent);
+    const speed = await focus('speed');
+    assert.deepEqual(labels().slice(0, 2), ['view', 'paused']);
+    const { elements } = manifestOf(await (await fetch('/custom-elements.json')).json());
+    for (const { name } of elements.get('ds-load-balancer')!.attributes) assert.ok(labels().includes(name), name);
+
+    await sendKeys({ type: 'no' });
+    await until(() => one('#setting-speed-fault').textContent.includes('"no"'), 'the message');
+    assert.ok(page.activeElement === speed);
+    await audit();
+    one('[aria-label="Reset speed"]').click();
+    assert.deepEqual([session.post.text, speed.value, one('#setting-speed-fault').textContent], [text, '', '']);
+
+    await focus('weights');
+    await sendKeys({ type: '2' });
+    await press('Keep the previous story');
+    assert.equal(session.figure!.attributes.get('scenario'), 'intro');
+
+    for (const isOn of [true, false]) {
+      (await focus('Chart')).click();
+      assert.equal(session.post.text.includes('<ds-chart>'), isOn);
+    }
+
+    panel.querySelector<HTMLElement>('[type=search]')!.focus();
+    await sendKeys({ type: 'loop' });
+    assert.ok(labels().includes('loop') && !labels().includes('weights'));
+  });
+
+  it('gives every slider increasing steps from its minimum to its maximum', async () => {
+    const { elements } = manifestOf(await (await fetch('/custom-elements.json')).json());
+    const sliders = [...elements.values()]
+      .flatMap(({ attributes }) => attributes)
+      .filter(({ grammar }) => stepsOf(grammar).length > 0);
+    assert.ok(sliders.length > 50);
+    for (const { name, grammar } of sliders) {
+      const steps = stepsOf(grammar);
+      assert.deepEqual([steps[0], steps.at(-1)], [grammar.min ?? 0, grammar.max ?? 1], name);
+      assert.ok(
+        steps.every((step, at) => at === 0 || step > steps[at - 1]!),
+        name,
+      );
+    }
+  });
+});
