@@ -1,6 +1,6 @@
 /**
  * Turns an author's actions on a diagram, and the captions they type, into `<ds-at>` and `<ds-note>` lines. The preview
- * imports this file, and the demo's editors load it as `cdn/story-lines.js`.
+ * and the editor import this file. It is also built as `cdn/story-lines.js`.
  */
 import type { DsDiagram } from '../elements/base/diagram.ts';
 import { isStandalone } from '../story/markup/standalone.ts';

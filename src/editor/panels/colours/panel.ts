@@ -23,7 +23,7 @@ function defaultOf({ name, fallback }: Member, figure: Figure): string {
   );
   const palette = defaults(theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'));
   const token = name.replace('--ds-', '');
-  return palette[token] ?? palette[`${token}-body`] ?? fallback;
+  return palette[`${token}-body`] ?? palette[token] ?? fallback;
 }
 
 function whereWritten({ format }: Post, { fence, form }: Figure): string {

@@ -113,6 +113,13 @@ export async function play(figure: number, isOn: boolean): Promise<void> {
   (await diagramAt(figure))[isOn ? 'play' : 'pause']();
 }
 
+/** New lines replace the diagram, and with it the button that had the focus. */
+export async function restoreFocus(figure: number): Promise<void> {
+  const { shadowRoot } = await diagramAt(figure);
+  if (document.hasFocus() && document.activeElement === document.body)
+    shadowRoot!.querySelector<HTMLElement>('.node:not([tabindex="-1"])')?.focus({ preventScroll: true });
+}
+
 export interface LoggedEvent {
   readonly ms: number;
   readonly type: string;

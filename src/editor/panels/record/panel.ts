@@ -1,5 +1,6 @@
 /** Writes a story by acting on the picture, and by typing captions at its moments. */
 import { html, nothing, render } from 'lit';
+import { cache } from 'lit/directives/cache.js';
 import { reasonOf } from '../../../cli/machine.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { parseCommands } from '../../../story/markup/commands.ts';
@@ -75,6 +76,7 @@ export const recordPanel: Panel = (host, session) => {
     session.apply(edits);
     const first = additions[0]!;
     await resume(first.figure, first.ms, first.wasPlaying);
+    await preview.call('restoreFocus', first.figure);
     if (isRecording) setBar(recordingText);
     tell(resultOf(first));
   }
@@ -185,7 +187,8 @@ export const recordPanel: Panel = (host, session) => {
 
   function draw(): void {
     const why = whyNoStory(session);
-    render(why ? hint(why) : content(), host);
+    // The cache keeps a half-typed caption while a tag in the text is unfinished.
+    render(cache(why ? hint(why) : content()), host);
   }
 
   preview.on('recorded', (additions) => attempt(() => add(additions)));

@@ -3,12 +3,16 @@ import { html, nothing, render } from 'lit';
 import { reasonOf } from '../../../cli/machine.ts';
 import type { Crash } from '../../../elements/system/explain/index.ts';
 import type { Panel } from '../../session.ts';
+import type { OrderOf } from '../tools/jobs.ts';
 import { whyNoReview } from '../tools/obstacles.ts';
 import { startJob } from '../tools/start-job.ts';
 import { hint, modeBar } from '../tools/ui.ts';
 import { addAnswers } from './answers.ts';
 import type { Review } from './review.ts';
 import { crashList, guessList, questionList } from './templates.ts';
+
+/** A review takes a core for seconds, so it starts only after a pause in typing. */
+const typingMs = 600;
 
 export const reviewPanel: Panel = (host, session) => {
   const { preview } = session;
@@ -74,7 +78,19 @@ export const reviewPanel: Panel = (host, session) => {
 
   function start(): void {
     const order = { text: session.post.text, figure: session.selected };
-    const cancel = startJob(
+    let stop: (() => void) | undefined;
+    const timer = setTimeout(() => (stop = run(order)), session.view.hasFocus ? typingMs : 0);
+    job = {
+      ...order,
+      cancel() {
+        clearTimeout(timer);
+        stop?.();
+      },
+    };
+  }
+
+  function run(order: OrderOf<'reviewSystem'>): () => void {
+    return startJob(
       'reviewSystem',
       order,
       (piece) => {
@@ -84,10 +100,9 @@ export const reviewPanel: Panel = (host, session) => {
       (error) => {
         failure = error;
         draw();
-        if (!host.hidden) session.announce(error ?? review.explanation!.verdict.join(' '));
+        if (!host.hidden && !session.view.hasFocus) session.announce(error ?? review.explanation!.verdict.join(' '));
       },
     );
-    job = { ...order, cancel };
   }
 
   function retry(): void {
@@ -112,7 +127,7 @@ export const reviewPanel: Panel = (host, session) => {
       ${assumptions ? [questionList(assumptions, handlers), guessList(assumptions, handlers)] : nothing}`;
   }
 
-  /** A review starts only while its tab is shown, so typing never starts one. */
+  /** A review starts only while its tab is shown. */
   function draw(): void {
     discardIfOutdated();
     if (host.hidden) return;

@@ -1,12 +1,12 @@
 /** Finds seeds whose run shows what the author wants to show. */
 import { html, nothing, render } from 'lit';
-import type { Found } from '../../../seeds/search.ts';
 import { formatNumber, formatTime } from '../../../story/text/format.ts';
 import { applyEdits, setAttribute } from '../../post/edits.ts';
 import type { Panel } from '../../session.ts';
 import { whyNoSeeds } from '../tools/obstacles.ts';
 import { startJob } from '../tools/start-job.ts';
 import { hint, showAsWritten, useManifest } from '../tools/ui.ts';
+import type { Match } from './search.ts';
 import { expected, isAmount, maxSeed, readWish } from './wish.ts';
 import type { Fields, Mistake, OpenWish, Subject } from './wish.ts';
 
@@ -15,7 +15,7 @@ interface Search {
   /** The texts for which the matches hold: the one that was searched, and that with each chosen seed. */
   readonly texts: Set<string>;
   readonly wish: OpenWish;
-  readonly matches: Found[];
+  readonly matches: Match[];
   tried: number;
   byMs: number;
   /** Set while it runs. */
@@ -95,7 +95,7 @@ export const seedsPanel: Panel = (host, session) => {
     draw();
   }
 
-  function choose({ seed, timeMs }: Found): void {
+  function choose({ seed, timeMs }: Match): void {
     const { post, figure, selected, preview } = session;
     const edits = setAttribute(post, figure!, 'seed', String(seed));
     search!.texts.add(applyEdits(post.text, edits));
@@ -122,7 +122,7 @@ export const seedsPanel: Panel = (host, session) => {
       aria-describedby="seeds-status"
     />`;
 
-  function matchButton(match: Found) {
+  function matchButton(match: Match) {
     const isUsed = session.figure!.attributes.get('seed') === String(match.seed);
     return html`<button
       type="button"
@@ -130,7 +130,7 @@ export const seedsPanel: Panel = (host, session) => {
       aria-current=${isUsed}
       @click=${() => choose(match)}
     >
-      Seed ${match.seed} at ${formatTime(match.timeMs, 'en')}
+      Seed ${match.seed} at ${formatTime(match.timeMs, 'en')}${match.isEarly ? ', before the story opens' : ''}
     </button>`;
   }
 

@@ -8,11 +8,12 @@ import { readPost } from '../../post/post.ts';
 import { diagramOf } from '../tools/diagram.ts';
 import { whyNoReview, whyNoSeeds, whyNoStory } from '../tools/obstacles.ts';
 import { searchSeeds } from './search.ts';
+import type { Match } from './search.ts';
 import { readWish } from './wish.ts';
 import type { OpenWish } from './wish.ts';
 
-async function find(text: string, wish: OpenWish): Promise<Found[]> {
-  const found: Found[] = [];
+async function find(text: string, wish: OpenWish): Promise<Match[]> {
+  const found: Match[] = [];
   await searchSeeds({ text, figure: 0, wish, from: 1, to: 12 }, ({ match }) => match && found.push(match));
   return found;
 }
@@ -55,6 +56,12 @@ describe('the editor’s seed search', () => {
   it('takes the name that readers see for a node', async () => {
     const [found] = await find(raft(), { of: 'readout', name: 'leader', is: 'is', value: 'Bo' });
     assert.equal((await play(raft(), found!)).readouts['leader'], 'n2');
+  });
+
+  it('marks a moment that comes before the story opens', async () => {
+    const firstLeader = { ...twoLeaders, value: 1 };
+    assert.equal((await find(raft(), firstLeader))[0]!.isEarly, false);
+    assert.equal((await find(raft().replace('until', 'time="700ms" until'), firstLeader))[0]!.isEarly, true);
   });
 
   it('does not look past the end of the story', async () => {

@@ -9,6 +9,7 @@ import { startRun, storyLength } from '../../../story/story.ts';
 import { entryOf } from '../../../story/text/measures.ts';
 import type { Measures } from '../../../story/text/measures.ts';
 import { withIds } from '../../../story/text/node-ids.ts';
+import { openingTime } from '../../../story/times.ts';
 import { applyEdits, setAttribute } from '../../post/edits.ts';
 import { readPost } from '../../post/post.ts';
 import { diagramOf } from '../tools/diagram.ts';
@@ -22,12 +23,17 @@ export interface SeedOrder {
   readonly to: number;
 }
 
+export interface Match extends Found {
+  /** It comes before the moment at which the diagram opens, so readers do not see it happen. */
+  readonly isEarly: boolean;
+}
+
 export interface SeedProgress {
   /** The last seed tried. */
   readonly tried: number;
   /** How much of each run is searched, in simulated ms. */
   readonly byMs: number;
-  readonly match: Found | undefined;
+  readonly match: Match | undefined;
 }
 
 const mostMatches = 5;
@@ -63,11 +69,12 @@ export async function searchSeeds(order: SeedOrder, send: (progress: SeedProgres
   const wish = await completed(order.wish, diagram);
 
   /** A seed can also move the end of the story, so a match counts only if it holds in the text that the author gets. */
-  async function confirm(seed: number): Promise<Found | undefined> {
+  async function confirm(seed: number): Promise<Match | undefined> {
     const edits = setAttribute(post, post.figures[figure]!, 'seed', String(seed));
     const written = await diagramOf(applyEdits(text, edits), figure);
     const timeMs = whenMet(written.story, wish);
-    return timeMs === null || timeMs > endOf(written) ? undefined : { seed, timeMs };
+    if (timeMs === null || timeMs > endOf(written)) return undefined;
+    return { seed, timeMs, isEarly: timeMs < (written.plan.steps[0]?.atMs ?? openingTime(written, false)) };
   }
 
   let [matches, sentMs] = [0, -Infinity];

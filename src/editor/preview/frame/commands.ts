@@ -5,6 +5,7 @@ import {
   play,
   recentEvents,
   recordCommand,
+  restoreFocus,
   setRecording,
 } from '../../panels/record/frame.ts';
 import { showTrial } from '../../panels/review/frame.ts';
@@ -28,6 +29,7 @@ export const commands = {
   play,
   recentEvents,
   recordCommand,
+  restoreFocus,
   setRecording,
   showTrial,
 };
