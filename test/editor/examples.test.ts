@@ -5,6 +5,7 @@ import { importProtocols } from '../../src/cli/imports.ts';
 import type { Diagram } from '../../src/cli/source/diagram.ts';
 import { parseTree } from '../../src/cli/source/elements.ts';
 import type { SourceElement } from '../../src/cli/source/elements.ts';
+import { findFigures } from '../../src/cli/source/figures.ts';
 import { readPage } from '../../src/cli/source/page.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
 import { examplePages, passageIn, textOfExample } from '../../src/editor/examples/example.ts';
@@ -14,11 +15,13 @@ import { protocolScripts } from '../../src/editor/protocols.ts';
 import { parseList } from '../../src/models/kernel/grammar.ts';
 import { positionsOf } from '../../src/story/answers/positions.ts';
 import { measuredOf } from '../../src/story/challenge/proof.ts';
+import { playedSpan } from '../../src/story/figure/span.ts';
 import { answerText } from '../../src/story/markup/parse-step.ts';
 import { runInSlices } from '../../src/story/run/slices.ts';
 import { startWithIds } from '../../src/story/story.ts';
 import { sourceOf } from '../acceptance/guide-page.ts';
 import { assert } from '../assert.ts';
+import { sample } from '../sample.ts';
 
 // The tools have no types. A computed URL stops the compiler from looking for them.
 const tool = (path: string): Promise<unknown> => import(new URL(`../../tools/${path}`, import.meta.url).href);
@@ -75,11 +78,11 @@ async function originalsOf(name: string): Promise<Diagram[] | null> {
   });
 }
 
-async function behaviourOf(diagram: Diagram, timeMs: number) {
+async function behaviourOf(diagram: Diagram, timeMs: number, isBrief: boolean) {
   const { story, plan, steps } = diagram;
   const run = startWithIds(story);
-  await runInSlices(run, timeMs, () => true);
-  const played = await Promise.all((await answersOf(diagram)).map((answers) => positionsOf(answers)));
+  await runInSlices(run, isBrief ? Math.min(timeMs, 2000) : timeMs, () => true);
+  const played = await Promise.all((isBrief ? [] : await answersOf(diagram)).map((answers) => positionsOf(answers)));
   return {
     readouts: (await measuredOf(story, run)).readouts,
     times: plan.steps.map(({ atMs, restMs }) => [atMs, restMs]),
@@ -93,6 +96,9 @@ async function behaviourOf(diagram: Diagram, timeMs: number) {
   };
 }
 
+/** Systems take minutes in all. Outside this sample, only their markup and their first seconds are tested. */
+const playedInFull = sample([...names], 40, 'examples');
+
 /** The text below this example explains why the check fails. */
 const intended = new Map([
   ['docs/authors-guide/7-compare-two-diagrams', ['<ds-replication> Expected no-loss: 1 confirmed write was lost.']],
@@ -103,8 +109,11 @@ describe('"Edit this figure"', () => {
     it(`opens ${name}`, async () => {
       const { source, path } = asFile(readPost(await textOf(name)));
       const page = await read(source, path);
+      const isBrief = page.figures.some(({ slug }) => slug === 'system') && !playedInFull.includes(name);
       assert.deepEqual(
-        (await checkPage(page, new FakeMachine({}))).problems.map(({ text }) => text),
+        (await checkPage(isBrief ? { ...page, diagrams: new Map() } : page, new FakeMachine({}))).problems.map(
+          ({ text }) => text,
+        ),
         intended.get(name) ?? [],
       );
       const copies = [...page.diagrams.values()].filter(({ figure }) => !figure.attributes.has('hidden'));
@@ -113,11 +122,11 @@ describe('"Edit this figure"', () => {
       for (const [at, original] of (shown ?? []).entries()) {
         const timeMs = [
           original.plan.steps[0]?.restMs,
-          original.rehearsal?.endMs,
+          playedSpan(original)?.endMs,
           original.endMs,
           original.stillMs + 1000,
         ].find(Number.isFinite)!;
-        assert.deepEqual(await behaviourOf(copies[at]!, timeMs), await behaviourOf(original, timeMs));
+        assert.deepEqual(await behaviourOf(copies[at]!, timeMs, isBrief), await behaviourOf(original, timeMs, isBrief));
       }
     });
 
@@ -131,10 +140,9 @@ describe('"Edit this figure"', () => {
   });
 
   it('opens the diagram that a story’s card shows', async () => {
-    for (const { example, markup } of readStories()) {
-      const [[copy], [drawn]] = [await diagramsOf(await textOf(example)), await diagramsOf(markup)];
-      assert.deepEqual(copy!.story.recipe.settings, drawn!.story.recipe.settings, example);
-    }
+    const wordsOf = (html: string) => findFigures(html).figures[0]!.element.textContent.replace(/\s/g, '');
+    for (const { example, markup } of readStories())
+      assert.equal(wordsOf(await textOf(example)), wordsOf(markup), example);
   });
 
   it('leaves the rest of the guide behind', async () => {
