@@ -43,7 +43,9 @@ describe('the editor’s text', function () {
   });
 
   it('marks a problem, leads to it from the list, and clears it once it is corrected', async () => {
-    start('flowchart LR\n  guests --> desk\n  desk --> rooms[(Rooms\n  desk --> mail\n%% ds view="2d"');
+    start(
+      'flowchart LR\n  guests --> desk\n  desk --> rooms[(Rooms\n  desk --> mail\n%% ds view="2d" scenario="none" until="1s"',
+    );
     await shows('#status', /^Line 3: A bracket/);
     assert.equal(
       editor

@@ -115,6 +115,7 @@ describe('the editor’s check', () => {
   it('gives no verdict on a newer text, an empty one, or after a failure', async () => {
     assert.equal(status(await reportOn(raft(crash)), 'newer'), 'Checking…');
     assert.equal(status(await reportOn('')), 'No diagram in this text');
+    assert.equal(status(await reportOn('flowchart LR')), 'Nothing to draw yet');
     assert.equal(status(failedReport('', 'no memory')), 'The check could not run: no memory');
   });
 });

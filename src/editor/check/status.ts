@@ -20,5 +20,6 @@ export function statusOf(session: Checked): string {
   if (report?.state !== 'done') return 'Checking…';
   if (report.isPartial) return 'Only partly checked (see the notes)';
   if (report.figures.length === 0) return 'No diagram in this text';
+  if (!report.figures.some(({ runs }) => runs)) return 'Nothing to draw yet';
   return report.notes.length > 0 ? `No problems, ${counted(report.notes.length, 'note')}` : 'No problems';
 }

@@ -20,6 +20,7 @@ const keyCodes = {
   ArrowRight: '\uE014',
   ArrowDown: '\uE015',
   Delete: '\uE017',
+  F1: '\uE031',
 };
 
 const keyDown = (key) => ({ type: 'keyDown', value: keyCodes[key] ?? key });
