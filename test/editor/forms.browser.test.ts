@@ -38,6 +38,8 @@ async function openPanel(name: string, text: string) {
 
 describe("the editor's forms", function () {
   this.timeout(240_000);
+  // The server builds these on the first request.
+  before(() => Promise.all(['/custom-elements.json', '/demo/editor/facts-worker.js'].map((url) => fetch(url))));
   afterEach(closeEditors);
 
   it('changes names and sentences, and keeps the caret and the markup', async () => {

@@ -27,6 +27,16 @@ describe('renaming a node', () => {
     ['a client of a built-in figure', '<div data-ds="network-partition" data-ds-scenario="crdt"></div>', 'Tokyo'],
     ['a node in a plain list', raft('Oslo Rome Lima'), 'Rome'],
     ['a node that an action names', raft('n2=Rome', '<ds-at time="500ms" do="crash Rome"></ds-at>'), 'Rome'],
+    [
+      'a listed node that an action names',
+      '<ds-two-phase-commit until="1s" names="Oslo, Rome"><ds-at time="5ms" do="crash Rome"></ds-at></ds-two-phase-commit>',
+      'Rome',
+    ],
+    [
+      "a node beside a scenario's renamed one",
+      '<ds-network-partition id="p" scenario="fencing" names="Europe=St Ives"></ds-network-partition><p data-ds-for="p" data-ds-time="0">Look</p>',
+      'Asia',
+    ],
     ['a part of a flowchart', 'graph LR\n  %% ds until="1s"\n  A[Users] --> B[Front<br>desk]', 'Front desk'],
     ['a participant', 'sequenceDiagram\n  Till->>Ledger: Book', 'Till'],
   ] as const)

@@ -59,7 +59,7 @@ function namesWith(figure: Figure, facts: Facts, { id, former }: NamedNode, name
   const canBeWord = isUnique && meantBy(former) !== meantBy(id) && !isId(former) && keyOf(`${former}=x`) === former;
   // After `Europe=Dublin`, markup can use both names. The id of a participant changes when another is added before it.
   const byWord = canBeWord && (indexOf(former) >= 0 || isTarget(figure, former) || figure.tag === 'ds-script');
-  if (!byWord && (written === '' || hasOnlyWords(written))) items.unshift(...itemsOf(facts.inheritedNames));
+  if (!byWord && (written === '' || hasOnlyWords(listText(items)))) items.unshift(...itemsOf(facts.inheritedNames));
   const key = byWord ? former : id;
   const keyed = byWord ? indexOf(key) : items.findIndex((item) => keyOf(item) === id);
   const listed = byWord || keyOf(name) ? -1 : items.findIndex((item) => item.trim() === former);
