@@ -23,6 +23,8 @@ const diagrams = [
   ...[...protocolFiles, ...guideProtocols].map((file) => basename(file, '.js')),
 ];
 const editorPages = /^(?:editor|view|preview|playground|system)\./;
+/** Without CORS headers, the editor's preview needs its page's origin to load, and Chromium warns of that. */
+const sharedOrigin = /both allow-scripts and allow-same-origin/;
 const demoPages = [
   ...readdirSync(join(root, 'demo'))
     .filter((name) => name.endsWith('.html') && !editorPages.test(name))
@@ -87,9 +89,19 @@ async function emptyFrames(tab) {
 async function visit(browser, address, use) {
   const tab = await browser.newPage();
   const said = [];
-  tab.on('console', (message) => ['warn', 'error'].includes(message.type()) && said.push(message.text()));
+  tab.on(
+    'console',
+    (message) =>
+      ['warn', 'error'].includes(message.type()) &&
+      !(use && sharedOrigin.test(message.text())) &&
+      said.push(message.text()),
+  );
   tab.on('pageerror', (error) => said.push(error.message));
-  tab.on('requestfailed', (request) => said.push(`${request.url()}: ${request.failure()?.errorText}`));
+  tab.on('requestfailed', (request) => {
+    // Chromium reports a HEAD request as aborted once it has the response.
+    if (request.method() !== 'HEAD' || !request.response()?.ok())
+      said.push(`${request.url()}: ${request.failure()?.errorText}`);
+  });
   try {
     await tab.setViewport({ width: widths[0], height: 740 });
     await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);

@@ -1,6 +1,7 @@
 /** `#text=…`, where `system.html` redirects. That page took a system's children anywhere in its description. */
 
-const attributes = `(?:[^<>"']|"[^"]*"|'[^']*')*`;
+/** Bounded, so that a link full of unclosed tags is still read quickly. */
+const attributes = `(?:[^<>"']|"[^"]*"|'[^']*'){0,500}`;
 /** A tag in a `%%` comment (group 1) belongs to the flowchart. */
 const child = new RegExp(
   `(^[ \\t]*%%.*)|<(ds-note|ds-slider|pre|div(?= data-ds))\\b${attributes}>(?:(?!<\\2)[^])*?</\\2>|<(ds-(?:at|node|link|chart|sequence))\\b${attributes}>(?:\\s*</\\3>)?`,

@@ -30,7 +30,10 @@ export const asEditLink: Form = (post, page) => link(urlOf('editor.html', post, 
 export const asViewLink: Form = (post, page) => link(viewUrl(post, page));
 
 /** It has no `sandbox`, which would need CORS headers from the host. The view page isolates the text itself. */
-export function asFrame(post: Post, page: string, height = 600): Shared {
+export function asFrame(post: Post, page: string): Shared {
+  // A longer story scrolls inside the frame.
+  const hasMore = post.figures.some(({ steps, controls }, index) => index > 0 || steps.length + controls.length > 0);
+  const height = hasMore ? 900 : 600;
   const label = post.figures[0]?.attributes.get('label') || 'A live diagram';
   const title = quoted(label).replace(/\P{ASCII}/gu, (each) => `&#${each.codePointAt(0)};`);
   return {
