@@ -31,7 +31,7 @@ function watchKeys() {
     window.pressedAt = performance.timeOrigin + timeStamp;
     requestAnimationFrame(() => setTimeout(() => window.latencies.push(performance.now() - timeStamp)));
   };
-  addEventListener('keydown', record, true);
+  window.addEventListener('keydown', record, true);
 }
 
 /** Runs where the picture is. Both libraries are timed until after the first frame that shows the word. */
