@@ -111,7 +111,7 @@ async function measureEditor(browser, address, mermaidMs) {
   await rest();
   const frame = tab.frames()[1];
   const figure = await tab.evaluate('session.post.text');
-  const named = figure.replace('<ds-raft-cluster', '$& names="Oslo"');
+  const named = figure.replace(/ names="[^"]*"/, '').replace('<ds-raft-cluster', '$& names="Oslo"');
 
   /** Opens a text, paused, with the cursor after a word. */
   async function open(text, word) {

@@ -8,6 +8,13 @@ export function isInView(element: Element): boolean {
   return bottom > 0 && top < innerHeight && getComputedStyle(element).visibility === 'visible';
 }
 
+/** A canvas that is handed bitmaps does not have their size in its attributes. */
+function copyPixels(canvas: HTMLCanvasElement, copy: HTMLCanvasElement): void {
+copy.width = canvas.clientWidth * devicePixelRatio;
+copy.height = canvas.clientHeight * devicePixelRatio;
+if (canvas.width * canvas.height > 0) copy.getContext('2d')!.drawImage(canvas, 0, 0, copy.width, copy.height);
+}
+
 /** Custom elements become plain ones with the same shadow tree, so that nothing in the copy starts to run. */
 function stillOf(node: Node): Node {
   if (!(node instanceof HTMLElement)) return node.cloneNode(true);
@@ -15,32 +22,51 @@ function stillOf(node: Node): Node {
   const copy = isCustom ? document.createElement('span') : (node.cloneNode() as HTMLElement);
   if (isCustom) for (const attribute of node.attributes) copy.setAttributeNode(attribute.cloneNode() as Attr);
   // The frame's own rules for parts do not reach the copy.
-  if (node.part.length > 0) copy.style.display = getComputedStyle(node).display;
+  if (node.part.length > 0) {
+const { display, padding } = getComputedStyle(node);
+Object.assign(copy.style, { display, padding });
+}
   if (node.shadowRoot) {
     const root = copy.attachShadow({ mode: 'closed' });
     root.adoptedStyleSheets = [...node.shadowRoot.adoptedStyleSheets, motionless];
     root.append(...[...node.shadowRoot.childNodes].map(stillOf));
   }
-  if (node instanceof HTMLCanvasElement && node.width * node.height > 0)
-    (copy as HTMLCanvasElement).getContext('2d')!.drawImage(node, 0, 0);
+  if (node instanceof HTMLCanvasElement) copyPixels(node, copy as HTMLCanvasElement);
   copy.append(...[...node.childNodes].map(stillOf));
   return copy;
 }
 
-const hostsIn = (node: Node): Element[] =>
-  node instanceof Element ? (node.shadowRoot ? [node] : [...node.children].flatMap(hostsIn)) : [];
+/** The outermost elements that the library draws or decorates. */
+function partsIn(node: Node): Element[] {
+  if (!(node instanceof Element)) return [];
+  return node.shadowRoot || node.hasAttribute('data-ds-for') ? [node] : [...node.children].flatMap(partsIn);
+}
 
-/** Covers the custom elements in these nodes. Returns a function that uncovers them. */
+const sheetCopies = new WeakMap<CSSStyleSheet, CSSStyleSheet>();
+
+/** A shadow root can adopt only constructed sheets. */
+function copyOf(sheet: CSSStyleSheet): CSSStyleSheet {
+  let copy = sheetCopies.get(sheet);
+  if (!copy) {
+    sheetCopies.set(sheet, (copy = new CSSStyleSheet()));
+    copy.replaceSync([...sheet.cssRules].map(({ cssText }) => cssText).join(''));
+  }
+  return copy;
+}
+
+/** Covers the diagrams, steps and controls in these nodes. Returns a function that uncovers them. */
 export function cover(nodes: readonly Node[]): () => void {
   const layer = Object.assign(document.createElement('div'), { className: 'preview-cover', inert: true });
   // The library must not find the ids of the copies.
   const root = layer.attachShadow({ mode: 'closed' });
-  for (const host of new Set(nodes.flatMap(hostsIn).filter(isInView))) {
-    const { left, top, width, height } = host.getBoundingClientRect();
-    const { style } = root.appendChild(stillOf(host) as HTMLElement);
-    style.cssText += `;position:absolute;margin:0;left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
-    style.background = 'var(--page)';
-    style.font = getComputedStyle(host).font;
+  root.adoptedStyleSheets = [...[...document.styleSheets].map(copyOf), ...document.adoptedStyleSheets, motionless];
+  // In reverse, because steps scroll under their diagram.
+  for (const part of [...new Set(nodes.flatMap(partsIn).filter(isInView))].reverse()) {
+    const { left, top, width, height } = part.getBoundingClientRect();
+    const { font, padding, borderInlineStart } = getComputedStyle(part);
+    const copy = root.appendChild(stillOf(part) as HTMLElement);
+    copy.style.cssText += `;position:absolute;margin:0;left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
+    Object.assign(copy.style, { font, padding, borderInlineStart, background: 'var(--page)' });
   }
   document.body.append(layer);
   return () => layer.remove();

@@ -3,19 +3,24 @@ import { figureOf } from './figures.ts';
 import { scrollToShow } from './playback.ts';
 import { emit } from './port.ts';
 
-/** The frame can neither download nor copy, and a link to it would be empty. The editor's Share menu does all that. */
-const withoutExports = new CSSStyleSheet();
-withoutExports.replaceSync('.button.export{display:none!important}');
+/**
+ * The frame can neither download nor copy, and a link to it would be empty. The editor's Share menu does all that. And a large
+ * flowchart needs its pan buttons, which the compact layout would hide.
+ */
+const adaptations = new CSSStyleSheet();
+adaptations.replaceSync(`.button.export{display:none!important}
+.compact .pans .header{display:flex;padding-inline-end:56px}
+.compact .pans .header>.tools{display:flex}`);
 
 function use({ target }: Event): void {
   const figure = figureOf(target as Node);
   if (figure >= 0) emit('select', figure);
 }
 
-function hideExports({ target }: Event): void {
+function adapt({ target }: Event): void {
   const root = (target as Element).shadowRoot;
-  if (root && !root.adoptedStyleSheets.includes(withoutExports))
-    root.adoptedStyleSheets = [...root.adoptedStyleSheets, withoutExports];
+  if (root && !root.adoptedStyleSheets.includes(adaptations))
+    root.adoptedStyleSheets = [...root.adoptedStyleSheets, adaptations];
 }
 
 /** Follows a link within the post without adding to the tab's history. No other link leads anywhere. */
@@ -33,6 +38,6 @@ function followLink(event: Event): void {
 
 export function listenToInput(): void {
   for (const type of ['pointerdown', 'focusin']) addEventListener(type, use, true);
-  addEventListener('ds-ready', hideExports, true);
+  addEventListener('ds-ready', adapt, true);
   addEventListener('click', followLink);
 }

@@ -6,7 +6,7 @@ import { tagOf } from '../../../authoring/preview/playheads.ts';
 import { protocolsIn } from '../../protocols.ts';
 import { cover, isInView } from './cover.ts';
 import { Editions } from './editions.ts';
-import { allFigures, diagramAt, setFigures } from './figures.ts';
+import { allFigures, diagramAt, setFigures, waitFor } from './figures.ts';
 import { keepMoments } from './moments.ts';
 import { sanitize } from './sanitize.ts';
 import { stepsOf } from './steps.ts';
@@ -22,7 +22,9 @@ interface Version {
 }
 
 /** How long an update waits for its diagrams, in ms. After that, they show their own progress. */
-const drawingMs = 2000;
+const drawingMs = 5000;
+/** How long it then waits for the icons of pointing words, which shift a step's text. An edit may have removed one. */
+const iconsMs = 150;
 
 const root = document.querySelector('main')!;
 const editions = new Editions();
@@ -83,7 +85,8 @@ export async function show(version: Version): Promise<{ readonly leftOut: readon
   const after = figuresIn(patch.result, version.tags);
   const edited = after.filter((each) => !before.includes(each)).map(({ live }) => live as Element);
 
-  const top = scrollY;
+  const countIcons = (): number => root.querySelectorAll('[data-icon]').length;
+const [top, icons] = [scrollY, countIcons()];
   const anchor = anchorOf(window, allFigures());
   const uncover = cover([...patch.removed, ...edited]);
   try {
@@ -92,6 +95,8 @@ export async function show(version: Version): Promise<{ readonly leftOut: readon
     setFigures(after.map(({ live }) => live as Element));
     scrollTo(scrollX, Math.round(anchor() || top));
     await whenDrawn(edited.filter(isInView));
+const drawnAt = performance.now();
+await waitFor(root, () => countIcons() >= icons || performance.now() > drawnAt + iconsMs);
   } finally {
     uncover();
   }
