@@ -55,6 +55,8 @@ export class Channel {
     const url = new URL(src, location.href);
     frame.sandbox.add('allow-scripts');
     if (isInspected || (await needsOwnOrigin(url))) frame.sandbox.add('allow-same-origin');
+    // A same-origin frame would be allowed it.
+    frame.allow = "fullscreen 'none'";
     frame.src = url.href;
     host.prepend(frame);
     await new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));

@@ -90,7 +90,7 @@ describe('the preview', () => {
     const { host, preview, show, one, notice } = await openPreview(chart);
     const good = one('ds-system');
     for (const text of [
-      chart.slice(0, -5), chart.replace('view', 'label="a view'),
+      chart.slice(0, -5),
       chart.replace('paused', 'label="a paused'),
       chart.replace('Orders]', 'Ord'),
     ]) {

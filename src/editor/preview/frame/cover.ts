@@ -10,9 +10,9 @@ export function isInView(element: Element): boolean {
 
 /** A canvas that is handed bitmaps does not have their size in its attributes. */
 function copyPixels(canvas: HTMLCanvasElement, copy: HTMLCanvasElement): void {
-copy.width = canvas.clientWidth * devicePixelRatio;
-copy.height = canvas.clientHeight * devicePixelRatio;
-if (canvas.width * canvas.height > 0) copy.getContext('2d')!.drawImage(canvas, 0, 0, copy.width, copy.height);
+  copy.width = canvas.clientWidth * devicePixelRatio;
+  copy.height = canvas.clientHeight * devicePixelRatio;
+  if (canvas.width * canvas.height > 0) copy.getContext('2d')!.drawImage(canvas, 0, 0, copy.width, copy.height);
 }
 
 /** Custom elements become plain ones with the same shadow tree, so that nothing in the copy starts to run. */
@@ -23,9 +23,9 @@ function stillOf(node: Node): Node {
   if (isCustom) for (const attribute of node.attributes) copy.setAttributeNode(attribute.cloneNode() as Attr);
   // The frame's own rules for parts do not reach the copy.
   if (node.part.length > 0) {
-const { display, padding } = getComputedStyle(node);
-Object.assign(copy.style, { display, padding });
-}
+    const { display, padding } = getComputedStyle(node);
+    Object.assign(copy.style, { display, padding });
+  }
   if (node.shadowRoot) {
     const root = copy.attachShadow({ mode: 'closed' });
     root.adoptedStyleSheets = [...node.shadowRoot.adoptedStyleSheets, motionless];

@@ -5,12 +5,13 @@ import { emit } from './port.ts';
 
 /**
  * The frame can neither download nor copy, and a link to it would be empty. The editor's Share menu does all that. And a large
- * flowchart needs its pan buttons, which the compact layout would hide.
+ * flowchart needs its zoom buttons, which the compact layout would hide. The four arrows would cover too much.
  */
 const adaptations = new CSSStyleSheet();
 adaptations.replaceSync(`.button.export{display:none!important}
 .compact .pans .header{display:flex;padding-inline-end:56px}
-.compact .pans .header>.tools{display:flex}`);
+.compact .pans .header>.tools{display:flex}
+.compact .tools>:nth-last-child(n+3){display:none}`);
 
 function use({ target }: Event): void {
   const figure = figureOf(target as Node);

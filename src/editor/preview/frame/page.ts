@@ -86,7 +86,7 @@ export async function show(version: Version): Promise<{ readonly leftOut: readon
   const edited = after.filter((each) => !before.includes(each)).map(({ live }) => live as Element);
 
   const countIcons = (): number => root.querySelectorAll('[data-icon]').length;
-const [top, icons] = [scrollY, countIcons()];
+  const [top, icons] = [scrollY, countIcons()];
   const anchor = anchorOf(window, allFigures());
   const uncover = cover([...patch.removed, ...edited]);
   try {
@@ -95,8 +95,8 @@ const [top, icons] = [scrollY, countIcons()];
     setFigures(after.map(({ live }) => live as Element));
     scrollTo(scrollX, Math.round(anchor() || top));
     await whenDrawn(edited.filter(isInView));
-const drawnAt = performance.now();
-await waitFor(root, () => countIcons() >= icons || performance.now() > drawnAt + iconsMs);
+    const drawnAt = performance.now();
+    await waitFor(root, () => countIcons() >= icons || performance.now() > drawnAt + iconsMs);
   } finally {
     uncover();
   }
