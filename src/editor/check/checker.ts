@@ -56,8 +56,10 @@ export class Checker {
         if (worker === this.#worker) this.#fail(event.message || 'its code did not load. Check your connection.');
       });
     } catch (error) {
+      // A tab that a sandboxed frame opened inherits its sandbox.
+      const reason = globalThis.origin === 'null' ? 'copy this page’s address into a new tab.' : String(error);
       // The caller may be in the middle of an update.
-      queueMicrotask(() => this.#fail(String(error)));
+      queueMicrotask(() => this.#fail(reason));
     }
   }
 
