@@ -120,6 +120,7 @@ describe('readPost', () => {
       `${raft}<ds-go`,
       raft.replace('3"', '3'),
       '<ds-gossip>',
+      '<ds-gossip label="a view="2d"></ds-gossip>',
       '<ds-gossip><ds-at \n</ds-gossip>',
       'a > b\n<ds-at time="',
     ])

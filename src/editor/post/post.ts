@@ -120,6 +120,17 @@ function htmlOf(text: string, format: Format, source: string): string {
   return format === 'html' ? text : renderMarkdown(source.replace(/^\ufeff/, ''), 'commonmark').html;
 }
 
+/**
+ * A missing `>` or quote leaves a `<` or a later quote in an attribute's name. The checker reports that only in our
+ * markup, so a stray quote elsewhere must not stop the preview.
+ */
+function isHalfTyped(element: SourceElement): boolean {
+  const names = element.getAttributeNames().join();
+  return (
+    names.includes('<') || (/["']/.test(names) && (element.localName.includes('-') || /data-ds|command/.test(names)))
+  );
+}
+
 function read(text: string): Post {
   const format = formatOf(text);
   const { source } = asFile({ text, format });
@@ -132,8 +143,7 @@ function read(text: string): Post {
   const isIncomplete =
     isCut ||
     figures.some(({ element }) => !element.isClosed) ||
-    // A tag that lacks its `>` takes the next tag for an attribute.
-    root.querySelectorAll('*').some(({ attributes }) => attributes.some(({ name }) => name.includes('<'))) ||
+    root.querySelectorAll('*').some(isHalfTyped) ||
     markup.faults.some(({ ids }) => ids?.includes('fence.unclosed-tag'));
   const post = { text, format, isIncomplete, figures, fences, root, partOf };
   return { ...post, html: htmlOf(text, format, source), remarks: remarksOn(post) };
