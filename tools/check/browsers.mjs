@@ -68,6 +68,8 @@ const allowedOnPages = new Set([
   'content-visibility',
   // Used only with content-visibility, which every browser added later.
   'contain-intrinsic-block-size',
+  'field-sizing',
+  'field-sizing: content',
   'scroll-target-group',
   'scrollbar-color',
   'size',

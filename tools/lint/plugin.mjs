@@ -101,8 +101,8 @@ export default {
     ),
     'ts-extension': rule(
       noImport(
-        /^\.{1,2}\/(?!.*(?:\.ts|\/definition\.js)$)/,
-        'Relative imports end in .ts, except for a protocol’s definition.js.',
+        /^\.{1,2}\/(?!.*(?:\.ts|\.css|\/definition\.js)$)/,
+        'Relative imports end in .ts, except for style sheets and a protocol’s definition.js.',
       ),
     ),
     'no-lit': rule(noImport(/^lit/, 'Templates belong to elements. This layer only produces data.')),
