@@ -2,7 +2,7 @@
 export const starters = [
   {
     name: 'A tag with a story',
-    text: `<ds-raft-cluster nodes="3" scenario="none" until="2s" auto-pace>
+    text: `<ds-raft-cluster nodes="3" scenario="none" picture="election" until="2s" auto-pace>
   The leader of three servers crashes, and the others elect a new one.
   <ds-note time="0s">The servers elect a leader.</ds-note>
   <ds-at time="500ms" do="crash leader"></ds-at>

@@ -1,0 +1,104 @@
+import { sendKeys } from '@web/test-runner-commands';
+import { encodeLink } from '../../src/editor/links/link.ts';
+import type { Session } from '../../src/editor/session.ts';
+import { assert } from '../assert.ts';
+import { pageViolations } from '../axe.ts';
+import { until } from '../until.ts';
+import { closeEditors, openEditor } from './page.ts';
+import type { Editor } from './page.ts';
+
+const ring = '<ds-hash-ring servers="3" view="2d" paused>A ring.</ds-hash-ring>\n';
+const prepend = ({ session }: Editor, text: string) => session.apply([{ from: 0, to: 0, text }]);
+const shows = ({ view }: Editor, text: string) =>
+  until(() => (Reflect.get(view, 'session') as Session | undefined)?.post.text === text, `the text "${text}"`);
+
+describe('the editor’s drafts', () => {
+  afterEach(closeEditors);
+
+  it('survive a reload', async () => {
+    const editor = await openEditor(ring);
+    prepend(editor, '<p>Reloaded</p>');
+    assert.equal(editor.view.location.hash, '', 'the link no longer describes the text');
+    await new Promise((resolve) => {
+      editor.frame.onload = resolve;
+      editor.view.location.reload();
+    });
+    await shows(editor, `<p>Reloaded</p>${ring}`);
+  });
+
+  it('survive opening a link and editing its text, and a deletion can be taken back', async () => {
+    const editor = await openEditor(ring);
+    prepend(editor, '<p>Mine</p>');
+    editor.view.location.hash = encodeLink('<p>Theirs</p>');
+    await shows(editor, '<p>Theirs</p>');
+    prepend(editor, '<p>Changed</p>');
+    editor.one('#open').click();
+    editor.one('[aria-label^="Delete Mine"]').click();
+    editor.one('[aria-label^="Restore Mine"]').click();
+    (editor.one('[aria-label^="Delete Mine"]').previousElementSibling as HTMLElement).click();
+    await shows(editor, `<p>Mine</p>${ring}`);
+  });
+
+  it('say so when a link is truncated, and when the text cannot be saved', async () => {
+    const editor = await openEditor({ fragment: encodeLink(ring).slice(0, -12) });
+    assert.match(editor.one('#alert').textContent, /link/);
+    const blocked = { configurable: true, value: null };
+    Object.defineProperty(editor.view, 'localStorage', blocked);
+    prepend(editor, 'a');
+    assert.match(editor.one('#alert').textContent, /not saved/);
+  });
+});
+
+describe('the editor’s page', () => {
+  afterEach(closeEditors);
+
+  it('switches tabs and undoes a panel’s edit by keyboard', async () => {
+    const editor = await openEditor(ring);
+    editor.one('#tab-text').focus();
+    await sendKeys({ press: 'ArrowRight' });
+    await until(() => editor.page.activeElement?.id === 'tab-words', 'the next tab');
+    assert.ok(editor.one('#panel-words').offsetHeight > 0);
+    prepend(editor, '<p>New</p>');
+    await sendKeys({ down: 'Control' });
+    await sendKeys({ press: 'z' });
+    await sendKeys({ up: 'Control' });
+    await shows(editor, ring);
+    editor.one('#redo').click();
+    await shows(editor, `<p>New</p>${ring}`);
+  });
+
+  it('keeps the preview in view on a phone, at the end of a long text', async () => {
+    const editor = await openEditor(ring + '<p>More</p>\n'.repeat(100), { width: 360, height: 560 });
+    editor.session.reveal(Infinity);
+    await until(() => editor.one('.cm-scroller').scrollTop > 1000, 'the last line');
+    const { top, bottom } = editor.one('#preview').getBoundingClientRect();
+    assert.ok(top >= 0 && bottom <= 560 && bottom - top >= 200, `from ${top} to ${bottom}`);
+    assert.ok(editor.page.body.scrollWidth <= 360);
+  });
+
+  for (const [theme, width] of [
+    ['light', 1200],
+    ['dark', 390],
+  ] as const)
+    it(`passes axe with each tab and dialog, ${theme} at ${width} px`, async () => {
+      const editor = await openEditor(
+        '<ds-system flow="guests > desk > rooms" view="2d" paused sed="1">A hotel.</ds-system>',
+        { width },
+      );
+      editor.page.documentElement.dataset['theme'] = theme;
+      await until(() => editor.one('#status').matches('.failed'), 'the problem');
+      assert.deepEqual(await pageViolations(editor.page), []);
+      for (const { textContent } of editor.all('#tabs button')) {
+        const panel = editor.tab(textContent.trim());
+        await until(() => panel.querySelector('button, input, [contenteditable]') !== null, textContent);
+        assert.deepEqual(await pageViolations(editor.page, panel), [], textContent);
+      }
+      for (const button of ['#open', '#share']) {
+        editor.one(button).click();
+        await until(() => editor.all('dialog[open]').length > 0, button);
+        const dialog = editor.one<HTMLDialogElement>('dialog[open]');
+        assert.deepEqual(await pageViolations(editor.page, dialog), [], button);
+        dialog.close();
+      }
+    });
+});
