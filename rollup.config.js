@@ -4,7 +4,7 @@
  * - protocol.js: defineProtocol(); uses the same chunks
  * - protocols/<tag>.js: the protocol collection, as written; imports protocol.js
  * - seeds/<slug>.js: seed search workers
- * - story-lines.js: records actions and captions as markup, for the demo's editors
+ * - story-lines.js: records actions and captions as markup
  * - gallery-search.js: the search of the demo's gallery
  * - ds-elements.classic.js: the loader as a classic script
  * - ds-elements.min.js: imports the loader; served for the bare package URL
