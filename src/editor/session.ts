@@ -7,7 +7,7 @@ import type { ViewUpdate } from '@codemirror/view';
 import type { Edit } from '../cli/source/figures.ts';
 import { Checker } from './check/checker.ts';
 import type { Report } from './check/report.ts';
-import { readPost } from './post/post.ts';
+import { figureAt, readPost } from './post/post.ts';
 import type { Figure, Post } from './post/post.ts';
 import type { Preview } from './preview/preview.ts';
 
@@ -32,6 +32,8 @@ export class Session {
   post: Post = readPost('');
   /** The latest report, which may be about an older text. */
   report: Report | undefined;
+  /** Whether the last edit replaced the whole text, as pasting over it does. */
+  wasReplaced = false;
   readonly #parts: Parts;
   readonly #listeners = new Set<(change: Change) => void>();
   readonly #checker = new Checker((report) => {
@@ -107,15 +109,15 @@ export class Session {
     this.#checker.check(this.post.text);
   }
 
-  #update({ docChanged, selectionSet, state, view }: ViewUpdate): void {
+  #update({ changes, docChanged, selectionSet, state, view }: ViewUpdate): void {
     if (docChanged) {
+      this.wasReplaced = changes.length > 1 && changes.touchesRange(1, changes.length - 1) === 'cover';
       this.#read();
       this.#notify('text');
     }
     // Undoing a panel's edit also restores the cursor, which may be in another figure.
     if (!selectionSet || (docChanged && !view.hasFocus)) return;
-    const { head } = state.selection.main;
-    const index = this.post.figures.findIndex(({ from, to }) => from <= head && head <= to);
+    const index = figureAt(this.post, state.selection.main.head);
     if (index >= 0) this.selected = index;
     this.#notify('cursor');
   }

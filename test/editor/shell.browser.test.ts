@@ -39,6 +39,18 @@ describe('the editor’s drafts', () => {
     await shows(editor, `<p>Mine</p>${ring}`);
   });
 
+  it('survive pasting over the whole text, and can be deleted', async () => {
+    const editor = await openEditor(ring);
+    prepend(editor, '<p>Earlier</p>');
+    editor.session.apply([{ from: 0, to: editor.session.post.text.length, text: '<p>Pasted</p>' }]);
+    const isKept = () => Object.values(localStorage).some((value) => value.includes('<p>Earlier'));
+    assert.ok(isKept());
+    editor.one('#open').click();
+    editor.one('[aria-label^="Delete Earlier"]').click();
+    editor.one<HTMLDialogElement>('#open-dialog').close();
+    await until(() => !isKept(), 'the deletion');
+  });
+
   it('say so when a link is truncated, and when the text cannot be saved', async () => {
     const editor = await openEditor({ fragment: encodeLink(ring).slice(0, -12) });
     assert.match(editor.one('#alert').textContent, /link/);
@@ -67,6 +79,13 @@ describe('the editor’s page', () => {
     await shows(editor, `<p>New</p>${ring}`);
   });
 
+  it('selects the figure of the step at the cursor', async () => {
+    const text = `${ring}${ring.replace(' ', ' id="b" ')}<p data-ds-for="b" data-ds-time="1s">A step.</p>`;
+    const { session } = await openEditor(text);
+    session.reveal(text.indexOf('A step'));
+    assert.equal(session.selected, 1);
+  });
+
   it('keeps the preview in view on a phone, at the end of a long text', async () => {
     const editor = await openEditor(ring + '<p>More</p>\n'.repeat(100), { width: 360, height: 560 });
     editor.session.reveal(Infinity);
@@ -87,17 +106,17 @@ describe('the editor’s page', () => {
       );
       editor.page.documentElement.dataset['theme'] = theme;
       await until(() => editor.one('#status').matches('.failed'), 'the problem');
-      assert.deepEqual(await pageViolations(editor.page), []);
+      assert.deepEqual([...(await pageViolations(editor.page))], []);
       for (const { textContent } of editor.all('#tabs button')) {
         const panel = editor.tab(textContent.trim());
         await until(() => panel.querySelector('button, input, [contenteditable]') !== null, textContent);
-        assert.deepEqual(await pageViolations(editor.page, panel), [], textContent);
+        assert.deepEqual([...(await pageViolations(editor.page, panel))], [], textContent);
       }
       for (const button of ['#open', '#share']) {
         editor.one(button).click();
         await until(() => editor.all('dialog[open]').length > 0, button);
         const dialog = editor.one<HTMLDialogElement>('dialog[open]');
-        assert.deepEqual(await pageViolations(editor.page, dialog), [], button);
+        assert.deepEqual([...(await pageViolations(editor.page, dialog))], [], button);
         dialog.close();
       }
     });

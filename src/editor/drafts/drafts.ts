@@ -39,7 +39,7 @@ export class Drafts {
       return null;
     });
     if (visit !== this.#visits) return;
-    if (this.#isUnsaved && !confirm('Your text could not be saved. Replace it anyway?')) return;
+    if (this.#isUnsaved && !confirm('Your text could not be saved. Replace it anyway?')) return this.#nameInHistory();
     const id = (history.state as { draft?: string } | null)?.draft ?? '';
     this.current = linked === null ? (this.store.get(id) ?? this.store.list()[0]) : undefined;
     this.#isUnsaved = false;
@@ -56,7 +56,8 @@ export class Drafts {
   }
 
   #save(): void {
-    const previous = this.current;
+    // Pasting over everything starts another piece of work.
+    const previous = this.#session.wasReplaced ? undefined : this.current;
     try {
       this.current = this.store.save(this.#session.post.text, previous);
     } catch {
@@ -66,7 +67,10 @@ export class Drafts {
     this.#isUnsaved = false;
     this.#alert('');
     // Safari limits how often a page may do this.
-    if (this.current.id !== previous?.id || location.hash)
-      history.replaceState({ draft: this.current.id }, '', location.pathname + location.search);
+    if (this.current.id !== previous?.id || location.hash) this.#nameInHistory();
+  }
+
+  #nameInHistory(): void {
+    history.replaceState({ draft: this.current?.id }, '', location.pathname + location.search);
   }
 }

@@ -16,28 +16,28 @@ function titleOf({ text }: Draft): string {
 
 export function showOpenDialog(dialog: HTMLDialogElement, drafts: Drafts): void {
   const saved = drafts.store.list();
-  /** A deleted draft stays in the list until the dialog closes, so that it can be restored. */
-  const isDeleted = ({ id }: Draft): boolean => !drafts.store.get(id);
+  /** They stay in storage until the dialog closes, so that they can be restored. */
+  const deleted = new Set<Draft>();
+  dialog.onclose = () => deleted.forEach(({ id }) => drafts.store.delete(id));
 
   function open(target: Draft | string): void {
     dialog.close();
     void drafts.open(target);
   }
 
-  function toggle(draft: Draft, index: number): void {
-    if (isDeleted(draft)) saved[index] = drafts.store.save(draft.text, undefined, draft.savedAt);
-    else drafts.store.delete(draft.id);
+  function toggle(draft: Draft): void {
+    if (!deleted.delete(draft)) deleted.add(draft);
     update();
   }
 
-  function row(draft: Draft, index: number) {
-    const [title, verb] = [titleOf(draft), isDeleted(draft) ? 'Restore' : 'Delete'];
+  function row(draft: Draft) {
+    const [title, verb] = [titleOf(draft), deleted.has(draft) ? 'Restore' : 'Delete'];
     return html`<li>
-      <button type="button" ?disabled=${isDeleted(draft)} @click=${() => open(draft)}>
+      <button type="button" ?disabled=${deleted.has(draft)} @click=${() => open(draft)}>
         <span>${title}</span>
         <span class="hint">${dates.format(draft.savedAt)}${draft.id === drafts.current?.id ? ', open now' : ''}</span>
       </button>
-      <button type="button" aria-label="${verb} ${title}" @click=${() => toggle(draft, index)}>${verb}</button>
+      <button type="button" aria-label="${verb} ${title}" @click=${() => toggle(draft)}>${verb}</button>
     </li>`;
   }
 

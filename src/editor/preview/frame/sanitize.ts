@@ -24,10 +24,13 @@ const config = {
 } satisfies Config;
 
 const purifier = createPurifier(window);
+const inertTags = new Set<string>();
 
 // A sequence diagram reads `Bearer <token>` back from the tag that HTML makes of it. Such a tag does nothing.
 purifier.addHook('uponSanitizeElement', (node, { tagName, allowedTags }) => {
-  if (node instanceof HTMLUnknownElement) allowedTags[tagName] = true;
+  if (node instanceof HTMLUnknownElement && !allowedTags[tagName]) inertTags.add(tagName);
+  // Decided for each node, because the same name may be an active element inside an `<svg>`.
+  if (inertTags.has(tagName)) allowedTags[tagName] = node instanceof HTMLUnknownElement;
 });
 
 function isLocal(address: string): boolean {
@@ -74,6 +77,7 @@ function describe(removed: RemovedElement | RemovedAttribute): string | undefine
   const name = removed.attribute?.name;
   if (!name || !removed.from.isConnected) return undefined;
   if (name.startsWith('on')) return 'event handlers';
+  if (/^javascript:/i.test(removed.attribute!.value.replace(/[\0- ]/g, ''))) return 'scripts';
   if (name.endsWith('href') && removed.from.nodeName.toLowerCase() === 'a') return 'link targets';
   return /(?:src|href)$/.test(name) ? otherSites : `the ${name} attribute`;
 }
@@ -85,9 +89,13 @@ const hasRemoteStyles = (body: HTMLElement): boolean =>
   );
 
 export function sanitize(html: string): Sanitized {
+  inertTags.clear();
   // Without `<body>`, the parser would move a leading `<style>` or `<script>` to the head.
   const body = purifier.sanitize(`<!doctype html><body>${html}`, config) as HTMLElement;
   const leftOut = new Set(purifier.removed.flatMap((each) => describe(each) ?? []));
+  // The sanitizer does not visit the root, but a page that gets this text would take over the attributes of `<html>`.
+  if (body.ownerDocument.documentElement.getAttributeNames().some((name) => name.startsWith('on')))
+    leftOut.add('event handlers');
   if (hasRemoteStyles(body)) leftOut.add(otherSites);
   return { body, leftOut: [...leftOut] };
 }
