@@ -1,5 +1,6 @@
 /** Dagre's step that orders each rank. Its heuristic reshuffles a graph after small edits, even for no gain. */
 import type { LayoutOptions } from '@dagrejs/dagre';
+import { cached } from './cached.ts';
 import type { Graph } from './graph.ts';
 import { crossingsIn, untangle } from './untangle.ts';
 import type { Slot } from './untangle.ts';
@@ -60,7 +61,7 @@ function heuristicOrder(...[ranked, sort]: Parameters<Step>): Slot[][] {
 }
 
 /** Keeps the source order unless another order saves enough crossings. Skipping the heuristic also saves time. */
-export function chooseOrder({ groups, toleratedCrossings = 0 }: Graph, ...[ranked, sort]: Parameters<Step>): void {
+function bestOrder({ groups, toleratedCrossings = 0 }: Graph, ...[ranked, sort]: Parameters<Step>) {
   sort(ranked, { disableOptimalOrderHeuristic: true });
   if (groups.length > 0) regroup(ranked);
   let best = ranksIn(ranked);
@@ -71,4 +72,13 @@ export function chooseOrder({ groups, toleratedCrossings = 0 }: Graph, ...[ranke
     if (crossingsIn(ranks) < limit) [best, limit] = [ranks, crossingsIn(ranks)];
   }
   for (const { id, order } of best.flat()) ranked.node(id).order = order;
+  return ranked.nodes().map((id) => ranked.node(id).order);
+}
+
+/** Sizes do not affect the order, so it outlasts edits to labels. Dagre's ids differ between runs, so it is by index. */
+const orders = new Map<string, ReturnType<typeof bestOrder>>();
+
+export function chooseOrder(graph: Graph, ...[ranked, sort]: Parameters<Step>): void {
+  const order = cached(orders, JSON.stringify(graph), () => bestOrder(graph, ranked, sort));
+  ranked.nodes().forEach((id, at) => order[at] !== undefined && (ranked.node(id).order = order[at]));
 }

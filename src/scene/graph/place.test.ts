@@ -70,6 +70,31 @@ describe('graph layout', () => {
     fc.assert(property, { seed: 1, numRuns: 40 });
   });
 
+  it('does not depend on the sizes that the same graph had earlier', () => {
+    let copies = 0;
+    const property = fc.property(cases, ({ nodes, parents, edges, isTurned, perRank, width }) => {
+      const newGraph = () => ({
+        nodes: nodes.map(({ group }, at) => [at, group].find((each) => each < parents.length)),
+        groups: parents.map((parent, at) => (parent < at ? parent : undefined)),
+        // A number that no cache has seen.
+        edges: edges.map(({ from, to }) => ({ from: from % nodes.length, to: to % nodes.length, copy: ++copies })),
+      });
+      const place = (graph: Graph, same?: { width: number; height: number }) => {
+        const sizes = {
+          nodes: nodes.map((node) => same ?? node.size),
+          labels: edges.map(({ label }) => same ?? label ?? { width: 0, height: 0 }),
+          titles: parents.map(() => ({ width: 90, height: 15 })),
+          portGap: 15,
+        };
+        return new GraphLayout(graph).place({ sizes, isTurned, perRank }, { width, height: Infinity });
+      };
+      const used = newGraph();
+      place(used, { width: 70, height: 30 });
+      assert.deepEqual(place(used), place(newGraph()));
+    });
+    fc.assert(property, { seed: 2, numRuns: 30 });
+  });
+
   it('lays out eight interleaved groups without overlap', () => {
     let seed = 6;
     const next = (): number => (seed = (seed * 48_271) % 2_147_483_647) % 32;

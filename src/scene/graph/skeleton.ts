@@ -1,6 +1,7 @@
 /** Runs dagre, and keeps each item's row and preferred position within it. */
 import { Graph as Dagre, layout } from '@dagrejs/dagre';
 import type { EdgeLabel, GraphLabel, NodeLabel } from '@dagrejs/dagre';
+import { cached } from './cached.ts';
 import type { Edge, Graph, Sizes } from './graph.ts';
 import { chooseOrder } from './order.ts';
 
@@ -73,9 +74,13 @@ function runDagre(graph: Graph, sizes: Sizes) {
   };
 }
 
+/** A new stage size or an edited label often leaves dagre's input as it was. */
+const runs = new Map<string, ReturnType<typeof runDagre>>();
+
 /** @param graph - Must have no cycles other than self-loops. */
 export function skeletonOf(graph: Graph, sizes: Sizes): Skeleton {
-  const laid = runDagre(graph, sizes);
+  const widths = [...sizes.nodes, ...sizes.labels].map((size) => size?.width);
+  const laid = cached(runs, JSON.stringify([graph, widths]), () => runDagre(graph, sizes));
   const heights = [
     ...laid.nodes.map(({ y = 0 }) => y),
     ...laid.groups.flatMap(({ y = 0, height }) => [y - height / 2, y + height / 2]),

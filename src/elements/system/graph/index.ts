@@ -2,6 +2,7 @@
 import type { SystemConfig } from '../../../models/system/config.ts';
 import { chartSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
+import { cached } from '../../../scene/graph/cached.ts';
 import { systemOf } from '../description.ts';
 import { useGraphLayout } from '../drawing/layout.ts';
 import type { Layout } from '../drawing/layout.ts';
@@ -14,18 +15,10 @@ import type { SystemMoment } from '../system.types.ts';
 
 /** Sizes are rounded down to this many px, so that resizing a window does not trigger a layout on every frame. */
 const STEP = 10;
-const KEPT = 8;
 
 const byConfig = new WeakMap<SystemConfig, Map<string, Layout>>();
 /** `set` and sliders replace the configuration, but rarely change its layout. */
 const byContent = new Map<string, Layout>();
-
-function cached(cache: Map<string, Layout>, key: string, create: () => Layout): Layout {
-  const layout = cache.get(key) ?? create();
-  cache.set(key, layout);
-  if (cache.size > KEPT) cache.delete(cache.keys().next().value!);
-  return layout;
-}
 
 function layoutIn({ state: { config }, settings, name, tall }: SystemMoment, room: Size): Layout {
   const [width, height] = [Math.floor(room.width / STEP) * STEP, Math.floor(room.height / STEP) * STEP];
