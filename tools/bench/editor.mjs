@@ -55,6 +55,8 @@ async function timeKeystrokes(tab, frame, stem, rest) {
     await tab.keyboard.press('ArrowLeft');
     await tab.keyboard.up('Shift');
     await rest?.();
+    // A single keystroke, and not one of a quick series, which the editor draws only at its end.
+    await tab.waitForFunction('!(performance.timeOrigin + performance.now() - window.pressedAt < 500)');
     await frame.evaluate(watchFor, stem + letter(n));
     await tab.keyboard.press(letter(n));
     times.push((await frame.evaluate('paintedAt')) - (await tab.evaluate('pressedAt')));

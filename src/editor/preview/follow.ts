@@ -1,5 +1,6 @@
 /** Connects the editor's text and cursor to its preview. */
 import type { LineMoment, Report } from '../check/report.ts';
+import { figureAt } from '../post/post.ts';
 import type { Session } from '../session.ts';
 
 interface Target {
@@ -34,7 +35,7 @@ export function follow(session: Session): void {
     isDue = false;
     const { head } = view.state.selection.main;
     const target = targetAt(report, view.state.doc.lineAt(head).number);
-    const figure = target?.figure ?? post.figures.findIndex(({ from, to }) => from <= head && head <= to);
+    const figure = target?.figure ?? figureAt(post, head);
     const key = [figure, target?.step, target?.moment.ms].join();
     if (key === last) return;
     last = key;

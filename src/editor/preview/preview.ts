@@ -15,6 +15,9 @@ function isEditOf(before: string, after: string): boolean {
   return head + tail > most / 2;
 }
 
+/** The longest time between two edits that still counts as continuous typing, in ms. */
+const typingGapMs = 300;
+
 export class Preview extends Channel {
   readonly #notice: Notice;
   #latest: Post | undefined;
@@ -22,6 +25,9 @@ export class Preview extends Channel {
   #isDue = false;
   #startsOver = false;
   #mayHold = true;
+  #editedAt = -Infinity;
+  #updateMs = 0;
+  #notBefore = 0;
   #updating: Promise<void> | undefined;
 
   constructor(host: HTMLElement, options: FrameOptions = {}) {
@@ -45,6 +51,10 @@ export class Preview extends Channel {
   show(post: Post): Promise<void> {
     this.#mayHold &&= isEditOf(this.#latest?.text ?? '', post.text);
     this.#latest = post;
+    // The frame may share the page's thread. If it cannot keep up with the keys, it waits for a pause.
+    const [now, gapMs] = [performance.now(), Math.min(typingGapMs, 3 * this.#updateMs)];
+    this.#notBefore = now - this.#editedAt < gapMs ? now + gapMs : 0;
+    this.#editedAt = now;
     return this.#update();
   }
 
@@ -85,8 +95,14 @@ export class Preview extends Channel {
   #update(): Promise<void> {
     this.#isDue = true;
     return (this.#updating ??= Promise.resolve().then(async () => {
-      while (this.#isDue && this.#latest)
-        await this.#send(this.#latest).catch((error: Error) => this.#notice.fail(error.message));
+      while (this.#isDue && this.#latest) {
+        const now = performance.now();
+        if (now < this.#notBefore) await new Promise((resolve) => setTimeout(resolve, this.#notBefore - now));
+        else {
+          await this.#send(this.#latest).catch((error: Error) => this.#notice.fail(error.message));
+          this.#updateMs = performance.now() - now;
+        }
+      }
       this.#updating = undefined;
     }));
   }

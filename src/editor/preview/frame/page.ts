@@ -88,7 +88,7 @@ export async function show(version: Version): Promise<{ readonly leftOut: readon
   const countIcons = (): number => root.querySelectorAll('[data-icon]').length;
   const [top, icons] = [scrollY, countIcons()];
   const anchor = anchorOf(window, allFigures());
-  const uncover = cover([...patch.removed, ...edited]);
+  const uncover = cover(patch.removed);
   try {
     [mirror, shown] = [patch.result, version];
     keepMoments(patch, edited);

@@ -18,7 +18,8 @@ const config = {
   SANITIZE_DOM: false,
   FORBID_TAGS: ['form', 'template', 'audio', 'video', 'source', 'track'],
   FORBID_ATTR: ['srcset', 'background'],
-  ADD_ATTR: ['command', 'commandfor'],
+  // Fences have `v-pre`, which keeps Vue out of them.
+  ADD_ATTR: ['command', 'commandfor', 'v-pre'],
   ADD_URI_SAFE_ATTR: ['command', 'commandfor'],
   CUSTOM_ELEMENT_HANDLING: { tagNameCheck: () => true },
 } satisfies Config;
