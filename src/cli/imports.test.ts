@@ -1,6 +1,5 @@
 import { assert } from '../../test/assert.ts';
-import { protocolTags } from '../story/markup/protocol-tags.ts';
-import { importedConcepts } from './imports.ts';
+import { forgetProtocols, restoreProtocolsAfterSuite } from '../../test/protocol-registry.ts';
 import { runCommand } from './main.ts';
 import { withOwnLibrary } from './preview/render.ts';
 import { FakeMachine } from './testing.ts';
@@ -34,7 +33,8 @@ describe('--import', () => {
   let files = 0;
   before(() => void (folder = fs.mkdtempSync(`${os.tmpdir()}/ds-import-`)));
   after(() => fs.rmSync(folder, { recursive: true }));
-  afterEach(() => [importedConcepts, protocolTags].forEach((registry) => registry.clear()));
+  restoreProtocolsAfterSuite();
+  beforeEach(forgetProtocols);
 
   async function run(command: string, page: string, module?: string, extension = 'js') {
     const path = `${folder}/${++files}.${extension}`;

@@ -14,6 +14,7 @@ import { protocolTags } from '../../src/story/markup/protocol-tags.ts';
 import { startRun } from '../../src/story/story.ts';
 import { withNames } from '../../src/story/text/node-names.ts';
 import { assert } from '../assert.ts';
+import { restoreProtocolsAfterSuite } from '../protocol-registry.ts';
 
 /**
  * A quote from the page, and patterns for lines of the run's transcript. A pattern that starts with `!` must not match.
@@ -190,16 +191,13 @@ function assertClaim(html: string, [words, ...evidence]: Claim, transcript: stri
 }
 
 describe('the page "Protocols"', () => {
+  restoreProtocolsAfterSuite();
   // As `--import` does.
   before(async () => {
     for (const { tag } of collection) {
       importedConcepts.set(tag, protocolConcept(tag, await definitionOf(tag), () => false) as unknown as AnyConcept);
       protocolTags.add(tag);
     }
-  });
-
-  after(() => {
-    for (const { tag } of collection) for (const registry of [importedConcepts, protocolTags]) registry.delete(tag);
   });
 
   it('accepts N4 for the node of chord-ring that is named D, and N6 for one that joins', async () => {

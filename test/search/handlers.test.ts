@@ -13,6 +13,7 @@ import { collection, definitionOf } from '../../src/protocols/testing.ts';
 import { protocolTags } from '../../src/story/markup/protocol-tags.ts';
 import { startRun } from '../../src/story/story.ts';
 import { assert } from '../assert.ts';
+import { restoreProtocolsAfterSuite } from '../protocol-registry.ts';
 import { brieflyOpen, brieflyOpenActions } from './briefly-open.ts';
 import { protocol } from './stories.ts';
 
@@ -123,11 +124,11 @@ describe('the handlers of a run', () => {
 });
 
 describe('ds-elements find for a protocol', () => {
+  restoreProtocolsAfterSuite();
   before(() => {
     importedConcepts.set('my-lock', protocol(brieflyOpen).concept);
     protocolTags.add('my-lock');
   });
-  after(() => [importedConcepts, protocolTags].forEach((registry) => registry.clear()));
 
   async function run(page: string, command: string, ...options: string[]) {
     const machine = new FakeMachine({ 'page.html': page });
