@@ -79,14 +79,15 @@ describe('every form keeps', () => {
     it(name, () => assertTravels(text));
 
   it('any caption and label', async () => {
-    const words = fc.string({ unit: fc.constantFrom(...'a <>&"\'€*$\\'.split(''), '```', '&amp;', '$&', '-->') });
+    const words = fc.string({
+      unit: fc.constantFrom(...'a <>&"\'€*$\\'.split(''), '```', '&amp;', '&#62;', '{', '$&', '-->'),
+    });
     await fc.assert(
-      fc.asyncProperty(words, fc.constantFrom('', '<h2>Ring</h2>\n\n'), (each, before) =>
-        assertTravels(
-          `${before}<ds-hash-ring label=${quoted(each)}>\n\n<ds-note time="1s">A${escapeText(each)}</ds-note></ds-hash-ring>`,
-          false,
-        ),
-      ),
+      fc.asyncProperty(words, fc.constantFrom('', '<h2>Ring</h2>\n\n'), async (each, before) => {
+        const tag = `<ds-hash-ring label=${quoted(each)}>\n\n<ds-note time="1s">A${escapeText(each)}</ds-note></ds-hash-ring>`;
+        await assertTravels(before + tag, false);
+        await assertTravels(`${before}~~~ds\n${tag}\n~~~`, false);
+      }),
       { seed: 1, numRuns: 40 },
     );
   });
@@ -96,6 +97,18 @@ describe('a copy', () => {
   it('passes HTML on byte for byte, and names its encoding', () => {
     const text = "<!-- € -->\n<DS-Hash-Ring  servers=3 label='&eacute;'>\t\n\n</DS-Hash-Ring >  ";
     assert.deepEqual(shared(asHtml, text), { text: `<meta charset="utf-8">\n${script}\n\n${text}`, notes: [] });
+  });
+
+  it('writes a fence as an author would, and leaves the HTML around it alone', () => {
+    const chart = 'flowchart LR\n  users --> api{"API"}';
+    const typed = '<p v-pre>&#62;</p>';
+    for (const form of [asHtml, asStandIns]) {
+      assert.ok(shared(form, chart).text.includes(`<pre>${chart}</pre>`));
+      const { text } = shared(form, `${typed}\n\n~~~ds\n${chart}\n~~~`);
+      assert.ok(text.includes(`${typed}\n<div class="ds-fence"><`) && text.includes(`<pre>${chart}</pre>`), text);
+      assert.match(shared(form, 'users > api').text, /flow="users &gt; api">users > api</);
+      assert.match(shared(form, 'flowchart LR\n  a --> b{{B}}').text, /b&#123;\{B\}\}/);
+    }
   });
 
   it('keeps a doctype or front matter first', () => {

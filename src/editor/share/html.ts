@@ -1,6 +1,7 @@
 import { frontMatter } from '../../cli/source/markdown.ts';
 import type { Post } from '../post/post.ts';
 import type { Form, Shared } from './form.ts';
+import { plainHtml } from './plain-html.ts';
 import { scriptsFor } from './scripts.ts';
 
 /** Anything before a doctype would put the page in quirks mode. */
@@ -18,4 +19,4 @@ export function withScripts(html: string, post: Post, page: string): Shared {
   return { text: start ? `${start}\n${added}${html.slice(start.length)}` : `${added}\n\n${html}`, notes };
 }
 
-export const asHtml: Form = (post, page) => withScripts(post.html, post, page);
+export const asHtml: Form = (post, page) => withScripts(plainHtml(post), post, page);

@@ -12,6 +12,7 @@ import type { Edit } from '../post/post.ts';
 import { listed } from './form.ts';
 import type { Form } from './form.ts';
 import { withScripts } from './html.ts';
+import { plainHtml } from './plain-html.ts';
 
 const isConverted = (element: SourceElement): boolean => element.localName.startsWith('ds-') && !unknownTagOf(element);
 const isPrefixed = (name: string): boolean => !htmlAttributes.has(name) && !/^(?:data|aria)-/.test(name);
@@ -50,11 +51,12 @@ function atRisk(element: SourceElement): string[] {
 }
 
 export const asStandIns: Form = (post, page) => {
+  const html = plainHtml(post);
   // The tree also has elements that nobody typed, such as the one inside a stand-in.
-  const typed = parseTree(post.html, tagsOf(post.html))
+  const typed = parseTree(html, tagsOf(html))
     .querySelectorAll('*')
     .filter(({ localName, place }) => place.start?.name === localName);
-  const { text, notes } = withScripts(applyEdits(post.html, typed.flatMap(editsFor)), post, page);
+  const { text, notes } = withScripts(applyEdits(html, typed.flatMap(editsFor)), post, page);
   const risks = listed(typed.flatMap(atRisk));
   return { text, notes: risks ? [`Some markup has no data-ds form, and may be lost: ${risks}.`, ...notes] : notes };
 };

@@ -1,0 +1,28 @@
+/** Fences are rendered for site generators, with escapes that no author would type. A copy is for people to edit. */
+import { parseTree } from '../../cli/source/elements.ts';
+import { tagsOf } from '../../cli/source/html.ts';
+import { applyEdits } from '../post/edits.ts';
+import type { Post } from '../post/post.ts';
+
+/** WordPress takes a `>` in a value for the end of the tag. */
+const inTags: Record<string, string> = { 34: '&quot;', 38: '&amp;', 60: '&lt;', 62: '&gt;', 123: '{' };
+const inText: Record<string, string> = { ...inTags, 34: '"', 62: '>' };
+/** Leaves out a brace that would start a tag of a template engine. */
+const reference = /&#(34|38|60|62|123(?!;(?:&#123;|[%#])));/g;
+
+/** In a rendered fence, every angle bracket belongs to a tag. */
+const plain = (rendered: string): string =>
+  rendered.replace(/(<[^>]*>)|[^<]+/g, (piece, tag?: string) =>
+    piece.replace(reference, (_, code: string) => (tag ? inTags : inText)[code]!),
+  );
+
+/** The post's HTML. What was typed outside a fence stays as it is. */
+export function plainHtml({ format, html }: Post): string {
+  if (format !== 'markdown') return format === 'html' ? html : plain(html);
+  const edits = parseTree(html, tagsOf(html))
+    .querySelectorAll('.ds-fence[v-pre]')
+    .filter((fence) => !fence.querySelector('.ds-fence[v-pre]'))
+    .flatMap(({ place: { start, end } }) => (start && end ? { from: start.from, to: end.to } : []))
+    .map(({ from, to }) => ({ from, to, text: plain(html.slice(from, to)).replace(' v-pre>', '>') }));
+  return applyEdits(html, edits);
+}
