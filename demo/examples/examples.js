@@ -62,7 +62,7 @@ async function runQuiz(quiz, name) {
   markAnswer(quiz);
   const example = await createExample(name);
   quiz.querySelector('.example')?.remove();
-  example.append(editLink(`runs/${name}`));
+  example.append(editLink(`quiz/${name}`));
   one('output', HTMLOutputElement, quiz).after(example);
   const conclude = () => (one('details', HTMLDetailsElement, quiz).open = true);
   quiz.classList.add('ran');

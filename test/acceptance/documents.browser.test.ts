@@ -70,10 +70,9 @@ function writtenNotes(figure: Figure): readonly string[] {
   });
 }
 
-function assertSound(box: ParentNode, violating?: string): void {
+function assertSound(box: ParentNode): void {
   for (const figure of figuresIn(box)) {
-    if (figure.id === violating) assert.equal(messagesOf(figure).length, 1);
-    else assert.deepEqual(messagesOf(figure), [], figure.outerHTML.slice(0, 120));
+    assert.deepEqual(messagesOf(figure), [], figure.outerHTML.slice(0, 120));
     // A figure lists only the captions for the position of its switch.
     const isLeftOut = (text: string): boolean =>
       figure.autoPace &&
@@ -291,13 +290,10 @@ for (const file of ['../README.md', ...(await Promise.all(docsPages.map(sourceOf
           return box;
         });
         await frames();
-        // One example demonstrates a violation.
-        const violating = heading === '7. Compare two diagrams' ? 'async' : undefined;
-        assertSound(box, violating);
+        assertSound(box);
         for (const list of box.querySelectorAll<DsTimeline>('ds-timeline'))
           await until(() => list.shadowRoot?.querySelector('[part~="row"]') instanceof Element, 'rows of the list');
-        if (violating) assert.ok(breaches[0]?.startsWith('no-loss'));
-        else assert.deepEqual(breaches, []);
+        assert.deepEqual(breaches, []);
         const figures = figuresIn(box);
         assert.ok(figures.length > 0 || markup.startsWith('<style>'), 'a diagram');
         assert.ok(figures.every((figure) => inside(figure).querySelector('[part~="base"]')));

@@ -3,8 +3,7 @@ import { answersOf } from '../../src/cli/answers/steps.ts';
 import { checkPage } from '../../src/cli/check.ts';
 import { importProtocols } from '../../src/cli/imports.ts';
 import type { Diagram } from '../../src/cli/source/diagram.ts';
-import { parseTree } from '../../src/cli/source/elements.ts';
-import type { SourceElement } from '../../src/cli/source/elements.ts';
+import { parseTree, SourceElement } from '../../src/cli/source/elements.ts';
 import { findFigures } from '../../src/cli/source/figures.ts';
 import { readPage } from '../../src/cli/source/page.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
@@ -40,12 +39,14 @@ const textOf = (name: string) => textOfExample(name, (path) => Promise.resolve(t
 const all = (path: string, selector: string) => trees.get(path)!.querySelectorAll(selector);
 const namesIn = (parent: SourceElement): string[] =>
   parent.querySelectorAll('a[href*="editor.html#example="]').map((link) => link.getAttribute('href')!.split('=')[1]!);
+const nameOfQuiz = (quiz: SourceElement): string => `quiz/${quiz.querySelector('.run')!.getAttribute('data-example')}`;
 
-// The guide's scripts add the links to its steps, folds and runs.
+// The guide's scripts add the links to its steps, folds, runs and quizzes.
 const names = new Set([
   ...all('index.html', 'li[data-ds-for]').map(({ id }) => `guide/${id}`),
   ...all('index.html', '[picture]').flatMap((diagram) => (diagram.closest('.folds') ? `guide/${diagram.id}` : [])),
   ...all('examples/runs.html', 'figure').map((figure) => `runs/${figure.getAttribute('data-example')}`),
+  ...all('index.html', '.quiz').map(nameOfQuiz),
   ...[...trees.values()].flatMap(namesIn),
 ]);
 
@@ -62,7 +63,7 @@ async function originalsOf(name: string): Promise<Diagram[] | null> {
     const live = all(path, '.live').find((each) => namesIn(each.parentElement!).includes(name))?.place.location;
     return live ? diagramsOf(sources.get(path)!.slice(live.startOffset, live.endOffset)) : null;
   }
-  const diagrams = originals.get(group);
+  const diagrams = originals.get(group === 'quiz' ? 'runs' : group);
   if (!diagrams) return diagramsOf(`<ds-${group}${id === 'intro' ? '' : ` scenario="${id}"`}></ds-${group}>`);
   const passage = passageIn(diagrams[0]!.figure.element.getRootNode(), id)!;
   return diagrams.flatMap((diagram) => {
@@ -85,6 +86,7 @@ async function behaviourOf(diagram: Diagram, timeMs: number, isBrief: boolean) {
   const played = await Promise.all((isBrief ? [] : await answersOf(diagram)).map((answers) => positionsOf(answers)));
   return {
     readouts: (await measuredOf(story, run)).readouts,
+    guarantees: story.recipe.settings['expect'],
     times: plan.steps.map(({ atMs, restMs }) => [atMs, restMs]),
     pictures: steps.map(({ picture, hide }) => [
       picture ?? story.recipe.settings['picture'],
@@ -99,11 +101,6 @@ async function behaviourOf(diagram: Diagram, timeMs: number, isBrief: boolean) {
 /** Systems take minutes in all. Outside this sample, only their markup and their first seconds are tested. */
 const playedInFull = sample([...names], 40, 'examples');
 
-/** The text below this example explains why the check fails. */
-const intended = new Map([
-  ['docs/authors-guide/7-compare-two-diagrams', ['<ds-replication> Expected no-loss: 1 confirmed write was lost.']],
-]);
-
 describe('"Edit this figure"', () => {
   for (const name of names)
     it(`opens ${name}`, async () => {
@@ -114,7 +111,7 @@ describe('"Edit this figure"', () => {
         (await checkPage(isBrief ? { ...page, diagrams: new Map() } : page, new FakeMachine({}))).problems.map(
           ({ text }) => text,
         ),
-        intended.get(name) ?? [],
+        [],
       );
       const copies = [...page.diagrams.values()].filter(({ figure }) => !figure.attributes.has('hidden'));
       const shown = await originalsOf(name);
@@ -145,9 +142,32 @@ describe('"Edit this figure"', () => {
       assert.equal(wordsOf(await textOf(example)), wordsOf(markup), example);
   });
 
+  it('brings the question, choices and explanation of a quiz', async () => {
+    const wordsOf = (element: SourceElement): string =>
+      element.childNodes
+        .map((child) =>
+          child instanceof SourceElement ? (child.matches('.ref') ? '' : wordsOf(child)) : child.textContent,
+        )
+        .join('')
+        .replace(/\s/g, '');
+    for (const quiz of all('index.html', '.quiz')) {
+      const words = readPost(await textOf(nameOfQuiz(quiz)))
+        .root.querySelectorAll('p,li,details')
+        .map(wordsOf);
+      for (const each of quiz.querySelectorAll('legend,label,details').map(wordsOf))
+        assert.ok(words.includes(each), each);
+    }
+  });
+
+  it('keeps the guarantee in a comparison', async () => {
+    assert.match(await textOf('side-by-side/copies'), /mode="sync".* expect="no-lost-write"/);
+  });
+
   it('leaves the rest of the guide behind', async () => {
     for (const name of [...names].filter((each) => each.startsWith('guide/')))
       assert.equal(/class=|href="(?!https:)|<img|<li|data-ds-still/.exec(await textOf(name))?.[0], undefined, name);
+    for (const name of all('index.html', '.quiz').map(nameOfQuiz))
+      assert.ok(!/<a |<input/.test(await textOf(name)), name);
     // Later steps crash the leader of this scene.
     assert.ok(!(await textOf('guide/raft-2')).includes('crash'));
   });
@@ -157,6 +177,7 @@ describe('"Edit this figure"', () => {
       '',
       'guide/none',
       'guide/ending',
+      'quiz/none',
       'guide/a"]',
       'raft-cluster/x',
       'docs/x/y',

@@ -5,6 +5,7 @@ import { excerpt } from '../../models/kernel/grammar.ts';
 import { diagramSlugs } from '../../story/markup/tags.ts';
 import { textOfCodeBlock } from './code-block.ts';
 import { textOfPassage } from './passage.ts';
+import { textOfQuiz } from './quiz.ts';
 
 /** Reads a page by its path in `demo/`. Null if there is no such page. */
 export type ReadPage = (path: string) => Promise<SourceElement | null>;
@@ -40,6 +41,11 @@ async function find(name: string, readPage: ReadPage): Promise<string | undefine
   }
   const [, group = '', id = ''] = /^([\w-]+)\/([\w-]+)$/.exec(name) ?? [];
   if (diagramSlugs.includes(group)) return (await import('./scenario.ts')).textOfScenario(group, id);
+  if (group === 'quiz') {
+    const [run, guide] = await Promise.all([find(`runs/${id}`, readPage), readPage(examplePages.get('guide')!)]);
+    const quiz = guide && textOfQuiz(guide, id);
+    return run && quiz ? `${run.trimEnd()}\n\n${quiz}` : undefined;
+  }
   const path = examplePages.get(group);
   const page = path ? await readPage(path) : null;
   const passage = page && passageIn(page, id);
@@ -48,7 +54,7 @@ async function find(name: string, readPage: ReadPage): Promise<string | undefine
 
 /**
  * Rejects with a message for the user.
- * @param name - `<slug>/<scenario>`, `<page>/<id>` or `docs/<page>/<heading>`.
+ * @param name - `<slug>/<scenario>`, `<page>/<id>`, `quiz/<run>` or `docs/<page>/<heading>`.
  */
 export async function textOfExample(name: string, readPage = fetchPage): Promise<string> {
   const text = await find(name, readPage);

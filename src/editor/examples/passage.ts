@@ -45,8 +45,6 @@ export function textOfPassage(passage: SourceElement): string | undefined {
   function attributesOf(element: SourceElement): Map<string, string> {
     const attributes = new Map(element.attributes.map(({ name, value }) => [name, value]));
     for (const name of pageAttributes) attributes.delete(name);
-    // A comparison breaks a promise on purpose, which the check of a post would report.
-    if (diagrams.length > 1 && diagrams.includes(element)) attributes.delete('expect');
     if (!usedIds.has(element.id)) attributes.delete('id');
     if (element.matches(`${answerSelector},[slot=why]`)) attributes.set('hidden', '');
     for (const name of overrides) {
