@@ -8,9 +8,10 @@ export async function frames(count = 2): Promise<void> {
 /**
  * Polls a condition on every frame. The default limit is about a minute, because the server bundles on first request.
  */
-export async function until(holds: () => boolean, what: string, most = 3600): Promise<void> {
+export async function until(holds: () => boolean | Promise<boolean>, what: string, most = 3600): Promise<void> {
   for (let i = 0; i < most; i++) {
-    if (holds()) return;
+    const result = holds();
+    if (result instanceof Promise ? await result : result) return;
     await frames(1);
   }
   assert.fail(`${what} did not come about`);

@@ -1,4 +1,5 @@
 /** Smoke tests for the demo pages. */
+import { encodeLink } from '../../src/editor/links/link.ts';
 import { playedSlugs } from '../../src/story/markup/tags.ts';
 import { assert } from '../assert.ts';
 import { sample } from '../sample.ts';
@@ -6,6 +7,7 @@ import { violations } from '../axe.ts';
 import { docsPages } from './docs-site.ts';
 import { isDeep } from '../options.ts';
 import { frames, until } from '../until.ts';
+import { leave, visitAfter } from './visit.ts';
 
 declare global {
   interface Window {
@@ -20,7 +22,6 @@ addEventListener('error', (event) => heard.push('error: ' + (event.message ?? 'c
 addEventListener('unhandledrejection', (event) => heard.push('rejection: ' + event.reason));
 addEventListener('securitypolicyviolation', (event) => heard.push('policy: ' + event.violatedDirective));`;
 
-// The editor's policy blocks the recorder, so `tools/check/demo-pages.mjs` watches its console.
 const wide = ['index', 'blog-post', 'elements', 'side-by-side', 'outages', 'docs/authors-guide'];
 const narrow = [
   'index',
@@ -104,6 +105,31 @@ for (const [width, pages] of [
     });
   }
 }
+
+describe('a page with a preview', () => {
+  afterEach(leave);
+
+  for (const width of [1280, 360])
+    for (const name of ['editor', 'view'])
+      it(`${name} at ${width} px logs nothing, renders its diagram, and does not scroll horizontally`, async () => {
+        const address = `/demo/${name}.html#${encodeLink('<ds-hash-ring view="2d" paused>A ring.</ds-hash-ring>')}`;
+        // This runs before the page's policy applies. A written document starts with the URL of the test.
+        const script = `${recorder}
+history.replaceState(null, '', '${address}');
+document.querySelector('base').remove();
+frameElement.toggleAttribute('data-inspect');`;
+        const { page, view, one } = await visitAfter(address, script, { width });
+        const preview = () => page.querySelector('iframe')?.contentDocument;
+        await until(
+          () => !!preview()?.querySelector('ds-hash-ring')?.shadowRoot?.querySelector('.canvas > *'),
+          'the diagram',
+        );
+        if (name === 'editor') await until(() => one('#status').textContent.includes('No problems'), 'the check');
+        for (const { scrollWidth, clientWidth } of [page.documentElement, preview()!.documentElement])
+          assert.ok(scrollWidth <= clientWidth, `${scrollWidth} px in ${clientWidth}`);
+        assert.equal(view.heard?.join('\n'), '');
+      });
+});
 
 it("the guide's navigation bar shows the current chapter, and closes when another is chosen", async function () {
   const frame = document.createElement('iframe');

@@ -155,9 +155,10 @@ describe('a screen reader', () => {
     it(`gets new text from a playing ${tag} only with an announcement, or every three seconds`, async () => {
       const figure = await show(`<${tag} view="2d" speed="4" paused></${tag}>`, 1200);
       const root = inside(figure);
+      // The three seconds start during the first render.
+      const start = performance.now();
       figure.play();
       await figure.updateComplete;
-      const start = performance.now();
       const [hidden, exposed] = [new Set<unknown>(), [] as string[]];
       let status = spoken(figure);
       const observer = new MutationObserver((records) => {
@@ -167,7 +168,8 @@ describe('a screen reader', () => {
           (each) => each && !each.closest('[aria-hidden=true], .told, .controls') && !each.matches('.words'),
         );
         if (parents.some((each) => each?.closest('.time'))) hidden.add(records);
-        if (changed && status === spoken(figure)) exposed.push(changed.outerHTML.slice(0, 120));
+        // On a slow machine the introduction ends first, and a diagram that has stopped updates all its text.
+        if (changed && figure.playing && status === spoken(figure)) exposed.push(changed.outerHTML.slice(0, 120));
         status = spoken(figure);
       });
       observer.observe(root, { subtree: true, childList: true, characterData: true });

@@ -7,13 +7,20 @@ import { sanitize } from './frame/sanitize.ts';
 
 const ring = '<ds-hash-ring view="2d" paused></ds-hash-ring>';
 
-async function openWitness() {
+async function openServer() {
   const port = await (await fetch('/witness/open')).text();
-  const url = `http://127.0.0.1:${port}`;
-  /** Our own request shows that the server would have noticed one. */
+  const contacts = async (): Promise<string[]> => (await fetch(`/witness/${port}`)).json();
+  return { url: `http://127.0.0.1:${port}`, contacts };
+}
+
+async function openWitness() {
+  const { url, contacts } = await openServer();
+  /** Our own request shows that one would be noticed. It gets another server, because it may open spare connections. */
   async function assertUntouched(): Promise<void> {
-    await fetch(`${url}/test`, { mode: 'no-cors' });
-    assert.deepEqual(await (await fetch(`/witness/${port}`)).json(), ['connection', '/test']);
+    const control = await openServer();
+    await fetch(`${control.url}/test`, { mode: 'no-cors' });
+    assert.deepEqual([...new Set(await control.contacts())], ['connection', '/test']);
+    assert.deepEqual(await contacts(), []);
   }
   return { url, assertUntouched };
 }

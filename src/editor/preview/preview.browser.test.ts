@@ -137,7 +137,7 @@ describe('the preview', () => {
       ['Before', 1500],
     ] as const) {
       session.reveal(text.lastIndexOf(piece));
-      while ((await session.preview.state(1)).time !== ms) await frames(1);
+      await until(async () => (await session.preview.state(1)).time === ms, `the moment of "${piece}"`);
       assert.equal(session.selected, 1);
     }
   });
