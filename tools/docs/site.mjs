@@ -4,13 +4,13 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
-import { bundleEditor, editorEntries } from '../build/editor.mjs';
+import { editorFiles } from './editor-files.mjs';
 import { llmsText } from './llms.mjs';
 import { writePages } from './pages.mjs';
 
 const site = join(root, 'site');
 rmSync(site, { recursive: true, force: true });
-for (const part of ['demo', 'cdn', 'custom-elements.json'])
+for (const part of ['demo', 'cdn', 'custom-elements.json', 'LICENSE', 'THIRD-PARTY.md'])
   cpSync(join(root, part), join(site, part), { recursive: true });
 await writePages(join(site, 'demo/docs'));
 const manifest = JSON.parse(readFileSync(join(root, 'custom-elements.json'), 'utf8'));
@@ -28,10 +28,7 @@ for (const name of readdirSync(join(site, 'demo'), { recursive: true }).filter((
 }
 
 mkdirSync(join(site, 'demo/editor'));
-for (const name of editorEntries()) {
-  const { files } = await bundleEditor(name, { minify: true, sourcemap: false });
-  for (const [path, { contents }] of files) writeFileSync(join(site, path), contents);
-}
+for (const [path, text] of await editorFiles()) writeFileSync(join(site, path), text);
 
 const title = 'A visual guide to Distributed Systems';
 writeFileSync(

@@ -47,7 +47,8 @@ export const forNode = {
 /**
  * @param entries - Source text by output path, which is relative to the root.
  * @param options - Passed to esbuild.
- * @returns `files`, esbuild's output files by path from the root, and `inputs`, the absolute paths of the sources.
+ * @returns `files`, esbuild's output files by path from the root, `inputs`, the absolute paths of the sources, and
+ * `packages`, the folders of the bundled packages.
  */
 export async function bundle(entries, { plugins = [], ...options } = {}) {
   const { outputFiles, metafile } = await build({
@@ -73,6 +74,9 @@ export async function bundle(entries, { plugins = [], ...options } = {}) {
     inputs: Object.keys(metafile.inputs)
       .filter((path) => !/^entry:|node_modules\/|\*/.test(path))
       .map((path) => join(root, path)),
+    packages: new Set(
+      Object.keys(metafile.inputs).flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
+    ),
   };
 }
 
