@@ -3,8 +3,6 @@
  * - ds-elements.js, elements/<slug>.js, chunks/: ES modules; the loader imports the rest by relative URL
  * - protocol.js: defineProtocol(); uses the same chunks
  * - protocols/<tag>.js: the protocol collection, as written; imports protocol.js
- * - seeds/<slug>.js: seed search workers
- * - story-lines.js: records actions and captions as markup
  * - gallery-search.js: the search of the demo's gallery
  * - ds-elements.classic.js: the loader as a classic script
  * - ds-elements.min.js: imports the loader; served for the bare package URL
@@ -28,10 +26,8 @@ import {
   loadingOf,
   moduleOf,
   protocolFiles,
-  seedsSource,
   services,
   shippedProtocol,
-  slugs,
   slugsOnly,
 } from './tools/build/entries.mjs';
 import { allModules, wordsApart, wordsOf } from './tools/build/one-file.mjs';
@@ -46,7 +42,6 @@ import {
   ownCopies,
   typescript,
   virtual,
-  withoutLazyModules,
   wordsByPart,
 } from './tools/build/rollup-plugins.mjs';
 import { squeezeTemplates } from './tools/build/minify-templates.mjs';
@@ -107,12 +102,6 @@ const modules = bundle({
   output: { format: 'es', chunkFileNames: chunkName, manualChunks, plugins: [fetchTogether, compileEagerly] },
 });
 
-const seeds = bundle({
-  input: Object.fromEntries(slugs().map((slug) => [`seeds/${slug}`, `seeds of ${slug}`])),
-  plugins: [...slugs().map((slug) => virtual(`seeds of ${slug}`, () => seedsSource(slug, root))), withoutLazyModules],
-  output: { format: 'es', chunkFileNames: 'seeds/[name]-[hash].js' },
-});
-
 const classic = bundle({
   input: { 'ds-elements.classic': source('src/loader/classic.ts') },
   plugins: [{ name: 'slugs-only', load: (id) => (id === loaderMap ? slugsOnly() : null) }],
@@ -120,11 +109,6 @@ const classic = bundle({
 });
 
 const bare = bundle({ input: { 'ds-elements.min': source('src/loader/bare.ts') }, output: { format: 'iife' } });
-
-const storyLines = bundle({
-  input: { 'story-lines': source('src/authoring/story-lines.ts') },
-  output: { format: 'es' },
-});
 
 const gallerySearch = bundle({
   input: { 'gallery-search': source('src/story/catalogue/search.ts') },
@@ -147,7 +131,7 @@ const languages = languageTags.map((tag) =>
   }),
 );
 
-const builds = [modules, seeds, classic, bare, storyLines, gallerySearch, single, ...languages];
+const builds = [modules, classic, bare, gallerySearch, single, ...languages];
 builds.at(-1).plugins.push(integrity, sourceMapArchive);
 
 export default builds;

@@ -12,7 +12,7 @@ const copyButton = one('#copy-markup', HTMLButtonElement);
 
 /** Only the diagram can write itself out, so its code must load first. */
 async function showSource() {
-  const diagram = /** @type {import('/cdn/story-lines.js').Diagram} */ (part('live').firstElementChild);
+  const diagram = /** @type {import('../src/authoring/story-lines.ts').Diagram} */ (part('live').firstElementChild);
   const isWanted = () => diagram.isConnected && form === 'source';
   try {
     await customElements.whenDefined(diagram.localName);

@@ -1,6 +1,6 @@
 /**
  * Turns an author's actions on a diagram, and the captions they type, into `<ds-at>` and `<ds-note>` lines. The preview
- * and the editor import this file. It is also built as `cdn/story-lines.js`.
+ * and the editor import this file.
  */
 import type { DsDiagram } from '../elements/base/diagram.ts';
 import { isStandalone } from '../story/markup/standalone.ts';
@@ -37,7 +37,7 @@ export function laterEnd({
 }
 
 /** Whether a new diagram with this one's markup would be standalone. */
-export const hasStandaloneMarkup = (diagram: HTMLElement): boolean =>
+const hasStandaloneMarkup = (diagram: HTMLElement): boolean =>
   isStandalone(diagram, {
     textOf: (name) => diagram.getAttribute(name),
     get: (name) => Reflect.get(diagram, name),
@@ -53,7 +53,7 @@ export function chosenFor(diagram: Recordable): Attributes {
 }
 
 /** Lines for the actions of a run that are not in its markup. */
-export const unwrittenLines = (diagram: Recordable): string[] =>
+const unwrittenLines = (diagram: Recordable): string[] =>
   diagram
     .snapshot()
     .actions.filter(({ by }) => by !== 'scenario')

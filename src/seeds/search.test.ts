@@ -1,7 +1,21 @@
 import { assert } from '../../test/assert.ts';
 import { conceptOf, momentOf, runOf } from '../../test/golden.ts';
-import { seeds } from './search.ts';
+import type { Concept } from '../story/concept.ts';
+import type { Child } from '../story/markup/element.ts';
+import { storyOf } from '../story/search/story-of.ts';
+import { startWithIds } from '../story/story.ts';
+import { seedsOf } from './search.ts';
 import type { Found, Wish } from './search.ts';
+
+function seeds(
+  concept: Concept<object, unknown>,
+  attributes: ReadonlyMap<string, string>,
+  wish: Wish,
+  children: readonly Child[] = [],
+) {
+  const story = storyOf(concept, attributes, children);
+  return seedsOf({ ...story, recipe: startWithIds(story).recipe }, wish, 1);
+}
 
 async function first(slug: string, attributes: { readonly [name: string]: string }, wish: Wish): Promise<Found> {
   for (const { tried, found } of seeds(await conceptOf(slug), new Map(Object.entries(attributes)), wish)) {
@@ -87,7 +101,7 @@ describe('the seed search', () => {
       [[], true],
       [crashes, false],
     ] as const)
-      for (const { tried, found } of seeds(concept, attributes, wish, 1, children)) {
+      for (const { tried, found } of seeds(concept, attributes, wish, children)) {
         assert.equal(found !== null, elects, `seed ${tried}`);
         if (tried === 5) break;
       }

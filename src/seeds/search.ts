@@ -1,15 +1,10 @@
 /** Searches for a seed whose run meets an author's condition, such as a split vote within 800 ms. */
 import type { Plain } from '../models/kernel/model.ts';
-import type { Concept } from '../story/concept.ts';
-import { storyOf } from '../story/search/story-of.ts';
 import { rootFor } from '../story/text/measures.ts';
-import { startRun, startWithIds } from '../story/story.ts';
+import { startRun } from '../story/story.ts';
 import { momentOf } from '../story/moment.ts';
 import type { Story, StoryRun } from '../story/story.ts';
-import type { Child } from '../story/markup/element.ts';
 import type { Settler } from '../story/figure/settle.ts';
-
-type AnyConcept = Concept<object, unknown>;
 
 export interface Wish {
   /** Counts the events of a type, such as `raft.leader`, or reads a readout, such as `lastMove.share`. */
@@ -92,17 +87,4 @@ export function* seedsOf(story: Story, wish: Wish, from: number, settler?: Settl
     const timeMs = whenMet(settler?.(seeded)(() => true) ?? seeded, wish);
     yield { tried: seed, found: timeMs === null ? null : { seed, timeMs } };
   }
-}
-
-/** As `seedsOf`, for a diagram's attributes and timed children as they are written. */
-export function seeds(
-  concept: AnyConcept,
-  attributes: ReadonlyMap<string, string>,
-  wish: Wish,
-  from = 1,
-  children: readonly Child[] = [],
-  settler?: Settler,
-): Results {
-  const story = storyOf(concept, attributes, children, true);
-  return seedsOf({ ...story, recipe: startWithIds(story).recipe }, wish, from, settler);
 }

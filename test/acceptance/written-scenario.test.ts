@@ -11,7 +11,7 @@ const tags: [slug: string, attributes: [name: string, value: string][]][] = [
   ...diagramSlugs.map((slug): [string, []] => [slug, []]),
 ];
 
-// The story recorder and the callers of the seed workers rely on this.
+// The story recorder and the seed search rely on this.
 describe('writing out the scenario of a standalone diagram', () => {
   for (const [slug, attributes] of tags) {
     const tag = `<ds-${slug}${attributes.map(([name, value]) => ` ${name}="${value}"`).join('')}>`;

@@ -94,15 +94,6 @@ export function slugsOnly() {
     .join('\n');
 }
 
-/** The source of an element's seed search worker. It statically imports code that pages lazy-load. */
-export function seedsSource(slug, from) {
-  const late = `src/elements/${slug}/${slug}.late.ts`;
-  const specifier = (path) => JSON.stringify(from + path);
-  return `${existsSync(join(root, late)) ? `import ${specifier(late)};\n` : ''}import { concept } from ${specifier(conceptPathOf(slug))};
-import { serve } from ${specifier('src/seeds/worker.ts')};
-export const search = serve(concept);`;
-}
-
 /** The source of the single file that contains every element. */
 export function allSource(from) {
   return [...firstPictureSlugs(), ...companionSlugs()]

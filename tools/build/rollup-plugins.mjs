@@ -45,18 +45,6 @@ export const minified = (compress) => ({
 });
 
 /**
- * Leaves out the lazy modules that a seed search never loads, such as translations. They get a fixed URL,
- * because Rollup would otherwise write their paths on this machine into the output. Waits need the panels and measures.
- */
-export const withoutLazyModules = {
-  name: 'without-lazy-modules',
-  resolveDynamicImport: (asked) =>
-    typeof asked !== 'string' || /[./](?:late|panels|measures)\.ts$/.test(asked)
-      ? null
-      : { id: 'data:,', external: true },
-};
-
-/**
  * A concept has one file of English strings, and a module cannot be split across chunks. So each export is imported
  * from its own tree-shaken copy of the file, and a first picture loads only the strings it needs.
  */

@@ -8,10 +8,8 @@ import {
   loaderMap,
   moduleOf,
   protocolFiles,
-  seedsSource,
   services,
   shippedProtocol,
-  slugs,
   slugsOnly,
 } from '../build/entries.mjs';
 import { bundle, cachedBundle, send } from './bundler.mjs';
@@ -42,10 +40,8 @@ const slugsOnlyPlugin = {
 const standalone = [
   ['cdn/ds-elements.classic.js', "import './src/loader/classic.ts';", { format: 'iife', plugins: [slugsOnlyPlugin] }],
   ['cdn/ds-elements.all.js', allSource('./')],
-  ['cdn/story-lines.js', reexport('src/authoring/story-lines.ts')],
   ['cdn/gallery-search.js', reexport('src/story/catalogue/search.ts')],
   ['cdn/integrity.js', 'export const sums = {};'],
-  ...slugs().map((slug) => [`cdn/seeds/${slug}.js`, seedsSource(slug, './')]),
 ];
 
 /** A file of the protocol collection, in the form of a bundle. */

@@ -13,12 +13,11 @@ export function storyOf(
   concept: Concept<object, unknown>,
   attributes: ReadonlyMap<string, string>,
   children: readonly Child[] = [],
-  isUnguided = false,
 ): Story {
   const specs = specsOf(concept);
   const settings = readSettings(specs, (name) => attributes.get(name));
   const timed = parseTimedChildren(children);
-  resolveSettings(settings, concept, { isUnguided, switched: timed.question?.name });
+  resolveSettings(settings, concept, { switched: timed.question?.name });
   addDefaults('en', concept.strings);
   const text = translator('en');
   const nameOf = nodeNames(concept, text, String(settings.get('names')));

@@ -47,6 +47,12 @@ describe('the editor’s seed search', () => {
 
   it('finds no second leader without a crash', async () => assert.deepEqual(await find(raft(), twoLeaders), []));
 
+  it('lets a figure wait for its events', async () => {
+    const text = '<ds-raft-cluster scenario="heartbeats" election-timeout="1s 2s"></ds-raft-cluster>';
+    const [found] = await find(text, { of: 'event', name: 'fault.crash', is: 'least', value: 1 });
+    assert.ok(found!.timeMs > 1000);
+  });
+
   it('counts an event at time 0', async () => {
     const text = raft('<ds-at time="0" do="crash n1"></ds-at>');
     const { type } = (await play(text, { seed: 1, timeMs: 1 })).events.find((event) => /crash/.test(event.type))!;
