@@ -20,7 +20,7 @@ describe('a code fence', () => {
   const chart = 'flowchart LR\n\n  a <--> b{{HAProxy<br>v2}}';
 
   it('holds a flow line', () => {
-    for (const flow of ['users > api', 'graph service > db'])
+    for (const flow of ['users > api', 'graph service > db', 'timeline', 'pie>db', 'timeline\nusers > timeline'])
       assert.deepEqual(readFence('DS title="x"', `${flow}\n`)!.nodes, [element('ds-system', [['flow', flow]], [flow])]);
   });
 

@@ -53,11 +53,23 @@ export const statementsOf = (source: string): string =>
 export const isSequenceDiagram = (source: string): boolean =>
   /^\s*sequenceDiagram(?![^\s;%])/i.test(statementsOf(source));
 
+const otherHeader =
+  /^\s*([a-z]+(?:Diagram(?:-v2)?|-beta)|C4[A-Z]\w+|quadrantChart|gitGraph|zenuml|gantt|pie|journey|mindmap|timeline|kanban|block|packet|sankey|xychart|treemap)(?: +(?:title|showData|horizontal|LR|TB|BT)\b|[:; \t\r]*\n\s*[\p{L}\d"'[(])/u;
+
+/** The keyword of a kind of Mermaid diagram that cannot be played. A flow may start with a part named "timeline". */
+export function otherMermaidType(source: string): string | undefined {
+  const text = statementsOf(source);
+  const type = otherHeader.exec(text)?.[1];
+  const isFlow = /^[^:"\n]*[^\s:"] -?> /m.test(text) && !/Diagram|zenuml/.test(type ?? '');
+  return isFlow || type === 'sequenceDiagram' ? undefined : type;
+}
+
 /** Reads a flow line, a flowchart or a sequence diagram. */
 function readDescription(source: string, isMermaid = false): Fence {
   const text = source.replace(comments, '');
-  // After a comment, anything but a flow line goes to the flowchart parser.
-  const isChart = isMermaid || flowchart.test(text) || (/^\s*%%/.test(source) && !/\s>\s/.test(text));
+  // After a comment, anything but a flow line goes to the flowchart parser, which also reports other kinds of diagram.
+  const isChart =
+    isMermaid || flowchart.test(text) || otherMermaidType(source) || (/^\s*%%/.test(source) && !/\s>\s/.test(text));
   const code = element('pre', [], [source.replace(/^\n+/, '')]);
   const diagram = isSequenceDiagram(source)
     ? element('ds-script', [], [code, element('ds-sequence', [], [])])

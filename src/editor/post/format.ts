@@ -1,12 +1,10 @@
 /** Tells what kind of text was typed. Any word could name a part of a system, so prose must not pass for a flow. */
 import { frontMatter } from '../../cli/source/markdown.ts';
-import { descriptionIn, isSequenceDiagram, marker, statementsOf } from '../../fences/fence.ts';
+import { descriptionIn, isSequenceDiagram, marker, otherMermaidType, statementsOf } from '../../fences/fence.ts';
 import type { Format } from './types.ts';
 
 const fenceLine = /^[ \t>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?(?:```|~~~|:::)/m;
 const flowchartHeader = /^(?:flowchart(?:-elk|-v2)?|graph)(?:\s+(?:TB|TD|BT|LR|RL)\b|(?:\s+\S{1,2})?\s*(?:;|%%|$))/i;
-const otherHeader =
-  /^(?:(?:[a-z]+(?:Diagram(?:-v2)?|Chart|-beta)|gitGraph|C4[A-Z]\w+|zenuml)\b|(?:gantt|pie|journey|mindmap|timeline|kanban|block|packet|sankey|xychart|treemap)(?=\s*$|\s+(?:title|showData)\b))/;
 /** Their content is not the page's own text. */
 const verbatim = /<!--[^]*?(?:-->|$)|^[ \t]*<(pre|script|style|textarea)[\s>][^]*?(?:<\/\1>|(?![^]))/gim;
 
@@ -16,10 +14,6 @@ const firstStatement = (text: string): string => /\S.*/.exec(statementsOf(withNe
 /** Whether it starts like a Mermaid flowchart or sequence diagram. */
 export const isPlayable = (text: string): boolean =>
   flowchartHeader.test(firstStatement(text)) || isSequenceDiagram(withNewlines(text));
-
-/** The keyword of any other kind of Mermaid diagram. */
-export const otherMermaidType = (text: string): string | undefined =>
-  isPlayable(text) ? undefined : otherHeader.exec(firstStatement(text))?.[0];
 
 /** Whether its first line has short names around an arrow, and is not a sentence. */
 function isFlow(text: string): boolean {

@@ -69,6 +69,11 @@ describe('readPost', () => {
       }
   });
 
+  it('reads a flow whose first part is named like a Mermaid type', () => {
+    for (const flow of ['api-beta > db', 'orgChart > db', 'timeline\n  > db'])
+      assert.equal(readPost(flow).figures[0]?.attributes.get('flow'), flow);
+  });
+
   it('finds children, steps and controls where they were typed', () => {
     const parts = [
       '<ds-note time="1s">Hi</ds-note>',

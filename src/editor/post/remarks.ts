@@ -1,7 +1,7 @@
 /** Explains why a text draws nothing here, or draws more here than it would in a post. */
 import type { Remark } from '../../cli/source/diagnostics.ts';
 import { lineAt } from '../../cli/source/html.ts';
-import { otherMermaidType } from './format.ts';
+import { otherMermaidType } from '../../fences/fence.ts';
 import { unmarkedFences } from './mermaid-fences.ts';
 import type { Post } from './types.ts';
 

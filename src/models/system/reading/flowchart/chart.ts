@@ -191,7 +191,7 @@ class Reader {
       line.lastIndex = from;
       const written = line.exec(scanner.text)![0];
       const other =
-        /^(?:\w+Diagram(?:-v2)?|[a-zA-Z0-9]+-beta|gantt|pie|journey|gitGraph|mindmap|timeline|kanban|C4\w+|zenuml|@startuml)\b/.exec(
+        /^(?:\w+Diagram(?:-v2)?|[a-zA-Z0-9]+-beta|gantt|pie|journey|gitGraph|mindmap|timeline|kanban|C4\w+|zenuml|quadrantChart|sankey|xychart|treemap|(?:block|packet)(?=\s*$)|@startuml)\b/.exec(
           written,
         );
       // Without a header or an arrow, every word would become a node.
