@@ -224,7 +224,7 @@ export async function checkValues(diagram: Diagram, page: Page): Promise<Remark[
     const phrase = parseDuration(element.getAttribute('time')!).fault
       ? null
       : staleText(element, textAt(momentOf(story, startRun(story))));
-    if (phrase) found.push(remarkOf({ element, phrase }));
+    if (phrase) found.push({ ...remarkOf({ element, phrase }), mayFollow: true });
   }
   return found;
 }
@@ -273,6 +273,8 @@ function checkCode({ figure, concept, story }: Diagram): (Remark & { readonly is
   return mistakes.map(({ phrase, isFatal }) => ({ ...remarkOn(figure, phrase), isFatal }));
 }
 
+const findsCauses = new Set<unknown>([checkCode, checkActions, checkButtons]);
+
 /** Errors that only appear when the story runs. */
 export async function checkStory(diagram: Diagram): Promise<Remark[]> {
   const found: Remark[] = [];
@@ -293,7 +295,8 @@ export async function checkStory(diagram: Diagram): Promise<Remark[]> {
     checkVerdicts,
   ]) {
     try {
-      found.push(...(await check(diagram)));
+      for (const remark of await check(diagram))
+        found.push(findsCauses.has(check) ? remark : { ...remark, mayFollow: true });
     } catch (error) {
       found.push(remarkOnError(diagram.figure.element, error));
     }

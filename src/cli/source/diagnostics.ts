@@ -14,6 +14,8 @@ export interface Remark {
   readonly isNote?: true;
   /** It names something that `check` did not try. */
   readonly isUntried?: true;
+  /** It depends on how the run goes, so it may only follow from a mistake in the markup or in an action. */
+  readonly mayFollow?: true;
 }
 
 /** @param label - The element. It prefixes the message unless the message already names it. */

@@ -58,6 +58,33 @@ describe('the editor’s check', () => {
     assert.match(status(await reportOn(brokenChart)), /^Line 3: A bracket is not closed/);
   });
 
+  it('puts a mistyped action before what follows from it', async () => {
+    const children = `<ds-note time="1s" expect="leader=none">Nobody leads.</ds-note>\n${crash.replace('crash', 'crsh')}`;
+    const report = await reportOn(raft(children));
+    assert.deepEqual(
+      report.problems.map(({ line }) => line),
+      [3, 2],
+    );
+    assert.match(status(report), /^Line 3: .*crsh/);
+  });
+
+  for (const [type, rest] of [
+    ['gantt', '\n  section Move\n  Pack :a1, 2024-01-01, 3d'],
+    ['pie', ' title Reads\n  "age > 1s" : 3'],
+    ['erDiagram', '\n  GUEST ||--o{ STAY : books'],
+    ['quadrantChart', '\n  title Stores'],
+    ['block', '\n  a b'],
+    ['gitGraph', ':\n  commit'],
+  ])
+    it(`names a ${type} in a ds fence, and draws nothing`, async () => {
+      const { problems, figures } = await reportOn(`\`\`\`ds\n${type}${rest}\n\`\`\``);
+      assert.deepEqual(
+        problems.map(({ line, text }) => [line, text.includes(type!) && /flowchart/.test(text)]),
+        [[2, true]],
+      );
+      assert.ok(!figures[0]!.runs);
+    });
+
   it('describes the figures first, without claiming a result', async () => {
     const children = `${crash}\n<ds-note time="1s">Two\nlines</ds-note>`;
     const text = `${raft(children, ' names="n1=Oslo"')}\n<p data-ds-for="r" data-ds-until="2s">Step</p>`;

@@ -67,12 +67,18 @@ function listed(remarks: readonly Remark[], own: readonly Remark[], { lineOf }: 
   return [...new Map(all.map((each) => [`${each.line} ${each.text}`, each])).values()].sort((a, b) => a.line - b.line);
 }
 
-const problemsOf = (remarks: readonly Remark[], read: Read): Problem[] =>
-  listed(
-    remarks,
+const problemsOf = (remarks: readonly Remark[], read: Read): Problem[] => [
+  ...listed(
+    remarks.filter(({ mayFollow }) => !mayFollow),
     read.post.remarks.filter(({ isNote }) => !isNote),
     read,
-  );
+  ),
+  ...listed(
+    remarks.filter(({ mayFollow }) => mayFollow),
+    [],
+    read,
+  ),
+];
 
 async function firstReport(text: string, read: Read): Promise<Report> {
   const figures = await Promise.all(
