@@ -76,6 +76,28 @@ describe('the editor’s text', function () {
     await shows('.cm-explanation', /Leader election/);
   });
 
+  it('opens no list after the focus has left', async () => {
+    start('<ds-raft-cluster view="2d" nodes="3">\n<ds-at do="drop');
+    const { view } = editor.session;
+    view.dispatch(view.state.replaceSelection(' '), { userEvent: 'input.type' });
+    view.contentDOM.blur();
+    // The explanation is asked for later, and waits for the same answer.
+    const [{ left, top }, frame] = [view.coordsAtPos(view.state.doc.length - 3)!, editor.frame.getBoundingClientRect()];
+    await sendMouse({ type: 'move', position: [Math.round(frame.left + left + 2), Math.round(frame.top + top + 6)] });
+    await shows('.cm-explanation', /Drops/);
+    assert.equal(editor.all('[role=option]').length, 0);
+  });
+
+  it('completes a link one end at a time', async () => {
+    start('<ds-raft-cluster view="2d" nodes="3">\n<ds-at do="drop');
+    await sendKeys({ type: ' ' });
+    for (const end of [/^n1/, /^n2/]) {
+      await shows('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled) [role=option]:first-child', end);
+      await sendKeys({ press: 'Tab' });
+    }
+    assert.match(editor.session.post.text, /"drop n1>n2$/);
+  });
+
   it('passes axe in both themes, with a problem and a list', async () => {
     start('<!-- Draft -->\n<ds-swim view="2d"');
     await sendKeys({ type: ' ' });

@@ -39,12 +39,12 @@ async function openPanel(name: string, text: string) {
 describe("the editor's forms", function () {
   this.timeout(240_000);
   // The server builds these on the first request.
-  before(() => Promise.all(['/custom-elements.json', '/demo/editor/facts-worker.js'].map((url) => fetch(url))));
+  before(() => Promise.all(['/custom-elements.json', '/demo/editor/tools-worker.js'].map((url) => fetch(url))));
   afterEach(closeEditors);
 
   it('changes names and sentences, and keeps the caret and the markup', async () => {
     const { session, page, focus, press, audit, one } = await openPanel('Words', lesson);
-    (await focus('n1')).select();
+    (await focus('A')).select();
     await sendKeys({ type: 'St Ives' });
     await audit();
     await press('Replace with “St Ives”');

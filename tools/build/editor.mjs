@@ -6,7 +6,10 @@ import { bundle } from '../serve/bundler.mjs';
 
 const entries = 'src/editor/entries';
 
-export const editorEntries = () => readdirSync(join(root, entries)).map((file) => basename(file, '.ts'));
+export const editorEntries = () =>
+  readdirSync(join(root, entries))
+    .filter((file) => /^[\w-]+\.ts$/.test(file))
+    .map((file) => basename(file, '.ts'));
 
 /** The entry that an output file belongs to. */
 export const editorEntryOf = (path) => /^demo\/editor\/([\w-]+)\./.exec(path)?.[1];

@@ -1,4 +1,4 @@
-/** What a diagram's model knows at the start of its run. */
+/** What a diagram's model knows about it. */
 import { isUnreadable } from '../../cli/check-story.ts';
 import { childrenOf } from '../../cli/source/diagram.ts';
 import type { Diagram } from '../../cli/source/diagram.ts';
@@ -6,14 +6,17 @@ import type { SourceElement } from '../../cli/source/elements.ts';
 import { attributeOf, wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpec } from '../../models/kernel/settings.ts';
 import { listedActions } from '../../story/action-spec.ts';
-import { isMistake } from '../../story/checks/buttons.ts';
+import { adds, isMistake } from '../../story/checks/buttons.ts';
 import { loadConditions } from '../../story/figure/conditions.ts';
 import { momentOf } from '../../story/moment.ts';
 import { layersOf } from '../../story/picture/layers.ts';
+import { variablesOf } from '../../story/run/action-parameter.ts';
 import { startRun } from '../../story/story.ts';
 import type { Story } from '../../story/story.ts';
 import { valueNamed } from '../../story/text/comparisons.ts';
 import type { Measured } from '../../story/text/comparisons.ts';
+import { kindOf } from '../../story/text/node-names.ts';
+import { nodesOf } from './nodes.ts';
 import type { FigureReport, LineMoment, SettingReport, Vocabulary } from './report.ts';
 
 /** Converts a line of the checked file to one of the text. */
@@ -73,23 +76,50 @@ const settingOf = (name: string, spec: SettingSpec): SettingReport => ({
   words: spec.kind === 'enum' ? wordsOf(spec) : [],
 });
 
-/** Tries the action on each. If all are rejected, it lacks an argument, which says nothing about the targets. */
-function targetsOf(story: Story, action: string, candidates: readonly string[]): readonly string[] {
+/** Whether the model knows a target for an action, at the start of its run. */
+function accepting(story: Story, action: string): (target: string) => boolean {
   const run = startRun(story);
-  const fitting = candidates.filter((target) => {
+  return (target) => {
     const result = run.act({ action, target }, 'user');
     return result.ok || !isMistake(result, { action, target });
-  });
-  return fitting.length > 0 ? fitting : candidates;
+  };
 }
 
-export async function vocabularyOf({ concept, story }: Diagram): Promise<Vocabulary> {
+const namedActionsOf = (diagram: Diagram): Vocabulary['namedActions'] =>
+  childrenOf(diagram).flatMap(({ element, actions, spare = actions }) => {
+    const settings = variablesOf(spare).map((name) => ({ name, isBoolean: false, isLive: false, words: [] }));
+    return element.id && spare.length > 0 ? { name: element.id, settings } : [];
+  });
+
+export async function vocabularyOf(diagram: Diagram): Promise<Vocabulary> {
+  const { concept, story } = diagram;
   const parts = ((await concept.targets?.())?.(story.recipe.settings) ?? []).map(({ names, parameters }) => ({
     name: names[0]!,
     settings: parameters.map(({ name, spec }) => settingOf(name, spec)),
   }));
-  const candidates = new Set([...parts.map(({ name }) => name), ...concept.nodes(startRun(story).timeline.state)]);
+  const first = concept.nodes(startRun(story).timeline.state);
+  // A list must open quickly, also in a post of many figures, so a story runs only as long as it may add nodes.
+  const changes = story.recipe.actions.filter((each) => adds(each) || each.action === 'set');
+  const times = [0, ...new Set(changes.map(({ timeMs }) => timeMs + 1))].filter(Number.isFinite).sort((a, b) => a - b);
+  const nodes = await nodesOf(diagram, (id, { name }) => ({ id, name: name(id) }), { times, hasHidden: true });
+  const candidates = [...new Set([...parts.map(({ name }) => name), ...nodes.map(({ id }) => id)])];
+  const isLate = (id: string): boolean => !first.includes(id) && !parts.some(({ name }) => name === id);
+  function fitting(accepts: (target: string) => boolean): string[] {
+    const found = candidates.filter(accepts);
+    // A node that has not joined yet cannot be tried, so the others of its kind decide.
+    return candidates.filter((id) => found.includes(id) || (isLate(id) && found.map(kindOf).includes(kindOf(id))));
+  }
+  function targetsOf(action: string): string[] {
+    const found = fitting(accepting(story, action));
+    // If all are rejected, it lacks an argument, which says nothing about the targets.
+    return found.length > 0 ? found : candidates;
+  }
+  const hasEnds = parts.length === 0 && concept.actions.some(({ action }) => action === 'drop');
+  const drops = accepting(story, 'drop');
   return {
+    nodes,
+    ends: hasEnds ? fitting((id) => drops(`${id}>${first.find((other) => other !== id) ?? id}`)) : [],
+    namedActions: namedActionsOf(diagram),
     conditions: (await loadConditions(concept)).names,
     layers: layersOf(concept),
     settings: Object.entries(concept.settings)
@@ -102,7 +132,7 @@ export async function vocabularyOf({ concept, story }: Diagram): Promise<Vocabul
     targets: new Map(
       actionsOf(story)
         .filter(({ needs }) => needs === 'node')
-        .map(({ name }) => [name, targetsOf(story, name, [...candidates])]),
+        .map(({ name }) => [name, targetsOf(name)]),
     ),
   };
 }

@@ -24,6 +24,12 @@ export interface SettingReport {
   readonly words: readonly string[];
 }
 
+/** Something that a slider's `target` can name. */
+export interface TargetReport {
+  readonly name: string;
+  readonly settings: readonly SettingReport[];
+}
+
 /** The other names that a figure's markup can use. */
 export interface Vocabulary {
   /** The named conditions for `when`. */
@@ -33,7 +39,13 @@ export interface Vocabulary {
   /** The element's own attributes. */
   readonly settings: readonly SettingReport[];
   /** The parts and links of a system. */
-  readonly parts: readonly { readonly name: string; readonly settings: readonly SettingReport[] }[];
+  readonly parts: readonly TargetReport[];
+  /** Each `<ds-at>` that has an id, with its time and arguments. */
+  readonly namedActions: readonly TargetReport[];
+  /** Also the clients, and the nodes that join later. */
+  readonly nodes: FigureReport['nodes'];
+  /** The nodes that a link such as `n1>n2` can join. Empty for a system, whose links are in `parts`. */
+  readonly ends: readonly string[];
   /** By scenario, the names of its actions. */
   readonly scenarios: ReadonlyMap<string, readonly string[]>;
   /** By action, the nodes and parts that it applies to. */
@@ -60,6 +72,7 @@ export interface Report {
   readonly text: string;
   /** While `checking`, `figures` is complete, but problems may follow. After `failed`, a note has the reason. */
   readonly state: 'checking' | 'done' | 'failed';
+  /** Causes come before what may follow from them. */
   readonly problems: readonly Problem[];
   /** They may be intentional. */
   readonly notes: readonly Problem[];

@@ -2,6 +2,7 @@
 import {
   acceptCompletion,
   autocompletion,
+  closeCompletion,
   moveCompletionSelection,
   pickedCompletion,
   selectedCompletion,
@@ -12,8 +13,10 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension } from '@codemirror/state';
 import { closeHoverTooltips, EditorView, hasHoverTooltips, hoverTooltip, keymap, showTooltip } from '@codemirror/view';
 import type { Command, Tooltip } from '@codemirror/view';
+import { render } from 'lit';
 import { reasonOf } from '../../cli/machine.ts';
 import { maxPostLength } from '../post/file.ts';
+import { prose } from './prose.ts';
 import { loadSources } from './sources.ts';
 import type { Word } from './words.ts';
 
@@ -22,15 +25,9 @@ const load = () => Promise.all([import('./offer.ts'), loadSources()]);
 
 const textOf = ({ doc }: EditorState): string => (doc.length > maxPostLength ? '' : doc.toString());
 
-/** Renders code spans, and the text of links. It may quote the author's names, so it never parses HTML. */
 function rendered(markdown: string): HTMLElement {
   const box = Object.assign(document.createElement('div'), { className: 'cm-explanation' });
-  const pieces = markdown.replace(/\[([^\]]+)\]\([^)]+\)/g, '$1').split('`');
-  box.append(
-    ...pieces.map((textContent, at) =>
-      at % 2 ? Object.assign(document.createElement('code'), { textContent }) : textContent,
-    ),
-  );
+  render(prose(markdown), box);
   return box;
 }
 
@@ -86,7 +83,7 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
         userEvent: 'input.complete',
         scrollIntoView: true,
       });
-      if (changes.insert.includes('=')) startCompletion(editor);
+      if (changes.insert.includes('=') || word.isPartial) startCompletion(editor);
     },
   });
   return words.length > 0 ? { from: pos - typed.length, options: words.map(optionOf), validFor: /^[\w.-]+$/ } : null;
@@ -122,6 +119,8 @@ export const assistance = (): Extension => [
   autocompletion({ override: [complete], selectOnOpen: false, icons: false, interactionDelay: 0 }),
   // The list scrolls, and Safari does not make such an element focusable by itself.
   EditorView.updateListener.of(({ view }) => view.dom.querySelector('[role=listbox]')?.setAttribute('tabindex', '0')),
+  // CodeMirror closes only a list that is open when the focus leaves, and not one that is still on its way.
+  EditorView.updateListener.of(({ view }) => view.dom.contains(view.root.activeElement) || closeCompletion(view)),
   explanation,
   EditorView.focusChangeEffect.of((_, hasFocus) => (hasFocus ? null : setExplanation.of(null))),
   hoverTooltip(

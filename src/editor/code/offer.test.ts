@@ -19,6 +19,7 @@ const split = (marked: string) => [marked.replace('‸', ''), marked.indexOf('�
 const offered = async (marked: string) => (await offerAt(...split(marked), sources)).words;
 const raft = (children = ''): string =>
   `<ds-raft-cluster id="r" nodes="3" scenario="none" names="n1=Oslo">\n${children}\n</ds-raft-cluster>\n`;
+const slow = '<ds-at id="lag" time="1s" do="slow n1 factor=3"></ds-at>';
 
 describe('completion', () => {
   for (const [marked, wanted, unwanted] of [
@@ -44,6 +45,16 @@ describe('completion', () => {
     [`${raft()}<div data-ds-for="r"><b data-ds-point="‸`, 'n2'],
     [`${raft()}<p data-ds-for="r" ‸`, 'data-ds-until', 'data-ds-turn'],
     [`${raft()}<ds-slider for="r" name="‸`, 'seed'],
+    ['<ds-hash-ring servers="3" scenario="none"><ds-at time="1s" do="add"></ds-at><ds-at do="crash ‸', 's4', 's5'],
+    ['<ds-raft-cluster scenario="none" client-rate="5" names="‸', 'c1'],
+    ['<ds-raft-cluster scenario="none" client-rate="5"><ds-at do="crash ‸', 'n1', 'c1'],
+    [raft('<ds-at do="drop ‸'), 'n1', 'leader'],
+    [raft('<ds-at do="delay n1>‸'), 'n2', 'n1'],
+    [raft('<ds-at do="drop" target="n2>‸'), 'n1', 'n2'],
+    ['users > api > db\n<ds-at do="drop ‸', 'api>db', 'api'],
+    [`${raft(slow)}<ds-slider for="r" target="‸`, 'lag'],
+    [`${raft(slow.replace('1s', 'never'))}<ds-slider for="r" target="lag" name="‸`, 'factor', 'seed'],
+    ['users > api > db\n<ds-slider target="‸', 'api > db'],
     ['<div data-ds="‸', 'hash-ring'],
     ['<div data-ds="hash-ring" ‸', 'data-ds-vnodes', 'vnodes'],
     ['<div data-ds="hash-ring">\n<div data-ds="at" data-ds-do="crash ‸\n</div>', 's1'],
@@ -141,6 +152,10 @@ describe('completion', () => {
       await check(await each('<p data-ds-for="d" data-ds-time="0" data-ds-hide="‸">Text</p>'));
       await check(await each('<button commandfor="d" command="--crash ‸">Go</button>'));
       await check(await each('<button commandfor="d" command="‸">Go</button>'), /no action|Choose from|Did you mean/);
+      const [end = ''] = (await offered(`${diagram}<button commandfor="d" command="--drop ‸`)).flatMap(
+        ({ label, isPartial }) => (isPartial ? label : []),
+      );
+      if (end) await check(await each(`<button commandfor="d" command="--drop ${end}>‸">Go</button>`));
       await check(await each('<ds-slider for="d" name="‸">Go</ds-slider>'), /name=/);
       const attributes = await labels(tag('‸'));
       assert.ok(attributes.includes('speed'));

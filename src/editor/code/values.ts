@@ -8,8 +8,10 @@ import {
   actions,
   argumentsOf,
   choices,
+  ends,
   followedBy,
   infoOn,
+  namedActions,
   nodes,
   parts,
   plain,
@@ -55,6 +57,13 @@ export function firstCommand(text = '') {
 
 const namesNodes = /^(?:node|from|to|groups|upstream)$/;
 
+/** After `n1>`, the other end of the link. */
+function otherEnd(value: Value, link: string): Offer | undefined {
+  const [, from, typed = ''] = /^(.+)(?:>|&gt;)(.*)$/.exec(link) ?? [];
+  const words = ends(value).filter(({ label }) => label !== from);
+  return from && words.length > 0 ? { typed, words } : undefined;
+}
+
 function command(value: Value): Offer {
   const current = lastOf(value.typed, /;/);
   const typed = lastOf(current, /\s/);
@@ -76,6 +85,8 @@ function command(value: Value): Offer {
   if (argument && action === 'set')
     return item(value, argument === 'name' ? settings(value, changeable) : choices(changeable, argument));
   if (argument) return item(value, namesNodes.test(argument) ? nodes(value) : []);
+  const end = otherEnd(value, typed);
+  if (end) return end;
   const named = action === 'set' ? settings(value, changeable) : argumentsOf(value, action);
   const fitting = target === undefined ? targets(value, action) : [];
   return {
@@ -115,10 +126,11 @@ const pairs = (value: Value, right: readonly Word[], left: readonly Word[]): Off
 
 const varied = (value: Value) => settingsOf(value, fieldOf(value.owner, 'target'));
 const seed: Word = { label: 'seed', detail: 'setting', info: 'Each seed gives another run with the same settings.' };
-const variable = (value: Value): Word[] => [
-  ...settings(value, varied(value)),
-  ...(fieldOf(value.owner, 'target') ? [] : [seed]),
-];
+const variable = (value: Value): Word[] =>
+  // The manifest describes the diagram's own `time`, for example, and not that of a target.
+  fieldOf(value.owner, 'target')
+    ? plain(varied(value).map(({ name }) => name))
+    : [...settings(value, varied(value)), seed];
 const anyNode = (value: Value): Offer => item(value, nodes(value));
 const anyPart = (value: Value): Offer =>
   item(
@@ -166,8 +178,14 @@ const kinds: readonly (readonly [RegExp, (value: Value) => Offer])[] = [
     / values$/,
     (value) => item(value, choices(varied(value), fieldOf(value.owner, 'vary') ?? fieldOf(value.owner, 'name'))),
   ],
-  [/^ds-(?:slider|chart) target$/, (value) => whole(value, parts(value))],
-  [/ target$/, (value) => whole(value, targets(value, firstCommand(fieldOf(value.owner, 'do'))?.action ?? 'crash'))],
+  [/^ds-slider target$/, (value) => whole(value, [...namedActions(value), ...parts(value)])],
+  [/^ds-chart target$/, (value) => whole(value, parts(value))],
+  [
+    / target$/,
+    (value) =>
+      otherEnd(value, value.typed) ??
+      whole(value, targets(value, firstCommand(fieldOf(value.owner, 'do'))?.action ?? 'crash')),
+  ],
   [/ (?:look|point)$|^ds-sequence nodes$|^ds-at (?:node|from|to|groups|upstream)$/, anyNode],
   [/^ds-node (?:name|calls|needs|sometimes|standby-for)$|^ds-link (?:from|to)$/, anyPart],
   [

@@ -10,6 +10,8 @@ export interface Word {
   readonly info?: string | undefined;
   /** What has to follow it. `|` is where the cursor goes. */
   readonly suffix?: string;
+  /** Another word must follow its suffix. */
+  readonly isPartial?: true;
 }
 
 /** The words that can replace `typed`, which ends at the cursor. */
@@ -34,7 +36,7 @@ export const infoOn = ({ description, fallback, grammar }: AttributeInfo): strin
   fallback && grammar.kind !== 'boolean' ? `${description} Default: \`${fallback}\`.` : description;
 
 export const nodes = ({ figure }: Subject): Word[] =>
-  (figure?.nodes ?? []).map(({ id, name }) => ({
+  (figure?.vocabulary?.nodes ?? []).map(({ id, name }) => ({
     label: id,
     detail: name === id ? undefined : name,
     info: `The node that readers see as “${name}”.`,
@@ -42,6 +44,18 @@ export const nodes = ({ figure }: Subject): Word[] =>
 
 export const parts = ({ figure }: Subject): Word[] =>
   (figure?.vocabulary?.parts ?? []).map(({ name }) => ({ label: name, detail: name.includes('>') ? 'link' : 'part' }));
+
+export const namedActions = ({ figure }: Subject): Word[] =>
+  (figure?.vocabulary?.namedActions ?? []).map(({ name }) => ({ label: name, detail: 'action' }));
+
+export const ends = (subject: Subject): Word[] =>
+  nodes(subject).filter(({ label }) => subject.figure!.vocabulary!.ends.includes(label));
+
+/** Outside a system there are too many to list, so they are completed one end at a time. */
+const links = (subject: Subject): Word[] => [
+  ...parts(subject).filter(({ detail }) => detail === 'link'),
+  ...ends(subject).map((word) => ({ ...word, suffix: '>|', isPartial: true as const })),
+];
 
 /** Among the roles, the manifest lists examples of ids, and nodes that exist only with the attribute of that name. */
 const roles = ({ element }: Subject): Word[] =>
@@ -51,6 +65,7 @@ const roles = ({ element }: Subject): Word[] =>
     .map((label) => ({ label, detail: 'role', info: 'A node that has this role when the action runs.' }));
 
 export function targets(subject: Subject, action: string): Word[] {
+  if (action === 'drop' || action === 'delay') return links(subject);
   const fitting = subject.figure?.vocabulary?.targets.get(action);
   if (!fitting)
     return subject.element?.actions.some(({ name, needs }) => name === action && needs === 'node')
@@ -83,11 +98,12 @@ export function readouts({ element, figure }: Subject): Word[] {
   }));
 }
 
-/** Those of the diagram, or of one of its parts. */
+/** Those of the diagram, or of one of its parts or actions. */
 export function settingsOf({ figure }: Subject, part?: string): readonly SettingReport[] {
   const { vocabulary } = figure ?? {};
   const key = (name: string): string => name.replace(/[\s'"]/g, '').toLowerCase();
-  return (part ? vocabulary?.parts.find(({ name }) => key(name) === key(part)) : vocabulary)?.settings ?? [];
+  const all = vocabulary ? [...vocabulary.namedActions, ...vocabulary.parts] : [];
+  return (part ? all.find(({ name }) => key(name) === key(part)) : vocabulary)?.settings ?? [];
 }
 
 export const settings = ({ element }: Subject, list: readonly SettingReport[]): Word[] =>

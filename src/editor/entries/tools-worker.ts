@@ -1,4 +1,4 @@
-/** Runs one job for a panel. The page terminates it. */
+/** Runs the jobs of a panel. The page terminates it. */
 import { reasonOf } from '../../cli/machine.ts';
 import { loadProtocols } from '../check/load-protocols.ts';
 import { jobs } from '../panels/tools/jobs.ts';

@@ -30,7 +30,7 @@ export class FactsSource extends EventTarget {
     if (isSame(this.#answer, question)) return this.#answer;
     if (this.#asked) return undefined;
     this.#asked = question;
-    (this.#worker ??= this.#start()).postMessage(question);
+    (this.#worker ??= this.#start()).postMessage({ name: 'findFacts', order: question });
     this.#timer = setInterval(
       () => isSame(this.#wanted, question) || this.#receive({ failure: 'it took too long' }),
       patienceMs,
@@ -39,8 +39,10 @@ export class FactsSource extends EventTarget {
   }
 
   #start(): Worker {
-    const worker = new Worker('editor/facts-worker.js', { type: 'module' });
-    worker.addEventListener('message', ({ data }) => worker === this.#worker && this.#receive(data));
+    const worker = new Worker('editor/tools-worker.js', { type: 'module' });
+    worker.addEventListener('message', ({ data: { progress, error } }) => {
+      if (worker === this.#worker && (progress || error)) this.#receive(progress ?? { failure: error });
+    });
     worker.addEventListener('error', (event) => {
       event.preventDefault();
       if (worker === this.#worker) this.#receive({ failure: event.message || 'check your connection' });

@@ -4,13 +4,10 @@ import type { Diagram } from '../../cli/source/diagram.ts';
 import { attributeOf, wordsOf } from '../../models/kernel/settings.ts';
 import { namedFigure, storySpan } from '../../story/figure/span.ts';
 import { isStandalone } from '../../story/markup/standalone.ts';
-import { momentOf } from '../../story/moment.ts';
-import { pictureOf } from '../../story/picture/picture-of.ts';
-import { runInSlices } from '../../story/run/slices.ts';
 import { writeSource } from '../../story/source/write-source.ts';
-import { startRun, storyLength } from '../../story/story.ts';
-import { formerMark } from '../../story/text/node-names.ts';
+import { formerMark, nodeNames } from '../../story/text/node-names.ts';
 import { titlesOf } from '../../story/text/titles.ts';
+import { nodesOf } from '../check/nodes.ts';
 import { pageOf } from '../check/read.ts';
 import { textOf } from '../manifest.ts';
 import type { Grammar } from '../manifest.ts';
@@ -20,6 +17,8 @@ export interface NamedNode {
   readonly name: string;
   /** Its name without items of `names` such as `Europe=Dublin`. */
   readonly former: string;
+  /** What the picture would call it without the author's `names`. */
+  readonly usual: string;
 }
 
 export interface Facts {
@@ -34,32 +33,6 @@ export interface Facts {
   readonly chosen: readonly (readonly [name: string, value: string])[];
   /** The markup of the built-in story that a bare tag plays, without the author's flowchart or parts. */
   readonly source: string | undefined;
-}
-
-const samples = 12;
-/** After this long, the nodes that join a heavy run later are not listed. */
-const patienceMs = 2000;
-
-/** Clients are only in the picture, and nodes come and go, so the story is looked at several times. */
-async function nodesOf({ story, concept, settings, endMs }: Diagram): Promise<NamedNode[]> {
-  const nodes = new Map<string, NamedNode>();
-  const run = startRun(story);
-  const lengthMs = Math.min(endMs, storyLength(story));
-  const deadline = performance.now() + patienceMs;
-  for (let at = 0; at <= samples; at++) {
-    if (!(await runInSlices(run, (lengthMs * at) / samples, () => at === 0 || performance.now() < deadline))) break;
-    const moment = momentOf(story, run, { settings });
-    await concept.growth?.load(moment);
-    const asked = new Set<string>();
-    const name = (id: string): string => {
-      asked.add(id);
-      return moment.name(id);
-    };
-    const drawn = pictureOf(concept, { ...moment, name }).nodes.map(({ id }) => id);
-    for (const id of [...concept.nodes(moment.state), ...drawn.filter((each) => asked.has(each))])
-      if (!nodes.has(id)) nodes.set(id, { id, name: moment.name(id), former: moment.name(formerMark + id) });
-  }
-  return [...nodes.values()];
 }
 
 function settingsOf({ figure, concept, settings }: Diagram): Facts['settings'] {
@@ -96,9 +69,15 @@ export async function factsOf(text: string, index: number): Promise<Facts | unde
   const chosen = (isStandalone(element, settings) ? ['scenario', 'picture'] : [])
     .map((name) => [name, String(settings.get(name))] as const)
     .filter(([name, value]) => !element.hasAttribute(name) && !['default', 'auto'].includes(value));
+  const usualName = nodeNames(concept, story.text, all.get('names')!.fallback, story.recipe.settings);
   return {
     title: titlesOf(concept, { ...settings.values, label: '' }, story.text).heading,
-    nodes: await nodesOf(diagram),
+    nodes: await nodesOf(diagram, (id, { name, state }) => ({
+      id,
+      name: name(id),
+      former: name(formerMark + id),
+      usual: usualName(id, state),
+    })),
     inheritedNames: namedFigure(diagram) ? '' : all.get('names')!.fallback,
     settings: all,
     chosen,

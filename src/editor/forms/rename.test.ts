@@ -18,6 +18,7 @@ async function renamed(text: string, old: string, name: string): Promise<string>
 }
 
 const namesIn = async (text: string): Promise<string[]> => (await factsOf(text, 0))!.nodes.map(({ name }) => name);
+const labelsIn = async (text: string): Promise<string[]> => (await factsOf(text, 0))!.nodes.map(({ usual }) => usual);
 const raft = (names: string, content = ''): string =>
   `<ds-raft-cluster scenario="none" nodes="3" until="1s" names="${names}">${content}</ds-raft-cluster>`;
 
@@ -46,9 +47,17 @@ describe('renaming a node', () => {
         await namesIn(next),
         (await namesIn(text)).map((name) => (name === old ? 'New York' : name)),
       );
+      assert.deepEqual(await labelsIn(next), await labelsIn(text));
       assert.ok(!next.includes('Cork'), next);
       assert.deepEqual((await reportOn(next)).problems, []);
     });
+
+  it('knows what the picture called a node before', async () => {
+    assert.deepEqual(await labelsIn('graph LR\n  %% ds names="b=Desk" until="1s"\n  a[Guests] --> b[Reception]'), [
+      'Guests',
+      'Reception',
+    ]);
+  });
 
   it('changes a written name in place', async () => {
     assert.equal(await renamed(raft('n1 = Oslo ,n2=Rome'), 'Oslo', 'Cork'), raft('n1 = Cork ,n2=Rome'));

@@ -1,6 +1,7 @@
 /** The control for one attribute. What is typed goes into the text unchanged, and the checker judges it. */
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { prose } from '../code/prose.ts';
 import { hintOf, nearestStep, stepsOf } from '../forms/grammar.ts';
 import type { AttributeInfo } from '../manifest.ts';
 
@@ -17,13 +18,6 @@ export interface SettingField extends Setting {
 }
 
 const inputOf = ({ target }: Event): HTMLInputElement => target as HTMLInputElement;
-
-/** Of a description's Markdown, only code spans are shown as such. */
-const prose = (markdown: string) =>
-  markdown
-    .replace(/\[([^\]]+)\]\([^)]+\)/g, '$1')
-    .split(/`([^`]+)`/)
-    .map((piece, at) => (at % 2 === 1 ? html`<code>${piece}</code>` : piece));
 
 function control({ name, grammar, fallback, value, fault, type, settle, set }: SettingField, id: string) {
   const about = `${id}-about ${id}-fault`;

@@ -127,7 +127,7 @@ class Words {
         return result;
       };
     };
-    return this.#field({ key: `name-${node.id}`, label: node.id, text: node.name }, start);
+    return this.#field({ key: `name-${node.id}`, label: node.usual, text: node.name }, start);
   }
 
   #offer({ id }: NamedNode) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { assert } from '../../../test/assert.ts';
-import { addLines, applyEdits, asMarkdown, remove, setAttribute, setAttributes, setText } from './edits.ts';
+import { addLines, applyEdits, asMarkdown, escapeIn, remove, setAttribute, setAttributes } from './edits.ts';
 import { readPost } from './post.ts';
 import type { Edit, Figure, Post } from './post.ts';
 
@@ -94,7 +94,9 @@ describe('edits', () => {
   it('adds a caption, rewords it and removes it', () => {
     const property = fc.property(form, words, (text, typed) => {
       const added = edited(text, (post, figure) => addLines(post, figure, ['<ds-note time="1s">New</ds-note>']));
-      const reworded = edited(added, (post, { children }) => setText(post, children.at(-1)!, typed));
+      const reworded = edited(added, (post, { children }) => [
+        { ...children.at(-1)!.content, text: escapeIn(post, children.at(-1)!, typed) },
+      ]);
       const { children, attributes } = last(reworded);
       assert.deepEqual(attributes, last(text).attributes);
       assert.equal(children.length, last(text).children.length + 1);

@@ -8,7 +8,7 @@ import { escapeText } from '../../story/markup/write-markup.ts';
 import { addMarker, reference } from './attributes.ts';
 import { markersIn, trimmed, unquoted } from './fence-places.ts';
 import { asFile } from './file.ts';
-import { breakLike, newlineOf, removeSpan, replaceSpan, startsLine } from './lines.ts';
+import { breakLike, newlineOf, removeSpan, startsLine } from './lines.ts';
 import type { Edit, Figure, Part, Post, Span } from './types.ts';
 
 export { setAttribute, setAttributes } from './attributes.ts';
@@ -77,15 +77,6 @@ export function escapeIn({ format }: Post, { fence }: Part, words: string): stri
   const escaped = escapeText(words).replace(/[\r\n]/g, reference);
   if (format === 'html' || fence) return escaped.replace(/^(?:[`~:](?=[`~:]{2})|#(?=#* ))/, reference);
   return escaped.replace(/[\\`*_[~$]|\{(?=[{%#/:])|^[#:+-]/g, reference);
-}
-
-/** Replaces a part's content, including any tags in it, with plain text. */
-export function setText(post: Post, part: Part, words: string): Edit[] {
-  const markup = escapeIn(post, part, words);
-  const span = innerSpan(post, part);
-  // In Markdown, a blank line would end the block of HTML.
-  if (markup === '') return span.from === span.to ? [] : [removeSpan(post.text, span)];
-  return fillEmptyTag(post, part, markup) ?? replaceSpan(post.text, span, markup);
 }
 
 /** Removes a part, with its line if nothing else is on it. */

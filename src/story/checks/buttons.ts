@@ -34,7 +34,7 @@ const malformed =
 const mostAdded = 16;
 const maxEvents = 50_000;
 
-const adds = ({ action }: Action): boolean => /^(?:add|scale|join)/.test(action);
+export const adds = ({ action }: Action): boolean => /^(?:add|scale|join)/.test(action);
 
 /** Whether a refusal says nothing about the command, because a role has no holder at the moment. */
 function isVacancy({ id = '', values }: Refusal, { target, args }: Action): boolean {

@@ -75,6 +75,11 @@ type WrittenSlider = { readonly name: string; readonly target: string; readonly 
 const argumentsOf = ({ action, args = {} }: TimedAction): (readonly [name: string, key: string])[] =>
   action === 'set' ? [[String(args['name']), 'value']] : Object.keys(args).map((key) => [key, key]);
 
+/** What a slider can vary about the actions of a `<ds-at>`, as an author writes it. */
+export const variablesOf = (actions: readonly TimedAction[]): string[] => [
+  ...new Set(['time', ...actions.flatMap(argumentsOf).map(([name]) => name.replace(/[A-Z]/g, '-$&').toLowerCase())]),
+];
+
 /**
  * @param actions - Those of the `<ds-at>`.
  * @param rest - The other actions in the markup and the scenario.
@@ -95,10 +100,7 @@ export function actionParameter(
   const name = names.find((each) => keyOf(each) === keyOf(written)) ?? '';
   const keyIn = (action: TimedAction) => argumentsOf(action).find(([each]) => each === name)?.[1];
   const first = withIds.slice(0, count).find((action) => name === 'time' || keyIn(action));
-  if (!first) {
-    const choices = [...new Set(names)].map((each) => each.replace(/[A-Z]/g, '-$&').toLowerCase());
-    throw badChoice(advice('slider.error.unknown-argument'), 'name', written, choices);
-  }
+  if (!first) throw badChoice(advice('slider.error.unknown-argument'), 'name', written, variablesOf(actions));
   const key = name === 'time' ? null : keyIn(first)!;
   const rawOf = ({ timeMs, args }: TimedAction): Plain | undefined => (key ? args?.[key] : timeMs);
   const own = withIds.slice(0, count).filter((action) => rawOf(action) === rawOf(first));

@@ -5,6 +5,7 @@ import { reasonOf } from '../../../cli/machine.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { parseCommands } from '../../../story/markup/commands.ts';
 import { formatTime } from '../../../story/text/format.ts';
+import { prose } from '../../code/prose.ts';
 import { addLines, setAttributes } from '../../post/edits.ts';
 import type { Panel } from '../../session.ts';
 import { whyNoStory } from '../tools/obstacles.ts';
@@ -148,7 +149,7 @@ export const recordPanel: Panel = (host, session) => {
         <datalist id="record-targets">
           ${nodes.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}
         </datalist>
-        ${about?.note ? hint(about.note.replaceAll('`', '')) : nothing}
+        ${about?.note ? hint(prose(about.note)) : nothing}
         <div><button>Add action</button></div>
       </form>
     </details>`;

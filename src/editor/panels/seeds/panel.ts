@@ -1,6 +1,7 @@
 /** Finds seeds whose run shows what the author wants to show. */
 import { html, nothing, render } from 'lit';
 import { formatNumber, formatTime } from '../../../story/text/format.ts';
+import { prose } from '../../code/prose.ts';
 import { applyEdits, setAttribute } from '../../post/edits.ts';
 import type { Panel } from '../../session.ts';
 import { whyNoSeeds } from '../tools/obstacles.ts';
@@ -43,7 +44,7 @@ export const seedsPanel: Panel = (host, session) => {
   function subjects(): (Subject & { readonly about: string })[] {
     const info = loaded.manifest?.elements.get(session.figure!.tag);
     const readouts = (session.report?.figures[session.selected]?.readouts ?? []).map(({ name, entry, unit }) => {
-      const about = info?.readouts.find((each) => each.name === entry)?.description.replaceAll('`', '') ?? '';
+      const about = info?.readouts.find((each) => each.name === entry)?.description ?? '';
       return { of: 'readout', name, unit, about } as const;
     });
     const events = (info?.milestones ?? []).map(
@@ -161,7 +162,7 @@ export const seedsPanel: Panel = (host, session) => {
             <optgroup label="Readouts">${options('readout')}</optgroup>
           </select>
         </label>
-        ${hint(loaded.problem ?? subject.about)}
+        ${hint(loaded.problem ?? prose(subject.about))}
         <div class="row">
           <label class="field"
             >Condition

@@ -1,8 +1,13 @@
+import type { Answer, Question } from '../../forms/facts-source.ts';
+import { factsOf } from '../../forms/facts.ts';
 import { reviewSystem } from '../review/review.ts';
 import { searchSeeds } from '../seeds/search.ts';
 
+const findFacts = async ({ text, index }: Question, send: (answer: Pick<Answer, 'facts'>) => void): Promise<void> =>
+  send({ facts: await factsOf(text, index) });
+
 /** The long work of the panels. Each takes an order, and a function that sends its progress. */
-export const jobs = { reviewSystem, searchSeeds };
+export const jobs = { findFacts, reviewSystem, searchSeeds };
 
 export type Jobs = typeof jobs;
 export type OrderOf<Name extends keyof Jobs> = Parameters<Jobs[Name]>[0];

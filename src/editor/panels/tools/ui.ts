@@ -6,7 +6,7 @@ import { loadManifest } from '../../manifest.ts';
 import type { Manifest } from '../../manifest.ts';
 import type { Session } from '../../session.ts';
 
-export const hint = (text: string): TemplateResult => html`<p class="hint">${text}</p>`;
+export const hint = (text: string | readonly unknown[]): TemplateResult => html`<p class="hint">${text}</p>`;
 
 /** Starts to load the manifest, and calls `draw` once the result has it or a problem. */
 export function useManifest(draw: () => void): { readonly manifest?: Manifest; readonly problem?: string } {
