@@ -118,7 +118,9 @@ describe('a page with a preview', () => {
 history.replaceState(null, '', '${address}');
 document.querySelector('base').remove();
 frameElement.toggleAttribute('data-inspect');`;
-        const { page, view, one } = await visitAfter(address, script, { width });
+        // In a written document, Firefox matches nothing with 'self'.
+        const edit = (source: string) => source.replaceAll("'self'", origin);
+        const { page, view, one } = await visitAfter(address, script, { width, edit });
         const preview = () => page.querySelector('iframe')?.contentDocument;
         await until(
           () => !!preview()?.querySelector('ds-hash-ring')?.shadowRoot?.querySelector('.canvas > *'),
