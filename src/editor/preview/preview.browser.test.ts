@@ -41,6 +41,15 @@ describe('the preview', () => {
     await until(() => first.notes[0]?.text === 'Oslo is down.', 'the caption');
   });
 
+  it('shows a figure and its caption in a small frame, and again when the frame grows', async () => {
+    const text = '<ds-replication scenario="read-repair" view="2d" paused></ds-replication>';
+    const { preview, one } = await openPreview(text, { width: 390, height: 340 });
+    const heightOf = (part: string) => one('ds-replication').shadowRoot!.querySelector(part)?.clientHeight ?? 0;
+    await until(() => heightOf('.compact .told') > 0 && heightOf('.stage') > 150, 'the compact figure');
+    preview.frame.style.height = '700px';
+    await until(() => heightOf('.root:not(.compact) .stage') > 200, 'the whole figure');
+  });
+
   it('equals a fresh page after edits, whatever was tried in the picture', async () => {
     const { preview, one, edit } = await openPreview('<ds-hash-ring id="a" view="2d" paused></ds-hash-ring>');
     async function run() {

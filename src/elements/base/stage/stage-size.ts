@@ -174,6 +174,9 @@ export class StageSize {
     this.#unit = Math.min(mostUnit, sizeType(root));
     // Always scrolling would clip a shadow that the author gives the panel.
     root.toggleAttribute('data-overflows', root.scrollHeight > root.clientHeight + 1);
+    // A compact stage has no height of its own, so it may be empty once the page stops asking for that layout.
+    this.#compact = isCompact(this.#element);
+    this.#unboxed = isUnboxed(this.#element);
     const laid = getComputedStyle(stage);
     const [width, height] = [parseFloat(laid.width), parseFloat(laid.height)];
     // Inside a hidden parent there is no size. The observer fires once it is shown.
@@ -188,8 +191,6 @@ export class StageSize {
         ? Math.max(0, header.offsetHeight - parseFloat(getComputedStyle(header).minHeight))
         : -HEADER;
     this.#hostWidth = this.#element.clientWidth || Math.round(width);
-    this.#compact = isCompact(this.#element);
-    this.#unboxed = isUnboxed(this.#element);
     const seen = stage.getBoundingClientRect().width / width;
     this.#enlarged = seen > 1.01 ? Math.round(seen * 100) / 100 : 1;
   }

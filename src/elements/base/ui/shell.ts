@@ -156,7 +156,8 @@ export class Shell implements StageShell {
     const layout = compact ? 'phone' : view.width > 0 ? layoutAt(view.width) : null;
     const { hasCards } = this;
     const { outcome, hasHint } = view.lesson;
-    const factsInHeader = unboxed || (compact && view.lesson.hasReadouts);
+    // The header has no room for a figure's captions.
+    const factsInHeader = unboxed || (compact && view.lesson.hasReadouts && !view.story.isFigure);
     const hasPicture = view.lesson.shows('picture');
     const strip = html`<slot name="strip" part="strip" ?hidden=${!view.lesson.shows('strip')}></slot>`;
     this.#rendered = true;
