@@ -95,6 +95,24 @@ describe('the editor’s page', () => {
     assert.ok(editor.page.body.scrollWidth <= 360);
   });
 
+  it('gives the preview the whole window, until the problems are asked for', async () => {
+    const editor = await openEditor(ring, { width: 360, height: 700 });
+    editor.one('#enlarge').click();
+    assert.ok(editor.one('#preview').offsetHeight > 500);
+    editor.one('#status').click();
+    assert.ok(editor.one('#panel-problems').offsetHeight > 100);
+    assert.equal(editor.one('#enlarge').getAttribute('aria-pressed'), 'false');
+  });
+
+  it('lists a draft once and by its heading, after a paste over it was undone', async () => {
+    const editor = await openEditor(ring);
+    prepend(editor, '<h2>Keys</h2>');
+    editor.session.apply([{ from: 0, to: editor.session.post.text.length, text: 'a > b' }]);
+    editor.one('#undo').click();
+    editor.one('#open').click();
+    assert.equal(editor.all('.drafts span').filter(({ textContent }) => textContent === 'Keys').length, 1);
+  });
+
   for (const [theme, width] of [
     ['light', 1200],
     ['dark', 390],

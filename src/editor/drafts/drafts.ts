@@ -56,10 +56,12 @@ export class Drafts {
   }
 
   #save(): void {
-    // Pasting over everything starts another piece of work.
-    const previous = this.#session.wasReplaced ? undefined : this.current;
+    const { post, wasReplaced } = this.#session;
+    // Pasting over everything starts another draft, and undoing that returns to the first.
+    const previous = wasReplaced ? this.store.list().find(({ text }) => text === post.text) : this.current;
+    const named = this.current?.id;
     try {
-      this.current = this.store.save(this.#session.post.text, previous);
+      this.current = this.store.save(post.text, previous);
     } catch {
       this.#isUnsaved = true;
       return this.#alert(notSaved);
@@ -67,7 +69,7 @@ export class Drafts {
     this.#isUnsaved = false;
     this.#alert('');
     // Safari limits how often a page may do this.
-    if (this.current.id !== previous?.id || location.hash) this.#nameInHistory();
+    if (this.current.id !== named || location.hash) this.#nameInHistory();
   }
 
   #nameInHistory(): void {

@@ -21,7 +21,7 @@ import { Preview } from '../preview/preview.ts';
 import { Session } from '../session.ts';
 import { share } from '../share/session.ts';
 import { connectTabs } from '../shell/tabs.ts';
-import { connectFigureList, connectHistory } from '../shell/toolbar.ts';
+import { connectFigureList, connectFullPreview, connectHistory } from '../shell/toolbar.ts';
 import { fitAboveKeyboard } from '../shell/viewport.ts';
 
 const session: Session = new Session({
@@ -47,6 +47,7 @@ const showTab = connectTabs(session, {
 follow(session);
 connectHistory(session);
 connectFigureList(session);
+connectFullPreview();
 fitAboveKeyboard(visualViewport!);
 byId('open').addEventListener('click', () => showOpenDialog(byId('open-dialog'), drafts));
 byId('share').addEventListener('click', () => share(session));

@@ -19,6 +19,7 @@ export class Notice {
     this.#button.addEventListener('click', showAnyway);
     this.#box.append(this.#text, this.#button);
     host.append(this.#box);
+    this.#say('loading', 'Loading the preview…');
   }
 
   describe({ text, figures, remarks }: Post, leftOut: readonly string[]): void {
@@ -45,7 +46,7 @@ export class Notice {
     this.#say('failed', message);
   }
 
-  #say(kind: 'empty' | 'left-out' | 'held' | 'failed', text: string): void {
+  #say(kind: 'loading' | 'empty' | 'left-out' | 'held' | 'failed', text: string): void {
     this.#box.dataset['kind'] = kind;
     this.#button.hidden = kind !== 'held';
     setText(this.#text, text);

@@ -53,7 +53,10 @@ export function connectTabs(session: Session, panels: Readonly<Record<string, Pa
     renderers.get(name)?.();
   }
 
-  session.subscribe((change) => change !== 'cursor' && renderers.get(shown)?.());
+  session.subscribe((change) => {
+    if (change !== 'cursor') renderers.get(shown)?.();
+    if (change === 'open') byId(`panel-${idOf(shown)}`).scrollTop = 0;
+  });
   show(shown);
   return show;
 }

@@ -1,4 +1,4 @@
-/** Undo, redo and the choice of figure, which apply to the text and to every panel. */
+/** Undo, redo, the choice of figure and the preview's size, which apply to the text and to every panel. */
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { byId } from '../../authoring/preview/dom.ts';
 import type { Session } from '../session.ts';
@@ -35,4 +35,13 @@ export function connectFigureList(session: Session): void {
     list.selectedIndex = session.selected;
     list.hidden = names.length < 2;
   });
+}
+
+/** A small preview uses the compact layout. With the whole window, a figure looks as it will in a post. */
+export function connectFullPreview(): void {
+  const button = byId('enlarge');
+  const set = (isFull?: boolean): void =>
+    button.setAttribute('aria-pressed', String(document.body.classList.toggle('full-preview', isFull)));
+  button.addEventListener('click', () => set());
+  byId('status').addEventListener('click', () => set(false));
 }
