@@ -68,12 +68,23 @@ describe("the editor's forms", function () {
     assert.match(session.post.text, /<ds-note /);
   });
 
+  it('shows the moment of the caption in focus', async () => {
+    const { session, page, focus } = await openPanel(
+      'Words',
+      '<ds-gossip scenario="none" until="3s" view="2d" paused>\n<ds-note time="2s">Later</ds-note>\n</ds-gossip>',
+    );
+    const field = await focus('Caption at 2s');
+    await until(async () => (await session.preview.state(0))?.time === 2000, 'the moment');
+    assert.ok(page.activeElement === field);
+  });
+
   it('sets, explains, resets and filters attributes', async () => {
     const text = '<ds-load-balancer view="2d" paused></ds-load-balancer>';
     const { session, page, panel, focus, press, audit, one } = await openPanel('Settings', text);
     const labels = (): string[] => [...panel.querySelectorAll('label')].map((each) => each.textContent);
     const speed = await focus('speed');
     assert.deepEqual(labels().slice(0, 2), ['view', 'paused']);
+    assert.ok(!panel.textContent.includes('Default: default'));
     const { elements } = manifestOf(await (await fetch('/custom-elements.json')).json());
     for (const { name } of elements.get('ds-load-balancer')!.attributes) assert.ok(labels().includes(name), name);
 

@@ -18,7 +18,7 @@ describe('the editor’s panels', () => {
     const text =
       '<ds-raft-cluster view="2d" scenario="none" until="800ms" paused><ds-at time="400ms" do="crash leader"></ds-at></ds-raft-cluster>';
     await page.start(text, 'Seeds');
-    await shows('[name=what] option', /raft.leader/);
+    await shows('[name=what] option', /Raft leader/);
     enter('[name=what]', 'event raft.leader');
     const ask = (value: string): void => {
       enter('[name=value]', value);

@@ -35,6 +35,21 @@ describe('the editor’s check', () => {
       );
     });
 
+  it('puts the cure first, and sets apart what may follow in the same figure', async () => {
+    const step = '\n<p data-ds-for="r" data-ds-until="1s" data-ds-expect="term=9">Nine.</p>\n';
+    const text = raft(crash.replace('crash', 'crsh')) + step;
+    assert.equal(
+      status(await reportOn(text)),
+      'Line 2: Unknown action “crsh”. Did you mean “crash”? (and 1 that may follow from it)',
+    );
+    const { problems } = await reportOn(text + (raft(crash) + step).replaceAll('"r"', '"other"'));
+    assert.deepEqual(
+      problems.map(({ mayFollow }) => mayFollow),
+      [undefined, true, undefined],
+    );
+    assert.equal(forEditor('has no answer. List them with ds-elements attempts'), 'has no answer');
+  });
+
   for (const [tag, text] of [
     ['ds-raft-cluster', raft(crash)],
     ['ds-script', 'sequenceDiagram\n  Till->>Ledger: Book sale\n  Ledger-->>Till: Booked\n'],

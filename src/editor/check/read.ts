@@ -67,18 +67,30 @@ function listed(remarks: readonly Remark[], own: readonly Remark[], { lineOf }: 
   return [...new Map(all.map((each) => [`${each.line} ${each.text}`, each])).values()].sort((a, b) => a.line - b.line);
 }
 
-const problemsOf = (remarks: readonly Remark[], read: Read): Problem[] => [
-  ...listed(
+function problemsOf(remarks: readonly Remark[], read: Read): Problem[] {
+  const { text, figures, remarks: own } = read.post;
+  const figureOf = ({ line }: Problem) =>
+    figures.find((figure) =>
+      [figure, ...figure.steps, ...figure.controls].some(
+        (part) => part.line <= line && line < part.line + text.slice(part.from, part.to).split('\n').length,
+      ),
+    );
+  const causes = listed(
     remarks.filter(({ mayFollow }) => !mayFollow),
-    read.post.remarks.filter(({ isNote }) => !isNote),
+    own.filter(({ isNote }) => !isNote),
     read,
-  ),
-  ...listed(
+  );
+  const others = listed(
     remarks.filter(({ mayFollow }) => mayFollow),
     [],
     read,
-  ),
-];
+  );
+  const faulty = new Set(causes.map(figureOf).filter(Boolean));
+  return [
+    ...causes,
+    ...others.map((each): Problem => (faulty.has(figureOf(each)) ? { ...each, mayFollow: true } : each)),
+  ];
+}
 
 async function firstReport(text: string, read: Read): Promise<Report> {
   const figures = await Promise.all(

@@ -4,6 +4,8 @@ import type { Unit } from '../../story/text/measures.ts';
 export interface Problem {
   readonly line: number;
   readonly text: string;
+  /** Correcting an earlier problem of the same figure may remove this one. */
+  readonly mayFollow?: true;
 }
 
 /** When an action runs, a caption appears or a step rests. */

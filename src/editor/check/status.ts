@@ -16,7 +16,8 @@ export function statusOf(session: Checked): string {
   const report = currentReport(session);
   if (report?.state === 'failed') return report.notes[0]!.text;
   const [first, ...others] = report?.problems ?? [];
-  if (first) return `Line ${first.line}: ${first.text}${others.length > 0 ? ` (and ${others.length} more)` : ''}`;
+  const more = others.every(({ mayFollow }) => mayFollow) ? 'that may follow from it' : 'more';
+  if (first) return `Line ${first.line}: ${first.text}${others.length > 0 ? ` (and ${others.length} ${more})` : ''}`;
   if (report?.state !== 'done') return 'Checking…';
   if (report.isPartial) return 'Only partly checked (see the notes)';
   if (report.figures.length === 0) return 'No diagram in this text';

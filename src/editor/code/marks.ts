@@ -7,12 +7,16 @@ import type { Problem, Report } from '../check/report.ts';
 
 /** The check knows only lines, so each mark covers the text of a whole line. */
 export function marksOf({ state, problems, notes }: Report, doc: Text): Diagnostic[] {
-  const mark = ({ line, text: message }: Problem, severity: Diagnostic['severity']): Diagnostic => {
+  const mark = ({ line, text: words, mayFollow }: Problem, severity: Diagnostic['severity']): Diagnostic => {
     const { from, to, text } = doc.line(line);
+    const message = mayFollow ? `May follow from another problem: ${words}` : words;
     return { from: from + Math.max(0, text.search(/\S/)), to, severity, message };
   };
   if (state === 'failed') return [];
-  return [...problems.map((each) => mark(each, 'error')), ...notes.map((each) => mark(each, 'info'))];
+  return [
+    ...problems.map((each) => mark(each, each.mayFollow ? 'warning' : 'error')),
+    ...notes.map((each) => mark(each, 'info')),
+  ];
 }
 
 /** Adds the messages of the selected line, for screen readers, to a command that goes to a problem. */

@@ -33,7 +33,9 @@ export const followedBy = (suffix: string, words: readonly Word[]): Word[] =>
   words.map((word) => ({ ...word, suffix }));
 
 export const infoOn = ({ description, fallback, grammar }: AttributeInfo): string =>
-  fallback && grammar.kind !== 'boolean' ? `${description} Default: \`${fallback}\`.` : description;
+  fallback && fallback !== 'default' && grammar.kind !== 'boolean'
+    ? `${description} Default: \`${fallback}\`.`
+    : description;
 
 export const nodes = ({ figure }: Subject): Word[] =>
   (figure?.vocabulary?.nodes ?? []).map(({ id, name }) => ({

@@ -3,7 +3,7 @@ import { reportOn } from '../check/read.ts';
 import { applyEdits } from '../post/edits.ts';
 import { readPost } from '../post/post.ts';
 import { factsOf } from './facts.ts';
-import { rename, replaceMentions } from './rename.ts';
+import { fieldLabel, rename, replaceMentions } from './rename.ts';
 
 async function renamed(text: string, old: string, name: string): Promise<string> {
   const [post, facts] = [readPost(text), (await factsOf(text, 0))!];
@@ -18,7 +18,10 @@ async function renamed(text: string, old: string, name: string): Promise<string>
 }
 
 const namesIn = async (text: string): Promise<string[]> => (await factsOf(text, 0))!.nodes.map(({ name }) => name);
-const labelsIn = async (text: string): Promise<string[]> => (await factsOf(text, 0))!.nodes.map(({ usual }) => usual);
+async function labelsIn(text: string): Promise<string[]> {
+  const post = readPost(text);
+  return (await factsOf(text, 0))!.nodes.map((node, at) => fieldLabel(post, post.figures[0]!, node, at));
+}
 const raft = (names: string, content = ''): string =>
   `<ds-raft-cluster scenario="none" nodes="3" until="1s" names="${names}">${content}</ds-raft-cluster>`;
 
@@ -53,10 +56,49 @@ describe('renaming a node', () => {
     });
 
   it('knows what the picture called a node before', async () => {
-    assert.deepEqual(await labelsIn('graph LR\n  %% ds names="b=Desk" until="1s"\n  a[Guests] --> b[Reception]'), [
-      'Guests',
-      'Reception',
-    ]);
+    const facts = await factsOf('graph LR\n  %% ds names="b=Desk" until="1s"\n  a[Guests] --> b[Reception]', 0);
+    assert.deepEqual(
+      facts!.nodes.map(({ usual }) => usual),
+      ['Guests', 'Reception'],
+    );
+  });
+
+  it('labels fields without ids', async () => {
+    const labels = await labelsIn('<ds-network-partition scenario="none" until="1s"></ds-network-partition>');
+    assert.deepEqual([labels[0], labels.at(-1)], ['Node 1', 'Client 2']);
+  });
+
+  const chart = (node: string): string => `graph LR\n  %% ds until="1s"\n  A[Users] -->|Desk| ${node}`;
+  const inTag = (node: string): string =>
+    `<ds-system until="1s"><pre>graph LR\nA[Users] --&gt; ${node}</pre></ds-system>`;
+  const sequence = (lines: string): string => `sequenceDiagram\n  ${lines}Till->>Desk: Book`;
+  for (const [form, before, name, after] of [
+    [chart, 'D[Desk]', 'Fix (it)', 'D["Fix (it)"]'],
+    [chart, 'D{Desk}', 'Hall, east', 'D{Hall, east}'],
+    [chart, 'Desk', 'Hall', 'Desk[Hall]'],
+    [chart, 'D[(fa:fa-bell Desk)]', 'Hall', 'D[(fa:fa-bell Hall)]'],
+    [chart, 'D@{ shape: rect, label: "Desk" }', 'Hall', 'D@{ shape: rect, label: "Hall" }'],
+    [chart, 'D(Desk)\nD(Desk) --> E', 'Hall', 'D(Hall)\nD(Hall) --> E'],
+    [inTag, 'D[Desk]', '<b>"', 'D["#60;b>#34;"]'],
+    [sequence, 'actor Desk\n', 'A; B', 'actor Desk as A#59; B\n'],
+    [sequence, '', 'Hall', 'participant Till\n  participant Desk as Hall\n  '],
+  ] as const)
+    it(`writes ${JSON.stringify(after)} into the Mermaid text`, async () => {
+      assert.equal(await renamed(form(before), 'Desk', name), form(after));
+      assert.ok((await namesIn(form(after))).includes(name));
+    });
+
+  it('adds only names where a label would change the system', async () => {
+    const text = 'graph LR\nA[Users] --> B[API] --> D[Desk]';
+    const next = await renamed(text, 'Desk', 'Redis');
+    assert.equal(next, `${text}\n%% ds names="d=Redis"`);
+    assert.deepEqual((await factsOf(next, 0))!.chosen, (await factsOf(text, 0))!.chosen);
+  });
+
+  it('keeps a label that an action uses', async () => {
+    const next = await renamed(chart('D[Desk]\n<ds-at time="5ms" do="crash Desk"></ds-at>'), 'Desk', 'Hall');
+    assert.ok((await namesIn(next)).includes('Hall'));
+    assert.deepEqual((await reportOn(next)).problems, []);
   });
 
   it('changes a written name in place', async () => {

@@ -1,4 +1,4 @@
-/** Renames a node through `names`, which every kind of diagram has. Ids stay, so the run does not change. */
+/** Renames a node in its Mermaid text, or else through `names`. Ids stay, so the run does not change. */
 import { listText, parseList } from '../../models/kernel/grammar.ts';
 import { parseSetting } from '../../models/kernel/settings.ts';
 import { common } from '../../story/settings/common-settings.ts';
@@ -9,6 +9,9 @@ import { readPost } from '../post/post.ts';
 import type { Edit, Figure, Post, Span } from '../post/types.ts';
 import { keepingChoice } from './built-in.ts';
 import type { Facts, NamedNode } from './facts.ts';
+import { relabelNode } from './flowchart.ts';
+import { literal, mermaidHolders, mermaidOf } from './mermaid.ts';
+import { relabelParticipant } from './sequence.ts';
 import { hasWords, wordingsOf } from './wordings.ts';
 import type { Wording } from './wordings.ts';
 
@@ -16,8 +19,7 @@ const letter = String.raw`(?!\p{sc=Han})[\p{L}\p{N}]`;
 
 /** Where a text has a name as whole words. Capitals matter only in a name as short as “A”. */
 function spansOf(name: string, text: string): Span[] {
-  const literal = name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-  const pattern = new RegExp(`(?<!${letter})${literal}(?!${letter})`, name.length > 2 ? 'giu' : 'gu');
+  const pattern = new RegExp(`(?<!${letter})${literal(name)}(?!${letter})`, name.length > 2 ? 'giu' : 'gu');
   return name
     ? [...text.matchAll(pattern)].map(({ 0: found, index }) => ({ from: index, to: index + found.length }))
     : [];
@@ -35,7 +37,9 @@ function isTarget(figure: Figure, name: string): boolean {
     ),
     ...(element.getAttribute('data-ds-point') === ''
       ? [element.textContent]
-      : (element.textContent.match(/\{[^{}]*\}/g) ?? [])),
+      : element.closest(mermaidHolders)
+        ? []
+        : element.childNodes.flatMap(({ nodeValue }) => nodeValue?.match(/\{[^{}]*\}/g) ?? [])),
   ]);
   return texts.some((text) => spansOf(name.toLowerCase(), text.toLowerCase()).length > 0);
 }
@@ -74,13 +78,30 @@ function namesWith(figure: Figure, facts: Facts, { id, former }: NamedNode, name
 export function rename(post: Post, figure: Figure, facts: Facts, node: NamedNode, name: string): Edit[] | string {
   if (name === node.name) return [];
   if (name === '') return 'Type a name.';
-  if (/[,，、]/.test(name)) return 'Remove the comma, which separates names.';
   if (facts.nodes.some((other) => other.id !== node.id && other.name === name))
     return `Another node is called “${name}”. Rename that one first.`;
+  const mermaid = mermaidOf(post, figure);
+  const isNeeded = meantBy(node.name) !== node.id && isTarget(figure, node.name);
+  if (mermaid && !isNeeded) {
+    const edits =
+      figure.tag === 'ds-script'
+        ? relabelParticipant(post, mermaid, node, name)
+        : relabelNode(mermaid, figure, node, name);
+    // An item of `names` would hide the new label.
+    if (edits && !parseNames(figure.attributes.get('names') ?? '').byId.has(node.id)) return edits;
+  }
+  if (/[,，、]/.test(name)) return 'Remove the comma, which separates names.';
   const names = namesWith(figure, facts, node, name);
   if (!String(parseSetting(names, common.names).value).includes(name))
     return 'Use a shorter name, without quotes around it.';
-  return setAttributes(post, figure, keepingChoice(figure, facts.chosen, ['names', names]));
+  // What the library chooses for Mermaid text does not depend on `names`.
+  return setAttributes(post, figure, keepingChoice(figure, mermaid ? [] : facts.chosen, ['names', names]));
+}
+
+/** The label of a node's field. It must not change with the name, as a label in Mermaid text does. */
+export function fieldLabel(post: Post, figure: Figure, { usual }: NamedNode, index: number): string {
+  if (mermaidOf(post, figure)) return `${figure.tag === 'ds-script' ? 'Participant' : 'Node'} ${index + 1}`;
+  return usual.replace(/^n(?=\d+$)/, 'Node ').replace(/^c(?=\d+$)/, 'Client ');
 }
 
 export interface Mention {

@@ -2,7 +2,9 @@
 import type { SourceElement } from '../../cli/source/elements.ts';
 import { applyEdits, setAttribute } from '../post/edits.ts';
 import type { Edit, Figure, Part, Post, Span } from '../post/types.ts';
+import { mermaidOf } from './mermaid.ts';
 import { changePassage, collapsed, readPassage } from './passage.ts';
+import { rowWordings } from './sequence.ts';
 import { wordDiff } from './word-diff.ts';
 
 export interface Wording {
@@ -10,6 +12,8 @@ export interface Wording {
   readonly key: string;
   readonly label: string;
   readonly text: string;
+  /** Where its element starts in the post. */
+  readonly offset?: number;
   /** Takes changes to `text`. Returns edits to the post, or the reason why the words cannot be used. */
   change(changes: readonly Edit[]): Edit[] | string;
 }
@@ -131,7 +135,7 @@ export function sectionsOf(post: Post, figure: Figure): Section[] {
     // A part's label is its name.
     const own = part && !/^ds-(?:node|value)$/.test(part.tag) ? [passagesOf(post, part), attributesOf(post, part)] : [];
     const [passages = [], attributes = []] = own.map((all) =>
-      all.map((each) => ({ ...each, key: `${number}-${each.key}` })),
+      all.map((each) => ({ ...each, key: `${number}-${each.key}`, offset: part!.from })),
     );
     return [...passages, ...inside(element), ...attributes];
   };
@@ -142,7 +146,9 @@ export function sectionsOf(post: Post, figure: Figure): Section[] {
     ...figure.element.querySelectorAll('[slot=caption]'),
     ...(figure.element.closest('figure')?.querySelectorAll('figcaption') ?? []),
   ];
+  const sequence = figure.tag === 'ds-script' && mermaidOf(post, figure);
   const sections: (readonly [string, Wording[]])[] = [
+    ['Messages and notes', sequence ? rowWordings(sequence) : []],
     ['Captions', [...inAll(figure.children.filter(({ tag }) => tag === 'ds-note')), ...captions.flatMap(within)]],
     ...figure.steps.map((step, at) => [figure.steps.length > 1 ? `Step ${at + 1}` : 'Step', inAll([step])] as const),
     ['Challenge', inAll(figure.controls.filter(({ tag }) => tag === 'ds-challenge'))],

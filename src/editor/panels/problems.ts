@@ -19,7 +19,9 @@ export const problemsPanel: Panel = (host, session) => {
     if (report?.state === 'failed')
       return html`<p>${statusOf(session)}</p>
         <p class="hint">It runs again after your next edit.</p>`;
-    const { problems = [], notes = [], isPartial, state } = report ?? {};
+    const { problems: all = [], notes = [], isPartial, state } = report ?? {};
+    const problems = all.filter(({ mayFollow }) => !mayFollow);
+    const following = all.filter(({ mayFollow }) => mayFollow);
     const rest = state !== 'done' ? ' so far. Checking…' : isPartial ? ', only partly checked (see the notes)' : '';
     return html`
       <h2>${problems.length > 0 ? counted(problems.length, 'problem') + rest : statusOf(session)}</h2>
@@ -28,6 +30,14 @@ export const problemsPanel: Panel = (host, session) => {
           ? html`<ul class="remarks problems">
               ${problems.map(item)}
             </ul>`
+          : nothing
+      }
+      ${
+        following.length > 0
+          ? html`<h3>${following.length} more that may follow from ${problems.length > 1 ? 'them' : 'it'}</h3>
+              <ul class="remarks">
+                ${following.map(item)}
+              </ul>`
           : nothing
       }
       ${

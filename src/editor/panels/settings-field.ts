@@ -19,6 +19,8 @@ export interface SettingField extends Setting {
 
 const inputOf = ({ target }: Event): HTMLInputElement => target as HTMLInputElement;
 
+const isInformative = (fallback: string): boolean => fallback !== '' && fallback !== 'default';
+
 function control({ name, grammar, fallback, value, fault, type, settle, set }: SettingField, id: string) {
   const about = `${id}-about ${id}-fault`;
   if (grammar.kind === 'boolean')
@@ -40,7 +42,7 @@ function control({ name, grammar, fallback, value, fault, type, settle, set }: S
       ${[...new Set(['', ...grammar.words, value ?? ''])].map(
         (word) =>
           html`<option value=${word} .selected=${live(word === (value ?? ''))}>
-            ${word || (fallback ? `Not set (${fallback})` : 'Not set')}
+            ${word || (isInformative(fallback) ? `Not set (${fallback})` : 'Not set')}
           </option>`,
       )}
     </select>`;
@@ -89,7 +91,7 @@ function slider({ name, grammar, fallback, value, type, settle }: SettingField) 
 
 function defaultOf({ grammar, fallback }: Setting): string {
   if (grammar.kind === 'boolean') return fallback === 'true' ? 'The scenario turns this on.' : '';
-  return fallback && `Default: ${fallback}.`;
+  return isInformative(fallback) ? `Default: ${fallback}.` : '';
 }
 
 export function settingField(field: SettingField) {

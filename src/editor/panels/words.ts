@@ -8,8 +8,9 @@ import type { Facts, NamedNode } from '../forms/facts.ts';
 import { Form } from '../forms/form.ts';
 import type { Write } from '../forms/form.ts';
 import '../forms/forms.css';
+import { mermaidOf } from '../forms/mermaid.ts';
 import { collapsed, valueSign } from '../forms/passage.ts';
-import { mentionsOf, rename, replaceMentions } from '../forms/rename.ts';
+import { fieldLabel, mentionsOf, rename, replaceMentions } from '../forms/rename.ts';
 import { reword, sectionsOf, titleOf, wordingsOf } from '../forms/wordings.ts';
 import type { Section, Wording } from '../forms/wordings.ts';
 import type { Panel, Session } from '../session.ts';
@@ -18,6 +19,14 @@ import type { Panel, Session } from '../session.ts';
 const charactersInRow = 40;
 
 const idOf = (key: string): string => `words-${encodeURIComponent(key)}`;
+
+const keptLabel = ({ name, usual }: NamedNode) =>
+  name === usual
+    ? nothing
+    : html`<p class="hint">
+        The <code>names</code> setting shows “${usual}” as “${name}”. The Mermaid text stays, because a label can affect
+        what is simulated.
+      </p>`;
 
 class Words {
   readonly #host: HTMLElement;
@@ -49,9 +58,10 @@ class Words {
           ${repeat(
             nodes,
             ({ id }) => id,
-            (node) => this.#name(node),
+            (node, at) => this.#name(node, fieldLabel(post, figure, node, at)),
           )}
         </div>
+        ${mermaidOf(post, figure) ? facts?.nodes.map(keptLabel) : nothing}
         ${facts ? nodes.map((node) => this.#offer(node)) : html`<p class="hint">${status}</p>`}
       </fieldset>
       ${facts?.source && figure.children.length === 0 ? this.#builtIn() : nothing}
@@ -70,7 +80,12 @@ class Words {
     );
   }
 
-  #field({ key, label, text }: Omit<Wording, 'change'>, start: () => Write, placeholder = '') {
+  /** The preview follows the cursor, so this shows the moment of a caption or step. */
+  #moveCursor(anchor: number | undefined): void {
+    if (anchor !== undefined) this.#session.view.dispatch({ selection: { anchor }, scrollIntoView: true });
+  }
+
+  #field({ key, label, text, offset }: Omit<Wording, 'change'>, start: () => Write, placeholder = '') {
     const form = this.#form;
     const [id, value, fault] = [idOf(key), form.shownIn(key, text), form.faultOf(key)];
     return html`<div class="field">
@@ -86,6 +101,7 @@ class Words {
         .value=${live(value)}
         @beforeinput=${(event: InputEvent) => /^insert(?:LineBreak|Paragraph)$/.test(event.inputType) && event.preventDefault()}
         @input=${({ target }: Event) => form.type(key, (target as HTMLTextAreaElement).value, start)}
+        @focus=${() => this.#moveCursor(offset)}
         @blur=${() => form.settle()}
       ></textarea>
       <p class="field-fault" id="${id}-fault" aria-live="polite" .textContent=${fault}></p>
@@ -116,7 +132,7 @@ class Words {
     </fieldset>`;
   }
 
-  #name(node: NamedNode) {
+  #name(node: NamedNode, label: string) {
     const start = (): Write => {
       const { post, figure } = this.#session;
       const facts = { ...this.#form.facts!, nodes: this.#nodes() };
@@ -127,7 +143,7 @@ class Words {
         return result;
       };
     };
-    return this.#field({ key: `name-${node.id}`, label: node.usual, text: node.name }, start);
+    return this.#field({ key: `name-${node.id}`, label, text: node.name }, start);
   }
 
   #offer({ id }: NamedNode) {

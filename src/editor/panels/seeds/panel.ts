@@ -7,6 +7,7 @@ import type { Panel } from '../../session.ts';
 import { whyNoSeeds } from '../tools/obstacles.ts';
 import { startJob } from '../tools/start-job.ts';
 import { hint, showAsWritten, useManifest } from '../tools/ui.ts';
+import { subjectLabel } from './labels.ts';
 import type { Match } from './search.ts';
 import { expected, isAmount, maxSeed, readWish } from './wish.ts';
 import type { Fields, Mistake, OpenWish, Subject } from './wish.ts';
@@ -141,10 +142,14 @@ export const seedsPanel: Panel = (host, session) => {
     const subject = all.find((each) => keyOf(each) === fields.what) ?? all[0];
     if (!subject) return hint('The editor knows no event or readout of this diagram to search for.');
     const relation = isAmount(subject.unit) ? fields.is : 'is';
+    const nodes = session.report.figures[session.selected]?.nodes ?? [];
     const options = (of: Subject['of']) =>
       all
         .filter((each) => each.of === of)
-        .map((each) => html`<option value=${keyOf(each)} .selected=${each === subject}>${each.name}</option>`);
+        .map(
+          (each) =>
+            html`<option value=${keyOf(each)} .selected=${each === subject}>${subjectLabel(each, nodes)}</option>`,
+        );
     const canGoOn = search && search.tried > 0 && search.tried < maxSeed;
     return html`<div class="tool">
       ${hint('Each seed gives another run of the same story. Say what should happen, and choose a seed where it does.')}
