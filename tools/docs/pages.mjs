@@ -11,7 +11,7 @@ import { rendered } from './render-page.mjs';
 import { searchFiles } from './search-index.mjs';
 
 /** The new page for each renamed one. Its old Markdown file has only a link, for those who read the repository. */
-const renamed = new Map([['system-figures.html', 'system-metrics.html']]);
+const renamed = new Map([['system-figures.html', 'your-own-system.html']]);
 
 const redirectTo = (page) =>
   page &&
