@@ -1,39 +1,31 @@
-// The gallery's dialog. It plays one figure, and shows the markup to copy.
-import { copyText, make, messageOf, one, part, tabs } from './dom.js';
-import { fenced, script } from './snippets.js';
+// The gallery's dialog. It plays one figure, and opens the Share menu for it.
+import { make, one, part } from './dom.js';
 
 /** @typedef {{ id: string, card: HTMLElement, tag: string, title: string, summary: string, markup: string }} Figure */
 
 export const dialog = one('#viewer', HTMLDialogElement);
-const cdn = new URL('./', one('script[src$="/ds-elements.js"]', HTMLScriptElement).src).href;
-let markup = '';
-let form = 'html';
-const copyButton = one('#copy-markup', HTMLButtonElement);
+/** @type {Figure} */
+let shown;
+/** @type {ReturnType<typeof loadMenu> | undefined} */
+let menu;
 
-/** Only the diagram can write itself out, so its code must load first. */
-async function showSource() {
-  const diagram = /** @type {import('../src/authoring/story-lines.ts').Diagram} */ (part('live').firstElementChild);
-  const isWanted = () => diagram.isConnected && form === 'source';
-  try {
-    await customElements.whenDefined(diagram.localName);
-    const html = await diagram.toHtml({ source: true });
-    if (!isWanted()) return;
-    part('markup').textContent = html.slice(html.indexOf('<ds-')).trimEnd();
-    copyButton.disabled = false;
-  } catch (error) {
-    if (isWanted()) part('markup').textContent = `The source could not be loaded: ${messageOf(error)}`;
-  }
+/** @returns {Promise<typeof import('../src/editor/entries/gallery-share.ts')>} */
+async function loadMenu() {
+  const base = new URL('editor/gallery-share', import.meta.url);
+  const styles = new Promise((onload, onerror) =>
+    document.head.append(make('link', { rel: 'stylesheet', href: `${base}.css`, onload, onerror })),
+  );
+  const [module] = await Promise.all([import(`${base}.js`), styles]);
+  return module;
 }
 
-function showMarkup() {
-  const [isMarkdown, isSource] = [form === 'markdown', form === 'source'];
-  part('advice').textContent = isSource ? 'Paste this, and change any line.' : 'Paste this into your post.';
-  part('markup').textContent = isSource ? 'Loading…' : isMarkdown ? fenced(markup) : markup;
-  copyButton.textContent = isSource ? 'Copy source' : isMarkdown ? 'Copy fence' : 'Copy tag';
-  copyButton.disabled = isSource;
-  part('script').textContent = script({ cdn }, isMarkdown ? ' data-ds-fences' : '');
-  part('told').textContent = '';
-  if (isSource) showSource();
+async function share() {
+  const diagram = /** @type {import('../src/authoring/story-lines.ts').Diagram} */ (part('live').firstElementChild);
+  part('told').textContent = 'Loading…';
+  const loaded = await (menu ??= loadMenu()).catch(() => null);
+  part('told').textContent = loaded ? '' : 'The menu could not be loaded. Check your connection, and reload the page.';
+  // The visitor may have left the figure, or clicked twice.
+  if (diagram.isConnected && !document.querySelector('dialog.share[open]')) loaded?.share(diagram, shown);
 }
 
 /**
@@ -46,15 +38,11 @@ export function openViewer(figure, id) {
   part('viewer-title').textContent = title;
   part('viewer-summary').textContent = summary;
   one('#reference', HTMLAnchorElement).href = `docs/${tag}.html`;
-  const address = one('#address', HTMLAnchorElement);
-  address.href = `${location.pathname}#${figure.id}`;
-  address.textContent = address.href;
   part('further').replaceChildren(card.querySelector('.further')?.cloneNode(true) ?? '');
-  markup = figure.markup;
+  shown = figure;
   if (!dialog.open) dialog.showModal();
   dialog.scrollTop = 0;
   part('live').replaceChildren(make(tag, { scenario, id }), one('picture', HTMLElement, card).cloneNode(true));
-  showMarkup();
 }
 
 export function closeViewer() {
@@ -62,12 +50,7 @@ export function closeViewer() {
   part('live').replaceChildren();
 }
 
-tabs(part('forms'), (name) => {
-  form = name;
-  showMarkup();
-});
-for (const id of ['markup', 'script', 'address'])
-  part(`copy-${id}`).addEventListener('click', () => copyText(part(id).textContent, 'Copied', part(id)));
+part('share').addEventListener('click', share);
 part('close').addEventListener('click', () => dialog.close());
 // A page that opens with a figure goes to its card while it loads, which takes the focus away.
 addEventListener('load', () => dialog.open && !dialog.contains(document.activeElement) && part('close').focus());

@@ -1,4 +1,4 @@
-// Writes and highlights markup for the gallery and the docs.
+// Escapes and highlights markup for the gallery and the docs.
 
 /**
  * JSX rejects a bare `>`, and WordPress treats one inside an attribute as the end of the tag.
@@ -8,20 +8,6 @@
 export const escaped = (text) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;');
 /** @param {string} text */
 export const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
-
-/**
- * Loads the library from the same URL as this page does, which works before a version is published.
- *
- * @param {{ cdn: string }} places
- */
-export const script = ({ cdn }, more = '') =>
-  `<script type="module" src=${quoted(`${cdn}ds-elements.js`)}${more}></script>`;
-
-/** @param {string} markup */
-export function fenced(markup) {
-  const fence = '`'.repeat(Math.max(2, ...(markup.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
-  return `${fence}ds\n${markup}\n${fence}`;
-}
 
 const piece =
   /(<\/?[a-z][a-z0-9-]*|\/?>)|("[^"\n]*"|'[^'\n]*')|(--[a-z0-9-]+|[a-z-]+)(?==["{]|: )|([^<>"'a-z]+|[\s\S])/g;

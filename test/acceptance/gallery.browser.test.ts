@@ -20,6 +20,7 @@ describe('the gallery on a phone', () => {
   let gallery: Visit;
   before(async () => void (gallery = await visit(address, { width: 390, height: 700 })));
   after(leave);
+  after(() => localStorage.removeItem('ds-share'));
   afterEach(clear);
 
   it('opens on a picture, loads no diagram, and passes an audit', async () => {
@@ -28,7 +29,7 @@ describe('the gallery on a phone', () => {
     assert.ok(still.naturalWidth > 0 && still.getBoundingClientRect().bottom <= 700);
     const loaded = [...view.performance.getEntriesByType('resource')].map(({ name }) => name);
     assert.deepEqual(
-      loaded.filter((name) => /\.loading|\/cdn\/.*ds-(?!elements)/.test(name)),
+      loaded.filter((name) => /\.loading|\/editor\/|\/cdn\/.*ds-(?!elements)/.test(name)),
       [],
     );
     assert.equal((await pageViolations(page)).join('\n'), '');
@@ -80,13 +81,22 @@ describe('the gallery on a phone', () => {
       const copies: string[] = [];
       const value = { writeText: async (text: string) => copies.push(text) };
       Object.defineProperty(view.navigator, 'clipboard', { configurable: true, value });
-      for (const id of ['form-html', 'copy-markup', 'form-markdown', 'copy-markup', 'copy-script', 'copy-address'])
-        one(`#${id}`).click();
-      await until(() => one('#told').textContent === 'Copied', 'the confirmation');
+      const click = (name: string) =>
+        gallery
+          .all('.share :is(label, button)')
+          .find(({ textContent }) => textContent.trim() === name)!
+          .click();
+      one('#share').focus();
+      await sendKeys({ press: 'Enter' });
+      await until(() => page.querySelector('.share') !== null, 'the menu');
+      for (const name of ['WordPress', 'Copy', 'Markdown site', 'Copy', 'Copy script']) click(name);
+      assert.equal((await pageViolations(page, one('.share'))).join('\n'), '');
+      for (const name of ['Link', 'Gallery link', 'Copy']) click(name);
+      await until(() => one('.share [role=status]').textContent === 'Copied.', 'the confirmation');
       const [tag, fence, script, url] = copies;
       assert.equal(url, view.location.href);
       assert.equal(one('#further').textContent, one(`${selector} .further`).textContent);
-      assert.equal(fence, `\`\`\`ds\n${tag}\n\`\`\``);
+      assert.equal(fence, `\`\`\`ds\n${tag}\n\`\`\`\n`);
       assert.match(script!, /^<script type="module" src="http.*ds-elements\.js" data-ds-fences>/);
       const pasted = figureIn(put(tag!));
       await pasted.ready;
@@ -97,15 +107,16 @@ describe('the gallery on a phone', () => {
         [live.snapshot().hash, live.picture, live.pace],
       );
       assert.equal(pasted.textContent.trim(), one('#viewer-summary').textContent);
-      one('#form-source').click();
-      await until(() => !one<HTMLButtonElement>('#copy-markup').disabled, 'the source');
-      assert.match(one('#markup').textContent, /^<ds-[a-z-]+ scenario="none" [^]*<ds-note /);
+      for (const name of ['WordPress', 'Full source']) click(name);
+      await until(() => page.querySelector('#share-text') !== null, 'the source');
+      assert.match(one<HTMLTextAreaElement>('#share-text').value, /^<ds-[a-z-]+ scenario="none" [^]*<ds-note /);
       assert.equal(
         one<HTMLAnchorElement>('#further .edit').hash,
         `#example=${live.localName.slice(3)}/${pasted.getAttribute('scenario')}`,
       );
 
-      one('#close').focus();
+      click('Close');
+      await until(() => !page.querySelector('.share') && page.activeElement === one('#share'), 'the focus on Share');
       await sendKeys({ press: 'Escape' });
       await until(() => !live.isConnected && view.location.hash === '', 'the gallery');
       assert.ok(page.activeElement === link);

@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { runCommand } from '../../src/cli/main.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
+import { readPost } from '../../src/editor/post/post.ts';
+import { asMarkdownPost } from '../../src/editor/share/markdown.ts';
 import type { Entry } from '../../src/story/catalogue/entry.ts';
 import { diagramSlugs } from '../../src/story/markup/tags.ts';
 import { assert } from '../assert.ts';
@@ -14,7 +16,6 @@ const load = (path: string) => import(new URL(path, root).href);
 const { readTopics } = await load('tools/gallery/figures.mjs');
 const { cardsOf } = await load('tools/gallery/cards.mjs');
 const { targetsOf } = await load('tools/docs/render-page.mjs');
-const { fenced } = await load('demo/snippets.js');
 const { execFileSync } = await import('node:child_process' as string);
 
 const read = (path: string) => readFile(new URL(path, root), 'utf8');
@@ -60,7 +61,7 @@ describe('the gallery, demo/elements.html', () => {
 
   for (const [file, copy] of [
     ['tags.html', String],
-    ['fences.md', fenced],
+    ['fences.md', (markup: string) => asMarkdownPost(readPost(markup), 'https://example.org/demo/').text],
   ] as const)
     it(`passes ds-elements check with every figure in ${file}`, async () => {
       const machine = new FakeMachine({ [file]: figures.map(({ markup }) => copy(markup)).join('\n\n') });

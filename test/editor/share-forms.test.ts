@@ -15,6 +15,7 @@ import { asEditLink, asFrame, asViewLink } from '../../src/editor/share/links.ts
 import { asMarkdownPost } from '../../src/editor/share/markdown.ts';
 import { asStandIns } from '../../src/editor/share/stand-ins.ts';
 import { contentWarnings } from '../../src/editor/share/warnings.ts';
+import { asWordPress } from '../../src/editor/share/wordpress.ts';
 import { escapeText, quoted } from '../../src/story/markup/write-markup.ts';
 import { sourceOf } from '../acceptance/guide-page.ts';
 import { assert } from '../assert.ts';
@@ -55,6 +56,7 @@ async function assertTravels(text: string, isChecked = true): Promise<void> {
     const [path, source] = [form === asMarkdownPost ? 'post.md' : 'post.html', form(post, site).text];
     assert.deepEqual(await read({ path, source }, isChecked), original, source);
   }
+  assert.ok(asHtml(post, site).text.endsWith(asWordPress(post, site).text));
   assert.ok(!/<\/?ds-/.test(asStandIns(post, site).text));
   for (const form of [asEditLink, asViewLink, asFrame])
     assert.equal(decodeLink(form(post, site).text.split('.html#')[1]!), text);
@@ -116,7 +118,7 @@ describe('a copy', () => {
       shared(asHtml, `<!doctype html><head></head>${ring}`).text,
       `<!doctype html><head>\n${script}</head>${ring}`,
     );
-    assert.match(shared(asMarkdownPost, `---\na: b\n---\n${ring}`).text, /^---\na: b\n---\n\n<script.*\n\n<ds-/);
+    assert.match(shared(asMarkdownPost, `---\na: b\n---\n${ring}`).text, /^---\na: b\n---\n<ds-/);
   });
 
   it('marks a Mermaid fence, so that the page runs it', () => {
@@ -136,12 +138,23 @@ describe('a copy', () => {
 
   it('has each script once', () => {
     for (const form of [asHtml, asMarkdownPost, asStandIns]) {
-      const { text } = shared(form, '<single-paxos>€</single-paxos>');
+      const whole = (source: string): string => `${shared(form, source).script ?? ''}\n\n${shared(form, source).text}`;
+      const text = whole('<single-paxos>€</single-paxos>');
       assert.deepEqual(text.match(/cdn\/[^"]+/g), ['cdn/ds-elements.js', 'cdn/protocols/single-paxos.js']);
-      assert.equal(shared(form, text).text.match(/<script/g)?.length, 2);
+      assert.equal(whole(text).match(/<script/g)?.length, 2);
     }
-    assert.match(shared(asMarkdownPost, `${script}\n${ring}`).text, /^<script data-ds-fences [^\n]+\n\n```ds\n<ds-/);
+    assert.match(shared(asMarkdownPost, `${script}\n${ring}`).script!, /^<script data-ds-fences [^\n]+$/);
     assert.ok(shared(asHtml, `<!-- ${script} -->${ring}`).text.startsWith(script));
+  });
+
+  it('keeps the script out of a post that cannot hold it, even if it was typed', () => {
+    for (const text of [ring, `${script}\n<meta charset="utf-8">\n\n${ring}`]) {
+      assert.equal(shared(asWordPress, text).text, ring);
+      assert.equal(shared(asMarkdownPost, text).text, `\`\`\`ds\n${ring}\n\`\`\`\n`);
+      assert.equal(shared(asStandIns, text).text, '<div data-ds="hash-ring" id="ring">A ring.</div>');
+      assert.ok(shared(asStandIns, text).script!.endsWith(script));
+    }
+    assert.match(notesOf(asWordPress, script + ring), /left out/);
   });
 
   it('says that readers cannot reach a local site', () => {
@@ -154,6 +167,7 @@ describe('a copy', () => {
   it('says what it cannot carry', () => {
     assert.match(notesOf(asStandIns, `${ring}<button commandfor="ring" command="--add">Add</button>`), /buttons/);
     assert.match(notesOf(asStandIns, '<single-paxos></single-paxos>'), /<single-paxos>/);
+    assert.match(notesOf(asWordPress, '<single-paxos></single-paxos><mug-race></mug-race>'), /include <mug-race>\./);
     assert.match(notesOf(asMarkdownPost, `<h2>Ring</h2>${ring}`), /raw HTML/);
     assert.match(notesOf(asHtml, '<ds-hash-ring src="run.json"></ds-hash-ring>'), /run\.json/);
     assert.throws(() => shared(asStandIns, '<ds-system><ds-node name="a" /></ds-system>'), /Add <\/ds-node>/);

@@ -13,6 +13,8 @@ const ring = `<ds-hash-ring label="Zürich" view="2d" scenario="none" paused>
 
 async function openMenu(text: string) {
   const editor = await openEditor(text, { width: 390, height: 600 });
+  // Other test files share this storage.
+  localStorage.removeItem('ds-share');
   editor.one('#share').focus();
   editor.one('#share').click();
   return {
@@ -28,12 +30,25 @@ async function openMenu(text: string) {
 
 describe('the Share menu', () => {
   afterEach(closeEditors);
+  afterEach(() => localStorage.removeItem('ds-share'));
+
+  it('remembers the destination and its format in another page', async () => {
+    const [first, second] = [await openMenu(ring), await openEditor(ring)];
+    for (const name of ['Link', 'Edit link']) first.choose(name);
+    second.one('#share').click();
+    assert.deepEqual(
+      second.all('.share :checked').map(({ parentElement }) => parentElement!.textContent.trim()),
+      ['Link', 'Edit link'],
+    );
+    assert.match(second.one<HTMLTextAreaElement>('#share-text').value, /editor\.html#v1=/);
+  });
 
   it('copies by keyboard, and selects the text if the clipboard is blocked', async () => {
     const { view, page, one, field } = await openMenu(ring);
     let copied = '';
     view.navigator.clipboard.writeText = async (text) => void (copied = text);
-    for (const press of ['ArrowRight', 'Tab', 'Tab', 'Enter']) await sendKeys({ press });
+    for (const press of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'Tab', 'Tab', 'Tab', 'Enter'])
+      await sendKeys({ press });
     await until(() => one('.share [role=status]').textContent === 'Copied.', 'the confirmation');
     assert.ok(copied.includes(`\`\`\`ds\n${ring}`), copied);
     view.navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
@@ -57,6 +72,7 @@ describe('the Share menu', () => {
   it('exports the moment shown', async () => {
     const { session, page, one, choose } = await openMenu(ring);
     await session.preview.seek(0, 2500);
+    choose('Picture');
     for (const type of ['png', 'svg']) {
       choose(type.toUpperCase());
       await until(() => !!page.querySelector<HTMLImageElement>('.share img')?.naturalWidth, 'the picture');

@@ -26,7 +26,7 @@ const protocolsWithoutElements = {
 /** Each entry runs in its own page or worker. Sharing chunks between them would only add requests. */
 export const bundleEditor = (name, options) =>
   bundle(
-    { [`demo/editor/${name}.js`]: `import './${entries}/${name}.ts';` },
+    { [`demo/editor/${name}.js`]: `export * from './${entries}/${name}.ts';` },
     {
       splitting: true,
       chunkNames: `demo/editor/${name}.[hash]`,

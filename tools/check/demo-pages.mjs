@@ -155,10 +155,10 @@ export async function printGuide(browser, address) {
 }
 
 /** Waits for a check without problems, and returns a form of the text from the Share menu. */
-async function share(tab, form) {
+async function share(tab, destination) {
   await tab.waitForSelector('#status::-p-text(No problems)', { timeout: 4 * timeoutMs });
   await tab.click('#share');
-  await tab.click(`.share label::-p-text(${form})`);
+  await tab.click(`.share label::-p-text(${destination})`);
   const text = await tab.$eval('.share textarea', ({ value }) => value);
   await tab.keyboard.press('Escape');
   await tab.waitForFunction(() => !document.querySelector('.share'));
@@ -175,8 +175,8 @@ export async function checkEditor(browser, report) {
     for (const [at, link] of links.entries()) {
       let view;
       const copy = async (tab) => {
-        posts[`/post-${at}.html`] = `<!doctype html>${await share(tab, 'HTML')}`;
-        view = await share(tab, 'View link');
+        posts[`/post-${at}.html`] = `<!doctype html>${await share(tab, 'Web page')}`;
+        view = await share(tab, 'Link');
       };
       report(`${link} on the site`, await visit(browser, `${address}/sub/folder/demo/${link}`, copy));
       if (!view) continue;

@@ -1,6 +1,7 @@
 /**
  * `npm run check:hosts`: publishes one post through WordPress and each recipe in docs/markdown.md, from the packed
- * package, and checks it in both themes. Screenshots go to `shots/hosts/`.
+ * package, and checks it in both themes. A figure from the Share menu goes through those, TinyMCE, a plain page
+ * and a frame. Screenshots go to `shots/hosts/`.
  *
  * - `npm run check:hosts -- hugo wordpress`: only these hosts
  * - `npm run check:hosts -- --built`: reuses the existing build
@@ -11,11 +12,12 @@ import { parseArgs } from 'node:util';
 import { launchBrowser } from '../browser/browser.mjs';
 import { root } from '../paths.mjs';
 import { checkGenerator, generators } from './generators.mjs';
+import { pages } from './pages.mjs';
 import { checkWordPress } from './wordpress.mjs';
 import { cache, NotInstalled, run } from './workspace.mjs';
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { built: { type: 'boolean' } } });
-const hosts = [...Object.keys(generators), 'wordpress'];
+const hosts = [...Object.keys(generators), ...Object.keys(pages), 'wordpress'];
 const unknown = positionals.find((name) => !hosts.includes(name));
 if (unknown) {
   console.error(`Unknown host "${unknown}". Choose from ${hosts.join(', ')}.`);
@@ -45,6 +47,7 @@ const browser = await launchBrowser({
 });
 for (const name of positionals.length > 0 ? positionals : hosts) {
   if (name === 'wordpress') await checkWordPress(browser, step).catch((error) => fail(name, error));
+  else if (name in pages) await step(name, () => pages[name](browser));
   else await step(name, () => checkGenerator(name, browser, tarball));
 }
 await browser.close();

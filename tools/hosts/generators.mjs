@@ -8,6 +8,7 @@ import { listenOn, loopback } from '../serve/listen.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
 import { deck, markdown, markdownSteps, pandocSteps, plainMermaid, steps } from './post.mjs';
 import { checkDeck, checkMarkdownSteps, checkPost, checkSteps, withPage } from './reader.mjs';
+import { checkSharedFigure, sharedFor } from './shared-figure.mjs';
 import { append, install, requirePrograms, run } from './workspace.mjs';
 
 const layout = (head, content) => `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Post</title>
@@ -181,6 +182,9 @@ function followRecipe(name, folder) {
   }
 }
 
+/** Every generator gets the same copy, at the end of its post. */
+let shared;
+
 export async function checkGenerator(name, browser, tarball) {
   const { programs = [], packages = [], posts = {}, files, build, path } = generators[name];
   const { themeSwitch, hasRouter, mermaidFolder, check = checkPost, checkMore } = generators[name];
@@ -189,6 +193,9 @@ export async function checkGenerator(name, browser, tarball) {
   append(folder, posts);
   followRecipe(name, folder);
   append(folder, files);
+  shared ??= await sharedFor(browser, 'Markdown site');
+  const post = Object.keys({ ...posts, ...files }).find((file) => /(post|deck)\.q?md$/.test(file));
+  append(folder, { [post]: `\n\n---\n\n${shared.text}` });
   if (mermaidFolder) {
     const script = join(install('mermaid', ['mermaid@11.17.2']), 'node_modules/mermaid/dist/mermaid.min.js');
     append(folder, { [`${mermaidFolder}/mermaid.min.js`]: readFileSync(script) });
@@ -206,6 +213,7 @@ export async function checkGenerator(name, browser, tarball) {
     await withPage(browser, async (page) => {
       await page.goto(address + path);
       await check(page, name, themeSwitch);
+      await checkSharedFigure(page, name);
       if (mermaidFolder) {
         await page.waitForSelector('div.mermaid, .mermaid svg');
         assert.equal((await page.$$('.mermaid')).length, 1, 'Mermaid must draw only the unmarked fence');

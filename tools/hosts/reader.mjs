@@ -91,6 +91,7 @@ export async function checkDeck(page, name) {
   await shows(page, '.bespoke-marp-active #shop', 'HAProxy', 'video', 'Rooms');
   await screenshot(page, `${name}-2`);
   assert.ok(await fits('#shop'), 'the second diagram does not fit on its slide');
+  await page.keyboard.press('ArrowRight');
 }
 
 /** For themes without a dark mode switch. */

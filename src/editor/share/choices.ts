@@ -1,61 +1,94 @@
 /** What the Share menu offers. */
 import type { Form } from './form.ts';
 import { asHtml } from './html.ts';
-import { asEditLink, asFrame, asViewLink } from './links.ts';
+import { asEditLink, asFrame, asViewLink, link } from './links.ts';
 import { asMarkdownPost } from './markdown.ts';
+import type { ImageType } from './picture.ts';
 import { asStandIns } from './stand-ins.ts';
+import { asWordPress } from './wordpress.ts';
 
-export type ImageType = 'png' | 'svg';
-
-export type Choice = { readonly name: string; readonly hint: string } & (
+export type Choice = {
+  /** Where the figure is going. If several choices go there, the menu also shows their names. */
+  readonly destination: string;
+  readonly name: string;
+  readonly hint: string;
+  /** A page in `demo/docs/`. */
+  readonly help?: string;
+} & (
   | { readonly kind: 'markup' | 'link' | 'frame'; readonly form: Form }
   | { readonly kind: 'image'; readonly type: ImageType }
 );
 
+export const galleryLink = (url: string): Choice => ({
+  destination: 'Link',
+  name: 'Gallery link',
+  kind: 'link',
+  form: () => link(url),
+  hint: 'Opens this figure in the gallery.',
+});
+
 export const choices: readonly Choice[] = [
   {
+    destination: 'Web page',
     name: 'HTML',
     kind: 'markup',
     form: asHtml,
-    hint: 'Paste this into a page, or into an HTML block of your post. A page needs each script tag only once.',
+    hint: 'Paste this into the HTML of your page. A page needs each script tag only once.',
   },
   {
+    destination: 'WordPress',
+    name: 'HTML for WordPress',
+    kind: 'markup',
+    form: asWordPress,
+    hint: 'With the ds-elements plugin, paste this into an empty paragraph of the block editor. Without the plugin, choose Rich-text editor.',
+    help: 'integrations.html#wordpress',
+  },
+  {
+    destination: 'Rich-text editor',
+    name: 'HTML with data attributes',
+    kind: 'markup',
+    form: asStandIns,
+    hint: 'Paste this into the HTML view of your CMS: in TinyMCE, View → Source code. The editor shows only the text, and the published page shows the figure.',
+    help: 'integrations.html#rich-text-editors',
+  },
+  {
+    destination: 'Markdown site',
     name: 'Markdown',
     kind: 'markup',
     form: asMarkdownPost,
-    hint: 'Paste this into a Markdown post. If your site removes the script tag, put that in its template.',
+    hint: 'Paste this into your Markdown file. Some generators, such as Docusaurus, VitePress, Astro and MkDocs, also need a plugin or a setting.',
+    help: 'markdown.html#recipes',
   },
   {
-    name: 'CMS',
-    kind: 'markup',
-    form: asStandIns,
-    hint: 'The data-ds form, for editors that strip unknown tags, such as WordPress. If yours strips the script tag too, put that in the theme, or use Frame.',
-  },
-  {
+    destination: 'Site without scripts',
     name: 'Frame',
     kind: 'frame',
     form: asFrame,
-    hint: 'The whole story in an iframe, for sites that allow no scripts. Change its height to fit.',
+    hint: 'Paste this into an HTML or embed block that allows iframes. Change its height to fit.',
   },
   {
-    name: 'Edit link',
-    kind: 'link',
-    form: asEditLink,
-    hint: 'Opens a copy in the editor. The text is in the link, so nothing is uploaded, and later edits need a new link.',
-  },
-  {
+    destination: 'Link',
     name: 'View link',
     kind: 'link',
     form: asViewLink,
     hint: 'Shows the whole story without the editor. The text is in the link, so nothing is uploaded, and later edits need a new link.',
   },
   {
+    destination: 'Link',
+    name: 'Edit link',
+    kind: 'link',
+    form: asEditLink,
+    hint: 'Opens a copy in the editor. The text is in the link, so nothing is uploaded, and later edits need a new link.',
+  },
+  {
+    destination: 'Picture',
     name: 'PNG',
     kind: 'image',
     type: 'png',
     hint: 'A 2D picture of the selected figure at the moment shown, without steps or controls.',
   },
   {
+    destination: 'Picture',
     name: 'SVG',
     kind: 'image',
     type: 'svg',

@@ -3,6 +3,8 @@ import type { Post } from '../post/post.ts';
 
 export interface Shared {
   readonly text: string;
+  /** Tags for the site's template, if they would not survive in a post. */
+  readonly script?: string;
   /** What this form cannot carry, or needs from the site that it goes to. */
   readonly notes: readonly string[];
 }

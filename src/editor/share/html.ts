@@ -7,16 +7,21 @@ import { scriptsFor } from './scripts.ts';
 /** Anything before a doctype would put the page in quirks mode. */
 const documentStart = /^\s*(?:<!--(?:(?!-->)[^])*-->\s*)*<!doctype[^>]*>(?:\s*<html\b[^>]*>)?(?:\s*<head\b[^>]*>)?/i;
 
+export function htmlOf(post: Post): Shared {
+  const text = plainHtml(post);
+  if (text === '') throw new Error(`${post.remarks[0]?.text ?? 'There is no text to share'}.`);
+  const hasFrontMatter = post.format === 'markdown' && frontMatter.test(post.text);
+  return { text, notes: hasFrontMatter ? ['The front matter is left out.'] : [] };
+}
+
 /** Adds what an empty page needs to a post's HTML, and changes nothing in it. */
-export function withScripts(html: string, post: Post, page: string): Shared {
-  if (html === '') throw new Error(`${post.remarks[0]?.text ?? 'There is no text to share'}.`);
+export const asHtml: Form = (post, page) => {
+  const { text: html, notes: onHtml } = htmlOf(post);
   const { tags, notes } = scriptsFor(post, page);
+  notes.push(...onHtml);
   if (/\P{ASCII}/u.test(html) && !post.root.querySelector('meta[charset]')) tags.unshift('<meta charset="utf-8">');
-  if (post.format === 'markdown' && frontMatter.test(post.text)) notes.push('The front matter is left out.');
   if (tags.length === 0) return { text: html, notes };
   const [start] = documentStart.exec(html) ?? [];
   const added = tags.join('\n');
   return { text: start ? `${start}\n${added}${html.slice(start.length)}` : `${added}\n\n${html}`, notes };
-}
-
-export const asHtml: Form = (post, page) => withScripts(plainHtml(post), post, page);
+};

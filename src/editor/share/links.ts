@@ -16,7 +16,7 @@ function viewUrl(post: Post, page: string): string {
   return urlOf('view.html', post, page);
 }
 
-function link(text: string): Shared {
+export function link(text: string): Shared {
   const notes = localNotes('The link', text);
   if (text.length > safeLength)
     notes.push(

@@ -1,5 +1,4 @@
 /** A post as Markdown: in a `ds` fence if that can hold it, and otherwise as a block of HTML. */
-import { frontMatter } from '../../cli/source/markdown.ts';
 import { readFence } from '../../fences/fence.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import { applyEdits, asMarkdown } from '../post/edits.ts';
@@ -7,7 +6,7 @@ import { asFile } from '../post/file.ts';
 import { readPost } from '../post/post.ts';
 import type { Post } from '../post/post.ts';
 import type { Form, Shared } from './form.ts';
-import { libraryScriptIn, scriptsFor } from './scripts.ts';
+import { libraryScriptIn, scriptsFor, splitSetup } from './scripts.ts';
 
 /** A blank line would end the block. Inside `<pre>`, it is content. */
 function htmlBlock(html: string): string {
@@ -39,22 +38,18 @@ function fromHtml(post: Post): Shared {
 }
 
 /** Tells the author's own script tag to read fences. */
-function withFencesOn(markdown: Post): string {
-  const script = libraryScriptIn(markdown);
-  const part = script && !script.hasAttribute('data-ds-fences') && markdown.partOf(script);
-  if (!part) return markdown.text;
+function withFencesOn(post: Post): string {
+  const script = libraryScriptIn(post);
+  const part = script && !script.hasAttribute('data-ds-fences') && post.partOf(script);
+  if (!part) return post.text;
   const at = part.from + '<script'.length;
-  return applyEdits(markdown.text, [{ from: at, to: at, text: ' data-ds-fences' }]);
+  return applyEdits(post.text, [{ from: at, to: at, text: ' data-ds-fences' }]);
 }
 
+/** The script tag goes apart, because some generators print it as text, or fail to build the post. */
 export const asMarkdownPost: Form = (post, page) => {
-  const body = post.format === 'html' ? fromHtml(post) : { text: asMarkdown(post), notes: [] };
+  const { body, setup } = splitSetup(readPost(withFencesOn(post)));
+  const markdown = body.format === 'html' ? fromHtml(body) : { text: asMarkdown(body), notes: [] };
   const { tags, notes } = scriptsFor(post, page, ' data-ds-fences');
-  const text = withFencesOn(readPost(body.text));
-  const [start] = frontMatter.exec(text) ?? [];
-  const added = tags.map((tag) => `${tag}\n`).join('');
-  return {
-    text: !added ? text : start ? `${start}\n\n${added}${text.slice(start.length)}` : `${added}\n${text}`,
-    notes: [...body.notes, ...notes],
-  };
+  return { text: markdown.text, script: [...setup, ...tags].join('\n'), notes: [...markdown.notes, ...notes] };
 };

@@ -1,15 +1,21 @@
 /** The Share dialog. It needs only a post, so that pages other than the editor can open it. */
 import { html, nothing, render } from 'lit';
+import { live } from 'lit/directives/live.js';
 import { reasonOf } from '../../cli/machine.ts';
 import type { Post } from '../post/post.ts';
 import { sanitize } from '../preview/frame/sanitize.ts';
-import { choices } from './choices.ts';
-import type { Choice, ImageType } from './choices.ts';
+import { choices, galleryLink } from './choices.ts';
+import type { Choice } from './choices.ts';
 import type { Shared } from './form.ts';
+import type { ImageType } from './picture.ts';
+import { remember, remembered } from './remembered.ts';
 import { contentWarnings } from './warnings.ts';
 
 export interface ShareOptions {
   readonly post: Post;
+  /** The same figure with every line written out, if `post` only names its scenario. */
+  source?(): Promise<Post>;
+  readonly galleryUrl?: string;
   /** Exports the selected figure. */
   image(type: ImageType): Promise<File>;
   /** What the check has found so far. */
@@ -21,110 +27,168 @@ interface Picture {
   readonly name: string;
 }
 
-/** An author usually wants the same form again. */
-let chosen = choices[0]!;
+type Field = 'text' | 'script';
+
+const radio = (group: string, label: string, isChecked: boolean, choose: () => void) =>
+  html`<label>
+    <input type="radio" name=${group} .checked=${live(isChecked)} ?autofocus=${isChecked} @change=${choose} />${label}
+  </label>`;
 
 class ShareMenu {
   readonly dialog = document.createElement('dialog');
   readonly #options: ShareOptions;
   readonly #leftOut: readonly string[];
-  readonly #results = new Map<Choice, Shared | Picture | { readonly error: string } | null>();
-  #status = '';
+  readonly #choices: readonly Choice[];
+  #chosen: Choice;
+  #wantsSource = false;
+  #result: Shared | Picture | { readonly error: string } | undefined;
+  /** Counts the results that were discarded, so that a slow one cannot replace a later one. */
+  #turn = 0;
+  #status: Partial<Record<Field, string>> = {};
 
   constructor(options: ShareOptions) {
-    const { post } = options;
+    const { post, galleryUrl } = options;
     this.#options = options;
+    this.#choices = galleryUrl ? [...choices, galleryLink(galleryUrl)] : choices;
+    this.#chosen = this.#choices.find(({ name }) => name === remembered()) ?? choices[0]!;
     // A text that could not be read has no HTML.
     this.#leftOut = sanitize(post.html || post.text).leftOut;
     this.dialog.className = 'share';
     this.dialog.setAttribute('aria-labelledby', 'share-title');
     this.dialog.addEventListener('close', () => {
       this.dialog.remove();
-      for (const result of this.#results.values()) if (result && 'url' in result) URL.revokeObjectURL(result.url);
+      this.#discard();
     });
-    this.#choose(chosen);
+    void this.#make();
   }
 
   /** Call it when the warnings have changed. */
   update(): void {
     const { post, warnings } = this.#options;
-    const result = this.#results.get(chosen);
+    const [chosen, result] = [this.#chosen, this.#result];
     const serious = [
       ...(result && 'error' in result ? [result.error] : []),
       ...contentWarnings(post, document.baseURI, this.#leftOut, chosen.kind),
       ...(warnings?.() ?? []),
     ];
-    const option = (choice: Choice) =>
-      html`<label>
-        <input
-          type="radio"
-          name="share-form"
-          .checked=${choice === chosen}
-          ?autofocus=${choice === chosen}
-          @change=${() => this.#choose(choice)}
-        />${choice.name}
-      </label>`;
     render(
       html`<div class="row">
           <h2 id="share-title">Share</h2>
           <button type="button" @click=${() => this.dialog.close()}>Close</button>
         </div>
-        <div role="radiogroup" aria-label="Format" aria-describedby="share-hint">${choices.map(option)}</div>
-        <p class="hint" id="share-hint">${chosen.hint}</p>
+        ${this.#questions()}
+        <p id="share-hint">
+          ${chosen.hint}
+          ${chosen.help ? html`<a href="docs/${chosen.help}" target="_blank" rel="noopener">Set up your site</a>` : nothing}
+        </p>
         <div id="share-notes" aria-live="polite">
           ${serious.map((text) => html`<p class="serious">${text}</p>`)}
           ${result && 'notes' in result ? result.notes.map((text) => html`<p>${text}</p>`) : nothing}
         </div>
-        ${result ? nothing : html`<p role="status">Drawing the picture…</p>`}
+        ${result ? nothing : html`<p role="status">${chosen.kind === 'image' ? 'Drawing the picture…' : 'Loading…'}</p>`}
         ${result && 'text' in result ? this.#text(result) : nothing}
         ${result && 'url' in result ? this.#picture(result) : nothing}`,
       this.dialog,
     );
   }
 
+  #questions() {
+    const chosen = this.#chosen;
+    const goingTo = (place: string) => this.#choices.filter(({ destination }) => destination === place);
+    const places = [...new Set(this.#choices.map(({ destination }) => destination))].map((place) =>
+      radio('share-destination', place, place === chosen.destination, () => this.#choose(goingTo(place)[0]!)),
+    );
+    const forms = goingTo(chosen.destination).map((choice) =>
+      radio('share-form', choice.name, choice === chosen, () => this.#choose(choice)),
+    );
+    return html`<p id="share-question">Where is the figure going?</p>
+      <div class="destinations" role="radiogroup" aria-labelledby="share-question" aria-describedby="share-hint">
+        ${places}
+      </div>
+      ${forms.length > 1 ? html`<div class="row" role="radiogroup" aria-label="Format" aria-describedby="share-hint">${forms}</div>` : nothing}
+      ${this.#options.source && chosen.kind === 'markup' ? this.#sourceOption() : nothing}`;
+  }
+
+  #sourceOption() {
+    const toggle = (): void => {
+      this.#wantsSource = !this.#wantsSource;
+      void this.#make();
+    };
+    return html`<label><input type="checkbox" .checked=${this.#wantsSource} @change=${toggle} />Full source</label>`;
+  }
+
   #choose(choice: Choice): void {
-    chosen = choice;
-    this.#status = '';
-    if (!this.#results.has(choice)) void this.#make(choice);
-    this.update();
+    this.#chosen = choice;
+    remember(choice.name);
+    void this.#make();
   }
 
-  async #make(choice: Choice): Promise<void> {
-    this.#results.set(choice, null);
+  #discard(): void {
+    if (this.#result && 'url' in this.#result) URL.revokeObjectURL(this.#result.url);
+    this.#result = undefined;
+    this.#status = {};
+    this.#turn++;
+  }
+
+  async #make(): Promise<void> {
+    this.#discard();
+    this.update();
+    const [choice, turn] = [this.#chosen, this.#turn];
+    const { post, source, image } = this.#options;
+    // One tag leaves nothing to edit.
+    const needsSource = choice.kind === 'markup' ? this.#wantsSource : choice.name === 'Edit link';
+    let made;
     try {
-      if (choice.kind === 'image') {
-        const file = await this.#options.image(choice.type);
-        if (this.dialog.open) this.#results.set(choice, { url: URL.createObjectURL(file), name: file.name });
-      } else this.#results.set(choice, choice.form(this.#options.post, document.baseURI));
+      if (choice.kind === 'image') made = await image(choice.type);
+      else made = choice.form(source && needsSource ? await source() : post, document.baseURI);
     } catch (error) {
-      this.#results.set(choice, { error: `${choice.name} is not available: ${reasonOf(error)}` });
+      made = { error: `${choice.name} is not available: ${reasonOf(error)}` };
     }
+    if (turn !== this.#turn) return;
+    this.#result = made instanceof File ? { url: URL.createObjectURL(made), name: made.name } : made;
     this.update();
   }
 
-  async #copy(text: string): Promise<void> {
-    this.#status = '';
+  async #copy(name: Field, text: string): Promise<void> {
+    this.#status = {};
     this.update();
     try {
       await navigator.clipboard.writeText(text);
-      this.#status = 'Copied.';
+      this.#status[name] = 'Copied.';
     } catch {
-      const field = this.dialog.querySelector('textarea');
+      const field = this.dialog.querySelector<HTMLTextAreaElement>(`#share-${name}`);
       field?.focus();
       field?.setSelectionRange(0, text.length);
-      this.#status = 'The browser blocked the clipboard. The text is selected, so you can copy it yourself.';
+      this.#status[name] = 'The browser blocked the clipboard. The text is selected, so you can copy it yourself.';
     }
     this.update();
   }
 
-  #text({ text }: Shared) {
-    return html`<textarea readonly spellcheck="false" aria-label=${chosen.name} .value=${text}></textarea>
+  #text({ text, script }: Shared) {
+    const { name, kind } = this.#chosen;
+    return html`<textarea id="share-text" readonly spellcheck="false" aria-label=${name} .value=${text}></textarea>
       <div class="row">
-        <button type="button" class="primary" aria-describedby="share-notes" @click=${() => this.#copy(text)}>
+        <button type="button" class="primary" aria-describedby="share-notes" @click=${() => this.#copy('text', text)}>
           Copy
         </button>
-        ${chosen.kind === 'link' ? html`<a href=${text} target="_blank" rel="noopener">Open in a new tab</a>` : nothing}
-        <span role="status">${this.#status}</span>
+        ${kind === 'link' ? html`<a href=${text} target="_blank" rel="noopener">Open in a new tab</a>` : nothing}
+        <span role="status">${this.#status.text}</span>
+      </div>
+      ${script ? this.#script(script) : nothing}`;
+  }
+
+  #script(script: string) {
+    return html`<p id="share-once">Add this once to your site’s template, unless it is there already.</p>
+      <div class="row">
+        <textarea
+          id="share-script"
+          readonly
+          spellcheck="false"
+          aria-labelledby="share-once"
+          .value=${script}
+        ></textarea>
+        <button type="button" @click=${() => this.#copy('script', script)}>Copy script</button>
+        <span role="status">${this.#status.script}</span>
       </div>`;
   }
 

@@ -2,6 +2,8 @@
 import type { SourceElement } from '../../cli/source/elements.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import { quoted } from '../../story/markup/write-markup.ts';
+import { applyEdits } from '../post/edits.ts';
+import { readPost } from '../post/post.ts';
 import type { Post } from '../post/post.ts';
 import { protocolScripts, protocolsIn } from '../protocols.ts';
 import { listed, localNotes } from './form.ts';
@@ -12,6 +14,8 @@ const library = '../cdn/ds-elements.js';
 
 const pathOf = (script: SourceElement): string => script.getAttribute('src')!.split(/[?#]/, 1)[0]!;
 const scriptsIn = ({ root }: Post): SourceElement[] => root.querySelectorAll('script[src]');
+const defines = (script: SourceElement, tag: string): boolean => `/${pathOf(script)}`.endsWith(`/${tag}.js`);
+const sourcesIn = ({ root }: Post): string[] => root.querySelectorAll('[src]').map((each) => each.getAttribute('src')!);
 
 export const libraryScriptIn = (post: Post): SourceElement | undefined =>
   scriptsIn(post).find((script) => libraryFile.test(pathOf(script)));
@@ -28,23 +32,39 @@ export function foreignScripts(post: Post, page: string): string[] {
   });
 }
 
+/** Takes out the tags that the HTML form adds, which a text has if it was copied from a page. */
+export function splitSetup(post: Post): { body: Post; setup: string[] } {
+  const scripts = scriptsIn(post).filter(
+    (script) => libraryFile.test(pathOf(script)) || post.figures.some(({ tag }) => defines(script, tag)),
+  );
+  const parts = [...post.root.querySelectorAll('meta[charset]'), ...scripts].flatMap((each) => post.partOf(each) ?? []);
+  if (parts.length === 0) return { body: post, setup: [] };
+  const edits = parts.map(({ from, to }) => ({ from, to, text: '' }));
+  return {
+    body: readPost(applyEdits(post.text, edits).replace(/^\s*\n/, '')),
+    setup: parts.map(({ from, to }) => post.text.slice(from, to)),
+  };
+}
+
+export function fileNotes(post: Post): string[] {
+  const relative = sourcesIn(post).filter((src) => !/^(?:[a-z]+:|\/\/|$)/i.test(src));
+  return relative.length > 0 ? [`Your site must have the files that the text names: ${listed(relative)}.`] : [];
+}
+
 /** The tags that the post lacks, and notes on the files that it needs. */
 export function scriptsFor(post: Post, page: string, libraryAttributes = ''): { tags: string[]; notes: string[] } {
   const tagFor = (url: string, attributes = ''): string =>
     `<script type="module" src=${quoted(new URL(url, page).href)}${attributes}></script>`;
   const protocols = [...new Set([...post.figures, ...protocolsIn(post.html)].map(({ tag }) => tag))].filter(
-    (tag) => !isOurs(tag) && !scriptsIn(post).some((script) => `/${pathOf(script)}`.endsWith(`/${tag}.js`)),
+    (tag) => !isOurs(tag) && !scriptsIn(post).some((script) => defines(script, tag)),
   );
   const tags = [
     ...(libraryScriptIn(post) ? [] : [tagFor(library, libraryAttributes)]),
     ...protocols.flatMap((tag) => protocolScripts.get(tag) ?? []).map((url) => tagFor(url)),
   ];
   const unknown = protocols.filter((tag) => !protocolScripts.has(tag)).map((tag) => `<${tag}>`);
-  const sources = post.root.querySelectorAll('[src]').map((element) => element.getAttribute('src')!);
-  const relative = sources.filter((src) => !/^(?:[a-z]+:|\/\/|$)/i.test(src));
-  const usesSite = tags.length > 0 || sources.some((src) => src.startsWith(new URL('/', page).href));
+  const usesSite = tags.length > 0 || sourcesIn(post).some((src) => src.startsWith(new URL('/', page).href));
   const notes = usesSite ? localNotes('The script tag', page) : [];
   if (unknown.length > 0) notes.push(`Your page needs the script that defines ${listed(unknown)}.`);
-  if (relative.length > 0) notes.push(`Your site must have the files that the text names: ${listed(relative)}.`);
-  return { tags, notes };
+  return { tags, notes: [...notes, ...fileNotes(post)] };
 }

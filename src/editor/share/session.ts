@@ -1,8 +1,9 @@
 /** Connects the Share menu to the editor. */
 import { currentReport } from '../check/status.ts';
 import type { Session } from '../session.ts';
-import type { ImageType } from './choices.ts';
 import { openShareMenu } from './menu.ts';
+import { imageFile } from './picture.ts';
+import type { ImageType } from './picture.ts';
 import { checkWarnings } from './warnings.ts';
 
 export function share(session: Session): void {
@@ -15,11 +16,7 @@ export function share(session: Session): void {
     if (!figure || (await preview.shown()) !== post)
       throw new Error('There is no figure to draw. Correct the text first.');
     const blob = await preview.call('toImage', selected, type);
-    const name = (figure.attributes.get('label') || figure.id)
-      .toLowerCase()
-      .match(/[\p{L}\d]+/gu)
-      ?.join('-');
-    return new File([blob], `${name?.slice(0, 40) ?? figure.tag}.${type}`, { type: blob.type });
+    return imageFile(blob, type, figure.attributes.get('label') || figure.id, figure.tag);
   }
 
   const menu = openShareMenu({ post, image, warnings: () => checkWarnings(currentReport(session)) });

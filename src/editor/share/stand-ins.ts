@@ -11,8 +11,8 @@ import { applyEdits } from '../post/edits.ts';
 import type { Edit } from '../post/post.ts';
 import { listed } from './form.ts';
 import type { Form } from './form.ts';
-import { withScripts } from './html.ts';
-import { plainHtml } from './plain-html.ts';
+import { htmlOf } from './html.ts';
+import { scriptsFor, splitSetup } from './scripts.ts';
 
 const isConverted = (element: SourceElement): boolean => element.localName.startsWith('ds-') && !unknownTagOf(element);
 const isPrefixed = (name: string): boolean => !htmlAttributes.has(name) && !/^(?:data|aria)-/.test(name);
@@ -51,12 +51,18 @@ function atRisk(element: SourceElement): string[] {
 }
 
 export const asStandIns: Form = (post, page) => {
-  const html = plainHtml(post);
+  const { body, setup } = splitSetup(post);
+  const { text: html, notes: onHtml } = htmlOf(body);
   // The tree also has elements that nobody typed, such as the one inside a stand-in.
   const typed = parseTree(html, tagsOf(html))
     .querySelectorAll('*')
     .filter(({ localName, place }) => place.start?.name === localName);
-  const { text, notes } = withScripts(applyEdits(html, typed.flatMap(editsFor)), post, page);
+  const { tags, notes } = scriptsFor(post, page);
   const risks = listed(typed.flatMap(atRisk));
-  return { text, notes: risks ? [`Some markup has no data-ds form, and may be lost: ${risks}.`, ...notes] : notes };
+  if (risks) notes.unshift(`Some markup has no data-ds form, and may be lost: ${risks}.`);
+  return {
+    text: applyEdits(html, typed.flatMap(editsFor)),
+    script: [...setup, ...tags].join('\n'),
+    notes: [...notes, ...onHtml],
+  };
 };
