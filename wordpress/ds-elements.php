@@ -25,9 +25,8 @@ function ds_elements_tags() {
 /** Registers the loader script, the block and the shortcodes. The block refers to the loader by its handle. */
 function ds_elements_register() {
 	wp_register_script( 'ds-elements', plugins_url( 'cdn/ds-elements.classic.js', __FILE__ ), array(), '{{version}}', true );
-	$editor = array( 'wp-blocks', 'wp-block-editor', 'wp-components', 'wp-element', 'wp-i18n' );
+	$editor = array( 'wp-blocks', 'wp-block-editor', 'wp-components', 'wp-data', 'wp-element', 'wp-i18n' );
 	wp_register_script( 'ds-elements-block', plugins_url( 'block.js', __FILE__ ), $editor, '{{version}}', true );
-	wp_add_inline_script( 'ds-elements-block', 'window.dsElementsTags = ' . wp_json_encode( ds_elements_tags() ), 'before' );
 	register_block_type( __DIR__ );
 	foreach ( array( 'ds', ...array_keys( ds_elements_tags() ) ) as $name ) {
 		add_shortcode( $name, 'ds_elements_shortcode' );

@@ -1,7 +1,9 @@
 /** The WordPress plugin's allow-list. */
+import { basename, dirname } from 'node:path';
 import { childTags } from '../docs/child-tags.mjs';
+import { protocolFiles, shippedProtocol } from './entries.mjs';
 
-/** For each tag: its attributes with their allowed values, if any, and a summary to use as fallback text. */
+/** For each tag: its attributes with their allowed values, if any, whether it is a diagram, and any script of its own. */
 export function allowedTags(manifest) {
   const elements = manifest.modules.flatMap(({ declarations }) => declarations).filter(({ tagName }) => tagName);
 
@@ -22,12 +24,12 @@ export function allowedTags(manifest) {
     }),
   );
 
-  return Object.fromEntries([
-    ...elements.map(({ tagName, summary, attributes = [] }) => [
+  const tags = Object.fromEntries([
+    ...elements.map(({ tagName, attributes = [] }) => [
       tagName,
       {
         attributes: Object.fromEntries(attributes.map((each) => [each.name, each['x-grammar']?.words ?? []])),
-        summary,
+        isDiagram: attributes.some(({ name }) => name === 'scenario'),
       },
     ]),
     ...Object.entries(children).map(([tag, names]) => [
@@ -35,4 +37,10 @@ export function allowedTags(manifest) {
       { attributes: Object.fromEntries(names.map((name) => [name, []])) },
     ]),
   ]);
+  // `<single-paxos>` shares its definition, and so its attributes, with `<ds-paxos>`.
+  for (const file of protocolFiles) {
+    const slug = basename(dirname(shippedProtocol(file).inputs[1]));
+    tags[basename(file, '.js')] = { ...tags[`ds-${slug}`], script: `cdn/${file}` };
+  }
+  return tags;
 }

@@ -3,23 +3,29 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { root } from '../paths.mjs';
+import { bundleBlock } from './wordpress-block.mjs';
 import { allowedTags } from './wordpress-tags.mjs';
 
 const read = (path) => readFileSync(join(root, path));
 const { version } = JSON.parse(read('package.json'));
 const manifest = JSON.parse(read('custom-elements.json'));
 
-/** The files that the classic loader needs. */
+/** The files that the classic loader and the protocols need. */
 const files = readdirSync(join(root, 'cdn'), { recursive: true })
   .map((name) => `cdn/${name.replaceAll('\\', '/')}`)
-  .filter((name) => /^cdn\/(ds-elements\.classic|elements\/.+|chunks\/.+|integrity)\.js$/.test(name))
+  .filter((name) =>
+    /^cdn\/(ds-elements\.classic|elements\/.+|chunks\/.+|integrity|protocol|protocols\/.+)\.js$/.test(name),
+  )
   .sort();
+const block = await bundleBlock();
 const entries = [
   ...readdirSync(join(root, 'wordpress'))
     .sort()
     .map((name) => [name, Buffer.from(read(`wordpress/${name}`).toString().replaceAll('{{version}}', version))]),
+  ['block.js', block.script],
+  ['THIRD-PARTY.md', Buffer.from(`${read('THIRD-PARTY.md')}\n# Packages in block.js\n\n${block.notices}\n`)],
   ['tags.json', Buffer.from(JSON.stringify(allowedTags(manifest)))],
-  ...['LICENSE', 'THIRD-PARTY.md', ...files].map((name) => [name, read(name)]),
+  ...['LICENSE', ...files].map((name) => [name, read(name)]),
 ];
 writeFileSync(
   join(root, 'ds-elements-wordpress.zip'),

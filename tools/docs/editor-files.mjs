@@ -14,6 +14,8 @@ function noticeOf(folder) {
   return [`## ${name} ${version}`, ...files.sort().map(read)].join('\n\n');
 }
 
+export const noticesOf = (folders) => [...new Set(folders.map(noticeOf))].sort().join('\n\n');
+
 /** The text of each file, by its path in the site. */
 export async function editorFiles() {
   const [texts, folders] = [new Map(), new Set()];
@@ -23,7 +25,7 @@ export async function editorFiles() {
     for (const [path, { text }] of files) texts.set(path, text);
     for (const folder of packages) folders.add(folder);
   }
-  const notices = [...new Set([...folders].map(noticeOf))].sort().join('\n\n');
+  const notices = noticesOf([...folders]);
   return texts.set(
     `demo/editor/${noticesFile}`,
     `# Third-party notices\n\nThe files in this folder include code from the packages below.\n\n${notices}\n`,

@@ -52,6 +52,7 @@ const recipesOf = (file) =>
         id: `recipe-${anchorOf(title)}`,
         kind: 'recipe',
         topic: 'Cookbook',
+        code: example,
         title,
         summary: paragraph.replaceAll('`', ''),
         url: `docs/${file.replace(/md$/, 'html')}${isWholePage ? '' : `#${anchorOf(heading)}`}`,

@@ -8,7 +8,7 @@ import type { Post } from '../post/post.ts';
 import { protocolScripts, protocolsIn } from '../protocols.ts';
 import { listed, localNotes } from './form.ts';
 
-const libraryFile = /(?:^|\/)ds-elements(?:@[^/]+|(?:\.classic|\.all|\.min)?\.js)?$/;
+export const libraryFile = /(?:^|\/)ds-elements(?:@[^/]+|(?:\.classic|\.all|\.min)?\.js)?$/;
 const harmless = /^(?:src|type|async|defer|integrity|crossorigin|data-version|data-ds-fences)$/;
 const library = '../cdn/ds-elements.js';
 

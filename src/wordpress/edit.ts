@@ -1,0 +1,144 @@
+/** The block in the editor: a preview and, while it is selected, a menu of figures and its markup. */
+import { decodeReferences } from '../cli/source/html.ts';
+import { readPost } from '../editor/post/post.ts';
+import type { Post } from '../editor/post/post.ts';
+import { hasSource, untouchedChoice, withSource } from './figures.ts';
+import type { Choice } from './figures.ts';
+import { editableForm, fenceProblemsOf, markupOf } from './markup.ts';
+import { addBlocks, blocksOf } from './paste.ts';
+import { piecesOf } from './pieces.ts';
+import { usePreview } from './preview.ts';
+import type { Preview } from './preview.ts';
+import { wp } from './wp.ts';
+import type { Attributes } from './wp.ts';
+
+const { createElement: h, useMemo, useRef, useState } = wp.element;
+const { Button, Placeholder, SelectControl, TextareaControl } = wp.components;
+
+interface Props {
+  readonly attributes: Attributes;
+  readonly choices: readonly Choice[];
+  readonly clientId: string;
+  readonly isSelected: boolean;
+  setAttributes(attributes: Attributes): void;
+}
+
+/** Without these, WordPress 6.7 and later log deprecation warnings. */
+const noMargin = { __nextHasNoMarginBottom: true };
+const fullSize = { __next40pxDefaultSize: true };
+
+const button = (label: string, onClick: () => void, isBusy = false): unknown =>
+  h(Button, { ...fullSize, variant: 'secondary', style: { justifySelf: 'start' }, isBusy, onClick }, label);
+
+function Menu({ attributes: { content = '' }, choices, clientId, setAttributes }: Props): unknown {
+  const current = useMemo(() => untouchedChoice(choices, content), [content]);
+  const isReplaced = current || !content.trim();
+  const onChange = (id: string): void => {
+    const html = choices.find((choice) => choice.id === id)!.markup;
+    if (isReplaced) setAttributes({ content: html });
+    else addBlocks(blocksOf([{ kind: 'diagram', html }]), clientId);
+  };
+  const optionsOf = (topic: string): unknown[] =>
+    choices.filter((choice) => choice.topic === topic).map(({ id, title }) => h('option', { value: id }, title));
+  const label = isReplaced ? wp.i18n.__('Figure', 'ds-elements') : wp.i18n.__('Add a figure below', 'ds-elements');
+  return h(
+    SelectControl,
+    { ...noMargin, ...fullSize, label, help: current?.summary, value: current?.id ?? '', onChange },
+    h('option', { value: '', disabled: true }, wp.i18n.__('Choose one', 'ds-elements')),
+    ...[...new Set(choices.map(({ topic }) => topic))].map((topic) =>
+      h('optgroup', { label: topic }, ...optionsOf(topic)),
+    ),
+  );
+}
+
+/** Diagrams report their own problems in the preview. Steps and controls may belong to a diagram in another block. */
+function problemOf(post: Post): string | undefined {
+  const {
+    text,
+    figures,
+    remarks: [remark],
+    isIncomplete,
+  } = post;
+  const [fault] = fenceProblemsOf(post);
+  if (fault) return `${fault.text}.`;
+  if (remark && figures.length === 0 && (isIncomplete || piecesOf(text).length === 0)) return `${remark.text}.`;
+  return isIncomplete
+    ? wp.i18n.__('A tag or a quote is still open. Close it before you publish.', 'ds-elements')
+    : undefined;
+}
+
+function Fields(props: Props & { readonly preview: Preview }): unknown {
+  const {
+    attributes: { content = '' },
+    preview,
+    setAttributes,
+  } = props;
+  // Mermaid text is stored as HTML, but must not change under the cursor.
+  const [draft, setDraft] = useState({ text: '', content: '' });
+  const [loading, setLoading] = useState<'busy' | 'failed' | null>(null);
+  const text = draft.content === content ? draft.text : editableForm(content);
+  const post = useMemo(() => readPost(text), [text]);
+  const latest = useRef(post);
+  latest.current = post;
+  const field = useRef<HTMLElement | null>(null);
+
+  const write = (typed: string): void => {
+    const next = { text: typed, content: markupOf(typed) };
+    setDraft(next);
+    setLoading(null);
+    setAttributes({ content: next.content });
+  };
+  const showSource = async (): Promise<void> => {
+    setLoading('busy');
+    const source = await preview.sourceOf(post.figures[0]!.tag).catch(() => null);
+    setLoading(source ? null : 'failed');
+    // The author may have gone on typing, or left the block.
+    if (!source || !field.current || latest.current !== post) return;
+    field.current.querySelector('textarea')!.focus();
+    write(withSource(post, source));
+  };
+  // Earlier versions stored Mermaid text as it was typed, which draws nothing.
+  const isUndrawn = !content.includes('</') && post.format === 'description';
+  const problem =
+    loading === 'failed'
+      ? wp.i18n.__(
+          'The diagram could not write its source. Remove the attributes that you added, or check your connection.',
+          'ds-elements',
+        )
+      : problemOf(post);
+
+  return h(
+    'div',
+    { ref: field, style: { display: 'grid', gridTemplateColumns: 'minmax(0, 1fr)', gap: 12, width: '100%' } },
+    h(Menu, props),
+    h(TextareaControl, {
+      ...noMargin,
+      label: wp.i18n.__('Markup', 'ds-elements'),
+      help: wp.i18n.__(
+        'HTML from the gallery or the editor, or a Mermaid flowchart or sequence diagram.',
+        'ds-elements',
+      ),
+      value: text,
+      rows: Math.min(18, text.split('\n').length + 2),
+      spellCheck: false,
+      dir: 'ltr',
+      style: { fontFamily: 'monospace' },
+      onChange: write,
+    }),
+    hasSource(post) && button(wp.i18n.__('Edit the source', 'ds-elements'), showSource, loading === 'busy'),
+    isUndrawn && button(wp.i18n.__('Draw this text', 'ds-elements'), () => write(decodeReferences(text))),
+    h('strong', { role: 'status' }, problem),
+  );
+}
+
+export function Edit(props: Props): unknown {
+  const { content = '' } = props.attributes;
+  const preview = usePreview(content);
+  const label = wp.i18n.__('Distributed system', 'ds-elements');
+  return h(
+    'div',
+    wp.blockEditor.useBlockProps({ style: { minHeight: 24 } }),
+    preview.element,
+    (props.isSelected || !content.trim()) && h(Placeholder, { label }, h(Fields, { ...props, preview })),
+  );
+}

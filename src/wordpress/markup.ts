@@ -1,0 +1,80 @@
+/** What the block stores: plain HTML, so that the fallback text survives without the plugin. */
+import { parseFragment, serialize } from 'parse5';
+import type { Remark } from '../cli/source/diagnostics.ts';
+import type { SourceElement } from '../cli/source/elements.ts';
+import { decodeReferences, HtmlFault, parseHtml } from '../cli/source/html.ts';
+import { readMarkdown } from '../cli/source/markdown.ts';
+import { applyEdits } from '../editor/post/edits.ts';
+import { asFile } from '../editor/post/file.ts';
+import { treeOf } from '../editor/post/place.ts';
+import { readPost } from '../editor/post/post.ts';
+import type { Post, Span } from '../editor/post/post.ts';
+import { protocolScripts } from '../editor/protocols.ts';
+import { plainHtml } from '../editor/share/plain-html.ts';
+import { libraryFile } from '../editor/share/scripts.ts';
+import { escapeText } from '../story/markup/write-markup.ts';
+
+/** The protocols that have a script of their own in the plugin, and its path. */
+export const pluginScripts: ReadonlyMap<string, string> = new Map(
+  [...protocolScripts].flatMap(([tag, url]) => (url.startsWith('../cdn/') ? [[tag, url.slice('../'.length)]] : [])),
+);
+
+export const spanOf = ({ place: { location } }: SourceElement): Span => ({
+  from: location!.startOffset,
+  to: location!.endOffset,
+});
+
+/** Whether every page of the site has it already. */
+function isProvided(element: SourceElement): boolean {
+  if (element.localName === 'meta') return true;
+  const path = element.getAttribute('src')!.split(/[?#]/, 1)[0]!;
+  const isOurs = libraryFile.test(path) || [...pluginScripts.values()].some((own) => path.endsWith(own));
+  return isOurs && element.isClosed && !element.textContent.trim();
+}
+
+export const asText = (text: string): string => `<pre>${escapeText(text)}</pre>`;
+
+/** A fence leaves out what it may not contain. */
+export const fenceProblemsOf = (post: Post): readonly Remark[] =>
+  post.fences.length > 0 ? readMarkdown(asFile(post).source, 'commonmark').faults : [];
+
+/** Mermaid text, a fence or HTML, as HTML without our script tags. A fence with a problem stays text. */
+export function markupOf(text: string): string {
+  const post = readPost(text);
+  if (post.figures.length === 0) return text;
+  if (fenceProblemsOf(post).length > 0) return asText(text);
+  const html = plainHtml(post);
+  const provided = treeOf(html).root.querySelectorAll('script[src],meta[charset]').filter(isProvided);
+  return applyEdits(
+    html,
+    provided.map((element) => ({ ...spanOf(element), text: '' })),
+  ).trim();
+}
+
+/** A parser drops a tag that never ends, with everything after it. As text, it is still there to be repaired. */
+function uncut(html: string): string {
+  try {
+    parseHtml(html);
+    return html;
+  } catch (error) {
+    if (!(error instanceof HtmlFault)) throw error;
+    return uncut(html.slice(0, error.at)) + html.slice(error.at).replaceAll('<', '&lt;');
+  }
+}
+
+/**
+ * WordPress reads a block back through the DOM, and rejects it if that adds or moves a tag. It also takes the first `>`
+ * for the end of a tag.
+ */
+export const savedForm = (content: string): string =>
+  serialize(parseFragment(uncut(content))).replace(
+    /<[a-z](?:[^<>"]|"[^"]*")*>/gi,
+    (tag) => `<${tag.slice(1, -1).replaceAll('<', '&lt;').replaceAll('>', '&gt;')}>`,
+  );
+
+/** Saving escapes Mermaid's arrows, which makes them hard to edit. */
+export function editableForm(content: string): string {
+  const [, kept] = /^<pre>([^<]*)<\/pre>$/.exec(content) ?? [];
+  if (kept && fenceProblemsOf(readPost(decodeReferences(kept))).length > 0) return decodeReferences(kept);
+  return content.replace(/<pre\b[^]*?<\/pre>/g, (chart) => chart.replace(/&gt;|(?:&lt;)+(?=[-=])/g, decodeReferences));
+}

@@ -1,0 +1,55 @@
+/** The block's live preview. */
+import type { Diagram } from '../authoring/story-lines.ts';
+import { treeOf } from '../editor/post/place.ts';
+import type { FenceNode } from '../fences/tree.ts';
+import { inertContentOf } from './inert.ts';
+import { pluginScripts } from './markup.ts';
+import { pluginUrl, wp } from './wp.ts';
+
+const { createElement: h, useEffect, useRef } = wp.element;
+const typingPauseMs = 400;
+
+function loadProtocol(tag: string, page: Document): void {
+  const path = pluginScripts.get(tag);
+  if (!path || page.defaultView?.customElements.get(tag)) return;
+  page.head.append(Object.assign(page.createElement('script'), { type: 'module', src: pluginUrl(path) }));
+}
+
+function created(node: FenceNode, page: Document): Element | string {
+  if (typeof node === 'string') return node;
+  loadProtocol(node.tag, page);
+  const element = page.createElement(node.tag);
+  for (const [name, value] of node.attributes) element.setAttribute(name, value);
+  element.append(...node.children.map((child) => created(child, page)));
+  return element;
+}
+
+export interface Preview {
+  readonly element: unknown;
+  /** Asks the first diagram with this tag to write itself out. */
+  sourceOf(tag: string): Promise<string>;
+}
+
+export function usePreview(content: string): Preview {
+  const ref = useRef<HTMLElement | null>(null);
+  const shown = useRef('');
+  const show = (): void => {
+    const place = ref.current;
+    if (!place || shown.current === content) return;
+    shown.current = content;
+    place.replaceChildren(...inertContentOf(treeOf(content).root).map((node) => created(node, place.ownerDocument)));
+  };
+  useEffect(() => {
+    const timer = setTimeout(show, shown.current ? typingPauseMs : 0);
+    return () => clearTimeout(timer);
+  }, [content]);
+  return {
+    element: h('div', { ref }),
+    async sourceOf(tag) {
+      show();
+      // The loader's observer gives a new element its methods.
+      await Promise.resolve();
+      return ref.current!.querySelector<Diagram>(tag)!.toHtml({ source: true });
+    },
+  };
+}

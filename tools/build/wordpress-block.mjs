@@ -1,0 +1,47 @@
+/** Bundles the WordPress block, with every figure of the gallery. */
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { noticesOf } from '../docs/editor-files.mjs';
+import { readTopics } from '../gallery/figures.mjs';
+import { importFile, root } from '../paths.mjs';
+import { bundle } from '../serve/bundler.mjs';
+
+await import('../ts-node-hook.mjs');
+const { parseTree } = await importFile('src/cli/source/elements.ts');
+const { textOfExample } = await importFile('src/editor/examples/example.ts');
+const { piecesOf } = await importFile('src/wordpress/pieces.ts');
+
+const readPage = async (path) => parseTree(readFileSync(join(root, 'demo', path), 'utf8'), []);
+
+/** A longer story's diagrams and controls, without the prose around them. */
+const markupOfStory = async ({ code, example }) =>
+  piecesOf(code ?? (await textOfExample(example, readPage)))
+    .flatMap(({ kind, html }) => (kind === 'diagram' ? html : []))
+    .join('\n');
+
+/** Each figure's markup, by its id in the catalogue. */
+async function readMarkups() {
+  const markups = {};
+  for (const figure of readTopics().flatMap(({ figures }) => figures))
+    markups[figure.id] = figure.scenario ? figure.markup : await markupOfStory(figure);
+  return markups;
+}
+
+/** The bytes of the block, and the licence notices of the packages in it. */
+export async function bundleBlock() {
+  const entry = `import { registerBlock } from './src/wordpress/block.ts'; registerBlock(${JSON.stringify(await readMarkups())});`;
+  const { files, packages } = await bundle(
+    { 'block.js': entry },
+    {
+      format: 'iife',
+      minify: true,
+      sourcemap: false,
+      ignoreAnnotations: false,
+      banner: { js: '/*! Source: src/wordpress/ in ds-elements. Licences: see THIRD-PARTY.md */' },
+      // One of its plugins requires it, which would add a second copy.
+      alias: { 'markdown-it': createRequire(import.meta.url).resolve('markdown-it') },
+    },
+  );
+  return { script: files.get('block.js').contents, notices: noticesOf([...packages]) };
+}

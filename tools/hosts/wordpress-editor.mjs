@@ -1,0 +1,141 @@
+/** Uses the block as an Author does, in the real editor. */
+import assert from 'node:assert/strict';
+import { tags } from './post.mjs';
+import { screenshot, shows, withPage } from './reader.mjs';
+import { blocksIn, logIn, openEditor, ourBlock, paste, publishPost, startWith } from './wordpress-author.mjs';
+
+const paragraph = 'core/paragraph';
+const splitBrain = '<ds-network-partition scenario="split-brain"></ds-network-partition>';
+const flowchart = 'flowchart LR\n  guests --> lb{{HAProxy}}\n\n  lb <--> db[("Rooms<br>and rates")]';
+const script = (file) => `<script type="module" src="https://example.com/cdn/${file}.js"></script>\n`;
+const namesIn = async (page) => (await blocksIn(page)).map(({ name }) => name);
+const invalidIn = async (page) => (await blocksIn(page)).filter(({ isValid }) => !isValid);
+
+/** Each text, the diagram that it must show, and words in that diagram. */
+const pastes = {
+  tag: [splitBrain, 'ds-network-partition', 'Europe'],
+  html: [`<meta charset="utf-8">\n${script('ds-elements')}\n${tags[0]}`, '#raft', 'S1'],
+  steps: [tags[1], '#cluster', 'S1'],
+  'stand-in': ['<div data-ds="system" data-ds-flow="fans &gt; api"></div>', 'ds-system', 'fans'],
+  fence: ['```ds\nreaders > cdn > api\n```', 'ds-system', 'readers'],
+  flowchart: [flowchart, 'ds-system', 'HAProxy', 'Rooms'],
+  sequence: ['sequenceDiagram\n  Shop->>Bank: Charge\n\n  Bank-->>Shop: Receipt', 'ds-script', 'Bank'],
+  protocol: [`${script('protocols/single-paxos')}<single-paxos></single-paxos>`, 'single-paxos', 'A1'],
+};
+
+async function checkPastes(page, site) {
+  const canvas = await openEditor(page, site);
+  for (const [name, [text, ...shown]] of Object.entries(pastes)) {
+    await startWith(canvas);
+    await paste(page, text);
+    await shows(canvas, ...shown);
+    assert.deepEqual(await namesIn(page), [ourBlock], name);
+    await screenshot(page, `wordpress-paste-${name}`);
+  }
+  for (const [name, typed, text, expected] of [
+    [paragraph, '', 'Settings > General', [paragraph]],
+    ['core/code', '', flowchart, ['core/code']],
+    ['core/list', '', splitBrain, ['core/list', ourBlock]],
+    [paragraph, 'Typed.', `<h2>Before</h2>\n${splitBrain}\nAfter.`, [paragraph, 'core/heading', ourBlock, paragraph]],
+  ]) {
+    await startWith(canvas, name, typed);
+    await paste(page, text);
+    assert.deepEqual(await namesIn(page), expected, text);
+    assert.match((await blocksIn(page)).at(-1).content, new RegExp(text.match(/\w+/g).at(-1)));
+  }
+}
+
+async function checkInserter(page, site) {
+  const canvas = await openEditor(page, site);
+  await page.locator('button[class*=inserter-toggle]').click();
+  const result = (title) => `.block-editor-inserter__menu [role=option] ::-p-text(${title})`;
+  for (const [idea, title] of Object.entries({
+    'load balancer': 'Load balancing: introduction',
+    'cap theorem': 'CAP theorem: introduction',
+    queue: 'Event streaming: introduction',
+    mermaid: 'Mermaid flowcharts',
+    saga: 'Saga',
+    paxos: 'Paxos',
+    'split brain': 'Split brain',
+  })) {
+    await page.locator('.block-editor-inserter__search input').click({ count: 3 });
+    await page.keyboard.sendCharacter(idea);
+    await page.waitForSelector('.block-editor-inserter__menu .editor-block-list-item-paragraph', { hidden: true });
+    await page.waitForSelector(result(title));
+  }
+  await page.locator(result('Split brain')).click();
+  await shows(canvas, 'ds-network-partition', 'Europe');
+  await screenshot(page, 'wordpress-inserter');
+}
+
+async function checkEditing(page, site) {
+  const canvas = await openEditor(page, site);
+  await startWith(canvas);
+  await paste(page, '<ds-paxos scenario="rival-proposer"></ds-paxos>');
+  await (await canvas.waitForSelector('.is-selected select')).select('ds-network-partition-split-brain');
+  await canvas.locator('button::-p-text(Edit the source)').click();
+  await canvas.waitForFunction(() => {
+    const field = document.querySelector('.is-selected textarea');
+    const at = field.value.indexOf('Europe');
+    field.setSelectionRange(at, at + 'Europe'.length);
+    return at >= 0;
+  });
+  await page.keyboard.type('Lisbon');
+  await screenshot(page, 'wordpress-source');
+  await shows(canvas, 'ds-network-partition', 'Lisbon', 'Require a majority');
+  // The toolbar hides until the mouse moves.
+  await page.mouse.move(400, 400, { steps: 3 });
+  await page.locator('.block-editor-block-toolbar [aria-label^=Align]').click();
+  await page.locator('[role=menuitemradio] ::-p-text(Wide width)').click();
+
+  const [edited] = await blocksIn(page);
+  await canvas.select('.is-selected select', 'ds-paxos-rival-proposer');
+  await shows(canvas, 'ds-paxos', 'A1');
+  assert.deepEqual((await blocksIn(page))[0], edited, 'the menu changed typed text');
+  await canvas.$eval('.is-selected textarea', (field) => (field.focus(), field.select()));
+  await page.keyboard.type(flowchart);
+  assert.equal(await canvas.$eval('.is-selected textarea', ({ value }) => value), flowchart);
+
+  const id = await publishPost(page);
+  await shows(await openEditor(page, site, id), 'ds-system', 'HAProxy');
+  assert.deepEqual(await invalidIn(page), []);
+  await page.goto(`${site.address}/?p=${id}`);
+  await shows(page, 'ds-system', 'HAProxy', 'Rooms');
+  await shows(page, 'ds-network-partition', 'Lisbon');
+  await screenshot(page, 'wordpress-wide');
+  const [wide, usual] = await page.$$eval('ds-network-partition, ds-system', (all) =>
+    all.map((each) => each.offsetWidth),
+  );
+  assert.ok(wide > usual + 100, `the wide figure has ${wide} px, and the other ${usual} px`);
+}
+
+/** Saves every variation as an Author. WordPress must remove nothing, and accept each block again. */
+async function checkVariations(page, site) {
+  await openEditor(page, site);
+  const { count, changed } = await page.evaluate(async (name) => {
+    const { blocks, apiFetch } = window.wp;
+    const variations = blocks.getBlockVariations(name);
+    const content = blocks.serialize(variations.map(({ attributes }) => blocks.createBlock(name, attributes)));
+    const post = await apiFetch({ path: '/wp/v2/posts', method: 'POST', data: { content } });
+    const [sent, kept] = [content, post.content.raw].map((each) => blocks.parse(each));
+    const isKept = (at) =>
+      kept[at].isValid &&
+      /<ds-/.test(kept[at].attributes.content) &&
+      kept[at].attributes.content === sent[at].attributes.content;
+    return { count: variations.length, changed: variations.filter((_, at) => !isKept(at)).map(({ title }) => title) };
+  }, ourBlock);
+  assert.ok(count > 100);
+  assert.deepEqual(changed, []);
+}
+
+export async function checkBlock(browser, site, step) {
+  const asAuthor = (check) =>
+    withPage(browser, async (page) => {
+      await logIn(page, site, 'author');
+      await check(page, site);
+    });
+  await step('pasting', () => asAuthor(checkPastes));
+  await step('the inserter', () => asAuthor(checkInserter));
+  await step('editing a figure', () => asAuthor(checkEditing));
+  await step('every figure is saved', () => asAuthor(checkVariations));
+}
