@@ -18,18 +18,18 @@ export function fitIntro(values: GivenSettings) {
   const dueMs = crashMs + (isShared ? Math.max(400, 16 * hopMs) + 9 * hopMs : timeoutMs);
   const backMs = dueMs + 0.9 * timeoutMs;
   const freeMs = dueMs + timeoutMs + 3 * hopMs;
-  const outcome = isShared ? 'standby' : 'blocked';
   return {
     ...storyboardOf('two-phase-commit')(
       0,
       [
         [crashMs, 4.2, 'unanimous'],
         [dueMs, 3, 'down'],
-        [backMs, 4.5, outcome],
-        ...(isShared ? [] : [[freeMs, 4, 'back'] as const]),
+        // With `abort-share`, everyone may vote no. A split vote can delay the standby.
+        isShared ? [backMs, 3.5, 'standby'] : [backMs, 4.5, 'blocked', 'all-abort'],
+        [freeMs, 4, isShared ? 'standby' : 'back'],
       ],
       { coordinator: 'c1' },
-      [...(isShared ? [{ fromMs: backMs, pace: (freeMs - backMs) / 4 }] : []), { fromMs: freeMs, pace: 2 * hopMs }],
+      [{ fromMs: freeMs, pace: 2 * hopMs }],
     ),
     stillMs: dueMs + hopMs,
     actions: [

@@ -321,7 +321,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.note.presumed-abort': (_, seen) => isLed(seen) && decided(seen, 'abort') > 0,
     'two-phase-commit.note.free-again': first('t3', 'commit'),
     'two-phase-commit.note.no': hasVeto,
-    'two-phase-commit.note.all-abort': both(first('t1', 'abort'), (_, seen) => known(seen, 't1')!.no),
+    'two-phase-commit.note.all-abort': both(endedEverywhere('abort'), (_, seen) => known(seen, 't1')!.no),
     'two-phase-commit.note.next-commits': first('t2', 'commit'),
     'two-phase-commit.note.decided-and-gone': both(first('t1', 'commit'), (_, seen) => !isLed(seen)),
     'two-phase-commit.note.told-at-last': both(

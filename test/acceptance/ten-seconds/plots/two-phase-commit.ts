@@ -18,7 +18,11 @@ export const stories: Stories<TwoPhaseCommitState> = {
   bare: {
     working,
     event: crashed,
-    consequence: (moment) => seen(moment.state.coordinators.size > 1 ? 'tpc.leader' : 'tpc.in-doubt')(moment),
+    consequence: (moment) => {
+      if (moment.state.coordinators.size > 1) return seen('tpc.leader')(moment);
+      // Only a participant that voted yes can be in doubt.
+      return (moment.state.transactions.get('t1')?.yes.length ? seen('tpc.in-doubt') : everywhere('abort'))(moment);
+    },
   },
   ordinary: {
     participants: ['2', '4', '5', '8'],
