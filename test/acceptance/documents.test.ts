@@ -49,16 +49,17 @@ describe('the examples in the docs', () => {
 });
 
 describe('the docs', () => {
-  it('describe every model, and the guide lists every verdict', async () => {
-    const guide = read('docs/authors-guide.md');
+  it('describe every model, and its reference page lists every verdict', async () => {
     const models = read('docs/models.md');
     for (const slug of slugs) {
       const tag = `ds-${slug}`;
       assert.ok(models.includes(`\n## \`${tag}\`\n`), `${tag} in models.md`);
       const concept = await conceptOf(slug);
-      const rows = guide.split('\n').filter((line) => line.startsWith('| ') && line.includes(`\`${tag}\``));
+      const guarantees = read(`docs/reference/${tag}.md`)
+        .split('\n## ')
+        .find((section) => section.startsWith('Guarantees'));
       assert.ok(
-        (concept.expects ?? []).every((name) => rows.some((row) => row.includes(`\`${name}\``))),
+        (concept.expects ?? []).every((name) => guarantees?.includes(`| \`${name}\` |`)),
         `verdicts of ${tag}`,
       );
     }

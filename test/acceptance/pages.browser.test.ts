@@ -34,7 +34,7 @@ const narrow = [
 ];
 
 /** The docs share a template, and other tests run their examples, so only these load the library. */
-const liveDocs = ['docs/authors-guide', 'docs/ds-hash-ring'];
+const liveDocs = ['docs/authors-guide', 'docs/reading-steps', 'docs/ds-hash-ring'];
 
 /** An audit takes a second, or longer with colours, and the pages share their template. */
 const audited = [...liveDocs, 'docs/ds-chart', ...sample(docsPages, 4, 'audits').map((name) => `docs/${name}`)];

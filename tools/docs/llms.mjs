@@ -12,7 +12,7 @@ const { name, description } = JSON.parse(readFileSync(join(root, 'package.json')
 
 /** The package has no docs, so what an assistant needs for a post is quoted. Each ends at the next heading. */
 const quoted = {
-  'authors-guide': ['Add the script', 'Add a diagram', 'Write your own story', 'Actions and targets'],
+  'authors-guide': ['Add the script', 'Pick a figure', 'Write your own story', 'Actions and targets'],
   'command-line': ['Find a figure', 'Edit a figure', 'Check a story'],
   figures: [
     'Change one thing',

@@ -10,13 +10,23 @@ import { isMain, root } from '../paths.mjs';
 import { rendered } from './render-page.mjs';
 import { searchFiles } from './search-index.mjs';
 
-/** The new page for each renamed one. Its old Markdown file has only a link, for those who read the repository. */
-const renamed = new Map([['system-figures.html', 'your-own-system.html']]);
+/** The new address of each moved page. Its old Markdown file has only a link, for those who read the repository. */
+const renamed = new Map([
+  ['system-figures.html', 'your-own-system.html#metrics'],
+  ['gestures.html', 'reading-steps.html#gestures'],
+  ['trail.html', 'reading-steps.html#the-trail'],
+]);
 
-const redirectTo = (page) =>
-  page &&
-  `<!doctype html><html lang="en"><title>Moved</title><script>location.replace('${page}' + location.hash)</script>` +
-    `<a href="${page}">This page has moved.</a></html>`;
+/** The fragment of the old URL takes precedence, because the sections keep their anchors. */
+function redirectTo(address) {
+  if (!address) return undefined;
+  const [page, section = ''] = address.split(/(?=#)/);
+  return (
+    `<!doctype html><html lang="en"><title>Moved</title>` +
+    `<script>location.replace('${page}' + (location.hash || '${section}'))</script>` +
+    `<a href="${address}">This page has moved.</a></html>`
+  );
+}
 
 /** The Markdown of each document, by its path in `docs/` without the extension. */
 export const documents = () =>

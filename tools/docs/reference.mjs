@@ -17,10 +17,10 @@ const childSummaries = {
 };
 
 const guides = {
-  'ds-at': 'authors-guide.md#5-write-your-own-story',
-  'ds-note': 'authors-guide.md#5-write-your-own-story',
-  'ds-value': 'authors-guide.md#8-show-measured-values',
-  'ds-steps': 'authors-guide.md#10-drive-a-diagram-by-scrolling',
+  'ds-at': 'authors-guide.md#write-your-own-story',
+  'ds-note': 'authors-guide.md#write-your-own-story',
+  'ds-value': 'authors-guide.md#show-measured-values',
+  'ds-steps': 'reading-steps.md',
   'ds-system': 'your-own-system.md',
   'ds-node': 'your-own-system.md',
   'ds-link': 'your-own-system.md',
@@ -31,7 +31,7 @@ const guides = {
   'ds-checkout': 'protocols.md#checkout',
   'ds-script': 'mermaid-sequences.md',
   'ds-presenter': 'presenting.md',
-  'ds-timeline': 'authors-guide.md#event-lists',
+  'ds-timeline': 'authors-guide.md#compare-two-diagrams',
 };
 
 const stepAttributes = [
@@ -50,7 +50,7 @@ const stepAttributes = [
   ['data-ds-follow', 'Labels each message, and keeps the last answer beside its receiver.'],
   [
     'data-ds-trail',
-    'Shows the [trail](../trail.md) while the step rests. `false` turns off the `trail` of the diagram.',
+    'Shows the [trail](../reading-steps.md#the-trail) while the step rests. `false` turns off the `trail` of the diagram.',
   ],
   [
     'data-ds-readout',

@@ -1,7 +1,7 @@
 /**
  * `npm run pictures`: screenshots the pictures of the docs to `docs/images/`, for readers on sites that run no scripts.
- * Each shows the example that follows it in the Markdown. Arguments filter them: `npm run pictures -- ds-chart`.
- * A tag also selects the images of that element's pictures, such as `ds-hash-ring-whole`.
+ * Each shows the example that follows it in the Markdown, or a view of the site. Arguments filter them:
+ * `npm run pictures -- ds-chart`. A tag also selects the images of that element's pictures, such as `ds-hash-ring-whole`.
  */
 import { marked } from 'marked';
 import { launchBrowser } from '../browser/browser.mjs';
@@ -10,6 +10,7 @@ import { documents } from '../docs/pages.mjs';
 import { isPictureOfExample } from '../docs/render-page.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
 import { saveImage } from './save-image.mjs';
+import { siteViews } from './site-views.mjs';
 
 /** The moment to show in ms, for an example that does not set its `time`. */
 const times = {
@@ -85,6 +86,19 @@ try {
       captureBeyondViewport: false,
     });
     await saveImage(page, `docs/images/${name}.webp`, image);
+  }
+
+  page.setDefaultTimeout(120_000);
+  await page.setViewport({ width: 1200, height: 680 });
+  await page.emulateMediaFeatures([
+    { name: 'prefers-color-scheme', value: 'dark' },
+    { name: 'prefers-reduced-motion', value: 'reduce' },
+  ]);
+  for (const [name, open] of Object.entries(siteViews).filter(isAsked)) {
+    await open(page, server.address);
+    // Painters and bodies load after the diagram is ready.
+    await page.waitForNetworkIdle({ idleTime: 5000, concurrency: 1 });
+    await saveImage(page, `docs/images/${name}.webp`, await page.screenshot({ type: 'webp', quality: 88 }));
   }
 } finally {
   await browser.close();
