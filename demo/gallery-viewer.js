@@ -11,11 +11,12 @@ let menu;
 
 /** @returns {Promise<typeof import('../src/editor/entries/gallery-share.ts')>} */
 async function loadMenu() {
-  const base = new URL('editor/gallery-share', import.meta.url);
+  // The file is generated, so the type checker must not look for it.
+  const script = './editor/gallery-share.js';
   const styles = new Promise((onload, onerror) =>
-    document.head.append(make('link', { rel: 'stylesheet', href: `${base}.css`, onload, onerror })),
+    document.head.append(make('link', { rel: 'stylesheet', href: 'editor/gallery-share.css', onload, onerror })),
   );
-  const [module] = await Promise.all([import(`${base}.js`), styles]);
+  const [module] = await Promise.all([import(script), styles]);
   return module;
 }
 

@@ -22,7 +22,8 @@ export async function sharedFrom(address, browser, destination) {
     for (const [before, after] of Object.entries(edits)) {
       const field = await page.waitForFunction(
         (before) => [...document.querySelectorAll('[id^=words-]')].find(({ value }) => value?.startsWith(before)),
-        {},
+        // The names wait for a worker, which the server bundles first.
+        { polling: 250, timeout: 170_000 },
         before,
       );
       await field.focus();
