@@ -75,6 +75,7 @@ describe('every form keeps', () => {
     'blank lines and indentation':
       '<h2>Shop</h2>\n\n    <ds-system><pre>flowchart LR\n\n\n  users --> api</pre></ds-system>',
     'values in a sentence': `${ring}<p>It has <ds-slider for="ring" name="servers">servers</ds-slider>.</p>`,
+    'an empty value': `${ring}<p><ds-value for="ring" name="lastMove.share"></ds-value> moved.</p>`,
     'the data-ds form': '<div data-ds="hash-ring" data-ds-servers="3">A ring.</div>',
     'a copy that was pasted back': `<meta charset="utf-8">\n${script}\n\n${ring}`,
   }))
@@ -123,6 +124,13 @@ describe('a copy', () => {
 
   it('marks a Mermaid fence, so that the page runs it', () => {
     assert.match(shared(asMarkdownPost, '```mermaid\nflowchart LR\n  a --> b\n```').text, /%% ds/);
+  });
+
+  it('has no empty span for a rich-text editor to delete', () => {
+    assert.match(
+      shared(asStandIns, `${ring}<ds-slider for="ring" name="servers"></ds-slider>`).text,
+      /<!-- --><\/span>$/,
+    );
   });
 
   it('keeps colours', () => {

@@ -32,9 +32,11 @@ function editsFor(element: SourceElement): Edit[] {
   const written = attributes.map((each) => ` ${isPrefixed(each.name) ? 'data-ds-' : ''}${attributeText(each)}`);
   // The end tag of its parent no longer closes it, once both are a `<div>`.
   if (!element.isClosed || end === start) throw new Error(`<${name}> has no closing tag. Add </${name}> to the text.`);
+  // TinyMCE deletes an empty `<span>`, such as a live value without fallback text.
+  const filler = host === 'span' && !element.textContent.trim() ? '<!-- -->' : '';
   return [
     { from, to, text: `<${host} data-ds="${name.slice(3)}"${written.join('')}>` },
-    { from: end!.from, to: end!.to, text: `</${host}>` },
+    { from: end!.from, to: end!.to, text: `${filler}</${host}>` },
   ];
 }
 
