@@ -11,7 +11,9 @@
 
 defined( 'ABSPATH' ) || exit;
 
+require_once __DIR__ . '/pairing.php';
 require_once __DIR__ . '/protect.php';
+require_once __DIR__ . '/shortcodes.php';
 
 /** Returns the tags and their allowed attributes, from the file that the build generates. */
 function ds_elements_tags() {
@@ -22,14 +24,28 @@ function ds_elements_tags() {
 	return $tags;
 }
 
+function ds_elements_tags_that( $test ) {
+	return array_filter( array_keys( ds_elements_tags() ), $test );
+}
+
+function ds_elements_is_diagram( $tag ) {
+	return ! empty( ds_elements_tags()[ $tag ]['isDiagram'] );
+}
+
+/** Whether an element can contain paragraphs, and so cannot be inside one. */
+function ds_elements_is_block( $tag ) {
+	return ds_elements_is_diagram( $tag ) || in_array( $tag, array( 'ds-steps', 'ds-challenge' ), true );
+}
+
 /** Registers the loader script, the block and the shortcodes. The block refers to the loader by its handle. */
 function ds_elements_register() {
 	wp_register_script( 'ds-elements', plugins_url( 'cdn/ds-elements.classic.js', __FILE__ ), array(), '{{version}}', true );
 	$editor = array( 'wp-blocks', 'wp-block-editor', 'wp-components', 'wp-data', 'wp-element', 'wp-i18n' );
 	wp_register_script( 'ds-elements-block', plugins_url( 'block.js', __FILE__ ), $editor, '{{version}}', true );
 	register_block_type( __DIR__ );
-	foreach ( array( 'ds', ...array_keys( ds_elements_tags() ) ) as $name ) {
-		add_shortcode( $name, 'ds_elements_shortcode' );
+	foreach ( array( 'ds', ...ds_elements_tags_that( 'ds_elements_is_shortcode' ) ) as $name ) {
+		// A callback is not given the source, so the filter `ds_elements_shortcode` does the work.
+		add_shortcode( $name, '__return_empty_string' );
 	}
 }
 add_action( 'init', 'ds_elements_register' );
@@ -49,15 +65,35 @@ function ds_elements_name_folder( $tag, $handle ) {
 }
 add_filter( 'script_loader_tag', 'ds_elements_name_folder', 10, 2 );
 
+/** The loader does not know protocols such as `<single-paxos>`. A page gets the scripts of those that it shows. */
+function ds_elements_enqueue_protocols( $content ) {
+	if ( ! is_string( $content ) || doing_filter( 'get_the_excerpt' ) ) {
+		return $content;
+	}
+	foreach ( ds_elements_tags() as $tag => $known ) {
+		if ( isset( $known['script'] ) && preg_match( "~<{$tag}[\\s/>]~i", $content ) ) {
+			wp_enqueue_script( "ds-elements-protocol-$tag", plugins_url( $known['script'], __FILE__ ), array(), '{{version}}', true );
+		}
+	}
+	return $content;
+}
+
+/** `wp_enqueue_script_module()` needs WordPress 6.5. */
+function ds_elements_as_module( $tag, $handle, $src ) {
+	return str_starts_with( $handle, 'ds-elements-protocol-' ) ? wp_get_script_tag( array( 'type' => 'module', 'src' => $src ) ) : $tag;
+}
+add_filter( 'script_loader_tag', 'ds_elements_as_module', 10, 3 );
+
 /** Allows the tags for authors who cannot post unfiltered HTML. */
 function ds_elements_allow( $allowed, $context ) {
 	if ( 'post' !== $context ) {
 		return $allowed;
 	}
 	$everywhere = array( 'class', 'id', 'style', 'title', 'lang', 'dir', 'slot', 'role', 'aria-label', 'data-*' );
-	foreach ( ds_elements_tags() as $tag => $known ) {
-		$allowed[ $tag ] = array_fill_keys( array_merge( array_keys( $known['attributes'] ), $everywhere ), true );
-	}
+	// KSES asks again for every tag of a post.
+	static $ours = null;
+	$ours  ??= array_map( fn( $known ) => array_fill_keys( array_merge( array_keys( $known['attributes'] ), $everywhere ), true ), ds_elements_tags() );
+	$allowed = $ours + $allowed;
 	// Buttons that act on a diagram: `<button commandfor="raft" command="--crash leader">`.
 	$allowed['button'] = array_merge( (array) ( $allowed['button'] ?? array() ), array_fill_keys( array( 'command', 'commandfor' ), true ) );
 	foreach ( array( 'p', 'span', 'div', 'figcaption' ) as $tag ) {
@@ -70,25 +106,33 @@ function ds_elements_allow( $allowed, $context ) {
 }
 add_filter( 'wp_kses_allowed_html', 'ds_elements_allow', 10, 2 );
 
-/** `[ds raft-cluster nodes="5"]Five servers.[/ds]`; every tag is a shortcode too, such as `[ds-at time="1s" do="heal"]`. */
-function ds_elements_shortcode( $given, $content, $name ) {
-	$given = (array) $given;
-	$tag   = 'ds' === $name ? 'ds-' . preg_replace( '/^ds-/', '', (string) ( $given[0] ?? '' ) ) : $name;
-	if ( 'ds' === $name ) {
-		unset( $given[0] );
-	}
-	if ( ! isset( ds_elements_tags()[ $tag ] ) ) {
-		$known = implode( ', ', preg_grep( '/^ds-(at|note|node|link)$/', array_keys( ds_elements_tags() ), PREG_GREP_INVERT ) );
-		/* translators: %s: names of elements */
-		return '<p><strong>' . esc_html( sprintf( __( '[ds] must start with an element name. Choose from: %s.', 'ds-elements' ), str_replace( 'ds-', '', $known ) ) ) . '</strong></p>';
-	}
-	$attributes = '';
-	foreach ( $given as $key => $value ) {
-		// A word without a value is a boolean attribute, such as `paused`.
-		$attributes .= is_int( $key ) ? " $value" : " $key=\"" . esc_attr( $value ) . '"';
-	}
-	// Removes the paragraphs and breaks that `wpautop` added, but not those of steps, captions and flowchart labels.
-	$added  = '~(?:<pre\b.*?</pre>|<p\s.*?</p>)(*SKIP)(*FAIL)|</?p>|<br\s*/?>~s';
-	$inside = preg_replace( $added, '', ds_elements_do_shortcode( (string) $content ) );
-	return wp_kses( "<$tag$attributes>$inside</$tag>", 'post' );
+/** The block saves bare markup, so its alignment needs a wrapper. */
+function ds_elements_align( $content, $block ) {
+	$align = $block['attrs']['align'] ?? '';
+	return in_array( $align, array( 'wide', 'full' ), true ) ? "<div class=\"wp-block-ds-elements-diagram align$align\">$content</div>" : $content;
 }
+add_filter( 'render_block_ds-elements/diagram', 'ds_elements_align', 10, 2 );
+
+// Blocks also appear in templates and patterns, which the content filters do not see.
+foreach ( array( 'render_block_core/html', 'render_block_ds-elements/diagram' ) as $ds_elements_hook ) {
+	add_filter( $ds_elements_hook, 'ds_elements_escape_output' );
+	add_filter( $ds_elements_hook, 'ds_elements_enqueue_protocols' );
+}
+
+/** Adds the filters that must follow `do_blocks`. After making an excerpt, core moves it to the end of its priority. */
+function ds_elements_follow_blocks( $content ) {
+	foreach ( array( 'ds_elements_expand', 'ds_elements_set_aside' ) as $filter ) {
+		remove_filter( current_filter(), $filter, 9 );
+		add_filter( current_filter(), $filter, 9 );
+	}
+	return $content;
+}
+
+// Core expands embeds at priority 8 and blocks at 9, formats at 10 and runs shortcodes at 11. On a tie, core goes first.
+foreach ( array( 'the_content', 'widget_text_content', 'widget_block_content' ) as $ds_elements_hook ) {
+	add_filter( $ds_elements_hook, 'ds_elements_escape_output', 7 );
+	add_filter( $ds_elements_hook, 'ds_elements_follow_blocks', 7 );
+	add_filter( $ds_elements_hook, 'ds_elements_put_back', 11 );
+	add_filter( $ds_elements_hook, 'ds_elements_enqueue_protocols', 11 );
+}
+add_filter( 'widget_custom_html_content', 'ds_elements_enqueue_protocols' );

@@ -16,7 +16,7 @@ import { escapeText } from '../story/markup/write-markup.ts';
 
 /** The protocols that have a script of their own in the plugin, and its path. */
 export const pluginScripts: ReadonlyMap<string, string> = new Map(
-  [...protocolScripts].flatMap(([tag, url]) => (url.startsWith('../cdn/') ? [[tag, url.slice('../'.length)]] : [])),
+  [...protocolScripts].map(([tag, url]) => [tag, url.replace('../', '')]),
 );
 
 export const spanOf = ({ place: { location } }: SourceElement): Span => ({

@@ -18,37 +18,16 @@ import { playedSpan } from '../../src/story/figure/span.ts';
 import { answerText } from '../../src/story/markup/parse-step.ts';
 import { runInSlices } from '../../src/story/run/slices.ts';
 import { startWithIds } from '../../src/story/story.ts';
-import { sourceOf } from '../acceptance/guide-page.ts';
 import { assert } from '../assert.ts';
 import { sample } from '../sample.ts';
+import { all, nameOfQuiz, names, namesIn, sources, textOf, tool, trees } from './offered.ts';
 
-// The tools have no types. A computed URL stops the compiler from looking for them.
-const tool = (path: string): Promise<unknown> => import(new URL(`../../tools/${path}`, import.meta.url).href);
-const { pages } = (await tool('docs/pages.mjs')) as { pages(): ReadonlyMap<string, string> };
 const { protocolFiles } = (await tool('build/entries.mjs')) as { protocolFiles: string[] };
 const { readStories } = (await tool('gallery/stories.mjs')) as { readStories(): { example: string; markup: string }[] };
 await importProtocols(
   protocolFiles.map((file) => `src/${file}`),
   new FakeMachine({}),
 );
-
-const sources = new Map([...pages()].map(([file, html]) => [`docs/${file}`, html]));
-for (const path of [...examplePages.values(), 'elements.html']) sources.set(path, await sourceOf(path));
-const trees = new Map([...sources].map(([path, html]) => [path, parseTree(html, [])]));
-const textOf = (name: string) => textOfExample(name, (path) => Promise.resolve(trees.get(path) ?? null));
-const all = (path: string, selector: string) => trees.get(path)!.querySelectorAll(selector);
-const namesIn = (parent: SourceElement): string[] =>
-  parent.querySelectorAll('a[href*="editor.html#example="]').map((link) => link.getAttribute('href')!.split('=')[1]!);
-const nameOfQuiz = (quiz: SourceElement): string => `quiz/${quiz.querySelector('.run')!.getAttribute('data-example')}`;
-
-// The guide's scripts add the links to its steps, folds, runs and quizzes.
-const names = new Set([
-  ...all('index.html', 'li[data-ds-for]').map(({ id }) => `guide/${id}`),
-  ...all('index.html', '[picture]').flatMap((diagram) => (diagram.closest('.folds') ? `guide/${diagram.id}` : [])),
-  ...all('examples/runs.html', 'figure').map((figure) => `runs/${figure.getAttribute('data-example')}`),
-  ...all('index.html', '.quiz').map(nameOfQuiz),
-  ...[...trees.values()].flatMap(namesIn),
-]);
 
 const read = (source: string, path = 'post.html') => readPage(path, new FakeMachine({ [path]: source }));
 const diagramsOf = async (html: string): Promise<Diagram[]> => [...(await read(html)).diagrams.values()];

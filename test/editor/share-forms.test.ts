@@ -175,7 +175,10 @@ describe('a copy', () => {
   it('says what it cannot carry', () => {
     assert.match(notesOf(asStandIns, `${ring}<button commandfor="ring" command="--add">Add</button>`), /buttons/);
     assert.match(notesOf(asStandIns, '<single-paxos></single-paxos>'), /<single-paxos>/);
-    assert.match(notesOf(asWordPress, '<single-paxos></single-paxos><mug-race></mug-race>'), /include <mug-race>\./);
+    assert.match(
+      notesOf(asWordPress, '<single-paxos></single-paxos><mug-race></mug-race><my-ping><ds-at></ds-at></my-ping>'),
+      /include <my-ping>\./,
+    );
     assert.match(notesOf(asMarkdownPost, `<h2>Ring</h2>${ring}`), /raw HTML/);
     assert.match(notesOf(asHtml, '<ds-hash-ring src="run.json"></ds-hash-ring>'), /run\.json/);
     assert.throws(() => shared(asStandIns, '<ds-system><ds-node name="a" /></ds-system>'), /Add <\/ds-node>/);

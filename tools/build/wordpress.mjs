@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { root } from '../paths.mjs';
 import { bundleBlock } from './wordpress-block.mjs';
-import { allowedTags } from './wordpress-tags.mjs';
+import { allowedTags, guideProtocols } from './wordpress-tags.mjs';
 
 const read = (path) => readFileSync(join(root, path));
 const { version } = JSON.parse(read('package.json'));
@@ -25,6 +25,10 @@ const entries = [
   ['block.js', block.script],
   ['THIRD-PARTY.md', Buffer.from(`${read('THIRD-PARTY.md')}\n# Packages in block.js\n\n${block.notices}\n`)],
   ['tags.json', Buffer.from(JSON.stringify(allowedTags(manifest)))],
+  ...Object.keys(guideProtocols).map((tag) => [
+    `protocols/${tag}.js`,
+    Buffer.from(read(`demo/protocols/${tag}.js`).toString().replace("'/cdn/", "'../cdn/")),
+  ]),
   ...['LICENSE', ...files].map((name) => [name, read(name)]),
 ];
 writeFileSync(

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
@@ -33,6 +33,33 @@ define( 'WP_CONTENT_DIR', __DIR__ . '/wp-content' );
 function wp_mail() {}
 $table_prefix = 'wp_';
 require ABSPATH . 'wp-settings.php';`;
+
+/** Setting the user turns on the filters for that role. A block theme formats the content twice. */
+const publishPosts = `
+  set_error_handler(fn($level, $message, $file) => str_contains($file, '/ds-elements/') ? throw new Error($message) : false);
+  wp_set_current_user(get_user_by('login', $argv[1])->ID);
+  wp_defer_term_counting(true);
+  $wpdb->query('START TRANSACTION');
+  $results = [];
+  foreach (json_decode(file_get_contents('posts.json')) as $content) {
+    $fields = ['post_title' => 'Post', 'post_name' => uniqid(), 'post_status' => 'publish', 'post_content' => wp_slash($content)];
+    $post = get_post(wp_insert_post($fields));
+    $html = wptexturize(apply_filters('the_content', $post->post_content));
+    $results[] = ['url' => get_permalink($post), 'html' => $html, 'excerpt' => get_the_excerpt($post)];
+  }
+  $wpdb->query('COMMIT');
+  file_put_contents('posts.json', json_encode($results));`;
+
+/** Publishes many posts in one process, and returns the `url`, `html` and `excerpt` of each. Fails if the plugin warns. */
+export function publishAll({ php, site }, contents, role = 'author') {
+  const file = join(site, 'posts.json');
+  writeFileSync(file, JSON.stringify(contents));
+  php(publishPosts, role);
+  return JSON.parse(readFileSync(file, 'utf8'));
+}
+
+export const inBlock = (name, content, attributes) =>
+  `<!-- wp:${name} ${attributes ? `${JSON.stringify(attributes)} ` : ''}-->\n${content}\n<!-- /wp:${name} -->`;
 
 export async function withWordPress(work) {
   if (!existsSync(join(source, 'wp-load.php'))) throw new NotInstalled(`WordPress in ${source}`);

@@ -6,6 +6,8 @@ import { parse } from 'parse5';
 import { root } from '../paths.mjs';
 import { asShortcodes, sequence, tags } from './post.mjs';
 import { checkPost, screenshot, shows, withPage } from './reader.mjs';
+import { figureChecks } from './wordpress-figures.mjs';
+import { shortcodeChecks } from './wordpress-shortcodes.mjs';
 import { withWordPress } from './wordpress-site.mjs';
 
 const block = (name) => (content) => `<!-- wp:${name} -->\n${content}\n<!-- /wp:${name} -->`;
@@ -122,6 +124,8 @@ export const checkWordPress = (browser, step) =>
       await step(`${name}, ${role}, examples`, () => checkExamples(site, role));
     }
     await step(`${name}, authors cannot add script`, () => checkAuthorCannotAddScript(site));
+    for (const [title, check] of Object.entries({ ...figureChecks, ...shortcodeChecks }))
+      await step(`${name}, ${title}`, async () => check(site, browser));
     site.php("update_option('active_plugins', []);");
     await step(`${name}, examples without the plugin`, () => checkExamples(site, 'administrator'));
   });

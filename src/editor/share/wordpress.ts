@@ -6,8 +6,7 @@ import type { Form } from './form.ts';
 import { htmlOf } from './html.ts';
 import { fileNotes, splitSetup } from './scripts.ts';
 
-/** The plugin has a copy of `cdn/`. */
-const isInPlugin = (tag: string): boolean => isOurs(tag) || !!protocolScripts.get(tag)?.includes('/cdn/');
+const isInPlugin = (tag: string): boolean => isOurs(tag) || protocolScripts.has(tag);
 
 export const asWordPress: Form = (post) => {
   const { body, setup } = splitSetup(post);

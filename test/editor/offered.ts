@@ -1,0 +1,28 @@
+/** The examples that the site's "Edit this figure" links open. */
+import { parseTree } from '../../src/cli/source/elements.ts';
+import type { SourceElement } from '../../src/cli/source/elements.ts';
+import { examplePages, textOfExample } from '../../src/editor/examples/example.ts';
+import { sourceOf } from '../acceptance/guide-page.ts';
+
+// The tools have no types. A computed URL stops the compiler from looking for them.
+export const tool = (path: string): Promise<unknown> => import(new URL(`../../tools/${path}`, import.meta.url).href);
+const { pages } = (await tool('docs/pages.mjs')) as { pages(): ReadonlyMap<string, string> };
+
+export const sources = new Map([...pages()].map(([file, html]) => [`docs/${file}`, html]));
+for (const path of [...examplePages.values(), 'elements.html']) sources.set(path, await sourceOf(path));
+export const trees = new Map([...sources].map(([path, html]) => [path, parseTree(html, [])]));
+export const textOf = (name: string) => textOfExample(name, (path) => Promise.resolve(trees.get(path) ?? null));
+export const all = (path: string, selector: string) => trees.get(path)!.querySelectorAll(selector);
+export const namesIn = (parent: SourceElement): string[] =>
+  parent.querySelectorAll('a[href*="editor.html#example="]').map((link) => link.getAttribute('href')!.split('=')[1]!);
+export const nameOfQuiz = (quiz: SourceElement): string =>
+  `quiz/${quiz.querySelector('.run')!.getAttribute('data-example')}`;
+
+// The guide's scripts add the links to its steps, folds, runs and quizzes.
+export const names = new Set([
+  ...all('index.html', 'li[data-ds-for]').map(({ id }) => `guide/${id}`),
+  ...all('index.html', '[picture]').flatMap((diagram) => (diagram.closest('.folds') ? `guide/${diagram.id}` : [])),
+  ...all('examples/runs.html', 'figure').map((figure) => `runs/${figure.getAttribute('data-example')}`),
+  ...all('index.html', '.quiz').map(nameOfQuiz),
+  ...[...trees.values()].flatMap(namesIn),
+]);

@@ -1,0 +1,227 @@
+/** Shortcodes pair as their author meant, lose no text and add no script. */
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { parseFragment } from 'parse5';
+import { inBlock, publishAll } from './wordpress-site.mjs';
+
+const paragraph = (text) => inBlock('paragraph', `<p>${text}</p>`);
+
+/** The ways to write a list of shortcodes and texts. */
+const layouts = {
+  line: (parts) => parts.join(' '),
+  classic: (parts) => parts.join('\n\n'),
+  paragraph: (parts) => paragraph(parts.join('<br>')),
+  paragraphs: (parts) => parts.map(paragraph).join('\n\n'),
+  'Shortcode block': (parts) => inBlock('shortcode', parts.join('\n')),
+  'mixed blocks': (parts) =>
+    parts.map((part) => (part[0] === '[' ? inBlock('shortcode', part) : paragraph(part))).join('\n\n'),
+};
+
+function outlineOf({ nodeName, value, childNodes = [] }) {
+  const inside = value ?? childNodes.map(outlineOf).join(' ');
+  return nodeName.startsWith('ds-') ? `${nodeName.slice(3)}( ${inside} )` : inside;
+}
+const spaced = (text) => text.replace(/\s+/g, ' ').trim();
+/** The words of a post and our elements around them: `Before hash-ring( Keys )`. */
+const outline = (html) => spaced(outlineOf(parseFragment(html)));
+
+/** Publishes each case's `parts` in every layout. */
+function inEveryLayout(site, cases) {
+  const posts = cases.flatMap((each) =>
+    Object.values(layouts).map((write) => ({ ...each, source: write(each.parts) })),
+  );
+  return publishAll(
+    site,
+    posts.map(({ source }) => source),
+  ).map((result, at) => ({ ...posts[at], ...result }));
+}
+
+function assertOutlines(site, cases) {
+  for (const { source, html, expected } of inEveryLayout(site, cases))
+    assert.equal(outline(html), spaced(expected), `${source}\nbecame\n${html}\nand not\n${expected}`);
+}
+
+const arrows = `u["Bob's 2x3"] --> a[video] <--> b[ds] --- c[[gallery]]`;
+/** A bar separates the parts. */
+const examples = {
+  '[ds raft-cluster]|Prose|[ds hash-ring]|Keys|[/ds]': 'raft-cluster( ) Prose hash-ring( Keys )',
+  '[ds steps]|[ds hash-ring]|Keys|[/ds]|Prose|[/ds]|End': 'steps( hash-ring( Keys ) Prose ) End',
+  '[ds steps]|[ds hash-ring]|Prose|[/ds]': 'steps( hash-ring( ) Prose )',
+  '[ds hash-ring]|Keys|[ds at]|[ds at]|[/ds]': 'hash-ring( Keys at( ) at( ) )',
+  '[ds ds-hash-ring/]|Prose|[/ds]': 'hash-ring( ) Prose [/ds]',
+  '[ds hash-ring seed="1]|Prose|[ds system seed="2"]|Text"]|[/ds]': 'hash-ring( ) Prose system( Text"] )',
+  '[ds hash-ring\nseed="1"]|Keys|[/ds]': 'hash-ring( Keys )',
+  '[[ds]]|[[ds system flow="a --> b"]]|[ds hash-ring]|Keys|[/ds]': '[ds] [ds system flow="a --> b"] hash-ring( Keys )',
+  '[[ds hash-ring]|Keys|[ds-at]|[/ds]]': '[ds hash-ring] Keys [ds-at] [/ds]',
+  '[ds hash-ring|Prose|[dsl] [ds-other]': '[ds hash-ring Prose [dsl] [ds-other]',
+  [`[ds system]|flowchart LR|${arrows}|[/ds]|"End"`]: `system( flowchart LR ${arrows} ) “End”`,
+  '[ds script]|A<<->>B: "Hi"...|B--xA: No|[/ds]': 'script( A<<->>B: "Hi"... B--xA: No )',
+  '[ds system]|"Prose" -- more': 'system( ) “Prose” — more',
+};
+
+function checkExamples(site) {
+  assertOutlines(
+    site,
+    Object.entries(examples).map(([text, expected]) => ({ parts: text.split('|'), expected })),
+  );
+  const parts = ['Start', '[ds raft-cluster]', 'Prose', '[ds hash-ring]Keys[/ds]', 'End'];
+  for (const { source, excerpt } of inEveryLayout(site, [{ parts }]))
+    // WordPress leaves all Shortcode blocks out of an excerpt.
+    assert.equal(excerpt.replaceAll(' ', ''), source.startsWith('<!-- wp:shortcode') ? '' : 'StartProseEnd', source);
+  for (const filter of [
+    'do_shortcode(',
+    "apply_filters('widget_text_content',",
+    "apply_filters('widget_block_content',",
+  ])
+    assert.equal(
+      outline(site.php(`echo ${filter} $argv[1]);`, parts.join(' '))),
+      'Start raft-cluster( ) Prose hash-ring( Keys ) End',
+    );
+  const [{ html }] = publishAll(site, ['[ds rafts]Prose[/ds]']);
+  assert.match(outline(html), /^\[ds rafts\] must start with an element name.* raft-cluster,.* Prose$/);
+}
+
+/** Slots and the layout of steps need direct children. */
+function checkChildren(site) {
+  for (const [tag, parts, children] of [
+    ['ds-steps', ['[ds hash-ring]', '[ds-chart]'], ['ds-hash-ring', 'ds-chart']],
+    ['ds-challenge', ['Try it.', '[ds-slider]', '<span slot="hint">More.</span>'], ['ds-slider', 'span']],
+  ])
+    for (const { html } of inEveryLayout(site, [{ parts: [`[${tag}]`, ...parts, `[/${tag}]`] }])) {
+      const { childNodes } = parseFragment(html).childNodes.find(({ nodeName }) => nodeName === tag);
+      assert.deepEqual(
+        childNodes.map(({ tagName }) => tagName).filter((name) => name && name !== 'br'),
+        children,
+        html,
+      );
+    }
+}
+
+const seed = 1;
+const joined = (list) => ({
+  parts: list.flatMap(({ parts }) => parts),
+  expected: list.map(({ expected }) => expected).join(' '),
+});
+const several = (...kinds) => fc.array(fc.oneof(...kinds), { minLength: 1, maxLength: 4 }).map(joined);
+const word = fc.nat(999).map((number) => ({ parts: [`w${number}`], expected: `w${number}` }));
+const unclosed = (slug, ...forms) =>
+  fc.constantFrom(...forms).map((form) => ({ parts: [form], expected: `${slug}( )` }));
+const closed = (slug, content) =>
+  fc.tuple(fc.boolean(), content).map(([isShort, { parts, expected }]) => ({
+    parts: isShort ? [`[ds ${slug}]`, ...parts, '[/ds]'] : [`[ds-${slug} title="a > [b]"]`, ...parts, `[/ds-${slug}]`],
+    expected: `${slug}( ${expected} )`,
+  }));
+
+function checkRandomPosts(site) {
+  const diagram = closed(
+    'hash-ring',
+    several(word, unclosed('at', '[ds-at]', '[ds at]', '[ds at /]'), closed('note', word)),
+  );
+  const bare = unclosed('hash-ring', '[ds hash-ring]', '[ds-hash-ring]');
+  const escaped = fc.constant({ parts: ['[[ds hash-ring]]'], expected: '[ds hash-ring]' });
+  const post = several(word, bare, escaped, diagram, closed('steps', several(word, bare, diagram)));
+  assertOutlines(site, fc.sample(post, { seed, numRuns: 60 }));
+}
+
+const descendants = (node) => (node.childNodes ?? []).flatMap((child) => [child, ...descendants(child)]);
+const pieces = [
+  '[ds system]',
+  '[ds steps]',
+  '[ds-note]',
+  '[ds at]',
+  '[ds]',
+  '[[ds system]',
+  '[/ds]',
+  '[/ds]]',
+  '[/ds-note]',
+];
+const jumbles = (from, numRuns) =>
+  fc.sample(fc.array(fc.constantFrom(...from), { minLength: 3, maxLength: 14 }), { seed, numRuns });
+
+function checkJumbles(site) {
+  const cases = jumbles(pieces, 40).map((list) => ({ parts: list.flatMap((piece, at) => [piece, `w${at}`]) }));
+  for (const { source, html } of inEveryLayout(site, cases))
+    assert.deepEqual(outline(html).match(/w\d+/g), source.match(/w\d+/g), source);
+}
+
+function checkNoScript(site) {
+  const code = [
+    ' onclick=unsafe() ',
+    ' onclick="unsafe()"',
+    '\\x22\\x3e\\x3cscript\\x3e',
+    '<script>',
+    'script>',
+    '&lt;script&gt;',
+  ];
+  const starts = [
+    '[ds system ',
+    '[ds system label="',
+    "[ds-at do='",
+    '<a title="',
+    "<single-paxos title='",
+    '<p class="',
+  ];
+  const syntax = [
+    ...'"\'<>[]\n',
+    '">',
+    '"]',
+    '<!--',
+    '-->',
+    '<p>',
+    '</p>',
+    '<pre>',
+    '</pre>',
+    '<textarea>',
+    '</textarea>',
+    '</ds-system>',
+  ];
+  const sources = [
+    ...code.flatMap((each) => [
+      `[ds system ${each}]`,
+      `[ds system '${each}']`,
+      `[ds '${each}']`,
+      `[ds system label='${each}']`,
+    ]),
+    inBlock('ds-elements/diagram', '<single-paxos onclick="unsafe()"></single-paxos>', {
+      align: 'wide" onclick="unsafe()',
+    }),
+    ...jumbles([...pieces, ...code, ...starts, ...syntax], 400).map((list) => list.join('')),
+  ];
+  for (const [at, { html }] of publishAll(site, sources).entries())
+    for (const { nodeName, attrs = [] } of descendants(parseFragment(html)))
+      assert.ok(
+        nodeName !== 'script' && !attrs.some(({ name }) => name.startsWith('on')),
+        `${sources[at]}\nbecame\n${html}`,
+      );
+}
+
+/** Compares processor times, which a busy machine does not stretch. Quadratic work would take 100 times as long. */
+function checkLinearTime({ php }) {
+  const measure = `
+    $now = fn() => getrusage()['ru_utime.tv_sec'] + getrusage()['ru_utime.tv_usec'] / 1e6;
+    foreach ([500, 5000] as $count) {
+      $start = $now();
+      apply_filters('the_content', str_repeat($argv[1], $count));
+      echo $now() - $start, ' ';
+    }`;
+  for (const piece of [
+    '[ds system] a ',
+    '[ds system]a[/ds]',
+    '[ds-steps][ds-challenge][/ds]',
+    '[[ds system]',
+    '[ds "',
+    '[ds ',
+  ]) {
+    const [short, long] = php(measure, piece).split(' ').map(Number);
+    assert.ok(long < 30 * Math.max(short, 0.02), `${piece} took ${short} s, and ten times as many took ${long} s`);
+  }
+}
+
+export const shortcodeChecks = {
+  'shortcodes pair up': checkExamples,
+  'shortcodes get no extra paragraphs': checkChildren,
+  'random shortcodes pair up': checkRandomPosts,
+  'jumbled shortcodes keep every word': checkJumbles,
+  'shortcodes add no script': checkNoScript,
+  'shortcodes take linear time': checkLinearTime,
+};
