@@ -47,13 +47,13 @@ describe('docs search', () => {
   });
 
   it('is accessible, and opens a result with the keyboard', async () => {
-    await search('--vary');
+    await search('explain');
     assert.equal((await violations(page.querySelector('dialog')!)).join(), '');
     press('ArrowDown');
     assert.equal(page.activeElement, results()[0]);
     press('ArrowUp');
     press('Enter');
-    await until(() => page.querySelector('tr:target th')?.textContent === '--vary', 'the row');
+    await until(() => page.querySelector('tr:target th')?.textContent === 'explain', 'the row');
     assert.equal(page.querySelector('dialog')!.open, false);
   });
 });
