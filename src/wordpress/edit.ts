@@ -12,7 +12,7 @@ import type { Preview } from './preview.ts';
 import { wp } from './wp.ts';
 import type { Attributes } from './wp.ts';
 
-const { createElement: h, useMemo, useRef, useState } = wp.element;
+const { createElement: h, useEffect, useMemo, useRef, useState } = wp.element;
 const { Button, Placeholder, SelectControl, TextareaControl } = wp.components;
 
 interface Props {
@@ -110,7 +110,6 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
   return h(
     'div',
     { ref: field, style: { display: 'grid', gridTemplateColumns: 'minmax(0, 1fr)', gap: 12, width: '100%' } },
-    h(Menu, props),
     h(TextareaControl, {
       ...noMargin,
       label: wp.i18n.__('Markup', 'ds-elements'),
@@ -119,7 +118,7 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
         'ds-elements',
       ),
       value: text,
-      rows: Math.min(18, text.split('\n').length + 2),
+      rows: Math.min(12, text.split('\n').length + 2),
       spellCheck: false,
       dir: 'ltr',
       style: { fontFamily: 'monospace' },
@@ -127,17 +126,24 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
     }),
     hasSource(post) && button(wp.i18n.__('Edit the source', 'ds-elements'), showSource, loading === 'busy'),
     isUndrawn && button(wp.i18n.__('Draw this text', 'ds-elements'), () => write(decodeReferences(text))),
-    h('strong', { role: 'status' }, problem),
+    h('strong', { role: 'status', style: { display: 'contents' } }, problem),
+    h(Menu, props),
   );
 }
 
 export function Edit(props: Props): unknown {
   const { content = '' } = props.attributes;
   const preview = usePreview(content);
-  const label = wp.i18n.__('Distributed system', 'ds-elements');
+  const ref = useRef<HTMLElement | null>(null);
+  const blockProps = wp.blockEditor.useBlockProps({ ref, style: { minHeight: 24 } });
+  // WordPress focuses a new block's first field. After a paste, Enter should start a paragraph instead.
+  useEffect(() => {
+    if (content && ref.current?.matches(':focus-within')) ref.current.focus();
+  }, []);
+  const label = content ? undefined : wp.i18n.__('Distributed system', 'ds-elements');
   return h(
     'div',
-    wp.blockEditor.useBlockProps({ style: { minHeight: 24 } }),
+    blockProps,
     preview.element,
     (props.isSelected || !content.trim()) && h(Placeholder, { label }, h(Fields, { ...props, preview })),
   );

@@ -47,7 +47,7 @@ interface WordPress {
   readonly element: {
     readonly RawHTML: unknown;
     createElement(type: unknown, props: object | null, ...children: unknown[]): unknown;
-    useEffect(effect: () => () => void, inputs: unknown[]): void;
+    useEffect(effect: () => (() => void) | void, inputs: unknown[]): void;
     useMemo<T>(make: () => T, inputs: unknown[]): T;
     useRef<T>(initial: T): { current: T };
     useState<T>(initial: T): [T, (next: T) => void];

@@ -55,6 +55,10 @@ export async function paste(page, text, html) {
   await page.keyboard.up('Control');
 }
 
+/** A click could miss, because a preview that is loading moves the buttons below it. */
+export const press = async (canvas, label) =>
+  (await canvas.waitForSelector(`button::-p-text(${label})`)).press('Enter');
+
 /** Returns the id of the post. */
 export const publishPost = (page) =>
   page.evaluate(async () => {

@@ -1,8 +1,13 @@
 /** Uses the block as an Author does, in the real editor. */
 import assert from 'node:assert/strict';
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
 import { tags } from './post.mjs';
 import { screenshot, shows, withPage } from './reader.mjs';
-import { blocksIn, logIn, openEditor, ourBlock, paste, publishPost, startWith } from './wordpress-author.mjs';
+import { checkSharedFigure, sharedFor } from './shared-figure.mjs';
+import { blocksIn, logIn, openEditor, ourBlock, paste, press, publishPost, startWith } from './wordpress-author.mjs';
+import { publishAll } from './wordpress-site.mjs';
 
 const paragraph = 'core/paragraph';
 const splitBrain = '<ds-network-partition scenario="split-brain"></ds-network-partition>';
@@ -32,6 +37,8 @@ async function checkPastes(page, site) {
     assert.deepEqual(await namesIn(page), [ourBlock], name);
     await screenshot(page, `wordpress-paste-${name}`);
   }
+  await page.keyboard.press('Enter');
+  assert.deepEqual(await namesIn(page), [ourBlock, paragraph], 'Enter after a paste');
   for (const [name, typed, text, expected] of [
     [paragraph, '', 'Settings > General', [paragraph]],
     ['core/code', '', flowchart, ['core/code']],
@@ -73,7 +80,8 @@ async function checkEditing(page, site) {
   await startWith(canvas);
   await paste(page, '<ds-paxos scenario="rival-proposer"></ds-paxos>');
   await (await canvas.waitForSelector('.is-selected select')).select('ds-network-partition-split-brain');
-  await canvas.locator('button::-p-text(Edit the source)').click();
+  await shows(canvas, 'ds-network-partition', 'Europe');
+  await press(canvas, 'Edit the source');
   await canvas.waitForFunction(() => {
     const field = document.querySelector('.is-selected textarea');
     const at = field.value.indexOf('Europe');
@@ -90,10 +98,11 @@ async function checkEditing(page, site) {
 
   const [edited] = await blocksIn(page);
   await canvas.select('.is-selected select', 'ds-paxos-rival-proposer');
-  await shows(canvas, 'ds-paxos', 'A1');
+  await shows(canvas, 'ds-paxos', 'Acceptor');
   assert.deepEqual((await blocksIn(page))[0], edited, 'the menu changed typed text');
   await canvas.$eval('.is-selected textarea', (field) => (field.focus(), field.select()));
-  await page.keyboard.type(flowchart);
+  await page.keyboard.sendCharacter(flowchart.slice(0, -3));
+  await page.keyboard.type(flowchart.slice(-3));
   assert.equal(await canvas.$eval('.is-selected textarea', ({ value }) => value), flowchart);
 
   const id = await publishPost(page);
@@ -109,7 +118,7 @@ async function checkEditing(page, site) {
   assert.ok(wide > usual + 100, `the wide figure has ${wide} px, and the other ${usual} px`);
 }
 
-/** Saves every variation as an Author. WordPress must remove nothing, and accept each block again. */
+/** Saves every variation as an Author. WordPress must keep its markup, and accept each block again. */
 async function checkVariations(page, site) {
   await openEditor(page, site);
   const { count, changed } = await page.evaluate(async (name) => {
@@ -118,24 +127,79 @@ async function checkVariations(page, site) {
     const content = blocks.serialize(variations.map(({ attributes }) => blocks.createBlock(name, attributes)));
     const post = await apiFetch({ path: '/wp/v2/posts', method: 'POST', data: { content } });
     const [sent, kept] = [content, post.content.raw].map((each) => blocks.parse(each));
-    const isKept = (at) =>
-      kept[at].isValid &&
-      /<ds-/.test(kept[at].attributes.content) &&
-      kept[at].attributes.content === sent[at].attributes.content;
+    // WordPress rewrites an Author's styles.
+    const markupOf = ({ attributes }) => attributes.content.replace(/ style="[^"]*"/g, '');
+    const isKept = (at) => kept[at].isValid && markupOf(kept[at]) === markupOf(sent[at]);
     return { count: variations.length, changed: variations.filter((_, at) => !isKept(at)).map(({ title }) => title) };
   }, ourBlock);
   assert.ok(count > 100);
   assert.deepEqual(changed, []);
 }
 
-export async function checkBlock(browser, site, step) {
-  const asAuthor = (check) =>
-    withPage(browser, async (page) => {
-      await logIn(page, site, 'author');
-      await check(page, site);
-    });
-  await step('pasting', () => asAuthor(checkPastes));
-  await step('the inserter', () => asAuthor(checkInserter));
-  await step('editing a figure', () => asAuthor(checkEditing));
-  await step('every figure is saved', () => asAuthor(checkVariations));
+async function checkShared(page, site, { text }) {
+  const canvas = await openEditor(page, site);
+  await startWith(canvas);
+  await paste(page, text);
+  await shows(canvas, 'ds-network-partition', 'Require a majority');
+  await page.goto(`${site.address}/?p=${await publishPost(page)}`);
+  await checkSharedFigure(page, 'wordpress-shared');
 }
+
+/** An Author saved this post with the plugin of commit 58b1333a. */
+async function checkOldPost(page, site) {
+  const content = readFileSync(new URL('wordpress-old-post.txt', import.meta.url), 'utf8');
+  const [{ url }] = publishAll(site, [content]);
+  const canvas = await openEditor(page, site, new URL(url).searchParams.get('p'));
+  assert.deepEqual(await invalidIn(page), []);
+  const showsAll = async (frame) => {
+    await shows(frame, 'ds-replication');
+    await shows(frame, '#raft', 'S1');
+    await shows(frame, '#shop', 'HAProxy');
+    await shows(frame, 'ds-script', 'Bank');
+  };
+  await showsAll(canvas);
+  await canvas.focus(`[data-type="${ourBlock}"]:nth-child(7)`);
+  await press(canvas, 'Draw this text');
+  await shows(canvas, '.is-selected ds-system', 'undrawn');
+  await page.goto(url);
+  await showsAll(page);
+}
+
+/** WordPress has not filtered what is pasted, so this is the worst that a preview can get. */
+async function checkPreview(page, site) {
+  const canvas = await openEditor(page, site);
+  await startWith(canvas);
+  const inside = '<img src="data:," onerror="unsafe()"><script>unsafe()</script><a href="javascript:unsafe()">A</a>';
+  await paste(
+    page,
+    `<ds-system flow="fans > api" onclick="unsafe()"><span slot="caption">${inside}</span></ds-system>`,
+  );
+  await shows(canvas, 'ds-system', 'fans');
+  assert.doesNotMatch(await canvas.$eval('ds-system', ({ outerHTML }) => outerHTML), /unsafe/);
+}
+
+/** PHP's default `upload_max_filesize`. */
+const maxUploadBytes = 2 * 1024 * 1024;
+
+const as =
+  (role, check) =>
+  (site, browser, ...more) =>
+    withPage(browser, async (page) => {
+      await logIn(page, site, role);
+      await check(page, site, ...more);
+    });
+
+export const blockChecks = {
+  'the archive can be uploaded': () => {
+    const { size } = statSync(join(root, 'ds-elements-wordpress.zip'));
+    assert.ok(size <= maxUploadBytes, `it has ${size} bytes, but PHP accepts ${maxUploadBytes} by default`);
+  },
+  'editing a figure': as('author', checkEditing),
+  'an old post opens': as('author', checkOldPost),
+  'every variation is saved': as('author', checkVariations),
+  pasting: as('author', checkPastes),
+  'the inserter': as('author', checkInserter),
+  'the preview runs no script': as('administrator', checkPreview),
+  'a figure from the Share menu': async (site, browser) =>
+    as('author', checkShared)(site, browser, await sharedFor(browser, 'WordPress')),
+};

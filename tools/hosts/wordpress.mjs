@@ -6,6 +6,8 @@ import { parse } from 'parse5';
 import { root } from '../paths.mjs';
 import { asShortcodes, sequence, tags } from './post.mjs';
 import { checkPost, screenshot, shows, withPage } from './reader.mjs';
+import { logIn, openEditor, publishPost } from './wordpress-author.mjs';
+import { blockChecks } from './wordpress-editor.mjs';
 import { figureChecks } from './wordpress-figures.mjs';
 import { shortcodeChecks } from './wordpress-shortcodes.mjs';
 import { withWordPress } from './wordpress-site.mjs';
@@ -78,31 +80,22 @@ async function checkAuthorCannotAddScript(site) {
 }
 
 /** Writes the post with our block, publishes it, and opens it in the editor again. */
-async function checkEditor(page, { address, password }, role) {
-  await page.goto(`${address}/wp-login.php?redirect_to=/wp-admin/post-new.php`);
-  await page.$eval('#user_login', (input, value) => (input.value = value), role);
-  await page.$eval('#user_pass', (input, value) => (input.value = value), password);
-  await Promise.all([page.waitForNavigation(), page.click('#wp-submit')]);
-  await page.waitForFunction(() => window.wp?.data?.select('core/editor').getCurrentPostId());
-  const id = await page.evaluate(async (parts) => {
+async function checkEditor(page, site, role) {
+  await logIn(page, site, role);
+  await openEditor(page, site);
+  await page.evaluate((parts) => {
     const { blocks, data } = window.wp;
-    const editor = data.dispatch('core/editor');
-    data.dispatch('core/preferences').set('core/edit-post', 'welcomeGuide', false);
-    await editor.resetEditorBlocks([
-      ...parts.map((content) => blocks.createBlock('ds-elements/diagram', { content })),
-      blocks.createBlock('core/paragraph', { content: 'The end.' }),
-    ]);
-    await editor.editPost({ title: 'Post', status: 'publish' });
-    await editor.savePost();
-    return data.select('core/editor').getCurrentPostId();
+    return data
+      .dispatch('core/editor')
+      .resetEditorBlocks([
+        ...parts.map((content) => blocks.createBlock('ds-elements/diagram', { content })),
+        blocks.createBlock('core/paragraph', { content: 'The end.' }),
+      ]);
   }, tags);
-  page.on('dialog', (dialog) => dialog.accept());
-  await page.goto(`${address}/wp-admin/post.php?post=${id}&action=edit`);
-  // Before WordPress 6.3, the editor is not in an iframe.
-  const canvas = await page.waitForSelector('iframe[name=editor-canvas], #shop');
-  await shows((await canvas.contentFrame()) ?? page, '#shop', 'HAProxy');
+  const id = await publishPost(page);
+  await shows(await openEditor(page, site, id), '#shop', 'HAProxy');
   await screenshot(page, `wordpress-${role}-editor`);
-  await page.goto(`${address}/?p=${id}`);
+  await page.goto(`${site.address}/?p=${id}`);
   await checkPost(page, `wordpress-${role}-block`);
 }
 
@@ -124,7 +117,7 @@ export const checkWordPress = (browser, step) =>
       await step(`${name}, ${role}, examples`, () => checkExamples(site, role));
     }
     await step(`${name}, authors cannot add script`, () => checkAuthorCannotAddScript(site));
-    for (const [title, check] of Object.entries({ ...figureChecks, ...shortcodeChecks }))
+    for (const [title, check] of Object.entries({ ...blockChecks, ...figureChecks, ...shortcodeChecks }))
       await step(`${name}, ${title}`, async () => check(site, browser));
     site.php("update_option('active_plugins', []);");
     await step(`${name}, examples without the plugin`, () => checkExamples(site, 'administrator'));
