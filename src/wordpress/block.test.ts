@@ -6,7 +6,7 @@ import { toHtml } from '../fences/render.ts';
 import { entries } from '../story/catalogue/entries.ts';
 import { choicesOf, hasSource, untouchedChoice, withSource } from './figures.ts';
 import { inertContentOf } from './inert.ts';
-import { editableForm, markupOf, savedForm } from './markup.ts';
+import { editableForm, fencedTextOf, markupOf, savedForm } from './markup.ts';
 import { piecesOf } from './pieces.ts';
 
 const options = { seed: 1, numRuns: 60 };
@@ -119,6 +119,14 @@ describe('the saved form of a block', () => {
       fc.property(texts.map(savedForm), (saved) => assert.equal(savedForm(editableForm(saved)), saved)),
       options,
     );
+  });
+
+  it('is unescaped only where a fence filters it', () => {
+    assert.equal(fencedTextOf('graph LR\n a --&gt; b'), 'graph LR\n a --> b');
+    const escaped = '```ds\n&lt;blink>\n```\n\n&lt;script>f()&lt;/script>';
+    assert.equal(fencedTextOf(escaped), '');
+    assert.ok(!editableForm(`<pre>${escaped}</pre>`).includes('<script'));
+    assert.ok(!markupOf('```ds\n<script>f()</script>\n```').includes('<script'));
   });
 
   it('shows plain arrows for editing', () => {

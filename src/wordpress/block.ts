@@ -1,9 +1,8 @@
 /** Registers the block of the WordPress plugin. Its metadata is in `wordpress/block.json`. */
-import { decodeReferences } from '../cli/source/html.ts';
 import { Edit } from './edit.ts';
 import { choicesOf } from './figures.ts';
 import type { Choice } from './figures.ts';
-import { savedForm } from './markup.ts';
+import { fencedTextOf, savedForm } from './markup.ts';
 import { blocksOf, watchPastes } from './paste.ts';
 import { piecesOf } from './pieces.ts';
 import { blockName, wp } from './wp.ts';
@@ -27,15 +26,15 @@ const variationOf = ({ id, title, summary, terms, topic, tag, scenario, markup }
     content === markup || content.startsWith(`<${tag} scenario="${scenario}"`),
 });
 
-function transformFrom(name: string, textOf: (content: string) => string): object {
-  const piecesIn = ({ content = '' }: Block['attributes']) => piecesOf(textOf(content.toString()));
-  return {
-    type: 'block',
-    blocks: [name],
-    isMatch: (attributes: Block['attributes']) => piecesIn(attributes).length > 0,
-    transform: (attributes: Block['attributes']) => blocksOf(piecesIn(attributes)),
-  };
-}
+const piecesIn = ({ content = '' }: Block['attributes']) =>
+  piecesOf(fencedTextOf(content.toString().replaceAll('<br>', '\n')));
+
+const fromCode = {
+  type: 'block',
+  blocks: ['core/code'],
+  isMatch: (attributes: Block['attributes']) => piecesIn(attributes).length > 0,
+  transform: (attributes: Block['attributes']) => blocksOf(piecesIn(attributes)),
+};
 
 const saving =
   (write: (content: string) => string) =>
@@ -49,12 +48,7 @@ export function registerBlock(markups: Readonly<Record<string, string>>): void {
     edit: (props: object) => h(Edit, { ...props, choices }),
     save: saving(savedForm),
     variations: choices.map(variationOf),
-    transforms: {
-      from: [
-        transformFrom('core/html', String),
-        transformFrom('core/code', (html) => decodeReferences(html.replaceAll('<br>', '\n'))),
-      ],
-    },
+    transforms: { from: [fromCode] },
     // Earlier versions saved unclosed tags as they were typed.
     deprecated: [
       {

@@ -1,10 +1,9 @@
 /** The block in the editor: a preview and, while it is selected, a menu of figures and its markup. */
-import { decodeReferences } from '../cli/source/html.ts';
 import { readPost } from '../editor/post/post.ts';
 import type { Post } from '../editor/post/post.ts';
 import { hasSource, untouchedChoice, withSource } from './figures.ts';
 import type { Choice } from './figures.ts';
-import { editableForm, fenceProblemsOf, markupOf } from './markup.ts';
+import { editableForm, fencedTextOf, fenceProblemsOf, markupOf } from './markup.ts';
 import { addBlocks, blocksOf } from './paste.ts';
 import { piecesOf } from './pieces.ts';
 import { usePreview } from './preview.ts';
@@ -98,7 +97,7 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
     write(withSource(post, source));
   };
   // Earlier versions stored Mermaid text as it was typed, which draws nothing.
-  const isUndrawn = !content.includes('</') && post.format === 'description';
+  const undrawn = !content.includes('</') && fencedTextOf(content);
   const problem =
     loading === 'failed'
       ? wp.i18n.__(
@@ -125,7 +124,7 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
       onChange: write,
     }),
     hasSource(post) && button(wp.i18n.__('Edit the source', 'ds-elements'), showSource, loading === 'busy'),
-    isUndrawn && button(wp.i18n.__('Draw this text', 'ds-elements'), () => write(decodeReferences(text))),
+    undrawn && button(wp.i18n.__('Draw this text', 'ds-elements'), () => write(undrawn)),
     h('strong', { role: 'status', style: { display: 'contents' } }, problem),
     h(Menu, props),
   );

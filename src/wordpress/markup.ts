@@ -41,8 +41,8 @@ export const fenceProblemsOf = (post: Post): readonly Remark[] =>
 /** Mermaid text, a fence or HTML, as HTML without our script tags. A fence with a problem stays text. */
 export function markupOf(text: string): string {
   const post = readPost(text);
-  if (post.figures.length === 0) return text;
   if (fenceProblemsOf(post).length > 0) return asText(text);
+  if (post.figures.length === 0) return text;
   const html = plainHtml(post);
   const provided = treeOf(html).root.querySelectorAll('script[src],meta[charset]').filter(isProvided);
   return applyEdits(
@@ -72,9 +72,22 @@ export const savedForm = (content: string): string =>
     (tag) => `<${tag.slice(1, -1).replaceAll('<', '&lt;').replaceAll('>', '&gt;')}>`,
   );
 
+/**
+ * Unescapes Mermaid text or fences, which can only make our own elements. Empty for any other text: if an Author's
+ * escaped script became markup, an administrator could publish it by mistake.
+ */
+export function fencedTextOf(escaped: string): string {
+  const { text, fences } = readPost(decodeReferences(escaped));
+  const outside = applyEdits(
+    text,
+    fences.map(({ from, to }) => ({ from, to, text: '' })),
+  );
+  return fences.length > 0 && !/[<{]/.test(outside) ? text : '';
+}
+
 /** Saving escapes Mermaid's arrows, which makes them hard to edit. */
 export function editableForm(content: string): string {
-  const [, kept] = /^<pre>([^<]*)<\/pre>$/.exec(content) ?? [];
-  if (kept && fenceProblemsOf(readPost(decodeReferences(kept))).length > 0) return decodeReferences(kept);
+  const kept = fencedTextOf(/^<pre>([^<]*)<\/pre>$/.exec(content)?.[1] ?? '');
+  if (fenceProblemsOf(readPost(kept)).length > 0) return kept;
   return content.replace(/<pre\b[^]*?<\/pre>/g, (chart) => chart.replace(/&gt;|(?:&lt;)+(?=[-=])/g, decodeReferences));
 }

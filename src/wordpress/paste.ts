@@ -10,11 +10,12 @@ import type { Block } from './wp.ts';
 const store = 'core/block-editor';
 
 export const blocksOf = (pieces: readonly Piece[]): Block[] =>
-  pieces.flatMap(({ kind, html }) =>
-    kind === 'prose'
-      ? wp.blocks.pasteHandler({ HTML: html, mode: 'BLOCKS' })
-      : wp.blocks.createBlock(kind === 'code' ? 'core/html' : blockName, { content: html }),
-  );
+  pieces.flatMap(({ kind, html }) => {
+    if (kind === 'diagram') return wp.blocks.createBlock(blockName, { content: html });
+    // Since WordPress 7.1, a Custom HTML block has no `content` to set.
+    const HTML = kind === 'code' ? `<!-- wp:html -->${html}<!-- /wp:html -->` : html;
+    return wp.blocks.pasteHandler({ HTML, mode: 'BLOCKS' });
+  });
 
 const fitIn = (blocks: Block[], parentId: string): boolean =>
   blocks.every(({ name }) => wp.data.select(store).canInsertBlockType(name, parentId));

@@ -27,7 +27,7 @@ export const blocksIn = (page) =>
     window.wp.data
       .select('core/block-editor')
       .getBlocks()
-      .map(({ name, isValid, attributes }) => ({ name, isValid, content: String(attributes.content ?? '') })),
+      .map((block) => ({ name: block.name, isValid: block.isValid, content: window.wp.blocks.serialize(block) })),
   );
 
 /** Leaves one block in the post, with the cursor in it. */

@@ -42,6 +42,7 @@ async function checkPastes(page, site) {
   for (const [name, typed, text, expected] of [
     [paragraph, '', 'Settings > General', [paragraph]],
     ['core/code', '', flowchart, ['core/code']],
+    [paragraph, '', `${splitBrain}<style>.mine {}</style>`, [ourBlock, 'core/html']],
     ['core/list', '', splitBrain, ['core/list', ourBlock]],
     [paragraph, 'Typed.', `<h2>Before</h2>\n${splitBrain}\nAfter.`, [paragraph, 'core/heading', ourBlock, paragraph]],
   ]) {
@@ -50,6 +51,14 @@ async function checkPastes(page, site) {
     assert.deepEqual(await namesIn(page), expected, text);
     assert.match((await blocksIn(page)).at(-1).content, new RegExp(text.match(/\w+/g).at(-1)));
   }
+  await startWith(canvas, 'core/code', 'graph LR\n  fans --&gt; api');
+  await page.evaluate((name) => {
+    const { blocks, data } = window.wp;
+    data
+      .dispatch('core/block-editor')
+      .resetBlocks(blocks.switchToBlockType(data.select('core/block-editor').getBlocks(), name));
+  }, ourBlock);
+  await shows(canvas, 'ds-system', 'fans');
 }
 
 async function checkInserter(page, site) {
