@@ -89,7 +89,7 @@ function ds_elements_allow( $allowed, $context ) {
 	if ( 'post' !== $context ) {
 		return $allowed;
 	}
-	$everywhere = array( 'class', 'id', 'style', 'title', 'lang', 'dir', 'slot', 'role', 'aria-label', 'data-*' );
+	$everywhere = array( 'class', 'id', 'style', 'title', 'lang', 'dir', 'slot', 'hidden', 'role', 'aria-label', 'data-*' );
 	// KSES asks again for every tag of a post.
 	static $ours = null;
 	$ours  ??= array_map( fn( $known ) => array_fill_keys( array_merge( array_keys( $known['attributes'] ), $everywhere ), true ), ds_elements_tags() );
@@ -99,12 +99,14 @@ function ds_elements_allow( $allowed, $context ) {
 	foreach ( array( 'p', 'span', 'div', 'figcaption' ) as $tag ) {
 		if ( is_array( $allowed[ $tag ] ?? null ) ) {
 			// Older versions of WordPress remove `hidden`, which would give away the reasons of a challenge.
-			$allowed[ $tag ] += array( 'slot' => true, 'hidden' => true );
+			$allowed[ $tag ] += array( 'slot' => true, 'hidden' => true, 'aria-level' => true );
 		}
 	}
 	return $allowed;
 }
 add_filter( 'wp_kses_allowed_html', 'ds_elements_allow', 10, 2 );
+// The docs size diagrams with these. WordPress already allows their physical equivalents.
+add_filter( 'safe_style_css', fn( $names ) => $names ? array_merge( $names, array( 'block-size', 'inline-size', 'max-inline-size' ) ) : $names );
 
 /** The block saves bare markup, so its alignment needs a wrapper. */
 function ds_elements_align( $content, $block ) {

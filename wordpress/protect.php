@@ -52,6 +52,15 @@ function ds_elements_escape( $content, $more = array() ) {
 // KSES still checks the result.
 add_filter( 'pre_kses', 'ds_elements_escape', 9 );
 
+/** Some examples come with a `<style>`. KSES would remove only its tags, and print the rules above the diagram. */
+function ds_elements_remove_styles( $content, $context ) {
+	if ( 'post' !== $context || ! preg_match( '/' . ds_elements_tag_start() . '/i', $content ) || isset( wp_kses_allowed_html( 'post' )['style'] ) ) {
+		return $content;
+	}
+	return preg_replace( '~<style\b[^<>]*+>[^<]*+</style>~i', '', $content ) ?? $content;
+}
+add_filter( 'pre_kses', 'ds_elements_remove_styles', 9, 2 );
+
 /** For display, brackets must not end a shortcode and newlines must not become `<br>`. */
 function ds_elements_escape_output( $content ) {
 	return ds_elements_escape( $content, array( '[' => '&#x5B;', ']' => '&#x5D;', "\n" => '&#10;', "\r" => '' ) );

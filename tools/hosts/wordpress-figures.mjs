@@ -33,11 +33,23 @@ async function checkSources(site) {
     site,
     [...sources.values()].map((source) => ourBlock(source)),
   );
-  const lost = [...sources].flatMap(([name, source], at) => {
-    const kept = new Set(linesOf(parseFragment(posts[at].html)));
-    return linesOf(parseFragment(source)).flatMap((line) => (kept.has(line) ? [] : `${name}: ${line}`));
+  const changes = [...sources].flatMap(([name, source], at) => {
+    // Authors cannot publish style sheets, and `v-pre` is only for Vue.
+    const expected = source.replace(/<style>.*?<\/style>| v-pre(?:="")?/gs, '');
+    const [before, after] = [expected, posts[at].html].map((html) => linesOf(parseFragment(html)));
+    return [
+      ...before.filter((line) => !after.includes(line)).map((line) => `${name} lost ${line}`),
+      ...after
+        .filter((line) => line.includes('#text') && !before.includes(line))
+        .map((line) => `${name} gained ${line}`),
+    ];
   });
-  assert.equal(lost.length, 0, `Of ${sources.size} sources, WordPress lost:\n${lost.join('\n')}`);
+  // WordPress 6.1 allows authors no grid, so it stacks diagrams that were side by side.
+  const allowsGrid = site.php("echo safecss_filter_attr('display: grid');") !== '';
+  assert.deepEqual(
+    changes.filter((change) => allowsGrid || !change.includes('/div style=display:grid')),
+    [],
+  );
 }
 
 async function checkProtocols(site, browser) {

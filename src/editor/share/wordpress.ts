@@ -17,6 +17,9 @@ export const asWordPress: Form = (post) => {
     notes: [
       ...(others ? [`The plugin does not include ${others}. Your site must load its script, and allow the tag.`] : []),
       ...(setup.length > 0 ? ['The tags that load the library are left out, because the plugin loads it.'] : []),
+      ...(body.root.querySelector('style')
+        ? ['WordPress removes <style> from an Author’s post. Add the rules to the site’s Additional CSS.']
+        : []),
       ...notes,
       ...fileNotes(body),
     ],
