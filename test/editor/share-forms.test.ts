@@ -180,6 +180,7 @@ describe('a copy', () => {
       /include <my-ping>\./,
     );
     assert.match(notesOf(asWordPress, `<style>p { margin: 0 }</style>${ring}`), /removes <style>/);
+    assert.match(notesOf(asStandIns, '<ds-system><div class="mermaid">graph LR\na --> b</div></ds-system>'), /<pre>/);
     assert.match(notesOf(asMarkdownPost, `<h2>Ring</h2>${ring}`), /raw HTML/);
     assert.match(notesOf(asHtml, '<ds-hash-ring src="run.json"></ds-hash-ring>'), /run\.json/);
     assert.throws(() => shared(asStandIns, '<ds-system><ds-node name="a" /></ds-system>'), /Add <\/ds-node>/);

@@ -11,10 +11,10 @@ const ring = `<ds-hash-ring label="Zürich" view="2d" scenario="none" paused>
   <ds-note time="2s">Later.</ds-note>
 </ds-hash-ring>`;
 
-async function openMenu(text: string) {
+async function openMenu(text: string, remembered = '') {
   const editor = await openEditor(text, { width: 390, height: 600 });
   // Other test files share this storage.
-  localStorage.removeItem('ds-share');
+  localStorage.setItem('ds-share', remembered);
   editor.one('#share').focus();
   editor.one('#share').click();
   return {
@@ -32,15 +32,15 @@ describe('the Share menu', () => {
   afterEach(closeEditors);
   afterEach(() => localStorage.removeItem('ds-share'));
 
-  it('remembers the destination and its format in another page', async () => {
-    const [first, second] = [await openMenu(ring), await openEditor(ring)];
-    for (const name of ['Link', 'Edit link']) first.choose(name);
-    second.one('#share').click();
+  it('remembers the destination and its format', async () => {
+    const { all, field, choose } = await openMenu(ring, 'Edit link');
     assert.deepEqual(
-      second.all('.share :checked').map(({ parentElement }) => parentElement!.textContent.trim()),
+      all('.share :checked').map(({ parentElement }) => parentElement!.textContent.trim()),
       ['Link', 'Edit link'],
     );
-    assert.match(second.one<HTMLTextAreaElement>('#share-text').value, /editor\.html#v1=/);
+    assert.match(field().value, /editor\.html#v1=/);
+    choose('Markdown site');
+    assert.equal(localStorage.getItem('ds-share'), 'Markdown');
   });
 
   it('copies by keyboard, and selects the text if the clipboard is blocked', async () => {

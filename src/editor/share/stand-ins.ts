@@ -47,6 +47,9 @@ function atRisk(element: SourceElement): string[] {
   const lost = names.filter((name) => isOurs(localName) && isPrefixed(name) && !plainNameOf(`data-ds-${name}`));
   return [
     ...(/-|^style$/.test(localName) && !isConverted(element) ? [`<${localName}>`] : []),
+    ...(element.matches('div.mermaid') && !element.querySelector('pre')
+      ? ['the line breaks of Mermaid text outside <pre>']
+      : []),
     ...(names.includes('command') ? ['the commands of buttons'] : []),
     ...[...lost, ...names.filter((name) => /^(?:slot|style)$/.test(name))].map((name) => `the ${name} attribute`),
   ];
