@@ -46,7 +46,20 @@ export function defineChildTags(): void {
       class extends HTMLElement {
         static readonly version = version;
 
+        /** Chromium gives every element a `when()` method, so React sets a property instead of the attribute. */
+        get when(): string | null {
+          return this.getAttribute('when');
+        }
+
+        set when(value: string | null | undefined) {
+          if (typeof value === 'string') this.setAttribute('when', value);
+          else this.removeAttribute('when');
+        }
+
         connectedCallback(): void {
+          // A value that was set before the upgrade hides the accessor.
+          const early = Object.getOwnPropertyDescriptor(this, 'when');
+          if (early && Reflect.deleteProperty(this, 'when')) this.when = early.value;
           this.hidden = true;
           checkPlace(this);
         }
