@@ -45,7 +45,7 @@ function command(name, args) {
 
 check('builds', () => command('npm', ['run', 'build', '--', '--maps']));
 checkReproducible(check);
-check('the built files give the golden runs, and their seed search works', () =>
+check('the built files give the golden runs', () =>
   command(process.execPath, ['tools/test/test.mjs', '--built', 'golden-cdn']),
 );
 check('asks supported browsers for nothing that they lack', () =>
