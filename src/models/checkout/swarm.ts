@@ -44,9 +44,13 @@ const draw = (random: RandomStream): ProtocolConfig =>
     duplicates: pick(random, [0, 0, 0.3]),
   });
 
+/** The shop keeps every order, and a protocol stops at its limits on state and timers. */
+const isFull = (state: ProtocolState): boolean =>
+  ordersIn(state).length >= 400 || state.members.get(SHOP)!.timers.size >= 40;
+
 function disturb(state: ProtocolState, random: RandomStream): Action {
   if (random.chance(0.4)) return drawFault(random, { nodes, messages: [...state.network.inFlight.keys()].slice(0, 8) });
-  if (random.chance(0.3)) return { action: 'recover' };
+  if (random.chance(0.3) || isFull(state)) return { action: 'recover' };
   const { reserve, card } = checkout.roles.shop.actions.order.args;
   return order(state, { reserve: pick(random, reserve), card: pick(random, card) });
 }
@@ -54,6 +58,7 @@ function disturb(state: ProtocolState, random: RandomStream): Action {
 export const checkoutSwarm: Swarm<ProtocolConfig, ProtocolState> = {
   model: {
     ...model,
+    slug: 'checkout',
     check(state, ...rest) {
       model.check?.(state, ...rest);
       checkRecords(state);
