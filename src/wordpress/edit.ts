@@ -12,7 +12,7 @@ import { wp } from './wp.ts';
 import type { Attributes } from './wp.ts';
 
 const { createElement: h, useEffect, useMemo, useRef, useState } = wp.element;
-const { Button, Placeholder, SelectControl, TextareaControl } = wp.components;
+const { Button, Placeholder, SelectControl, TextareaControl, ToolbarButton } = wp.components;
 
 interface Props {
   readonly attributes: Attributes;
@@ -50,7 +50,7 @@ function Menu({ attributes: { content = '' }, choices, clientId, setAttributes }
   );
 }
 
-/** Diagrams report their own problems in the preview. Steps and controls may belong to a diagram in another block. */
+/** Steps and controls may belong to a diagram in another block. */
 function problemOf(post: Post): string | undefined {
   const {
     text,
@@ -104,16 +104,17 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
           'The diagram could not write its source. Remove the attributes that you added, or check your connection.',
           'ds-elements',
         )
-      : problemOf(post);
+      : (problemOf(post) ?? preview.mistake);
 
   return h(
     'div',
     { ref: field, style: { display: 'grid', gridTemplateColumns: 'minmax(0, 1fr)', gap: 12, width: '100%' } },
+    h('strong', { role: 'status', style: { display: 'contents' } }, problem),
     h(TextareaControl, {
       ...noMargin,
       label: wp.i18n.__('Markup', 'ds-elements'),
       help: wp.i18n.__(
-        'HTML from the gallery or the editor, or a Mermaid flowchart or sequence diagram.',
+        'HTML from the gallery or the editor, or a Mermaid flowchart or sequence diagram. To rename a part everywhere, set names="old=New" on its diagram.',
         'ds-elements',
       ),
       value: text,
@@ -125,7 +126,6 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
     }),
     hasSource(post) && button(wp.i18n.__('Edit the source', 'ds-elements'), showSource, loading === 'busy'),
     undrawn && button(wp.i18n.__('Draw this text', 'ds-elements'), () => write(undrawn)),
-    h('strong', { role: 'status', style: { display: 'contents' } }, problem),
     h(Menu, props),
   );
 }
@@ -140,9 +140,16 @@ export function Edit(props: Props): unknown {
     if (content && ref.current?.matches(':focus-within')) ref.current.focus();
   }, []);
   const label = content ? undefined : wp.i18n.__('Distributed system', 'ds-elements');
+  // Below a tall diagram, the field is out of view.
+  const onClick = (): void => ref.current!.querySelector('textarea')?.focus();
   return h(
     'div',
     blockProps,
+    h(
+      wp.blockEditor.BlockControls,
+      { group: 'other' },
+      h(ToolbarButton, { onClick }, wp.i18n.__('Edit markup', 'ds-elements')),
+    ),
     preview.element,
     (props.isSelected || !content.trim()) && h(Placeholder, { label }, h(Fields, { ...props, preview })),
   );

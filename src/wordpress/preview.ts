@@ -1,12 +1,13 @@
 /** The block's live preview. */
 import type { Diagram } from '../authoring/story-lines.ts';
 import { treeOf } from '../editor/post/place.ts';
+import type { ErrorDetail } from '../elements/base/events.ts';
 import type { FenceNode } from '../fences/tree.ts';
 import { inertContentOf } from './inert.ts';
 import { pluginScripts } from './markup.ts';
 import { pluginUrl, wp } from './wp.ts';
 
-const { createElement: h, useEffect, useRef } = wp.element;
+const { createElement: h, useEffect, useRef, useState } = wp.element;
 const typingPauseMs = 400;
 
 function loadProtocol(tag: string, page: Document): void {
@@ -26,6 +27,8 @@ function created(node: FenceNode, page: Document): Element | string {
 
 export interface Preview {
   readonly element: unknown;
+  /** The first mistake that a diagram reported. Its own message may be far from the field. */
+  readonly mistake: string;
   /** Asks the first diagram with this tag to write itself out. */
   sourceOf(tag: string): Promise<string>;
 }
@@ -33,10 +36,19 @@ export interface Preview {
 export function usePreview(content: string): Preview {
   const ref = useRef<HTMLElement | null>(null);
   const shown = useRef('');
+  const [mistake, setMistake] = useState('');
+  useEffect(() => {
+    const report = (event: Event): void => {
+      const { code, message } = (event as CustomEvent<ErrorDetail>).detail;
+      if (code.startsWith('bad-')) setMistake((first) => first || message);
+    };
+    ref.current!.addEventListener('ds-error', report, true);
+  }, []);
   const show = (): void => {
     const place = ref.current;
     if (!place || shown.current === content) return;
     shown.current = content;
+    setMistake('');
     place.replaceChildren(...inertContentOf(treeOf(content).root).map((node) => created(node, place.ownerDocument)));
   };
   useEffect(() => {
@@ -45,6 +57,7 @@ export function usePreview(content: string): Preview {
   }, [content]);
   return {
     element: h('div', { ref }),
+    mistake,
     async sourceOf(tag) {
       show();
       // The loader's observer gives a new element its methods.

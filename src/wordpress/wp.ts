@@ -26,8 +26,11 @@ interface WordPress {
     getCategories(): Category[];
     setCategories(categories: Category[]): void;
   };
-  readonly blockEditor: { useBlockProps(props: object): object };
-  readonly components: Record<'Button' | 'Placeholder' | 'SelectControl' | 'TextareaControl', unknown>;
+  readonly blockEditor: { readonly BlockControls: unknown; useBlockProps(props: object): object };
+  readonly components: Record<
+    'Button' | 'Placeholder' | 'SelectControl' | 'TextareaControl' | 'ToolbarButton',
+    unknown
+  >;
   readonly data: {
     subscribe(listener: () => void): void;
     select(store: 'core/block-editor'): {
@@ -50,7 +53,7 @@ interface WordPress {
     useEffect(effect: () => (() => void) | void, inputs: unknown[]): void;
     useMemo<T>(make: () => T, inputs: unknown[]): T;
     useRef<T>(initial: T): { current: T };
-    useState<T>(initial: T): [T, (next: T) => void];
+    useState<T>(initial: T): [T, (next: T | ((last: T) => T)) => void];
   };
   readonly i18n: { __(text: string, domain: 'ds-elements'): string };
 }

@@ -187,6 +187,20 @@ async function checkPreview(page, site) {
   assert.doesNotMatch(await canvas.$eval('ds-system', ({ outerHTML }) => outerHTML), /unsafe/);
 }
 
+async function checkMistake(page, site) {
+  const canvas = await openEditor(page, site);
+  await startWith(canvas);
+  await paste(page, '<ds-system flow="users > api"><ds-node name="postgres"></ds-node></ds-system>');
+  await canvas.waitForSelector('.is-selected strong[role=status]::-p-text(not connected)');
+  await page.mouse.move(400, 400, { steps: 3 });
+  await page.locator('.block-editor-block-toolbar ::-p-text(Edit markup)').click();
+  await canvas.$eval('.is-selected textarea:focus', (field) => field.select());
+  await screenshot(page, 'wordpress-mistake');
+  await page.keyboard.sendCharacter('<ds-system flow="users > api > postgres" names="postgres=MySQL"></ds-system>');
+  await shows(canvas, 'ds-system', 'MySQL');
+  await canvas.waitForSelector('.is-selected strong[role=status]:empty');
+}
+
 /** PHP's default `upload_max_filesize`. */
 const maxUploadBytes = 2 * 1024 * 1024;
 
@@ -204,6 +218,9 @@ export const blockChecks = {
     assert.ok(size <= maxUploadBytes, `it has ${size} bytes, but PHP accepts ${maxUploadBytes} by default`);
   },
   'editing a figure': as('author', checkEditing),
+  // The diagram's warning in the console must be the page's only error.
+  'a mistake is shown at the field': (site, browser) =>
+    assert.rejects(as('author', checkMistake)(site, browser), { message: /^ds-system: postgres: .*$/ }),
   'an old post opens': as('author', checkOldPost),
   'every variation is saved': as('author', checkVariations),
   pasting: as('author', checkPastes),
