@@ -41,7 +41,8 @@ export async function startWith(canvas, name = 'core/paragraph', content = '') {
     name,
     content,
   );
-  await canvas.locator(`#block-${id}`).click();
+  // A click could hit a toolbar that has not moved away yet, and take the focus out of the frame.
+  await (await canvas.waitForSelector(`#block-${id}[contenteditable], #block-${id} [contenteditable]`)).focus();
   await canvas.waitForSelector(`#block-${id}:is(.is-selected, .has-child-selected)`);
 }
 
