@@ -41,8 +41,7 @@ export async function startWith(canvas, name = 'core/paragraph', content = '') {
     name,
     content,
   );
-  // A click could hit a toolbar that has not moved away yet, and take the focus out of the frame.
-  await (await canvas.waitForSelector(`#block-${id}[contenteditable], #block-${id} [contenteditable]`)).focus();
+  await canvas.locator(`#block-${id}`).click();
   await canvas.waitForSelector(`#block-${id}:is(.is-selected, .has-child-selected)`);
 }
 

@@ -42,9 +42,10 @@ async function checkPastes(page, site) {
   for (const [name, typed, text, expected] of [
     [paragraph, '', 'Settings > General', [paragraph]],
     ['core/code', '', flowchart, ['core/code']],
-    [paragraph, '', `${splitBrain}<style>.mine {}</style>`, [ourBlock, 'core/html']],
     ['core/list', '', splitBrain, ['core/list', ourBlock]],
     [paragraph, 'Typed.', `<h2>Before</h2>\n${splitBrain}\nAfter.`, [paragraph, 'core/heading', ourBlock, paragraph]],
+    // Last, because WordPress 7.1 loses the focus when a script replaces a selected Custom HTML block.
+    [paragraph, '', `${splitBrain}<style>.mine {}</style>`, [ourBlock, 'core/html']],
   ]) {
     await startWith(canvas, name, typed);
     await paste(page, text);
