@@ -128,6 +128,7 @@ describe('the WordPress plugin', () => {
     // The manifest may not be built yet. manifest.browser.test.ts shows that it lists exactly the elements' settings.
     const specs = {
       'ds-raft-cluster': [...(await open(ownFigure)).settings.specs],
+      'ds-paxos': [],
       'ds-slider': Object.entries(slider),
     };
     const declarations = Object.entries(specs).map(([tagName, entries]) => ({
