@@ -6,15 +6,29 @@ import type { Report } from '../../src/editor/check/report.ts';
 import { assert } from '../assert.ts';
 import { pageViolations } from '../axe.ts';
 import { emulateMedia } from '../driver.ts';
-import { until } from '../until.ts';
+import { frames, until } from '../until.ts';
 import { closeEditors, openEditor } from './page.ts';
 import type { Editor } from './page.ts';
 
 describe('the editor’s text', function () {
   this.timeout(180_000);
   let editor: Editor;
-  const shows = (selector: string, text: RegExp) =>
-    until(() => editor.all(selector).some(({ textContent }) => text.test(textContent)), `${text} in ${selector}`);
+  const has = (selector: string, text: RegExp) =>
+    editor.all(selector).some(({ textContent }) => text.test(textContent));
+  const shows = (selector: string, text: RegExp) => until(() => has(selector, text), `${text} in ${selector}`);
+  /** Points again now and then, because CodeMirror forgets the pointer when a report redraws the word under it. */
+  async function explainsOnHover(offset: number, text: RegExp): Promise<void> {
+    for (let attempt = 0; attempt < 60; attempt++) {
+      const [word, frame] = [editor.session.view.coordsAtPos(offset)!, editor.frame.getBoundingClientRect()];
+      const [x, y] = [frame.left + word.left + 2, frame.top + word.top + 6 + (attempt % 2)];
+      await sendMouse({ type: 'move', position: [Math.round(x), Math.round(y)] });
+      for (let count = 0; count < 60; count++) {
+        if (has('.cm-explanation', text)) return;
+        await frames(1);
+      }
+    }
+    assert.fail(`No explanation matches ${text}`);
+  }
   function start(text: string, offset = text.length): void {
     editor.session.open(text);
     editor.session.reveal(offset);
@@ -71,9 +85,7 @@ describe('the editor’s text', function () {
     await shows('.cm-explanation', /Oslo/);
     await sendKeys({ press: 'Escape' });
     assert.equal(editor.all('.cm-explanation').length, 0);
-    const [{ left, top }, frame] = [editor.session.view.coordsAtPos(5)!, editor.frame.getBoundingClientRect()];
-    await sendMouse({ type: 'move', position: [Math.round(frame.left + left + 2), Math.round(frame.top + top + 6)] });
-    await shows('.cm-explanation', /Leader election/);
+    await explainsOnHover(5, /Leader election/);
   });
 
   it('opens no list after the focus has left', async () => {
@@ -82,9 +94,7 @@ describe('the editor’s text', function () {
     view.dispatch(view.state.replaceSelection(' '), { userEvent: 'input.type' });
     view.contentDOM.blur();
     // The explanation is asked for later, and waits for the same answer.
-    const [{ left, top }, frame] = [view.coordsAtPos(view.state.doc.length - 3)!, editor.frame.getBoundingClientRect()];
-    await sendMouse({ type: 'move', position: [Math.round(frame.left + left + 2), Math.round(frame.top + top + 6)] });
-    await shows('.cm-explanation', /Drops/);
+    await explainsOnHover(view.state.doc.length - 3, /Drops/);
     assert.equal(editor.all('[role=option]').length, 0);
   });
 
