@@ -1,4 +1,5 @@
 /** The guide's slider steps as a reader sees them, compared with what the page prints. */
+import { setViewport } from '@web/test-runner-commands';
 import type { DsSlider } from '../../src/elements/slider/ds-slider.ts';
 import { assert } from '../assert.ts';
 import { until } from './support.ts';
@@ -38,9 +39,14 @@ const guide = new DOMParser().parseFromString(await (await fetch('/demo/index.ht
 describe('a step of the guide with a slider', () => {
   let visited: Visit;
   before(async () => {
+    // A slider starts when it comes into view, so the whole frame must fit the window.
+    await setViewport({ width: 500, height: 844 });
     visited = await visitAfter('/demo/index.html', reducedMotion, { width: 390, height: 844 });
   });
-  after(leave);
+  after(async () => {
+    leave();
+    await setViewport({ width: 800, height: 600 });
+  });
 
   for (const chapter of guide.querySelectorAll('.chapter:has([data-ds-answer])'))
     it(`opens with its answer, and prints each answer under the options that give it, in #${chapter.id}`, async () => {
