@@ -1,7 +1,7 @@
 import { frameOf, leave, visit } from '../../../test/acceptance/visit.ts';
 import { assert } from '../../../test/assert.ts';
 import { closePreviews, openPreview } from '../../../test/editor/preview.ts';
-import { until } from '../../../test/until.ts';
+import { frames, until } from '../../../test/until.ts';
 import { encodeLink } from '../links/link.ts';
 import { sanitize } from './frame/sanitize.ts';
 
@@ -117,6 +117,20 @@ describe('a stranger’s text', () => {
     }, 'the fit');
     const page = frame.contentDocument!;
     assert.equal(page.querySelector('a')!.href, `${origin}/demo/editor.html#${link}`);
+  });
+
+  it('reports content that grows just as its frame is resized, but does not follow the frame for ever', async () => {
+    const frame = embed(`#${encodeLink('<p>Text</p>')}`);
+    await until(() => messages.length > 0, 'the first height');
+    const { contentDocument: page, contentWindow: view } = frame.contentDocument!.querySelector('iframe')!;
+    view!.addEventListener('resize', () => (page!.querySelector('p')!.style.height = 'calc(100vh + 500px)'));
+    frame.style.height = '400px';
+    await until(() => messages.at(-1)!.height > 800, 'the new height');
+    for (let round = 0; round < 12; round++) {
+      frame.style.height = `${messages.at(-1)!.height}px`;
+      await frames(4);
+    }
+    assert.ok(messages.length < 10, `${messages.length} heights`);
   });
 
   it('gets a message from the view page if its link is missing or cut', async () => {

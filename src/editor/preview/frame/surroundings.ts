@@ -8,6 +8,12 @@ let chosen: 'light' | 'dark' | undefined;
 /** `<ds-steps>` is always several windows tall, so it scrolls in a frame of this height, in px. */
 const stepsHeight = 640;
 
+/**
+ * How often in a row a new height of the frame is answered with another. A figure may finish loading at that very
+ * moment, but content that is sized in `vh` would grow without end.
+ */
+const maxReplies = 3;
+
 function applyTheme(): void {
   root.dataset['dsPreviewTheme'] = chosen ?? (prefersDark.matches ? 'dark' : 'light');
 }
@@ -36,9 +42,10 @@ export function embed(language: { readonly lang: string; readonly dir: string })
   Object.assign(root, language).classList.add('embedded');
   const report = (): void => void (document.querySelector('main')!.hasChildNodes() && emit('height', naturalHeight()));
   let [width, height] = [innerWidth, innerHeight];
+  let replies = 0;
   new ResizeObserver(() => {
-    // Content that is sized in `vh` would grow without end if it answered each new height with another.
-    if (innerHeight === height || innerWidth !== width) report();
+    replies = innerHeight !== height && innerWidth === width ? replies + 1 : 0;
+    if (replies <= maxReplies) report();
   }).observe(document.body);
   addEventListener('resize', () => setTimeout(() => ([width, height] = [innerWidth, innerHeight])));
   addEventListener('ds-ready', report, true);
