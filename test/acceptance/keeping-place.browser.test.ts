@@ -138,6 +138,7 @@ describe('the reader’s place', () => {
       const tab = await new Tab().open(address + step, css);
       await tab.showsStep(step, 'after the link');
       await tab.scrollTo(step, 400);
+      await tab.showsAt(step, 400, 'before the reload');
       await tab.reload();
       await tab.showsAt(step, 400, 'after the reload');
       await tab.resize(landscape);
