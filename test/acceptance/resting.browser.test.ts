@@ -113,7 +113,9 @@ describe('a playing diagram', () => {
   });
 });
 
-describe('diagrams that have stopped at their end', () => {
+describe('diagrams that have stopped at their end', function () {
+  // Without a GPU, WebKit takes minutes to composite this many canvases on a busy machine.
+  this.timeout(400_000);
   const { requestAnimationFrame, cancelAnimationFrame, setTimeout, clearTimeout, setInterval } = globalThis;
   /** Where each pending frame and timer was requested. */
   const pending = new Map<string, string | undefined>();
