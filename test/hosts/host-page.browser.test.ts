@@ -136,7 +136,10 @@ describe('a host page', () => {
     await frames(3);
     const measure = () => [diagram.offsetHeight, diagram.scrollHeight, root.querySelector('.scrubber')!.clientHeight];
     const before = measure();
-    for (const parent of [box.querySelector('iframe')!.contentDocument!.body, box]) {
+    const { body } = box.querySelector('iframe')!.contentDocument!;
+    // It need not be the only one of its kind there.
+    body.innerHTML = '<ds-hash-ring hidden></ds-hash-ring>';
+    for (const parent of [body, box]) {
       parent.append(diagram);
       await frames(3);
       assert.deepEqual(measure(), before);

@@ -52,7 +52,7 @@ export class StyledElement extends LitElement {
 }
 
 const quirksStyles = css`
-  :host(:only-of-type:not([hidden])) {
+  :host(:not([hidden])) {
     display: grid;
     grid-template: 100% / 100%;
   }
