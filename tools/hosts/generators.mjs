@@ -125,6 +125,11 @@ extra_javascript: [mermaid.min.js]
     build: 'mdbook build --dest-dir out',
     path: '/notes/post.html',
     themeSwitch: 'html.light #mdbook-theme-navy, html.navy #mdbook-theme-light',
+    async check(page, ...rest) {
+      // The sidebar would stay open when the window narrows, and push the post off the screen.
+      await page.click('#mdbook-sidebar-toggle');
+      await checkPost(page, ...rest);
+    },
     checkMore: checkMarkdownSteps,
   },
   quarto: {
