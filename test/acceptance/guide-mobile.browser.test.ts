@@ -52,6 +52,10 @@ function linesOf({ page, view }: Visit, step: Element): boolean[] {
   });
 }
 
+/** The icons of the words that point at nodes arrive after the diagram, and change the lines. */
+const hasIcons = (step: Element): boolean =>
+  [...step.querySelectorAll('[data-ds-point]')].every((word) => word.querySelector('[aria-hidden]'));
+
 /** @param position - Where the sampled steps are, from 0 for the chapter's first ones to 1 for its last. */
 async function read(visited: Visit, chapter: string, position: number): Promise<void> {
   const { page, view } = visited;
@@ -70,8 +74,7 @@ async function read(visited: Visit, chapter: string, position: number): Promise<
         still > 3 &&
         (figureOf(steps[0]!).shadowRoot?.querySelector('.stage') ?? null) !== null &&
         section.querySelector('[aria-current]') !== null &&
-        // The icons of the words that point at nodes arrive after the diagram, and change the lines.
-        [...steps[0]!.querySelectorAll('[data-ds-point]')].every((word) => word.querySelector('[aria-hidden]'))
+        hasIcons(steps[0]!)
       );
     },
     `the diagram of ${chapter}`,
@@ -98,19 +101,19 @@ async function read(visited: Visit, chapter: string, position: number): Promise<
     if (at > last) break;
     const step = steps[at]!;
     const figure = figureOf(step);
-    const lines = linesOf(visited, step);
-    if (lines.includes(true)) {
+    if (linesOf(visited, step).includes(true)) {
       if (!readable[at]!.includes(true))
         await until(
           () =>
             figure.matches('[data-steps-scene=current]') &&
             !!figure.shadowRoot?.querySelector('.stage') &&
+            hasIcons(step) &&
             figure.currentTime >= timeOf(step, 'time') &&
             figure.currentTime <= timeOf(step, 'until'),
           `${step.id}: its moment`,
         );
       least[at] = Math.min(least[at]!, seenOf(visited, figure));
-      readable[at] = lines.map((line, n) => line || readable[at]![n] === true);
+      readable[at] = linesOf(visited, step).map((line, n) => line || readable[at]![n] === true);
     }
     y = view.scrollY;
     for (const by of flick) {
