@@ -132,6 +132,17 @@ describe('the saved form of a block', () => {
   it('shows plain arrows for editing', () => {
     const chart = '<pre>a <--> b[x&lt;br>y]\nA<<->>B</pre>';
     assert.equal(editableForm(savedForm(chart)), chart);
+    const system = '<ds-system flow="a > b"><ds-note when="waiting<10; p99 >= 1s">1 &lt; 2</ds-note></ds-system>';
+    assert.equal(editableForm(savedForm(system)), system);
+  });
+
+  it('stays escaped where a bracket would start or end a tag', () => {
+    for (const html of [
+      '<ds-system flow=a&gt;b></ds-system>',
+      '<!-- <ds-system flow="a --&gt; b"></ds-system> -->',
+      '<ds-chord label="&lt;script src=f.js"></ds-chord>',
+    ])
+      assert.equal(editableForm(html), html);
   });
 });
 

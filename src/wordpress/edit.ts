@@ -75,7 +75,7 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
   // Mermaid text is stored as HTML, but must not change under the cursor.
   const [draft, setDraft] = useState({ text: '', content: '' });
   const [loading, setLoading] = useState<'busy' | 'failed' | null>(null);
-  const text = draft.content === content ? draft.text : editableForm(content);
+  const text = useMemo(() => (draft.content === content ? draft.text : editableForm(content)), [draft, content]);
   const post = useMemo(() => readPost(text), [text]);
   const latest = useRef(post);
   latest.current = post;
@@ -94,7 +94,7 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
     // The author may have gone on typing, or left the block.
     if (!source || !field.current || latest.current !== post) return;
     field.current.querySelector('textarea')!.focus();
-    write(withSource(post, source));
+    write(editableForm(withSource(post, source)));
   };
   // Earlier versions stored Mermaid text as it was typed, which draws nothing.
   const undrawn = !content.includes('</') && fencedTextOf(content);

@@ -85,9 +85,13 @@ export function fencedTextOf(escaped: string): string {
   return fences.length > 0 && !/[<{]/.test(outside) ? text : '';
 }
 
-/** Saving escapes Mermaid's arrows, which makes them hard to edit. */
+/** Saving escapes the arrows and comparisons in charts and attribute values, which makes them hard to edit. */
 export function editableForm(content: string): string {
   const kept = fencedTextOf(/^<pre>([^<]*)<\/pre>$/.exec(content)?.[1] ?? '');
   if (fenceProblemsOf(readPost(kept)).length > 0) return kept;
-  return content.replace(/<pre\b[^]*?<\/pre>/g, (chart) => chart.replace(/&gt;|(?:&lt;)+(?=[-=])/g, decodeReferences));
+  const plain = content.replace(/<pre\b[^]*?<\/pre>|<[a-z][^<>]*>/gi, (part) =>
+    part.replace(/&gt;|(?:&lt;)+(?=[-=\s\d])/g, decodeReferences),
+  );
+  // In a comment or an unquoted value, a bare `>` would change the markup.
+  return savedForm(plain) === savedForm(content) ? plain : content;
 }
