@@ -1,5 +1,7 @@
 import { assert } from '../../../../test/assert.ts';
 import { frames, until } from '../../../../test/until.ts';
+import { hysteresis, readingLine } from '../place/reading-line.ts';
+import { viewOf } from '../place/view.ts';
 import { ReadingSteps } from './reading-steps.ts';
 import type { StepRequest } from '../../../story/markup/reading-plan.ts';
 
@@ -78,6 +80,36 @@ describe('reading steps', () => {
       scrollTo(0, 0);
       await comesTo('10000');
       await driven(0, 2000, 4000, 0);
+    } finally {
+      end();
+    }
+  });
+
+  it('are not skipped when the page scrolls one pixel at a time, in either direction', async () => {
+    const { list, comesTo, end } = await setUp();
+    const steps = [...list.querySelectorAll('li')];
+    // Chromium's observers round the position of an ancestor with containment.
+    list.style.cssText += ';contain:paint;padding-top:100vh;position:relative;top:.45px';
+    // Each step then crosses the line at another fraction of a pixel.
+    for (const step of steps) step.style.height = '400.22px';
+    const cross = async (at: number, direction: 1 | -1) => {
+      const edge = readingLine(0, viewOf(list)) - (direction * hysteresis) / 2;
+      const offset = Math.round(scrollY + steps[at]!.getBoundingClientRect().top - edge);
+      for (let px = -3; px <= 7; px++) {
+        scrollTo(0, offset + direction * px);
+        await frames();
+      }
+    };
+    const only = (current: number) => steps.map((_, at) => Number(at === current)).join('');
+    try {
+      for (const at of [1, 2, 3, 4]) {
+        await cross(at, 1);
+        await comesTo(only(at), 'down');
+      }
+      for (const at of [4, 3, 2, 1]) {
+        await cross(at, -1);
+        await comesTo(only(at - 1), 'up');
+      }
     } finally {
       end();
     }

@@ -17,6 +17,12 @@ const settleMs = 120;
 /** How long a step stays current after its link scrolls the page to the diagram. */
 const pinnedMs = 1500;
 
+/**
+ * How early an observer may report a crossing, in px, because browsers round the positions that it compares. No second
+ * report follows, so rejecting the first would skip the step.
+ */
+const rounding = 2;
+
 /** The space between a sticky diagram and what is scrolled up to it, in px. */
 const clearance = 16;
 /** The Reset button below a step's answers takes no space of its own. In px. */
@@ -179,8 +185,8 @@ export class StepTracker {
     const index = this.#current ? this.#steps.indexOf(this.#current) : -1;
     let found = 0;
     this.#steps.forEach((step, i) => {
-      // A step that has passed the line must move half the hysteresis back below it to be released.
-      const margin = i <= index ? hysteresis / 2 : -hysteresis / 2;
+      // A step that has passed the line must move about half the hysteresis back below it to be released.
+      const margin = (hysteresis / 2 - rounding) * (i <= index ? 1 : -1);
       if (step.getBoundingClientRect().top <= at + margin) found = i;
     });
     return this.#steps[found];

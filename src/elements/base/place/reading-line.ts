@@ -5,7 +5,7 @@ import type { View } from './view.ts';
 const line = 0.55;
 const lineBelow = 0.35;
 
-/** Within half of this distance from the line, in px, a step neither becomes current nor stops being so. */
+/** Within about half of this distance from the line, in px, a step neither becomes current nor stops being so. */
 export const hysteresis = 24;
 
 /**
