@@ -21,16 +21,22 @@ const sizes = [
   [640, 900, 'mesh'],
   [820, 1180, 'hashing'],
   [844, 390, 'queues'],
+  [667, 375, 'yours'],
 ] as const;
 /** Scroll distance in each frame of a swipe, in px. */
 const flick = [45, 25];
 
 /** The fraction of the stage that is inside the viewport and not covered. */
-function seenOf({ page }: Visit, figure: Figure): number {
+function seenOf({ page }: Visit, figure: Figure, step: Element): number {
+  // If the step hides the picture, the diagram's chart takes its place.
+  const own: unknown[] = [
+    figure,
+    ...(step.matches('[data-ds-hide~=picture]') ? figure.querySelectorAll('[slot=strip]') : []),
+  ];
   const { left, top, width, height } = figure.shadowRoot!.querySelector('.stage')!.getBoundingClientRect();
   const points = Array.from({ length: 100 }, (_, n) => [(n % 10) + 0.5, Math.floor(n / 10) + 0.5] as const);
-  const seen = points.filter(
-    ([x, y]) => page.elementFromPoint(left + (x * width) / 10, top + (y * height) / 10) === figure,
+  const seen = points.filter(([x, y]) =>
+    own.includes(page.elementFromPoint(left + (x * width) / 10, top + (y * height) / 10)),
   );
   return seen.length / points.length;
 }
@@ -112,7 +118,7 @@ async function read(visited: Visit, chapter: string, position: number): Promise<
             figure.currentTime <= timeOf(step, 'until'),
           `${step.id}: its moment`,
         );
-      least[at] = Math.min(least[at]!, seenOf(visited, figure));
+      least[at] = Math.min(least[at]!, seenOf(visited, figure, step));
       readable[at] = linesOf(visited, step).map((line, n) => line || readable[at]![n] === true);
     }
     y = view.scrollY;
