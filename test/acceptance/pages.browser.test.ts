@@ -22,6 +22,8 @@ addEventListener('error', (event) => heard.push('error: ' + (event.message ?? 'c
 addEventListener('unhandledrejection', (event) => heard.push('rejection: ' + event.reason));
 addEventListener('securitypolicyviolation', (event) => heard.push('policy: ' + event.violatedDirective));`;
 
+const diagrams = [...playedSlugs.map((slug) => `ds-${slug}`), 'logical-clocks'].join();
+
 const wide = ['index', 'blog-post', 'elements', 'side-by-side', 'outages', 'docs/authors-guide'];
 const narrow = [
   'index',
@@ -68,13 +70,7 @@ for (const [width, pages] of [
         // A written document can be complete before its styles arrive.
         const sheets = () => [...inner.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')];
         await until(() => inner.readyState === 'complete' && sheets().every(({ sheet }) => sheet), 'the page');
-        const figures = () => [
-          ...inner.querySelectorAll<HTMLElement>(
-            page.startsWith('docs/ds-')
-              ? playedSlugs.map((slug) => `ds-${slug}`).join()
-              : 'ds-hash-ring, ds-raft-cluster, ds-replication, ds-cap-theorem, ds-system, logical-clocks',
-          ),
-        ];
+        const figures = () => [...inner.querySelectorAll<HTMLElement>(diagrams)];
         if (!isStatic && /<ds-|class="live"/.test(source)) {
           await until(() => figures().length > 0, 'diagrams');
           const first = figures()[0]!;
