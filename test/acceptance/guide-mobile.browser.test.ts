@@ -27,13 +27,14 @@ const sizes = [
 const flick = [45, 25];
 
 /** The fraction of the stage that is inside the viewport and not covered. */
-function seenOf({ page }: Visit, figure: Figure, step: Element): number {
-  // If the step hides the picture, the diagram's chart takes its place.
+function seenOf({ page }: Visit, figure: Figure): number {
+  const stage = figure.shadowRoot!.querySelector('.stage')!;
+  // If the picture is hidden, the diagram's chart takes its place.
   const own: unknown[] = [
     figure,
-    ...(step.matches('[data-ds-hide~=picture]') ? figure.querySelectorAll('[slot=strip]') : []),
+    ...(stage.querySelector<HTMLSlotElement>('slot[name=strip]')?.assignedElements() ?? []),
   ];
-  const { left, top, width, height } = figure.shadowRoot!.querySelector('.stage')!.getBoundingClientRect();
+  const { left, top, width, height } = stage.getBoundingClientRect();
   const points = Array.from({ length: 100 }, (_, n) => [(n % 10) + 0.5, Math.floor(n / 10) + 0.5] as const);
   const seen = points.filter(([x, y]) =>
     own.includes(page.elementFromPoint(left + (x * width) / 10, top + (y * height) / 10)),
@@ -118,7 +119,7 @@ async function read(visited: Visit, chapter: string, position: number): Promise<
             figure.currentTime <= timeOf(step, 'until'),
           `${step.id}: its moment`,
         );
-      least[at] = Math.min(least[at]!, seenOf(visited, figure, step));
+      least[at] = Math.min(least[at]!, seenOf(visited, figure));
       readable[at] = linesOf(visited, step).map((line, n) => line || readable[at]![n] === true);
     }
     y = view.scrollY;
