@@ -10,6 +10,7 @@ import { concept } from '../src/elements/system/system.concept.ts';
 import { PictureBuilder } from '../src/scene/picture.ts';
 import { median } from './result.ts';
 import type { Result } from './result.ts';
+import { onlyNodes } from '../src/story/text/names.ts';
 
 const crowd = Array.from({ length: 22 }, (_, at) => `part ${at - (at % 4)} > part ${at + 1}`).join('; ');
 
@@ -20,7 +21,7 @@ function frames(): number {
   while (simulation.nowUs < 5_000_000) simulation.step();
   const { state, nowUs } = simulation;
   const text = Object.assign((key: string) => key, { tag: 'en', words: 'en', comma: ', ' });
-  const moment = { state, tall: false, usPerViewingMs: 1000, name: (id: string) => id, text, selected: null, settings };
+  const moment = { state, tall: false, usPerViewingMs: 1000, name: onlyNodes(), text, selected: null, settings };
   let frame = 0;
   return median(200, () => {
     frame += 1;
@@ -35,7 +36,7 @@ export function results(): Result[] {
       20,
       () =>
         void graphLayout(
-          contentOf(config, source, (id) => id, isNarrow),
+          contentOf(config, source, onlyNodes(), isNarrow),
           { width: isNarrow ? 360 : 760, height: Infinity },
         ),
     );

@@ -12,6 +12,7 @@ import type { Checkpoint } from './checkpoints.ts';
 import { isDeep, only } from './options.ts';
 import { vectors } from './vectors.ts';
 import { scenarioFor } from '../src/models/kernel/scenario.ts';
+import { onlyNodes } from '../src/story/text/names.ts';
 
 /** Every diagram. `npm run register` derives the list from the folders in `src/elements`. */
 export const slugs: readonly string[] = diagramSlugs;
@@ -91,7 +92,7 @@ export const momentOf = (concept: Concept<object, unknown>, run: Run<object, unk
   tall: false,
   usPerViewingMs: concept.pace,
   settings: run.settings,
-  name: (node) => node,
+  name: onlyNodes(),
   text: Object.assign((key: string) => key, { tag: 'en', words: 'en', comma: ', ' }),
   selected: null,
 });

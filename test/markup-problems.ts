@@ -79,7 +79,7 @@ export async function read(markup: string): Promise<Read> {
       actions,
     });
     const nameOf = nodeNames(concept, translator('en'), String(settings.get('names')));
-    run.nameTargets((action, state) => withIds(action, concept.nodes(state), (id) => nameOf(id, state)));
+    run.nameTargets((action, state) => withIds(action, concept.nodes(state), nameOf.at(state)));
     const until = Number(settings.get('until'));
     const rehearsed = {
       concept,

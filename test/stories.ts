@@ -7,6 +7,7 @@ import { specsOf } from '../src/story/settings/specs.ts';
 import { addDefaults, translator } from '../src/story/text/strings.ts';
 import type { TimedAction } from '../src/models/kernel/scenario.ts';
 import { scenarioFor } from '../src/models/kernel/scenario.ts';
+import { bareNames } from './bare-names.ts';
 
 export async function storyOf(
   slug: string,
@@ -25,5 +26,5 @@ export async function storyOf(
   const scenario = String(settings.get('scenario'));
   const actions = [...scenarioFor(concept, { settings: settings.values })!.actions, ...more];
   const recipe = { settings: settings.values, seed: String(settings.get('seed')), scenario, actions };
-  return { concept, specs, recipe, text, nameOf: (id, state) => concept.defaultName(id, text, state) };
+  return { concept, specs, recipe, text, nameOf: bareNames((id, state) => concept.defaultName(id, text, state)) };
 }

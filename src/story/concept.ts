@@ -32,6 +32,7 @@ import type { Hazard, SearchSpace } from './search/space.ts';
 import type { Measures } from './text/measures.ts';
 import type { Phrase, Translate } from './text/strings.ts';
 import type { MarkupElement } from './markup/element.ts';
+import type { DisplayNames } from './text/names.ts';
 
 export type * from './panel-content.ts';
 export type * from './picture/picture-spec.ts';
@@ -87,7 +88,7 @@ export interface Moment<State, Id extends string = StringId, Settings = SettingV
   /** Simulated µs per ms of playback. A hop visible for under 250 ms is drawn as a flow. */
   readonly usPerViewingMs: number;
   /** Display name of an id. */
-  readonly name: (id: string) => string;
+  readonly name: DisplayNames;
   readonly text: Translate<Id>;
   /** Selected node, message or entry. */
   readonly selected: string | null;
@@ -120,12 +121,7 @@ export interface EventSpec<State = unknown, Action extends string = string, Id e
   /** Makes charts mark the event as a violation, and returns the name of what was violated. */
   readonly violates?: (event: ModelEvent) => string;
   /** Cause and effect in one sentence, for milestones and responses to the reader. */
-  readonly say?: (
-    event: ModelEvent,
-    text: Translate<Id>,
-    name: (id: string) => string,
-    settings?: SettingValues,
-  ) => string;
+  readonly say?: (event: ModelEvent, text: Translate<Id>, name: DisplayNames, settings?: SettingValues) => string;
 }
 
 /** A violation of a guarantee that the author expected. */

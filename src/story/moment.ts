@@ -2,7 +2,7 @@
 import type { Moment, SettingValues } from './concept.ts';
 import { settingsAt } from './settings/current-settings.ts';
 import type { Settings } from './settings/settings.ts';
-import type { NameOf } from './text/node-names.ts';
+import type { NameOf } from './text/names.ts';
 import type { Translate } from './text/strings.ts';
 
 /** A `Run`, or the initial state that a first picture has before the timeline's code loads. */
@@ -56,7 +56,7 @@ export function momentOf<State>(
     tall,
     // Simulated ms per second and simulated µs per ms are the same number.
     usPerViewingMs: run.pace * Number(settings?.get('speed') ?? 1),
-    name: (id) => nameOf(id, state),
+    name: nameOf.at(state),
     text,
     selected,
     ...(stepUs > 0 && stepUs <= nowUs && { stepUs }),

@@ -5,7 +5,7 @@ import { Run } from './run/run.ts';
 import type { Recipe } from './run/run.ts';
 import type { Translate } from './text/strings.ts';
 import { foundRunEnd, storyEnd } from './times.ts';
-import type { NameOf } from './text/node-names.ts';
+import type { NameOf } from './text/names.ts';
 import { withIds } from './text/node-ids.ts';
 import { scenarioFor } from '../models/kernel/scenario.ts';
 
@@ -29,7 +29,7 @@ export const startRun = <Config extends object, State>({
 /** As `startRun`, for a recipe whose targets may still be display names. The run's own recipe has ids. */
 export function startWithIds<Config extends object, State>(story: Story<Config, State>): Run<Config, State> {
   const run = startRun(story);
-  run.nameTargets((action, state) => withIds(action, story.concept.nodes(state), (id) => story.nameOf(id, state)));
+  run.nameTargets((action, state) => withIds(action, story.concept.nodes(state), story.nameOf.at(state)));
   return run;
 }
 

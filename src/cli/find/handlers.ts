@@ -56,7 +56,7 @@ export async function handlersOf(found: Story, maxSteps?: number): Promise<strin
   const all = [...(await log.before(last)), last];
   const { steps, omitted } = causesOf(all, guarantee, maxSteps);
   const state = await log.stateAfter(last);
-  const logs = logsOf(protocol, state, (id) => nameOf(id, state));
+  const logs = logsOf(protocol, state, nameOf.at(state));
   return [
     `${text('handlers.causes')} (${text('handlers.share', { count: steps.length, total: all.length })}):`,
     ...(omitted > 0 ? [text('handlers.omitted', { count: omitted })] : []),

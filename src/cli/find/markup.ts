@@ -59,7 +59,7 @@ function keptContent({ concept, figure }: Diagram): string[] {
 /** An action keeps its ids if the names would not be read back as the same nodes. */
 function withDisplayNames(action: TimedAction, { concept, nameOf }: Story, state: unknown): TimedAction {
   const ids = concept.nodes(state);
-  const name = (id: string): string => nameOf(id, state);
+  const name = nameOf.at(state);
   const named = (text: string): string =>
     ids.includes(text) ? name(text) : text.replace(/[^-|,>]+/g, (id) => (ids.includes(id) ? name(id) : id));
   const { target, args } = action;

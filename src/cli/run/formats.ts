@@ -5,6 +5,7 @@ import type { Unit } from '../../story/text/measures.ts';
 import type { Plain } from '../../models/kernel/model.ts';
 import { oneLine } from '../../document/source/page.ts';
 import type { Samples } from './sample.ts';
+import { onlyNodes } from '../../story/text/names.ts';
 
 export interface Result extends Samples {
   /** The diagram's id, or else its kind and line. */
@@ -22,7 +23,7 @@ function table(result: Result): string {
   const cell = (value: Plain | undefined, unit: Unit): string =>
     typeof value === 'boolean'
       ? String(value)
-      : (valueText(value, unit, text, String)?.replaceAll('\u202f', ' ') ?? '-');
+      : (valueText(value, unit, text, onlyNodes())?.replaceAll('\u202f', ' ') ?? '-');
   const header = ['time', ...result.units.keys()];
   const rows = rowsOf(result).map((row) => ({
     cells: [

@@ -12,6 +12,7 @@ import { assertReachable } from '../../document/source/advance.ts';
 import { suggestion } from '../arguments.ts';
 import { toMs } from '../../story/run/time.ts';
 import type { StringId } from '../../story/languages/words.ts';
+import { onlyNodes } from '../../story/text/names.ts';
 
 export interface Samples {
   readonly units: ReadonlyMap<string, Unit>;
@@ -49,7 +50,7 @@ export function sample(
       const said = spec.say?.(
         event,
         text,
-        (id) => story.nameOf(id, sampler.run.timeline.state),
+        story.nameOf.at(sampler.run.timeline.state),
         concept.scripted && story.recipe.settings,
       );
       milestones.push({ time: toMs(timeUs), type, text: said ?? text(`event.${type}` as StringId) });
@@ -59,9 +60,9 @@ export function sample(
   };
   const sampler: Sampler = new Sampler(story, record);
   record(sampler.run.events(0, 0.001));
-  const nameOf = (id: string): string => sampler.nameOf(id);
+  const nameOf = onlyNodes((id) => sampler.nameOf(id));
   // Unlike the sampler, it also knows a participant by its key.
-  const participantOf = (id: string): string => story.nameOf(id, sampler.run.timeline.state);
+  const participantOf = () => story.nameOf.at(sampler.run.timeline.state);
   const named = (value: Plain): Plain =>
     Array.isArray(value) ? value.map(named) : typeof value === 'string' ? nameOf(value) : value;
   const units = new Map<string, Unit>();
@@ -70,7 +71,7 @@ export function sample(
     const all = sampler.readAt(time)!;
     const readouts: Record<string, Plain> = {};
     for (const each of shown)
-      for (const [column, value] of select(all, each, each.unit === 'text' ? participantOf : nameOf)) {
+      for (const [column, value] of select(all, each, each.unit === 'text' ? participantOf() : nameOf)) {
         unmatched.delete(each);
         units.set(column, each.unit);
         readouts[column] = each.unit === 'name' ? named(value) : value;

@@ -5,6 +5,7 @@ import { keyFor } from '../../elements/script/held-values.ts';
 import { entryOf, pathOf, rootFor } from '../../story/text/measures.ts';
 import type { Measures, Unit } from '../../story/text/measures.ts';
 import { withIds } from '../../story/text/node-ids.ts';
+import type { DisplayNames } from '../../story/text/names.ts';
 
 export interface ReadoutSelector {
   /** `*` matches any id. */
@@ -27,7 +28,7 @@ export function selectorOf(name: string, measures: Measures): ReadoutSelector | 
 export function select(
   readouts: Readouts,
   { path, entry, unit }: ReadoutSelector,
-  nameOf: (id: string) => string,
+  nameOf: DisplayNames,
 ): (readonly [string, Plain])[] {
   const [parts, pattern] = [path.split('.'), entry.split('.')];
   const plain = (text: string): string => text.toLowerCase().replace(/\s*(?:→|-?>)\s*/g, '>');

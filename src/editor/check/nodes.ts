@@ -5,6 +5,7 @@ import type { Moment } from '../../story/concept.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
 import { runInSlices } from '../../story/run/slices.ts';
 import { startRun, storyLength } from '../../story/story.ts';
+import { withNodeNames } from '../../story/text/names.ts';
 
 const samples = 12;
 /** The author is waiting, so the nodes that join a heavy run after this many events are not listed. */
@@ -32,10 +33,10 @@ export async function nodesOf<Node>(
     const moment = momentOf(story, run, { settings, step });
     await concept.growth?.load(moment);
     const asked = new Set<string>();
-    const name = (id: string): string => {
+    const name = withNodeNames(moment.name, (id) => {
       asked.add(id);
       return moment.name(id);
-    };
+    });
     const drawn = pictureOf(concept, { ...moment, name }).nodes.map(({ id }) => id);
     for (const id of [...concept.nodes(moment.state), ...drawn.filter((each) => asked.has(each))])
       if (!nodes.has(id)) nodes.set(id, describe(id, moment));

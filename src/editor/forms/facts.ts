@@ -5,7 +5,7 @@ import { attributeOf, wordsOf } from '../../models/kernel/settings.ts';
 import { namedFigure, storySpan } from '../../story/figure/span.ts';
 import { isStandalone } from '../../story/markup/standalone.ts';
 import { writeSource } from '../../story/source/write-source.ts';
-import { formerMark, nodeNames } from '../../story/text/node-names.ts';
+import { nodeNames } from '../../story/text/node-names.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { nodesOf } from '../check/nodes.ts';
 import { pageOf } from '../check/read.ts';
@@ -76,7 +76,7 @@ export async function factsOf(text: string, index: number): Promise<Facts | unde
     nodes: await nodesOf(diagram, (id, { name, state }) => ({
       id,
       name: name(id),
-      former: name(formerMark + id),
+      former: name.former(id),
       usual: usualName(id, state),
     })),
     inheritedNames: namedFigure(diagram) ? '' : all.get('names')!.fallback,

@@ -259,7 +259,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#say(({ state }) => cut?.sides?.(state), undefined) ?? this.nodeIds;
   }
   nameOf(id: string): string {
-    return this.#session.descriptions.nameOf(id);
+    return this.#session.descriptions.names(id);
   }
   act(action: string, target?: string, given?: ActionArguments): ActionResult {
     const { actions, concept, state } = this.#session;

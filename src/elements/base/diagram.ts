@@ -23,6 +23,7 @@ import { styleProbeStyles } from './ui/style-probe.ts';
 import { shellStyles } from './ui/styles.ts';
 import { version } from '../../story/version.ts';
 import { defineChildTags } from './children/child-elements.ts';
+import type { DisplayNames } from '../../story/text/names.ts';
 
 defineChildTags();
 addDefaults('en', commonWords);
@@ -343,8 +344,8 @@ export abstract class DsDiagram<
   }
 
   /** @internal Display name of an id. */
-  nameOf(id: string): string {
-    return this.#parts.session.descriptions.nameOf(id);
+  get nameOf(): DisplayNames {
+    return this.#parts.session.descriptions.names;
   }
 
   /** @internal Id of a display name. */

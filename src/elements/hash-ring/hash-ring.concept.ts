@@ -20,6 +20,7 @@ import type { HashRingAction } from '../../models/hash-ring/model.ts';
 import type { settings } from '../../models/hash-ring/settings.ts';
 import type { Id, Key, RingMoment } from './hash-ring.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
+import type { DisplayNames } from '../../story/text/names.ts';
 
 type Own = ConceptOf<
   HashRingConfig,
@@ -67,7 +68,7 @@ const nameIn = ({ node, data }: ModelEvent, name: (id: string) => string): strin
 
 const say =
   (key: Key<'say.'>) =>
-  (event: ModelEvent, text: Translate<Id>, name: (id: string) => string): string =>
+  (event: ModelEvent, text: Translate<Id>, name: DisplayNames): string =>
     text(`hash-ring.say.${key}`, {
       name: nameIn(event, name),
       key: keyName(name, String(event.data['key'] ?? '')),

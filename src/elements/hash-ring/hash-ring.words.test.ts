@@ -12,6 +12,7 @@ import { firstPicture } from './hash-ring.first-picture.ts';
 import { cards, inspect, table } from './hash-ring.panels.ts';
 import { facts, readouts, sentence } from './hash-ring.words.ts';
 import type { RingMoment } from './hash-ring.types.ts';
+import { onlyNodes } from '../../story/text/names.ts';
 
 type Run = Timeline<HashRingConfig, HashRingState>;
 
@@ -44,7 +45,7 @@ function moment(run: Run): RingMoment {
     nowUs: run.nowUs,
     tall: false,
     usPerViewingMs: 1000,
-    name: letter,
+    name: onlyNodes(letter),
     text: translator('en'),
     selected: null,
     settings: {},

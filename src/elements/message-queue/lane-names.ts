@@ -1,8 +1,7 @@
 import { keyName } from '../../story/text/node-names.ts';
+import type { DisplayNames } from '../../story/text/names.ts';
 
-type Name = (id: string) => string;
-
-export const laneName = (name: Name, partition: number): string => keyName(name, `P${partition}`);
+export const laneName = (name: DisplayNames, partition: number): string => keyName(name, `P${partition}`);
 
 /** The values for a string about a partition. Authors' own strings may use its number. */
-export const laneValues = (name: Name, partition: number) => ({ partition, lane: laneName(name, partition) });
+export const laneValues = (name: DisplayNames, partition: number) => ({ partition, lane: laneName(name, partition) });

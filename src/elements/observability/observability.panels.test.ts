@@ -5,6 +5,7 @@ import { addStrings, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords } from '../../story/languages/en/observability.ts';
 import { cards, inspect, strings, table } from './observability.panels.ts';
 import type { ObservingMoment } from './observability.types.ts';
+import { onlyNodes } from '../../story/text/names.ts';
 
 function momentOf(scenario: string, ms: number): ObservingMoment {
   for (const each of [firstWords, liveWords, strings]) addStrings('en', each);
@@ -15,7 +16,7 @@ function momentOf(scenario: string, ms: number): ObservingMoment {
     nowUs: run.nowUs,
     tall: false,
     usPerViewingMs: 50,
-    name: (id) => id,
+    name: onlyNodes(),
     text: translator('en'),
     selected: null,
     settings: {},

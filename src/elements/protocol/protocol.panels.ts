@@ -10,6 +10,7 @@ import { keyName, withNames } from '../../story/text/node-names.ts';
 import { describeItem, describePacket, statusOf, titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 import type { KeyIn, StringId } from '../../story/languages/words.ts';
+import { withNodeNames } from '../../story/text/names.ts';
 
 type Field = Inspection['fields'][number];
 
@@ -19,7 +20,10 @@ const maxLines = 40;
 
 /** Authors know their nodes by id, but readers see names. The two differ in more than case once there are roles or `names`. */
 const printWithNames = (value: unknown, { name }: ProtocolMoment): string =>
-  withNames(print(value, true), (id) => (name(id).toLowerCase() === id ? id : name(id)));
+  withNames(
+    print(value, true),
+    withNodeNames(name, (id) => (name(id).toLowerCase() === id ? id : name(id))),
+  );
 
 function fieldsOf(label: string, key: string, value: unknown, moment: ProtocolMoment): Field[] {
   const whole = printWithNames(value, moment);

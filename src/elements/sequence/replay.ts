@@ -8,6 +8,8 @@ import { guaranteeTitle } from '../../story/text/titles.ts';
 import { Recorder } from './recorder.ts';
 import type { Recording } from './recording.ts';
 import { toMs } from '../../story/run/time.ts';
+import type { DisplayNames } from '../../story/text/names.ts';
+import { withNodeNames } from '../../story/text/names.ts';
 
 /** A longer run is recorded only around the time being shown. */
 export const maxRecorded = 8000;
@@ -68,5 +70,9 @@ export class Replay {
     const { story, notation, run } = this;
     const key = notation.names?.[id];
     return key === undefined ? story.nameOf(id, run.timeline.state) : story.text(key);
+  }
+
+  get names(): DisplayNames {
+    return withNodeNames(this.story.nameOf.at(this.run.timeline.state), (id) => this.nameOf(id));
   }
 }

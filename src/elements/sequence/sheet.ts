@@ -76,7 +76,7 @@ export class Sheet {
   constructor(replay: Replay, options: SheetOptions) {
     const { room, endUs, text, oldFuture } = options;
     const excerpt = excerptOf(replay, options, (room.vertical ? room.height : room.width) - 32, capacityOf(room));
-    const words = new Words(text, (id) => replay.nameOf(id), excerpt);
+    const words = new Words(text, replay.names, excerpt);
     const note = options.hasKey ? '' : words.omissions(excerpt, 'short');
     const hasOverview = note !== '' || excerpt.fromUs > 0 || excerpt.untilUs < endUs;
     const frame = new Frame(

@@ -7,6 +7,7 @@ import { strings } from '../../story/languages/en/sequence.ts';
 import type { Excerpt } from './excerpt.ts';
 import type { TimeWindow } from './window.ts';
 import { keyName, valueName, withNames } from '../../story/text/node-names.ts';
+import type { DisplayNames } from '../../story/text/names.ts';
 
 addDefaults('en', strings);
 
@@ -14,12 +15,12 @@ const usPer = { ms: 1e3, s: 1e6 };
 
 export class Words {
   readonly text: Translate;
-  readonly name: (id: string) => string;
+  readonly name: DisplayNames;
   /** One unit for the whole axis. */
   readonly unit: keyof typeof usPer;
   readonly #decimals: number;
 
-  constructor(text: Translate, name: (id: string) => string, { untilUs, time }: TimeWindow) {
+  constructor(text: Translate, name: DisplayNames, { untilUs, time }: TimeWindow) {
     this.text = text;
     this.name = name;
     this.unit = untilUs < 1e7 && time.hopUs < 1e5 ? 'ms' : 's';

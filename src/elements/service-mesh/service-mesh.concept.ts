@@ -17,6 +17,7 @@ import { following } from './service-mesh.following.ts';
 import type { ServiceMeshAction } from '../../models/service-mesh/actions.ts';
 import type { settings } from '../../models/service-mesh/settings.ts';
 import type { Id, Key, MeshMoment } from './service-mesh.types.ts';
+import { withNodeNames } from '../../story/text/names.ts';
 
 type Own = ConceptOf<
   ServiceMeshConfig,
@@ -145,7 +146,9 @@ export const concept: Own = {
   sentence: (moment) =>
     sentence({
       ...moment,
-      name: (id) => nameBeside(choosePicture(firstPicture, moment as Moment<ServiceMeshState>).moment, id),
+      name: withNodeNames(moment.name, (id) =>
+        nameBeside(choosePicture(firstPicture, moment as Moment<ServiceMeshState>).moment, id),
+      ),
     }),
   panels: () => import('./service-mesh.panels.ts'),
   readouts,

@@ -5,6 +5,7 @@ import { addStrings, translator } from '../../story/text/strings.ts';
 import { panelWords } from '../../story/languages/en/system.ts';
 import { concept } from './system.concept.ts';
 import type { SystemMoment } from './system.types.ts';
+import { onlyNodes } from '../../story/text/names.ts';
 
 export interface Setup {
   readonly flow?: string;
@@ -59,7 +60,7 @@ export function momentAt(seconds: number, setup: Setup): SystemMoment {
     settings,
     tall: false,
     usPerViewingMs: 1000,
-    name: (id) => id,
+    name: onlyNodes(),
     text: translator('en'),
     selected: null,
   };

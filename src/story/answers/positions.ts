@@ -46,7 +46,7 @@ export async function play({ planned, ...answers }: Answers, attempt: Attempt): 
       const { state } = run.timeline;
       const defaults = concept.actions.find(({ action }) => action === command.action)?.defaults?.(state);
       const asked = defaults ? { ...command, args: { ...defaults, ...command.args } } : command;
-      const action = withIds(asked, concept.nodes(state), (id) => story.nameOf(id, state));
+      const action = withIds(asked, concept.nodes(state), story.nameOf.at(state));
       const result = run.act(action, 'user', true);
       if (!result.ok) refusal = result.reason;
     }

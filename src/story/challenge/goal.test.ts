@@ -2,6 +2,7 @@ import { assert } from '../../../test/assert.ts';
 import { strings } from '../languages/en/challenge.ts';
 import { addStrings, translator } from '../text/strings.ts';
 import { parseGoal, standings } from './goal.ts';
+import { onlyNodes } from '../text/names.ts';
 
 describe('the standings of a challenge', () => {
   it('read "none" for a readout without a value, whatever it is compared with', () => {
@@ -10,7 +11,7 @@ describe('the standings of a challenge', () => {
       readouts: { leaders: [], latency: null },
       measures: { leaders: 'name', latency: 'ms' },
       text: translator('en'),
-      nameOf: String,
+      nameOf: onlyNodes(),
       idOf: String,
     });
     assert.deepEqual(

@@ -95,9 +95,9 @@ async function neverWorks(
   const { concept } = story;
   const run = startRun(story);
   const runTo = (ms: number) => runInSlices(run, ms, () => run.timeline.handled < maxEvents);
-  const nameOf = (id: string): string => story.nameOf(id, run.timeline.state);
-  const resolved = (action: Action): Action => withIds(action, concept.nodes(run.timeline.state), nameOf);
-  const nodes = concept.nodes(run.timeline.state).flatMap((id) => [id, nameOf(id)]);
+  const names = () => story.nameOf.at(run.timeline.state);
+  const resolved = (action: Action): Action => withIds(action, concept.nodes(run.timeline.state), names());
+  const nodes = concept.nodes(run.timeline.state).flatMap((id) => [id, names()(id)]);
 
   async function* moments(): AsyncGenerator<void> {
     for (let at = 0; at <= tries; at++) yield void (await runTo((storyLength(story) * at) / tries));

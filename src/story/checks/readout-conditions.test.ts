@@ -3,6 +3,7 @@ import { inEnglish } from '../text/message.ts';
 import { translator } from '../text/strings.ts';
 import { failedConditions } from './readout-conditions.ts';
 import type { Measured } from './readout-conditions.ts';
+import { onlyNodes } from '../text/names.ts';
 
 const measured: Measured = {
   readouts: {
@@ -28,7 +29,7 @@ const measured: Measured = {
     'calls.<link>': 'per-second',
   },
   text: translator('en'),
-  nameOf: (id) => (id === 'n1' ? 'New York' : id),
+  nameOf: onlyNodes((id) => (id === 'n1' ? 'New York' : id)),
   idOf: (name) => (name === 'New York' ? 'n1' : name),
 };
 const failures = (written: string): string[] => failedConditions(written, measured).map(({ why }) => inEnglish(why));

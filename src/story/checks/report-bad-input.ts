@@ -8,8 +8,8 @@ import type { Phrase, Strings } from '../text/strings.ts';
 import { joinMessages, inEnglish, message, errorMessage } from '../text/message.ts';
 import { toMs } from '../run/time.ts';
 import type { Finding, Problem, ProblemSink } from './finding.ts';
-import { formerMark, parseNames } from '../text/node-names.ts';
-import type { NameOf } from '../text/node-names.ts';
+import { parseNames } from '../text/node-names.ts';
+import type { NameOf } from '../text/names.ts';
 
 /** The run that failed. */
 interface FailedRun {
@@ -78,7 +78,7 @@ export function reportUnusedNames<State>(
   state: State,
 ): void {
   const grows = concept.actions.some(({ action }) => action.startsWith('add'));
-  const shown = grows ? null : concept.nodes(state).map((id) => nameOf(formerMark + id, state));
+  const shown = grows ? null : concept.nodes(state).map(nameOf.at(state).former);
   const given = parseNames(String(settings.get('names'))).inOrder.filter((name) => name !== '');
   const unused = shown ? given.filter((name) => !shown.includes(name)) : [];
   if (unused.length === 0) return problems.clear('names');

@@ -9,7 +9,7 @@ import type { Settings } from '../settings/settings.ts';
 import { startRun, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 import { message } from '../text/message.ts';
-import { formerMark, isId, kindOf, meantBy, parseNames } from '../text/node-names.ts';
+import { isId, kindOf, meantBy, parseNames } from '../text/node-names.ts';
 import type { Phrase } from '../text/strings.ts';
 import { checkMessage } from './check-message.ts';
 import { nearest } from './nearest.ts';
@@ -116,7 +116,7 @@ export async function unknownNames<Config extends object, State>(
     const moment = momentOf(story, run, { settings, step: { picture: 'auto', hide: '', follow: true } });
     const drawn = pictureOf(concept, moment).nodes;
     for (const id of [...concept.nodes(moment.state), ...drawn.map((node) => node.id)])
-      nodes.set(id, [moment.name(id), moment.name(formerMark + id)]);
+      nodes.set(id, [moment.name(id), moment.name.former(id)]);
     for (const role of drawn.flatMap(roleWordsOf)) roles.add(role);
   }
   const bodies = unknownBodies(listOf('bodies'), listOf('cargo')).map((phrase) => ({ step: -1, phrase }));

@@ -3,6 +3,7 @@ import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { Translate } from '../text/strings.ts';
 import type { StepRequest } from '../markup/reading-plan.ts';
 import type { Caption } from '../markup/timed-children.ts';
+import type { DisplayNames } from '../text/names.ts';
 
 /** A subject, given as ids, as an author's `look` (empty for the home view), or as text that mentions it. */
 export interface Topic {
@@ -53,7 +54,7 @@ export interface CameraFocusInput {
 /** Converts between ids and display names. */
 export interface Naming {
   readonly text: Translate;
-  nameOf(id: string): string;
+  readonly nameOf: DisplayNames;
   /** Resolves a node or link name to its id. Returns the input if there is no match. */
   idOf(name: string): string;
 }

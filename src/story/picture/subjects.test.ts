@@ -3,6 +3,7 @@ import { PictureBuilder } from '../../scene/picture.ts';
 import { idsNamed, subjectsIn, subjectsOf } from './subjects.ts';
 import { focusOf, topicsOf } from './topic.ts';
 import type { CameraFocusInput } from './camera-focus.ts';
+import { onlyNodes } from '../text/names.ts';
 
 const servers = [
   { id: 'n1', name: 'S1', role: 'Leader' },
@@ -61,7 +62,7 @@ describe('resolving an author’s targets', () => {
   picture.prop({ id: 'n1/1', entry: 'n1:1', body: 'record', x: 0, z: 1, role: 'leader' });
   const naming = {
     text: ((key: string) => (key === 'role.leader' ? 'Anführer' : key)) as never,
-    nameOf: (id: string) => id,
+    nameOf: onlyNodes(),
     idOf: (name: string) => (name === 'Oslo' ? 'n2' : name),
   };
   const named = (look: string) => idsNamed(look, picture.picture(), naming);
@@ -112,7 +113,11 @@ describe('the camera’s subject', () => {
   it('is shown cropped only for an author’s `look`, and not after the reader acts', () => {
     const builder = new PictureBuilder();
     builder.node({ id: 'n2', x: 0, z: 0, role: 'follower', inlay: '', caption: '', spoken: '' });
-    const naming = { text: ((key: string) => key) as never, nameOf: () => 'S2', idOf: (name: string) => name };
+    const naming = {
+      text: ((key: string) => key) as never,
+      nameOf: onlyNodes(() => 'S2'),
+      idOf: (name: string) => name,
+    };
     const crops = (...given: Parameters<typeof momentWith>): boolean => {
       const focus = focusOf(momentWith(...given), builder.picture(), naming);
       assert.deepEqual(focus.subjects, ['n2']);

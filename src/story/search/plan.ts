@@ -16,6 +16,7 @@ import type { FaultKind, SearchSpace, Tolerance } from './space.ts';
 import { Trial } from './trial.ts';
 import type { Step, Subject, Work } from './trial.ts';
 import type { FindViolationOptions } from './types.ts';
+import { onlyNodes } from '../text/names.ts';
 
 export const defaultRuns = 10_000;
 export const maxRuns = 1_000_000;
@@ -185,7 +186,7 @@ export function* planSearch(story: Story, space: SearchSpace, options: FindViola
   const tolerance = toleranceOf(concept, { ...own, faults }, options);
 
   // Verdicts are evaluated after every instant, so their messages are left blank for speed.
-  const moment = { ...momentOf({ ...story, text: Object.assign(() => '', story.text) }, run), name: String };
+  const moment = { ...momentOf({ ...story, text: Object.assign(() => '', story.text) }, run), name: onlyNodes() };
   const subject: Subject = {
     parameters: { model: space.model ?? concept.model, config },
     allows: space.allows,

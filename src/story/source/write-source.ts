@@ -21,7 +21,7 @@ import { toMs, toUs } from '../run/time.ts';
 import { settingsAt } from '../settings/current-settings.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
-import { formerMark, keyName, nodeNames, parseNames } from '../text/node-names.ts';
+import { keyName, nodeNames, parseNames } from '../text/node-names.ts';
 import { titlesOf } from '../text/titles.ts';
 import { figureNotes, introductionNotes } from './captions.ts';
 import { summaries } from './summaries.ts';
@@ -81,13 +81,15 @@ function namesOf(markup: FigureMarkup, { concept, text }: Story, copy: SettingVa
   const nameOf = nodeNames(concept, text, String(copy['names']), copy);
   const added = new Map<string, string>();
   for (const moment of moments) {
-    const name = (id: string): string => {
-      // The copy keeps items such as `Europe=Dublin`, and so needs the names that they replace.
-      const shown = moment.name(formerMark + id);
-      if (/^(?:key:)?[^:]+$/.test(id) && shown !== nameOf(formerMark + id, moment.state))
-        added.set(id.replace(/^key:/, ''), shown.replace(/^key:/, ''));
-      return moment.name(id);
+    // The copy keeps items such as `Europe=Dublin`, and so needs the names that they replace.
+    const noting = (former: 'former' | 'formerKey', show: (id: string) => string) => (id: string) => {
+      const shown = moment.name[former](id);
+      if (/^[^:]+$/.test(id) && shown !== nameOf.at(moment.state)[former](id)) added.set(id, shown);
+      return show(id);
     };
+    const name = Object.assign(noting('former', moment.name), moment.name, {
+      key: noting('formerKey', moment.name.key),
+    });
     const named = parseNames(String(namedFigure(markup)?.settings['names'] ?? '')).byId.keys();
     for (const id of [...concept.nodes(moment.state), ...named]) name(id);
     for (const key of concept.keys?.(moment.state) ?? []) keyName(name, key);

@@ -5,6 +5,7 @@ import type { KeyIn, SharedId } from '../languages/words.ts';
 import { allOf } from './lists.ts';
 import { keyName, valueName } from './node-names.ts';
 import type { Translate } from './strings.ts';
+import type { DisplayNames } from './names.ts';
 
 export type EventSentence<Id extends string> = NonNullable<EventSpec<unknown, string, Id>['say']>;
 
@@ -17,7 +18,7 @@ type SayKey<Id> = KeyIn<Id, `${SlugIn<Exclude<Id, SharedId>>}.say.`>;
 export interface SentenceContext<Id extends string> {
   readonly event: ModelEvent;
   readonly text: Translate<Id>;
-  readonly name: (id: string) => string;
+  readonly name: DisplayNames;
 }
 
 type Values = { readonly [field: string]: string | number };
@@ -31,7 +32,7 @@ export interface SentenceOptions<Id extends string> {
 }
 
 /** The `groups` (`n1,n2|n3`) or `link` (`n1-n2`, `n1>n2`) of an event, in words, because speech skips the symbols. */
-function sidesOf({ type, data }: ModelEvent, name: (id: string) => string, text: Translate): string {
+function sidesOf({ type, data }: ModelEvent, name: DisplayNames, text: Translate): string {
   const { groups, link } = data;
   if (typeof link === 'string') {
     const isOneWay = link.includes('>');
@@ -59,7 +60,7 @@ function sidesOf({ type, data }: ModelEvent, name: (id: string) => string, text:
 }
 
 /** Formats a list, with ids as names. A dash if it is empty. */
-function listOf(items: readonly Plain[], name: (id: string) => string, comma: string): string {
+function listOf(items: readonly Plain[], name: DisplayNames, comma: string): string {
   const item = (each: Plain): string =>
     typeof each === 'string'
       ? name(each)

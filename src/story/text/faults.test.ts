@@ -3,11 +3,16 @@ import { commonWords } from '../languages/en/base.ts';
 import { faultActions, faultEvents } from './faults.ts';
 import { eventSentences } from './event-sentence.ts';
 import { addStrings, translator } from './strings.ts';
+import { onlyNodes } from './names.ts';
 
 addStrings('en', { ...commonWords, 'tale.say.crash': '{node} falls over.' });
 const events = new Map(faultEvents(eventSentences<'tale.say.crash'>('tale'), ['crash']));
 const said = (type: string, data: { readonly [field: string]: string | number } = {}): string | undefined =>
-  events.get(type)?.say?.({ timeUs: 0, seq: 0, type, node: 'n1', data }, translator('en'), (id) => id.toUpperCase());
+  events.get(type)?.say?.(
+    { timeUs: 0, seq: 0, type, node: 'n1', data },
+    translator('en'),
+    onlyNodes((id) => id.toUpperCase()),
+  );
 
 describe('the common faults', () => {
   it("use the concept's wording if it has any, or else the shared wording", () => {

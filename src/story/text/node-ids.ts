@@ -1,10 +1,8 @@
 /** Resolves display names to ids. A name is accepted wherever an id is. */
 import { groupsText, parseGroups } from '../../models/kernel/grammar.ts';
 import type { Action } from '../../models/kernel/model.ts';
-import { aliasMark, ask, formerMark, keyName, kindOf, meantBy, storedMark } from './node-names.ts';
-
-/** Returns the name of a node, even one that has left or not yet joined. */
-type NameOf = (id: string) => string;
+import type { DisplayNames } from './names.ts';
+import { keyName, kindOf, meantBy } from './node-names.ts';
 
 const mostNodes = 64;
 /** Limits on the length of a name, and on the separators tried in a link's name. */
@@ -13,7 +11,7 @@ const mostSigns = 8;
 /** Arguments that name nodes. */
 const named: ReadonlySet<string> = new Set(['groups', 'node', 'from', 'to', 'link', 'upstream', 'client']);
 
-function known(target: string, ids: readonly string[], nameOf: NameOf): string | undefined {
+function known(target: string, ids: readonly string[], nameOf: DisplayNames): string | undefined {
   if (ids.includes(target) || target === '' || target.length > longest)
     return ids.includes(target) ? target : undefined;
   const meant = meantBy(target);
@@ -22,17 +20,17 @@ function known(target: string, ids: readonly string[], nameOf: NameOf): string |
     Array.from({ length: mostNodes }, (_, n) => kind + (n + 1)),
   );
   for (const among of [ids, possible])
-    for (const mark of [formerMark, '']) {
-      const found = among.find((id) => meantBy(nameOf(mark + id)) === meant);
+    for (const name of [nameOf.former, nameOf]) {
+      const found = among.find((id) => meantBy(name(id)) === meant);
       if (found !== undefined) return found;
     }
-  const aliased = ids.find((id) => meantBy(nameOf(aliasMark + id)) === meant);
+  const aliased = ids.find((id) => meantBy(nameOf.alias(id)) === meant);
   // `N4` is the usual name of `n4`, and still means it when the node has another.
   return aliased ?? ids.find((id) => /^n\d+$/.test(id) && id === meant);
 }
 
 /** Resolves `Oslo-Rome` or `Oslo>Rome`. Names may themselves contain hyphens. */
-function link(target: string, ids: readonly string[], nameOf: NameOf): string | undefined {
+function link(target: string, ids: readonly string[], nameOf: DisplayNames): string | undefined {
   if (target.length > 2 * longest) return undefined;
   for (const { index, 0: sign } of [...target.matchAll(/[->]/g)].slice(0, mostSigns)) {
     const ends = [target.slice(0, index), target.slice(index + 1)].map((end) => known(end, ids, nameOf));
@@ -50,13 +48,13 @@ function sides(text: string, idOf: (name: string) => string): string {
 const mostLanes = 256;
 
 /** Resolves the name of a key in `mugs` or `mugs=1`, or that of a lane to its number. Other values stay as they are. */
-function keyOrLane(argument: string, value: string, nameOf: NameOf): string | number {
+function keyOrLane(argument: string, value: string, nameOf: DisplayNames): string | number {
   const isNamed = (id: string, name: string): boolean =>
     keyName(nameOf, id) !== id && meantBy(keyName(nameOf, id)) === meantBy(name);
   if (argument === 'key' || argument === 'command')
     return value.replace(
       /^[^=]+/,
-      (name) => [...'abcdefghijklmnopqrstuvwxyz'].find((id) => isNamed(id, name)) ?? ask(nameOf, storedMark, name),
+      (name) => [...'abcdefghijklmnopqrstuvwxyz'].find((id) => isNamed(id, name)) ?? nameOf.stored(name),
     );
   if (argument === 'partition')
     for (let n = 0; n < mostLanes; n++) if (value === `P${n}` || isNamed(`P${n}`, value)) return n;
@@ -74,7 +72,7 @@ const normalizeTarget = (target: string): string =>
  * Resolves names to ids in an action's target, partition sides and arguments. Ids take precedence over names, and names
  * over role keywords.
  */
-export function withIds<Named extends Action>(action: Named, ids: readonly string[], nameOf: NameOf): Named {
+export function withIds<Named extends Action>(action: Named, ids: readonly string[], nameOf: DisplayNames): Named {
   const idOf = (name: string): string => known(name, ids, nameOf) ?? link(name, ids, nameOf) ?? name;
   const read = (text: string): string => (text.includes('|') ? sides(text, idOf) : idOf(text));
   const readList = (text: string): string => (read(text) === text ? text.split(',').map(idOf).join() : read(text));

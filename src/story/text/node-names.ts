@@ -3,6 +3,7 @@ import { distinct, groupsText, parseGroups, parseList, plain } from '../../model
 import { defaultsOf, scenarioFor, standaloneKey } from '../../models/kernel/scenario.ts';
 import type { FirstPicture, SettingValues } from '../concept.ts';
 import type { Scripted } from '../scripted.ts';
+import type { NameOf, DisplayNames } from './names.ts';
 import { translator } from './strings.ts';
 import type { Translate } from './strings.ts';
 import type { Scenario } from '../../models/kernel/scenario.ts';
@@ -77,35 +78,17 @@ export function itemFor<Item>(list: readonly Item[], id: string, ids: readonly s
 /** Whether this is the id of a key or lane. Models call their keys `x`, `y` …, and their lanes `P0` … */
 export const isKeyId = (id: string): boolean => /^(?:[a-z]|P\d+)$/.test(id);
 
-/** Marks a request for the name of a key, which must not get a node's default name. */
-export const keyMark = 'key:';
-
 /** The display name of a key, a lane, or another word from the run, such as a path or a zone. The key of an entry such as `x=1` is replaced too. */
-export function keyName(name: (id: string) => string, entry: string): string {
+export function keyName(name: DisplayNames, entry: string): string {
   const [key = ''] = entry.split('=', 1);
-  return ask(name, keyMark, key) + entry.slice(key.length);
+  return name.key(key) + entry.slice(key.length);
 }
 
 /** As `keyName`, for a stored value or siblings such as `v1 | v2`. `x=mugs` is only for the key `x`, and a number is no name. */
-export const valueName = (name: (id: string) => string, value: unknown): string =>
+export const valueName = (name: DisplayNames, value: unknown): string =>
   String(value).replace(/[^|\s](?:[^|]*[^|\s])?/g, (each) =>
     isKeyId(each) || Number.isFinite(Number(each)) ? each : keyName(name, each),
   );
-
-/** Marks a request for whichever of a node's default and plain names is not shown. Both are valid targets. */
-export const aliasMark = 'alias:';
-
-/** Marks a request for the name that a node has without items such as `Europe=Dublin`. Markup can still use it. */
-export const formerMark = 'former:';
-
-/** Marks a request for the key of a built-in story that is shown under a name. */
-export const storedMark = 'stored:';
-
-/** Marks a request for a protocol's own text with the author's names. */
-export const labelMark = 'label:';
-
-/** Returns the display name of a node in a state of the model. */
-export type NameOf<State> = (id: string, state: State) => string;
 
 /**
  * Precedence: the author's name for that id, a name given by an action, the author's list, then the concept's default.
@@ -142,9 +125,7 @@ export function nodeNames<State>(
     isKeyId(key)
       ? (byId.get(key) ?? byId.get(key.replace(/^P0$/, 'p0')) ?? figures.byId.get(key) ?? inWords(key, state, key))
       : key;
-  const usual: NameOf<State> = (asked, state) => {
-    if (asked.startsWith(keyMark)) return keyMark + usualKey(asked.slice(keyMark.length), state);
-    const id = asked.startsWith(aliasMark) ? asked.slice(aliasMark.length) : asked;
+  const usual = (id: string, state: State, isAlias = false): string => {
     const own = listed(written, id, state);
     const given =
       byId.get(id) ??
@@ -154,7 +135,7 @@ export function nodeNames<State>(
     if (given !== undefined) return given;
     const code = concept.defaultName(id, text, state);
     const shown = inWords(id, state, code);
-    if (id === asked) return shown;
+    if (!isAlias) return shown;
     return (shown === code && concept.plainName?.(id, text, state, settings)) || code;
   };
   let known: Map<string, string> | undefined;
@@ -180,7 +161,7 @@ export function nodeNames<State>(
     const isOwn = byId.has(id) || written.includes(name);
     // In `n1=X, x=mugs`, the second item is for the key.
     if (isOwn && [name, meantBy(name)].some((key) => isId(key) && byId.has(key))) return name;
-    const byCode = isOwn ? undefined : wordsAt(state).get(meantBy(usual(aliasMark + id, state)));
+    const byCode = isOwn ? undefined : wordsAt(state).get(meantBy(usual(id, state, true)));
     const byParts =
       concept.givenName?.(state, id, text) === name
         ? concept.givenName(state, id, text, (part) => ofKey(part, state))
@@ -197,30 +178,24 @@ export function nodeNames<State>(
     const isMeant = (key: string): boolean => !isKeyId(key) && wordsAt(state).get(meantBy(key)) === name;
     return (!wordsAt(state).has(meantBy(name)) && keys.find(isMeant)) || name;
   };
-  return (asked, state) => {
-    const mark = asked.slice(0, asked.indexOf(':') + 1);
-    const rest = asked.slice(mark.length);
-    if (mark === keyMark) return mark + ofKey(rest, state);
-    if (mark === storedMark) return mark + storedAs(rest, state);
-    if (mark === labelMark) return mark + (concept.sayOwn?.(rest, reworded) ?? wording?.label(rest) ?? rest);
-    const key = mark === aliasMark && concept.scripted?.keyOf(settings, rest);
-    if (key) return key;
-    return mark === formerMark ? usual(rest, state) : mark === aliasMark ? usual(asked, state) : ofNode(asked, state);
-  };
-}
-
-/** The answer to a marked request. A function that knows only nodes leaves the text as it is. */
-export function ask(name: (id: string) => string, mark: string, text: string): string {
-  const answer = name(mark + text);
-  return answer.startsWith(mark) ? answer.slice(mark.length) : text;
+  const at = (state: State): DisplayNames =>
+    Object.assign((id: string) => ofNode(id, state), {
+      key: (key: string) => ofKey(key, state),
+      alias: (id: string) => concept.scripted?.keyOf(settings, id) || usual(id, state, true),
+      former: (id: string) => usual(id, state),
+      formerKey: (key: string) => usualKey(key, state),
+      stored: (name: string) => storedAs(name, state),
+      label: (own: string) => concept.sayOwn?.(own, reworded) ?? wording?.label(own) ?? own,
+    });
+  return Object.assign(ofNode, { at });
 }
 
 /** Replaces node ids in an author's text with display names, and the words that `names` has. */
-export const withNames = (text: string, name: (id: string) => string): string =>
-  ask(name, labelMark, text).replace(/\bn(?:3[0-2]|[12]\d|[1-9])\b/g, (id) => name(id));
+export const withNames = (text: string, name: DisplayNames): string =>
+  name.label(text).replace(/\bn(?:3[0-2]|[12]\d|[1-9])\b/g, (id) => name(id));
 
 /** The names by which markup can refer to a node, as `meantBy` has them. After a swap, that is the former one. */
-export function namesFor(name: (id: string) => string, id: string): string[] {
-  const [former, shown] = [name(formerMark + id), name(id)];
+export function namesFor(name: DisplayNames, id: string): string[] {
+  const [former, shown] = [name.former(id), name(id)];
   return (former === shown || keyName(name, shown) !== shown ? [former] : [former, shown]).map(meantBy);
 }

@@ -11,10 +11,8 @@ const concept = {
   plainName: (id: string) => `${id.startsWith('P') ? 'Lane' : 'Server'} ${id.slice(1)}`,
 };
 
-const naming =
-  (names = '', settings = {}) =>
-  (id: string) =>
-    nodeNames(concept, translator('en'), names, { [standaloneKey]: true, ...settings })(id, null);
+const naming = (names = '', settings = {}) =>
+  nodeNames(concept, translator('en'), names, { [standaloneKey]: true, ...settings }).at(null);
 
 describe('Plain names', () => {
   it('replace the default names of a standalone diagram only', () => {
@@ -25,6 +23,12 @@ describe('Plain names', () => {
   it('give way to the names that the markup sets or refers to', () => {
     assert.deepEqual(ids.map(naming('Paris')), ['Paris', 'Server 2']);
     assert.deepEqual(ids.map(naming('', { bodies: 'S2=shop' })), ['Server 1', 'S2']);
+  });
+
+  it('are kept apart from the other kinds of names', () => {
+    const name = naming('x=mugs, Server=Shop, mugs=cups');
+    assert.deepEqual([name('n1'), name.former('n1'), name.alias('n1')], ['Shop 1', 'Server 1', 'S1']);
+    assert.deepEqual([name.key('x'), name.formerKey('x'), name.key('n1')], ['cups', 'mugs', 'n1']);
   });
 
   it('leave the default name valid as a target', () => {

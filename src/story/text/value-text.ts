@@ -5,6 +5,7 @@ import type { Unit } from './measures.ts';
 import { formatDecimal } from './decimal.ts';
 import type { Translate } from './strings.ts';
 import { valueName } from './node-names.ts';
+import type { DisplayNames } from './names.ts';
 
 /** A share close to 0 or 1 gets enough decimals to distinguish it from 0% or 100%. */
 function decimalsOf(share: number): number {
@@ -47,7 +48,7 @@ export function valueText(
   value: Plain | undefined,
   unit: Unit,
   text: Translate,
-  name: (id: string) => string,
+  name: DisplayNames,
   readout = '',
 ): string | null {
   if (Array.isArray(value)) {

@@ -3,18 +3,8 @@ import { scenarioFor } from '../../models/kernel/scenario.ts';
 import type { Moment, Panels } from '../concept.ts';
 import { pictureOf } from '../picture/picture-of.ts';
 import type { Story } from '../story.ts';
-import {
-  aliasMark,
-  formerMark,
-  isId,
-  isKeyId,
-  keyMark,
-  keyName,
-  kindOf,
-  labelMark,
-  meantBy,
-  stemOf,
-} from '../text/node-names.ts';
+import { withNodeNames } from '../text/names.ts';
+import { isId, isKeyId, kindOf, meantBy, stemOf } from '../text/node-names.ts';
 import { stringsOf, translator } from '../text/strings.ts';
 import { nouns, ownWord } from './nouns.ts';
 import type { Noun } from './nouns.ts';
@@ -80,16 +70,16 @@ export class ShownNames<Config extends object, State> {
       this.#labels.add(text);
       return text;
     };
-    const name = (id: string): string => {
-      const rest = id.slice(id.indexOf(':') + 1);
-      if (id.startsWith(labelMark) && concept.hasOwnLabels) (concept.sayOwn ?? label)(rest, moment.text);
-      if (id.startsWith(keyMark) && /[\p{L}\p{Sc}]/u.test(rest))
-        this.#keys.set(
-          rest,
-          keyName((key) => given.name(formerMark + key), rest),
-        );
-      return given.name(id);
-    };
+    const name = Object.assign(withNodeNames(given.name, given.name), {
+      label(own: string): string {
+        if (concept.hasOwnLabels) (concept.sayOwn ?? label)(own, moment.text);
+        return given.name.label(own);
+      },
+      key: (key: string): string => {
+        if (/[\p{L}\p{Sc}]/u.test(key)) this.#keys.set(key, given.name.formerKey(key));
+        return given.name.key(key);
+      },
+    });
     const moment = {
       ...given,
       name,
@@ -101,9 +91,9 @@ export class ShownNames<Config extends object, State> {
     concept.sentence(moment);
     for (const panel of [table, cards]) panel?.({ ...given, name });
     for (const id of [...concept.nodes(moment.state), ...drawn]) {
-      this.#nodes.set(id, given.name(formerMark + id));
-      this.#others.add(given.name(aliasMark + id));
-      this.#listed.add(given.name(id)).add(given.name(formerMark + id));
+      this.#nodes.set(id, given.name.former(id));
+      this.#others.add(given.name.alias(id));
+      this.#listed.add(given.name(id)).add(given.name.former(id));
     }
     for (const key of concept.keys?.(moment.state) ?? []) this.#ownKeys.add(key);
   }

@@ -19,6 +19,7 @@ import { Replay } from '../../../src/story/trail/log.ts';
 import { fits, marksOf, stepsAt, withTrail } from '../../../src/story/trail/marks.ts';
 import type { Trail } from '../../../src/story/trail/steps.ts';
 import { finish, loadRule, Tracer } from '../../../src/story/trail/trace.ts';
+import { bareNames } from '../../bare-names.ts';
 
 /** From a list such as `40 write n1 key=x; 500 cut`. */
 const actionsOf = (script: string): TimedAction[] =>
@@ -238,7 +239,7 @@ describe('the trail', () => {
     function payment(script: string, concept = conceptOf({ chargedOnce: 'receipt' })): Story {
       const specs = specsOf(concept);
       const recipe = { settings: new Settings(specs).values, seed: '1', scenario: 'none', actions: actionsOf(script) };
-      return { concept, specs, recipe, text: translator('en'), nameOf: (id: string) => id } as unknown as Story;
+      return { concept, specs, recipe, text: translator('en'), nameOf: bareNames() } as unknown as Story;
     }
 
     it('leads from the lost message to the violation', async () => {

@@ -8,6 +8,7 @@ import { translator } from '../../../src/story/text/strings.ts';
 import '../../../src/elements/hash-ring/ds-hash-ring.ts';
 import '../../../src/elements/value/ds-value.ts';
 import { valueText } from '../../../src/story/text/value-text.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 const boxes: HTMLElement[] = [];
 
@@ -126,7 +127,12 @@ describe('ds-value', () => {
 
   it('formats shares, durations, counts, ratios, names and booleans', () => {
     const said = (value: Parameters<typeof valueText>[0], unit: Parameters<typeof valueText>[1], language = 'en') =>
-      valueText(value, unit, translator(language), (id) => id.toUpperCase())?.replaceAll(/[\u202f\u00a0]/g, ' ');
+      valueText(
+        value,
+        unit,
+        translator(language),
+        onlyNodes((id) => id.toUpperCase()),
+      )?.replaceAll(/[\u202f\u00a0]/g, ' ');
     assert.deepEqual(
       [0, 0.1634, 0.0526, 0.99943, 1].map((value) => said(value, 'share')),
       ['0%', '16%', '5.3%', '99.943%', '100%'],

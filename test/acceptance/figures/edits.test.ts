@@ -24,7 +24,7 @@ async function aspectsOf(diagram: Diagram) {
     heading: titlesOf(concept, settings.values, story.text).heading,
     picture: settings.get('picture'),
     readouts: chosenReadouts(diagram, story.text),
-    names: [...concept.nodes(state)].map((id) => story.nameOf(id, state)),
+    names: [...concept.nodes(state)].map(story.nameOf.at(state)),
     system: [story.recipe.seed, ...Object.keys(concept.settings).map((name) => story.recipe.settings[name])],
     actions: story.recipe.actions,
     captions: rehearsal!.beats.map(({ fromMs, text }) => ({ fromMs, text })),

@@ -85,7 +85,7 @@ describe('the names of keys and lanes', () => {
     const story = await storyOf('message-queue', 'names="x=mugs, P1=Lane 2, p1=Shop"');
     const { state } = startRun(story).timeline;
     const read = (args: { [name: string]: string }) =>
-      withIds({ action: '', args }, story.concept.nodes(state), (id) => story.nameOf(id, state)).args;
+      withIds({ action: '', args }, story.concept.nodes(state), story.nameOf.at(state)).args;
     assert.deepEqual(read({ key: 'Mugs', command: 'mugs=3', partition: 'lane 2' }), {
       key: 'x',
       command: 'x=3',
@@ -98,7 +98,7 @@ describe('the names of keys and lanes', () => {
   it('accept `p0` for the first lane, and leave `p1` to the producer', async () => {
     const story = await storyOf('message-queue', 'names="p0=Mugs, p1=Shop"');
     const { state } = startRun(story).timeline;
-    const name = (id: string): string => story.nameOf(id, state);
+    const name = story.nameOf.at(state);
     assert.deepEqual([keyName(name, 'P0'), keyName(name, 'P1'), name('p1')], ['Mugs', 'P1', 'Shop']);
   });
 

@@ -16,6 +16,7 @@ import { cropped } from './cropped.ts';
 import { faultsOf } from './label-defects.ts';
 import { stageAt, widths } from './moments.ts';
 import type { AnyConcept } from './moments.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 export interface Spoken {
   /** Scenario, time and width, for failure messages. */
@@ -59,7 +60,7 @@ export async function* captionsOf(
     if (!holds()) continue;
     const { state } = run.timeline;
     const ids = concept.nodes(state);
-    const nameOf = (id: string): string => concept.givenName?.(state, id, text) ?? concept.defaultName(id, text);
+    const nameOf = onlyNodes((id) => concept.givenName?.(state, id, text) ?? concept.defaultName(id, text));
     const naming = { text, nameOf, idOf: (target: string) => withIds({ action: '', target }, ids, nameOf).target };
     for (const width of at) {
       const moment = { ...momentOf(concept, run), text, name: nameOf, last, tall: layoutAt(width) === 'phone' };

@@ -78,7 +78,7 @@ export function* moments(
         nowUs,
         tall: layoutAt(width) === 'phone',
         usPerViewingMs: run.paceAt(run.nowMs),
-        name: (id) => nameOf(id, state),
+        name: nameOf.at(state),
         text,
         selected: null,
         settings: run.settings,

@@ -14,6 +14,7 @@ import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { faultsOf } from './label-defects.ts';
 import { seenAt, stageAt, widths } from './moments.ts';
 import type { Seen } from './moments.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 const shop = `web users + mobile users > cdn > gateway; gateway > auth, catalog, cart, search, profile; auth > sessions cache, users db;
   catalog > redis, products db; cart > carts db; search > elasticsearch; profile > users db; cart > checkout > stripe, orders queue;
@@ -53,7 +54,7 @@ function seen(
   return at.map((width) => {
     const builder = new PictureBuilder();
     const tall = layoutAt(width) === 'phone';
-    const name = (id: string): string => concept.defaultName(id, text, state);
+    const name = onlyNodes((id) => concept.defaultName(id, text, state));
     const stage = stageAt(width);
     const room = { ...freeSize(stage), height: Infinity };
     drawMarks(

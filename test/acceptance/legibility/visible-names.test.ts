@@ -7,6 +7,7 @@ import { PictureBuilder } from '../../../src/scene/picture.ts';
 import type { Picture } from '../../../src/scene/picture.ts';
 import { conceptOf, momentOf, runOf } from '../../golden.ts';
 import { seenAt, stageAt } from './moments.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 const inset = { top: 0, right: 0, bottom: 0, left: 0 };
 /** Above the steps on a phone, standalone at two widths, and on the stage in 1280 × 720 and 1440 × 900 windows. */
@@ -25,7 +26,7 @@ async function pictureAt(slug: string, ms: number, tall = false): Promise<Pictur
   const run = runOf(concept, { scenario: 'default', seed: String(concept.scenarios.get('default')!.seed ?? 1) });
   run.advance(ms, () => false);
   const { state } = run.timeline;
-  const name = (id: string): string => concept.givenName?.(state, id, text) ?? concept.defaultName(id, text, state);
+  const name = onlyNodes((id) => concept.givenName?.(state, id, text) ?? concept.defaultName(id, text, state));
   const builder = new PictureBuilder();
   drawMarks(concept, { ...momentOf(concept, run), usPerViewingMs: concept.pace, text, name, tall }, builder);
   return builder.picture();

@@ -12,6 +12,7 @@ import { assert } from '../../assert.ts';
 import { conceptOf, goldenRuns, sharedRunOf, slugs } from '../../golden.ts';
 import type { PhraseValues, Strings, Translate } from '../../../src/story/text/strings.ts';
 import { commonWords } from '../../../src/story/languages/en/base.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 /** Every painter draws the ground, so it needs no renderer. */
 function kindsOf(marks: readonly FlatMarks[]): ReadonlySet<string> {
@@ -90,7 +91,7 @@ describe('the pictures', () => {
               nowUs: run.timeline.nowUs,
               tall,
               usPerViewingMs: concept.pace,
-              name: (id) => concept.defaultName(id, text),
+              name: onlyNodes((id) => concept.defaultName(id, text)),
               text,
               selected: null,
               settings: run.settings,
@@ -101,7 +102,11 @@ describe('the pictures', () => {
             const acted = concept.scenarios.get(scenario)?.actions.some(({ timeMs }) => timeMs === 0);
             if (firstPicture && time === 0 && !acted && (firstPicture.covers?.(run.settings, false) ?? true))
               check(
-                drawn(firstPicture, { ...moment, text: first, name: (id) => firstPicture.defaultName(id, first) }),
+                drawn(firstPicture, {
+                  ...moment,
+                  text: first,
+                  name: onlyNodes((id) => firstPicture.defaultName(id, first)),
+                }),
                 kindsOf(firstPicture.marks),
                 `the first picture of ${scenario}`,
               );

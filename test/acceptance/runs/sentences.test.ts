@@ -3,6 +3,7 @@ import { commonWords } from '../../../src/story/languages/en/base.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, sharedRunOf, slugs } from '../../golden.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 /** Simulates only what no other test has, unless the run's log was full and has lost its start. */
 function eventsUpTo(run: ReturnType<typeof sharedRunOf>, endMs: number) {
@@ -26,7 +27,7 @@ describe('events', () => {
         for (const event of eventsUpTo(run, Math.min(untilMs ?? Infinity, 60 * concept.pace))) {
           types.add(event.type);
           const spec = concept.events.get(event.type) ?? assert.fail(`${scenario}: ${event.type}`);
-          const said = spec.say?.(event, text, (id) => id) ?? event.type;
+          const said = spec.say?.(event, text, onlyNodes()) ?? event.type;
           assert.ok(!said.includes('{') && !/\b[a-z-]+\.say\./.test(said), `${scenario}, ${event.type}: ${said}`);
         }
       }

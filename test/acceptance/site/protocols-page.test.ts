@@ -176,7 +176,7 @@ async function play(tag: ProtocolTag, section: string, attribute = '') {
     return text || type.startsWith('fault.') ? `${Math.round(timeUs / 1000)} ${text ?? `${type} ${node ?? ''}`}` : [];
   });
   const state = run.timeline.state as ProtocolState;
-  const transcript = withNames(lines.join('\n'), (id) => diagram.story.nameOf(id, state));
+  const transcript = withNames(lines.join('\n'), diagram.story.nameOf.at(state));
   return { problems, transcript, violated: [...state.violations.keys()] };
 }
 

@@ -13,6 +13,7 @@ import type { Concept } from '../../../src/story/concept.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 const STEP_US = 4000;
 
@@ -31,7 +32,7 @@ function* calloutsOf<Config extends object, State>(
     by: 'scenario' as const,
   }));
   const run = new Timeline({ model: concept.model, config, seed, commands });
-  const view = { tall: true, usPerViewingMs: 25, name: String, text: translator('en'), selected: null };
+  const view = { tall: true, usPerViewingMs: 25, name: onlyNodes(), text: translator('en'), selected: null };
   for (let nowUs = 0; nowUs < 2_000_000; nowUs += STEP_US) {
     run.advance(nowUs);
     const builder = new PictureBuilder();
@@ -118,7 +119,7 @@ function* objectsOf<Config extends object, State>(
     by: 'scenario' as const,
   }));
   const run = new Timeline({ model: concept.model, config, seed: 1, commands });
-  const view = { tall: true, usPerViewingMs: 25, name: String, text: translator('en'), selected: null };
+  const view = { tall: true, usPerViewingMs: 25, name: onlyNodes(), text: translator('en'), selected: null };
   const events = [];
   for (let nowUs = 0; nowUs < 2_000_000; nowUs += 2 * STEP_US) {
     events.push(...run.advance(nowUs));

@@ -11,6 +11,7 @@ import type { LoadBalancerSettings } from '../../../src/models/load-balancer/con
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
+import { onlyNodes } from '../../../src/story/text/names.ts';
 
 /** A run of a balancer with a slow backend, another that crashes and returns, and its picture every 20 ms. */
 function* framesOf(settings: LoadBalancerSettings, seed: number, hide = '') {
@@ -29,7 +30,7 @@ function* framesOf(settings: LoadBalancerSettings, seed: number, hide = '') {
     const events = run.advance(ms * 1000);
     const { state, nowUs } = run;
     const builder = new PictureBuilder();
-    const view = { tall: true, usPerViewingMs: 250, name: String, text: translator('en'), selected: null };
+    const view = { tall: true, usPerViewingMs: 250, name: onlyNodes(), text: translator('en'), selected: null };
     drawMarks(
       balancer,
       { ...view, state, nowUs, settings: { picture: 'requests', hide }, last: run.last.bind(run) },

@@ -6,13 +6,14 @@ import { translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, runOf } from '../../golden.ts';
 import { learnWords } from './support/verify.ts';
+import { bareNames } from '../../bare-names.ts';
 
 async function* calloutsOf(slug: string, label: string, untilMs: number) {
   const concept = await learnWords(await conceptOf(slug));
   const run = runOf(concept, { scenario: 'intro', seed: '3' });
   for (let ms = 0; ms < untilMs; ms += untilMs / 50) {
     run.seek(ms);
-    const moment = momentOf({ text: translator('en'), nameOf: (id) => id }, run);
+    const moment = momentOf({ text: translator('en'), nameOf: bareNames() }, run);
     const { labels } = pictureOf(concept, { ...moment, settings: { ...moment.settings, [standaloneKey]: true } });
     yield { said: labels.find(({ id }) => id === label)?.text, last: moment.last! };
   }

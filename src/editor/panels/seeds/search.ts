@@ -54,9 +54,7 @@ async function completed(wish: OpenWish, diagram: Diagram): Promise<Wish> {
   const measures: Measures = (await concept.measures?.()) ?? {};
   if (wish.of === 'event' || measures[entryOf(wish.name, measures) ?? ''] !== 'name') return { ...wish, byMs };
   const { state } = startRun(story).timeline;
-  const { target } = withIds({ action: '', target: String(wish.value) }, concept.nodes(state), (id) =>
-    story.nameOf(id, state),
-  );
+  const { target } = withIds({ action: '', target: String(wish.value) }, concept.nodes(state), story.nameOf.at(state));
   return { ...wish, byMs, value: target };
 }
 

@@ -8,7 +8,7 @@ import { nodeNames } from '../../../story/text/node-names.ts';
 import { LatePanels } from './lazy-panels.ts';
 import type { Phrase, Translate } from '../../../story/text/strings.ts';
 import { toUs } from '../../../story/run/time.ts';
-import type { NameOf } from '../../../story/text/node-names.ts';
+import type { NameOf, DisplayNames } from '../../../story/text/names.ts';
 import type { StringId } from '../../../story/languages/words.ts';
 import { loadWording } from '../../../story/wording/load.ts';
 import { loadPart } from '../page/load-part.ts';
@@ -58,13 +58,22 @@ export class Descriptions<Config extends object, State> {
     return this.#panels.loadInspector();
   }
 
-  /** The display name of a node in the given state, by default the current one. */
-  nameOf(id: string, state: State = this.#run.state): string {
+  get #nameOf(): NameOf<State> {
     const text = this.#text;
     const { values } = this.#context.settings;
     if (this.#names?.text !== text || this.#names.values !== values)
       this.#names = { text, values, of: nodeNames(this.#concept, text, String(values['names']), values) };
-    return this.#names.of(id, state);
+    return this.#names.of;
+  }
+
+  /** Follows the language and the settings, also in a story that was made before they changed. */
+  readonly nameOf: NameOf<State> = Object.assign((id: string, state: State) => this.#nameOf(id, state), {
+    at: (state: State) => this.#nameOf.at(state),
+  });
+
+  /** The display names in the current state. */
+  get names(): DisplayNames {
+    return this.nameOf.at(this.#run.state);
   }
 
   /** Resolves a display name to its id. Ids and role keywords are returned unchanged. */
@@ -74,7 +83,7 @@ export class Descriptions<Config extends object, State> {
 
   /** Replaces the display names in an action with ids. */
   withIds<Named extends Action>(action: Named, state: State = this.#run.state): Named {
-    return withIds(action, this.#concept.nodes(state), (id) => this.nameOf(id, state));
+    return withIds(action, this.#concept.nodes(state), this.nameOf.at(state));
   }
 
   say(phrase: Phrase): string {
@@ -85,7 +94,7 @@ export class Descriptions<Config extends object, State> {
   reasonOf({ id, reason, template = reason, values = {} }: Refusal): string {
     const ids = this.#concept.nodes(this.#run.state);
     const named = Object.entries(values).map(
-      ([place, value]) => [place, ids.includes(String(value)) ? this.nameOf(String(value)) : value] as const,
+      ([place, value]) => [place, ids.includes(String(value)) ? this.names(String(value)) : value] as const,
     );
     return this.say({ id, template, values: Object.fromEntries(named) });
   }
@@ -140,8 +149,6 @@ export class Descriptions<Config extends object, State> {
   }
 
   #sentence(event: ModelEvent): string | undefined {
-    return this.#concept.events
-      .get(event.type)
-      ?.say?.(event, this.#text, (id) => this.nameOf(id), this.#run.run.settings);
+    return this.#concept.events.get(event.type)?.say?.(event, this.#text, this.names, this.#run.run.settings);
   }
 }

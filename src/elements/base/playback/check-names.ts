@@ -11,6 +11,6 @@ export function checkNames<Config extends object, State>(
   // Reading the state would build the run in the task that starts the diagram.
   if (settings.get('names') === '') return problems.clear('names');
   const { concept, descriptions } = session;
-  const nameOf = (id: string): string => descriptions.nameOf(id);
+  const { nameOf } = descriptions;
   session.guard(() => reportUnusedNames(problems, settings, { concept, nameOf }, session.state));
 }

@@ -179,7 +179,10 @@ export class Session<Config extends object, State> implements SessionState<Confi
     const { descriptions } = this;
     return {
       text: this.#context.language.text,
-      nameOf: (id) => descriptions.nameOf(id),
+      // Asking for names builds the run.
+      get nameOf() {
+        return descriptions.names;
+      },
       idOf: (name) => descriptions.idOf(name),
     };
   }
@@ -213,7 +216,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   #storyOf(recipe: Recipe): Story<Config, State> {
     const { concept, settings, descriptions } = this;
     const { text } = this.#context.language;
-    return { concept, specs: settings.specs, recipe, text, nameOf: (id, state) => descriptions.nameOf(id, state) };
+    return { concept, specs: settings.specs, recipe, text, nameOf: descriptions.nameOf };
   }
 
   #build(): Run<Config, State> {

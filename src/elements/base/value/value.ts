@@ -20,6 +20,7 @@ import { own } from '../../../story/settings/value.settings.ts';
 import { diagramOf } from '../../../story/markup/find-diagram.ts';
 import { answerSelector } from '../../../story/markup/parse-step.ts';
 import { missingDiagram, staleText, unclosedValue, unknownReadout } from '../../../story/checks/value.ts';
+import type { DisplayNames } from '../../../story/text/names.ts';
 
 addDefaults('en', strings);
 
@@ -31,7 +32,7 @@ type ReadoutSource = Diagram & {
   readonly readouts: Readouts;
   readoutsAt(ms: number): Promise<Readouts>;
   measures(): Promise<Measures>;
-  nameOf(id: string): string;
+  readonly nameOf: DisplayNames;
   idOf(name: string): string;
   readonly engine?: { readonly session: { readChildren(): void } };
 };
@@ -197,7 +198,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
     const entry = entryOf(name, measures);
     const measured = {
       measures,
-      nameOf: (id: string) => diagram.nameOf(id),
+      nameOf: diagram.nameOf,
       idOf: (other: string) => diagram.idOf(other),
       get readouts() {
         return diagram.readouts;
@@ -238,7 +239,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
       unit === 'text'
         ? measures[held]!.read(name, readouts, (who) => diagram.idOf(who))
         : valueOf(diagram, readouts, pathOf(name, entry));
-    return valueText(value, unit, this.text, (id) => diagram.nameOf(id), name);
+    return valueText(value, unit, this.text, diagram.nameOf, name);
   }
 
   #say(said: string | null): void {

@@ -16,6 +16,7 @@ import { concept } from '../cap-theorem.concept.ts';
 import { sentence } from '../cap-theorem.words.ts';
 import { triangleLayout } from '../drawing/layout.ts';
 import type { CapMoment } from '../cap-theorem.types.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 type Run = Timeline<CapConfig, CapState>;
 const ms = 1000;
@@ -39,7 +40,7 @@ function moment({ state, nowUs }: Run, more: Partial<CapMoment> = {}): CapMoment
     nowUs,
     tall: false,
     usPerViewingMs: 100,
-    name: (id) => id,
+    name: onlyNodes(),
     text: translator('en'),
     selected: null,
     settings: {},

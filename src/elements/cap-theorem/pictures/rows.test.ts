@@ -10,6 +10,7 @@ import { momentOf } from '../../../story/moment.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { concept } from '../cap-theorem.concept.ts';
+import { bareNames } from '../../../../test/bare-names.ts';
 
 /** The picture after these lines of commands, which are a second apart. */
 function after(picture: string, settings: CapSettings, lines: readonly string[]): Picture {
@@ -26,7 +27,7 @@ function after(picture: string, settings: CapSettings, lines: readonly string[])
     commands,
   });
   timeline.advance(lines.length * 1e6);
-  const words = { text: translator('en'), nameOf: (id: string) => id };
+  const words = { text: translator('en'), nameOf: bareNames() };
   return pictureOf(concept as never, momentOf(words, { timeline, pace: 100, settings: { picture } }, { tall: true }));
 }
 

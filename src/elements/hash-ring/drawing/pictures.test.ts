@@ -13,6 +13,7 @@ import { firstWords, liveWords } from '../../../story/languages/en/hash-ring.ts'
 import { firstPicture } from '../hash-ring.first-picture.ts';
 import { whole } from '../pictures/whole.ts';
 import { radii } from './ring.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 type Run = Timeline<HashRingConfig, HashRingState>;
 
@@ -44,7 +45,7 @@ function pictureOf(run: Run): Picture {
     {
       state: run.state,
       nowUs: run.nowUs,
-      name: (id) => id.replace('s', 'S'),
+      name: onlyNodes((id) => id.replace('s', 'S')),
       text,
       tall: false,
       usPerViewingMs: 1000,

@@ -19,6 +19,7 @@ import type { Layout } from './layout.ts';
 import { inspect } from '../load-balancer.panels.ts';
 import { looksOf } from './messages.ts';
 import { roleOfPath } from './tickets.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 const ms = 1000;
 type Run = Timeline<LoadBalancerConfig, LoadBalancerState>;
@@ -33,7 +34,7 @@ function pictureOf(run: Run, more: Partial<Moment<LoadBalancerState>> = {}): Pic
       nowUs: run.nowUs,
       tall: false,
       usPerViewingMs: 250,
-      name: (id) => id.toUpperCase(),
+      name: onlyNodes((id) => id.toUpperCase()),
       text: translator('en'),
       selected: null,
       settings: {},
@@ -71,7 +72,7 @@ describe('The load balancer picture', () => {
     const commands = [{ action: 'cut', target: 'm1-b1', timeUs: 0, by: 'scenario' as const }];
     const run: Run = new Timeline({ model: loadBalancer(), config: loadBalancerConfig({}), seed: 1, commands });
     run.advance(ms);
-    const moment = { state: run.state, name: String, text: translator('en') } as unknown as Parameters<
+    const moment = { state: run.state, name: onlyNodes(), text: translator('en') } as unknown as Parameters<
       typeof inspect
     >[0];
     assert.deepEqual(inspect(moment, 'link', 'm1-b1')?.actions, ['heal']);

@@ -22,6 +22,7 @@ import { cards, table } from '../message-queue.panels.ts';
 import { sentence, verdicts } from '../message-queue.words.ts';
 import { windowOf } from './tiles.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 type Run = Timeline<QueueConfig, QueueState>;
 const ms = 1000;
@@ -32,7 +33,7 @@ function moment(run: Run, more: Partial<QueueMoment> = {}): QueueMoment {
     nowUs: run.nowUs,
     tall: false,
     usPerViewingMs: 500,
-    name: (id) => firstPicture.defaultName(id, translator('en')),
+    name: onlyNodes((id) => firstPicture.defaultName(id, translator('en'))),
     text: translator('en'),
     selected: null,
     settings: {},

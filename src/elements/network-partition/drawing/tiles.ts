@@ -5,6 +5,7 @@ import { tilesOf } from '../../../models/network-partition/views.ts';
 import { cardText } from '../../../scene/kits/value-card.ts';
 import { sidesNow } from './layout.ts';
 import { valueName } from '../../../story/text/node-names.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 /** Maximum number of tiles on a strip. */
 const MOST = 3;
@@ -58,7 +59,7 @@ export function stripOf(
   node: PartitionNode,
   key: string,
   shown?: string,
-  name = (id: string) => id,
+  name = onlyNodes(),
 ): Strip {
   const sides = sidesNow(state);
   const tiles = tilesOf(node)

@@ -17,6 +17,7 @@ import { concept } from '../network-partition.concept.ts';
 import { sentence } from '../network-partition.words.ts';
 import { stripOf } from '../drawing/tiles.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 type Run = Timeline<PartitionConfig, PartitionState>;
 const ms = 1000;
@@ -42,7 +43,7 @@ function moment(made: Run, more: Partial<PartitionMoment> = {}): PartitionMoment
     last: (type) => made.last(type),
     tall: false,
     usPerViewingMs: 400,
-    name: (id) => id,
+    name: onlyNodes(),
     text: translator('en'),
     selected: null,
     settings: {},

@@ -13,6 +13,7 @@ import { subtitle } from '../observability.first-picture.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { whole } from '../pictures/whole.ts';
 import { followedIn, placedIn } from './columns.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 function momentOf({ state, nowUs }: Observed, more: Partial<ObservingMoment> = {}): ObservingMoment {
   addStrings('en', firstWords);
@@ -22,7 +23,7 @@ function momentOf({ state, nowUs }: Observed, more: Partial<ObservingMoment> = {
     nowUs,
     tall: false,
     usPerViewingMs: 50,
-    name: (id) => id,
+    name: onlyNodes(),
     text,
     selected: null,
     settings: {},

@@ -5,13 +5,14 @@ import '../../../scene/bodies/playful.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import { addStrings, translator } from '../../../story/text/strings.ts';
 import { concept } from '../observability.concept.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 addStrings('en', concept.strings);
 
 function seen(scenario: string, ms: number, settings: Readonly<Record<string, string>>) {
   const run = scenarioSystem(scenario);
   const state = play(run, ms);
-  const view = { tall: false, usPerViewingMs: 50, name: (id: string) => id, text: translator('en'), selected: null };
+  const view = { tall: false, usPerViewingMs: 50, name: onlyNodes(), text: translator('en'), selected: null };
   const picture = pictureOf(concept, { state, nowUs: run.nowUs, settings, ...view } as never);
   const texts = (pattern: RegExp) => picture.labels.filter(({ id }) => pattern.test(id)).map(({ text }) => text);
   return { state, texts, ...picture };

@@ -15,6 +15,7 @@ import { growth } from './lazy-shop.ts';
 import { drawOverview } from './archipelago.ts';
 import type { OverviewMoment } from '../overview.types.ts';
 import { SIDE } from './pillars.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 addDefaults('en', firstWords);
 
@@ -38,7 +39,7 @@ function pictureAt(
       nowUs: run.nowUs,
       tall,
       usPerViewingMs: 1000,
-      name: (id) => id,
+      name: onlyNodes(),
       text: translator('en'),
       selected: null,
       settings: { noControls },

@@ -3,6 +3,7 @@ import type { Protocol } from '../../../models/protocol/definition.ts';
 import { presentIn } from '../../../models/protocol/state.ts';
 import type { ProtocolState, Tile } from '../../../models/protocol/state.ts';
 import { withNames } from '../../../story/text/node-names.ts';
+import type { DisplayNames } from '../../../story/text/names.ts';
 
 /** `meaning` is the legend's entry for its colour. */
 type Cell = Tile & { readonly meaning: string | undefined };
@@ -19,7 +20,7 @@ const maxColumns = 100;
 export function logsOf(
   { definition: { legend } }: Protocol,
   state: ProtocolState,
-  name: (id: string) => string,
+  name: DisplayNames,
 ): Logs | undefined {
   const members = presentIn(state).filter(({ label }) => label.cells);
   const length = Math.max(0, ...members.map(({ label }) => label.cells!.length));

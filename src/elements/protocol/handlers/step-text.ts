@@ -12,6 +12,7 @@ import { addDefaults } from '../../../story/text/strings.ts';
 import type { Translate } from '../../../story/text/strings.ts';
 import { changesOf } from './changes.ts';
 import type { ProtocolStory } from './handler-log.ts';
+import type { DisplayNames } from '../../../story/text/names.ts';
 
 addDefaults('en', strings);
 
@@ -41,7 +42,7 @@ const maxLength = 320;
 interface Wording {
   readonly story: ProtocolStory;
   readonly state: ProtocolState;
-  readonly name: (id: string) => string;
+  readonly name: DisplayNames;
 }
 
 const timeOf = (us: number, { story }: Wording): string => formatTime(toMs(us), story.text.tag);
@@ -114,7 +115,7 @@ function effectItems(
 
 export function describeStep(step: Step, story: ProtocolStory, state: ProtocolState): StepText {
   const { text, concept, nameOf } = story;
-  const wording = { story, state, name: (id: string) => nameOf(id, state) };
+  const wording = { story, state, name: nameOf.at(state) };
   const { arrived, effects, events } = step;
   const own = effects.map((each) =>
     effectItems(each, effects.length > 1 ? `${wording.name(each.node)}.` : '', wording),

@@ -18,6 +18,7 @@ import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { concept } from '../raft-cluster.concept.ts';
 import type { ClusterLayout } from './layout.ts';
 import type { Moment } from '../../../story/concept.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 const ms = 1000;
 
@@ -30,7 +31,7 @@ function moment(
     nowUs: run.nowUs,
     tall: false,
     usPerViewingMs: 25,
-    name: (id) => id.replace('n', 'S'),
+    name: onlyNodes((id) => id.replace('n', 'S')),
     text: translator('en'),
     selected: null,
     settings: {},

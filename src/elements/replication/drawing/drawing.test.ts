@@ -23,6 +23,7 @@ import { cards, table } from '../replication.panels.ts';
 import { concept } from '../replication.concept.ts';
 import { sentence } from '../replication.words.ts';
 import type { ReplicationMoment } from '../replication.types.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 type Run = Timeline<ReplicationConfig, ReplicationState>;
 const ms = 1000;
@@ -34,7 +35,7 @@ function moment(run: Run, more: Partial<ReplicationMoment> = {}): ReplicationMom
     last: (type) => run.last(type),
     tall: false,
     usPerViewingMs: 100,
-    name: (id) => id.toUpperCase(),
+    name: onlyNodes((id) => id.toUpperCase()),
     text: translator('en'),
     selected: null,
     settings: {},

@@ -19,6 +19,7 @@ import { wireTo } from './control-plane.ts';
 import { statusOf } from './hosts.ts';
 import { looksOf } from './live.ts';
 import { meshLayout } from './mesh-layout.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 function momentOf(mesh: Mesh, more: Partial<MeshMoment> = {}): MeshMoment {
   addStrings('en', firstWords);
@@ -27,7 +28,7 @@ function momentOf(mesh: Mesh, more: Partial<MeshMoment> = {}): MeshMoment {
     nowUs: mesh.nowUs,
     tall: false,
     usPerViewingMs: 100,
-    name: (id) => id.toUpperCase(),
+    name: onlyNodes((id) => id.toUpperCase()),
     text: translator('en'),
     selected: null,
     settings: {},
@@ -50,7 +51,7 @@ function at(name: string, ms: number): Mesh {
 describe('A host with several copies', () => {
   it('can be targeted with or without the parentheses in its name', () => {
     const { state } = scenarioMesh('default');
-    const name = (id: string): string => nodeNames(firstPicture, translator('en'), '')(id, state);
+    const name = nodeNames(firstPicture, translator('en'), '').at(state);
     const ids = firstPicture.nodes(state);
     const id = ids.find((each) => name(each) === 'payment v1 (a)');
     assert.ok(id);

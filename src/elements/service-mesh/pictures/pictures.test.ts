@@ -4,6 +4,7 @@ import '../../../scene/bodies/playful.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import { addStrings, translator } from '../../../story/text/strings.ts';
 import { concept } from '../service-mesh.concept.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 addStrings('en', concept.strings);
 
@@ -11,7 +12,7 @@ function seen(picture: string, scenario: string, ms: number) {
   const run = sharedRunOf(concept as never, { scenario, seed: String(concept.scenarios.get(scenario)!.seed) });
   run.seek(ms);
   const { state, nowUs } = run.timeline;
-  const view = { tall: false, usPerViewingMs: 50, name: (id: string) => id, text: translator('en'), selected: null };
+  const view = { tall: false, usPerViewingMs: 50, name: onlyNodes(), text: translator('en'), selected: null };
   return pictureOf(concept, { state, nowUs, settings: { picture }, ...view } as never);
 }
 

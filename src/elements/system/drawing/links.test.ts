@@ -7,6 +7,7 @@ import { concept } from '../system.concept.ts';
 import '../system.late.ts';
 import { at, momentAt } from '../testing.ts';
 import type { Setup } from '../testing.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 const chart = (text: string, seconds = 0, more: Setup = {}) =>
   momentAt(seconds, { flow: `flowchart LR\n${text}`, ...more });
@@ -44,7 +45,12 @@ describe('the flowchart picture', () => {
 
   it('shows the replica count only once', () => {
     const { state, settings } = chart('users --> api[API x3]', 0, { parts: { api: 'workers=20' } });
-    const { nodes } = contentOf(state.config, systemOf(settings).source, (id) => (id === 'api' ? 'API x3' : id), false);
+    const { nodes } = contentOf(
+      state.config,
+      systemOf(settings).source,
+      onlyNodes((id) => (id === 'api' ? 'API x3' : id)),
+      false,
+    );
     assert.equal(nodes[1]!.heading, 'API\u00a0×\u00a03');
   });
 });

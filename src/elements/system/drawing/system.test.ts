@@ -10,6 +10,7 @@ import { translator } from '../../../story/text/strings.ts';
 import '../graph/index.ts';
 import { whereabouts } from './request-positions.ts';
 import { concept } from '../system.concept.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 /** The picture of a system at a time in ms. */
 function pictureOf(
@@ -34,7 +35,7 @@ function pictureOf(
   while (timeline.nowUs < ms * 1000) timeline.advance(ms * 1000);
   const { state, nowUs } = timeline;
   const builder = new PictureBuilder();
-  const name = (id: string): string => concept.defaultName(id, translator('en'), state);
+  const name = onlyNodes((id) => concept.defaultName(id, translator('en'), state));
   drawMarks(
     concept,
     { state, nowUs, tall, usPerViewingMs: 1000, name, text: translator('en'), selected: null, settings },

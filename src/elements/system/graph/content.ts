@@ -6,6 +6,7 @@ import type { Edge, Graph } from '../../../scene/graph/graph.ts';
 import { formOf, isCrowd } from '../drawing/footprints.ts';
 import type { Form } from '../drawing/footprints.ts';
 import { keyName } from '../../../story/text/node-names.ts';
+import type { DisplayNames } from '../../../story/text/names.ts';
 
 export interface NodeContent {
   readonly id: string;
@@ -33,7 +34,7 @@ export interface Content {
 const maxDepth = 8;
 
 /** The zones that contain a part, outer ones first. */
-export function zonesOf({ nodes }: SystemConfig, { chart }: Source, nameOf: (id: string) => string): readonly Zone[] {
+export function zonesOf({ nodes }: SystemConfig, { chart }: Source, nameOf: DisplayNames): readonly Zone[] {
   const zones: Zone[] = [];
   const seen = new Set<string>();
   const depths = new Map<string | undefined, number>();
@@ -86,12 +87,7 @@ function nodesOf({ nodes }: SystemConfig, source: Source, nameOf: (id: string) =
   });
 }
 
-export function contentOf(
-  config: SystemConfig,
-  source: Source,
-  nameOf: (id: string) => string,
-  isNarrow: boolean,
-): Content {
+export function contentOf(config: SystemConfig, source: Source, nameOf: DisplayNames, isNarrow: boolean): Content {
   const zones = zonesOf(config, source, nameOf);
   const groups = new Map<string | undefined, number>(zones.map(({ name }, at) => [name, at]));
   const styles = config.links.map(({ id }) => source.links.get(id)?.inferred);

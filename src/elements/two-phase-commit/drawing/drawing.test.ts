@@ -6,6 +6,7 @@ import { PictureBuilder } from '../../../scene/picture.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { concept } from '../two-phase-commit.concept.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 
 addDefaults('en', concept.strings);
 
@@ -18,7 +19,7 @@ function pictureOf({ state, nowUs }: System, tall = false, settings = {}): Pictu
       nowUs,
       tall,
       usPerViewingMs: 100,
-      name: (id) => id,
+      name: onlyNodes(),
       text: translator('en'),
       selected: null,
       settings,

@@ -90,7 +90,7 @@ function press(step: Step, row: Row, story: Story, run: StoryRun, pressed: Press
     const { state } = run.timeline;
     const defaults = story.concept.actions.find(({ action }) => action === command.action)?.defaults?.(state);
     const asked = defaults ? { ...command, args: { ...defaults, ...command.args } } : command;
-    const action = withIds(asked, story.concept.nodes(state), (id) => story.nameOf(id, state));
+    const action = withIds(asked, story.concept.nodes(state), story.nameOf.at(state));
     const result = run.act(action, 'user', true);
     assert.ok(result.ok || row.mayRefuse, `"${text}" is refused: ${JSON.stringify({ ...result, events: undefined })}`);
   }

@@ -11,6 +11,7 @@ import type { ObservabilityState } from '../../../../src/models/observability/st
 import { assert } from '../../../assert.ts';
 import { momentOf, runOf } from '../../../golden.ts';
 import { loadOracle } from '../support/oracles.ts';
+import { onlyNodes } from '../../../../src/story/text/names.ts';
 
 const epochUs = 1_700_000_000_000_000;
 const error = { tags: { error: 'timeout' } };
@@ -33,7 +34,7 @@ async function replay(file: unknown, timeMs = 2500) {
   const { recipe } = readSnapshot(await concept.imports!(JSON.stringify(file)), 'ds-observability', specs, settings);
   const run = new Run(concept, specs, recipe);
   run.advance(timeMs, () => false);
-  const name = (id: string): string => nameOf(run.timeline.state as ObservabilityState, id);
+  const name = onlyNodes((id) => nameOf(run.timeline.state as ObservabilityState, id));
   const moment = { ...momentOf(concept, run), text: translator('en'), name };
   const { strong, rest } = concept.sentence(moment);
   return {

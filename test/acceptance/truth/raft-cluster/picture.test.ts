@@ -15,6 +15,7 @@ import { assert } from '../../../assert.ts';
 import { isDeep } from '../../../options.ts';
 import { at } from '../support/scripts.ts';
 import type { Timed } from '../support/scripts.ts';
+import { onlyNodes } from '../../../../src/story/text/names.ts';
 
 const ids = ['n1', 'n2', 'n3'];
 const logOf = ({ node: { durable } }: Member): readonly LogEntry[] => entriesFrom(durable.log, 1, Infinity);
@@ -58,7 +59,7 @@ function* framesOf(seed: number, actions: readonly Timed[], settings: Moment<unk
     }
     if (ms % everyMs > 0) continue;
     const builder = new PictureBuilder();
-    const view = { tall: true, usPerViewingMs: 25, name: String, text: translator('en'), selected: null };
+    const view = { tall: true, usPerViewingMs: 25, name: onlyNodes(), text: translator('en'), selected: null };
     drawMarks(concept, { ...view, state, nowUs, settings, last: run.last.bind(run) }, builder);
     yield { state, arrived, held, ...builder.picture(), where: `seed ${seed}, ${ms} ms` };
   }

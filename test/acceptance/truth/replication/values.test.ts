@@ -11,6 +11,7 @@ import { isDeep } from '../../../options.ts';
 import { loadOracle } from '../support/oracles.ts';
 import { at, faultsThenRepair, play } from '../support/scripts.ts';
 import type { Timed } from '../support/scripts.ts';
+import { onlyNodes } from '../../../../src/story/text/names.ts';
 
 const keys = ['name', 'home town', '__proto__'];
 const values = ['Sam', 'Sam Lee', '東京', 'سارة', '007', '<b>{key}</b>', 'x'.repeat(64)];
@@ -31,7 +32,7 @@ function simulate(settings: { readonly [name: string]: string | number }, action
   const { state, nowUs } = simulation;
   const last = (type: string, matches?: (event: (typeof events)[number]) => boolean) =>
     events.filter((event) => event.type === type && matches?.(event) !== false).at(-1) ?? null;
-  const view = { tall: true, usPerViewingMs: 100, name: (id: string) => id, text: translator('en'), selected: null };
+  const view = { tall: true, usPerViewingMs: 100, name: onlyNodes(), text: translator('en'), selected: null };
   return { results, events, moment: { ...view, state, nowUs, settings, last } as never };
 }
 

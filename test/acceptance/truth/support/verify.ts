@@ -17,7 +17,6 @@ import type { Envelope, NetworkState } from '../../../../src/models/kernel/netwo
 import { Stream } from '../../../../src/models/kernel/random.ts';
 import { Simulation } from '../../../../src/models/kernel/simulation.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
-import { labelMark } from '../../../../src/story/text/node-names.ts';
 import { part } from './oracle.ts';
 import type { Claim, Oracle, Script, Seen } from './oracle.ts';
 import { drawAction, writeSettings } from './random-reader.ts';
@@ -36,6 +35,8 @@ import type { Span } from '../../../../src/story/figure/span.ts';
 import type { Caption } from '../../../../src/story/markup/timed-children.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import type { Recipe } from '../../../../src/story/run/run.ts';
+import { onlyNodes } from '../../../../src/story/text/names.ts';
+import type { DisplayNames } from '../../../../src/story/text/names.ts';
 
 export type AnyConcept = Concept<object, unknown> & { readonly conditions?: Conditions<unknown> };
 export type AnyOracle = Oracle<unknown, unknown>;
@@ -370,12 +371,12 @@ class Verifier {
   }
 
   /** Names nodes by their ids, and passes `text` those of a protocol's own texts that the oracle has a claim for. */
-  #ids(text: Translate): (id: string) => string {
+  #ids(text: Translate): DisplayNames {
     const say = (key: string, values?: PhraseValues) =>
       (key in this.#oracle.claims ? text : this.#english)(key as never, values);
     const claimed = Object.assign(say, { tag: 'en', words: 'en', comma: ', ' });
     const { sayOwn } = this.#concept;
-    return (id) => (sayOwn && id.startsWith(labelMark) ? labelMark + sayOwn(id.slice(labelMark.length), claimed) : id);
+    return Object.assign(onlyNodes(), { label: (own: string) => sayOwn?.(own, claimed) ?? own });
   }
 
   #moment(text: Translate): Moment<unknown> {
@@ -385,7 +386,7 @@ class Verifier {
       nowUs,
       tall: false,
       usPerViewingMs: this.#concept.pace,
-      name: (id) => id,
+      name: onlyNodes(),
       text,
       selected: null,
       settings: this.#origin.get(config) ?? {},

@@ -16,6 +16,7 @@ import { RequestLog } from './log.ts';
 import { eventClaims, verdictClaims } from './milestones.ts';
 import { holds, readoutTruths } from './readouts.ts';
 import { drawAction, drawSystem } from './schema.ts';
+import { onlyNodes } from '../../../../src/story/text/names.ts';
 
 export type Subject = Pick<typeof concept, 'readouts' | 'sentence' | 'facts'>;
 type Said = readonly [key: string, values: PhraseValues];
@@ -72,7 +73,7 @@ export class Audit {
       state,
       nowUs,
       text,
-      name: String,
+      name: onlyNodes(),
       tall: false,
       usPerViewingMs: 1000,
       selected: null,
@@ -123,7 +124,7 @@ export class Audit {
     const events = this.simulation.takeEvents();
     this.#log.update(this.simulation.nowUs, events, hasActed);
     for (const event of events.filter(({ type }) => type.startsWith('system.')))
-      for (const [key, values] of read(concept.events.get(event.type)!.say!(event, text, String, this.#settings)))
+      for (const [key, values] of read(concept.events.get(event.type)!.say!(event, text, onlyNodes(), this.#settings)))
         this.#verify(key, values, eventClaims[key.replace('say.', '')], this.#evidence());
   }
 
