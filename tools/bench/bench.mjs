@@ -68,7 +68,8 @@ if (isWanted('chart')) print('chart', await chartResults({ built }));
 if (isWanted('sequence')) print('sequence on a page', await sequenceResults({ built }));
 if (isWanted('script-layout')) print('layout of a script with state, median of 5', await scriptLayoutResults());
 if (isWanted('preview')) print('preview of a post with five diagrams', await previewResults({ built }));
-if (isWanted('editor')) print('editor', await editorResults({ built }));
+const editorParts = ['editor-keys', 'editor-typing', 'editor-memory'].filter(isWanted);
+if (editorParts.length > 0) print('editor', await editorResults({ built }, editorParts));
 for (const [name, resultsOf] of [
   ['page', pageResults],
   ['many', manyResults],
