@@ -3,7 +3,6 @@ import { childrenOf } from '../../document/source/diagram.ts';
 import type { Diagram } from '../../document/source/diagram.ts';
 import type { Page } from '../../document/source/page.ts';
 import { readValue } from '../../document/source/values.ts';
-import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { asChild } from '../../story/markup/children.ts';
 import type { MarkupElement } from '../../story/markup/element.ts';
 import { parseTimedChildren } from '../../story/markup/timed-children.ts';
@@ -20,7 +19,6 @@ async function valuesIn(element: MarkupElement, diagram: Diagram, page: Page) {
 
 /** @param hasScenario - Whether the scenario's captions fill the gaps. */
 export async function captionsOf(diagram: Diagram, page: Page, hasScenario = true): Promise<CaptionAt<unknown>> {
-  const { concept, story } = diagram;
   const texts = new Map<Caption, CaptionAt<unknown>>();
   for (const child of childrenOf(diagram)) {
     const [note] = child.notes;
@@ -32,8 +30,8 @@ export async function captionsOf(diagram: Diagram, page: Page, hasScenario = tru
     );
   }
   const notes = [...texts.keys()].sort((a, b) => a.fromMs - b.fromMs);
-  return loadCaptions(concept, {
-    scenario: hasScenario ? scenarioFor(concept, story.recipe) : undefined,
+  return loadCaptions(diagram.story, {
+    hasScenario,
     notes,
     textOf: (note, moment) => texts.get(note)!(moment),
     rehearsal: diagram.rehearsal,

@@ -2,6 +2,7 @@
 import type { Moment } from '../concept.ts';
 import type { StringId } from '../languages/words.ts';
 import type { Caption } from '../markup/timed-children.ts';
+import { lastShown } from '../text/choose-caption.ts';
 import { undoubled } from '../text/doubled.ts';
 import type { Conditions } from './conditions.ts';
 import { namedFigure } from './span.ts';
@@ -36,13 +37,9 @@ export function captionIndex<State>(
   moment: Moment<State>,
   first = 0,
 ): number {
-  const nowMs = moment.nowUs / 1000;
-  const applies = ({ fromMs, untilMs, when }: Caption): boolean =>
-    fromMs <= nowMs && nowMs < untilMs && conditions.hold(when, moment);
-  const isTaken = captions.some((each) => !each.builtIn && each.untilMs < Infinity && applies(each));
-  for (let at = captions.length - 1; at >= first; at--)
-    if (!(isTaken && captions[at]!.builtIn) && applies(captions[at]!)) return at;
-  return -1;
+  const holds = ({ when }: Caption): boolean => conditions.hold(when, moment);
+  const isTaken = lastShown(captions, moment, (each) => !each.builtIn && each.untilMs < Infinity && holds(each)) >= 0;
+  return lastShown(captions, moment, (each) => !(isTaken && each.builtIn) && holds(each), first);
 }
 
 /** In the reader's language, with the name of each node in place of `{id}`. Other braces stay. */

@@ -8,7 +8,7 @@ import { momentOf } from '../moment.ts';
 import { runInSlices } from '../run/slices.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
-import { noteText } from '../text/scenario-captions.ts';
+import { noteText } from '../text/choose-caption.ts';
 
 /** @param lasting - The ids that an author's caption can name throughout the story. */
 export function figureNotes(

@@ -1,50 +1,53 @@
 /** Captions in stills and animations. No DOM. */
-import type { Scenario } from '../../models/kernel/scenario.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { escapeMarkup } from '../../scene/flat/svg-text.ts';
 import { wrap } from '../../scene/graph/wrap.ts';
 import { colour } from '../../scene/palette.ts';
-import type { Concept, Moment } from '../concept.ts';
+import type { Moment } from '../concept.ts';
 import { captionText } from '../figure/captions.ts';
 import { loadConditions } from '../figure/conditions.ts';
 import type { Rehearsal } from '../figure/rehearse.ts';
 import { withBand } from './still.ts';
 import type { StillLook } from './still.ts';
 import type { Caption } from '../markup/timed-children.ts';
-import type { StringId } from '../languages/words.ts';
-import { noteAt, noteText } from '../text/scenario-captions.ts';
+import type { Story } from '../story.ts';
+import { chooseCaption, notesOfRun } from '../text/choose-caption.ts';
 
 /** The caption of a moment, or an empty string. */
 export type CaptionAt<State> = (moment: Moment<State>) => string;
 
-interface CaptionSources<State> {
-  readonly scenario: Scenario<StringId> | undefined;
+interface Telling<State> {
   /** The author's. */
   readonly notes: readonly Caption[];
   /** The text of one of them, which may depend on the moment. */
   readonly textOf: (note: Caption, moment: Moment<State>) => string;
   /** Null unless the diagram is a figure. */
   readonly rehearsal: Rehearsal<State> | null;
+  /** Whether the scenario's captions fill the gaps. */
+  readonly hasScenario?: boolean;
 }
 
-/** Picks captions as a live diagram does: a figure's, or the author's note, or the scenario's, for as long as it is true. */
 export async function loadCaptions<Config extends object, State>(
-  concept: Concept<Config, State>,
-  { scenario, notes, textOf, rehearsal }: CaptionSources<State>,
+  { concept, recipe }: Story<Config, State>,
+  { notes, textOf, rehearsal, hasScenario = true }: Telling<State>,
 ): Promise<CaptionAt<State>> {
   const [panels, conditions] = await Promise.all([concept.panels?.(), loadConditions(concept)]);
+  const { violation, actions } = recipe;
+  const sources = {
+    notes: notesOfRun(notes, violation, actions),
+    scenario: hasScenario ? scenarioFor(concept, recipe) : undefined,
+    guards: (panels ?? concept).captions,
+  };
   return (moment) => {
-    const nowMs = moment.nowUs / 1000;
-    const told = rehearsal?.captionAt(moment);
-    if (rehearsal && (!told || told.builtIn)) return told?.text ?? '';
+    const figure = rehearsal && !violation ? () => rehearsal.captionAt(moment) : null;
+    const chosen = chooseCaption({ ...sources, figure, holds: (when) => conditions.hold(when, moment) }, moment);
+    if (!chosen || chosen.builtIn || violation) return chosen?.text ?? '';
+    if (!figure) return textOf(chosen, moment);
+    // A figure gives a copy, whose values are not those of this moment.
     const own = notes
-      .filter(({ fromMs, untilMs, when }) => fromMs <= nowMs && nowMs < untilMs && conditions.hold(when, moment))
+      .filter((note) => (['fromMs', 'untilMs', 'when'] as const).every((key) => note[key] === chosen[key]))
       .at(-1);
-    if (own) {
-      const text = textOf(own, moment);
-      return rehearsal ? captionText({ ...own, text }, moment, concept.nodes(moment.state)) : text;
-    }
-    const note = noteAt(scenario, (panels ?? concept).captions, moment);
-    return note ? noteText(note, moment) : '';
+    return own ? captionText({ ...own, text: textOf(own, moment) }, moment, concept.nodes(moment.state)) : chosen.text;
   };
 }
 

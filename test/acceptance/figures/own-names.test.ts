@@ -2,7 +2,7 @@ import { briefAmong, wrapped } from '../../../src/scene/layout/names.ts';
 import { legendOf } from '../../../src/story/picture/legend.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { nodeLabel } from '../../../src/story/text/node-label.ts';
-import { noteAt, noteText } from '../../../src/story/text/scenario-captions.ts';
+import { noteAt, noteText } from '../../../src/story/text/choose-caption.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { sample } from '../../sample.ts';

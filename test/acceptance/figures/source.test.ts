@@ -12,7 +12,7 @@ import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { writeSource } from '../../../src/story/source/write-source.ts';
 import { startRun } from '../../../src/story/story.ts';
-import { noteAt, noteText } from '../../../src/story/text/scenario-captions.ts';
+import { noteAt, noteText } from '../../../src/story/text/choose-caption.ts';
 import { readoutFact } from '../../../src/story/text/step-readout.ts';
 import { titlesOf } from '../../../src/story/text/titles.ts';
 import { assert } from '../../assert.ts';

@@ -13,7 +13,7 @@ import { resolveSettings } from '../../../src/story/settings/resolve-settings.ts
 import { readSettings, specsOf } from '../../../src/story/settings/specs.ts';
 import { startWithIds } from '../../../src/story/story.ts';
 import { nodeNames } from '../../../src/story/text/node-names.ts';
-import { noteAt, noteText } from '../../../src/story/text/scenario-captions.ts';
+import { noteAt, noteText } from '../../../src/story/text/choose-caption.ts';
 import { translator } from '../../../src/story/text/strings.ts';
 import { faultsOf } from '../legibility/label-defects.ts';
 import { grownStage, seenAt } from '../legibility/moments.ts';

@@ -7,7 +7,7 @@ import type { CameraLooks } from './camera-targets.ts';
 import { toUs } from '../../../story/run/time.ts';
 import type { Caption } from '../../../story/markup/timed-children.ts';
 import type { SessionState } from './session.contract.ts';
-import { noteAt, noteText } from '../../../story/text/scenario-captions.ts';
+import { chooseCaption, notesOfRun, noteText } from '../../../story/text/choose-caption.ts';
 
 /** Limits on recent events: seconds of playback to look back, and number of events. */
 const recentSeconds = 60;
@@ -24,11 +24,10 @@ export class Narration<Config extends object, State> {
     this.#looks = looks;
   }
 
-  /** A run that a search found has its own captions, which hold until a reader or a script changes it. */
   get #own(): readonly Caption[] {
     const { violation, children } = this.#session;
-    if (!violation) return children.notes;
-    return this.#session.run.timeline.commands.some(({ by }) => by !== 'scenario') ? [] : (violation.notes ?? []);
+    // Reading the run would build it.
+    return notesOfRun(children.notes, violation, violation ? this.#session.run.timeline.commands : []);
   }
 
   /** All captions: those that a figure shows, or the author's, or else the scenario's. */
@@ -53,18 +52,15 @@ export class Narration<Config extends object, State> {
   /** The current caption. */
   get caption(): Caption | null {
     if (this.narrated || this.#session.isScriptSuspended) return null;
-    const { scenario, descriptions, nowMs, figure } = this.#session;
-    if (figure.hasCaptions) return figure.caption;
-    const own = this.#own
-      .filter(({ fromMs, untilMs, when }) => fromMs <= nowMs && nowMs < untilMs && figure.holds(when))
-      .at(-1);
-    if (own || !scenario?.notes) return own ?? null;
-    const { moment } = this.#session;
-    const note = this.#session.guard(() => noteAt(scenario, descriptions.panels.captions, moment));
-    if (!note) return null;
-    const text = noteText(note, moment);
-    // Caption strings load with the panels, after the first render.
-    return text === note.text ? null : { ...note, text, builtIn: true };
+    const { scenario, descriptions, figure } = this.#session;
+    const sources = {
+      figure: figure.hasCaptions ? () => figure.caption : null,
+      notes: this.#own,
+      holds: (when: string | undefined) => figure.holds(when),
+      scenario,
+      guards: descriptions.panels.captions,
+    };
+    return this.#session.guard(() => chooseCaption(sources, this.#session.moment)) ?? null;
   }
 
   /** Recent events, oldest first. */

@@ -14,12 +14,11 @@ export async function withNarration<Config extends object, State>(
   host: Element,
   session: Session<Config, State>,
 ): Promise<FilmSource<Config, State>> {
-  const { concept, scenario, figure, story } = session;
+  const { concept, figure, story } = session;
   const { recipe } = source.story;
   const { notes } = placedChildren(readTimedChildren(host), story.recipe.timing);
   const rehearsal = figure.isFigure ? await rehearse(session, story, await loadConditions(concept)) : null;
-  const captionAt = await loadCaptions(concept, {
-    scenario,
+  const captionAt = await loadCaptions(source.story, {
     notes,
     // A `<ds-value>` in a note shows the value of each frame, not the one that is on screen.
     textOf: (note, moment) => readTimedChildren(host, concept.readouts(moment)).notes[notes.indexOf(note)]?.text ?? '',

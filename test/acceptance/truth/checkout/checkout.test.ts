@@ -11,7 +11,7 @@ import { loadConditions } from '../../../../src/story/figure/conditions.ts';
 import { momentOf } from '../../../../src/story/moment.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../../src/story/story.ts';
-import { noteAt } from '../../../../src/story/text/scenario-captions.ts';
+import { noteAt } from '../../../../src/story/text/choose-caption.ts';
 import { assert } from '../../../assert.ts';
 import { diagramsIn, readDiagram } from '../../guide/page.ts';
 

@@ -26,7 +26,7 @@ import { readoutChecker } from './readouts.ts';
 import type { Sensitivity } from './readouts.ts';
 import { ungrouped } from './tally.ts';
 import { scenarioFor } from '../../../../src/models/kernel/scenario.ts';
-import { noteAt, noteText } from '../../../../src/story/text/scenario-captions.ts';
+import { noteAt, noteText } from '../../../../src/story/text/choose-caption.ts';
 import { offeredActions } from '../../../../src/story/action-spec.ts';
 import { captionIndex } from '../../../../src/story/figure/captions.ts';
 import { loadConditions } from '../../../../src/story/figure/conditions.ts';

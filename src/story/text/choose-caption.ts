@@ -1,0 +1,71 @@
+/** Chooses the caption of a moment, for the page and for images alike. */
+import type { ActedBy } from '../../models/kernel/model.ts';
+import type { Scenario, ScenarioNote } from '../../models/kernel/scenario.ts';
+import type { Moment, Panels } from '../concept.ts';
+import type { StringId } from '../languages/words.ts';
+import type { Caption } from '../markup/timed-children.ts';
+import type { Recipe } from '../run/run.ts';
+
+/** The index of the last note for this time that holds, or -1. Those before `first` do not count. */
+export function lastShown<Note extends Pick<Caption, 'fromMs' | 'untilMs'>>(
+  notes: readonly Note[],
+  { nowUs }: Pick<Moment<unknown>, 'nowUs'>,
+  holds: (note: Note) => boolean,
+  first = 0,
+): number {
+  const nowMs = nowUs / 1000;
+  for (let at = notes.length - 1; at >= first; at--)
+    if (notes[at]!.fromMs <= nowMs && nowMs < notes[at]!.untilMs && holds(notes[at]!)) return at;
+  return -1;
+}
+
+/** A scenario's note. Its condition has the id of its text. */
+export function noteAt<State>(
+  { notes = [] }: Pick<Scenario<StringId>, 'notes'> = {},
+  guards: Panels<Moment<State>>['captions'],
+  moment: Moment<State>,
+): ScenarioNote<StringId> | undefined {
+  return notes[lastShown(notes, moment, ({ text, names }) => guards?.[text]?.(moment, names) ?? true)];
+}
+
+/** A note in the reader's language, with the author's names. */
+export const noteText = (
+  note: ScenarioNote<StringId>,
+  { text, name }: Pick<Moment<unknown>, 'text' | 'name'>,
+): string =>
+  text(note.text, Object.fromEntries(Object.entries(note.names ?? {}).map(([place, id]) => [place, name(id)])));
+
+/** A run that a search found has notes in place of the author's, which hold until a reader or a script changes it. */
+export function notesOfRun(
+  written: readonly Caption[],
+  violation: Recipe['violation'],
+  actions: readonly { readonly by?: ActedBy }[],
+): readonly Caption[] {
+  if (!violation) return written;
+  return actions.some(({ by = 'scenario' }) => by !== 'scenario') ? [] : (violation.notes ?? []);
+}
+
+export interface CaptionSources<State> {
+  /** Set for a figure, which has merged the author's notes with its own. */
+  readonly figure: (() => Caption | null) | null;
+  /** From `notesOfRun`. */
+  readonly notes: readonly Caption[];
+  holds(when: string | undefined): boolean;
+  readonly scenario: Scenario<StringId> | undefined;
+  readonly guards: Panels<Moment<State>>['captions'];
+}
+
+/** A figure's caption, or else the author's note, or else the scenario's, for as long as it is true. */
+export function chooseCaption<State>(
+  { figure, notes, holds, scenario, guards }: CaptionSources<State>,
+  moment: Moment<State>,
+): Caption | null {
+  if (figure) return figure();
+  const own = notes[lastShown(notes, moment, ({ when }) => holds(when))];
+  if (own) return own;
+  const note = noteAt(scenario, guards, moment);
+  if (!note) return null;
+  const text = noteText(note, moment);
+  // Caption strings load with the panels, after the first render.
+  return text === note.text ? null : { ...note, text, builtIn: true };
+}
