@@ -3,7 +3,7 @@ import { importers } from '../src/loader/elements.ts';
 import type { ActionArguments, ModelEvent } from '../src/models/kernel/model.ts';
 import type { Concept, Moment } from '../src/story/concept.ts';
 import { Run } from '../src/story/run/run.ts';
-import { Settings } from '../src/story/settings/settings.ts';
+import { WrittenSettings } from '../src/story/settings/settings.ts';
 import { resolveSettings } from '../src/story/settings/resolve-settings.ts';
 import { specsOf } from '../src/story/settings/specs.ts';
 import { diagramSlugs } from '../src/story/markup/tags.ts';
@@ -59,9 +59,9 @@ export function runOf(
   written: { readonly [name: string]: string } = {},
 ): Run<object, unknown> {
   const specs = specsOf(concept);
-  const settings = new Settings(specs);
-  for (const [name, text] of Object.entries({ scenario, seed, ...written })) settings.writeText(name, text);
-  resolveSettings(settings, concept);
+  const given = new WrittenSettings(specs);
+  for (const [name, text] of Object.entries({ scenario, seed, ...written })) given.writeText(name, text);
+  const settings = resolveSettings(given, concept);
   return new Run(concept, specs, {
     settings: settings.values,
     seed,

@@ -11,11 +11,10 @@ import { nodeNames } from '../src/story/text/node-names.ts';
 import { forgetWarnings, Problems } from '../src/elements/base/checks/problems.ts';
 import { dryRun } from '../src/story/run/dry-run.ts';
 import { Run } from '../src/story/run/run.ts';
-import { Settings } from '../src/story/settings/settings.ts';
 import { resolveSettings } from '../src/story/settings/resolve-settings.ts';
 import { isUnknownAttribute } from '../src/story/checks/unknown-attributes.ts';
 import { translator } from '../src/story/text/strings.ts';
-import { attributeOf } from '../src/models/kernel/settings.ts';
+import { readSettings } from '../src/story/settings/specs.ts';
 import type { SettingSpec } from '../src/models/kernel/settings.ts';
 import { findFigures } from '../src/document/source/figures.ts';
 import { conceptOf } from './golden.ts';
@@ -58,13 +57,15 @@ export async function read(markup: string): Promise<Read> {
   const errors: ErrorDetail[] = [];
   host.addEventListener('ds-error', (event) => errors.push((event as CustomEvent<ErrorDetail>).detail));
   const problems = new Problems(host, () => undefined);
-  const settings = new Settings(specs);
-  for (const [name, spec] of specs) settings.writeText(name, figure.attributes.get(attributeOf(name, spec)) ?? null);
+  const settings = resolveSettings(
+    readSettings(specs, (name) => figure.attributes.get(name)),
+    concept,
+  );
   const { warn } = console;
   forgetWarnings();
   console.warn = () => undefined;
   try {
-    reportConflicts(problems, settings, resolveSettings(settings, concept), concept.strings);
+    reportConflicts(problems, settings, concept.strings);
     reportBadSettings(problems, settings);
     reportUnknownAttributes(problems, host, [...figure.attributes.keys()].filter(isUnknownAttribute(specs)), specs);
     const script = parseTimedChildren(figure.children);

@@ -2,7 +2,7 @@
 import type { Concept } from '../src/story/concept.ts';
 import type { Story } from '../src/story/story.ts';
 import { resolveSettings } from '../src/story/settings/resolve-settings.ts';
-import { Settings } from '../src/story/settings/settings.ts';
+import { WrittenSettings } from '../src/story/settings/settings.ts';
 import { specsOf } from '../src/story/settings/specs.ts';
 import { addDefaults, translator } from '../src/story/text/strings.ts';
 import type { TimedAction } from '../src/models/kernel/scenario.ts';
@@ -18,9 +18,9 @@ export async function storyOf(
     concept: Concept<object, unknown>;
   };
   const specs = specsOf(concept);
-  const settings = new Settings(specs);
-  for (const [name, value] of Object.entries(written)) settings.writeText(name, value);
-  resolveSettings(settings, concept);
+  const given = new WrittenSettings(specs);
+  for (const [name, value] of Object.entries(written)) given.writeText(name, value);
+  const settings = resolveSettings(given, concept);
   addDefaults('en', concept.strings);
   const text = translator('en');
   const scenario = String(settings.get('scenario'));

@@ -3,7 +3,7 @@
  * and the editor import this file.
  */
 import type { DsDiagram } from '../elements/base/diagram.ts';
-import { isStandalone } from '../story/markup/standalone.ts';
+import { tellerOf } from '../story/markup/teller.ts';
 import { actionLine, duration, noteLine } from '../story/markup/write-markup.ts';
 
 export type Diagram = DsDiagram<object, unknown>;
@@ -38,11 +38,11 @@ export function laterEnd({
 
 /** Whether a new diagram with this one's markup would be standalone. */
 const hasStandaloneMarkup = (diagram: HTMLElement): boolean =>
-  isStandalone(diagram, {
+  tellerOf(diagram, {
     textOf: (name) => diagram.getAttribute(name),
     get: (name) => Reflect.get(diagram, name),
     values: { hide: diagram.getAttribute('hide') ?? '', follow: diagram.hasAttribute('follow') },
-  });
+  }) === 'library';
 
 /** What the library chose for a standalone diagram. It no longer chooses once the diagram has a line. */
 export function chosenFor(diagram: Recordable): Attributes {

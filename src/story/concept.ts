@@ -17,7 +17,7 @@ import type {
   Role,
 } from '../scene/picture.ts';
 import type { Frame, Pose } from '../scene/view.ts';
-import type { Scenario, ScenarioNote } from '../models/kernel/scenario.ts';
+import type { Mode, Scenario, ScenarioNote } from '../models/kernel/scenario.ts';
 import type { SettingTable, SettingValue, SettingsOf } from '../models/kernel/settings.ts';
 import type { ActionSpec } from './action-spec.ts';
 import type { StringId } from './languages/words.ts';
@@ -93,6 +93,8 @@ export interface Moment<State, Id extends string = StringId, Settings = SettingV
   /** Selected node, message or entry. */
   readonly selected: string | null;
   readonly settings: Settings;
+  /** Defaults to `plain`. */
+  readonly mode?: Mode | undefined;
   /** The body that the author chose for a node. `pictureOf` adds it for `draw`. */
   readonly chosenBody?: ((node: Pick<NodeMark, 'id'> & Partial<NodeMark>) => BodyName | undefined) | undefined;
   /** The layers and nodes that are not part of the chosen picture. `choosePicture` adds it. */

@@ -1,7 +1,8 @@
 /** Builds the `Moment` that a concept's picture, sentences and readouts are made from. */
+import type { Mode } from '../models/kernel/scenario.ts';
 import type { Moment, SettingValues } from './concept.ts';
 import { settingsAt } from './settings/current-settings.ts';
-import type { Settings } from './settings/settings.ts';
+import type { ResolvedSettings } from './settings/resolved-settings.ts';
 import type { NameOf } from './text/names.ts';
 import type { Translate } from './text/strings.ts';
 
@@ -10,12 +11,13 @@ interface Source<State> {
   readonly timeline: Pick<Moment<State>, 'state' | 'nowUs' | 'last'>;
   readonly pace: number;
   readonly settings: SettingValues;
+  readonly recipe?: { readonly mode?: Mode };
 }
 
 /** How a moment is viewed. None of this changes the run. */
 export interface Viewing extends Partial<Pick<Moment<unknown>, 'tall' | 'selected'>> {
   /** The diagram's current settings, which supply `speed` and the other view settings. */
-  readonly settings?: Settings;
+  readonly settings?: ResolvedSettings;
   readonly step?: StepView | null | undefined;
 }
 
@@ -62,6 +64,7 @@ export function momentOf<State>(
     ...(stepUs > 0 && stepUs <= nowUs && { stepUs }),
     ...(step?.picture && { stepPicture: step.picture }),
     settings: step ? withStep(values, step) : values,
+    mode: (settings ?? run.recipe)?.mode,
     ...(timeline.last && { last: timeline.last.bind(timeline) }),
   };
 }

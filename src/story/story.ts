@@ -33,6 +33,13 @@ export function startWithIds<Config extends object, State>(story: Story<Config, 
   return run;
 }
 
+/** The end of the story that a recipe tells. Infinity if it has none. */
+export function recipeEnd<Config extends object, State>(concept: Concept<Config, State>, recipe: Recipe): number {
+  const { settings, actions, timing, violation } = recipe;
+  if (violation) return foundRunEnd(violation.timeMs, concept.pace);
+  return storyEnd(settings, scenarioFor(concept, recipe), concept.scripted?.endMs(settings, actions), timing);
+}
+
 /** Assumed length of an endless story, in seconds of playback. */
 const openSeconds = 60;
 
@@ -41,14 +48,7 @@ export function storyLength<Config extends object, State>({
   concept,
   recipe,
 }: Pick<Story<Config, State>, 'concept' | 'recipe'>): number {
-  if (recipe.violation) return foundRunEnd(recipe.violation.timeMs, concept.pace);
-  const { settings, actions } = recipe;
-  const end = storyEnd(
-    settings,
-    scenarioFor(concept, recipe),
-    concept.scripted?.endMs(settings, actions),
-    recipe.timing,
-  );
+  const end = recipeEnd(concept, recipe);
   if (Number.isFinite(end)) return Math.max(1, end);
   const unit = (openSeconds * concept.pace) / 6;
   const last = Math.max(0, ...recipe.actions.map(({ timeMs, by }) => (by === 'user' ? 0 : timeMs)));

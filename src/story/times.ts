@@ -1,8 +1,8 @@
 /** When a story opens and ends, in simulated ms. */
-import { scenarioFor } from '../models/kernel/scenario.ts';
 import type { Scenario } from '../models/kernel/scenario.ts';
 import type { SettingValues } from './concept.ts';
-import { hasAutoPace, isFigure, playedSpan, writtenTime } from './figure/span.ts';
+import { isFigure, playedSpan, writtenTime } from './figure/span.ts';
+import { hasAutoPace, scenarioOf } from './settings/resolved-settings.ts';
 import type { FigureMarkup } from './figure/span.ts';
 import { onClock } from './run/timing.ts';
 import type { Timing } from './run/timing.ts';
@@ -30,7 +30,7 @@ export function storyEnd(
  */
 export function openingTime(markup: FigureMarkup, isStill: boolean): number {
   const { concept, settings } = markup;
-  const scenario = scenarioFor(concept, { settings: settings.values });
+  const scenario = scenarioOf(markup);
   const span = isFigure(markup) ? playedSpan(markup) : null;
   const hasTime = settings.textOf('time') !== null;
   // With `auto-pace`, `time` is where the story opens. On another tag, or with `paused`, it picks the moment to show.

@@ -1,6 +1,7 @@
 /** Turns a figure's markup into its data and its English strings, with the parsers that read an author's page. */
 import { readPage } from '../../src/document/source/page.ts';
 import { parseDuration } from '../../src/models/kernel/grammar.ts';
+import { defaultsOf } from '../../src/models/kernel/scenario.ts';
 import { attributeOf, fallbackOf } from '../../src/models/kernel/settings.ts';
 import { chosenReadouts } from '../../src/story/figure/readouts.ts';
 import { settle } from '../../src/story/figure/settle.ts';
@@ -32,8 +33,7 @@ export async function compile(slug, { path, source, scenario, title }) {
   const { concept, story, children } = diagram;
   const { element, attributes, children: found } = diagram.figure;
   const settings = readSettings(specsOf(concept), (name) => attributes.get(name));
-  const none = concept.scenarios.get('none');
-  settings.useScenario({ ...none.settings, seed: none.seed, picture: none.picture });
+  const values = settings.valuesOver(defaultsOf(concept.scenarios.get('none')));
   const notes = parseEach(found).flatMap((child, at) =>
     child.notes.map((note) => ({ ...note, key: found[at].element.getAttribute('data-key') })),
   );
@@ -45,16 +45,15 @@ export async function compile(slug, { path, source, scenario, title }) {
     ...['until', 'auto-pace', 'readout'].map((name) => !attributes.has(name) && `${name} is missing`),
     ...notes.map(({ key, when, text }) => !(key && when) && `"${text}" needs data-key and when`),
     settings.get('scenario') !== 'none' && 'scenario must be "none"',
-    diagram.authored.some(({ when }) => when) && 'put when on a <ds-at> of its own, without do',
+    diagram.recipe.actions.some(({ when }) => when) && 'put when on a <ds-at> of its own, without do',
     !children.question && '<ds-slider> is missing',
   ].filter(Boolean);
   if (mistakes.length > 0) throw new Error(`${path}: ${mistakes.join('; ')}`);
 
   const id = `${slug}.figure.${scenario}`;
-  const { values } = settings;
-  const readouts = chosenReadouts({ concept, settings, children }, translator('en'));
+  const readouts = chosenReadouts(diagram, translator('en'));
   const { label, ...question } = children.question;
-  const control = await loadSwitch(diagram, { ...story, recipe: { ...story.recipe, actions: diagram.authored } });
+  const control = await loadSwitch(diagram, { ...story, recipe: { ...story.recipe, actions: diagram.recipe.actions } });
   for (const at of control.values.keys()) {
     const { timing } = (await settle(control.vary(story, at))).recipe;
     const late = timing?.own.find(({ delayMs, missed }) => delayMs || missed);

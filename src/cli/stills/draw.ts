@@ -48,7 +48,7 @@ export async function frameOf(diagram: Diagram, options: DrawOptions, captionAt?
     tall: stillSize(options.width).tall,
   });
   const size = await grownStillSize(concept.growth, moment, options.width);
-  const titles = titlesOf(concept, settings.values, text);
+  const titles = titlesOf(concept, settings, text);
   const { strong, rest } = concept.sentence(moment);
   // A figure's caption states its lesson, whereas the element's status may be about something else.
   const sentence = (diagram.rehearsal && captionAt?.(moment)) || `${strong} ${rest}`;

@@ -14,8 +14,7 @@ import { loadSwitch, questionOf } from '../../story/figure/switch.ts';
 import type { Switch } from '../../story/figure/switch.ts';
 import { slidersOf } from '../../story/checks/buttons.ts';
 import { isSwitch } from '../../story/markup/children.ts';
-import { scenarioOf } from '../../story/markup/script.ts';
-import { isUnguided } from '../../story/markup/standalone.ts';
+import { scenarioOf } from '../../story/settings/resolved-settings.ts';
 import { commandText, duration } from '../../story/markup/write-markup.ts';
 import { dryRun } from '../../story/run/dry-run.ts';
 import { settingText } from '../../story/run/parameters.ts';
@@ -42,9 +41,9 @@ const noteOn = (...[place, what]: Parameters<typeof remarkOn>): Remark => ({ ...
 const showsMoment = (settings: Diagram['settings']): boolean =>
   settings.get('paused') === true && settings.textOf('time') !== null;
 
-const asWritten = ({ story, authored }: Diagram): Story => ({
+const asWritten = ({ story, recipe }: Diagram): Story => ({
   ...story,
-  recipe: { ...story.recipe, actions: authored, timing: undefined },
+  recipe: { ...story.recipe, actions: recipe.actions, timing: undefined },
 });
 
 /** The switch that a reader gets, or why there is none. */
@@ -226,15 +225,13 @@ export async function checkFigure(diagram: Diagram): Promise<Remark[]> {
 }
 
 /** Notes an edit that costs a tag its introduction. */
-export function checkIntroduction({ figure, concept, settings, children }: Diagram): Remark[] {
+export function checkIntroduction({ figure, concept, settings, children, teller }: Diagram): Remark[] {
   if (figure.attributes.has('scenario') || settings.get('scenario') !== 'default') return [];
   // Whoever wrote actions, steps or claims, or picked a moment, means the run that plays.
   const hasClaims = settings.get('expect') || children.notes.some(({ expect }) => expect);
-  if (children.actions.length > 0 || hasClaims || showsMoment(settings) || !isUnguided(figure.element, settings))
-    return [];
+  if (children.actions.length > 0 || hasClaims || showsMoment(settings) || teller === 'page') return [];
   const alone = readSettings(settings.specs, (name) => figure.attributes.get(name));
-  resolveSettings(alone, concept, { isStandalone: true });
-  const intro = alone.get('scenario');
+  const intro = resolveSettings(alone, concept, { teller: 'library' }).get('scenario');
   const text = `plays the scenario "default" instead of its introduction. Add scenario="${intro}" to keep the introduction, or scenario="default" if this is intended`;
   return intro === 'default' ? [] : [noteOn(figure, text)];
 }

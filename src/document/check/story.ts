@@ -101,7 +101,7 @@ export async function checkMarkup(prepared: Prepared): Promise<Remark[]> {
 
 /** Reports actions that have no effect, or only a partial one. */
 async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRejected: boolean })[]> {
-  const { figure, concept, story, authored, endMs } = diagram;
+  const { figure, concept, story, endMs } = diagram;
   if (diagram.isRecorded) return [];
   const lines = [
     ...childrenOf(diagram)
@@ -116,7 +116,7 @@ async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRe
   const idle = await dryRun(input, () => true, assertReachable);
   const messages = idleActionMessages(
     idle,
-    authored,
+    diagram.recipe.actions,
     input,
     concept.actions.map(({ action }) => action),
     names,

@@ -4,23 +4,20 @@ import '../../scene/bodies/playful.ts';
 import type { Concept } from '../../story/concept.ts';
 import { parseStep } from '../../story/markup/parse-step.ts';
 import { parseEach, parseTimedChildren } from '../../story/markup/timed-children.ts';
-import type { ReadingPlan } from '../../story/markup/reading-plan.ts';
-import type { Recipe } from '../../story/run/run.ts';
 import type { Story } from '../../story/story.ts';
-import { resolveSettings } from '../../story/settings/resolve-settings.ts';
 import { specsOf, readSettings } from '../../story/settings/specs.ts';
 import { readSnapshot } from '../../story/run/snapshot.ts';
-import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { commonWords } from '../../story/languages/en/base.ts';
 import { parameterWords } from '../../story/languages/en/parameter.ts';
 import { fetchWords } from '../../story/languages/index.ts';
 import { findFigures } from './figures.ts';
 import type { FoundFigure } from './figures.ts';
-import { openingTime, storyEnd } from '../../story/times.ts';
-import { planOf, recipeOf, repeatable, scenarioOf, waitsOf } from '../../story/markup/script.ts';
-import type { Markup } from '../../story/markup/script.ts';
-import { startRun, startWithIds } from '../../story/story.ts';
+import { openingTime } from '../../story/times.ts';
+import { outlineOf, placedOutline, storyFrom } from '../../story/markup/outline.ts';
+import type { Outline } from '../../story/markup/outline.ts';
+import { repeatable, withScripted } from '../../story/markup/script.ts';
+import { startWithIds } from '../../story/story.ts';
 import { collect, remarkOn } from './diagnostics.ts';
 import type { Remark } from './diagnostics.ts';
 import { reportBadSettings, reportConflicts, syncFault } from '../../story/checks/report-bad-input.ts';
@@ -30,64 +27,55 @@ import { loadConditions } from '../../story/figure/conditions.ts';
 import { rehearse } from '../../story/figure/rehearse.ts';
 import type { Rehearsal } from '../../story/figure/rehearse.ts';
 import { isFigure } from '../../story/figure/span.ts';
-import { isStandalone, isUnguided } from '../../story/markup/standalone.ts';
+import { tellerOf } from '../../story/markup/teller.ts';
 import { settle } from '../../story/figure/settle.ts';
 import { placedChildren } from '../../story/markup/placed-children.ts';
 import { loadWording, wordingOf } from '../../story/wording/load.ts';
-import { switchedIn } from '../../story/markup/children.ts';
 
 addDefaults('en', { ...commonWords, ...parameterWords });
 
 export type AnyConcept = Concept<object, unknown>;
 
-/** A diagram with its resolved settings. */
-export interface Prepared extends Markup {
+export interface Prepared extends Outline {
   readonly figure: FoundFigure;
-  readonly concept: AnyConcept;
   /** Errors in the author's markup. */
   readonly faults: readonly Remark[];
 }
 
 export interface Diagram extends Prepared {
   readonly story: Story;
-  /** The recipe's actions, with targets as the author wrote them. */
-  readonly authored: Recipe['actions'];
-  readonly plan: ReadingPlan;
   /** Null unless it is a figure. */
   readonly rehearsal: Rehearsal | null;
-  /** Infinity if the story has no end. */
-  readonly endMs: number;
   /** The moment that a still shows by default. */
   readonly stillMs: number;
   /** The run comes from the file in `src`. */
   readonly isRecorded: boolean;
 }
 
+/** @param seed - That of the diagram that this one follows. */
+function outlineOfFigure(figure: FoundFigure, concept: AnyConcept, seed?: string): Outline {
+  const settings = readSettings(specsOf(concept), (name) => figure.attributes.get(name));
+  const said = concept.children?.read(figure.element);
+  if (concept.children && said) settings.writeText(concept.children.setting, said);
+  const [children, steps] = [parseTimedChildren(figure.children), figure.steps.map(parseStep)];
+  return outlineOf(concept, { settings, children, steps, teller: tellerOf(figure.element, settings), seed });
+}
+
 /** Parses attributes and children. */
 export function prepare(figure: FoundFigure, concept: AnyConcept): Prepared {
-  const specs = specsOf(concept);
-  const settings = readSettings(specs, (name) => figure.attributes.get(name));
-  const { children } = concept;
-  const said = children?.read(figure.element);
-  if (children && said) settings.writeText(children.setting, said);
-  const adjustments = resolveSettings(settings, concept, {
-    isStandalone: isStandalone(figure.element, settings),
-    isUnguided: isUnguided(figure.element, settings),
-    switched: switchedIn(figure.element),
-  });
-  const timed = parseTimedChildren(figure.children);
+  const outline = outlineOfFigure(figure, concept);
   const faults = collect(figure.element, (problems) => {
-    reportBadSettings(problems, settings, meantScenario);
-    reportConflicts(problems, settings, adjustments, concept.strings);
+    reportBadSettings(problems, outline.settings, meantScenario);
+    reportConflicts(problems, outline.settings, concept.strings);
   });
   const alone = parseEach(figure.children).flatMap((child, at) =>
     child.faults.map((fault) => remarkOn({ line: figure.children[at]!.line }, fault)),
   );
-  const together = timed.faults
+  const together = outline.children.faults
     .map((fault) => remarkOn({ line: figure.line }, fault))
     .filter(({ text }) => !alone.some((other) => other.text === text));
   faults.push(...alone, ...together);
-  return { figure, concept, settings, children: timed, steps: figure.steps.map(parseStep), faults };
+  return { ...outline, figure, faults };
 }
 
 /** The diagram at the end of the `sync` chain, whose seed this one shares. Null if it follows none. */
@@ -103,13 +91,7 @@ function leaderOf(prepared: Prepared, all: readonly Prepared[]): Prepared | null
   throw new BadAttribute('sync', syncFault(String(prepared.settings.get('sync')), 'sync.cycle'));
 }
 
-function endOf(prepared: Prepared): number {
-  const { values } = prepared.settings;
-  const scriptMs = prepared.concept.scripted?.endMs(values, recipeOf(prepared).actions);
-  return storyEnd(values, scenarioOf(prepared), scriptMs, prepared.children.timing);
-}
-
-const stillTimeOf = (prepared: Prepared): number => Math.min(openingTime(prepared, true), endOf(prepared));
+const stillTimeOf = (prepared: Prepared): number => Math.min(openingTime(prepared, true), prepared.endMs);
 
 async function readRecording({ figure, concept, settings }: Prepared, source: string) {
   const recorded: unknown =
@@ -124,44 +106,30 @@ async function readRecording({ figure, concept, settings }: Prepared, source: st
  * @param all - All diagrams on the page, for `sync`.
  * @param source - The contents of the `src` file, or null.
  */
-export async function openStory(prepared: Prepared, all: readonly Prepared[], source: string | null): Promise<Diagram> {
-  const { figure, concept, settings } = prepared;
-  const leader = leaderOf(prepared, all);
-  if (leader)
-    resolveSettings(settings, concept, {
-      seed: String(leader.settings.get('seed')),
-      isUnguided: isUnguided(figure.element, settings),
-      switched: switchedIn(figure.element),
-    });
+export async function openStory(given: Prepared, all: readonly Prepared[], source: string | null): Promise<Diagram> {
+  const { figure, concept } = given;
+  const leader = leaderOf(given, all);
+  const prepared = leader ? { ...given, ...outlineOfFigure(figure, concept, leader.recipe.seed) } : given;
+  const { values } = prepared.settings;
   addDefaults('en', concept.strings);
   addDefaults('en', (await concept.panels?.())?.strings ?? {});
   await fetchWords(figure.language, concept.slug);
-  await loadWording(settings.values);
-  const text = translator(figure.language, wordingOf(concept, settings.values));
-  const nameOf = nodeNames(concept, text, String(settings.get('names')), settings.values);
+  await loadWording(values);
 
-  // A follower repeats the actions that reading steps apply to its leader.
-  const repeated = leader ? repeatable(planOf(leader).actions, concept) : [];
   const recording = source === null ? null : await readRecording(prepared, source);
-  const recipe = recording?.recipe ?? recipeOf(prepared, repeated);
-  const story = { concept, specs: settings.specs, recipe, text, nameOf };
-  const run = recording ? startRun(story) : startWithIds(story);
-  if (recipe.waits) run.restart((await settle({ ...story, recipe: run.recipe })).recipe);
-  const placed = { ...prepared, children: placedChildren(prepared.children, run.recipe.timing) };
-  const rehearsal = isFigure(prepared)
-    ? await rehearse(prepared, { ...story, recipe: run.recipe }, await loadConditions(concept))
-    : null;
-  run.usePaces(rehearsal?.paces);
+  // A follower repeats the actions that reading steps apply to its leader.
+  const recipe = recording?.recipe ?? withScripted(prepared.recipe, repeatable(leader?.plan.actions ?? [], concept));
+  const written = storyFrom({ ...prepared, recipe }, translator(figure.language, wordingOf(concept, values)));
+  const story = await settle(recording ? written : { ...written, recipe: startWithIds(written).recipe });
+  const placed = placedOutline(prepared, story.recipe);
+  const rehearsal = isFigure(prepared) ? await rehearse(prepared, story, await loadConditions(concept)) : null;
   return {
     ...placed,
+    recipe,
     rehearsal,
-    story: { ...story, recipe: run.recipe },
-    authored: recipe.actions,
-    plan: planOf(prepared),
-    endMs: endOf(placed),
+    story: rehearsal ? { ...story, recipe: { ...story.recipe, paces: rehearsal.paces } } : story,
     stillMs:
-      recording?.timeMs ??
-      stillTimeOf(leader && waitsOf(leader) ? await openStory(leader, all, null) : (leader ?? placed)),
+      recording?.timeMs ?? stillTimeOf(leader?.recipe.waits ? await openStory(leader, all, null) : (leader ?? placed)),
     isRecorded: recording !== null,
   };
 }
@@ -170,8 +138,8 @@ export async function openStory(prepared: Prepared, all: readonly Prepared[], so
 export async function withWaits(diagram: Diagram, variant: Story): Promise<Diagram> {
   const story = await settle(variant);
   if (story.recipe.timing === diagram.story.recipe.timing) return { ...diagram, story };
-  const placed = { ...diagram, story, children: placedChildren(diagram.children, story.recipe.timing) };
-  return { ...placed, endMs: endOf(placed), stillMs: stillTimeOf(placed) };
+  const placed = placedOutline({ ...diagram, story }, story.recipe);
+  return { ...placed, stillMs: stillTimeOf(placed) };
 }
 
 /** Each child apart, at its time on the clock. */

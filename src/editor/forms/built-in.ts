@@ -1,5 +1,5 @@
 /** Edits to a tag that leaves its story to the library. */
-import { isStandalone } from '../../story/markup/standalone.ts';
+import { tellerOf } from '../../story/markup/teller.ts';
 import type { Change } from '../post/attributes.ts';
 import { addLines, setAttributes } from '../post/edits.ts';
 import { readPost } from '../post/post.ts';
@@ -14,12 +14,12 @@ export function keepingChoice(figure: Figure, chosen: Facts['chosen'], change: C
   const [name, value] = change;
   const textOf = (each: string): string | null => (each === name ? value : (figure.attributes.get(each) ?? null));
   const values = { hide: textOf('hide') ?? '', follow: textOf('follow') !== null };
-  const stillChooses = isStandalone(figure.element, {
+  const teller = tellerOf(figure.element, {
     textOf,
     get: (each) => (each === 'follow' ? values.follow : (textOf(each) ?? '')),
     values,
   });
-  const needsThem = value !== null && (!stillChooses || name === 'names');
+  const needsThem = value !== null && (teller !== 'library' || name === 'names');
   return [...chosen.filter(([each]) => needsThem && textOf(each) === null), change];
 }
 

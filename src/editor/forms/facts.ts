@@ -3,7 +3,6 @@ import { prepare } from '../../document/source/diagram.ts';
 import type { Diagram } from '../../document/source/diagram.ts';
 import { attributeOf, wordsOf } from '../../models/kernel/settings.ts';
 import { namedFigure, storySpan } from '../../story/figure/span.ts';
-import { isStandalone } from '../../story/markup/standalone.ts';
 import { writeSource } from '../../story/source/write-source.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { titlesOf } from '../../story/text/titles.ts';
@@ -67,12 +66,12 @@ export async function factsOf(text: string, index: number): Promise<Facts | unde
   const { concept, settings, story, figure } = diagram;
   const { element } = figure;
   const all = settingsOf(diagram);
-  const chosen = (isStandalone(element, settings) ? ['scenario', 'picture'] : [])
+  const chosen = (diagram.teller === 'library' ? ['scenario', 'picture'] : [])
     .map((name) => [name, String(settings.get(name))] as const)
     .filter(([name, value]) => !element.hasAttribute(name) && !['default', 'auto'].includes(value));
-  const usualName = nodeNames(concept, story.text, all.get('names')!.fallback, story.recipe.settings);
+  const usualName = nodeNames(concept, story.text, all.get('names')!.fallback, settings);
   return {
-    title: titlesOf(concept, { ...settings.values, label: '' }, story.text).heading,
+    title: titlesOf(concept, { ...settings, values: { ...settings.values, label: '' } }, story.text).heading,
     nodes: await nodesOf(diagram, (id, { name, state }) => ({
       id,
       name: name(id),

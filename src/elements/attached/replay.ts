@@ -50,7 +50,7 @@ export function replay(source: Source, parameter: Parameter, value: SettingValue
   };
   if (parameter.spec.change === 'view') write();
   else {
-    session.edits.set(name, action && ((actions) => action.write(actions, value)));
+    session.reader.edits.set(name, action && ((actions) => action.write(actions, value)));
     restart(source, parameter, value, write, how);
   }
   fire(source.element, 'ds-change', { name, value: written });
@@ -60,7 +60,8 @@ export function replay(source: Source, parameter: Parameter, value: SettingValue
 export function remember(source: Source, parameter: Parameter): () => void {
   const { session, context } = source.parts;
   const { settings } = context;
-  const { restored, edits } = session;
+  const { restored } = session;
+  const { edits } = session.reader;
   const { recipe } = session.run;
   const [name] = parameter.write(recipe.settings, parameter.read(recipe.settings));
   const written = settings.textOf(name) === null ? null : settings.get(name);
@@ -75,7 +76,7 @@ export function remember(source: Source, parameter: Parameter): () => void {
       if (!isView) session.restart();
       if (!parameter.action) source.write(name, written);
     }
-    const value = parameter.action?.read(recipe.actions) ?? (isView ? settings.values : recipe.settings)[name]!;
+    const value = parameter.action?.read(recipe.actions) ?? (isView ? context.settings.values : recipe.settings)[name]!;
     fire(source.element, 'ds-change', { name, value });
   };
 }

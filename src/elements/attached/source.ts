@@ -3,7 +3,6 @@ import type { ReactiveController } from 'lit';
 import type { Change } from '../base/changes.ts';
 import type { Diagram } from '../base/linked-diagrams.ts';
 import type { DiagramParts } from '../base/parts.ts';
-import type { HasSettings } from '../../story/settings/settings.ts';
 import { storyLength } from '../../story/story.ts';
 import type { Story } from '../../story/story.ts';
 
@@ -73,9 +72,7 @@ export class Source {
 
   /** Changes a setting for the reader. The diagram's checks keep judging the author's value. */
   write(name: string, value: unknown): void {
-    this.parts.context.settings.forReader(name, () =>
-      (this.element as unknown as HasSettings).writeSetting(name, value),
-    );
+    this.parts.session.markup.writeForReader(name, value);
   }
 
   /** The playhead: the current time, or the target of a pending seek. */

@@ -1,6 +1,6 @@
 /** Base class for elements that accompany diagrams. Provides settings, error messages, translations and theme. */
 import type { PropertyValues } from 'lit';
-import { Settings, settingsOf } from '../../story/settings/settings.ts';
+import { WrittenSettings, settingsOf } from '../../story/settings/settings.ts';
 import { Internals } from './page/internals.ts';
 import { Preferences } from './page/preferences.ts';
 import { DeferredElement } from './page/deferred-element.ts';
@@ -35,7 +35,7 @@ export abstract class Companion extends DeferredElement implements HasSettings {
   protected readonly internals = new Internals(this);
   protected readonly problems = new Problems(this, () => this.requestUpdate());
   protected readonly preferences = new Preferences(this, () => this.requestUpdate());
-  readonly #settings = new Settings(settingsOf(this.constructor));
+  readonly #settings = new WrittenSettings(settingsOf(this.constructor));
   readonly #early = new Map<string, unknown>();
   readonly #pageTranslation = new PageTranslation();
   readonly #language = new Language(

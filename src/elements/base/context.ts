@@ -7,11 +7,12 @@ import type { Problems } from './checks/problems.ts';
 import type { Ticker } from './page/frame-loop.ts';
 import type { Preferences } from './page/preferences.ts';
 import type { Updates } from './page/updates.ts';
-import type { Settings } from '../../story/settings/settings.ts';
+import type { ResolvedSettings } from '../../story/settings/resolved-settings.ts';
 
 export interface DiagramContext {
   readonly host: HTMLElement & ReactiveControllerHost & { readonly firstFrame: Promise<unknown> };
-  readonly settings: Settings;
+  /** Replaced whenever the markup or a reader changes one, so do not keep it. */
+  readonly settings: ResolvedSettings;
   readonly ticker: Ticker;
   readonly updates: Updates;
   readonly preferences: Preferences;

@@ -10,7 +10,7 @@ import { DeferredElement } from './page/deferred-element.ts';
 import type { Page } from './page/page.ts';
 import { pageOf } from './stage/painters.ts';
 import { common } from '../../story/settings/common-settings.ts';
-import { setting, Settings, settingsOf } from '../../story/settings/settings.ts';
+import { setting, WrittenSettings, settingsOf } from '../../story/settings/settings.ts';
 import type { HasSettings, SettingProperties } from '../../story/settings/settings.ts';
 import { withChoices } from '../../story/settings/specs.ts';
 
@@ -107,13 +107,13 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) expect!: string;
 
   /** The current setting values and their sources. */
-  protected readonly settings: Settings;
+  protected readonly settings: WrittenSettings;
   /** Properties that were set before the tag was defined. */
   readonly #early = new Map<string, unknown>();
 
   constructor() {
     super();
-    this.settings = new Settings(withChoices(settingsOf(this.constructor), () => this.concept));
+    this.settings = new WrittenSettings(withChoices(settingsOf(this.constructor), () => this.concept));
     for (const name of this.settings.specs.keys()) {
       if (!Object.hasOwn(this, name)) continue;
       this.#early.set(name, (this as unknown as { readonly [key: string]: unknown })[name]);

@@ -77,7 +77,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#context.language.tag;
   }
   get #titles() {
-    return titlesOf(this.#session.concept, this.#context.settings.values, this.text);
+    return titlesOf(this.#session.concept, this.#context.settings, this.text);
   }
   get accessibleName(): string {
     return this.#titles.name;
@@ -229,10 +229,9 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
 
   setSpeed(speed: number): void {
     const { settings, host } = this.#context;
-    if (!settings.forReader('speed', () => settings.writeValue('speed', speed))) return;
-    this.#session.settingChanges.take('speed');
-    fire(host, 'ds-change', { name: 'speed', value: settings.get('speed') });
-    this.requestUpdate();
+    this.#session.markup.writeForReader('speed', speed);
+    const value = this.#context.settings.get('speed');
+    if (value !== settings.get('speed')) fire(host, 'ds-change', { name: 'speed', value });
   }
 
   // System

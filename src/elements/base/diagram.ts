@@ -116,7 +116,7 @@ export abstract class DsDiagram<
   #make(): DiagramParts<Config, State> {
     addDefaults('en', this.concept.strings);
     return new DiagramParts(this, this.concept, {
-      settings: this.settings,
+      written: this.settings,
       page: (this.constructor as typeof DsDiagram).page(this.ownerDocument),
       renderNow: () => this.performUpdate(),
       resolveReady: (detail) => this.#resolveReady(detail),
@@ -137,8 +137,8 @@ export abstract class DsDiagram<
       this.toggleAttribute('paused', paused);
       this.settings.writeText('paused', paused ? '' : null);
     }
-    const taken = this.#made?.session.settingChanges.take(name);
-    if (changed || taken) this.requestUpdate();
+    this.#made?.session.markup.update(name);
+    if (changed) this.requestUpdate();
   }
 
   override attributeChangedCallback(attribute: string, before: string | null, now: string | null): void {
@@ -146,7 +146,7 @@ export abstract class DsDiagram<
     for (const [name, spec] of this.settings.specs) {
       if (attributeOf(name, spec) !== attribute) continue;
       if (before !== now) this.settings.writeText(name, now);
-      this.#made?.session.settingChanges.take(name);
+      this.#made?.session.markup.update(name);
     }
     if (before !== now && this.isConnected) this.#made?.attributeChanged(attribute, before, now);
     this.requestUpdate();
@@ -340,7 +340,7 @@ export abstract class DsDiagram<
   async readoutsAt(ms: number): Promise<AnyReadouts> {
     const { readoutsAt } = await loadPart(() => import('../../story/run/readouts-at.ts'));
     const { story, storyMs } = this.#parts.session;
-    return readoutsAt(story, this.settings, Math.min(ms, storyMs));
+    return readoutsAt(story, this.#parts.context.settings, Math.min(ms, storyMs));
   }
 
   /** @internal Display name of an id. */

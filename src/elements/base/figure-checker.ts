@@ -1,6 +1,5 @@
 /** Reports mistakes in the `when`, `readout` and switch that an author wrote. A built-in figure loads no check. */
 import { reportBadChildren } from '../../story/checks/report-bad-input.ts';
-import { recipeOf } from '../../story/markup/script.ts';
 import type { Story } from '../../story/story.ts';
 import { authoredOf } from './playback/authored.ts';
 import { whenIdle } from './checks/when-idle.ts';
@@ -13,14 +12,17 @@ export function watchFigureMarkup<Config extends object, State>(
   context: DiagramContext,
   session: Session<Config, State>,
 ): void {
-  const { host, settings, problems, changes } = context;
+  const { host, problems, changes } = context;
   let checked = '[]';
 
   async function check(key: string): Promise<void> {
     await whenIdle(context);
     const { figureMistakes } = await loadPart(() => import('../../story/checks/figure-markup.ts'));
     const authored = authoredOf(session);
-    const found = await figureMistakes(host, authored, { ...authored.story, recipe: recipeOf(authored) } as Story);
+    const found = await figureMistakes(host, authored, {
+      ...authored.story,
+      recipe: session.markup.authored.recipe,
+    } as Story);
     const phrases = found.map(({ phrase }) => phrase);
     if (key === checked) reportBadChildren(problems, phrases, 'figure markup');
   }
@@ -35,7 +37,7 @@ export function watchFigureMarkup<Config extends object, State>(
       waits,
       ['seed', ...Object.keys(session.concept.settings)].map((name) => authored.get(name)),
     ];
-    const written = [question, awaited, settings.get('readout'), ...notes.map(({ when }) => when)].filter(Boolean);
+    const written = [question, awaited, authored.get('readout'), ...notes.map(({ when }) => when)].filter(Boolean);
     const key = JSON.stringify(written);
     if (key === checked) return;
     checked = key;

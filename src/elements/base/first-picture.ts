@@ -16,7 +16,7 @@ import { shows } from '../../story/picture/layers.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
 import type { Colours, Shot } from '../../scene/view.ts';
 import { resolveSettings } from '../../story/settings/resolve-settings.ts';
-import type { Settings } from '../../story/settings/settings.ts';
+import type { ResolvedSettings } from '../../story/settings/resolved-settings.ts';
 import type { FirstPicture } from '../../story/concept.ts';
 import { parseDuration, parseKeyword } from '../../models/kernel/grammar.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
@@ -33,9 +33,9 @@ import { openingTime } from '../../story/times.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { momentOf } from '../../story/moment.ts';
 import { inSlices, nextTask } from '../../story/run/slices.ts';
-import { scenarioFor } from '../../models/kernel/scenario.ts';
+import { scenarioOf } from '../../story/settings/resolved-settings.ts';
 import { isFigure } from '../../story/figure/span.ts';
-import { isStandalone, isUnguided } from '../../story/markup/standalone.ts';
+import { tellerOf } from '../../story/markup/teller.ts';
 import { loadWording, wordingOf } from '../../story/wording/load.ts';
 import { switchedIn } from '../../story/markup/children.ts';
 
@@ -48,26 +48,24 @@ const none = { top: 0, right: 0, bottom: 0, left: 0 };
 export function settingsOf<Config extends object, State>(
   element: Element,
   firstPicture: FirstPicture<Config, State>,
-): Settings {
+): ResolvedSettings {
   const settings = readSettings(specsOf(firstPicture), (name) => element.getAttribute(name));
   const { children } = firstPicture;
   if (children) settings.writeText(children.setting, children.read(element) || null);
-  resolveSettings(settings, firstPicture, {
-    isStandalone: isStandalone(element, settings),
-    isUnguided: isUnguided(element, settings),
+  return resolveSettings(settings, firstPicture, {
+    teller: tellerOf(element, settings),
     switched: switchedIn(element),
   });
-  return settings;
 }
 
 /** Whether the diagram opens before any action, at 0 or after a warm-up. Anything else needs the full element. */
 function opensAtRest<Config extends object, State>(
   element: Element,
   firstPicture: FirstPicture<Config, State>,
-  settings: Settings,
+  settings: ResolvedSettings,
   reduced: boolean,
 ): boolean {
-  const scenario = scenarioFor(firstPicture, { settings: settings.values });
+  const scenario = scenarioOf({ concept: firstPicture, settings });
   const open = openingTime(
     { concept: firstPicture, settings, children: { actions: [], notes: [], faults: [] } },
     reduced,
@@ -210,7 +208,7 @@ async function drawFirstPicture<Config extends object, State>(
   const settings = settingsOf(element, firstPicture);
   const bare = firstPicture.bare === true && settings.get('noControls') === true;
   const unboxed = isUnboxed(element);
-  const hasCards = !unboxed && settings.get('panels') !== 'none' && !isFigure({ concept: firstPicture, settings });
+  const hasCards = !unboxed && settings.get('panels') !== 'none' && !isFigure({ settings });
   const layout = layoutAt(width) === 'wide' && !hasCards ? 'middle' : layoutAt(width);
   const footer = compact || bare ? 0 : below[unboxed ? 'unboxed' : layout];
   if (width < 120 || height - footer < 120) return;
@@ -223,7 +221,7 @@ async function drawFirstPicture<Config extends object, State>(
     firstPicture.configure(settings.values),
     opening(parseSeed(String(settings.get('seed')))),
   );
-  const nameOf = nodeNames(firstPicture, text, String(settings.get('names')), settings.values);
+  const nameOf = nodeNames(firstPicture, text, String(settings.get('names')), settings);
   const tall = layoutAt(width) === 'phone';
   const start = { timeline: { state, nowUs: 0 }, pace: firstPicture.pace, settings: settings.values };
   const moment = momentOf({ text, nameOf }, start, { settings, tall });
@@ -232,7 +230,7 @@ async function drawFirstPicture<Config extends object, State>(
   const rightToLeft = isRightToLeft(element);
   const colours = coloursOf(element, scheme);
   const inset = bare ? none : insetsAt(width, rightToLeft, hasCards, compact);
-  const { heading, name } = titlesOf(firstPicture, settings.values, text);
+  const { heading, name } = titlesOf(firstPicture, settings, text);
   const content = firstPicture.sizing?.size(moment, width - inset.left - inset.right);
   const surface = node('svg', [
     ['class', 'first-picture'],

@@ -6,7 +6,7 @@ import { loadPart } from './page/load-part.ts';
 /** Returns a function that gives a diagram's current wording. The usual words stay until its code has loaded. */
 export function liveWording(
   concept: Parameters<typeof wordingOf>[0],
-  settings: { readonly values: SettingValues },
+  current: () => SettingValues,
   changed: () => void,
 ): () => Wording | undefined {
   let values: SettingValues | undefined;
@@ -18,8 +18,8 @@ export function liveWording(
   };
   return () => {
     // Another request may have brought the code before this one is told.
-    if (values === settings.values) return coming ? wordingOf(concept, values) : wording;
-    ({ values } = settings);
+    if (values === current()) return coming ? wordingOf(concept, values) : wording;
+    values = current();
     coming = loadWording(values, loadPart);
     coming?.then(again, () => addEventListener('online', again, { once: true }));
     return (wording = wordingOf(concept, values));

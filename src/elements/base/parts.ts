@@ -26,8 +26,9 @@ import type { Page } from './page/page.ts';
 import { Expectations } from './playback/expectations.ts';
 import { LookAhead } from './playback/look-ahead.ts';
 import { Session } from './playback/session.ts';
+import { SettingChecks } from './playback/setting-checks.ts';
 import { Sync } from './playback/sync.ts';
-import type { Settings } from '../../story/settings/settings.ts';
+import type { WrittenSettings } from '../../story/settings/settings.ts';
 import { PictureExport } from './sharing/picture-export.ts';
 import { RunExport } from './sharing/run-export.ts';
 import { SavedRuns } from './sharing/saved-runs.ts';
@@ -39,7 +40,7 @@ import { fire } from './events.ts';
 
 /** What the element provides to its parts. */
 interface ElementServices {
-  readonly settings: Settings;
+  readonly written: WrittenSettings;
   readonly page: Page;
   renderNow(): void;
   resolveReady(detail: ReadyDetail): void;
@@ -55,12 +56,13 @@ export class DiagramParts<Config extends object, State> {
   readonly savedRuns: SavedRuns<Config, State>;
   readonly runExport: RunExport<Config, State>;
   readonly pictureExport: PictureExport<Config, State>;
+  readonly #children: ChildrenReader<Config, State>;
   readonly #gestures: GestureLoader;
   readonly #sync: Sync;
   readonly visibility: Visibility;
 
   constructor(host: DiagramContext['host'], concept: Concept<Config, State>, ofElement: ElementServices) {
-    const { settings, page } = ofElement;
+    const { written, page } = ofElement;
     const { ticker } = page;
     const updates = new Updates(host, ticker, () => ofElement.renderNow());
     const problems = new Problems(host, () => updates.ask());
@@ -75,11 +77,17 @@ export class DiagramParts<Config extends object, State> {
         announcer.clear();
         updates.ask();
       },
-      liveWording(concept, settings, () => updates.ask()),
+      liveWording(
+        concept,
+        () => context.settings.values,
+        () => updates.ask(),
+      ),
     );
-    const context = {
+    const context: DiagramContext = {
       host,
-      settings,
+      get settings() {
+        return session.settings;
+      },
       ticker,
       updates,
       preferences,
@@ -90,7 +98,7 @@ export class DiagramParts<Config extends object, State> {
     };
     this.context = context;
 
-    const session = new Session(concept, context);
+    const session: Session<Config, State> = new Session(concept, context, written);
     this.session = session;
     this.stage = new Stage(context, session, page, (detail) =>
       session.figure.whenSettled(() => {
@@ -98,6 +106,7 @@ export class DiagramParts<Config extends object, State> {
         fire(context.host, 'ds-ready', detail);
       }),
     );
+    this.#children = new ChildrenReader(context, session, written);
     this.savedRuns = new SavedRuns(context, session);
     this.runExport = new RunExport(context, session);
     const expectations = new Expectations(context, session);
@@ -155,11 +164,12 @@ export class DiagramParts<Config extends object, State> {
       updates,
       preferences,
       language,
-      new ChildrenReader(context, session),
+      this.#children,
       new CommandListener(context, session, page, this.readingSteps),
       this.readingSteps,
       this.savedRuns,
-      session.settingChanges,
+      session.markup,
+      new SettingChecks(context, session),
       session.figure,
       this.view,
       this.view.lesson,
@@ -178,6 +188,14 @@ export class DiagramParts<Config extends object, State> {
   prepare(): void {
     this.session.guard(() => this.session.run);
     void this.stage.scheme;
+  }
+
+  /** For an editor: `write` changes attributes and children, and the diagram then opens as a new element would. */
+  edit(write: () => void): void {
+    this.session.edit(() => {
+      write();
+      this.#children.read();
+    });
   }
 
   attributeChanged(attribute: string, before: string | null, now: string | null): void {

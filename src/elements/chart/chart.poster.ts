@@ -3,7 +3,7 @@ import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { storyLength } from '../../story/story.ts';
 import type { Poster, PosterRequest } from '../../story/plot/poster.ts';
 import { faultOf } from '../../story/settings/allowed-values.ts';
-import { Settings } from '../../story/settings/settings.ts';
+import { WrittenSettings } from '../../story/settings/settings.ts';
 import { own } from './chart.settings.ts';
 import type { ChartSettings } from './chart.settings.ts';
 import type { Chart } from './chart.ts';
@@ -13,7 +13,7 @@ import { settlerOf } from './sweep.ts';
 
 /** Creates the chart that the attributes describe, without computing it. Rejects with `BadAttribute`. */
 export async function readChart({ stories, attributes, nowMs, text }: Omit<PosterRequest, 'width'>): Promise<Chart> {
-  const settings = new Settings(new Map(Object.entries(own)));
+  const settings = new WrittenSettings(new Map(Object.entries(own)));
   for (const [name, value] of attributes) settings.writeText(name, value);
   const [bad] = settings.bad;
   if (bad) throw new BadAttribute(bad.attribute, faultOf(bad, settings.specs.get(bad.name)!, String(bad.used)));

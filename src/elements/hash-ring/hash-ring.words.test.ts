@@ -318,7 +318,8 @@ describe('the heading of a ring', () => {
     addDefaults('en', firstWords);
     assert.deepEqual(
       ['ring', 'modulo', 'slots'].map(
-        (algorithm) => titlesOf(firstPicture, { label: '', algorithm }, translator('en')).heading,
+        (algorithm) =>
+          titlesOf(firstPicture, { values: { label: '', algorithm }, mode: 'plain' }, translator('en')).heading,
       ),
       ['Consistent hashing', 'Key placement', 'Key placement'],
     );

@@ -1,5 +1,4 @@
 /** The attributes of `<ds-script>`. */
-import { standaloneKey } from '../../models/kernel/scenario.ts';
 import type { SettingTable } from '../../models/kernel/settings.ts';
 import { onlyAlt } from '../../models/script/path.ts';
 import { withStateLine } from '../../models/script/read-state.ts';
@@ -26,8 +25,7 @@ export function sourceOf(settings: GivenValues): string {
 
 export const scriptOf = (settings: GivenValues): Script => readScript(sourceOf(settings));
 
-export const playsAsFigure = (settings: GivenValues): boolean =>
-  settings['autoPace'] === true && standaloneKey in settings;
+export const playsAsFigure = (settings: GivenValues): boolean => settings['autoPace'] === true;
 
 /** Whether the script's only choice is a figure's switch. Playback then passes it without a question. */
 export const hasSwitch = (settings: GivenValues): boolean =>

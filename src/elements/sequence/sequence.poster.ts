@@ -5,7 +5,7 @@ import { momentOf } from '../../story/moment.ts';
 import { startRun, storyLength } from '../../story/story.ts';
 import type { Poster, PosterRequest } from '../../story/plot/poster.ts';
 import { faultOf } from '../../story/settings/allowed-values.ts';
-import { Settings } from '../../story/settings/settings.ts';
+import { WrittenSettings } from '../../story/settings/settings.ts';
 import { summaryOf } from './descriptions.ts';
 import { naturalHeight } from './frame.ts';
 import { checkForScript, endOf, focusOf, readOverrides, sendsNoMessages } from './overrides.ts';
@@ -17,7 +17,7 @@ import { storyEnd } from '../../story/times.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 function readValues({ attributes }: PosterRequest): SettingsOf<typeof own> {
-  const settings = new Settings(new Map(Object.entries(own)));
+  const settings = new WrittenSettings(new Map(Object.entries(own)));
   for (const [name, value] of attributes) settings.writeText(name, value);
   const [bad] = settings.bad;
   if (bad) throw new BadAttribute(bad.attribute, faultOf(bad, settings.specs.get(bad.name)!, String(bad.used)));

@@ -1,5 +1,5 @@
 /** The story of a system whose author tells none: one part crashes, and comes back. */
-import { notesOf, standaloneKey } from '../../models/kernel/scenario.ts';
+import { notesOf } from '../../models/kernel/scenario.ts';
 import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { Configured } from '../../models/system/configuration/index.ts';
 import { analysisOf, analyze } from '../../models/system/verdicts/index.ts';
@@ -49,7 +49,7 @@ export const intro: Scenario<Id> = {
   actions: [],
   openMs,
   stillMs: 3000,
-  fit(values) {
+  fit(values, mode) {
     // The calmer picture would leave out the rates that the author supplied.
     const picture = isOwnSystem(values) && isFounded({ settings: values }, 'rate') ? 'whole' : 'calls';
     const chosen = partToCrash(values);
@@ -59,7 +59,7 @@ export const intro: Scenario<Id> = {
     const restartsItself = restartUs < (recoverMs - crashMs) * 1000;
     return {
       picture,
-      ...(isOwnSystem(values) && standaloneKey in values && { yields: true }),
+      ...(isOwnSystem(values) && mode !== 'plain' && { yields: true }),
       // A poster of the author's own architecture should not show it broken.
       ...(!isOwnSystem(values) && { stillMs: 7000 }),
       actions: [

@@ -1,6 +1,6 @@
 /** The story of a bare tag: during a partition, a client writes on one side, and another reads on the other. */
 import { setAt } from '../kernel/scenario.ts';
-import { standaloneKey } from '../kernel/scenario.ts';
+import type { Mode } from '../kernel/scenario.ts';
 import type { Scenario } from '../kernel/scenario.ts';
 import { actAt, storyboardOf } from '../kernel/storyboard.ts';
 import { capConfig } from './config.ts';
@@ -8,7 +8,7 @@ import type { CapSettings } from './config.ts';
 
 const tell = storyboardOf('cap-theorem');
 
-function fit(values: CapSettings) {
+function fit(values: CapSettings, mode: Mode) {
   const { choose, replicas, partition, partitionAtUs, healAtUs, readQuorum, writeQuorum, latencyUs, jitterUs } =
     capConfig(values);
   const hop = Math.max(1, (latencyUs + jitterUs) / 1000);
@@ -40,7 +40,7 @@ function fit(values: CapSettings) {
         [Math.min(heal - hop, answer + 3 * hop), 1.4, 'cut-off', 'down', 'stale', 'rejects'],
         [heal, rejects ? 2 : 3.4],
         // Reading steps bring their own text, so they need no time for this caption.
-        [heal + 7 * hop, standaloneKey in values ? 2.6 : 1.3, 'healed'],
+        [heal + 7 * hop, mode === 'plain' ? 1.3 : 2.6, 'healed'],
         [heal + 15 * hop, 3.2, 'lesson', 'single'],
       ],
       { replica: near },
@@ -67,8 +67,8 @@ export const customIntro: Scenario = {
 /** Ends with a light load, so that the reader's own partition has an effect. */
 export const intro: Scenario = {
   ...customIntro,
-  fit(values) {
-    const story = fit(values);
+  fit(values, mode) {
+    const story = fit(values, mode);
     const endMs = story.actions.at(-1)!.timeMs;
     return { ...story, actions: [...story.actions, setAt(endMs, 'readRate', 4), setAt(endMs, 'writeRate', 2)] };
   },

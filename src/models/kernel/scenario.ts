@@ -19,6 +19,12 @@ export interface ScenarioNote<Id extends string = string> {
 
 type Values = { readonly [name: string]: string | number | boolean };
 
+/**
+ * Who explains a diagram. A `plain` one leaves that to its page. A `standalone` one explains itself, and so does a
+ * `figure`, whose captions also set its pace.
+ */
+export type Mode = 'plain' | 'standalone' | 'figure';
+
 export interface Scenario<Id extends string = string> {
   /** Overrides of the default settings. The author's attributes take precedence. */
   readonly settings?: { readonly [name: string]: Plain };
@@ -42,19 +48,16 @@ export interface Scenario<Id extends string = string> {
   /** The name that this introduction has in runs that earlier builds saved from a bare tag. */
   readonly formerly?: string;
   /** The fields that depend on the settings, such as an action on the last server. */
-  fit?(values: Values): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
+  fit?(values: Values, mode: Mode): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
 }
 
-/** Marks the settings of a figure or a standalone diagram, which explain themselves. No setting can have this name. */
-export const standaloneKey = ':standalone';
+const fitted = new WeakMap<Values, readonly [given: Scenario, mode: Mode, result: Scenario]>();
 
-const fitted = new WeakMap<Values, readonly [given: Scenario, result: Scenario]>();
-
-function fittedTo(given: Scenario, settings: Values): Scenario {
+function fittedTo(given: Scenario, settings: Values, mode: Mode): Scenario {
   const { figure, fit } = given;
-  if (!figure || !settings[standaloneKey]) return { ...given, ...fit?.(settings), figure: undefined };
+  if (!figure || mode === 'plain') return { ...given, ...fit?.(settings, mode), figure: undefined };
   // Renaming a node changes nothing else in a figure.
-  const own = fit?.({ ...settings, names: '' });
+  const own = fit?.({ ...settings, names: '' }, mode);
   const { openMs, endMs } = own?.figure ?? figure;
   return {
     ...given,
@@ -81,9 +84,9 @@ export const withFittedActions = <Told extends { readonly figure: Figure }, Intr
 ) => ({
   ...told,
   ...intro,
-  fit(values: Values) {
-    const story = intro.fit!(values);
-    if (!values[standaloneKey]) return story;
+  fit(values: Values, mode: Mode) {
+    const story = intro.fit!(values, mode);
+    if (mode === 'plain') return story;
     const figure = scaledFigure(told.figure, scaleOf(values));
     const actions = (story.actions ?? []).map((each) => {
       const { timeMs } = figure.actions.find(({ action }) => action === each.action) ?? each;
@@ -93,16 +96,23 @@ export const withFittedActions = <Told extends { readonly figure: Figure }, Intr
   },
 });
 
+interface Choice {
+  readonly settings: Values;
+  readonly scenario?: string;
+  readonly mode?: Mode | undefined;
+}
+
 /** The scenario of a run, fitted to its settings. */
 export function scenarioFor<Id extends string>(
   { scenarios }: { readonly scenarios: ReadonlyMap<string, Scenario<Id>> },
-  { settings, scenario = String(settings['scenario']) }: { readonly settings: Values; readonly scenario?: string },
+  { settings, scenario = String(settings['scenario']), mode = 'plain' }: Choice,
 ): Scenario<Id> | undefined {
   const given = scenarios.get(scenario);
   if (!given?.fit && !given?.figure) return given;
   // Every frame asks for the pace and the captions.
-  if (fitted.get(settings)?.[0] !== given) fitted.set(settings, [given, fittedTo(given, settings)]);
-  return fitted.get(settings)![1] as Scenario<Id>;
+  const known = fitted.get(settings);
+  if (known?.[0] !== given || known[1] !== mode) fitted.set(settings, [given, mode, fittedTo(given, settings, mode)]);
+  return fitted.get(settings)![2] as Scenario<Id>;
 }
 
 /** The value that a scenario gives to each setting that the author leaves out. */

@@ -9,7 +9,7 @@ import { groupReadout, lagOf, partitionReadout } from './measures.ts';
 import { messageQueue } from './model.ts';
 import { partitionOfKey } from './partitioner.ts';
 import { queueScenarios } from './scenarios.ts';
-import { scenarioFor, standaloneKey } from '../kernel/scenario.ts';
+import { scenarioFor } from '../kernel/scenario.ts';
 
 type Run = Timeline<QueueConfig, QueueState>;
 
@@ -226,8 +226,12 @@ describe('Message queue scenarios', () => {
 
   it('each have a still time after 0, and notes that are in order', () => {
     for (const [name, { settings, fit }] of queueScenarios) {
-      const values = { ...settings, scenario: name, [standaloneKey]: true };
-      const { stillMs, figure, notes = [] } = scenarioFor({ scenarios: queueScenarios }, { settings: values })!;
+      const values = { ...settings, scenario: name };
+      const {
+        stillMs,
+        figure,
+        notes = [],
+      } = scenarioFor({ scenarios: queueScenarios }, { settings: values, mode: 'standalone' })!;
       // A fitted story has alternative notes for the same time.
       const after = fit ? 'fromMs' : 'untilMs';
       assert.ok(stillMs > 0 && ((figure?.captions ?? notes).length > 0 || name === 'none'), name);

@@ -20,7 +20,7 @@ import { namingOf } from '../naming.ts';
 import type { Naming } from '../picture/camera-focus.ts';
 import { pictureOf } from '../picture/picture-of.ts';
 import { runWhenIdle } from '../run/slices.ts';
-import type { Settings } from '../settings/settings.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { startRun, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 import { defineMessages } from '../text/message.ts';
@@ -91,7 +91,7 @@ function targetFault(gesture: Gesture, picture: Picture, naming: Naming): Phrase
 async function neverDrawn<Config extends object, State>(
   control: MarkupElement,
   story: Story<Config, State>,
-  settings: Settings,
+  settings: ResolvedSettings,
 ): Promise<Phrase | null> {
   const { concept } = story;
   const within = stepOf(control);
@@ -117,7 +117,7 @@ async function neverDrawn<Config extends object, State>(
 export async function gestureFault<Config extends object, State>(
   control: MarkupElement,
   story: Story<Config, State>,
-  settings: Settings,
+  settings: ResolvedSettings,
   furtherFault?: () => Promise<Phrase | null>,
 ): Promise<Phrase | null> {
   const why = controlFault(control) ?? (await neverDrawn(control, story, settings)) ?? (await furtherFault?.()) ?? null;

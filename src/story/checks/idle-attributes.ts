@@ -2,7 +2,8 @@
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { isSame } from '../../scene/is-same.ts';
 import type { Moment, SettingValues } from '../concept.ts';
-import { hasAutoPace, isFigure, playedSpan } from '../figure/span.ts';
+import { isFigure, playedSpan } from '../figure/span.ts';
+import { hasAutoPace } from '../settings/resolved-settings.ts';
 import type { FigureMarkup } from '../figure/span.ts';
 import { momentOf } from '../moment.ts';
 import type { StepView } from '../moment.ts';
@@ -63,7 +64,7 @@ async function idleLooks<Config extends object, State>(
 ) {
   const { concept } = story;
   // Neither a figure's own lists nor a protocol's settings of the same name count.
-  const written = markup.settings.asAuthored();
+  const written = markup.settings.written;
   const own = (name: string) => (name in concept.settings ? '' : written.get(name));
   const chosen = choosePicture(concept, momentOf(story, startRun(story), markup));
   const kinds = new Map(
@@ -114,7 +115,9 @@ export async function idleAttributes<Config extends object, State>(
   const hasEnd = endMs < Infinity || (isFigure(markup) && playedSpan(markup)!.endMs < Infinity);
   return [
     ...(settings.get('loop') === true && !hasEnd && !settings.get('sync') ? [checkMessage('markup.idle-loop')] : []),
-    ...(hasAutoPace(markup) && !isFigure(markup) ? [checkMessage('markup.idle-pace')] : []),
+    ...(hasAutoPace({ ...markup, settings: settings.written }) && !isFigure(markup)
+      ? [checkMessage('markup.idle-pace')]
+      : []),
     // Reading steps have pictures, sliders and turns of their own, which one run does not cover.
     ...(steps.length === 0 ? await idleLooks(story, markup, goesOn) : []),
   ];

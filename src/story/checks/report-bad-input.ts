@@ -1,8 +1,9 @@
 /** Reports input that a diagram could not use. */
 import { faultOf, type Suggest } from '../settings/allowed-values.ts';
-import type { Adjustment, Concept } from '../concept.ts';
+import type { Concept } from '../concept.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { MessageId } from '../text/message.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { Phrase, Strings } from '../text/strings.ts';
 import { joinMessages, inEnglish, message, errorMessage } from '../text/message.ts';
@@ -39,13 +40,8 @@ export function reportBadSettings(problems: ProblemSink, settings: Settings, sug
 }
 
 /** Reports conflicting settings. */
-export function reportConflicts(
-  problems: ProblemSink,
-  settings: Settings,
-  adjustments: readonly Adjustment[],
-  english: Strings,
-): void {
-  for (const { name, used, reason, values } of adjustments) {
+export function reportConflicts(problems: ProblemSink, settings: ResolvedSettings, english: Strings): void {
+  for (const { name, used, reason, values } of settings.adjustments) {
     const value = settings.textOf(name);
     if (value === null) continue;
     const attribute = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
@@ -64,7 +60,7 @@ export function reportConflicts(
       }),
     });
   }
-  problems.clearExcept('together ', new Set(adjustments.map(({ name }) => `together ${name}`)));
+  problems.clearExcept('together ', new Set(settings.adjustments.map(({ name }) => `together ${name}`)));
 }
 
 /** Reports entries of `names` that no node uses, unless nodes can be added later. */

@@ -5,7 +5,7 @@ import { momentOf } from '../moment.ts';
 import { askedPicture, choosePicture, pictureWords } from '../picture/choose-picture.ts';
 import { runWhenIdle } from '../run/slices.ts';
 import { faultOf } from '../settings/allowed-values.ts';
-import type { Settings } from '../settings/settings.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
 import type { Phrase } from '../text/strings.ts';
@@ -21,7 +21,7 @@ export interface UnfitPicture {
 }
 
 interface Markup {
-  readonly settings: Settings;
+  readonly settings: ResolvedSettings;
   readonly steps: readonly StepRequest[];
   readonly plan: ReadingPlan;
   readonly endMs: number;

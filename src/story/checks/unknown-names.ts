@@ -5,7 +5,7 @@ import { choicesIn, roleWordsOf } from '../picture/bodies.ts';
 import { layersOf, namesIn } from '../picture/layers.ts';
 import { pictureOf } from '../picture/picture-of.ts';
 import { runWhenIdle } from '../run/slices.ts';
-import type { Settings } from '../settings/settings.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { startRun, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 import { message } from '../text/message.ts';
@@ -35,7 +35,7 @@ const listed = (all: readonly string[]): string =>
 /** The items of `names` that rename nothing. */
 async function unmatchedNames<Config extends object, State>(
   story: Story<Config, State>,
-  settings: Settings,
+  settings: ResolvedSettings,
   goesOn: () => boolean,
 ): Promise<UnknownName[]> {
   const { concept, recipe } = story;
@@ -82,7 +82,7 @@ async function unmatchedNames<Config extends object, State>(
 
 export async function unknownNames<Config extends object, State>(
   story: Story<Config, State>,
-  settings: Settings,
+  settings: ResolvedSettings,
   steps: readonly { readonly hide?: string | undefined; readonly trail?: boolean | undefined }[],
   goesOn: () => boolean = () => true,
 ): Promise<readonly UnknownName[]> {

@@ -1,9 +1,9 @@
 /** Whether a diagram is a figure, and where its story opens and ends. */
-import { scenarioFor, standaloneKey } from '../../models/kernel/scenario.ts';
 import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { TimedChildren } from '../markup/timed-children.ts';
 import type { Scripted } from '../scripted.ts';
-import type { Settings } from '../settings/settings.ts';
+import { hasAutoPace, scenarioOf } from '../settings/resolved-settings.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { hasWaits, placedChildren } from '../markup/placed-children.ts';
 import { onClock } from '../run/timing.ts';
 import type { Timing } from '../run/timing.ts';
@@ -14,7 +14,7 @@ export interface FigureMarkup {
     readonly settings?: object;
     readonly scripted?: Pick<Scripted<never>, 'endMs' | 'hasState'> | undefined;
   };
-  readonly settings: Settings;
+  readonly settings: ResolvedSettings;
   readonly children: TimedChildren;
 }
 
@@ -29,18 +29,11 @@ export interface Span {
 /** The share of a story that follows an author's late child, to show its effect. */
 const aftermath = 0.25;
 
-const scenarioOf = ({ concept, settings }: Tag) => scenarioFor(concept, { settings: settings.values });
-
 /** The built-in figure that `scenario` names, unless reading steps or a challenge tell its run. */
 export const namedFigure = (tag: Tag) => scenarioOf(tag)?.figure;
 
-/** A protocol may have a setting of its own with that name. */
-export const hasAutoPace = ({ concept, settings }: Tag): boolean =>
-  settings.get('autoPace') === true && !(concept.settings && 'autoPace' in concept.settings);
-
 /** Whether its captions set the pace. */
-export const isFigure = (tag: Tag): boolean =>
-  standaloneKey in tag.settings.values && (hasAutoPace(tag) || namedFigure(tag) !== undefined);
+export const isFigure = ({ settings }: Pick<Tag, 'settings'>): boolean => settings.mode === 'figure';
 
 /** The diagram with its children at the times of a run, or without `timing`, as written. */
 export const placed = ({ concept, settings, children }: FigureMarkup, timing?: Timing): FigureMarkup => ({
@@ -64,7 +57,7 @@ export function storySpan(markup: FigureMarkup): Span | null {
   const { settings, children } = markup;
   const { figure, openMs = 0, notes = [] } = scenarioOf(markup) ?? {};
   if (!isFigure(markup)) {
-    const isIntro = standaloneKey in settings.values && String(settings.get('scenario')).startsWith('intro');
+    const isIntro = settings.mode === 'standalone' && String(settings.get('scenario')).startsWith('intro');
     // A note's own end is no longer part of it.
     const endMs = Math.floor(Math.max(...notes.map(({ untilMs }) => untilMs)) * 1000 - 1) / 1000;
     return isIntro && endMs > openMs ? { openMs, endMs } : null;

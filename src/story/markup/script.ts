@@ -1,17 +1,16 @@
 /** Turns what an author wrote in and around a diagram into the recipe of a run. */
-import type { Scenario, TimedAction } from '../../models/kernel/scenario.ts';
+import type { TimedAction } from '../../models/kernel/scenario.ts';
 import type { Concept } from '../concept.ts';
 import { paceAt } from '../run/run.ts';
 import type { Recipe } from '../run/run.ts';
 import type { Scripted } from '../scripted.ts';
-import type { Settings } from '../settings/settings.ts';
+import { scenarioOf } from '../settings/resolved-settings.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { storyEnd } from '../times.ts';
 import { withMessageTimes } from './named-steps.ts';
 import { planReading } from './reading-plan.ts';
 import type { ReadingPlan, StepRequest } from './reading-plan.ts';
 import type { TimedChildren } from './timed-children.ts';
-import type { StringId } from '../languages/words.ts';
-import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { hasWaits, placedChildren } from './placed-children.ts';
 import type { Waits } from '../run/timing.ts';
 import { camelCase } from './commands.ts';
@@ -21,17 +20,11 @@ export interface Markup {
   readonly concept: Pick<Concept<object, unknown>, 'scenarios' | 'pace' | 'actions'> & {
     readonly scripted?: Pick<Scripted<never>, 'stretchTo' | 'endMs' | 'hasState'> | undefined;
   };
-  readonly settings: Settings;
+  readonly settings: ResolvedSettings;
   readonly children: TimedChildren;
   /** The reading steps that name this diagram. */
   readonly steps: readonly StepRequest[];
 }
-
-export const scenarioOf = ({
-  concept,
-  settings,
-}: Pick<Markup, 'concept' | 'settings'>): Scenario<StringId> | undefined =>
-  scenarioFor(concept, { settings: settings.values });
 
 const timedActions = (markup: Markup): readonly TimedAction[] => [
   ...(scenarioOf(markup)?.actions ?? []),
@@ -72,22 +65,19 @@ export function waitsOf(markup: Markup): Waits | undefined {
   };
 }
 
-/**
- * The scenario's actions come first, then the children's and the steps'. Targets and times are as the author wrote them.
- *
- * @param repeated - The actions of the diagram that this one follows.
- */
-export function recipeOf(markup: Markup, repeated: readonly TimedAction[] = []): Recipe {
-  const { values } = markup.settings;
-  const scripted = [...planOf(markup).actions, ...repeated].map((action) => ({ ...action, by: 'script' as const }));
+/** The recipe with more actions, such as those of the diagram that this one follows. */
+export const withScripted = (recipe: Recipe, more: readonly TimedAction[]): Recipe => ({
+  ...recipe,
+  actions: [...recipe.actions, ...more.map((action) => ({ ...action, by: 'script' as const }))],
+});
+
+/** The scenario's actions come first, then the children's and the steps'. Targets and times are as the author wrote them. */
+export function recipeOf(markup: Markup, plan = planOf(markup)): Recipe {
+  const { values, mode } = markup.settings;
   const waits = waitsOf(markup);
-  return {
-    settings: values,
-    seed: String(values['seed']),
-    scenario: String(values['scenario']),
-    actions: [...timedActions(markup), ...scripted],
-    ...(waits && { waits }),
-  };
+  const [seed, scenario] = [String(values['seed']), String(values['scenario'])];
+  const recipe = { settings: values, mode, seed, scenario, actions: timedActions(markup), ...(waits && { waits }) };
+  return withScripted(recipe, plan.actions);
 }
 
 /** Filters a leader's actions to those that the follower supports. */

@@ -37,8 +37,10 @@ const concept: Concept<object, unknown> = {
 
 function diagram(attributes: Record<string, string>, written: readonly Partial<StepRequest>[] = [], later = []) {
   const specs = specsOf(concept);
-  const settings = readSettings(specs, (name) => attributes[name]);
-  resolveSettings(settings, concept);
+  const settings = resolveSettings(
+    readSettings(specs, (name) => attributes[name]),
+    concept,
+  );
   const steps = written.map((step) => ({ timeMs: null, untilMs: null, commands: [], ...step }));
   const plan = planReading(steps, () => concept.pace, 0, 1000);
   const recipe = { ...plain.recipe, settings: settings.values, actions: [...plan.actions, ...later] };

@@ -1,7 +1,7 @@
 /** The readouts at a fixed time of a story, from a hidden run. Loaded when a `<ds-value>` asks for them. */
 import type { Readouts } from '../concept.ts';
 import { momentOf } from '../moment.ts';
-import type { Settings } from '../settings/settings.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
 import type { Recipe } from './run.ts';
@@ -12,7 +12,7 @@ const known = new WeakMap<Recipe, Map<number, Promise<Readouts>>>();
 
 export function readoutsAt<Config extends object, State>(
   story: Story<Config, State>,
-  settings: Settings,
+  settings: ResolvedSettings,
   timeMs: number,
 ): Promise<Readouts> {
   const measure = async (): Promise<Readouts> => {

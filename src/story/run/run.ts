@@ -17,7 +17,7 @@ import { Timeline } from '../../models/kernel/timeline.ts';
 import { viewCommands } from '../markup/commands.ts';
 import type { Caption } from '../markup/timed-children.ts';
 import type { Concept, SettingValues } from '../concept.ts';
-import type { Scenario, TimedAction } from '../../models/kernel/scenario.ts';
+import type { Mode, Scenario, TimedAction } from '../../models/kernel/scenario.ts';
 import type { Pace } from '../../models/kernel/timed.ts';
 import { sidesByIds } from '../text/node-names.ts';
 import { coerceSetting, fallbackOf } from '../../models/kernel/settings.ts';
@@ -31,6 +31,8 @@ import type { Timing, Waits } from './timing.ts';
 /** Everything a run is made from; what `snapshot()` saves. */
 export interface Recipe {
   readonly settings: SettingValues;
+  /** Defaults to `plain`. Not saved. */
+  readonly mode?: Mode;
   /** As the author wrote it. */
   readonly seed: string;
   readonly scenario: string;

@@ -1,6 +1,5 @@
 import type { SettingValues } from '../concept.ts';
 import type { Settings } from './settings.ts';
-import { standaloneKey } from '../../models/kernel/scenario.ts';
 
 const merged = new WeakMap<SettingValues, { readonly values: SettingValues; readonly result: SettingValues }>();
 
@@ -11,12 +10,9 @@ const merged = new WeakMap<SettingValues, { readonly values: SettingValues; read
 export function settingsAt({ specs, values }: Settings, then: SettingValues): SettingValues {
   const known = merged.get(then);
   if (known?.values === values) return known.result;
-  const result = Object.freeze({
-    ...(standaloneKey in values && { [standaloneKey]: true }),
-    ...Object.fromEntries(
-      [...specs].map(([name, spec]) => [name, (spec.change === 'view' ? values : then)[name] ?? '']),
-    ),
-  });
+  const result = Object.freeze(
+    Object.fromEntries([...specs].map(([name, spec]) => [name, (spec.change === 'view' ? values : then)[name] ?? ''])),
+  );
   merged.set(then, { values, result });
   return result;
 }

@@ -23,8 +23,10 @@ const joins = {
   cargo: (figures: string, own: string) => joinChoices(figures, own, ['response', 'item']),
 };
 
-export function addFigureLists(settings: Settings, figures: Readonly<Record<string, unknown>>): void {
-  for (const [name, join] of Object.entries(joins))
-    if (figures[name] && settings.textOf(name))
-      settings.adjust(name, join(String(figures[name]), String(settings.get(name))));
-}
+/** The lists that the author wrote, with the figure's items added. */
+export const withFigureLists = (written: Settings, figures: Readonly<Record<string, unknown>>) =>
+  Object.fromEntries(
+    Object.entries(joins)
+      .filter(([name]) => figures[name] && written.textOf(name))
+      .map(([name, join]) => [name, join(String(figures[name]), String(written.get(name)))]),
+  );

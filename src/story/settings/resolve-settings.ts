@@ -1,66 +1,90 @@
-/** Computes the effective settings from the scenario and concept. Shared by the first picture and the live diagram. */
-import { defaultsOf, scenarioFor } from '../../models/kernel/scenario.ts';
-import type { Adjustment, FirstPicture } from '../concept.ts';
-import { hasAutoPace } from '../figure/span.ts';
-import { hasOnlyWords, sidesByIds } from '../text/node-names.ts';
-import { addFigureLists } from './figure-lists.ts';
-import type { Settings } from './settings.ts';
+/**
+ * Finds a diagram's mode and effective settings. The author's value wins, then the scenario's, then the default. The
+ * first picture needs no more than this.
+ */
 import { pairText, parseDuration } from '../../models/kernel/grammar.ts';
+import { defaultsOf, scenarioFor } from '../../models/kernel/scenario.ts';
+import type { Mode, Scenario } from '../../models/kernel/scenario.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
+import type { SettingValue } from '../../models/kernel/settings.ts';
+import type { Adjustment, FirstPicture } from '../concept.ts';
+import type { Teller } from '../markup/teller.ts';
+import { hasOnlyWords, sidesByIds } from '../text/node-names.ts';
+import { withFigureLists } from './figure-lists.ts';
+import type { ResolvedSettings } from './resolved-settings.ts';
+import { hasAutoPace } from './resolved-settings.ts';
+import type { Settings, WrittenSettings } from './settings.ts';
 
-interface Surroundings {
+export interface Surroundings {
+  /** Defaults to the page. */
+  readonly teller?: Teller;
   /** The seed of the diagram that this one follows. */
   readonly seed?: string | undefined;
-  readonly isStandalone?: boolean;
-  /** No reading step or challenge tells its run, so it can be a figure. */
-  readonly isUnguided?: boolean;
   /** The scenario that a standalone diagram is in the middle of, and keeps. */
   readonly playing?: string | undefined;
   /** The `name` of the diagram's own switch. */
   readonly switched?: string | undefined;
 }
 
-/** Applies the scenario's values and lets the concept resolve conflicts. Returns the concept's adjustments. */
-export function resolveSettings<Config extends object, State>(
-  settings: Settings,
-  concept: Pick<FirstPicture<Config, State>, 'scenarios' | 'intro' | 'reconcile'> & { readonly settings?: object },
-  { seed, isStandalone = false, isUnguided = isStandalone, playing, switched }: Surroundings = {},
-): readonly Adjustment[] {
-  settings.useScenario({});
-  settings.unadjust();
-  const isReworded = hasOnlyWords(String(settings.get('names')));
-  const isWritten = (name: string): boolean => settings.textOf(name) !== null && !(name === 'names' && isReworded);
-  const values = isReworded ? { ...settings.values, names: '' } : settings.values;
-  const intro = isStandalone && !isWritten('scenario') && (playing ?? concept.intro?.(values, isWritten) ?? 'intro');
-  const scenario = intro && concept.scenarios.has(intro) ? intro : String(settings.get('scenario'));
+type Resolver = Pick<FirstPicture<object, unknown>, 'scenarios' | 'intro' | 'reconcile'> & {
+  readonly settings?: object;
+};
+
+/** The introduction that suits these settings. Words in `names` change no story. */
+function introOf(written: Settings, concept: Resolver): string {
+  const isReworded = hasOnlyWords(String(written.get('names')));
+  const isWritten = (name: string): boolean => written.textOf(name) !== null && !(name === 'names' && isReworded);
+  return concept.intro?.(isReworded ? { ...written.values, names: '' } : written.values, isWritten) ?? 'intro';
+}
+
+/** Products state one timeout, and randomize it themselves. So a figure makes a range of it, unless it is switched. */
+function spreadTimeouts(written: Settings, switched: readonly (string | undefined)[]) {
+  return [...written.specs].flatMap(([name, spec]): [string, SettingValue][] => {
+    if (spec.kind !== 'pair' || !spec.spread || switched.includes(attributeOf(name, spec))) return [];
+    const { value, fault } = parseDuration(written.textOf(name) ?? '', spec);
+    return value && !fault ? [[name, pairText([value, Math.min(spec.spread * value, spec.max ?? Infinity)])]] : [];
+  });
+}
+
+export function resolveSettings(
+  source: WrittenSettings,
+  concept: Resolver,
+  { teller = 'page', seed, playing, switched }: Surroundings = {},
+): ResolvedSettings {
+  const written = source.copy();
+  const intro = teller === 'library' && written.textOf('scenario') === null && (playing ?? introOf(written, concept));
+  const scenario = intro && concept.scenarios.has(intro) ? intro : String(written.get('scenario'));
   const named = concept.scenarios.get(scenario);
-  const figure = isUnguided ? named?.figure : undefined;
-  const isFigure = figure !== undefined || (isUnguided && hasAutoPace({ concept, settings }));
-  settings.useScenario({ ...defaultsOf(figure ?? named), scenario }, isStandalone || isFigure);
-  for (const [name, spec] of settings.specs)
-    if (spec.kind === 'groups') {
-      const written = String(settings.get(name));
-      const sides = sidesByIds(written, String(settings.get('names')));
-      if (sides !== written) settings.adjust(name, sides);
-    } else if (
-      spec.kind === 'pair' &&
-      spec.spread &&
-      isFigure &&
-      ![switched, figure?.question.name].includes(attributeOf(name, spec))
-    ) {
-      // Products state one timeout, and randomize it themselves.
-      const { value, fault } = parseDuration(settings.textOf(name) ?? '', spec);
-      if (value && !fault)
-        settings.adjust(name, pairText([value, Math.min(spec.spread * value, spec.max ?? Infinity)]));
-    }
-  if (seed !== undefined) settings.adjust('seed', seed);
-  const adjustments = concept.reconcile?.(settings.values) ?? [];
-  for (const { name, used } of adjustments) settings.adjust(name, used);
-  // A figure's values are not for a scenario that the concept has put in its place.
-  if (figure && settings.get('scenario') !== scenario) settings.useScenario(defaultsOf(named), isStandalone);
-  // The picture can depend on all of the above.
-  const { picture, figure: shown } = scenarioFor(concept, { settings: settings.values }) ?? {};
-  if (shown) addFigureLists(settings, shown.settings);
-  if (picture && !isWritten('picture')) settings.adjust('picture', picture);
-  return adjustments;
+  const isPaced = hasAutoPace({ concept, settings: written });
+
+  function resolve(figure: Scenario['figure']): ResolvedSettings {
+    const isFigure = teller !== 'page' && (figure !== undefined || isPaced);
+    const mode: Mode = isFigure ? 'figure' : teller === 'library' ? 'standalone' : 'plain';
+    const values = written.valuesOver({ ...defaultsOf(figure ?? named), scenario });
+    for (const [name, { kind }] of written.specs)
+      if (kind === 'groups') values[name] = sidesByIds(String(values[name]), String(values['names']));
+    if (isFigure) Object.assign(values, Object.fromEntries(spreadTimeouts(written, [switched, figure?.question.name])));
+    else if (isPaced) values['autoPace'] = false;
+    if (seed !== undefined) values['seed'] = seed;
+    // Concepts cache by the object that they are given, so it must not change afterwards.
+    const adjustments: readonly Adjustment[] = concept.reconcile?.({ ...values }) ?? [];
+    for (const { name, used } of adjustments) values[name] = used;
+    // A figure's values are not for a scenario that the concept has put in its place.
+    if (figure && values['scenario'] !== scenario) return resolve(undefined);
+    // The picture can depend on all of the above.
+    const { picture, figure: shown } = scenarioFor(concept, { settings: { ...values }, mode }) ?? {};
+    if (shown) Object.assign(values, withFigureLists(written, shown.settings));
+    if (picture && written.textOf('picture') === null) values['picture'] = picture;
+    return {
+      specs: written.specs,
+      written,
+      mode,
+      values: Object.freeze(values),
+      adjustments,
+      bad: written.bad.map((each) => ({ ...each, used: values[each.name]! })),
+      get: (name) => (written.specs.has(name) ? values[name]! : ''),
+      textOf: (name) => written.textOf(name),
+    };
+  }
+  return resolve(teller === 'page' ? undefined : named?.figure);
 }

@@ -1,6 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import { attributeOf, coerceSetting } from '../../models/kernel/settings.ts';
-import { setting, Settings, settingsOf } from './settings.ts';
+import { resolveSettings } from './resolve-settings.ts';
+import { setting, WrittenSettings, settingsOf } from './settings.ts';
 import type { SettingSpec } from '../../models/kernel/settings.ts';
 
 const specs = new Map<string, SettingSpec>([
@@ -19,25 +20,25 @@ describe('settings', () => {
     assert.equal(attributeOf('maxInflightMessages', { kind: 'boolean', change: 'live' }), 'max-inflight-messages');
   });
 
+  const resolved = (written: WrittenSettings, settings = {}) =>
+    resolveSettings(written, { scenarios: new Map([['', { settings, actions: [], stillMs: 0 }]]) });
+
   it('prefer the author’s value, then the scenario’s, then the default', () => {
-    const settings = new Settings(specs);
-    assert.equal(settings.get('servers'), 4);
-    settings.useScenario({ servers: 7, unknown: 1 });
-    assert.equal(settings.get('servers'), 7);
+    const settings = new WrittenSettings(specs);
+    const scenario = { servers: 7, unknown: 1 };
+    assert.equal(resolved(settings).get('servers'), 4);
+    assert.equal(resolved(settings, scenario).get('servers'), 7);
     settings.writeText('servers', '9');
-    assert.equal(settings.get('servers'), 9);
+    const earlier = resolved(settings, scenario);
     settings.writeText('servers', null);
-    assert.equal(settings.get('servers'), 7);
-    settings.useScenario({});
-    assert.equal(settings.get('servers'), 4);
+    assert.deepEqual([earlier.get('servers'), earlier.textOf('servers')], [9, '9']);
+    assert.equal(resolved(settings, scenario).get('servers'), 7);
   });
 
   it('fall back to the scenario for an invalid value, and report it', () => {
-    const settings = new Settings(specs);
-    settings.useScenario({ servers: 7 });
+    const settings = new WrittenSettings(specs);
     settings.writeText('servers', 'many');
-    assert.equal(settings.get('servers'), 7);
-    assert.deepEqual(settings.bad, [
+    assert.deepEqual(resolved(settings, { servers: 7 }).bad, [
       { name: 'servers', attribute: 'servers', value: 'many', fault: 'syntax', used: 7 },
     ]);
     settings.writeText('servers', '5');
@@ -62,7 +63,7 @@ describe('settings', () => {
     for (const [name, spec] of specs) {
       if (spec.kind === 'boolean') continue;
       for (const text of texts) {
-        const [one, two] = [new Settings(specs), new Settings(specs)];
+        const [one, two] = [new WrittenSettings(specs), new WrittenSettings(specs)];
         one.writeText(name, text);
         two.writeValue(name, text);
         assert.deepEqual(two.values, one.values, `${name}="${text}"`);
@@ -72,7 +73,7 @@ describe('settings', () => {
   });
 
   it('accept numbers, booleans and arrays from scripts and frameworks', () => {
-    const settings = new Settings(specs);
+    const settings = new WrittenSettings(specs);
     settings.writeValue('servers', 6);
     settings.writeValue('weights', [1, 2, 0]);
     settings.writeValue('until', Infinity);
@@ -96,7 +97,7 @@ describe('settings', () => {
 
   it('accept their own automatic default, although it is out of range', () => {
     const spec: SettingSpec = { kind: 'duration', fallback: -1, min: 100, change: 'live' };
-    const settings = new Settings(new Map([['timeout', spec]]));
+    const settings = new WrittenSettings(new Map([['timeout', spec]]));
     settings.writeValue('timeout', settings.get('timeout'));
     assert.equal(settings.get('timeout'), -1);
     assert.deepEqual([...settings.bad], []);
@@ -106,7 +107,7 @@ describe('settings', () => {
   });
 
   it('do not throw on symbols, huge values or objects that cannot be converted', () => {
-    const settings = new Settings(specs);
+    const settings = new WrittenSettings(specs);
     const hostile = {
       toString(): string {
         throw new Error('no');
@@ -136,7 +137,7 @@ describe('settings', () => {
   });
 
   it('return the same values object until a value changes', () => {
-    const settings = new Settings(specs);
+    const settings = new WrittenSettings(specs);
     const before = settings.values;
     assert.equal(settings.values, before);
     assert.equal(settings.writeText('servers', '4'), false, 'the default written out changes nothing');

@@ -1,9 +1,4 @@
-/**
- * Resolves an element's settings from the author, the scenario and the concept's table.
- *
- * The author's value wins (attribute or property, whichever was written last), then the scenario's, then the default.
- * The author's attributes are never rewritten; the property returns the effective value.
- */
+/** The settings that are written on an element. The last write wins, by attribute or property, and is never rewritten. */
 import type { Plain } from '../../models/kernel/model.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { Fault, Parsed } from '../../models/kernel/grammar.ts';
@@ -16,7 +11,6 @@ import type {
   SettingsOf,
 } from '../../models/kernel/settings.ts';
 import type { SettingValues } from '../concept.ts';
-import { standaloneKey } from '../../models/kernel/scenario.ts';
 
 /** An invalid value, and why it is invalid. */
 export interface BadValue {
@@ -91,25 +85,32 @@ interface Written {
   readonly text: string;
 }
 
-/** The settings of one element: the values from each source, and the effective result. */
-export class Settings {
-  readonly #specs: SettingSpecs;
-  readonly #written = new Map<string, Written>();
-  /** As `#written`, without what readers have changed. */
-  readonly #authored = new Map<string, Written>();
-  #readersSetting: string | undefined;
-  readonly #scenario = new Map<string, SettingValue>();
-  /** Values that the concept changed to resolve conflicts. */
-  readonly #adjusted = new Map<string, SettingValue>();
-  #isStandalone = false;
+/** The settings of one element. */
+export interface Settings {
+  readonly specs: SettingSpecs;
+  /** All effective values by property name; the same object until one changes. */
+  readonly values: SettingValues;
+  /** The invalid settings, each with the value used instead. */
+  readonly bad: readonly (BadValue & { readonly name: string; readonly used: SettingValue })[];
+  /** The effective value. */
+  get(name: string): SettingValue;
+  /** The author's text, truncated. Null if it is absent or unusable. */
+  textOf(name: string): string | null;
+}
+
+/** Collects what is written. A setting that is not written has its default. */
+export class WrittenSettings implements Settings {
+  readonly specs: SettingSpecs;
+  readonly #written: Map<string, Written>;
   #values: SettingValues | null = null;
 
-  constructor(specs: SettingSpecs) {
-    this.#specs = specs;
+  constructor(specs: SettingSpecs, written: ReadonlyMap<string, Written> = new Map()) {
+    this.specs = specs;
+    this.#written = new Map(written);
   }
 
-  get specs(): SettingSpecs {
-    return this.#specs;
+  copy(): WrittenSettings {
+    return new WrittenSettings(this.specs, this.#written);
   }
 
   /**
@@ -117,14 +118,14 @@ export class Settings {
    * may have changed.
    */
   writeText(name: string, text: string | null): boolean {
-    const spec = this.#specs.get(name);
+    const spec = this.specs.get(name);
     if (!spec) return false;
     return this.#write(name, spec, text === null ? null : parseSetting(text, spec), text ?? '');
   }
 
   /** Sets a value from a property. Returns true if the effective value or its error may have changed. */
   writeValue(name: string, value: unknown): boolean {
-    const spec = this.#specs.get(name);
+    const spec = this.specs.get(name);
     if (!spec) return false;
     return this.#write(
       name,
@@ -147,90 +148,37 @@ export class Settings {
       const bad = parsed.fault ? { attribute: attributeOf(name, spec), value, fault: parsed.fault } : null;
       this.#written.set(name, { value: parsed.value, bad, text: value });
     }
-    if (name !== this.#readersSetting) {
-      if (this.#written.has(name)) this.#authored.set(name, this.#written.get(name)!);
-      else this.#authored.delete(name);
-    }
-    this.#adjusted.delete(name);
     this.#values = null;
     // An invalid value affects the error message even if the effective value is unchanged.
     return before !== this.get(name) || wasBad !== null || parsed?.fault !== undefined;
   }
 
-  /** Runs `write`, which changes this setting for a reader. `asAuthored` keeps the value that it had. */
-  forReader<Result>(name: string, write: () => Result): Result {
-    this.#readersSetting = name;
-    try {
-      return write();
-    } finally {
-      this.#readersSetting = undefined;
-    }
-  }
-
-  /** An unresolved copy that has only what the author wrote. */
-  asAuthored(): Settings {
-    const copy = new Settings(this.#specs);
-    for (const [name, written] of this.#authored) {
-      copy.#written.set(name, written);
-      copy.#authored.set(name, written);
-    }
-    return copy;
-  }
-
-  /** Whether the other has the same values, written in the same way. */
-  equals(other: Settings): boolean {
-    const isSame = (name: string): boolean =>
-      this.values[name] === other.values[name] && this.textOf(name) === other.textOf(name);
-    return [...this.#specs.keys(), standaloneKey].every(isSame);
-  }
-
-  /** Applies a scenario's settings, replacing the previous scenario's. Values are parsed like properties. */
-  useScenario(values: { readonly [name: string]: Plain }, isStandalone = false): void {
-    this.#isStandalone = isStandalone;
-    this.#scenario.clear();
-    for (const [name, spec] of this.#specs) {
-      const parsed = Object.hasOwn(values, name) ? coerceSetting(values[name], spec) : null;
-      if (parsed?.value !== undefined) this.#scenario.set(name, parsed.value);
-    }
-    this.#values = null;
-  }
-
-  /** Overrides a conflicting value until the setting is written again. */
-  adjust(name: string, value: SettingValue): void {
-    this.#adjusted.set(name, value);
-    this.#values = null;
-  }
-
-  /** Clears all adjustments, before they are recomputed. */
-  unadjust(): void {
-    if (this.#adjusted.size) this.#values = null;
-    this.#adjusted.clear();
-  }
-
-  /** The effective value. */
   get(name: string): SettingValue {
-    const spec = this.#specs.get(name);
-    if (!spec) return '';
-    return this.#adjusted.get(name) ?? this.#written.get(name)?.value ?? this.#scenario.get(name) ?? fallbackOf(spec);
+    const spec = this.specs.get(name);
+    return spec ? (this.#written.get(name)?.value ?? fallbackOf(spec)) : '';
   }
 
-  /** The author's text, truncated. Null if it is absent or unusable. */
   textOf(name: string): string | null {
     const written = this.#written.get(name);
     return written?.value === undefined ? null : written.text;
   }
 
-  /** All effective values by property name; the same object until one changes. */
   get values(): SettingValues {
-    this.#values ??= Object.freeze({
-      ...Object.fromEntries([...this.#specs.keys()].map((name) => [name, this.get(name)])),
-      ...(this.#isStandalone && { [standaloneKey]: true }),
-    });
-    return this.#values;
+    return (this.#values ??= Object.freeze(this.valuesOver({})));
   }
 
-  /** The current invalid settings, each with the value used instead. */
-  get bad(): readonly (BadValue & { readonly name: string; readonly used: SettingValue })[] {
+  /** The values, with other defaults, such as a scenario's. Those are parsed like properties. */
+  valuesOver(defaults: { readonly [name: string]: Plain }): { [name: string]: SettingValue } {
+    const values: { [name: string]: SettingValue } = {};
+    for (const [name, spec] of this.specs)
+      values[name] =
+        this.#written.get(name)?.value ??
+        (Object.hasOwn(defaults, name) ? coerceSetting(defaults[name], spec)?.value : undefined) ??
+        fallbackOf(spec);
+    return values;
+  }
+
+  get bad(): Settings['bad'] {
     return [...this.#written].flatMap(([name, { bad }]) => (bad ? [{ ...bad, name, used: this.get(name) }] : []));
   }
 }

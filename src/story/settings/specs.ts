@@ -4,7 +4,7 @@ import type { SettingSpec, SettingSpecs } from '../../models/kernel/settings.ts'
 import type { Concept } from '../concept.ts';
 import { pictureWords } from '../picture/choose-picture.ts';
 import { common } from './common-settings.ts';
-import { Settings } from './settings.ts';
+import { WrittenSettings } from './settings.ts';
 
 type Choices = Pick<Concept<object, unknown>, 'scenarios' | 'expects'> & { readonly pictures: object };
 
@@ -28,8 +28,11 @@ export const specsOf = (concept: Choices & Pick<Concept<object, unknown>, 'setti
   withChoices(new Map(Object.entries({ ...common, ...concept.settings })), () => concept);
 
 /** Reads every setting of a table from its attribute. */
-export function readSettings(specs: SettingSpecs, attribute: (name: string) => string | null | undefined): Settings {
-  const settings = new Settings(specs);
+export function readSettings(
+  specs: SettingSpecs,
+  attribute: (name: string) => string | null | undefined,
+): WrittenSettings {
+  const settings = new WrittenSettings(specs);
   for (const [name, spec] of specs) settings.writeText(name, attribute(attributeOf(name, spec)) ?? null);
   return settings;
 }

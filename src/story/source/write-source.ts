@@ -2,7 +2,7 @@
  * Writes a figure or an introduction as markup that needs no scenario, for an author to edit. A page loads it only when
  * somebody asks for that.
  */
-import { defaultsOf, standaloneKey } from '../../models/kernel/scenario.ts';
+import { defaultsOf } from '../../models/kernel/scenario.ts';
 import type { Pace, TimedAction, Wait } from '../../models/kernel/timed.ts';
 import { escapeText, quoted } from '../../scene/escape.ts';
 import type { Moment, SettingValues } from '../concept.ts';
@@ -78,7 +78,10 @@ function narrationLines(notes: readonly Caption[], paces: readonly Pace[], waits
 
 /** The `names` of the copy, with those that only the scenario gave. */
 function namesOf(markup: FigureMarkup, { concept, text }: Story, copy: SettingValues, moments: Moment<unknown>[]) {
-  const nameOf = nodeNames(concept, text, String(copy['names']), copy);
+  const nameOf = nodeNames(concept, text, String(copy['names']), {
+    values: copy,
+    mode: isFigure(markup) ? 'figure' : 'plain',
+  });
   const added = new Map<string, string>();
   for (const moment of moments) {
     // The copy keeps items such as `Europe=Dublin`, and so needs the names that they replace.
@@ -165,11 +168,10 @@ export async function writeSource(
   const values: SettingValues = {
     ...given,
     ...(await concept.spellOut?.(given)),
-    ...(figure && { label: titlesOf(concept, given, story.text).heading }),
+    ...(figure && { label: titlesOf(concept, { values: given, mode: markup.settings.mode }, story.text).heading }),
     ...(playhead && { paused: !playhead.playing }),
     scenario: 'none',
     seed: recipe.seed,
-    [standaloneKey]: autoPace,
   };
   const names = namesOf(markup, story, values, [first, last]);
   const readouts = chosenReadouts(markup, story.text)?.map(({ name, label }) => (label ? `${name}: ${label}` : name));

@@ -15,7 +15,7 @@ import type { Band, StillLook } from './still.ts';
 import { momentOf } from '../moment.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
-import type { Settings } from '../settings/settings.ts';
+import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 
 /** The film runs its own copy of the model, so the diagram is not affected. */
 export interface FilmSource<Config extends object, State> {
@@ -23,7 +23,7 @@ export interface FilmSource<Config extends object, State> {
   /** Playback speed; 1 is the scenario's own pace. */
   readonly speed: number;
   /** The diagram's view settings apply to every frame. */
-  readonly settings: Settings;
+  readonly settings: ResolvedSettings;
   readonly look: StillLook;
   readonly captionAt: CaptionAt<State>;
   /** Shows the headline readouts and the time. */

@@ -1,7 +1,8 @@
 /** Finds the moment of a story that a still or a printed page shows. */
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { isFigure, storySpan } from '../figure/span.ts';
-import { planOf, scenarioOf } from '../markup/script.ts';
+import { planOf } from '../markup/script.ts';
+import { scenarioOf } from '../settings/resolved-settings.ts';
 import type { Markup } from '../markup/script.ts';
 import { momentOf } from '../moment.ts';
 import { startRun, storyLength } from '../story.ts';

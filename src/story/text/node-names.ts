@@ -1,7 +1,8 @@
 /** Display names of nodes, keys and lanes: the author's if given, or else the concept's. Ids never change. */
 import { distinct, groupsText, parseGroups, parseList, plain } from '../../models/kernel/grammar.ts';
-import { defaultsOf, scenarioFor, standaloneKey } from '../../models/kernel/scenario.ts';
-import type { FirstPicture, SettingValues } from '../concept.ts';
+import type { ValuesInMode } from '../settings/resolved-settings.ts';
+import { defaultsOf, scenarioFor } from '../../models/kernel/scenario.ts';
+import type { FirstPicture } from '../concept.ts';
 import type { Scripted } from '../scripted.ts';
 import type { NameOf, DisplayNames } from './names.ts';
 import { translator } from './strings.ts';
@@ -96,20 +97,19 @@ export const valueName = (name: DisplayNames, value: unknown): string =>
  * result.
  *
  * @param names - The value of the `names` setting. An empty item keeps that node's default name.
- * @param settings - Those of a standalone diagram turn on the concept's plain names.
  */
 export function nodeNames<State>(
   concept: Pick<FirstPicture<object, State>, 'givenName' | 'plainName' | 'defaultName' | 'nodes' | 'sayOwn'> &
     Partial<Pick<FirstPicture<object, State>, 'scenarios'>> & { readonly scripted?: Pick<Scripted<never>, 'keyOf'> },
   reworded: Translate,
   names: string,
-  settings: SettingValues = {},
+  { values: settings, mode }: ValuesInMode = { values: {}, mode: 'plain' },
 ): NameOf<State> {
   const { wording } = reworded;
   const text = wording ? translator(reworded.tag) : reworded;
   const { inOrder: written, byId } = parseNames(names);
   const { scenarios = new Map<string, Scenario>() } = concept;
-  const scenario = scenarioFor({ scenarios }, { settings });
+  const scenario = scenarioFor({ scenarios }, { settings, mode });
   // Words replace what a reader sees, which includes the names of any scenario.
   const defaults = defaultsOf(scenario?.figure ?? (hasOnlyWords(names) ? scenario : undefined));
   const figures = parseNames(String(defaults['names'] ?? ''));
@@ -118,8 +118,7 @@ export function nodeNames<State>(
   const mentioned = `${settings['hide']},${settings['bodies']}`.split(/[,=\s]+/).map(meantBy);
   /** A default name that the markup refers to must stay. */
   const inWords = (id: string, state: State, code: string): string =>
-    (settings[standaloneKey] && !mentioned.includes(meantBy(code)) && concept.plainName?.(id, text, state, settings)) ||
-    code;
+    (mode !== 'plain' && !mentioned.includes(meantBy(code)) && concept.plainName?.(id, text, state, settings)) || code;
   // Nodes count from 1, so `p0` can only mean a lane. `p1` is a producer.
   const usualKey = (key: string, state: State): string =>
     isKeyId(key)

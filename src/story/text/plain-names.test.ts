@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import { standaloneKey } from '../../models/kernel/scenario.ts';
+import type { Mode } from '../../models/kernel/scenario.ts';
 import { withIds } from './node-ids.ts';
 import { keyName, nodeNames } from './node-names.ts';
 import { translator } from './strings.ts';
@@ -11,13 +11,13 @@ const concept = {
   plainName: (id: string) => `${id.startsWith('P') ? 'Lane' : 'Server'} ${id.slice(1)}`,
 };
 
-const naming = (names = '', settings = {}) =>
-  nodeNames(concept, translator('en'), names, { [standaloneKey]: true, ...settings }).at(null);
+const naming = (names = '', values = {}, mode: Mode = 'standalone') =>
+  nodeNames(concept, translator('en'), names, { values, mode }).at(null);
 
 describe('Plain names', () => {
   it('replace the default names of a standalone diagram only', () => {
     assert.deepEqual([naming()('n1'), keyName(naming(), 'P0')], ['Server 1', 'Lane 0']);
-    assert.equal(naming('', { [standaloneKey]: false })('n1'), 'S1');
+    assert.equal(naming('', {}, 'plain')('n1'), 'S1');
   });
 
   it('give way to the names that the markup sets or refers to', () => {
@@ -37,7 +37,7 @@ describe('Plain names', () => {
   });
 
   it('stay valid as targets once the author adds a story', () => {
-    const inStory = naming('', { [standaloneKey]: false });
+    const inStory = naming('', {}, 'plain');
     assert.equal(withIds({ action: 'drop', target: 'Server 1>Server 2' }, ids, inStory).target, 'n1>n2');
   });
 });

@@ -10,7 +10,7 @@ import { nodeBox, overlaps } from '../../../src/scene/layout/boxes.ts';
 import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
-import { Settings } from '../../../src/story/settings/settings.ts';
+import { WrittenSettings } from '../../../src/story/settings/settings.ts';
 import { specsOf } from '../../../src/story/settings/specs.ts';
 import { startRun } from '../../../src/story/story.ts';
 import type { Story } from '../../../src/story/story.ts';
@@ -238,7 +238,12 @@ describe('the trail', () => {
     const conceptOf = (trail: unknown) => protocolConcept('my-payment', { ...definition, trail });
     function payment(script: string, concept = conceptOf({ chargedOnce: 'receipt' })): Story {
       const specs = specsOf(concept);
-      const recipe = { settings: new Settings(specs).values, seed: '1', scenario: 'none', actions: actionsOf(script) };
+      const recipe = {
+        settings: new WrittenSettings(specs).values,
+        seed: '1',
+        scenario: 'none',
+        actions: actionsOf(script),
+      };
       return { concept, specs, recipe, text: translator('en'), nameOf: bareNames() } as unknown as Story;
     }
 

@@ -13,7 +13,7 @@ import { sample } from '../../sample.ts';
 import { figureNames, open, positionsOf, tagOf } from './support.ts';
 
 const switchOf = (diagram: Diagram) =>
-  loadSwitch(diagram, { ...diagram.story, recipe: { ...diagram.story.recipe, actions: diagram.authored } });
+  loadSwitch(diagram, { ...diagram.story, recipe: { ...diagram.story.recipe, actions: diagram.recipe.actions } });
 
 async function aspectsOf(diagram: Diagram) {
   const { concept, settings, story, rehearsal } = diagram;
@@ -21,7 +21,7 @@ async function aspectsOf(diagram: Diagram) {
   const control = (await switchOf(diagram))!;
   return {
     ...playedSpan(diagram)!,
-    heading: titlesOf(concept, settings.values, story.text).heading,
+    heading: titlesOf(concept, settings, story.text).heading,
     picture: settings.get('picture'),
     readouts: chosenReadouts(diagram, story.text),
     names: [...concept.nodes(state)].map(story.nameOf.at(state)),

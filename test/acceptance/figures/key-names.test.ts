@@ -3,7 +3,8 @@ import { assert } from '../../assert.ts';
 import { unknownNames } from '../../../src/story/checks/unknown-names.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
-import { Settings } from '../../../src/story/settings/settings.ts';
+import { resolveSettings } from '../../../src/story/settings/resolve-settings.ts';
+import { WrittenSettings } from '../../../src/story/settings/settings.ts';
 import { startRun } from '../../../src/story/story.ts';
 import type { Story } from '../../../src/story/story.ts';
 import { withIds } from '../../../src/story/text/node-ids.ts';
@@ -105,9 +106,11 @@ describe('the names of keys and lanes', () => {
   it('are reported if the diagram has no such key or lane', async () => {
     const problems = async (slug: string, names: string) => {
       const story = await storyOf(slug, 'scenario="none" until="1s"');
-      const settings = new Settings(story.specs);
+      const settings = new WrittenSettings(story.specs);
       settings.writeText('names', names);
-      return (await unknownNames(story, settings, [])).map(({ phrase }) => story.text('{phrase}', { phrase }));
+      return (await unknownNames(story, resolveSettings(settings, story.concept), [])).map(({ phrase }) =>
+        story.text('{phrase}', { phrase }),
+      );
     };
     assert.match(
       String(await problems('message-queue', 'P2=Cups, x=mugs')),

@@ -33,7 +33,7 @@ async function read(diagram: Diagram) {
   addDefaults('en', strings);
   const shown = new ShownNames(story);
   const run = startRun(story);
-  const all: unknown[] = [titlesOf(concept, settings.values, text).heading, questionOf(diagram, text)!.label];
+  const all: unknown[] = [titlesOf(concept, settings, text).heading, questionOf(diagram, text)!.label];
   const facts = [];
   // A protocol's inspector and table print its data, in the words of its code.
   const isData = 'protocol' in concept;

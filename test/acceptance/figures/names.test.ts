@@ -31,7 +31,7 @@ function seen(diagram: Diagram) {
       .join(),
     captions: rehearsal?.beats.map(({ text }) => text).join(' ') ?? '',
     frame: [
-      titlesOf(concept, settings.values, story.text),
+      titlesOf(concept, settings, story.text),
       chosenReadouts(diagram, story.text),
       questionOf(diagram, story.text)?.label,
     ],

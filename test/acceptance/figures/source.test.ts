@@ -3,7 +3,6 @@ import { builtInFigures, fullName, sourceOf } from '../../../src/document/source
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { readPage } from '../../../src/document/source/page.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
-import { standaloneKey } from '../../../src/models/kernel/scenario.ts';
 import { loadConditions } from '../../../src/story/figure/conditions.ts';
 import { chosenReadouts } from '../../../src/story/figure/readouts.ts';
 import { playedSpan } from '../../../src/story/figure/span.ts';
@@ -35,8 +34,7 @@ async function seen(diagram: Diagram, times: readonly number[]) {
     const pace = rehearsal ? run.pace : Number(run.pace.toPrecision(4));
     const now = momentOf(story, run, { settings });
     // Written out, an introduction is the author's story, which gets no label that stands in for the author's text.
-    const { [standaloneKey]: _, ...authored } = now.settings;
-    const moment = { ...now, usPerViewingMs: pace, ...(!rehearsal && { settings: authored }) };
+    const moment = { ...now, usPerViewingMs: pace, ...(!rehearsal && { mode: 'plain' as const }) };
     await concept.growth?.load(moment);
     const note = noteAt(run.scenario, captions, moment);
     const own = children.notes.filter(
@@ -50,7 +48,7 @@ async function seen(diagram: Diagram, times: readonly number[]) {
     frames.push(
       JSON.stringify({
         pace,
-        titles: [titlesOf(concept, settings.values, story.text), concept.subtitle(moment)],
+        titles: [titlesOf(concept, settings, story.text), concept.subtitle(moment)],
         caption: [spaced(caption?.text), caption?.look],
         facts: chosenReadouts(diagram, story.text)?.map((each) => readoutFact(each, conditions.measure(moment))),
         readouts: concept.readouts(moment),

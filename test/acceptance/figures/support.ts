@@ -24,10 +24,10 @@ export async function open(markup: string): Promise<Diagram> {
 
 /** The diagram in each position, starting with the one that it opens on. */
 export async function positionsOf(diagram: Diagram): Promise<Diagram[]> {
-  const { story, authored } = diagram;
+  const { story, recipe } = diagram;
   const control = (await loadSwitch(diagram, {
     ...story,
-    recipe: { ...story.recipe, actions: authored, timing: undefined },
+    recipe: { ...story.recipe, actions: recipe.actions, timing: undefined },
   }))!;
   const opening = control.positionIn(story.recipe);
   if (opening < 0 || control.labels) throw new Error('The switch must be off or on.');

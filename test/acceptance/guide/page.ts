@@ -13,7 +13,7 @@ import { parseTimedChildren } from '../../../src/story/markup/timed-children.ts'
 import { camelCase } from '../../../src/story/markup/commands.ts';
 import type { Story } from '../../../src/story/story.ts';
 import { resolveSettings } from '../../../src/story/settings/resolve-settings.ts';
-import { Settings } from '../../../src/story/settings/settings.ts';
+import { WrittenSettings } from '../../../src/story/settings/settings.ts';
 import { specsOf } from '../../../src/story/settings/specs.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
 import { commonWords } from '../../../src/story/languages/en/base.ts';
@@ -58,11 +58,11 @@ export async function readDiagram(tag: Tag) {
   addDefaults('en', { ...commonWords, ...concept.strings });
   const text = translator('en');
   const specs = specsOf(concept);
-  const settings = new Settings(specs);
-  for (const { name, value } of tag.attrs) if (specs.has(camelCase(name))) settings.writeText(camelCase(name), value);
+  const given = new WrittenSettings(specs);
+  for (const { name, value } of tag.attrs) if (specs.has(camelCase(name))) given.writeText(camelCase(name), value);
   const described = concept.children?.read(findFigures(serializeOuter(tag)).figures[0]!.element);
-  if (described) settings.writeText(concept.children!.setting, described);
-  resolveSettings(settings, concept);
+  if (described) given.writeText(concept.children!.setting, described);
+  const settings = resolveSettings(given, concept);
   await concept.loadDependencies?.(settings.values);
   const scenario = String(settings.get('scenario'));
   const { actions = [], untilMs = Infinity } = scenarioFor(concept, { settings: settings.values }) ?? {};

@@ -39,8 +39,8 @@ describe('the first ten seconds', () => {
     for (const slug of slugs) {
       const concept = await conceptOf(slug);
       const played = [undefined, ...Object.keys(concept.pictures)].map((picture) => {
-        const settings = readSettings(specsOf(concept), (name) => (name === 'picture' ? picture : undefined));
-        resolveSettings(settings, concept, { isStandalone: true });
+        const written = readSettings(specsOf(concept), (name) => (name === 'picture' ? picture : undefined));
+        const settings = resolveSettings(written, concept, { teller: 'library' });
         return JSON.stringify([settings.get('scenario'), settings.get('seed'), concept.configure(settings.values)]);
       });
       assert.equal(new Set(played).size, 1, slug);

@@ -70,19 +70,19 @@ export const conflicts = (concept: AnyConcept, attributes: Attributes): boolean 
   resolveSettings(
     readSettings(specsOf(concept), (name) => (name === 'scenario' ? 'none' : attributes[name])),
     concept,
-  ).some(({ name }) => name !== 'scenario');
+  ).adjustments.some(({ name }) => name !== 'scenario');
 
 /** @param concept - With its panels. */
 export async function watch(concept: AnyConcept, attributes: Attributes, plot: Plot): Promise<readonly string[]> {
   const specs = specsOf(concept);
-  const settings = readSettings(specs, (name) => attributes[name]);
-  await concept.loadDependencies?.(settings.values);
-  const adjustments = resolveSettings(settings, concept, { isStandalone: true });
-  const faults = [...settings.bad, ...adjustments]
+  const written = readSettings(specs, (name) => attributes[name]);
+  await concept.loadDependencies?.(written.values);
+  const settings = resolveSettings(written, concept, { teller: 'library' });
+  const faults = [...settings.bad, ...settings.adjustments]
     .filter(({ name }) => settings.textOf(name) !== null || name in attributes)
     .map(({ name }) => `${name} is not used as written`);
   const text = translator('en');
-  const nameOf = nodeNames(concept, text, String(settings.get('names')), settings.values);
+  const nameOf = nodeNames(concept, text, String(settings.get('names')), settings);
   const recipe = recipeOf({ concept, settings, children: noTimedChildren, steps: [] });
   const story = { concept, specs, recipe, text, nameOf };
   const scenario = scenarioFor(concept, recipe)!;

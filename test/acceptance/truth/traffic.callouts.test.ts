@@ -1,5 +1,4 @@
 /** The callouts of a bare ring and a bare mesh agree with the events of their runs. */
-import { standaloneKey } from '../../../src/models/kernel/scenario.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { translator } from '../../../src/story/text/strings.ts';
@@ -14,7 +13,7 @@ async function* calloutsOf(slug: string, label: string, untilMs: number) {
   for (let ms = 0; ms < untilMs; ms += untilMs / 50) {
     run.seek(ms);
     const moment = momentOf({ text: translator('en'), nameOf: bareNames() }, run);
-    const { labels } = pictureOf(concept, { ...moment, settings: { ...moment.settings, [standaloneKey]: true } });
+    const { labels } = pictureOf(concept, { ...moment, mode: 'standalone' });
     yield { said: labels.find(({ id }) => id === label)?.text, last: moment.last! };
   }
 }

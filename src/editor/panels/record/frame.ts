@@ -4,7 +4,7 @@ import { chosenFor, laterEnd } from '../../../authoring/story-lines.ts';
 import type { Diagram } from '../../../authoring/story-lines.ts';
 import type { ActDetail } from '../../../elements/base/events.ts';
 import type { Action, ActedBy } from '../../../models/kernel/model.ts';
-import { hasAutoPace } from '../../../story/figure/span.ts';
+import { hasAutoPace } from '../../../story/settings/resolved-settings.ts';
 import { actionLine, noteLine } from '../../../story/markup/write-markup.ts';
 import { offClock, onClock } from '../../../story/run/timing.ts';
 import { diagramAt, figureOf } from '../../preview/frame/figures.ts';

@@ -62,7 +62,11 @@ export class Descriptions<Config extends object, State> {
     const text = this.#text;
     const { values } = this.#context.settings;
     if (this.#names?.text !== text || this.#names.values !== values)
-      this.#names = { text, values, of: nodeNames(this.#concept, text, String(values['names']), values) };
+      this.#names = {
+        text,
+        values,
+        of: nodeNames(this.#concept, text, String(values['names']), this.#context.settings),
+      };
     return this.#names.of;
   }
 

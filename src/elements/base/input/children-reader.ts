@@ -1,5 +1,6 @@
 /** Reads a diagram's timed and concept-specific children on connection and whenever they change. */
 import type { ReactiveController } from 'lit';
+import type { WrittenSettings } from '../../../story/settings/settings.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
 
@@ -9,31 +10,34 @@ const everything = { childList: true, subtree: true, attributes: true, character
 export class ChildrenReader<Config extends object, State> implements ReactiveController {
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
+  readonly #written: WrittenSettings;
   readonly #observer: MutationObserver;
   /** The last value read from the concept-specific children. */
   #said = '';
 
-  constructor(context: DiagramContext, session: Session<Config, State>) {
+  constructor(context: DiagramContext, session: Session<Config, State>, written: WrittenSettings) {
     this.#context = context;
     this.#session = session;
+    this.#written = written;
     this.#observer = new MutationObserver((records) => {
-      if (records.some(({ target, type }) => target !== context.host || type !== 'attributes')) this.#read();
+      if (records.some(({ target, type }) => target !== context.host || type !== 'attributes')) this.read();
     });
   }
 
   hostConnected(): void {
     this.#observer.observe(this.#context.host, everything);
-    this.#read();
+    this.read();
   }
 
   hostDisconnected(): void {
     this.#observer.disconnect();
   }
 
-  #read(): void {
+  read(): void {
     this.#slotStrips();
-    this.#readOwn();
-    this.#session.readChildren();
+    const written = this.#readOwn();
+    this.#session.readChildren(written);
+    if (written) this.#context.host.requestUpdate();
   }
 
   /** A chart or sequence diagram goes under the picture, along with any paragraph that Markdown wrapped it in. */
@@ -42,15 +46,15 @@ export class ChildrenReader<Config extends object, State> implements ReactiveCon
       if (!child.slot && (child.matches(strips) || child.querySelector(strips))) child.slot = 'strip';
   }
 
-  /** Reads the system description from the children. If there never were any, the setting is left alone. */
-  #readOwn(): void {
-    const { host, settings } = this.#context;
+  /**
+   * Reads the system description from the children, and returns its setting if that has changed. If there never were
+   * any, the setting is left alone.
+   */
+  #readOwn(): string | undefined {
     const { children } = this.#session.concept;
-    const said = children?.read(host);
-    if (!children || said === undefined || said === this.#said) return;
+    const said = children?.read(this.#context.host);
+    if (!children || said === undefined || said === this.#said) return undefined;
     this.#said = said;
-    if (!settings.writeText(children.setting, said || null)) return;
-    this.#session.settingChanges.take(children.setting);
-    host.requestUpdate();
+    return this.#written.writeText(children.setting, said || null) ? children.setting : undefined;
   }
 }

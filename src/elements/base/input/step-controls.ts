@@ -7,7 +7,6 @@ import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
 import { detourFor } from '../../../story/markup/detour.ts';
 import { hasAnswers } from '../../../story/markup/parse-step.ts';
-import { planOf } from '../../../story/markup/script.ts';
 import { isAlternative, turnOf, turnSelector } from '../../../story/markup/turn.ts';
 import { nextTask } from '../../../story/run/slices.ts';
 import type { Story } from '../../../story/story.ts';
@@ -216,22 +215,22 @@ export class StepControls<Config extends object, State> implements Controls {
   /** Plays the step again on the branch that a button picks, in place of an earlier pick. False for other buttons. */
   #choose(trial: Trial, button: HTMLElement, commands: readonly Action[]): boolean {
     const session = this.#session;
-    const { stepDriver, edits } = session;
+    const { stepDriver, reader } = session;
     const { index } = stepDriver;
-    const planned = planOf(session).steps[index]!;
+    const planned = session.markup.shown.plan.steps[index]!;
     const authored = { concept: session.concept, recipe: session.recipe } as unknown as Story;
     const detour = session.actions.readonly || session.leader ? null : detourFor(authored, commands, planned);
     if (!detour) return false;
     if (!commands.every((command) => fire(this.#context.host, 'ds-act', { ...command, by: 'user' }))) return true;
     const { atMs, restMs } = detour;
     const undo = (): void => {
-      session.detour = null;
-      if (edits.delete('choose')) session.restart();
+      reader.detour = undefined;
+      if (reader.edits.delete('choose')) session.restart();
     };
     trial.undo.set(button, undo);
     trial.choice = button;
-    edits.set('choose', (actions) => [...actions, ...detour.actions]);
-    session.detour = { index, step: { ...planned, atMs, restMs, untilMs: restMs } };
+    reader.edits.set('choose', (actions) => [...actions, ...detour.actions]);
+    reader.detour = { index, step: { ...planned, atMs, restMs, untilMs: restMs } };
     session.restart();
     session.playhead.enter(atMs, atMs);
     this.#standing.isBranched = detour.differs;

@@ -10,7 +10,7 @@ import { checkNames } from './check-names.ts';
 import type { Session } from './session.ts';
 import { looksOf } from '../../../story/markup/looks.ts';
 import type { StepRequest } from '../../../story/markup/reading-plan.ts';
-import { scenarioOf } from '../../../story/markup/script.ts';
+import { scenarioOf } from '../../../story/settings/resolved-settings.ts';
 import { paceAt } from '../../../story/run/run.ts';
 import { startRun } from '../../../story/story.ts';
 import { isFigure } from '../../../story/figure/span.ts';

@@ -3,14 +3,17 @@ import type { Scenario } from '../../../models/kernel/scenario.ts';
 import type { SettingValue } from '../../../models/kernel/settings.ts';
 import type { Concept, Moment, Readouts } from '../../../story/concept.ts';
 import type { ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
+import type { Outline } from '../../../story/markup/outline.ts';
 import type { Markup } from '../../../story/markup/script.ts';
 import type { Caption } from '../../../story/markup/timed-children.ts';
 import type { ShownHandler } from '../../../story/notation.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
 import type { Recipe, Run } from '../../../story/run/run.ts';
+import type { Story } from '../../../story/story.ts';
 import type { Descriptions } from '../descriptions/descriptions.ts';
 import type { FigureState } from './figure/figure.contract.ts';
 import type { Outcome } from './outcome.ts';
+import type { ReaderChanges } from './reader-changes.ts';
 import type { Selection } from './selection.ts';
 import type { Scripted } from '../../../story/scripted.ts';
 import type { ViewControls } from './view-commands.ts';
@@ -23,10 +26,18 @@ export interface HandlerStepping<State> {
   step(n: number): number;
 }
 
-/** What the page has given a diagram, whatever readers have changed since. */
-export interface AuthorsInput {
-  readonly authored: Markup['settings'];
-  readonly authorsRun: Recipe | undefined;
+export interface MarkupState<Config extends object = object, State = unknown> {
+  /** What the page has written, whatever readers have changed since. The same object until the page changes it. */
+  readonly authored: Outline<Config, State>;
+  /** With the reader's settings. */
+  readonly shown: Outline<Config, State>;
+  /** Set while a saved run replaces the markup's. `authors` is the one that the page has opened, if any. */
+  readonly saved: { readonly authors: Recipe | undefined; readonly isOtherStory: boolean } | undefined;
+}
+
+/** What a follower needs of its leader's markup. */
+export interface LeadersMarkup {
+  readonly authored: Pick<Outline, 'recipe'>;
 }
 
 export interface SessionState<Config extends object, State> extends Markup, ViewControls {
@@ -44,11 +55,14 @@ export interface SessionState<Config extends object, State> extends Markup, View
     readonly figure: FigureState;
     readonly plan: ReadingPlan;
     readonly playhead: { readonly destinationMs: number };
-    readonly settingChanges: AuthorsInput;
+    readonly markup: LeadersMarkup;
   } | null;
-  readonly settingChanges: AuthorsInput;
+  readonly markup: MarkupState<Config, State>;
+  readonly reader: ReaderChanges;
   /** Built on first use. */
   readonly run: Run<Config, State>;
+  /** Of the current run. */
+  readonly story: Story<Config, State>;
   /** Whether the run has been built yet. */
   readonly hasRun: boolean;
   /** The run is a saved one, not the one that the markup describes. */
@@ -89,7 +103,7 @@ export interface SessionState<Config extends object, State> extends Markup, View
 /** `SessionState` for parts that work with any model, such as the clock. */
 export type AnySessionState = Omit<
   SessionState<object, unknown>,
-  'concept' | 'descriptions' | 'run' | 'state' | 'moment'
+  'concept' | 'descriptions' | 'markup' | 'run' | 'story' | 'state' | 'moment'
 > & {
   readonly run: Omit<Run<object, unknown>, 'timeline' | 'nameTargets'>;
   readonly concept: { readonly scripted?: Pick<Scripted<never>, 'stepTo'> };

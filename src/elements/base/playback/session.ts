@@ -9,31 +9,33 @@ import type { DiagramContext } from '../context.ts';
 import { Descriptions } from '../descriptions/descriptions.ts';
 import type { FigureState } from './figure/figure.contract.ts';
 import { LiveFigure } from './figure/live-figure.ts';
-import { noTimedChildren, type TimedChildren } from '../../../story/markup/timed-children.ts';
-import type { PlannedStep, ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
+import type { TimedChildren } from '../../../story/markup/timed-children.ts';
+import type { ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
 import type { SettingValue } from '../../../models/kernel/settings.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
 import { Run } from '../../../story/run/run.ts';
 import type { Recipe } from '../../../story/run/run.ts';
 import { foundRunEnd, storyEnd } from '../../../story/times.ts';
-import { planOf, recipeOf } from '../../../story/markup/script.ts';
+import { withScripted } from '../../../story/markup/script.ts';
 import { startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
-import type { Settings } from '../../../story/settings/settings.ts';
+import type { ResolvedSettings } from '../../../story/settings/resolved-settings.ts';
+import type { WrittenSettings } from '../../../story/settings/settings.ts';
 import { Actions, type AnyActions } from './actions.ts';
 import type { Clock } from './clock.ts';
 import { EventReporter } from './event-reporter.ts';
 import { CameraLooks } from './camera-targets.ts';
 import { FollowerClock } from './follower-clock.ts';
+import { LiveMarkup } from './live-markup.ts';
 import { Narration } from './narration.ts';
 import { Outcome } from './outcome.ts';
 import type { Pacer } from './pacer.ts';
 import { Player } from './player.ts';
 import { Playhead } from './playhead.ts';
+import { ReaderChanges } from './reader-changes.ts';
 import { Selection } from './selection.ts';
-import { SettingChanges } from './setting-changes.ts';
 import { StepDriver } from './step-driver.ts';
-import type { AuthorsInput, HandlerStepping, SessionState } from './session.contract.ts';
+import type { HandlerStepping, LeadersMarkup, SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { readTimedChildren } from '../children/child-elements.ts';
 import type { StringId } from '../../../story/languages/words.ts';
@@ -45,7 +47,7 @@ export type AnySession = Pick<
   Session<object, unknown>,
   'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated' | 'plan' | 'restored'
 > & {
-  readonly settingChanges: AuthorsInput;
+  readonly markup: LeadersMarkup;
   readonly figure: FigureState;
   readonly actions: AnyActions;
   readonly run: Pick<Run<object, unknown>, 'branch' | 'actions'>;
@@ -64,32 +66,25 @@ export class Session<Config extends object, State> implements SessionState<Confi
   readonly stepDriver: StepDriver;
   readonly pacer: Pacer;
   readonly actions: Actions<Config, State>;
-  readonly settingChanges: SettingChanges<Config, State>;
+  readonly markup: LiveMarkup<Config, State>;
+  readonly reader = new ReaderChanges();
   readonly #context: DiagramContext;
   readonly #player: Player;
-  #clock: Clock;
-  #leader: AnySession | null = null;
+  #following: { readonly leader: AnySession; readonly clock: Clock } | null = null;
   #run: Run<Config, State> | null = null;
   /** Called for every state that the run passes through. */
   onInstant: (() => void) | undefined;
-  #restored = false;
   halted = false;
-  /** What readers have changed with sliders, by name. A timed action has a function that makes the change in a new run. */
-  readonly edits = new Map<string, ((actions: Recipe['actions']) => Recipe['actions']) | undefined>();
-  #children = noTimedChildren;
-  /** The reading steps that describe this run. */
-  steps: readonly StepRequest[] = [];
-  /** Where one step plays while the reader has picked another branch of a script. */
-  detour: { readonly index: number; readonly step: PlannedStep } | null = null;
   /** The leader's actions, which are repeated here. */
   repeated: readonly TimedAction[] = [];
   /** Whether the stage has the phone layout. */
   tall = false;
   handlers: HandlerStepping<State> | undefined;
 
-  constructor(concept: Concept<Config, State>, context: DiagramContext) {
+  constructor(concept: Concept<Config, State>, context: DiagramContext, written: WrittenSettings) {
     this.concept = concept;
     this.#context = context;
+    this.markup = new LiveMarkup(context, this, written);
     this.descriptions = new Descriptions(concept, this, context);
     this.selection = new Selection(context);
     this.outcome = new Outcome(context, this);
@@ -99,26 +94,30 @@ export class Session<Config extends object, State> implements SessionState<Confi
     this.narration = new Narration(context, this, looks);
     const playhead = (this.playhead = new Playhead(context, this, events));
     this.stepDriver = new StepDriver(context, this, playhead, looks);
-    this.#clock = this.#player = new Player(context, this, playhead, this.stepDriver);
+    this.#player = new Player(context, this, playhead, this.stepDriver);
     this.pacer = this.#player.pacer;
     this.actions = new Actions(context, this, playhead, events, looks);
-    this.settingChanges = new SettingChanges(context, this, playhead, this.pacer, this.actions);
   }
 
   get clock(): Clock {
-    return this.#clock;
+    return this.#following?.clock ?? this.#player;
   }
 
   get children(): TimedChildren {
-    return placedChildren(this.#children, this.#run?.recipe.timing);
+    return placedChildren(this.markup.shown.children, this.#run?.recipe.timing);
+  }
+
+  /** The reading steps that describe this run. */
+  get steps(): readonly StepRequest[] {
+    return this.markup.shown.steps;
   }
 
   get seed(): string {
-    return String(this.#context.settings.get('seed'));
+    return this.markup.shown.recipe.seed;
   }
 
   get leader(): AnySession | null {
-    return this.#leader;
+    return this.#following?.leader ?? null;
   }
 
   get run(): Run<Config, State> {
@@ -134,11 +133,11 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   get restored(): boolean {
-    return this.#restored;
+    return this.markup.saved !== undefined;
   }
 
   get varied(): boolean {
-    return this.edits.size > 0 || this.figure.choice !== undefined;
+    return this.reader.edits.size > 0 || this.reader.choice !== undefined;
   }
 
   get state(): State {
@@ -154,7 +153,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   get scenario(): Scenario<StringId> | undefined {
-    return scenarioFor(this.concept, this.#run?.recipe ?? { settings: this.settings.values });
+    return scenarioFor(this.concept, (this.#run ?? this.markup.shown).recipe);
   }
 
   get violation(): Recipe['violation'] {
@@ -194,18 +193,18 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   get plan(): ReadingPlan {
-    const plan = planOf(this);
-    const { detour } = this;
+    const { plan } = this.markup.shown;
+    const { detour } = this.reader;
     return detour ? { ...plan, steps: plan.steps.map((step, at) => (at === detour.index ? detour.step : step)) } : plan;
   }
 
   /** The recipe for the current settings, children and steps. */
   get recipe(): Recipe {
-    return recipeOf(this, this.repeated);
+    return withScripted(this.markup.shown.recipe, this.repeated);
   }
 
-  get settings(): Settings {
-    return this.#context.settings;
+  get settings(): ResolvedSettings {
+    return this.markup.shown.settings;
   }
 
   /** The story of the current run, without the actions that readers and scripts added after it began. */
@@ -221,8 +220,8 @@ export class Session<Config extends object, State> implements SessionState<Confi
 
   #build(): Run<Config, State> {
     const run = startWithIds(this.#storyOf(this.recipe));
-    for (const edit of this.edits.values()) if (edit) run.restart({ ...run.recipe, actions: edit(run.recipe.actions) });
-    this.figure.adjust(run, this.#storyOf(run.recipe) as Story);
+    const recipe = this.figure.withTiming(this.reader.vary(this.#storyOf(run.recipe) as Story));
+    if (recipe !== run.recipe) run.restart(recipe);
     run.watch(() => this.onInstant?.());
     return run;
   }
@@ -233,7 +232,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
 
   rewind(): void {
     this.#startOver(() => {
-      if (!this.#restored || this.violation) return this.#newRun();
+      if (!this.restored || this.violation) return this.#newRun();
       this.#revive();
       this.guard(() => this.#run?.restart());
     });
@@ -249,8 +248,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   #newRun(): void {
-    this.#restored = false;
-    this.settingChanges.leaveSavedRun();
+    this.markup.leaveSavedRun();
     this.#revive();
     this.guard(() => {
       this.#run = this.#build();
@@ -303,35 +301,42 @@ export class Session<Config extends object, State> implements SessionState<Confi
 
   // ---- Children and reading steps
 
-  /** Re-reads the children. If their actions changed, rebuilds the run and keeps the playhead. */
-  readChildren(): void {
+  /** @param written - The setting that other children have just written, if any. */
+  readChildren(written?: string): void {
     const { host, problems, changes } = this.#context;
-    const before = this.#children;
     const children = readTimedChildren(host);
-    const differs = (part: keyof TimedChildren) => JSON.stringify(children[part]) !== JSON.stringify(before[part]);
-    if (JSON.stringify(children) === JSON.stringify(before)) return;
-    this.#children = children;
-    if (differs('question')) this.figure.choice = undefined;
-    this.settingChanges.noticeStory();
+    const isSame = JSON.stringify(children) === JSON.stringify(this.markup.authored.children);
+    if (written || !isSame) this.markup.update(written, isSame ? {} : { children });
+    if (isSame) return;
     const page = host.ownerDocument;
     // The parser may be in the middle of a child.
     if (page.readyState !== 'loading') reportBadChildren(problems, children.faults);
     else if (children.faults.length > 0)
       page.addEventListener('DOMContentLoaded', () => reportBadChildren(problems, readTimedChildren(host).faults));
-    if (differs('actions') || differs('waits')) this.#rebuild();
     changes.emit('words');
   }
 
   /** Sets the reading steps. Their actions become part of the run. */
   useSteps(steps: readonly StepRequest[]): void {
-    const before = JSON.stringify(this.plan.actions);
-    this.steps = steps;
-    this.settingChanges.noticeStory();
+    this.markup.update(undefined, { steps });
     const faults = steps.flatMap((step) => step.faults ?? []);
     reportBadChildren(this.#context.problems, faults, 'reading');
-    if (JSON.stringify(this.plan.actions) !== before) this.#rebuild();
     this.#context.changes.emit('words');
     this.#context.changes.emit('view');
+  }
+
+  /**
+   * Lets `write` change the markup in any way, and then opens the diagram as a new element would. It builds one run,
+   * and forgets what the reader did. Call `DiagramParts.edit`, which also reads the children at once.
+   */
+  edit(write: () => void): void {
+    this.reader.clear();
+    this.markup.close();
+    this.#revive();
+    this.#run = null;
+    write();
+    this.#startOver(() => (this.#run = null));
+    this.markup.open();
   }
 
   get usesTrail(): boolean {
@@ -342,25 +347,13 @@ export class Session<Config extends object, State> implements SessionState<Confi
     return this.steps[this.stepDriver.index] ?? null;
   }
 
-  /** Rebuilds the run after its actions have changed, and keeps the playhead. */
-  #rebuild(): void {
-    if (!this.hasRun || this.restored) return;
-    const { destinationMs } = this.playhead;
-    this.restart();
-    // Followers re-read the leader's actions on a seek to 0.
-    this.playhead.emitSeek(destinationMs);
-    void this.playhead.go(destinationMs);
-    this.playhead.emitSeek(0);
-  }
-
   // ---- Saved runs
 
   /** Replaces the current run with a saved one. */
-  restore(recipe: Recipe, timeMs: number): void {
+  restore(recipe: Recipe, timeMs: number, isAuthors = false): void {
     const from = this.hasRun ? this.nowMs : 0;
-    this.#run = new Run(this.concept, this.settings.specs, this.settingChanges.adopt(recipe));
+    this.#run = new Run(this.concept, this.settings.specs, this.markup.adopt(recipe, isAuthors));
     this.#run.watch(() => this.onInstant?.());
-    this.#restored = true;
     this.playhead.enter(timeMs, from);
   }
 
@@ -380,11 +373,10 @@ export class Session<Config extends object, State> implements SessionState<Confi
    * the leader.
    */
   follow(leader: AnySession | null, done: readonly TimedAction[]): void {
-    if (leader === this.#leader) return;
+    if (leader === this.leader) return;
     const { settings, preferences } = this.#context;
     const from = this.playhead.destinationMs;
-    this.#leader = leader;
-    this.#clock = leader ? new FollowerClock(leader, this.playhead, this.stepDriver) : this.#player;
+    this.#following = leader && { leader, clock: new FollowerClock(leader, this.playhead, this.stepDriver) };
     this.actions.leader = leader?.actions ?? null;
     if (leader) this.pacer.pause();
     else if (settings.get('paused') !== true && !preferences.reduced) this.pacer.play();
@@ -397,7 +389,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   /** Restarts the run at 0 with these actions from the leader. */
   repeat(done: readonly TimedAction[]): void {
     this.repeated = done;
-    this.settingChanges.refresh();
+    this.markup.refresh();
     this.restart();
   }
 }

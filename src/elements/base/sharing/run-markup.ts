@@ -4,7 +4,7 @@ import { htmlAttributes, parseTimedChildren } from '../../../story/markup/timed-
 import { hasWaits } from '../../../story/markup/placed-children.ts';
 import { actionLine, commandsLine, duration, noteLine, settingAttributes } from '../../../story/markup/write-markup.ts';
 import type { OwnChildren, SettingValues } from '../../../story/concept.ts';
-import { defaultsOf, scenarioFor, standaloneKey } from '../../../models/kernel/scenario.ts';
+import { defaultsOf, scenarioFor } from '../../../models/kernel/scenario.ts';
 import type { Scenario, TimedAction } from '../../../models/kernel/scenario.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
@@ -191,7 +191,7 @@ async function runMarkup<Config extends object, State>(
   const recipe = hasYielded ? { ...run.recipe, scenario: 'none' } : run.recipe;
   // The copy has a `time`, so only a figure is still staged.
   const isStaged = figure.isFigure || concept.scenarios.get(recipe.scenario)?.figure !== undefined;
-  const scenario = scenarioFor(concept, { ...recipe, settings: { ...recipe.settings, [standaloneKey]: isStaged } });
+  const scenario = scenarioFor(concept, { ...recipe, mode: isStaged ? 'figure' : 'plain' });
   const settings = settingsAt(written, recipe.settings);
   const ownActions = (scenario?.actions ?? []).map((action) =>
     movedAction(session.descriptions.withIds(action), recipe.timing?.builtIn ?? []),

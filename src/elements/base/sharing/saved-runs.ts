@@ -5,6 +5,7 @@ import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { idInUrl, runsInUrl } from './permalink.ts';
 import { readSnapshot, recipeInAddress } from '../../../story/run/snapshot.ts';
+import type { Recipe } from '../../../story/run/run.ts';
 import type { SavedRun } from '../../../story/run/snapshot.ts';
 import type { Session } from '../playback/session.ts';
 import { message, errorMessage } from '../../../story/text/message.ts';
@@ -119,14 +120,14 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     const saved = readSnapshot(snapshot, host.localName, settings.specs, settings.values);
     const coming = this.#session.concept.loadDependencies?.(saved.recipe.settings);
     if (coming) await coming;
-    let { recipe } = saved;
+    let recipe: Recipe = { ...saved.recipe, mode: settings.mode };
     if (recipe.violation) {
       const { captioned } = await loadPart(() => import('../search/search.ts'));
       recipe = await captioned({ ...this.#session.story, recipe });
     }
     // A reader's search opens its result as a script does.
-    if (from === 'src' || (from === 'script' && !recipe.violation)) this.#session.settingChanges.authorsRun = recipe;
-    this.#session.restore(recipe, timeMs ?? saved.timeMs);
+    const isAuthors = from === 'src' || (from === 'script' && !recipe.violation);
+    this.#session.restore(recipe, timeMs ?? saved.timeMs, isAuthors);
     this.#noteVersion(saved.version);
     problems.clear('replay');
     return saved;

@@ -70,7 +70,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     page: Page,
     resolveReady: (detail: ReadyDetail) => void,
   ) {
-    const { host, changes, ticker, preferences, settings } = context;
+    const { host, changes, ticker, preferences } = context;
     this.#context = context;
     this.#session = session;
     this.size = new StageSize(host, () => this.#request());
@@ -82,7 +82,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#screen = {
       isInteractive: true,
       get scheme() {
-        return preferences.scheme(String(settings.get('theme')));
+        return preferences.scheme(String(context.settings.get('theme')));
       },
       get is3d() {
         return painters.isLive;

@@ -15,15 +15,15 @@ import type { Layout } from './layout.ts';
 import { drawOutsider } from './outsider.ts';
 import { drawBounces, drawResults, nameProxy } from './results.ts';
 import { sheet } from './sheets.ts';
-import { standaloneKey } from '../../../models/kernel/scenario.ts';
 
 export function drawLive(moment: MeshMoment, picture: PictureBuilder, layout: Layout): void {
+  const { mode = 'plain' } = moment;
   const [hasCalls, hasResults] = [shows(moment, 'calls'), shows(moment, 'results')];
   if (hasCalls && layout.retries !== 'results') drawRetries(moment, layout, picture);
   drawOutsider(moment, layout, picture);
   if (hasResults && layout.retries === 'results') drawResults(moment, layout, picture);
   // A standalone diagram has no text that introduces the proxy.
-  if (hasCalls && layout.retries === 'results' && standaloneKey in moment.settings) nameProxy(moment, layout, picture);
+  if (hasCalls && layout.retries === 'results' && mode !== 'plain') nameProxy(moment, layout, picture);
   if (hasCalls && hasResults) drawBounces(moment, layout, picture);
   if (shows(moment, 'control-plane') && layout.wiring === 'bus') drawStraggler(moment, layout, picture);
   if (!isQuick(moment.state.config.latencyUs, moment)) drawMessages(moment, layout, picture);

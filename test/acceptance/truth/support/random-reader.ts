@@ -3,7 +3,7 @@ import type { ActionSpec } from '../../../../src/story/action-spec.ts';
 import type { Concept } from '../../../../src/story/concept.ts';
 import { attributeOf, wordsOf } from '../../../../src/models/kernel/settings.ts';
 import type { SettingSpec } from '../../../../src/models/kernel/settings.ts';
-import type { Settings } from '../../../../src/story/settings/settings.ts';
+import type { WrittenSettings } from '../../../../src/story/settings/settings.ts';
 import type { Action, ActionArguments, RandomStream } from '../../../../src/models/kernel/model.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
 import type { Oracle } from './oracle.ts';
@@ -37,7 +37,12 @@ function drawValue(spec: SettingSpec, random: RandomStream): string | null {
 }
 
 /** Writes up to three random settings. */
-export function writeSettings(settings: Settings, concept: AnyConcept, oracle: AnyOracle, random: RandomStream): void {
+export function writeSettings(
+  settings: WrittenSettings,
+  concept: AnyConcept,
+  oracle: AnyOracle,
+  random: RandomStream,
+): void {
   const names = Object.keys(concept.settings);
   for (let left = pick(random, [0, 0, 1, 2, 3]); left > 0; left -= 1) {
     const name = pick(random, names);

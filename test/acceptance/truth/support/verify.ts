@@ -6,7 +6,7 @@ import { common } from '../../../../src/story/settings/common-settings.ts';
 import { commonWords } from '../../../../src/story/languages/en/base.ts';
 import type { Concept, Moment } from '../../../../src/story/concept.ts';
 import { coerceSetting } from '../../../../src/models/kernel/settings.ts';
-import { Settings } from '../../../../src/story/settings/settings.ts';
+import { WrittenSettings } from '../../../../src/story/settings/settings.ts';
 import type { SettingSpec } from '../../../../src/models/kernel/settings.ts';
 import { resolveSettings } from '../../../../src/story/settings/resolve-settings.ts';
 import { addStrings, translator } from '../../../../src/story/text/strings.ts';
@@ -102,7 +102,7 @@ class Verifier {
   readonly #ledger: unknown;
   readonly #untrueReadout: ReturnType<typeof readoutChecker>;
   /** The settings that each config was built from. */
-  readonly #origin = new WeakMap<object, Settings['values']>();
+  readonly #origin = new WeakMap<object, WrittenSettings['values']>();
   #inFlight = new Map<string, Envelope<Message>>();
   /** The ids of those that a node has buffered. */
   #waiting = new Set<string>();
@@ -130,13 +130,13 @@ class Verifier {
     this.#untrueReadout = readoutChecker(oracle, sensitivity);
     this.#random = Stream.named(seed, 'reader');
     this.#specs = specsOf(concept);
-    const settings = new Settings(this.#specs);
+    const given = new WrittenSettings(this.#specs);
     this.#scenario = alone ?? pick(this.#random, ['default', ...concept.scenarios.keys()]);
-    settings.writeText('scenario', this.#scenario);
-    if (alone !== undefined || this.#random.chance(0.7)) settings.writeText('seed', String(seed));
-    if (alone === undefined) writeSettings(settings, concept, oracle, this.#random);
-    for (const [name, text] of Object.entries(script?.settings ?? {})) settings.writeText(name, text);
-    resolveSettings(settings, concept);
+    given.writeText('scenario', this.#scenario);
+    if (alone !== undefined || this.#random.chance(0.7)) given.writeText('seed', String(seed));
+    if (alone === undefined) writeSettings(given, concept, oracle, this.#random);
+    for (const [name, text] of Object.entries(script?.settings ?? {})) given.writeText(name, text);
+    const settings = resolveSettings(given, concept);
     const fitted = scenarioFor(concept, { settings: settings.values, scenario: this.#scenario });
     this.fitted = fitted;
     const { captions = [] } = concept.scenarios.get(this.#scenario)?.figure ?? {};
@@ -161,7 +161,7 @@ class Verifier {
     });
   }
 
-  #configure(values: Settings['values']): object {
+  #configure(values: WrittenSettings['values']): object {
     const config = this.#concept.configure(values);
     this.#origin.set(config, values);
     return config;

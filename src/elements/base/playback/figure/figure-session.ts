@@ -1,11 +1,8 @@
 import type { Recipe } from '../../../../story/run/run.ts';
-import type { Story } from '../../../../story/story.ts';
 import type { SessionState } from '../session.contract.ts';
 
 /** The session as a figure sees it. */
 export type FigureSession<Config extends object = object, State = unknown> = SessionState<Config, State> & {
-  /** Of the current run. */
-  readonly story: Story<Config, State>;
   /** The one that the markup describes. */
   readonly recipe: Recipe;
   readonly playhead: { readonly destinationMs: number; enter(timeMs: number, from: number): void };

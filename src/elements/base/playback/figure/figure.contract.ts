@@ -2,7 +2,6 @@
 import type { Span } from '../../../../story/figure/span.ts';
 import type { Beat } from '../../../../story/figure/rehearse.ts';
 import type { Caption } from '../../../../story/markup/timed-children.ts';
-import type { Story } from '../../../../story/story.ts';
 import type { Recipe } from '../../../../story/run/run.ts';
 
 export interface FigureState {
@@ -34,6 +33,4 @@ export interface FigureState {
   insist(): void;
   /** Keeps the times that a story's waits have found, so that a replay has them at once. */
   remember(written: Recipe, settled: Recipe): void;
-  /** Applies the reader's position of the switch to each new run. */
-  choice: { readonly name: string; vary(story: Story): Story } | undefined;
 }

@@ -4,7 +4,7 @@ import { reportMissingControls } from '../../../../story/checks/report-bad-input
 import { isFigure, playedSpan, storySpan } from '../../../../story/figure/span.ts';
 import type { Span } from '../../../../story/figure/span.ts';
 import type { Caption } from '../../../../story/markup/timed-children.ts';
-import type { Recipe, Run } from '../../../../story/run/run.ts';
+import type { Recipe } from '../../../../story/run/run.ts';
 import type { DiagramContext } from '../../context.ts';
 import { loadPart } from '../../page/load-part.ts';
 import { toldRecipe } from './figure-session.ts';
@@ -14,22 +14,28 @@ import type { FigureState } from './figure.contract.ts';
 import { watchInView } from './in-view.ts';
 import type { PreparedFigure } from './prepare-figure.ts';
 import { hasWaits } from '../../../../story/markup/placed-children.ts';
-import type { Story } from '../../../../story/story.ts';
+import type { Translate } from '../../../../story/text/strings.ts';
+
+/** The work for one story in one language. Until it is done, `result` is that of the previous one. */
+interface Preparation {
+  readonly key: string;
+  readonly text: Translate;
+  readonly result: PreparedFigure | null;
+  readonly isDone: boolean;
+  /** Set while the run's times may still move. */
+  readonly settling?: Promise<void> | undefined;
+}
 
 export class LiveFigure<Config extends object, State> implements FigureState, ReactiveController {
-  choice: FigureState['choice'];
   readonly followers = new Set<FigureState>();
   /** Called when `isWaiting` may have changed. */
   onWaiting = (): void => undefined;
   readonly #context: DiagramContext;
   readonly #session: FigureSession<Config, State>;
-  #prepared: PreparedFigure | null = null;
-  #isPreparing = false;
-  /** The objects that `#key` was made from, to avoid making it for every render. */
+  #preparation: Preparation | undefined;
+  /** The objects that the preparation's key was made from, to avoid making it for every render. */
   #inputs: readonly unknown[] = [];
-  #key = '';
   #settled: { readonly key: string; readonly recipe: Recipe } | undefined;
-  #settling: Promise<void> | null = null;
   #isInView = false;
   #stopWatching: (() => void) | undefined;
 
@@ -94,11 +100,15 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
   }
 
   get isPreparing(): boolean {
-    return this.#isPreparing;
+    return this.#preparation?.isDone === false;
+  }
+
+  get #prepared(): PreparedFigure | null {
+    return this.#preparation?.result ?? null;
   }
 
   get hasCaptions(): boolean {
-    return this.isFigure && (this.#isPreparing || this.#prepared !== null);
+    return this.isFigure && (this.isPreparing || this.#prepared !== null);
   }
 
   get longestCaption(): string | undefined {
@@ -107,11 +117,11 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
 
   /** Whether time must stand still, although some of the diagram may be on screen. */
   get isWaiting(): boolean {
-    return this.span ? this.#isPreparing || !this.#isInView : this.#isPreparing && hasWaits(this.#session.children);
+    return this.span ? this.isPreparing || !this.#isInView : this.isPreparing && hasWaits(this.#session.children);
   }
 
   get #rehearsal() {
-    return this.#isPreparing ? null : this.#prepared?.rehearsal;
+    return this.isPreparing ? null : this.#prepared?.rehearsal;
   }
 
   get beats() {
@@ -146,7 +156,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const { nowMs, touched, clock } = this.#session;
     const hasMore =
       nowMs >= (this.beats[0]?.fromMs ?? 0) && this.beats.some((beat) => beat.text && beat.lastMs > nowMs);
-    return this.isFigure && !touched && (this.#isPreparing || (hasMore && clock.playing));
+    return this.isFigure && !touched && (this.isPreparing || (hasMore && clock.playing));
   }
 
   holds(when: string | undefined): boolean {
@@ -162,12 +172,11 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     this.#settled = { key: this.#runKey(written), recipe };
   }
 
-  /** Gives a new run the reader's position of the switch, and the times of its waits if they are known. */
-  adjust(run: Run<Config, State>, story: Story): void {
-    if (this.choice) run.restart(this.choice.vary(story).recipe);
-    if (!this.#settled || this.#settled.key !== this.#runKey(run.recipe)) return;
+  /** The recipe with the times of its waits, if they are known. */
+  withTiming(recipe: Recipe): Recipe {
+    if (this.#settled?.key !== this.#runKey(recipe)) return recipe;
     const { actions, timing } = this.#settled.recipe;
-    run.restart({ ...run.recipe, actions, timing });
+    return { ...recipe, actions, timing };
   }
 
   insist(): void {
@@ -197,14 +206,14 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const picks = session.concept.scripted && JSON.stringify(told?.actions);
     const inputs = [language.text, run?.timeline, children, settings.values, picks];
     if (inputs.every((each, at) => each === this.#inputs[at])) return;
-    const key = told ? this.#keyOf(told) : '';
+    const key = told && this.#keyOf(told);
+    const last = this.#preparation;
     // A new run is a chance to load what failed before.
-    const isRetry = !this.#prepared && !this.#isPreparing && run?.timeline !== this.#inputs[1];
-    const isSame = key === this.#key && language.text === this.#inputs[0] && !isRetry;
-    [this.#inputs, this.#key] = [inputs, key];
-    if (!run) [this.#prepared, this.#isPreparing] = [null, false];
-    else if (isSame) run.usePaces(this.#rehearsal?.paces);
-    else this.#prepare();
+    const isRetry = last?.isDone && !last.result && run?.timeline !== this.#inputs[1];
+    this.#inputs = inputs;
+    if (!key) this.#preparation = undefined;
+    else if (key === last?.key && language.text === last.text && !isRetry) run.usePaces(this.#rehearsal?.paces);
+    else this.#prepare(key, language.text);
     this.onWaiting();
   }
 
@@ -241,24 +250,22 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
 
   /** Calls back once the run has its final times, so that a script does not seek in a run that is about to change. */
   whenSettled(done: () => void): void {
-    if (this.#settling) void this.#settling.then(() => this.whenSettled(done));
-    else done();
+    const settling = this.#preparation?.settling;
+    if (!settling) return done();
+    // Work that is no longer wanted ends without a result, and newer work may have taken its place.
+    void settling.then(() => (this.#preparation?.settling === settling ? done() : this.whenSettled(done)));
   }
 
-  #prepare(): void {
+  #prepare(key: string, text: Translate): void {
     const mayMove = this.#mayMove;
-    const work = this.#load(mayMove).finally(() => {
-      if (this.#settling === work) this.#settling = null;
-    });
-    this.#settling = mayMove ? work : null;
+    const work = this.#load(key, text, mayMove);
+    this.#preparation = { key, text, result: this.#prepared, isDone: false, settling: mayMove ? work : undefined };
   }
 
-  async #load(mayMove: boolean): Promise<void> {
+  async #load(key: string, text: Translate, mayMove: boolean): Promise<void> {
     const { problems, changes, language } = this.#context;
     const session = this.#session;
-    const [key, { text }] = [this.#key, language];
-    const isWanted = (): boolean => key === this.#key && text === language.text;
-    this.#isPreparing = true;
+    const isWanted = (): boolean => key === this.#preparation?.key && text === language.text;
     let prepared: PreparedFigure | null = null;
     try {
       const { measures } = session.concept;
@@ -275,10 +282,10 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
       prepared = await prepareFigure(this.#context, session as unknown as FigureSession, isWanted);
     } catch (error) {
       reportMissingControls(problems, 'figure', error);
-      addEventListener('online', () => isWanted() && this.#prepare(), { once: true });
+      addEventListener('online', () => isWanted() && this.#prepare(key, text), { once: true });
     }
     if (!isWanted()) return;
-    [this.#prepared, this.#isPreparing] = [prepared, false];
+    this.#preparation = { key, text, result: prepared, isDone: true };
     session.run.usePaces(prepared?.rehearsal?.paces);
     this.onWaiting();
     changes.emit('view');

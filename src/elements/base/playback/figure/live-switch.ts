@@ -45,7 +45,7 @@ export async function prepareSwitch(context: DiagramContext, session: FigureSess
     const loaded = control ?? (await prepare());
     if (!loaded) return;
     const [name, value] = loaded.parameter.write(session.recipe.settings, loaded.values[position]!);
-    session.figure.choice = { name, vary: (story) => loaded.vary(story, position) };
+    session.reader.choice = { name, vary: (story) => loaded.vary(story, position) };
     session.restart();
     session.clock.replay('outcome');
     fire(context.host, 'ds-change', { name, value });

@@ -1,0 +1,241 @@
+/** Keeps the outline of a diagram's markup up to date, and the run and the clock in step with it. */
+import type { ReactiveController } from 'lit';
+import { changeBetween } from '../../../story/markup/change.ts';
+import type { RunChange } from '../../../story/markup/change.ts';
+import { outlineOf } from '../../../story/markup/outline.ts';
+import type { Outline } from '../../../story/markup/outline.ts';
+import { tellerOf } from '../../../story/markup/teller.ts';
+import { noTimedChildren } from '../../../story/markup/timed-children.ts';
+import type { Recipe } from '../../../story/run/run.ts';
+import type { WrittenSettings } from '../../../story/settings/settings.ts';
+import { storyLength } from '../../../story/story.ts';
+import { openingTime } from '../../../story/times.ts';
+import type { DiagramContext } from '../context.ts';
+import type { Actions } from './actions.ts';
+import { checkNames } from './check-names.ts';
+import type { Pacer } from './pacer.ts';
+import type { Playhead } from './playhead.ts';
+import type { MarkupState, SessionState } from './session.contract.ts';
+
+type Session<Config extends object, State> = SessionState<Config, State> & {
+  readonly playhead: Playhead;
+  readonly pacer: Pacer;
+  readonly actions: Actions<Config, State>;
+};
+
+type Parts = Pick<Outline, 'children' | 'steps'>;
+
+interface Outlines<Config extends object, State> {
+  readonly authored: Outline<Config, State>;
+  readonly shown: Outline<Config, State>;
+}
+
+export class LiveMarkup<Config extends object, State> implements MarkupState<Config, State>, ReactiveController {
+  readonly #context: DiagramContext;
+  readonly #session: Session<Config, State>;
+  readonly #written: WrittenSettings;
+  #outlines: Outlines<Config, State>;
+  /** The outline that the run follows. It lags behind while the dependencies of a newer one load. */
+  #applied: Outline<Config, State>;
+  /** `restarted` lasts until the next render, so that the order of one task's writes does not matter. */
+  #phase: 'closed' | 'open' | 'restarted' = 'closed';
+  #saved: MarkupState['saved'];
+
+  constructor(context: DiagramContext, session: Session<Config, State>, written: WrittenSettings) {
+    this.#context = context;
+    this.#session = session;
+    this.#written = written;
+    const teller = tellerOf(context.host, written);
+    const outline = outlineOf(session.concept, { settings: written, children: noTimedChildren, steps: [], teller });
+    this.#outlines = { authored: outline, shown: (this.#applied = outline) };
+  }
+
+  get authored(): Outline<Config, State> {
+    return this.#outlines.authored;
+  }
+
+  get shown(): Outline<Config, State> {
+    return this.#outlines.shown;
+  }
+
+  get saved(): MarkupState['saved'] {
+    return this.#saved;
+  }
+
+  /** @param last - What has not changed since these keeps its identity. */
+  #read({ children, steps }: Parts, written?: string, last?: Outlines<Config, State>): Outlines<Config, State> {
+    const { concept, leader, reader, hasRun } = this.#session;
+    const before = this.#phase === 'closed' ? undefined : this.authored.teller;
+    // A saved run of another scenario gets neither the picture nor the pace that the library chose.
+    const teller = this.#saved?.isOtherStory ? 'page' : tellerOf(this.#context.host, this.#written, before);
+    const restarts = this.#written.specs.get(written ?? '')?.change === 'restart';
+    const playing = !restarts && hasRun && this.#hasBegun ? this.#applied.recipe.scenario : undefined;
+    const page = { settings: this.#written, children, steps, teller, playing };
+    const authored = outlineOf(concept, { ...page, seed: leader?.markup.authored.recipe.seed }, last?.authored);
+    if (reader.settings.size === 0 && !leader) return { authored, shown: authored };
+    const settings = reader.over(this.#written);
+    return { authored, shown: outlineOf(concept, { ...page, settings, seed: leader?.seed }, last?.shown) };
+  }
+
+  get #hasBegun(): boolean {
+    return this.#phase !== 'restarted' && this.#session.run.begun;
+  }
+
+  /** Reads the markup again without touching the run, for a caller that replaces it next. */
+  refresh(): void {
+    this.#outlines = this.#read(this.authored, undefined, this.#outlines);
+    this.#applied = this.shown;
+  }
+
+  /**
+   * Call when the page has changed the markup.
+   *
+   * @param written - The setting that it wrote, if any. That replaces a reader's value.
+   */
+  update(written?: string, parts: Partial<Parts> = {}): void {
+    if (written) this.#session.reader.settings.delete(written);
+    this.#outlines = this.#read({ ...this.authored, ...parts }, written, this.#outlines);
+    this.#apply(written);
+  }
+
+  /** Changes a setting for the reader. The diagram's checks keep judging the author's value. */
+  writeForReader(name: string, value: unknown): void {
+    this.#session.reader.settings.set(name, value);
+    this.#outlines = this.#read(this.authored, name, this.#outlines);
+    this.#apply(name);
+    this.#context.host.requestUpdate();
+  }
+
+  #apply(written?: string): void {
+    const session = this.#session;
+    const { host, changes } = this.#context;
+    const [before, now] = [this.#applied, this.shown];
+    session.pacer.speed = Number(now.settings.get('speed'));
+    const coming = session.concept.loadDependencies?.(now.settings.values);
+    if (coming) {
+      const again = (): void => {
+        // Nothing is kept, because pictures and checks were made without the dependencies.
+        this.#outlines = this.#read(this.authored, written);
+        this.#apply(written);
+        changes.emit('restart');
+        host.requestUpdate();
+      };
+      return void coming.then(again, () => addEventListener('online', again, { once: true }));
+    }
+    this.#applied = now;
+    const isChanged = (name: string): boolean => !Object.is(before.settings.get(name), now.settings.get(name));
+    const changed = before.settings === now.settings ? [] : [...now.settings.specs.keys()].filter(isChanged);
+    // After a restart, `time` only says where a figure opens.
+    const startsOver =
+      session.reader.endChoice(before, now, written) || (this.#phase === 'restarted' && isChanged('time'));
+    if (session.hasRun) {
+      const run = { begun: this.#hasBegun, isSaved: session.restored, settings: session.run.settings };
+      this.#change(startsOver ? { kind: 'restart', at: 'opening' } : changeBetween(before, now, run, written));
+      if (changed.length > 0) checkNames(this.#context, session);
+    }
+    if (this.#phase === 'closed') return;
+    if (this.#phase === 'open' && isChanged('time')) void session.clock.seek(Number(now.settings.get('time')));
+    if (isChanged('paused')) session.clock[now.settings.get('paused') ? 'pause' : 'play']('author');
+    // Play and pause emit their own change.
+    if (changed.some((name) => name !== 'paused')) changes.emit('jump');
+  }
+
+  #change(change: RunChange): void {
+    const session = this.#session;
+    const { playhead } = session;
+    if (change.kind === 'live')
+      for (const [name, value] of change.settings) {
+        const set = (): void => void (session.clock.deferIfFar(set) || session.actions.set(name, value, 'script'));
+        set();
+      }
+    if (change.kind !== 'restart') return;
+    const [{ begun, nowMs }, { destinationMs }] = [session.run, playhead];
+    session.restart();
+    if (change.at === 'playhead') {
+      // Followers re-read the leader's actions on a seek to 0.
+      playhead.emitSeek(destinationMs);
+      void playhead.go(destinationMs);
+      return playhead.emitSeek(0);
+    }
+    if (this.#phase !== 'closed') this.#phase = 'restarted';
+    const toMs = session.leader?.playhead.destinationMs ?? (this.#phase === 'closed' ? undefined : this.#restartMs);
+    if (toMs !== undefined) void playhead.go(toMs);
+    if (begun) playhead.emitSeek(nowMs);
+  }
+
+  get #restartMs(): number | undefined {
+    const { figure, scenario } = this.#session;
+    return (
+      this.#restMs ??
+      (figure.isFigure ? openingTime(this.#session, this.#context.preferences.reduced) : scenario?.openMs)
+    );
+  }
+
+  /** With reduced motion, where a story rests that would otherwise show only its empty start. */
+  get #restMs(): number | undefined {
+    const { concept, settings, children, steps } = this.shown;
+    if (!this.#context.preferences.reduced || !concept.restsAtEnd || settings.textOf('time') !== null) return undefined;
+    return children.actions.length > 0 && steps.length === 0 ? storyLength(this.#session.story) : undefined;
+  }
+
+  hostConnected(): void {
+    const { host, preferences } = this.#context;
+    this.#session.pacer.reduced = preferences.reduced;
+    this.#session.playhead.seeking.wake();
+    if (this.#phase !== 'closed') return;
+    this.open();
+    // What refers to the diagram may come later in the page.
+    if (host.ownerDocument.readyState === 'loading')
+      host.ownerDocument.addEventListener('DOMContentLoaded', () => this.update(), { once: true });
+  }
+
+  hostUpdate(): void {
+    if (this.#phase === 'restarted') this.#phase = 'open';
+  }
+
+  /** Chooses the opening time, and whether to play. */
+  open(): void {
+    const { preferences, changes } = this.#context;
+    const { playhead, pacer } = this.#session;
+    this.update();
+    this.#phase = 'open';
+    const openMs = this.#restMs ?? openingTime(this.#session, preferences.reduced);
+    changes.emit('restart');
+    if (openMs > 0) void playhead.go(openMs);
+    if (!preferences.reduced && this.shown.settings.get('paused') !== true) pacer.play();
+    else pacer.pause();
+  }
+
+  /** Until it opens again, markup means what it means to a new element. */
+  close(): void {
+    [this.#phase, this.#saved] = ['closed', undefined];
+  }
+
+  /**
+   * Makes way for a saved run, and returns its recipe for this diagram.
+   *
+   * @param isAuthors - The page has opened it, not a reader.
+   */
+  adopt(saved: Recipe, isAuthors: boolean): Recipe {
+    const { mode, scenario } = this.shown.recipe;
+    const isRenamed = saved.scenario === this.#session.concept.scenarios.get(scenario)?.formerly;
+    const isOtherStory = mode !== 'plain' && saved.scenario !== scenario && !isRenamed;
+    if (this.#phase === 'closed') this.#phase = 'open';
+    this.#saved = {
+      authors: isAuthors ? saved : this.#saved?.authors,
+      isOtherStory: isOtherStory || this.#saved?.isOtherStory === true,
+    };
+    if (mode !== 'plain' && isRenamed) return { ...saved, scenario, settings: { ...saved.settings, scenario } };
+    if (!isOtherStory) return saved;
+    this.refresh();
+    const { picture = '', autoPace = false } = this.shown.settings.values;
+    return { ...saved, mode: 'plain', settings: { ...saved.settings, picture, autoPace } };
+  }
+
+  /** Call before the markup's own run is built again. */
+  leaveSavedRun(): void {
+    const wasOtherStory = this.#saved?.isOtherStory;
+    this.#saved = undefined;
+    if (wasOtherStory) this.refresh();
+  }
+}

@@ -1,0 +1,90 @@
+import { assert } from '../../../test/assert.ts';
+import { conceptOf } from '../../../test/golden.ts';
+import { readSnapshot } from '../run/snapshot.ts';
+import { readSettings, specsOf } from '../settings/specs.ts';
+import { changeBetween } from './change.ts';
+import type { RunState } from './change.ts';
+import { outlineOf } from './outline.ts';
+import type { Outline, WrittenMarkup } from './outline.ts';
+import { noTimedChildren } from './timed-children.ts';
+
+const concept = await conceptOf('network-partition');
+const steps: Outline['steps'] = [];
+
+const outline = (attributes: Record<string, string> = {}, more: Partial<WrittenMarkup> = {}, before?: Outline) => {
+  const settings = readSettings(specsOf(concept), (name) => attributes[name]);
+  return outlineOf(concept, { settings, children: noTimedChildren, steps, teller: 'author', ...more }, before);
+};
+
+const crash = { ...noTimedChildren, actions: [{ timeMs: 100, action: 'crash', target: 'n1' }] };
+const caption = { ...noTimedChildren, notes: [{ fromMs: 0, untilMs: 100, text: 'Hello' }] };
+
+describe('An outline', () => {
+  it('has the mode that its teller and its settings allow', () => {
+    const modes = (attributes: Record<string, string>) =>
+      (['page', 'author', 'library'] as const).map((teller) => outline(attributes, { teller }).recipe.mode);
+    assert.deepEqual(modes({ scenario: 'none' }), ['plain', 'plain', 'standalone']);
+    assert.deepEqual(modes({ scenario: 'split-brain' }), ['plain', 'figure', 'figure']);
+    assert.deepEqual(modes({ scenario: 'none', 'auto-pace': '' }), ['plain', 'figure', 'figure']);
+  });
+
+  it('has nothing among its values that is not a setting', () => {
+    const { settings } = outline({ scenario: 'split-brain' });
+    assert.deepEqual(Object.keys(settings.values), [...settings.specs.keys()]);
+  });
+
+  it('keeps the identity of what has not changed', () => {
+    const before = outline({ nodes: '3' });
+    assert.equal(outline({ nodes: '3' }, {}, before), before);
+    assert.equal(outline({ nodes: '3' }, { children: crash }, before).settings, before.settings);
+    assert.notEqual(outline({ nodes: '3', latency: 'slow' }, {}, before).settings, before.settings);
+  });
+
+  it('is the base of a saved run that still has the mark of a standalone diagram', () => {
+    const { specs, values } = outline({ scenario: 'split-brain' }).settings;
+    const saved = { format: 'ds-snapshot', tag: 'ds-x', scenario: 'split-brain', actions: [], time: 0, hash: '' };
+    const { recipe, damaged } = readSnapshot({ ...saved, config: { ':standalone': true } }, 'ds-x', specs, values);
+    assert.deepEqual([recipe.settings, damaged], [values, false]);
+  });
+});
+
+describe('A change of markup', () => {
+  const before = outline();
+  const change = (now: Outline, written?: string, run: Partial<RunState> = {}, from = before) =>
+    changeBetween(from, now, { begun: true, isSaved: false, settings: from.settings.values, ...run }, written);
+  const opening = { kind: 'restart', at: 'opening' };
+
+  it('only redraws for a view setting or a caption', () => {
+    assert.deepEqual(change(outline({ label: 'Hello' }), 'label'), { kind: 'redraw' });
+    assert.deepEqual(change(outline({}, { children: caption })), { kind: 'redraw' });
+  });
+
+  it('applies a live setting to a run that has begun, and otherwise restarts', () => {
+    const now = outline({ latency: '77ms' });
+    assert.deepEqual(change(now, 'latency'), { kind: 'live', settings: [['latency', 77]] });
+    assert.deepEqual(change(now, 'latency', { begun: false }), opening);
+  });
+
+  it('overrides what an action has set, even with an unchanged value', () => {
+    const settings = { ...before.settings.values, latency: 77 };
+    const expected = { kind: 'live', settings: [['latency', before.settings.get('latency')]] };
+    assert.deepEqual(change(before, 'latency', { settings }), expected);
+    assert.deepEqual(change(before, 'label', { settings }), { kind: 'redraw' });
+  });
+
+  it('restarts once for a new seed, and keeps the playhead for new actions', () => {
+    assert.deepEqual(change(outline({ seed: '2' }, { children: crash }), 'seed'), opening);
+    assert.deepEqual(change(outline({}, { children: crash })), { kind: 'restart', at: 'playhead' });
+  });
+
+  it('restarts when reading steps take over a figure', () => {
+    const attributes = { scenario: 'split-brain' };
+    assert.deepEqual(change(outline(attributes, { teller: 'page' }), undefined, {}, outline(attributes)), opening);
+  });
+
+  it('ends a saved run only for a written setting', () => {
+    const now = outline({ seed: '2' }, { children: crash });
+    assert.deepEqual(change(now, undefined, { isSaved: true }), { kind: 'redraw' });
+    assert.deepEqual(change(now, 'seed', { isSaved: true }), opening);
+  });
+});

@@ -1,0 +1,82 @@
+/** What a diagram's markup means, as one value that never changes. The page, the commands and the editor start here. */
+import type { Concept } from '../concept.ts';
+import { playedSpan } from '../figure/span.ts';
+import type { Span } from '../figure/span.ts';
+import type { Recipe } from '../run/run.ts';
+import { resolveSettings } from '../settings/resolve-settings.ts';
+import type { Surroundings } from '../settings/resolve-settings.ts';
+import { isSameSettings } from '../settings/resolved-settings.ts';
+import type { WrittenSettings } from '../settings/settings.ts';
+import { recipeEnd } from '../story.ts';
+import type { Story } from '../story.ts';
+import { nodeNames } from '../text/node-names.ts';
+import type { Translate } from '../text/strings.ts';
+import { placedChildren } from './placed-children.ts';
+import type { ReadingPlan } from './reading-plan.ts';
+import { planOf, recipeOf } from './script.ts';
+import type { Markup } from './script.ts';
+import type { Teller } from './teller.ts';
+
+/** What is written in and around a diagram. */
+export interface WrittenMarkup extends Pick<Markup, 'children' | 'steps'>, Omit<Surroundings, 'switched'> {
+  readonly settings: WrittenSettings;
+  readonly teller: Teller;
+}
+
+/** The mode is in `settings`, and the author's captions are in `children`. */
+export interface Outline<Config extends object = object, State = unknown> extends Markup {
+  readonly concept: Concept<Config, State>;
+  readonly teller: Teller;
+  readonly plan: ReadingPlan;
+  /** With targets and times as the author wrote them. */
+  readonly recipe: Recipe;
+  /** What plays of a figure or an introduction. Null for any other diagram. */
+  readonly span: Span | null;
+  /** Infinity if the story has no end. */
+  readonly endMs: number;
+}
+
+/** @param before - An earlier outline. What has not changed keeps its identity, since pictures and checks cache by it. */
+export function outlineOf<Config extends object, State>(
+  concept: Concept<Config, State>,
+  written: WrittenMarkup,
+  before?: Outline<Config, State>,
+): Outline<Config, State> {
+  const { teller, children, steps } = written;
+  const resolved = resolveSettings(written.settings, concept, { ...written, switched: children.question?.name });
+  const settings = before && isSameSettings(before.settings, resolved) ? before.settings : resolved;
+  if (
+    settings === before?.settings &&
+    teller === before.teller &&
+    children === before.children &&
+    steps === before.steps
+  )
+    return before;
+  const markup = { concept, settings, children, steps };
+  const plan = planOf(markup);
+  const recipe = recipeOf(markup, plan);
+  return { ...markup, teller, plan, recipe, span: playedSpan(markup), endMs: recipeEnd(concept, recipe) };
+}
+
+/** The outline with its children, span and end at the times that the waits of a settled recipe have found. */
+export function placedOutline<Config extends object, State, More>(
+  outline: Outline<Config, State> & More,
+  { timing }: Recipe,
+): Outline<Config, State> & More {
+  const placed = { ...outline, children: placedChildren(outline.children, timing) };
+  return { ...placed, span: playedSpan(placed), endMs: recipeEnd(outline.concept, { ...outline.recipe, timing }) };
+}
+
+/** The outline in a language. Its targets may still be display names. */
+export function storyFrom<Config extends object, State>(
+  { concept, settings, recipe }: Outline<Config, State>,
+  text: Translate,
+): Story<Config, State> {
+  return {
+    concept,
+    specs: settings.specs,
+    recipe,
+    text,
+    nameOf: nodeNames(concept, text, String(settings.get('names')), settings),
+  };
+}

@@ -1,0 +1,33 @@
+/** A diagram's effective settings, and what follows from them alone. */
+import { scenarioFor } from '../../models/kernel/scenario.ts';
+import type { Mode, Scenario } from '../../models/kernel/scenario.ts';
+import type { Adjustment } from '../concept.ts';
+import type { Settings } from './settings.ts';
+
+/** Never changes. */
+export interface ResolvedSettings extends Settings {
+  readonly mode: Mode;
+  /** Without the scenario's values and the adjustments. */
+  readonly written: Settings;
+  /** How the concept has resolved conflicts between values. */
+  readonly adjustments: readonly Adjustment[];
+}
+
+export type ValuesInMode = Pick<ResolvedSettings, 'values' | 'mode'>;
+
+/** Whether both have the same values, written in the same way. */
+export const isSameSettings = (one: ResolvedSettings, other: ResolvedSettings): boolean =>
+  one.mode === other.mode &&
+  JSON.stringify(one.bad) === JSON.stringify(other.bad) &&
+  [...one.specs.keys()].every((name) => one.get(name) === other.get(name) && one.textOf(name) === other.textOf(name));
+
+export const scenarioOf = <Id extends string>(tag: {
+  readonly concept: { readonly scenarios: ReadonlyMap<string, Scenario<Id>> };
+  readonly settings: ValuesInMode;
+}): Scenario<Id> | undefined => scenarioFor(tag.concept, { settings: tag.settings.values, mode: tag.settings.mode });
+
+/** A protocol may have a setting of its own with that name. */
+export const hasAutoPace = (tag: {
+  readonly concept: { readonly settings?: object };
+  readonly settings: Settings;
+}): boolean => tag.settings.get('autoPace') === true && !(tag.concept.settings && 'autoPace' in tag.concept.settings);

@@ -1,0 +1,132 @@
+/** Frameworks write attributes and children in any order, and the diagram must not depend on it. */
+import * as fc from 'fast-check';
+import { assert } from '../../assert.ts';
+import { clear, put, until } from '../support.ts';
+import type { Figure } from '../support.ts';
+
+type Write = readonly [attribute: string, value: string] | string;
+
+interface Case {
+  readonly tag: string;
+  readonly base: string;
+  /** One of these is always written, so that the run starts over. */
+  readonly restarts: readonly Write[];
+  readonly others: readonly Write[];
+}
+
+const raft = {
+  tag: 'ds-raft-cluster',
+  restarts: [
+    ['seed', '7'],
+    ['learners', '1'],
+  ],
+  others: [
+    ['nodes', '3'],
+    ['latency', '30ms'],
+    ['time', '700ms'],
+    ['until', '4s'],
+    ['names', 'a, b, c'],
+    '<ds-at time="400ms" do="crash n2"></ds-at>',
+    '<ds-note time="300ms">A caption.</ds-note>',
+  ],
+} as const;
+
+const cases: readonly Case[] = [
+  { ...raft, base: '' },
+  { ...raft, base: 'scenario="default"' },
+  {
+    tag: 'ds-network-partition',
+    base: 'scenario="split-brain"',
+    restarts: [['seed', '7']],
+    others: [
+      ['latency', '80ms'],
+      ['heal-at', '7s'],
+      ['time', '2500ms'],
+      ['label', 'Two sides'],
+      '<ds-at time="5s" do="write side-1 key=price value=3"></ds-at>',
+    ],
+  },
+];
+
+const markupOf = ({ tag, base }: Case, writes: readonly Write[] = []): string => {
+  const attributes = writes.flatMap((each) => (typeof each === 'string' ? [] : `${each[0]}="${each[1]}"`));
+  const children = writes.filter((each) => typeof each === 'string');
+  return `<${tag} view="2d" paused ${base} ${attributes.join(' ')}>${children.join('')}</${tag}>`;
+};
+
+function write(figure: Figure, each: Write): void {
+  if (typeof each === 'string') figure.insertAdjacentHTML('beforeend', each);
+  else figure.setAttribute(...each);
+}
+
+async function rested(figure: Figure): Promise<void> {
+  const { session } = figure.engine;
+  await figure.ready;
+  await figure.updateComplete;
+  await until(() => !session.figure.isPreparing && !session.clock.underway && !figure.isUpdatePending, 'its run');
+}
+
+async function outcomeOf(figure: Figure) {
+  await rested(figure);
+  const { span, isFigure } = figure.engine.session.figure;
+  const outcome = { run: figure.snapshot(), captions: figure.notes, picture: figure.picture, span, isFigure };
+  clear();
+  return outcome;
+}
+
+const started = async (markup: string): Promise<Figure> => {
+  const figure = put(markup).firstElementChild as Figure;
+  await rested(figure);
+  return figure;
+};
+
+/** The same writes, in two orders. */
+const twoOrders = ({ restarts, others }: Case) =>
+  fc.tuple(fc.constantFrom(...restarts), fc.subarray([...others], { minLength: 2 })).chain(([first, rest]) => {
+    const shuffled = fc.shuffledSubarray([first, ...rest], { minLength: rest.length + 1 });
+    return fc.tuple(shuffled, shuffled);
+  });
+
+const options = { numRuns: 8, endOnFailure: true };
+
+describe('the order in which markup is written', () => {
+  afterEach(clear);
+
+  for (const given of cases) {
+    const name = `<${given.tag} ${given.base}>`;
+
+    it(`does not matter before ${name} is on the page`, () =>
+      fc.assert(
+        fc.asyncProperty(twoOrders(given), async ([parsed, written]) => {
+          const expected = await outcomeOf(await started(markupOf(given, parsed)));
+          const box = document.createElement('div');
+          box.innerHTML = markupOf(given);
+          const figure = box.firstElementChild as Figure;
+          customElements.upgrade(figure);
+          for (const each of written) {
+            write(figure, each);
+            // Frameworks read a property before they write it, which resolves the settings that are there so far.
+            assert.ok(figure.scenario);
+          }
+          put('').append(figure);
+          assert.deepEqual(await outcomeOf(figure), expected);
+        }),
+        options,
+      ));
+
+    it(`does not matter when one task changes a running ${name}`, () =>
+      fc.assert(
+        fc.asyncProperty(twoOrders(given), async (orders) => {
+          const outcomes = [];
+          for (const order of orders) {
+            const figure = await started(markupOf(given));
+            await figure.seek(1000);
+            for (const each of order) write(figure, each);
+            outcomes.push(await outcomeOf(figure));
+          }
+          assert.deepEqual(outcomes[0], outcomes[1]);
+        }),
+        options,
+      ));
+  }
+});
