@@ -10,6 +10,7 @@ import { figureSlugs, scenarioNames } from './files.mjs';
 export const scenariosPath = (slug) => `src/models/${slug}/figures.ts`;
 export const stringsPath = (slug) => `src/story/languages/en/figures/${slug}.ts`;
 export const summariesPath = 'src/story/source/summaries.ts';
+export const rehearsalsPath = 'src/story/figure/rehearsals.ts';
 export const cataloguePath = 'src/story/catalogue/entries.ts';
 export const scriptTextsPath = 'src/story/catalogue/script-texts.ts';
 
@@ -19,14 +20,15 @@ const blankScenarios = (slug) => `
   const scenario = { settings: {}, actions: [], figure };
   export const figures = Object.fromEntries(${JSON.stringify(scenarioNames(slug))}.map((name) => [name, scenario]));`;
 
-const blankOutputs = {
+/** @param slugs - The elements whose scenarios and strings are blank too. */
+const blankOutputs = (slugs) => ({
   name: 'blank-outputs',
   setup(bundler) {
     const blanks = new Map(
       [
         [summariesPath, 'export const summaries = {};'],
         [cataloguePath, 'export const entries = [];'],
-        ...figureSlugs().flatMap((slug) => [
+        ...slugs.flatMap((slug) => [
           [scenariosPath(slug), blankScenarios(slug)],
           [stringsPath(slug), 'export const titles = {}, captions = {};'],
         ]),
@@ -38,7 +40,12 @@ const blankOutputs = {
     });
     bundler.onLoad({ filter: /./, namespace: 'blank' }, ({ path }) => ({ contents: blanks.get(path) }));
   },
-};
+});
 
 /** The URL of a bundle of `compile.js`. Further esbuild plugins see the modules that are not replaced. */
-export const bundleCompiler = (...plugins) => bundleForNode('tools/figures/compile.js', [blankOutputs, ...plugins]);
+export const bundleCompiler = (...plugins) =>
+  bundleForNode('tools/figures/compile.js', [blankOutputs(figureSlugs()), ...plugins]);
+
+/** The same for `rehearse.js`. It plays the scenarios that were just written, but loads no rehearsals. */
+export const bundleRehearser = (...plugins) =>
+  bundleForNode('tools/figures/rehearse.js', [blankOutputs([]), ...plugins]);

@@ -13,18 +13,14 @@ import { readingSeconds } from './reading-time.ts';
 import { namedFigure, placed, storySpan } from './span.ts';
 import { hasAutoPace } from '../settings/resolved-settings.ts';
 import type { FigureMarkup } from './span.ts';
+import { storedBeats } from './stored-beats.ts';
+import type { Stretch } from './stored-beats.ts';
 import { onClock } from '../run/timing.ts';
 import { nextTestMs } from './conditions.ts';
 import { exactMs } from '../../models/kernel/grammar.ts';
 import { fallbackOf } from '../../models/kernel/settings.ts';
 
-/** A stretch of the story under one caption, or under none. */
-export interface Beat {
-  readonly fromMs: number;
-  /** The last time at which the caption was seen. */
-  lastMs: number;
-  /** Its index in `figureCaptions`, or -1. */
-  readonly caption: number;
+export interface Beat extends Stretch {
   readonly text: string;
   /** The captions before this index do not come back. */
   readonly first: number;
@@ -105,12 +101,14 @@ function pacesOf(beats: readonly Beat[], written: readonly number[], markup: Fig
 /**
  * @param given - Of a figure. Its captions are read again for each moment, because a value in one changes its text.
  * @param story - Settled, with ids as targets, and the switch in the wanted position.
+ * @param store - What built-in figures are known to find. One that is among them needs no run.
  */
 export async function rehearse<Config extends object, State>(
   given: FigureMarkup,
   story: Story<Config, State>,
   conditions: Conditions<State>,
   isWanted: () => boolean = () => true,
+  store: readonly string[] = [],
 ): Promise<Rehearsal<State>> {
   const { timing } = story.recipe;
   const markup = placed(given, timing);
@@ -125,21 +123,27 @@ export async function rehearse<Config extends object, State>(
     caption ? { ...caption, text: captionText(caption, moment, story.concept.nodes(moment.state)) } : null;
   const run = startRun(story);
   const beats: Beat[] = [];
+  const add = (stretch: Stretch, moment: Moment<State>): void => {
+    const caption = captions[stretch.caption];
+    const first = caption?.untilMs === Infinity ? stretch.caption : (beats.at(-1)?.first ?? 0);
+    beats.push({ ...stretch, text: told(caption, moment)?.text ?? '', first });
+  };
+  const stored = namedFigure(markup) && storedBeats(store, given, story);
+  for (const stretch of stored ?? []) add(stretch, momentOf(story, run));
   let isComplete = true;
   const times = sampleTimes(written);
   const isStretched = timing || (times.at(-1) ?? 0) - openMs > stretchedSeconds * story.concept.pace;
   const latency = story.specs.get('latency');
   // In a network much faster than usual, a whole round trip fits between two samples.
   const isFast = latency && Number(story.recipe.settings['latency']) < Number(fallbackOf(latency)) / 4;
-  for (const ms of isStretched || isFast || scripted ? withEvents(times, run) : times) {
+  for (const ms of stored ? [] : isStretched || isFast || scripted ? withEvents(times, run) : times) {
     isComplete = await runInSlices(run, ms, () => isWanted() && run.timeline.handled < mostEvents);
     if (!isComplete) break;
     const moment = momentOf(story, run);
     const before = beats.at(-1);
     const at = captionIndex(captions, conditions, moment, before?.first);
-    const first = captions[at]?.untilMs === Infinity ? at : (before?.first ?? 0);
-    if (at === before?.caption) before.lastMs = ms;
-    else beats.push({ fromMs: ms, lastMs: ms, caption: at, text: told(captions[at], moment)?.text ?? '', first });
+    if (at === before?.caption) beats[beats.length - 1] = { ...before, lastMs: ms };
+    else add({ fromMs: ms, lastMs: ms, caption: at }, moment);
   }
   return {
     beats,

@@ -80,7 +80,8 @@ export class LookAhead<Config extends object, State> {
   async #reportBriefNotes(): Promise<void> {
     const { host, problems } = this.#context;
     await whenIdle(this.#context);
-    const authored = await settledOf(this.#authored);
+    // A figure's captions set its pace, so none is too brief and settling would be wasted.
+    const authored = isFigure(this.#authored) ? this.#authored : await settledOf(this.#authored);
     const speed = Number(authored.settings.get('speed'));
     const notes = isFigure(authored) ? [] : authored.children.notes;
     const brief = briefNotes(notes, authored.steps, (ms) => paceOf(authored, ms) * speed);

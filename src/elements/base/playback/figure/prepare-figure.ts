@@ -1,6 +1,7 @@
 /** What a diagram needs for conditional captions, their pace and a switch. Only diagrams that have them load it. */
 import { loadConditions } from '../../../../story/figure/conditions.ts';
 import { rehearse } from '../../../../story/figure/rehearse.ts';
+import { rehearsals } from '../../../../story/figure/rehearsals.ts';
 import { isFigure } from '../../../../story/figure/span.ts';
 import type { DiagramContext } from '../../context.ts';
 import { toldRecipe } from './figure-session.ts';
@@ -10,7 +11,7 @@ import { prepareSwitch } from './live-switch.ts';
 export async function prepareFigure(context: DiagramContext, session: FigureSession, isWanted: () => boolean) {
   const story = { ...session.story, recipe: toldRecipe(session) };
   const [conditions, switchView] = await Promise.all([loadConditions(story.concept), prepareSwitch(context, session)]);
-  const rehearsal = isFigure(session) ? await rehearse(session, story, conditions, isWanted) : null;
+  const rehearsal = isFigure(session) ? await rehearse(session, story, conditions, isWanted, rehearsals) : null;
   return { conditions, switchView, rehearsal };
 }
 
