@@ -16,6 +16,9 @@ export interface NamedColumn extends Column {
   readonly names: readonly string[];
 }
 
+/** Each recording lasts only as long as a chart holds it. */
+const inUse = new Set<WeakRef<Recording>>();
+
 export class Recording {
   readonly story: Story;
   readonly entries: readonly string[];
@@ -29,6 +32,27 @@ export class Recording {
   /** In µs, so that the times are exact. */
   #stepUs: number;
   #endMs: number;
+  /** What it was made for. Empty once it has been extended, since its samples are then further apart than a new one's. */
+  #key = '';
+  #isShared = false;
+  #failure: { readonly error: unknown } | undefined;
+
+  /** The one that another chart has of the same run, finished or not, or else a new one. */
+  static of(story: Story, entries: readonly string[], endMs: number): Recording {
+    const key = JSON.stringify([{ ...story.recipe, paces: undefined }, entries, endMs]);
+    for (const each of inUse) {
+      const known = each.deref();
+      if (!known) inUse.delete(each);
+      else if (known.#key === key && known.story.concept === story.concept && known.story.text === story.text) {
+        known.#isShared = true;
+        return known;
+      }
+    }
+    const recording = new Recording(story, entries, endMs);
+    recording.#key = key;
+    inUse.add(new WeakRef(recording));
+    return recording;
+  }
 
   constructor(story: Story, entries: readonly string[], endMs: number) {
     this.story = story;
@@ -52,20 +76,29 @@ export class Recording {
     return this.rows.at(-1)?.timeMs === this.#endMs;
   }
 
-  /** Extends the recording to a later end, dropping samples to stay within the limit. */
-  extend(endMs: number): void {
-    if (endMs <= this.#endMs) return;
-    this.#endMs = endMs;
+  /** Goes on to a later end, dropping samples to stay within the limit. One that another chart has must stay as it is. */
+  extended(endMs: number): Recording {
+    if (endMs <= this.#endMs) return this;
+    if (this.#isShared) return Recording.of(this.story, this.entries, endMs);
+    [this.#endMs, this.#key] = [endMs, ''];
     while (endMs * 1000 > this.#stepUs * mostSamples) this.#stepUs *= 2;
     this.rows = this.rows.filter(({ timeMs }) => Math.round(timeMs * 1000) % this.#stepUs === 0);
+    return this;
   }
 
   /** Records while `hasTime()` is true. Returns true when complete. */
   work(hasTime: () => boolean): boolean {
-    while (!this.isComplete && hasTime()) {
-      const timeMs = Math.min(this.#endMs, (this.rows.length * this.#stepUs) / 1000);
-      const readouts = this.#sampler.readAt(timeMs, hasTime);
-      if (readouts) this.#record(timeMs, readouts);
+    // Every chart must learn of an error, and none may go on from the state that it left.
+    if (this.#failure) throw this.#failure.error;
+    try {
+      while (!this.isComplete && hasTime()) {
+        const timeMs = Math.min(this.#endMs, (this.rows.length * this.#stepUs) / 1000);
+        const readouts = this.#sampler.readAt(timeMs, hasTime);
+        if (readouts) this.#record(timeMs, readouts);
+      }
+    } catch (error) {
+      this.#failure = { error };
+      throw error;
     }
     return this.isComplete;
   }

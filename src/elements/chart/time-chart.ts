@@ -64,11 +64,9 @@ export class TimeChart implements Chart {
       const before = previous && previous.#tracks[at];
       const isAlike = before?.recording.entries.join() === entries.join();
       const isValid = isAlike && before.recording.story === story && before.recording.endMs <= endMs;
-      const recording = isValid ? before.recording : new Recording(story, entries, endMs);
+      const recording = isValid ? before.recording.extended(endMs) : Recording.of(story, entries, endMs);
       const ghost = isAlike ? ghostAfter(before, subject) : undefined;
-      recording.extend(endMs);
-      ghost?.recording.extend(endMs);
-      return { subject, names, recording, ghost };
+      return { subject, names, recording, ghost: ghost && { ...ghost, recording: ghost.recording.extended(endMs) } };
     });
     this.#endMs = Math.max(...this.#tracks.map(({ recording }) => recording.endMs));
   }

@@ -17,6 +17,7 @@ import { textWidth } from '../../../src/scene/layout/widths.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { storyOf } from '../../stories.ts';
+import { translator } from '../../../src/story/text/strings.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 
 async function plot(attributes: Record<string, string>, ...stories: Story[]): Promise<ChartView> {
@@ -139,13 +140,48 @@ describe('a chart over time', () => {
     const story = await storyOf('raft-cluster');
     const recording = new Recording(story, ['commitIndex'], 333);
     for (const endMs of [333, 400, 666, 21_000]) {
-      recording.extend(endMs);
+      assert.equal(recording.extended(endMs), recording);
       recording.work(() => true);
       assert.ok(recording.rows.length <= mostSamples + 1);
     }
     const run = startRun(story);
     for (const { timeMs, values } of recording.rows)
       assert.equal(values.get('commitIndex'), afterSeek(story, timeMs, run)('commitIndex'));
+  });
+
+  /** Stories of one concept that counts its runs. */
+  async function counted() {
+    const story = await storyOf('raft-cluster');
+    const count = { runs: 0 };
+    const configure: Story['concept']['configure'] = (settings) => (count.runs++, story.concept.configure(settings));
+    const concept = { ...story.concept, configure };
+    return { count, withSeed: (seed: string): Story => ({ ...story, concept, recipe: { ...story.recipe, seed } }) };
+  }
+
+  it('runs a story once for all the charts that plot the same of it', async () => {
+    const { count, withSeed } = await counted();
+    const same = { name: 'term', until: '500ms' };
+    const charts = [
+      await plot(same, withSeed('1')),
+      await plot({ ...same, for: 'b a', baseline: 'a' }, withSeed('2'), withSeed('1')),
+      await plot({ ...same, for: 'c b', baseline: 'b' }, withSeed('3'), withSeed('2')),
+    ];
+    assert.equal(count.runs, 3);
+    await plot({ ...same, name: 'commitIndex' }, withSeed('1'));
+    await plot({ ...same, until: '600ms' }, withSeed('1'));
+    await plot(same, { ...withSeed('1'), text: translator('de') });
+    assert.equal(count.runs, 6);
+    assert.deepEqual(charts[1]!.series.find((line) => line.for === 'a')!.points, charts[0]!.series[0]!.points);
+  });
+
+  it('leaves a shared recording as it is when one run grows, and shares its errors', async () => {
+    const story = (await counted()).withSeed('1');
+    const shared = Recording.of(story, ['term'], 300);
+    const longer = Recording.of(story, ['term'], 300).extended(600);
+    assert.deepEqual([shared.endMs, longer.endMs], [300, 600]);
+    assert.equal(shared.extended(600), longer);
+    assert.throws(() => shared.work(() => JSON.parse('{')), /JSON/);
+    assert.throws(() => shared.work(() => true), /JSON/);
   });
 
   it('has a scale from zero with two or three gridlines for peaks from 0.001 to 1e9', () => {
