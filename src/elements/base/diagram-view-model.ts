@@ -97,6 +97,9 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get width(): number {
     return this.#parts.stage.size.hostWidth;
   }
+  get edition(): number {
+    return this.#session.edition;
+  }
   get compact(): boolean {
     return this.#parts.stage.size.compact;
   }

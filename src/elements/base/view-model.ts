@@ -99,6 +99,8 @@ export interface ViewModel {
   readonly printing: boolean;
   /** Width of the host in CSS px, or 0 while unknown. Selects a column or a line of readouts. */
   readonly width: number;
+  /** Changes when the author edits the diagram, after which its earlier text says nothing about the space it needs. */
+  readonly edition: number;
   /** Whether space is tight. Everything but a play button and one line of text then moves to the ⋯ sheet. */
   readonly compact: boolean;
   /** The diagram fills the window, without panel, title or cards. */

@@ -20,7 +20,9 @@ export class ChildrenReader<Config extends object, State> implements ReactiveCon
     this.#session = session;
     this.#written = written;
     this.#observer = new MutationObserver((records) => {
+      const before = session.markup.authored;
       if (records.some(({ target, type }) => target !== context.host || type !== 'attributes')) this.read();
+      if (session.markup.authored !== before) session.edition += 1;
     });
   }
 

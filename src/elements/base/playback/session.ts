@@ -75,6 +75,8 @@ export class Session<Config extends object, State> implements SessionState<Confi
   /** Called for every state that the run passes through. */
   onInstant: (() => void) | undefined;
   halted = false;
+  /** Counts the author's edits. A live value in a caption is none, although it changes the outline. */
+  edition = 0;
   /** The leader's actions, which are repeated here. */
   repeated: readonly TimedAction[] = [];
   /** Whether the stage has the phone layout. */
@@ -330,6 +332,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
    * and forgets what the reader did. Call `DiagramParts.edit`, which also reads the children at once.
    */
   edit(write: () => void): void {
+    this.edition += 1;
     this.reader.clear();
     this.markup.close();
     this.#revive();

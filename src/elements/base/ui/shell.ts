@@ -130,7 +130,7 @@ export class Shell implements StageShell {
   /** Updates the time and scrubber. Called after each render, and for frames in which no text changed. */
   tick(): void {
     if (this.#rendered) {
-      const grown = this.#line.settle(this.#root().querySelector('.line'), this.#view.width);
+      const grown = this.#line.settle(this.#root().querySelector('.line'), this.#view);
       // The stage shrinks as the line grows, so that the content below the diagram does not move.
       if (grown !== null) this.stage?.style.setProperty('--grown', `${grown}px`);
     }

@@ -57,7 +57,7 @@ export class HandlerPanel {
     if (before.step && !step) {
       if (panel.contains(this.#root.activeElement))
         this.#root.querySelector<HTMLElement>('.play')?.focus({ preventScroll: true });
-      this.#height.settle(null, 0);
+      this.#height.settle(null, this.#view);
       panel.style.minHeight = '';
     }
     if (!step && !logs) return panel.remove();
@@ -71,7 +71,7 @@ export class HandlerPanel {
         </div>`,
       panel,
     );
-    if (step) this.#height.settle(panel, this.#view.width);
+    if (step) this.#height.settle(panel, this.#view);
     if (step !== before.step) this.#reveal();
     const cells = panel.querySelector('.logs');
     if (cells && logs!.indexes.at(-1) !== before.logs?.indexes.at(-1)) cells.scrollLeft = cells.scrollWidth;

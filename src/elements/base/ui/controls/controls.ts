@@ -100,7 +100,7 @@ export class Controls {
     const bar = root.querySelector<HTMLElement>('.controls');
     const column = root.querySelector<HTMLElement>('.cards');
     if (column) {
-      this.#words.settle(column.querySelector('.words'), this.#view.width);
+      this.#words.settle(column.querySelector('.words'), this.#view);
       fitCards(column);
     }
     const { width, compact, playing } = this.#view;
