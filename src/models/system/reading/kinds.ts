@@ -121,9 +121,8 @@ function isModifier(text: string, { word, kind, end }: Found): boolean {
   return kind === 'database' && !/^data|^db$|sql/.test(word) && /\p{L} $/u.test(before);
 }
 
-/** The kind that a name implies, if any. */
-export function kindIn(name: string, { called }: Connectivity): Kind | undefined {
-  const spaced = name.slice(0, 128).replace(/[\s_.:-]+/g, ' ');
+function findKind(name: string, called: boolean): Kind | undefined {
+  const spaced = name.replace(/[\s_.:-]+/g, ' ');
   // `CloudFront` is one word, `PostgresPrimary` two.
   for (const each of new Set([spaced, spaced.replace(/(\p{Ll})(?=\p{Lu})/gu, '$1 ')])) {
     const text = each.toLowerCase();
@@ -142,6 +141,19 @@ export function kindIn(name: string, { called }: Connectivity): Kind | undefined
     if (last) return isTheirs ? 'external' : plainWords.has(last.word) ? (telling[0] ?? last).kind : last.kind;
   }
   return undefined;
+}
+
+/** The rules for a flowchart ask about each name many times, and an editor reads the chart again for every key. */
+const implied = new Map<string, Kind | undefined>();
+const mostImplied = 2048;
+
+/** The kind that a name implies, if any. */
+export function kindIn(name: string, { called }: Connectivity): Kind | undefined {
+  const start = name.slice(0, 128);
+  const key = `${called} ${start}`;
+  if (implied.size > mostImplied) implied.clear();
+  if (!implied.has(key)) implied.set(key, findKind(start, called));
+  return implied.get(key);
 }
 
 export const kindOfShape = (shape: string): Kind | undefined =>
