@@ -1,5 +1,4 @@
 /** `ds-elements image` */
-import { playedSpan } from '../../story/figure/span.ts';
 import { startRun } from '../../story/story.ts';
 import { Film, FRAME_MS, LONGEST_MS } from '../../story/still/film.ts';
 import { loadChosenFacts } from '../../story/still/readouts.ts';
@@ -33,7 +32,7 @@ const readingMs = (text: string): number => encode(text, 'utf-8').length * 50;
 
 function endOf(diagram: Diagram, fromMs: number): number {
   const { endMs, story, children, concept, plan } = diagram;
-  const endingMs = playedSpan(diagram)?.endMs ?? Infinity;
+  const endingMs = diagram.span?.endMs ?? Infinity;
   if (fromMs < endingMs && endingMs < endMs) return endingMs;
   if (Number.isFinite(endMs)) return endMs;
   const notes = [...children.notes, ...(scenarioFor(concept, story.recipe)?.notes ?? [])];
@@ -81,7 +80,7 @@ async function animate(
   machine: Machine,
   rasterizer: Rasterizer,
 ): Promise<Uint8Array> {
-  const openMs = playedSpan(diagram)?.openMs ?? 0;
+  const openMs = diagram.span?.openMs ?? 0;
   const fromMs = args.duration('from') ?? (openMs < (args.duration('until') ?? Infinity) ? openMs : 0);
   const untilMs = args.duration('until') ?? endOf(diagram, fromMs);
   if (untilMs <= fromMs) throw new Error(`--from must be before the end, which is at ${untilMs}ms`);

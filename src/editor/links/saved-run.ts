@@ -5,12 +5,9 @@ import type { AnyConcept, Prepared } from '../../document/source/diagram.ts';
 import { findFigures } from '../../document/source/figures.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingValues } from '../../story/concept.ts';
-import { recipeOf } from '../../story/markup/script.ts';
-import { scenarioOf } from '../../story/settings/resolved-settings.ts';
 import { commandsLine, duration, settingText } from '../../story/markup/write-markup.ts';
 import type { Recipe } from '../../story/run/run.ts';
 import { readSnapshot, recipeInAddress } from '../../story/run/snapshot.ts';
-import { storyEnd } from '../../story/times.ts';
 import { markupOf } from './written-tag.ts';
 import type { WrittenTag } from './written-tag.ts';
 
@@ -70,7 +67,7 @@ export async function addSavedRun(written: WrittenTag, concept: AnyConcept, code
   const saved = readRun();
   const { actions, seed } = saved.recipe;
   const values = { ...saved.recipe.settings, seed };
-  const compared = (lines = written.lines) => compare(actions, recipeOf(read({ ...written, lines }, concept)));
+  const compared = (lines = written.lines) => compare(actions, read({ ...written, lines }, concept).recipe);
   written.attributes.set('time', duration(saved.timeMs));
   // Markup cannot take an action away from a scenario.
   const isWritten =
@@ -78,9 +75,7 @@ export async function addSavedRun(written: WrittenTag, concept: AnyConcept, code
     writeSettings(written, concept, { ...values, ...(await concept.spellOut?.(values)), scenario: 'none' });
   const { missing, isContained } = compared();
   written.lines.push(...missing.map((action) => commandsLine([action])));
-  const result = read(written, concept);
-  if (saved.timeMs > storyEnd(result.settings.values, scenarioOf(result)))
-    written.attributes.set('until', duration(saved.timeMs));
+  if (saved.timeMs > read(written, concept).endMs) written.attributes.set('until', duration(saved.timeMs));
   if (!isWritten || !isContained || saved.damaged || saved.revision !== (concept.model.revision ?? 1))
     written.remarks.push('This may play differently from the run that was saved in the link.');
 }

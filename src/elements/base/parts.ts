@@ -68,6 +68,7 @@ export class DiagramParts<Config extends object, State> {
     const problems = new Problems(host, () => updates.ask());
     const preferences = new Preferences(host, (what) => this.preferred(what));
     const announcer = new Announcer(ticker, updates);
+    const values = () => session.settings.values;
     const language = new Language(
       preferences,
       problems,
@@ -77,11 +78,7 @@ export class DiagramParts<Config extends object, State> {
         announcer.clear();
         updates.ask();
       },
-      liveWording(
-        concept,
-        () => context.settings.values,
-        () => updates.ask(),
-      ),
+      liveWording(concept, values, () => updates.ask()),
     );
     const context: DiagramContext = {
       host,

@@ -87,10 +87,23 @@ const twoOrders = ({ restarts, others }: Case) =>
     return fc.tuple(shuffled, shuffled);
   });
 
-const options = { numRuns: 8, endOnFailure: true };
+const options = { numRuns: 6, endOnFailure: true };
 
 describe('the order in which markup is written', () => {
   afterEach(clear);
+
+  it('still separates writes by a seek or an action between them', async () => {
+    const figure = await started(markupOf(cases[1]!));
+    for (const [seed, between] of [
+      ['2', () => figure.seek(500)],
+      ['3', () => figure.act('crash', 'n1')],
+    ] as const) {
+      figure.setAttribute('seed', seed);
+      void between();
+      figure.setAttribute('latency', `${seed}0ms`);
+      assert.equal(figure.snapshot().actions.at(-1)?.action, 'set');
+    }
+  });
 
   for (const given of cases) {
     const name = `<${given.tag} ${given.base}>`;

@@ -3,7 +3,6 @@ import type { Diagram } from '../../../document/source/diagram.ts';
 import { seedsOf, whenMet } from '../../../seeds/search.ts';
 import type { Found, Wish } from '../../../seeds/search.ts';
 import { loadSettler } from '../../../story/figure/settle.ts';
-import { playedSpan } from '../../../story/figure/span.ts';
 import { duration } from '../../../story/markup/write-markup.ts';
 import { startRun, storyLength } from '../../../story/story.ts';
 import { entryOf } from '../../../story/text/measures.ts';
@@ -40,8 +39,7 @@ const mostMatches = 5;
 const everyMs = 100;
 
 /** Where playback stops. Infinity if it goes on, as it does after an introduction. */
-const endOf = (diagram: Diagram): number =>
-  Math.min(diagram.endMs, diagram.rehearsal ? playedSpan(diagram)!.endMs : Infinity);
+const endOf = (diagram: Diagram): number => Math.min(diagram.endMs, diagram.rehearsal ? diagram.span!.endMs : Infinity);
 
 async function completed(wish: OpenWish, diagram: Diagram): Promise<Wish> {
   const { story, concept } = diagram;

@@ -29,7 +29,7 @@ export class Descriptions<Config extends object, State> {
   readonly #run: DescribedRun<State>;
   readonly #context: Pick<DiagramContext, 'language' | 'announcer' | 'settings'>;
   readonly #panels: LatePanels<State>;
-  #names: { readonly text: Translate; readonly values: object; readonly of: NameOf<State> } | null = null;
+  #names: { readonly text: Translate; readonly settings: object; readonly of: NameOf<State> } | null = null;
 
   constructor(concept: Concept<Config, State>, run: DescribedRun<State>, context: DiagramContext) {
     this.#concept = concept;
@@ -60,13 +60,9 @@ export class Descriptions<Config extends object, State> {
 
   get #nameOf(): NameOf<State> {
     const text = this.#text;
-    const { values } = this.#context.settings;
-    if (this.#names?.text !== text || this.#names.values !== values)
-      this.#names = {
-        text,
-        values,
-        of: nodeNames(this.#concept, text, String(values['names']), this.#context.settings),
-      };
+    const { settings } = this.#context;
+    if (this.#names?.text !== text || this.#names.settings !== settings)
+      this.#names = { text, settings, of: nodeNames(this.#concept, text, String(settings.get('names')), settings) };
     return this.#names.of;
   }
 

@@ -37,8 +37,9 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
   #outlines: Outlines<Config, State>;
   /** The outline that the run follows. It lags behind while the dependencies of a newer one load. */
   #applied: Outline<Config, State>;
-  /** `restarted` lasts until the next render, so that the order of one task's writes does not matter. */
-  #phase: 'closed' | 'open' | 'restarted' = 'closed';
+  #isOpen = false;
+  /** Where a write has restarted the run. Cleared by an action or a render, so that only one task's writes count as one. */
+  #restartedAtMs: number | undefined;
   #saved: MarkupState['saved'];
 
   constructor(context: DiagramContext, session: Session<Config, State>, written: WrittenSettings) {
@@ -48,6 +49,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const teller = tellerOf(context.host, written);
     const outline = outlineOf(session.concept, { settings: written, children: noTimedChildren, steps: [], teller });
     this.#outlines = { authored: outline, shown: (this.#applied = outline) };
+    context.changes.listen((change) => change === 'act' && this.hostUpdate());
   }
 
   get authored(): Outline<Config, State> {
@@ -65,7 +67,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
   /** @param last - What has not changed since these keeps its identity. */
   #read({ children, steps }: Parts, written?: string, last?: Outlines<Config, State>): Outlines<Config, State> {
     const { concept, leader, reader, hasRun } = this.#session;
-    const before = this.#phase === 'closed' ? undefined : this.authored.teller;
+    const before = this.#isOpen ? this.authored.teller : undefined;
     // A saved run of another scenario gets neither the picture nor the pace that the library chose.
     const teller = this.#saved?.isOtherStory ? 'page' : tellerOf(this.#context.host, this.#written, before);
     const restarts = this.#written.specs.get(written ?? '')?.change === 'restart';
@@ -77,8 +79,12 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     return { authored, shown: outlineOf(concept, { ...page, settings, seed: leader?.seed }, last?.shown) };
   }
 
+  get #isRestarted(): boolean {
+    return this.#restartedAtMs !== undefined && this.#restartedAtMs === this.#session.playhead.destinationMs;
+  }
+
   get #hasBegun(): boolean {
-    return this.#phase !== 'restarted' && this.#session.run.begun;
+    return !this.#isRestarted && this.#session.run.begun;
   }
 
   /** Reads the markup again without touching the run, for a caller that replaces it next. */
@@ -126,15 +132,14 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const isChanged = (name: string): boolean => !Object.is(before.settings.get(name), now.settings.get(name));
     const changed = before.settings === now.settings ? [] : [...now.settings.specs.keys()].filter(isChanged);
     // After a restart, `time` only says where a figure opens.
-    const startsOver =
-      session.reader.endChoice(before, now, written) || (this.#phase === 'restarted' && isChanged('time'));
+    const startsOver = session.reader.endChoice(before, now, written) || (isChanged('time') && this.#isRestarted);
     if (session.hasRun) {
       const run = { begun: this.#hasBegun, isSaved: session.restored, settings: session.run.settings };
       this.#change(startsOver ? { kind: 'restart', at: 'opening' } : changeBetween(before, now, run, written));
       if (changed.length > 0) checkNames(this.#context, session);
     }
-    if (this.#phase === 'closed') return;
-    if (this.#phase === 'open' && isChanged('time')) void session.clock.seek(Number(now.settings.get('time')));
+    if (!this.#isOpen) return;
+    if (isChanged('time') && !this.#isRestarted) void session.clock.seek(Number(now.settings.get('time')));
     if (isChanged('paused')) session.clock[now.settings.get('paused') ? 'pause' : 'play']('author');
     // Play and pause emit their own change.
     if (changed.some((name) => name !== 'paused')) changes.emit('jump');
@@ -157,9 +162,9 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
       void playhead.go(destinationMs);
       return playhead.emitSeek(0);
     }
-    if (this.#phase !== 'closed') this.#phase = 'restarted';
-    const toMs = session.leader?.playhead.destinationMs ?? (this.#phase === 'closed' ? undefined : this.#restartMs);
+    const toMs = session.leader?.playhead.destinationMs ?? (this.#isOpen ? this.#restartMs : undefined);
     if (toMs !== undefined) void playhead.go(toMs);
+    if (this.#isOpen) this.#restartedAtMs = playhead.destinationMs;
     if (begun) playhead.emitSeek(nowMs);
   }
 
@@ -182,7 +187,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const { host, preferences } = this.#context;
     this.#session.pacer.reduced = preferences.reduced;
     this.#session.playhead.seeking.wake();
-    if (this.#phase !== 'closed') return;
+    if (this.#isOpen) return;
     this.open();
     // What refers to the diagram may come later in the page.
     if (host.ownerDocument.readyState === 'loading')
@@ -190,7 +195,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
   }
 
   hostUpdate(): void {
-    if (this.#phase === 'restarted') this.#phase = 'open';
+    this.#restartedAtMs = undefined;
   }
 
   /** Chooses the opening time, and whether to play. */
@@ -198,7 +203,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const { preferences, changes } = this.#context;
     const { playhead, pacer } = this.#session;
     this.update();
-    this.#phase = 'open';
+    this.#isOpen = true;
     const openMs = this.#restMs ?? openingTime(this.#session, preferences.reduced);
     changes.emit('restart');
     if (openMs > 0) void playhead.go(openMs);
@@ -208,7 +213,8 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
 
   /** Until it opens again, markup means what it means to a new element. */
   close(): void {
-    [this.#phase, this.#saved] = ['closed', undefined];
+    this.#isOpen = false;
+    this.#saved = this.#restartedAtMs = undefined;
   }
 
   /**
@@ -220,7 +226,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const { mode, scenario } = this.shown.recipe;
     const isRenamed = saved.scenario === this.#session.concept.scenarios.get(scenario)?.formerly;
     const isOtherStory = mode !== 'plain' && saved.scenario !== scenario && !isRenamed;
-    if (this.#phase === 'closed') this.#phase = 'open';
+    [this.#isOpen, this.#restartedAtMs] = [true, undefined];
     this.#saved = {
       authors: isAuthors ? saved : this.#saved?.authors,
       isOtherStory: isOtherStory || this.#saved?.isOtherStory === true,

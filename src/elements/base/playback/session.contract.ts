@@ -35,11 +35,6 @@ export interface MarkupState<Config extends object = object, State = unknown> {
   readonly saved: { readonly authors: Recipe | undefined; readonly isOtherStory: boolean } | undefined;
 }
 
-/** What a follower needs of its leader's markup. */
-export interface LeadersMarkup {
-  readonly authored: Pick<Outline, 'recipe'>;
-}
-
 export interface SessionState<Config extends object, State> extends Markup, ViewControls {
   readonly concept: Concept<Config, State>;
   readonly descriptions: Descriptions<Config, State>;
@@ -55,7 +50,7 @@ export interface SessionState<Config extends object, State> extends Markup, View
     readonly figure: FigureState;
     readonly plan: ReadingPlan;
     readonly playhead: { readonly destinationMs: number };
-    readonly markup: LeadersMarkup;
+    readonly markup: { readonly authored: Pick<Outline, 'recipe'> };
   } | null;
   readonly markup: MarkupState<Config, State>;
   readonly reader: ReaderChanges;

@@ -16,6 +16,7 @@ import type { Naming } from '../../../story/picture/camera-focus.ts';
 import { Run } from '../../../story/run/run.ts';
 import type { Recipe } from '../../../story/run/run.ts';
 import { foundRunEnd, storyEnd } from '../../../story/times.ts';
+import type { Outline } from '../../../story/markup/outline.ts';
 import { withScripted } from '../../../story/markup/script.ts';
 import { startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
@@ -35,7 +36,7 @@ import { Playhead } from './playhead.ts';
 import { ReaderChanges } from './reader-changes.ts';
 import { Selection } from './selection.ts';
 import { StepDriver } from './step-driver.ts';
-import type { HandlerStepping, LeadersMarkup, SessionState } from './session.contract.ts';
+import type { HandlerStepping, SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { readTimedChildren } from '../children/child-elements.ts';
 import type { StringId } from '../../../story/languages/words.ts';
@@ -47,7 +48,7 @@ export type AnySession = Pick<
   Session<object, unknown>,
   'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated' | 'plan' | 'restored'
 > & {
-  readonly markup: LeadersMarkup;
+  readonly markup: { readonly authored: Pick<Outline, 'recipe'> };
   readonly figure: FigureState;
   readonly actions: AnyActions;
   readonly run: Pick<Run<object, unknown>, 'branch' | 'actions'>;

@@ -57,7 +57,8 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
   }
 
   get span(): Span | null {
-    const span = this.#isOwnRun ? playedSpan(this.#session) : null;
+    const { markup, children } = this.#session;
+    const span = this.#isOwnRun ? (children.timing ? playedSpan(this.#session) : markup.shown.span) : null;
     // A script ends where the branches of this run do.
     if (span && this.#session.concept.scripted) return { ...span, endMs: this.#session.storyMs };
     if (!span || this.followers.size === 0) return span;
