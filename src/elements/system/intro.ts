@@ -49,7 +49,7 @@ export const intro: Scenario<Id> = {
   actions: [],
   openMs,
   stillMs: 3000,
-  fit(values, mode) {
+  fit(values, mode = 'plain') {
     // The calmer picture would leave out the rates that the author supplied.
     const picture = isOwnSystem(values) && isFounded({ settings: values }, 'rate') ? 'whole' : 'calls';
     const chosen = partToCrash(values);

@@ -8,7 +8,7 @@ import type { CapSettings } from './config.ts';
 
 const tell = storyboardOf('cap-theorem');
 
-function fit(values: CapSettings, mode: Mode) {
+function fit(values: CapSettings, mode: Mode = 'plain') {
   const { choose, replicas, partition, partitionAtUs, healAtUs, readQuorum, writeQuorum, latencyUs, jitterUs } =
     capConfig(values);
   const hop = Math.max(1, (latencyUs + jitterUs) / 1000);

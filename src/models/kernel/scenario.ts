@@ -48,8 +48,11 @@ export interface Scenario<Id extends string = string> {
   /** The name that this introduction has in runs that earlier builds saved from a bare tag. */
   readonly formerly?: string;
   /** The fields that depend on the settings, such as an action on the last server. */
-  fit?(values: Values, mode: Mode): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
+  fit?(values: Values, mode?: Mode): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
 }
+
+/** @deprecated Pass a `mode` to `scenarioFor` instead of settings with this key. */
+export const standaloneKey = ':standalone';
 
 const fitted = new WeakMap<Values, readonly [given: Scenario, mode: Mode, result: Scenario]>();
 
@@ -84,7 +87,7 @@ export const withFittedActions = <Told extends { readonly figure: Figure }, Intr
 ) => ({
   ...told,
   ...intro,
-  fit(values: Values, mode: Mode) {
+  fit(values: Values, mode: Mode = 'plain') {
     const story = intro.fit!(values, mode);
     if (mode === 'plain') return story;
     const figure = scaledFigure(told.figure, scaleOf(values));
@@ -105,7 +108,7 @@ interface Choice {
 /** The scenario of a run, fitted to its settings. */
 export function scenarioFor<Id extends string>(
   { scenarios }: { readonly scenarios: ReadonlyMap<string, Scenario<Id>> },
-  { settings, scenario = String(settings['scenario']), mode = 'plain' }: Choice,
+  { settings, scenario = String(settings['scenario']), mode = settings[standaloneKey] ? 'figure' : 'plain' }: Choice,
 ): Scenario<Id> | undefined {
   const given = scenarios.get(scenario);
   if (!given?.fit && !given?.figure) return given;

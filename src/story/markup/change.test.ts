@@ -1,5 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { conceptOf } from '../../../test/golden.ts';
+import { scenarioFor, standaloneKey } from '../../models/kernel/scenario.ts';
 import { readSnapshot } from '../run/snapshot.ts';
 import { readSettings, specsOf } from '../settings/specs.ts';
 import { changeBetween } from './change.ts';
@@ -45,6 +46,7 @@ describe('An outline', () => {
     const saved = { format: 'ds-snapshot', tag: 'ds-x', scenario: 'split-brain', actions: [], time: 0, hash: '' };
     const { recipe, damaged } = readSnapshot({ ...saved, config: { ':standalone': true } }, 'ds-x', specs, values);
     assert.deepEqual([recipe.settings, damaged], [values, false]);
+    assert.ok(scenarioFor(concept, { settings: { ...values, [standaloneKey]: true } })?.figure);
   });
 });
 

@@ -32,7 +32,7 @@ describe('An introduction under reading steps', () => {
     it(`${slug} has a pace for the time after its end`, async () => {
       const { fit, settings } = (await conceptOf(slug)).scenarios.get('intro')!;
       assert.deepEqual(
-        fit!({ ...settings } as never, 'plain')
+        fit!({ ...settings } as never)
           .paces!.slice(-paces.length)
           .map(({ pace }) => pace),
         [...paces],
