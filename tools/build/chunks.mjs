@@ -6,7 +6,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { root } from '../paths.mjs';
-import { fences, firstPictureOf, loadingOf, moduleOf, firstPictureSlugs } from './entries.mjs';
+import { fences, firstPictureOf, loadingOf, moduleOf, firstPictureSlugs, protocolSlugs } from './entries.mjs';
 
 const scene = join(root, 'src/scene/');
 
@@ -30,6 +30,7 @@ function chunksOf(graph) {
     ),
   );
   const ofFences = reached(graph, join(root, fences));
+  const protocols = protocolSlugs().map((slug) => reached(graph, join(root, moduleOf(slug))));
   const users = (sets, id) => sets.filter((set) => set.has(id)).length;
   const tightest = firstPictures[firstPictureSlugs().indexOf('hash-ring')];
   // Scene modules that lazy-loaded scene code, such as the painters and the tweener, also imports.
@@ -44,6 +45,8 @@ function chunksOf(graph) {
     if (id.includes('.ts?inlined=')) return null;
     // A named chunk takes its unnamed imports with it, and code fences must not load a first picture.
     if (!isShared(id) && ofFences.has(id) && users(firstPictures, id) > 0) return 'fence-text';
+    // Nor may a protocol.
+    if (!isShared(id) && users(protocols, id) > 0 && users(firstPictures, id) > 0) return 'marks';
     if (entries.has(id) || !isShared(id)) return null;
     if (tightest.has(id)) return 'picture';
     if (users(firstPictures, id) > 0) return 'marks';
