@@ -16,6 +16,7 @@
 import { join } from 'node:path';
 import { nodeResolve } from '@rollup/plugin-node-resolve';
 import { root, toPosix } from './tools/paths.mjs';
+import { chunkContents } from './tools/build/chunk-contents.mjs';
 import { chunkName, manualChunks } from './tools/build/chunks.mjs';
 import {
   companionSlugs,
@@ -45,6 +46,7 @@ import {
   virtual,
   wordsByPart,
 } from './tools/build/rollup-plugins.mjs';
+import { preloadLists } from './tools/build/preload-lists.mjs';
 import { squeezeTemplates } from './tools/build/minify-templates.mjs';
 import { builtWithMaps, sourceMapArchive, withMaps } from './tools/build/source-maps.mjs';
 import { isThree, leanThree } from './tools/build/three-lean.mjs';
@@ -99,7 +101,14 @@ const modules = bundle({
     protocol: source('src/protocol.ts'),
     ...Object.fromEntries([...concepts, ...companions]),
   },
-  plugins: [cleaned, copied(protocolFiles, (name) => shippedProtocol(name).text), ownCopies, inlinedEscapers],
+  plugins: [
+    cleaned,
+    copied(protocolFiles, (name) => shippedProtocol(name).text),
+    ownCopies,
+    inlinedEscapers,
+    preloadLists,
+    chunkContents,
+  ],
   output: { format: 'es', chunkFileNames: chunkName, manualChunks, plugins: [fetchTogether, compileEagerly] },
 });
 

@@ -1,9 +1,11 @@
 /** Maps each element's slug to its modules, for the loader. */
 import type * as UnknownTag from '../elements/base/checks/unknown-tag.ts';
 import type * as KeepPlace from '../elements/base/place/keep-place.ts';
+import type * as Preload from './preload.ts';
 
 export type Checks = typeof UnknownTag;
 export type Place = typeof KeepPlace;
+export type Preloader = typeof Preload;
 
 export interface Importer {
   /** Loads the module that draws the first picture, if the element has one. */
@@ -103,5 +105,7 @@ export const companions: ReadonlyMap<string, Importer> = new Map<string, Importe
   ['at', { element: () => import('../elements/base/checks/unknown-tag.ts') }],
   // Not an element either. Any of them can change the layout.
   ['keep-place', { element: () => import('../elements/base/place/keep-place.ts') }],
+  // Nor is this. Its lists of files are too long for the loader.
+  ['preload', { element: () => import('./preload.ts') }],
   ['timeline', { element: () => import('../elements/timeline/ds-timeline.ts') }],
 ]);

@@ -119,6 +119,28 @@ describe('the loader', () => {
     assert.deepEqual(requested, [shown.tag]);
   });
 
+  it('preloads for a visible diagram once the code of its first picture has arrived', async () => {
+    const { slug, tag, importer } = probe();
+    const preloaded: Element[] = [];
+    let arrive = (): void => undefined;
+    const firstPicture = () => new Promise<{ show(): void }>((resolve) => (arrive = () => resolve({ show() {} })));
+    const preloader = { element: () => Promise.resolve({ preload: (each: Element) => preloaded.push(each) }) };
+    const shown = place(element(tag, { loading: 'eager' }));
+    undo.push(watch(document, new Map(Object.entries({ [slug]: { ...importer, firstPicture }, preload: preloader }))));
+    await frames(3);
+    assert.equal(preloaded.length, 0);
+    arrive();
+    await until(() => preloaded.includes(shown), 'the preloader');
+  });
+
+  it('loads a diagram although the preloader fails', async () => {
+    const { slug, tag, importer } = probe();
+    const preloader = { element: () => Promise.reject(new Error('offline')) };
+    place(element(tag, { loading: 'eager' }));
+    undo.push(watch(document, new Map(Object.entries({ [slug]: importer, preload: preloader }))));
+    await until(() => Boolean(customElements.get(tag)), 'the element');
+  });
+
   it('fetches the code of a tag that is on the page', async () => {
     const near = probe();
     place(element(near.tag));

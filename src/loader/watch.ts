@@ -8,7 +8,7 @@ import type { Shifted } from '../elements/base/place/keep-place.ts';
 import { addStubs, demand, distantAttribute, isRequested, onRequest, whenDefined } from './requests.ts';
 import { waitForRetry } from './wait-for-retry.ts';
 import { wholeDiagrams } from './elements.ts';
-import type { Checks, Importer, Place } from './elements.ts';
+import type { Checks, Importer, Place, Preloader } from './elements.ts';
 import { Reserve } from './reserve.ts';
 import { standIn } from './placeholder.ts';
 
@@ -249,9 +249,13 @@ class Watch {
   async #fetch(target: Element): Promise<void> {
     const slug = target.localName.slice(3);
     const importer = this.#importers.get(slug)!;
+    const isStarting = this.#isDiagram(slug) && !target.hasAttribute(distantAttribute);
+    // The preloader travels with the first picture's code, and acts only once that has arrived.
+    const preloader = (isStarting ? this.#importers.get('preload') : undefined)?.element().catch(() => undefined);
     try {
       // A first picture hides the element's content, which is the rest of the article if the closing tag is missing.
       const firstPicture = target.querySelector('p,h2') ? null : await importer.firstPicture?.(target);
+      void preloader?.then((loaded) => (loaded as Preloader | undefined)?.preload(target));
       if (!target.hasAttribute(distantAttribute)) await firstPicture?.show(target as HTMLElement);
     } catch {
       // The first picture is optional.

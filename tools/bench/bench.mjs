@@ -20,7 +20,7 @@ import { lighthouseResults } from './lighthouse.mjs';
 import { manyResults } from './many.mjs';
 import { pageResults } from './page.mjs';
 import { pixelResults } from './pixels.mjs';
-import { postBlockingResults, postBytesResults, postMinuteResults } from './posts.mjs';
+import { postBlockingResults, postBytesResults, postMinuteResults, postTripsResults } from './posts.mjs';
 import { previewResults } from './preview.mjs';
 import { readingResults } from './reading.mjs';
 
@@ -79,6 +79,7 @@ for (const [name, resultsOf] of [
   ['post-minute', postMinuteResults],
   ['post-blocking', postBlockingResults],
   ['post-bytes', postBytesResults],
+  ['post-trips', postTripsResults],
   ['reading', readingResults],
   ['steps', stepResults],
   ['distant', distantResults],

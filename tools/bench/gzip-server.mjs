@@ -29,7 +29,8 @@ export async function serveGzipped(folder, pages = {}, base = '') {
       return response.writeHead(404).end();
     }
     const type = types[extname(pathname)] ?? 'application/octet-stream';
-    return response.writeHead(200, { 'content-type': type, 'content-encoding': 'gzip' }).end(compressed.get(pathname));
+    const headers = { 'content-type': type, 'content-encoding': 'gzip', 'access-control-allow-origin': '*' };
+    return response.writeHead(200, headers).end(compressed.get(pathname));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {

@@ -49,13 +49,13 @@ export async function audit(lighthouse, browser, url) {
   return { reports, accessibility: accessibility.score, failed: failed.map(({ id }) => id) };
 }
 
-export function resultsOf({ reports, accessibility, failed }, mermaidMs) {
+export function resultsOf({ reports, accessibility, failed }, mermaidMs, leastScore = 90) {
   const median = (read) => reports.map(read).sort((a, b) => a - b)[runs >> 1];
   const audited = (id) => median(({ audits }) => audits[id].numericValue);
   const score = median(({ categories }) => categories.performance.score * 100);
   return [
     { name: 'total blocking time', value: audited('total-blocking-time'), unit: 'ms', goal: mermaidMs },
-    { name: 'performance', value: score, unit: '', goal: 90, better: 'more' },
+    { name: 'performance', value: score, unit: '', goal: leastScore, better: 'more' },
     { name: 'largest contentful paint', value: audited('largest-contentful-paint'), unit: 'ms' },
     { name: 'cumulative layout shift', value: audited('cumulative-layout-shift'), unit: '' },
     { name: 'requests', value: median(({ audits }) => audits['network-requests'].details.items.length), unit: '' },

@@ -1,6 +1,7 @@
 /** What figures cost in a blog post, beside the same post with Mermaid charts. bench/README.md describes the method. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { launchBrowser } from '../browser/browser.mjs';
+import { countRoundTrips } from '../check/round-trips.mjs';
 import { checkouts } from './checkouts.mjs';
 import { flowchart } from './flowchart.mjs';
 import { busyTimer } from './frames.mjs';
@@ -34,14 +35,20 @@ const chart = `<pre class="mermaid">${flowchart(12)}</pre>`;
 const figureOf = (slug) => `<ds-${slug} scenario="${scenarios[slug]}"></ds-${slug}>`;
 
 /** The first figure is in view on a phone. */
-const postOf = (script, figures) => `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">
+const postOf = (
+  script,
+  figures,
+  text = paragraph.repeat(2),
+) => `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">
 <title>A post</title><link rel="icon" href="data:,">${script}
 <main style="max-width:720px;margin:auto;font:18px/1.5 sans-serif"><h1>A post</h1>
-${figures.map((figure) => figure + paragraph.repeat(2)).join('\n')}</main>`;
+${figures.map((figure) => figure + text).join('\n')}</main>`;
 
 const counts = [1, 10];
 const pages = Object.fromEntries([
   ...Object.keys(scenarios).map((slug) => [`/${slug}.html`, postOf(ownScript, [figureOf(slug)])]),
+  ['/figures-alone.html', postOf(ownScript, [figureOf('system')], '')],
+  ['/mermaid-alone.html', postOf(mermaidScript, [chart], '')],
   ...counts.flatMap((count) => [
     [`/figures-${count}.html`, postOf(ownScript, Object.keys(scenarios).slice(0, count).map(figureOf))],
     [`/mermaid-${count}.html`, postOf(mermaidScript, Array(count).fill(chart))],
@@ -123,18 +130,34 @@ export const postMinuteResults = () => perFigure('main thread in the first minut
 
 export const postBytesResults = () => perFigure('downloaded, gzipped', loadingMs, 'kB', 1.03);
 
+export const postTripsResults = () =>
+  withPosts(async (browser, urlsOf) => {
+    const row = async (name, url, goal) => {
+      const { count } = await countRoundTrips(browser, url, { patience: 15 });
+      return { name, value: count, unit: '', goal };
+    };
+    const results = [];
+    for (const slug of slugs)
+      for (const [at, url] of urlsOf(slug).entries())
+        results.push(await row(checkouts[at][0] + scenarios[slug], url, 4));
+    results.push(await row('yardstick: a Mermaid chart', urlsOf('mermaid-1')[0]));
+    return [['a post with one figure: round trips until it plays with its controls', results]];
+  });
+
 export async function postBlockingResults() {
   const lighthouse = await loadLighthouse();
   return withPosts(async (browser, urlsOf) => {
     const tables = [];
-    for (const count of counts) {
-      const title = (kind) => `Lighthouse, a post with ${count} ${kind}${count > 1 ? 's' : ''}`;
+    // Without text around it, a figure's caption is the largest paint.
+    for (const count of [...counts, 'alone']) {
+      const title = (kind) =>
+        `Lighthouse, ${count === 'alone' ? `a ${kind} without text` : `a post with ${count} ${kind}${count > 1 ? 's' : ''}`}`;
       const yardstick = resultsOf(await audit(lighthouse, browser, urlsOf(`mermaid-${count}`)[0]));
       tables.push([`yardstick: ${title('Mermaid chart')}`, yardstick]);
       for (const [at, url] of urlsOf(`figures-${count}`).entries())
         tables.push([
           checkouts[at][0] + title('figure'),
-          resultsOf(await audit(lighthouse, browser, url), yardstick[0].value),
+          resultsOf(await audit(lighthouse, browser, url), yardstick[0].value, yardstick[1].value - 1),
         ]);
     }
     return tables;

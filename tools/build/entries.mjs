@@ -39,6 +39,7 @@ export function companionSlugs() {
 export const services = {
   at: 'src/elements/base/checks/unknown-tag.ts',
   'keep-place': 'src/elements/base/place/keep-place.ts',
+  preload: 'src/loader/preload.ts',
 };
 
 /** Reads code fences. Built as `elements/fences.js`, where the classic loader can find it. */

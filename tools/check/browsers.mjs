@@ -22,6 +22,7 @@ const allowed = new Set([
   // Feature-detected before use.
   'Float16Array',
   'VideoFrame',
+  'requestIdleCallback',
   'scheduler',
   'trustedTypes',
   // Read only in listeners for touch events, which Safari on a Mac never fires.

@@ -10,6 +10,7 @@ import { launchBrowser } from '../browser/browser.mjs';
 import { root } from '../paths.mjs';
 import { checkDemoPages } from './demo-pages.mjs';
 import { checkLoading } from './loading.mjs';
+import { checkStart } from './start.mjs';
 import { firstPictureSlugs, slugs } from '../build/entries.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
 
@@ -174,6 +175,7 @@ export async function checkBuiltPages(report) {
     await writeFile(file, pages['one file for everything'](pathToFileURL(join(root, 'cdn')).href));
     report('one file, opened from a disk', await visit(browser, pathToFileURL(file).href, null));
     await checkLoading(browser, report);
+    await checkStart(browser, report);
     await checkDemoPages(browser, server.address, report);
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -1,7 +1,7 @@
 /**
  * `npm run size`: checks the gzip and brotli sizes that a page downloads against `size-budgets.json`. Reads the built
  * `cdn/` and follows imports: static ones count towards the first picture, and dynamic ones come after it.
- * It also checks that the WordPress plugin can be uploaded.
+ * It also checks that no element downloads another diagram's code, and that the WordPress plugin can be uploaded.
  *
  * `npm run size -- --set` sets the budgets to the current sizes plus 2%. Explain any increase in the commit.
  */
@@ -9,7 +9,8 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { root } from '../paths.mjs';
-import { firstPictureSlugs, slugs } from '../build/entries.mjs';
+import { chunkContentsFile } from '../build/chunk-contents.mjs';
+import { companionSlugs, firstPictureSlugs, slugs } from '../build/entries.mjs';
 
 const kB = 1000;
 const cdn = join(root, 'cdn');
@@ -65,7 +66,19 @@ function withLater(names) {
   return have;
 }
 
-if (!existsSync(join(cdn, 'ds-elements.js'))) {
+/**
+ * The files that an element may download, at any time, although they hold another diagram's modules. A module with a query
+ * is a deliberate copy.
+ */
+function strayFiles(slug, contents) {
+  const others = [...slugs(), 'script'].filter((other) => other !== slug);
+  const isOfOther = (id) => others.includes(/^src\/(?:elements|models)\/([^/]+)\/[^?]+$/.exec(id)?.[1]);
+  const names = new Set([`elements/${slug}.js`, `elements/${slug}.preview.js`].filter((name) => name in contents));
+  for (const name of names) for (const next of contents[name].imports) names.add(next);
+  return [...names].filter((name) => contents[name].modules.some(isOfOther));
+}
+
+if (!existsSync(join(cdn, 'ds-elements.js')) || !existsSync(chunkContentsFile)) {
   console.error('There is no cdn/ yet: npm run build');
   process.exit(1);
 }
@@ -105,6 +118,7 @@ for (const [slug, whole] of wholes) {
 for (const slug of slugs().filter((each) => !firsts.has(each)))
   parts.set(`whole diagram, ${slug}`, withNeeds([`elements/${slug}.js`], new Set(loader)));
 parts.set("the reader's place", withNeeds(['elements/keep-place.js']));
+parts.set('the preloader', withNeeds(['elements/preload.js']));
 parts.set('Mermaid sequence diagram', withNeeds(['elements/script.js'], new Set(loader)));
 parts.set('all in one', new Set(['ds-elements.all.js']));
 
@@ -141,8 +155,13 @@ console.log(
 // Otherwise a part that is no longer found would pass by not being measured.
 const unmeasured = Object.keys(budgets).filter((title) => !parts.has(title));
 for (const title of unmeasured) console.log(`✗ ${title} has a budget, but was not found in the build`);
+const contents = JSON.parse(readFileSync(chunkContentsFile, 'utf8'));
+const strays = [...firstPictureSlugs(), ...companionSlugs()].flatMap((slug) =>
+  strayFiles(slug, contents).map((name) => `✗ <ds-${slug}> downloads ${name}, which holds another diagram's code`),
+);
+console.log(strays.join('\n') || "✓ no element downloads another diagram's code");
 console.log('\nfiles');
 for (const [name, { gzip, brotli }] of [...files].sort((a, b) => b[1].gzip - a[1].gzip))
   console.log(`  ${name.padEnd(40)}${show(gzip)}${show(brotli)}`);
 if (over > 0) console.log(`\n${over} over budget`);
-process.exitCode = over + unmeasured.length === 0 ? 0 : 1;
+process.exitCode = over + unmeasured.length + strays.length === 0 ? 0 : 1;

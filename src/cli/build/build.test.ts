@@ -132,7 +132,7 @@ describe('ds-elements build', () => {
     const modules = Object.entries(importsOf('a.html')).slice(1);
     assert.deepEqual(
       modules.map(([url]) => url.replace(/.*\/|-1.*/g, '')),
-      ['ds-elements.js', 'hash-ring.js', 'base', 'words-de-base'],
+      ['ds-elements.js', 'hash-ring.js', 'base', 'words-de-base', 'preload.js'],
     );
     assert.match(await (await fetch(modules[1]![1])).text(), /";"<\/script><!-- 100% #"\n/);
   });
@@ -154,6 +154,7 @@ describe('ds-elements build', () => {
       [
         '/',
         '/cdn/ds-elements.js',
+        '/cdn/elements/preload.js',
         '/cdn/protocol.js',
         '/cdn/protocols/gossip.js',
         '/post/cdn/protocols/own.js',

@@ -68,6 +68,8 @@ export class OneFile implements Target {
       return importer !== loader && (language === undefined || needs.languages.has(language));
     };
     const library = await this.#library.modules(this.#entries, isWanted, libraryFolder);
+    // There is nothing to download.
+    library.set('elements/preload.js', 'export const preload = () => {};');
     const modules = [...[...library].map(([path, code]) => [libraryFolder + path, code] as const), ...this.#modules];
     const notices = (await this.#library.read('THIRD-PARTY.md')).replaceAll('-->', '->');
     return {

@@ -1,0 +1,40 @@
+/**
+ * Requests all the code that a diagram on screen needs to play, at once. Left alone, the diagram would ask for it in up
+ * to five round trips, each after the last. The loader fetches this file beside the diagram's first code.
+ */
+import { preloadLists } from './preload-lists.ts';
+
+const requested = new Set<string>();
+
+/** Downloads and compiles a module. Unlike `import()`, this does not run it, which would hold up the first picture. */
+function request(file: string): void {
+  // This follows an import map.
+  const href = import.meta.resolve(file);
+  // WebKit would ask the server again for a module that it already has.
+  if (requested.has(href) || performance.getEntriesByName(href).length > 0) return;
+  requested.add(href);
+  const link = document.createElement('link');
+  const remove = (): void => link.remove();
+  // A failure is left to the import that needs the file.
+  Object.assign(link, { rel: 'modulepreload', href, onload: remove, onerror: remove });
+  link.setAttribute('fetchpriority', 'low');
+  // An import inherits its script's nonce, but a link does not.
+  link.nonce = document.querySelector<HTMLScriptElement>('script[nonce]')?.nonce ?? '';
+  document.head.append(link);
+}
+
+/** Whether reading steps or a challenge may decide what the diagram shows, and when. */
+const mayBeGuided = (diagram: Element): boolean =>
+  diagram.matches('ds-steps *,ds-challenge *') ||
+  (diagram.id !== '' && !!(diagram.getRootNode() as ParentNode).querySelector('[data-ds-for],ds-challenge'));
+
+/** Waits until the page is idle: then the first picture is painted, or waits for a download of its own. */
+export function preload(diagram: Element): void {
+  if (mayBeGuided(diagram)) return;
+  const requestAll = (): void => {
+    for (const [selector, files] of preloadLists[diagram.localName] ?? [])
+      if (diagram.matches(selector)) files.forEach(request);
+  };
+  if (typeof requestIdleCallback === 'function') requestIdleCallback(requestAll);
+  else setTimeout(requestAll, 50);
+}
