@@ -92,10 +92,12 @@ export async function isUnreadable({ figure, concept, settings }: Prepared): Pro
 /** Errors that can be found without running the story. */
 export async function checkMarkup(prepared: Prepared): Promise<Remark[]> {
   const steps = stepsOf(prepared.figure).flatMap(({ line, faults }) => onLine(line, faults));
-  const notes = ((await prepared.concept.scripted?.ignored(prepared.settings.values)) ?? []).map((phrase): Remark => ({
-    ...remarkOn({ ...prepared.figure, line: lineOfProblem(prepared, phrase) }, phrase),
-    isNote: true,
-  }));
+  const notes = ((await prepared.concept.scripted?.ignored(prepared.settings.written.values)) ?? []).map(
+    (phrase): Remark => ({
+      ...remarkOn({ ...prepared.figure, line: lineOfProblem(prepared, phrase) }, phrase),
+      isNote: true,
+    }),
+  );
   return [...prepared.faults, ...steps, ...(await checkDescription(prepared)), ...notes];
 }
 

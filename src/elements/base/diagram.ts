@@ -137,7 +137,7 @@ export abstract class DsDiagram<
       this.toggleAttribute('paused', paused);
       this.settings.writeText('paused', paused ? '' : null);
     }
-    this.#made?.session.markup.update(name);
+    this.#made?.session.markup.noteWrite(name, true);
     if (changed) this.requestUpdate();
   }
 
@@ -146,7 +146,7 @@ export abstract class DsDiagram<
     for (const [name, spec] of this.settings.specs) {
       if (attributeOf(name, spec) !== attribute) continue;
       if (before !== now) this.settings.writeText(name, now);
-      this.#made?.session.markup.update(name);
+      this.#made?.session.markup.noteWrite(name, before !== now);
     }
     if (before !== now && this.isConnected) this.#made?.attributeChanged(attribute, before, now);
     this.requestUpdate();

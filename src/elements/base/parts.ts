@@ -187,7 +187,7 @@ export class DiagramParts<Config extends object, State> {
     void this.stage.scheme;
   }
 
-  /** For an editor: `write` changes attributes and children, and the diagram then opens as a new element would. */
+  /** For an editor: `write` changes the markup, and the diagram opens as a new element would. Not with `src` or `sync`. */
   edit(write: () => void): void {
     this.session.edit(() => {
       write();

@@ -116,6 +116,8 @@ describe('check on a script', () => {
     const lines = ['%% ds state auto-pace', 'A->>B: Hi'];
     assert.match(await check(scriptTag('', lines)), /^0[^]*p.html:3: note: .*Put it on the tag/);
     assert.ok(!(await check(scriptTag('auto-pace', lines))).includes('note:'));
+    const guided = `${scriptTag('id="s" auto-pace', lines)}<p data-ds-for="s" data-ds-message="1">Hi</p>`;
+    assert.ok(!(await check(guided)).includes('Put it on the tag'));
     assert.ok(!(await check(['sequenceDiagram', ...lines].join('\n'), 'a.mmd')).includes('note:'));
   });
 

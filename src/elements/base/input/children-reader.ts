@@ -37,9 +37,7 @@ export class ChildrenReader<Config extends object, State> implements ReactiveCon
 
   read(): void {
     this.#slotStrips();
-    const written = this.#readOwn();
-    this.#session.readChildren(written);
-    if (written) this.#context.host.requestUpdate();
+    this.#session.readChildren(this.#readOwn());
   }
 
   /** A chart or sequence diagram goes under the picture, along with any paragraph that Markdown wrapped it in. */

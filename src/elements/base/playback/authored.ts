@@ -22,11 +22,12 @@ export function authoredOf<Config extends object, State>(
 ): Authored<Config, State> {
   const { concept, leader, markup } = session;
   const saved = markup.saved?.authors;
-  const inputs = [markup.authored, leader?.plan.actions, saved];
+  const repeated = leader?.markup.authored.plan.actions;
+  const inputs = [markup.authored, repeated, saved];
   const last = known.get(session);
   if (last?.inputs.every((input, at) => input === inputs[at])) return last.authored as Authored<Config, State>;
 
-  const recipe = saved ?? withScripted(markup.authored.recipe, repeatable(leader?.plan.actions ?? [], concept));
+  const recipe = saved ?? withScripted(markup.authored.recipe, repeatable(repeated ?? [], concept));
   let story: Story<Config, State> | undefined;
   const authored: Authored<Config, State> = {
     ...markup.authored,

@@ -49,7 +49,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const teller = tellerOf(context.host, written);
     const outline = outlineOf(session.concept, { settings: written, children: noTimedChildren, steps: [], teller });
     this.#outlines = { authored: outline, shown: (this.#applied = outline) };
-    context.changes.listen((change) => change === 'act' && this.hostUpdate());
+    context.changes.listen((change) => change === 'act' && (this.#restartedAtMs = undefined));
   }
 
   get authored(): Outline<Config, State> {
@@ -93,23 +93,25 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     this.#applied = this.shown;
   }
 
-  /**
-   * Call when the page has changed the markup.
-   *
-   * @param written - The setting that it wrote, if any. That replaces a reader's value.
-   */
+  /** Call when the markup has changed. `written` is the setting that was written, if any. */
   update(written?: string, parts: Partial<Parts> = {}): void {
-    if (written) this.#session.reader.settings.delete(written);
-    this.#outlines = this.#read({ ...this.authored, ...parts }, written, this.#outlines);
-    this.#apply(written);
+    const last = this.#outlines;
+    this.#outlines = this.#read({ ...this.authored, ...parts }, written, last);
+    if (this.shown.settings !== last.shown.settings) this.#context.host.requestUpdate();
+    // A caption with a value changes all the time, and must not queue up behind dependencies that are loading.
+    if (written || this.#applied === last.shown) this.#apply(written);
+  }
+
+  /** Call when the page has written a setting. A new value replaces the reader's. */
+  noteWrite(name: string, isNew: boolean): void {
+    if (isNew) this.#session.reader.settings.delete(name);
+    this.update(name);
   }
 
   /** Changes a setting for the reader. The diagram's checks keep judging the author's value. */
   writeForReader(name: string, value: unknown): void {
     this.#session.reader.settings.set(name, value);
-    this.#outlines = this.#read(this.authored, name, this.#outlines);
-    this.#apply(name);
-    this.#context.host.requestUpdate();
+    this.update(name);
   }
 
   #apply(written?: string): void {

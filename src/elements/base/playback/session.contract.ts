@@ -48,9 +48,8 @@ export interface SessionState<Config extends object, State> extends Markup, View
     readonly seed: string;
     readonly restored: boolean;
     readonly figure: FigureState;
-    readonly plan: ReadingPlan;
     readonly playhead: { readonly destinationMs: number };
-    readonly markup: { readonly authored: Pick<Outline, 'recipe'> };
+    readonly markup: { readonly authored: Pick<Outline, 'recipe' | 'plan'> };
   } | null;
   readonly markup: MarkupState<Config, State>;
   readonly reader: ReaderChanges;

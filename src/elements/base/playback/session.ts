@@ -46,9 +46,9 @@ import { placedChildren } from '../../../story/markup/placed-children.ts';
 /** A model-independent view of a session, for syncing diagrams. */
 export type AnySession = Pick<
   Session<object, unknown>,
-  'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated' | 'plan' | 'restored'
+  'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated' | 'restored'
 > & {
-  readonly markup: { readonly authored: Pick<Outline, 'recipe'> };
+  readonly markup: { readonly authored: Pick<Outline, 'recipe' | 'plan'> };
   readonly figure: FigureState;
   readonly actions: AnyActions;
   readonly run: Pick<Run<object, unknown>, 'branch' | 'actions'>;

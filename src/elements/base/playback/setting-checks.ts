@@ -2,7 +2,7 @@
 import type { ReactiveController } from 'lit';
 import { reportBadChildren, reportBadSettings, reportConflicts } from '../../../story/checks/report-bad-input.ts';
 import type { Suggest } from '../../../story/settings/allowed-values.ts';
-import type { Settings } from '../../../story/settings/settings.ts';
+import type { ResolvedSettings } from '../../../story/settings/resolved-settings.ts';
 import type { Phrase } from '../../../story/text/strings.ts';
 import type { DiagramContext } from '../context.ts';
 import type { SessionState } from './session.contract.ts';
@@ -11,7 +11,7 @@ export class SettingChecks<Config extends object, State> implements ReactiveCont
   readonly #context: DiagramContext;
   readonly #session: SessionState<Config, State>;
   /** The settings that the concept last validated. */
-  #validated: Settings | undefined;
+  #validated: ResolvedSettings | undefined;
   #meantScenario: Suggest | undefined;
 
   constructor(context: DiagramContext, session: SessionState<Config, State>) {
@@ -40,7 +40,7 @@ export class SettingChecks<Config extends object, State> implements ReactiveCont
   }
 
   /** Reports the concept's validation errors once their messages have loaded. */
-  #validate(settings: Settings): void {
+  #validate(settings: ResolvedSettings): void {
     const { problems } = this.#context;
     const { concept } = this.#session;
     const { values } = (this.#validated = settings);
@@ -53,7 +53,7 @@ export class SettingChecks<Config extends object, State> implements ReactiveCont
         () => undefined,
       );
     };
-    report(concept.scripted?.ignored(values), 'ignored', true);
+    report(concept.scripted?.ignored(settings.written.values), 'ignored', true);
     report(
       concept.validate?.(values, (name) => settings.textOf(name)),
       'system',

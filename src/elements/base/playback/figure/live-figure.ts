@@ -175,7 +175,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
 
   /** The recipe with the times of its waits, if they are known. */
   withTiming(recipe: Recipe): Recipe {
-    if (this.#settled?.key !== this.#runKey(recipe)) return recipe;
+    if (!this.#settled || this.#settled.key !== this.#runKey(recipe)) return recipe;
     const { actions, timing } = this.#settled.recipe;
     return { ...recipe, actions, timing };
   }
