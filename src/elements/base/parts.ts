@@ -57,6 +57,7 @@ export class DiagramParts<Config extends object, State> {
   readonly runExport: RunExport<Config, State>;
   readonly pictureExport: PictureExport<Config, State>;
   readonly #children: ChildrenReader<Config, State>;
+  readonly #pageChecks: PageChecks;
   readonly #gestures: GestureLoader;
   readonly #sync: Sync;
   readonly visibility: Visibility;
@@ -104,6 +105,7 @@ export class DiagramParts<Config extends object, State> {
       }),
     );
     this.#children = new ChildrenReader(context, session, written);
+    this.#pageChecks = new PageChecks(context, concept);
     this.savedRuns = new SavedRuns(context, session);
     this.runExport = new RunExport(context, session);
     const expectations = new Expectations(context, session);
@@ -174,7 +176,7 @@ export class DiagramParts<Config extends object, State> {
       this.#gestures,
       trail,
       this.visibility,
-      new PageChecks(context, concept),
+      this.#pageChecks,
       this.#sync,
       announcer,
     ])
@@ -193,6 +195,8 @@ export class DiagramParts<Config extends object, State> {
       write();
       this.#children.read();
     });
+    this.stage.edited();
+    this.#pageChecks.lookInside();
   }
 
   attributeChanged(attribute: string, before: string | null, now: string | null): void {

@@ -40,14 +40,20 @@ export class PageChecks implements ReactiveController {
     this.#unwatchSteps = undefined;
   }
 
-  #look(page: Document): void {
-    const { host, settings, problems } = this.#context;
-    checkAttributes(host, settings.specs, problems);
+  /** Checks for children that the diagram has no use for. */
+  lookInside(): void {
+    const { host, problems } = this.#context;
     if (host.querySelector(`:scope>:not(${this.#known})`) || host.textContent.includes('<ds-'))
       Promise.all([loadPart(() => import('../checks/unclosed-tag.ts')), host.updateComplete]).then(
         ([{ checkContent }]) => checkContent(host, problems),
         () => undefined,
       );
+  }
+
+  #look(page: Document): void {
+    const { host, settings, problems } = this.#context;
+    checkAttributes(host, settings.specs, problems);
+    this.lookInside();
     // These search the whole page.
     void nextTask('background').then(() => host.isConnected && this.#lookAround(page));
   }

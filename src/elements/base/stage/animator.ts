@@ -85,6 +85,11 @@ export class Animator {
     return transition === 'cut' && now - this.#revealedMs < revealMs ? 'to' : transition;
   }
 
+  /** An author's edit reveals nothing. The next picture is the first of a new diagram. */
+  forgetView(): void {
+    [this.#reading, this.#revealedMs] = [null, -Infinity];
+  }
+
   /** Lets the nodes that another scene also has travel from their places in it. */
   arrive(before: Cast, after: Cast, now: number): void {
     const offsets = this.#find?.offsetsBetween(before, after);

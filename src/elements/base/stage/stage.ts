@@ -143,6 +143,10 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.size.forget();
   }
 
+  edited(): void {
+    this.#animator.forgetView();
+  }
+
   /** Applies the reader's manual turn. Null releases it. */
   turn(by: Turn | null): void {
     this.#animator.turn(by);
