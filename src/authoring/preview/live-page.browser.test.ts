@@ -96,15 +96,16 @@ describe('a previewed page', () => {
     assert.deepEqual([diagram.playing, diagram.snapshot().actions[0]?.action], [false, 'crash']);
   });
 
-  it('replaces edited diagrams at the same time and pause state, and keeps an unedited one', async () => {
+  it('keeps the time and pause state of a diagram that is edited, and of one that is replaced', async () => {
     await open(ring('label="A"') + ring('label="B"') + ring('label="C" paused'));
     const [first, second] = [await pauseAt(rings()[0]!, 1000), await pauseAt(rings()[1]!, 2000)];
-    await rings()[2]!.seek(30_000);
-    rings()[2]!.play();
-    save(ring('label="A"') + ring('label="B" servers="6"') + ring('label="C" paused servers="3"'));
+    const third = rings()[2]!;
+    await third.seek(30_000);
+    third.play();
+    save(ring('label="A"') + ring('label="B" servers="6"') + ring('label="C" paused class="new"'));
     await reaches(1, 2000);
     await until(() => rings()[2]!.playing && rings()[2]!.currentTime >= 30_000, 'playback');
-    assert.ok(rings()[0] === first && rings()[1] !== second);
+    assert.ok(rings()[0] === first && rings()[1] === second && !third.isConnected);
     assert.deepEqual([rings()[1]!.playing, rings()[1]!.snapshot().config['servers']], [false, 6]);
   });
 

@@ -66,10 +66,11 @@ export class LivePage {
     const top = this.#wantedTop(window);
     const wasDisplaced = top !== window.scrollY;
     const anchor = anchorOf(window);
-    const { removed, added, result, apply } = diff(old.body, next.body);
+    const { removed, added, edits, result, apply } = diff(old.body, next.body);
     this.#playheads.save(removed);
     for (const node of added) window.document.adoptNode(node);
     this.#playheads.restore(added, apply);
+    for (const [diagram, write] of edits) void this.#playheads.edit(diagram, write);
     this.#version = { ...next, body: result };
     this.#scrollTo((!wasDisplaced && anchor()) || top);
   }

@@ -2,6 +2,7 @@
  * Updates a live page to a new version of its source. Nodes whose source is unchanged are never touched or moved, because a
  * diagram that leaves the document loses its canvas. Sources are compared with each other, since diagrams change their own DOM.
  */
+import { isEditable } from './editable.ts';
 
 /** A node of the live page, with the source that it came from. */
 export interface Mirror {
@@ -9,13 +10,16 @@ export interface Mirror {
   readonly source: string;
   /** Two elements with the same frame can be updated through their children. Null for other nodes. */
   readonly frame: string | null;
+  readonly attributes: ReadonlyMap<string, string>;
   readonly children: readonly Mirror[];
 }
 
 export interface Patch {
   readonly removed: readonly ChildNode[];
   readonly added: readonly ChildNode[];
-  /** The mirror of the page after `apply()`. */
+  /** The running diagrams that stay, each with a function that writes its new markup. `apply()` does not call those. */
+  readonly edits: ReadonlyMap<Element, () => void>;
+  /** The mirror of the page after `apply()` and the edits. */
   readonly result: Mirror;
   apply(): void;
 }
@@ -28,8 +32,7 @@ function frameOf(node: Node): string | null {
   if (!isElement(node) || node.matches('[data-ds], template, textarea')) return null;
   const tag = JSON.stringify([node.localName, ...[...node.attributes].map(({ name, value }) => [name, value])]);
   if (!node.localName.includes('-') || node.localName === 'ds-steps') return tag;
-  // A diagram applies new actions and captions in place. Any other edit recreates the element, to match what a reader
-  // would get.
+  // A diagram applies new actions and captions by itself. Any other edit starts it over, to match what a reader would get.
   const rest = [...node.childNodes].filter((child) => !/^DS-(AT|NOTE)$/.test(child.nodeName));
   return [tag, ...rest.map((child) => (isElement(child) ? child.outerHTML : child.nodeValue!.trim()))].join('');
 }
@@ -39,14 +42,20 @@ export const mirrorOf = (node: ChildNode): Mirror => ({
   live: node,
   source: sourceOf(node),
   frame: frameOf(node),
+  attributes: new Map(isElement(node) ? [...node.attributes].map(({ name, value }) => [name, value]) : []),
   children: [...node.childNodes].map(mirrorOf),
 });
+
+const changedAttributes = ({ attributes: old }: Mirror, { attributes: next }: Mirror): string[] =>
+  [...new Set([...old.keys(), ...next.keys()])].filter((name) => old.get(name) !== next.get(name));
 
 /** Scores the benefit of keeping a node. Diagrams take priority, since text can always be replaced. */
 function valueOf(old: Mirror, next: Mirror): number {
   const weight = /<\w+-|data-ds=/.test(next.source) ? 1000 : isElement(next.live) ? 4 : 1;
   if (old.source === next.source) return 2 * weight;
-  return old.frame !== null && old.frame === next.frame ? weight : 0;
+  if (old.frame === null || next.frame === null || old.live.nodeName !== next.live.nodeName) return 0;
+  if (old.frame === next.frame) return weight;
+  return isEditable(old.live as Element, next.live as Element, changedAttributes(old, next)) ? weight - 1 : 0;
 }
 
 /** Returns the matching old node, if any, for each new node. Uses a weighted longest common subsequence. */
@@ -86,6 +95,19 @@ export function diff(old: Mirror, next: Mirror): Patch {
   const removed: ChildNode[] = [];
   const added: ChildNode[] = [];
   const insertions: (() => void)[] = [];
+  const edits = new Map<Element, () => void>();
+
+  function edit(diagram: Mirror, wanted: Mirror): Mirror {
+    const live = diagram.live as Element;
+    const { apply: writeChildren, result } = diff(diagram, wanted);
+    edits.set(live, () => {
+      for (const name of changedAttributes(diagram, wanted))
+        if (wanted.attributes.has(name)) live.setAttribute(name, wanted.attributes.get(name)!);
+        else live.removeAttribute(name);
+      writeChildren();
+    });
+    return result;
+  }
 
   function update(parent: Mirror, wanted: Mirror): Mirror {
     if (parent.source === wanted.source) return parent;
@@ -95,7 +117,7 @@ export function diff(old: Mirror, next: Mirror): Patch {
     const stays = new Set(kept);
     for (const child of parent.children) if (!stays.has(child)) removed.push(child.live);
     const children = wanted.children.map((child, at) => {
-      if (kept[at]) return update(kept[at], child);
+      if (kept[at]) return (kept[at].frame === child.frame ? update : edit)(kept[at], child);
       const following = kept.find((each, index) => index > at && each)?.live ?? null;
       added.push(child.live);
       insertions.push(() => parent.live.insertBefore(child.live, following));
@@ -109,5 +131,5 @@ export function diff(old: Mirror, next: Mirror): Patch {
     for (const insert of insertions) insert();
   }
 
-  return { result: update(old, next), removed, added, apply };
+  return { result: update(old, next), removed, added, edits, apply };
 }

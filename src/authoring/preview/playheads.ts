@@ -1,4 +1,4 @@
-/** Carries the time and pause state of diagrams over to the elements that replace them. */
+/** Carries the time and pause state of diagrams through an edit, or over to the elements that replace them. */
 import type { Diagram } from '../story-lines.ts';
 
 /** The attributes in the source that decide how a diagram opens. An edit to one must take effect. */
@@ -44,7 +44,7 @@ export async function whenLoaded(candidate: Element): Promise<Element> {
 
 export class Playheads {
   readonly #openings = new WeakMap<Element, Opening>();
-  /** Playheads for elements that have not rendered their first frame yet. */
+  /** Playheads that their elements have not reached yet. */
   readonly #pending = new WeakMap<Element, Playhead>();
   /** Playheads of removed diagrams. Kept because a half-written save removes diagrams briefly. */
   #unclaimed: Playhead[] = [];
@@ -53,6 +53,29 @@ export class Playheads {
   save(nodes: readonly Node[]): void {
     const saved = nodes.flatMap(candidatesIn).flatMap((each) => this.#pending.get(each) ?? this.#read(each) ?? []);
     this.#unclaimed.push(...saved);
+  }
+
+  /** Starts a running diagram over with the markup that `write` gives it. Resolves once it is back at its time. */
+  async edit(element: Element, write: () => void): Promise<void> {
+    const diagram = element as Diagram;
+    const before = this.#pending.get(diagram) ?? this.#read(diagram)!;
+    const { session } = diagram.engine;
+    diagram.engine.edit(write);
+    diagram.pause();
+    const opening = { ...before.opening, time: diagram.getAttribute('time') };
+    const keepsTime = opening.time === before.opening.time;
+    const timeMs = keepsTime ? before.timeMs : session.playhead.destinationMs;
+    const saved = { ...before, opening, timeMs };
+    this.#openings.set(diagram, opening);
+    this.#pending.set(diagram, saved);
+    await diagram.seek(timeMs);
+    await new Promise<void>((resolve) => session.figure.whenSettled(resolve));
+    // A later edit has taken over.
+    if (this.#pending.get(diagram) !== saved) return;
+    this.#pending.delete(diagram);
+    // Settling moves a playhead that is at the story's opening or end.
+    if (keepsTime && diagram.currentTime !== timeMs) await diagram.seek(timeMs);
+    if (saved.isPlaying && diagram.currentTime < diagram.duration) diagram.play();
   }
 
   /** Discards unclaimed playheads, so that a new diagram does not inherit one. */
@@ -85,7 +108,7 @@ export class Playheads {
     if (!opening || !isDiagram(diagram) || !diagram.shadowRoot) return null;
     const { height } = candidate.getBoundingClientRect();
     // Unlike `currentTime`, this is the target of a seek that is still in progress.
-    const timeMs = diagram.snapshot().time;
+    const timeMs = diagram.engine.session.playhead.destinationMs;
     return { tag: tagOf(candidate), id: candidate.id, opening, timeMs, isPlaying: diagram.playing, height };
   }
 

@@ -27,7 +27,7 @@ describe('the preview', () => {
     await preview.seek(1, 4000);
     const [first, top] = [one('#a'), one('#b').getBoundingClientRect().top];
     const update = { isDone: false };
-    void edit('id="b"', 'id="b" names="Oslo"').then(() => (update.isDone = true));
+    void edit('id="b"', 'id="b" names="Oslo" class="new"').then(() => (update.isDone = true));
     for (; !update.isDone; await frames(1)) {
       assert.ok(page.querySelector('.preview-cover') ?? one('#b').shadowRoot?.querySelector('.node'));
       assert.ok(Math.abs(one('#b').getBoundingClientRect().top - top) <= 1);
@@ -39,6 +39,36 @@ describe('the preview', () => {
     await edit('A server is down', 'Oslo is down');
     assert.ok(one('#a') === first && one('#b') === second);
     await until(() => first.notes[0]?.text === 'Oslo is down.', 'the caption');
+  });
+
+  it('writes an edit into the running diagram, unless steps or controls depend on that', async () => {
+    const { preview, one, edit } = await openPreview(ring('a'));
+    const diagram = one('#a');
+    await preview.seek(0, 4000);
+    await edit('servers="4"', 'servers="5"');
+    assert.deepEqual([diagram.snapshot().config['servers'], diagram.currentTime, diagram.playing], [5, 4000, false]);
+    await edit('servers="5"', 'time="1s"');
+    assert.deepEqual([diagram.hasAttribute('servers'), diagram.currentTime], [false, 1000]);
+    diagram.play();
+    await edit('crash s1', 'crash s2');
+    assert.deepEqual([diagram.snapshot().actions[0]?.target, diagram.playing, diagram.isConnected], ['s2', true, true]);
+    await edit('</ds-hash-ring>', `$&${steps('a')}`);
+    assert.equal(diagram.isConnected, false);
+  });
+
+  it('shows a mistake that an edit makes, until another one mends it', async () => {
+    const { one, edit } = await openPreview(ring('a'));
+    const problem = () => one('#a').shadowRoot?.querySelector('[part~=error]')?.textContent.trim() ?? '';
+    for (const [good, bad, word] of [
+      ['servers="4"', 'servers="four"', 'four'],
+      ['crash s1', 'crsh s1', 'crsh'],
+      ['<ds-at ', '<ds-node></ds-node><ds-at ', 'ds-node'],
+    ] as const) {
+      await edit(good, bad);
+      await until(() => problem().includes(word), `the message about ${word}`);
+      await edit(bad, good);
+      await until(() => problem() === '', 'the mended figure');
+    }
   });
 
   it('shows a figure and its caption in a small frame, and again when the frame grows', async () => {
@@ -101,6 +131,7 @@ describe('the preview', () => {
     for (const text of [
       chart.slice(0, -5),
       chart.replace('paused', 'label="a paused'),
+      chart.replace('</pre>', '\n%% &lt;ds-node name=api kind=nothing&gt;$&'),
       chart.replace('Orders]', 'Ord'),
     ]) {
       await show(chart);
@@ -111,7 +142,7 @@ describe('the preview', () => {
     }
     host.querySelector('button')!.click();
     await preview.shown();
-    assert.deepEqual([good.isConnected, notice()], [false, '']);
+    assert.deepEqual([good.textContent.includes('Orders'), notice()], [false, '']);
   });
 
   it('keeps no picture of a text that was replaced or emptied', async () => {

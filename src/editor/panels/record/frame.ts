@@ -113,7 +113,7 @@ export async function play(figure: number, isOn: boolean): Promise<void> {
   (await diagramAt(figure))[isOn ? 'play' : 'pause']();
 }
 
-/** New lines replace the diagram, and with it the button that had the focus. */
+/** New lines may replace the diagram, and with it the button that had the focus. */
 export async function restoreFocus(figure: number): Promise<void> {
   const { shadowRoot } = await diagramAt(figure);
   if (document.hasFocus() && document.activeElement === document.body)

@@ -56,12 +56,14 @@ function copyOf(sheet: CSSStyleSheet): CSSStyleSheet {
 
 /** Covers the diagrams, steps and controls in these nodes. Returns a function that uncovers them. */
 export function cover(nodes: readonly Node[]): () => void {
+  const parts = [...new Set(nodes.flatMap(partsIn).filter(isInView))];
+  if (parts.length === 0) return () => undefined;
   const layer = Object.assign(document.createElement('div'), { className: 'preview-cover', inert: true });
   // The library must not find the ids of the copies.
   const root = layer.attachShadow({ mode: 'closed' });
   root.adoptedStyleSheets = [...[...document.styleSheets].map(copyOf), ...document.adoptedStyleSheets, motionless];
   // In reverse, because steps scroll under their diagram.
-  for (const part of [...new Set(nodes.flatMap(partsIn).filter(isInView))].reverse()) {
+  for (const part of parts.reverse()) {
     const { left, top, width, height } = part.getBoundingClientRect();
     const { font, padding, borderInlineStart } = getComputedStyle(part);
     const copy = root.appendChild(stillOf(part) as HTMLElement);

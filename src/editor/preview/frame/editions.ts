@@ -42,11 +42,12 @@ export class Editions {
     }
     this.#numbers = numbers;
 
-    function marked({ live, source, frame, children }: Mirror): Mirror & { readonly all: string } {
+    function marked(mirror: Mirror): Mirror & { readonly all: string } {
+      const { live, source, frame, children } = mirror;
       const own = marks.get(live) ?? '';
       const inner = children.map(marked);
       const all = own + inner.map((child) => child.all).join('');
-      return { live, source: source + all, frame: frame && frame + own, children: inner, all };
+      return { ...mirror, source: source + all, frame: frame && frame + own, children: inner, all };
     }
     return marked(page);
   }

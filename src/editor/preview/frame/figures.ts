@@ -13,7 +13,7 @@ export function setFigures(elements: readonly Element[]): void {
   figures = elements;
 }
 
-/** Makes commands wait until a new element has reached the moment of the one that it replaces. */
+/** Makes commands wait until an edited diagram is back at its moment. */
 export function setRestore(element: Element, restore: Promise<void>): void {
   restores.set(element, restore);
 }

@@ -1,4 +1,4 @@
-/** Carries the time, and the reading step, of edited diagrams over to the elements that replace them. */
+/** Carries the time, and the reading step, of diagrams through an edit, or over to the elements that replace them. */
 import type { Patch } from '../../../authoring/preview/patch.ts';
 import { Playheads, tagOf } from '../../../authoring/preview/playheads.ts';
 import { isHiddenScene } from '../../../elements/base/page/scene.ts';
@@ -34,7 +34,7 @@ async function returnTo(figure: Element, place: Place, resumed: Promise<void>): 
 }
 
 /** Applies a patch. */
-export function keepMoments({ removed, added, apply }: Patch, edited: readonly Element[]): void {
+export function keepMoments({ removed, added, edits, apply }: Patch, edited: readonly Element[]): void {
   const places = new Map(allFigures().map((each) => [keyOf(each), pending.get(each) ?? placeOf(each)]));
   playheads.save(removed);
   for (const node of added) document.adoptNode(node);
@@ -44,4 +44,5 @@ export function keepMoments({ removed, added, apply }: Patch, edited: readonly E
     const [resumed, place] = [resumptions.get(figure), places.get(keyOf(figure))];
     if (resumed) setRestore(figure, place ? returnTo(figure, place, resumed) : resumed);
   }
+  for (const [diagram, write] of edits) setRestore(diagram, playheads.edit(diagram, write));
 }

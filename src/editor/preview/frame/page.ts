@@ -6,7 +6,7 @@ import { tagOf } from '../../../authoring/preview/playheads.ts';
 import { protocolsIn } from '../../protocols.ts';
 import { cover, isInView } from './cover.ts';
 import { Editions } from './editions.ts';
-import { allFigures, diagramAt, setFigures, waitFor } from './figures.ts';
+import { allFigures, diagramAt, setFigures, startedDiagram, waitFor } from './figures.ts';
 import { keepMoments } from './moments.ts';
 import { sanitize } from './sanitize.ts';
 import { stepsOf } from './steps.ts';
@@ -88,7 +88,9 @@ export async function show(version: Version): Promise<{ readonly leftOut: readon
   const countIcons = (): number => root.querySelectorAll('[data-icon]').length;
   const [top, icons] = [scrollY, countIcons()];
   const anchor = anchorOf(window, allFigures());
-  const uncover = cover(patch.removed);
+  // Until its waits are settled, an edited story shows another run.
+  const settling = [...patch.edits.keys()].filter((each) => startedDiagram(each)?.engine.session.run.recipe.waits);
+  const uncover = cover([...patch.removed, ...settling]);
   try {
     [mirror, shown] = [patch.result, version];
     keepMoments(patch, edited);

@@ -2,11 +2,22 @@
 import { tagOf } from '../../../authoring/preview/playheads.ts';
 import { children as script } from '../../../elements/script/children.ts';
 import { children as system } from '../../../elements/system/children.ts';
-import { systemOf } from '../../../elements/system/description.ts';
-import '../../../elements/system/system.late.ts';
+import { setFlowchartParser, systemOf } from '../../../elements/system/description.ts';
 import { readScript } from '../../../models/script/read.ts';
 import { isHarmless } from '../../../models/script/script.ts';
 import type { Problem } from '../../../models/script/script.ts';
+import { readChart } from '../../../models/system/reading/flowchart/chart.ts';
+import { readFlowchart } from '../../../models/system/reading/flowchart/system.ts';
+
+// Working out the system costs far more than the syntax, and only the corrections in comments are checked against it.
+setFlowchartParser((text, children) =>
+  text.includes('%%')
+    ? readFlowchart(text, children)
+    : {
+        description: { nodes: [], links: [] },
+        slips: readChart(text).slips.map((slip) => ({ ...slip, source: 'flowchart' })),
+      },
+);
 
 /** A delayed message is drawn, also before its arrival has been written. */
 const losesLine = (problem: Problem): boolean => !isHarmless(problem) && problem.fault !== 'never-arrives';
