@@ -4,6 +4,9 @@
  */
 import { preloadLists } from './preload-lists.ts';
 
+/** A first picture may wait for a download of its own. On a fast network, that arrives within this time. */
+const headStartMs = 100;
+
 const requested = new Set<string>();
 
 /** Downloads and compiles a module. Unlike `import()`, this does not run it, which would hold up the first picture. */
@@ -28,13 +31,12 @@ const mayBeGuided = (diagram: Element): boolean =>
   diagram.matches('ds-steps *,ds-challenge *') ||
   (diagram.id !== '' && !!(diagram.getRootNode() as ParentNode).querySelector('[data-ds-for],ds-challenge'));
 
-/** Waits until the page is idle: then the first picture is painted, or waits for a download of its own. */
+/** Waits until the page is idle: then the first picture is painted, or waits for a slow network. */
 export function preload(diagram: Element): void {
   if (mayBeGuided(diagram)) return;
   const requestAll = (): void => {
     for (const [selector, files] of preloadLists[diagram.localName] ?? [])
       if (diagram.matches(selector)) files.forEach(request);
   };
-  if (typeof requestIdleCallback === 'function') requestIdleCallback(requestAll);
-  else setTimeout(requestAll, 50);
+  setTimeout(() => (globalThis.requestIdleCallback ?? setTimeout)(requestAll), headStartMs);
 }

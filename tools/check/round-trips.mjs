@@ -1,5 +1,5 @@
 /**
- * Counts the round trips that a page needs, without a clock. Scripts are held until the page has nothing left to do, and
+ * Counts the round trips that a page needs, whatever the machine's speed. Scripts are held until the page has nothing left to do, and
  * then released together. The page itself is the first round trip.
  */
 
@@ -19,6 +19,8 @@ function hasStarted() {
 
 /** Runs in the page. Resolves once the main thread has had nothing to do in that many frames. */
 async function rest(frames) {
+  // Timers fire in order, so this one comes after the preloader's.
+  await new Promise((resolve) => setTimeout(resolve, 100));
   for (let left = frames; left > 0; left -= 1) {
     await new Promise((resolve) => requestAnimationFrame(resolve));
     await new Promise((resolve) => window.requestIdleCallback(resolve, { timeout: 1000 }));

@@ -54,6 +54,9 @@ function figureCases(isAll) {
 const pageCases = (elsewhere) =>
   Object.entries({
     'a bare tag': { body: '<ds-raft-cluster view="2d"></ds-raft-cluster>' },
+    'a script with state that is no figure': {
+      body: '<ds-script state view="2d"><pre>sequenceDiagram\nactor A\nNote over B: x = 1\nA->>B: Hello</pre></ds-script>',
+    },
     'a figure that names a body and does not show it': { body: figureOf('network-partition', 'fencing') },
     'a policy with a host': { head: policy("'self'") + loader() },
     'a policy with a nonce': { head: policy("'nonce-abc'") + loader('nonce="abc"') },
