@@ -26,6 +26,11 @@ interface Parts {
   announce(text: string): void;
 }
 
+/** How long the check leaves the preview for painting an edit, and the longest that it waits for one, in ms. */
+const [paintingMs, patienceMs] = [50, 1000];
+
+const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
 export class Session {
   readonly view: EditorView;
   readonly preview: Preview;
@@ -37,6 +42,7 @@ export class Session {
   readonly #parts: Parts;
   readonly #listeners = new Set<(change: Change) => void>();
   readonly #checker = new Checker((report) => {
+    if (report.text !== this.post.text) return;
     this.report = report;
     this.#notify('report');
   });
@@ -69,7 +75,8 @@ export class Session {
     this.report = undefined;
     this.#selected = 0;
     this.view.setState(EditorState.create({ doc, extensions: [this.#parts.extensions, listener] }));
-    this.#read();
+    this.post = readPost(this.view.state.doc.toString());
+    this.#checker.check(this.post.text);
     this.#notify('open');
   }
 
@@ -104,16 +111,18 @@ export class Session {
     return () => this.#listeners.delete(listener);
   }
 
-  #read(): void {
-    this.post = readPost(this.view.state.doc.toString());
-    this.#checker.check(this.post.text);
+  /** The check can take more processor time than the picture, which the author is waiting for. */
+  async #checkAfterPicture(post: Post): Promise<void> {
+    await Promise.race([this.preview.shown().then(() => pause(paintingMs)), pause(patienceMs)]);
+    if (post === this.post) this.#checker.check(post.text);
   }
 
   #update({ changes, docChanged, selectionSet, state, view }: ViewUpdate): void {
     if (docChanged) {
       this.wasReplaced = changes.length > 1 && changes.touchesRange(1, changes.length - 1) === 'cover';
-      this.#read();
+      this.post = readPost(state.doc.toString());
       this.#notify('text');
+      void this.#checkAfterPicture(this.post);
     }
     // Undoing a panel's edit also restores the cursor, which may be in another figure.
     if (!selectionSet || (docChanged && !view.hasFocus)) return;
