@@ -17,11 +17,13 @@ export interface Spacing extends Size {
   readonly rows: readonly Row[];
 }
 
-/** `right` is at least `distance` to the right of `left`. Both are indices of items. */
+/** `right` is at least `distance` to the right of `left`, not counting their sizes. Both are indices of items. */
 interface Constraint {
   readonly left: number;
   readonly right: number;
   readonly distance: number;
+  /** They are the sides of one group, with its title between them. */
+  readonly isSpan: boolean;
 }
 
 const POINT: Size = { width: 0, height: 0 };
@@ -31,28 +33,36 @@ const sizeOf = ({ kind, of }: Item, { nodes, labels }: Sizes): Size =>
 
 const isLine = ({ kind }: Item): boolean => kind === 'bend' || kind === 'label';
 
-/** Ordered by their right item, so that one pass satisfies them all. */
-function constraintsOf({ items, sides }: Skeleton, sizes: Sizes, isTurned: boolean): readonly Constraint[] {
-  const constraints: Constraint[] = [];
+const knownNeighbours = new WeakMap<Skeleton, readonly Constraint[]>();
+
+/** The gaps between items that are next to each other, ordered by their right item, so that one pass satisfies them all. */
+function neighboursIn(skeleton: Skeleton): readonly Constraint[] {
+  const { items, sides } = skeleton;
+  const neighbours: Constraint[] = [];
   const latest: (number | undefined)[] = [];
   items.forEach((item, right) => {
+    let last;
     for (let row = item.first; row <= item.last; row += 1) {
       const left = latest[row];
       latest[row] = right;
-      if (left === undefined) continue;
-      const before = items[left]!;
-      const title = isTurned && before.kind === 'left' ? sizes.titles[before.of]!.width : 0;
-      const halves = (sizeOf(before, sizes).width + sizeOf(item, sizes).width) / 2;
-      const gap = isLine(before) || isLine(item) ? LINE_GAP : NODE_GAP;
-      constraints.push({ left, right, distance: halves + title + gap });
+      // An item that spans rows often has the same neighbour in the next one.
+      if (left === undefined || left === last) continue;
+      last = left;
+      neighbours.push({
+        left,
+        right,
+        distance: isLine(items[left]!) || isLine(item) ? LINE_GAP : NODE_GAP,
+        isSpan: false,
+      });
     }
-    if (item.kind !== 'right') return;
-    const left = items.indexOf(sides[item.of]![0]);
-    constraints.push({ left, right, distance: sizes.titles[item.of]!.width + 2 * PADDING });
+    if (item.kind === 'right')
+      neighbours.push({ left: items.indexOf(sides[item.of]![0]), right, distance: 2 * PADDING, isSpan: true });
   });
-  return constraints;
+  knownNeighbours.set(skeleton, neighbours);
+  return neighbours;
 }
 
+/** A layout that does not fit is spaced a hundred times in search of a better one, so this uses plain loops. */
 function spaceAcross(
   skeleton: Skeleton,
   sizes: Sizes,
@@ -60,22 +70,35 @@ function spaceAcross(
   available: number,
 ): Pick<Spacing, 'xs' | 'width'> {
   const { items } = skeleton;
-  const constraints = constraintsOf(skeleton, sizes, isTurned);
+  const constraints = knownNeighbours.get(skeleton) ?? neighboursIn(skeleton);
   const halves = items.map((item) => sizeOf(item, sizes).width / 2);
-  const pushRight = (xs: number[]): number[] =>
-    constraints.reduce((_, { left, right, distance }) => {
-      xs[right] = Math.max(xs[right]!, xs[left]! + distance);
-      return xs;
-    }, xs);
-  const pushLeft = (xs: number[]): number[] =>
-    constraints.reduceRight((_, { left, right, distance }) => {
-      xs[left] = Math.min(xs[left]!, xs[right]! - distance);
-      return xs;
-    }, xs);
+  const distances = constraints.map(({ left, right, distance, isSpan }) => {
+    const { kind, of } = items[left]!;
+    const title = kind === 'left' && (isTurned || isSpan) ? sizes.titles[of]!.width : 0;
+    return halves[left]! + halves[right]! + title + distance;
+  });
+  function pushRight(xs: number[]): number[] {
+    for (let at = 0; at < constraints.length; at++) {
+      const { left, right } = constraints[at]!;
+      xs[right] = Math.max(xs[right]!, xs[left]! + distances[at]!);
+    }
+    return xs;
+  }
+  function pushLeft(xs: number[]): number[] {
+    for (let at = constraints.length - 1; at >= 0; at--) {
+      const { left, right } = constraints[at]!;
+      xs[left] = Math.min(xs[left]!, xs[right]! - distances[at]!);
+    }
+    return xs;
+  }
   const leftmost = pushRight([...halves]);
-  const needed = Math.max(0, ...halves.map((half, at) => leftmost[at]! + half));
-  const start = Math.min(...items.map(({ x }, at) => x - halves[at]!));
-  const wanted = Math.max(1, ...items.map(({ x }, at) => x + halves[at]! - start));
+  let [needed, start, end] = [0, Infinity, -Infinity];
+  for (let at = 0; at < items.length; at++) {
+    needed = Math.max(needed, leftmost[at]! + halves[at]!);
+    start = Math.min(start, items[at]!.x - halves[at]!);
+    end = Math.max(end, items[at]!.x + halves[at]!);
+  }
+  const wanted = Math.max(1, end - start);
   const width = Math.max(needed, Math.min(wanted, available, isTurned ? needed * 1.25 : Infinity));
   const rightmost = pushLeft(halves.map((half) => width - half));
   const targets = items.map(({ x }, at) =>
@@ -83,7 +106,9 @@ function spaceAcross(
   );
   // Both solutions satisfy the constraints, so their mean does too, and it favours neither side.
   const [one, other] = [pushRight([...targets]), pushLeft(targets)];
-  return { width, xs: new Map(items.map((item, at) => [item, (one[at]! + other[at]!) / 2])) };
+  const xs = new Map<Item, number>();
+  items.forEach((item, at) => xs.set(item, (one[at]! + other[at]!) / 2));
+  return { width, xs };
 }
 
 function rowHeights({ items, nodes, rowCount }: Skeleton, sizes: Sizes, isTurned: boolean): readonly number[] {
