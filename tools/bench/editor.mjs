@@ -155,14 +155,28 @@ async function timeMermaid(browser, address) {
   return times;
 }
 
+/** In bytes. Compiled code is left out, because the engine goes on optimizing functions for hundreds of edits. */
+async function heapOf(client) {
+  const chunks = [];
+  const add = ({ chunk }) => chunks.push(chunk);
+  client.on('HeapProfiler.addHeapSnapshotChunk', add);
+  await client.send('HeapProfiler.takeHeapSnapshot');
+  client.off('HeapProfiler.addHeapSnapshotChunk', add);
+  const { snapshot, nodes } = JSON.parse(chunks.join(''));
+  const { node_fields: fields, node_types: types } = snapshot.meta;
+  const [code, size] = [types[0].indexOf('code'), fields.indexOf('self_size')];
+  let bytes = 0;
+  for (let at = 0; at < nodes.length; at += fields.length) if (nodes[at] !== code) bytes += nodes[at + size];
+  return bytes;
+}
+
 /** What is left after garbage collection, in the page and the frame together. */
 async function memoryOf(tab) {
   const threads = await threadsOf(tab);
   let bytes = 0;
   for (const client of threads) {
     for (let pass = 0; pass < 3; pass++) await client.send('HeapProfiler.collectGarbage');
-    const { usedSize, embedderHeapUsedSize = 0 } = await client.send('Runtime.getHeapUsage');
-    bytes += usedSize + embedderHeapUsedSize;
+    bytes += await heapOf(client);
   }
   const { Nodes, JSEventListeners } = await metricsOf(threads);
   return { 'heap in MB': bytes / 1e6, 'DOM nodes': Nodes, listeners: JSEventListeners };
