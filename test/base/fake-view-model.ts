@@ -108,6 +108,7 @@ export class FakeViewModel implements ViewModel {
   rightToLeft = false;
   printing = false;
   width = 0;
+  edition = 0;
   compact = false;
   unboxed = false;
   allowsCards = true;
