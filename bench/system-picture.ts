@@ -35,10 +35,10 @@ export function results(): Result[] {
     median(
       20,
       () =>
-        void graphLayout(
-          contentOf(config, source, onlyNodes(), isNarrow),
-          { width: isNarrow ? 360 : 760, height: Infinity },
-        ),
+        void graphLayout(contentOf(config, source, onlyNodes(), isNarrow), {
+          width: isNarrow ? 360 : 760,
+          height: Infinity,
+        }),
     );
   return [
     { name: 'system: 24 parts laid out', value: laidOut(false), unit: 'ms', goal: 20 },
