@@ -47,6 +47,10 @@ ${figures.map((figure) => figure + text).join('\n')}</main>`;
 const counts = [1, 10];
 const pages = Object.fromEntries([
   ...Object.keys(scenarios).map((slug) => [`/${slug}.html`, postOf(ownScript, [figureOf(slug)])]),
+  [
+    '/figures-blocking.html',
+    postOf(ownScript.replace('src=', 'blocking="render" src='), [figureOf('network-partition')]),
+  ],
   ['/figures-alone.html', postOf(ownScript, [figureOf('system')], '')],
   ['/mermaid-alone.html', postOf(mermaidScript, [chart], '')],
   ...counts.flatMap((count) => [
@@ -149,16 +153,19 @@ export async function postBlockingResults() {
   return withPosts(async (browser, urlsOf) => {
     const tables = [];
     // Without text around it, a figure's caption is the largest paint.
-    for (const count of [...counts, 'alone']) {
-      const title = (kind) =>
-        `Lighthouse, ${count === 'alone' ? `a ${kind} without text` : `a post with ${count} ${kind}${count > 1 ? 's' : ''}`}`;
-      const yardstick = resultsOf(await audit(lighthouse, browser, urlsOf(`mermaid-${count}`)[0]));
-      tables.push([`yardstick: ${title('Mermaid chart')}`, yardstick]);
-      for (const [at, url] of urlsOf(`figures-${count}`).entries())
-        tables.push([
-          checkouts[at][0] + title('figure'),
-          resultsOf(await audit(lighthouse, browser, url), yardstick[0].value, yardstick[1].value - 1),
-        ]);
+    for (const [chartPost, title, posts] of [
+      ['1', 'a post with one', { 1: '', blocking: ', and blocking="render"' }],
+      ['10', 'a post with ten', { 10: '' }],
+      ['alone', 'no text, and one', { alone: '' }],
+    ]) {
+      const yardstick = resultsOf(await audit(lighthouse, browser, urlsOf(`mermaid-${chartPost}`)[0]));
+      tables.push([`yardstick: Lighthouse, ${title} of Mermaid's charts`, yardstick]);
+      for (const [post, remark] of Object.entries(posts))
+        for (const [at, url] of urlsOf(`figures-${post}`).entries())
+          tables.push([
+            `${checkouts[at][0]}Lighthouse, ${title} of our figures${remark}`,
+            resultsOf(await audit(lighthouse, browser, url), yardstick[0].value, yardstick[1].value - 1),
+          ]);
     }
     return tables;
   });
