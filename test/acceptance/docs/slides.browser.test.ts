@@ -63,7 +63,7 @@ describe('the slides recipe', () => {
     };
     await until(() => inner.readyState === 'complete', 'the page');
     const raft = inner.querySelector<DsDiagram>('#raft')!;
-    await until(() => view.customElements.get('ds-raft-cluster') !== undefined, 'the element', 2000);
+    await until(() => view.customElements.get('ds-raft-cluster') !== undefined, 'the element');
     assert.equal(view.Reveal.config.maxScale, 1);
     assert.equal(inner.querySelectorAll('.fragment').length, 2);
     assert.equal(raft.playing, false, 'on a slide that is not shown');

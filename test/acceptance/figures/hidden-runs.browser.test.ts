@@ -5,7 +5,7 @@ import { Run } from '../../../src/story/run/run.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, slugs } from '../../golden.ts';
 import { isDeep } from '../../options.ts';
-import { clear, frames, show, until } from '../support.ts';
+import { clear, figureIn, frames, put, until } from '../support.ts';
 
 /** How many runs other than the visible one advance before a figure is ready and its checks have started. */
 async function hiddenRuns(tag: string, attributes: string): Promise<number> {
@@ -16,7 +16,10 @@ async function hiddenRuns(tag: string, attributes: string): Promise<number> {
     return runOn.apply(this, args);
   };
   try {
-    const { session, context } = (await show(`<${tag} view="2d" paused ${attributes}></${tag}>`)).engine;
+    const figure = figureIn(put(`<${tag} view="2d" paused ${attributes}></${tag}>`), tag);
+    await customElements.whenDefined(tag);
+    await figure.ready;
+    const { session, context } = figure.engine;
     await until(() => session.figure.beats.length > 0, 'the captions');
     await whenIdle(context);
     await frames(2);
