@@ -28,6 +28,8 @@ import { asUntried, remarkOf, remarkOn, remarkOnError } from '../source/diagnost
 import type { Remark } from '../source/diagnostics.ts';
 import { childrenOf, openTag, withWaits } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
+import type { TimedAction } from '../../models/kernel/scenario.ts';
+import { viewCommands } from '../../story/markup/commands.ts';
 import { hasWaits, placedChildren } from '../../story/markup/placed-children.ts';
 
 interface Position extends Diagram {
@@ -156,6 +158,16 @@ const checkWaits = (positions: readonly Position[]): Remark[] =>
     })
     .slice(0, 1);
 
+/** Without `until`, a story with waits ends on its last child, which may be an action. */
+function checkLastAction(diagram: Diagram): Remark[] {
+  if (diagram.settings.textOf('until') !== null) return [];
+  const isLast = ({ action, timeMs }: TimedAction) => timeMs === diagram.span!.endMs && !viewCommands.includes(action);
+  const cure = 'Add a caption or a wait after it, such as <ds-note time="+3s">, or set until';
+  return childrenOf(diagram)
+    .filter(({ actions }) => actions.some(isLast))
+    .map(({ element }) => noteOn(element, `runs as the figure ends, so what follows from it is never shown. ${cure}`));
+}
+
 function checkOwnCaptions(diagram: Diagram, positions: readonly Position[]): Remark[] {
   const { figure } = diagram;
   // Another slider may lead to them.
@@ -218,7 +230,7 @@ export async function checkFigure(diagram: Diagram): Promise<Remark[]> {
   const positions = await positionsOf(diagram, control);
   found.push(...checkWaits(positions), ...(await checkRefusals(diagram, positions)));
   // A script's last step is its ending.
-  if (rehearsal && !concept.scripted) found.push(...checkEndings(diagram, positions));
+  if (rehearsal && !concept.scripted) found.push(...checkEndings(diagram, positions), ...checkLastAction(diagram));
   if (!positions.every((each) => each.rehearsal?.isComplete)) return found;
   found.push(...checkOwnCaptions(diagram, positions));
   return namedFigure(diagram) ? [...found, ...(await checkLosses(diagram, positions))] : found;

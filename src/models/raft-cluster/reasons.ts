@@ -8,7 +8,7 @@ export const reasons = {
   'raft-cluster.error.already-started': 'logs can only be set before the run starts',
   'raft-cluster.error.too-many-voters': 'a cluster can have at most {most} voting servers',
   'raft-cluster.error.no-election-timer': 'no server is waiting for a leader',
-  'raft-cluster.error.log-count': 'specify one log for each server',
+  'raft-cluster.error.log-count': 'specify one log for each server, with | between them',
   'raft-cluster.error.last-server': 'the last server cannot be removed',
   'raft-cluster.error.no-such-leader': 'there is no leader now',
   'raft-cluster.error.too-few-disks': 'too few of the remaining servers still have their disk',

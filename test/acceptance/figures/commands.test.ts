@@ -32,6 +32,8 @@ describe('ds-elements check, on a figure', () => {
   const flow = `users > api
 <ds-at id="fault" time="never" do="crash api"></ds-at><ds-note time="0s">Up or down.</ds-note>
 <ds-slider target="fault" name="time" values="never 1s">Crash</ds-slider>`;
+  const crash = (after: string) =>
+    `<ds-raft-cluster scenario="none" auto-pace>\n<ds-at when="leader!=none" do="crash leader"></ds-at><ds-note time="${after}">Down.</ds-note></ds-raft-cluster>`;
   // prettier-ignore
   const cases: readonly (readonly [name: string, markup: string, code: number, said: RegExp])[] = [
     ['accepts tags', ownFigure, 0, /^$/],
@@ -49,6 +51,8 @@ describe('ds-elements check, on a figure', () => {
     ['notes a switch that is left out', tagOf('overview', 'fault-tolerance', 'replicas="2"'), 0, /switch ".+" is left out, because replicas is/],
     ['notes a replaced picture', tagOf('network-partition', 'vector-clocks', 'nodes="5"'), 0, /note: .*picture=".+" can only show/],
     ['notes an incomplete rehearsal', '<ds-raft-cluster scenario="none" until="1h" auto-pace></ds-raft-cluster>', 0, /too many events to be rehearsed/],
+    ['notes an action at the very end', crash('+0s'), 0, /^a\.html:2: note: <ds-at.* runs as the figure ends.*$/],
+    ['accepts an action with time for its effect', crash('+1s'), 0, /^$/],
     ['notes a lost introduction', '<ds-load-balancer hide="b3 b4"></ds-load-balancer>', 0, /note: .*Add scenario="intro"/],
     ['accepts a named introduction', tagOf('load-balancer', 'intro', 'until="5s"'), 0, /^$/],
   ];

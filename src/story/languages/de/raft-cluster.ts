@@ -301,7 +301,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.error.already-started': 'Logs lassen sich nur vor Beginn des Laufs einrichten',
   'raft-cluster.error.too-many-voters': 'Mehr als {most} Server mit Stimme passen nicht',
   'raft-cluster.error.no-election-timer': 'Kein Server wartet auf einen Leader',
-  'raft-cluster.error.log-count': 'Nötig ist ein Log für jeden Server',
+  'raft-cluster.error.log-count': 'Nötig ist ein Log für jeden Server, getrennt durch |',
   'raft-cluster.error.last-server': 'Der letzte Server bleibt',
   'raft-cluster.error.no-such-leader': 'Gerade gibt es keinen Leader',
   'raft-cluster.error.too-few-disks': 'Zu wenige der bleibenden Server haben ihre Platte noch',

@@ -301,7 +301,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.error.already-started': 'Los registros solo se pueden preparar antes de que empiece la ejecución',
   'raft-cluster.error.too-many-voters': 'No caben más de {most} servidores con voto',
   'raft-cluster.error.no-election-timer': 'Ningún servidor espera a un líder',
-  'raft-cluster.error.log-count': 'Hace falta un registro para cada servidor',
+  'raft-cluster.error.log-count': 'Hace falta un registro para cada servidor, separados por |',
   'raft-cluster.error.last-server': 'El último servidor se queda',
   'raft-cluster.error.no-such-leader': 'Ahora no hay líder',
   'raft-cluster.error.too-few-disks': 'Muy pocos de los que se quedan conservan su disco',

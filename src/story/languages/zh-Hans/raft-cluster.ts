@@ -273,7 +273,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.error.already-started': '只能在运行开始前布置日志',
   'raft-cluster.error.too-many-voters': '最多容纳 {most} 台有投票权的服务器',
   'raft-cluster.error.no-election-timer': '没有服务器在等待领导者',
-  'raft-cluster.error.log-count': '每台服务器需要一份日志',
+  'raft-cluster.error.log-count': '每台服务器需要一份日志，用 | 分隔',
   'raft-cluster.error.last-server': '最后一台服务器不能移除',
   'raft-cluster.error.no-such-leader': '现在没有领导者',
   'raft-cluster.error.too-few-disks': '留下的服务器中，磁盘完好的太少',
