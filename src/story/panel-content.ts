@@ -90,6 +90,8 @@ export interface Table {
   readonly caption: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
+  /** The columns from this index on hold a program's own data, which is not printed. */
+  readonly rawFrom?: number;
 }
 
 /** Content of the inspector for a node, link or message. */

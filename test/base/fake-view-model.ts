@@ -136,6 +136,7 @@ export class FakeViewModel implements ViewModel {
     isAtEnding: false,
     isOffStory: false,
     stepsByCaption: false,
+    captionsSoFar: [] as string[],
     switch: null,
   };
   timeText(ms: number, spanMs?: number): string {

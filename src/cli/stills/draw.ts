@@ -4,7 +4,7 @@ import { grownStillSize, stillRoom, stillSize } from '../../story/still/still-si
 import type { Moment } from '../../story/concept.ts';
 import { imageSize, stillSvg } from '../../story/still/still.ts';
 import type { StillLook } from '../../story/still/still.ts';
-import { withCaption } from '../../story/still/captions.ts';
+import { withCaption, withNumberedCaptions } from '../../story/still/captions.ts';
 import type { CaptionAt } from '../../story/still/captions.ts';
 import { loadChosenFacts, withReadouts } from '../../story/still/readouts.ts';
 import { defaults } from '../../scene/palette.ts';
@@ -15,6 +15,7 @@ import { advance } from '../../document/source/advance.ts';
 import { stepAt } from './steps.ts';
 import { squeeze } from './minify-svg.ts';
 import type { Diagram } from '../../document/source/diagram.ts';
+import { playedSpan } from '../../story/figure/span.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { momentOf } from '../../story/moment.ts';
 
@@ -78,7 +79,14 @@ export async function drawFigure(
   const { moment, look } = await frameOf(diagram, options, captionAt);
   const facts = (await loadChosenFacts(diagram, diagram.story))?.(moment) ?? [];
   const measured = facts.length > 0 ? withReadouts(look, { facts, time: '' }) : look;
-  return drawMoment(diagram, moment, withCaption(measured, captionAt?.(moment) ?? ''));
+  // A value in a caption is only known for the moment that is drawn.
+  const isListed = captionAt && diagram.figure.element.querySelectorAll('ds-value').length === 0;
+  const listed = (isListed && diagram.rehearsal?.captionsUntil(moment, playedSpan(diagram)!.openMs)) || [];
+  return drawMoment(
+    diagram,
+    moment,
+    listed.length > 1 ? withNumberedCaptions(measured, listed) : withCaption(measured, captionAt?.(moment) ?? ''),
+  );
 }
 
 export async function drawMoment(

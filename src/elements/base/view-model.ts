@@ -77,6 +77,8 @@ export interface StoryView {
   readonly isOffStory: boolean;
   /** Whether `step` goes by caption. */
   readonly stepsByCaption: boolean;
+  /** What a figure prints in place of the table. */
+  readonly captionsSoFar: readonly string[];
   readonly switch: SwitchView | null;
 }
 

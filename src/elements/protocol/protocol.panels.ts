@@ -74,14 +74,15 @@ export function table(protocol: Protocol, moment: ProtocolMoment): Table {
       .join('; '),
   );
   const hasShown = shown.some(Boolean);
+  const worded = [
+    text('protocol.column.node'),
+    text('protocol.column.status'),
+    ...(hasShown ? [text('protocol.column.shown')] : []),
+  ];
   return {
     caption: text('protocol.table'),
-    columns: [
-      text('protocol.column.node'),
-      text('protocol.column.status'),
-      ...(hasShown ? [text('protocol.column.shown')] : []),
-      ...fields,
-    ],
+    columns: [...worded, ...fields],
+    rawFrom: worded.length,
     rows: members.map((member, at) => [
       name(member.id),
       statusOf(member, moment) || '–',

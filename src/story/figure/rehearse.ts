@@ -35,6 +35,8 @@ export interface Rehearsal<State = unknown> {
   /** False if the story has too many events to be rehearsed to its end. */
   readonly isComplete: boolean;
   captionAt(moment: Moment<State>): Caption | null;
+  /** The texts of the captions from `openMs` up to this moment, in order. */
+  captionsUntil(moment: Moment<State>, openMs: number): string[];
 }
 
 /** How often the conditions are tested in a story. */
@@ -145,6 +147,11 @@ export async function rehearse<Config extends object, State>(
     if (at === before?.caption) beats[beats.length - 1] = { ...before, lastMs: ms };
     else add({ fromMs: ms, lastMs: ms, caption: at }, moment);
   }
+  function captionAt(moment: Moment<State>): Caption | null {
+    const current = figureCaptions(placed(given, timing));
+    const beat = beats.filter(({ fromMs }) => fromMs <= moment.nowUs / 1000).at(-1);
+    return told(current[captionIndex(current, conditions, moment, beat?.first)], moment);
+  }
   return {
     beats,
     isComplete,
@@ -152,10 +159,12 @@ export async function rehearse<Config extends object, State>(
     paces:
       scripted?.pacesOf(story.recipe.settings, story.recipe.actions, stretchesOf(beats)) ??
       pacesOf(beats, written, markup, story.concept.pace),
-    captionAt(moment) {
-      const current = figureCaptions(placed(given, timing));
-      const beat = beats.filter(({ fromMs }) => fromMs <= moment.nowUs / 1000).at(-1);
-      return told(current[captionIndex(current, conditions, moment, beat?.first)], moment);
+    captionAt,
+    captionsUntil(moment, fromMs) {
+      const past = beats.filter((beat) => fromMs <= beat.lastMs && beat.fromMs <= moment.nowUs / 1000);
+      // A caption may appear a little before the first test that finds it.
+      const texts = [...past, captionAt(moment)].flatMap((each) => each?.text || []);
+      return texts.filter((text, at) => text !== texts[at - 1]);
     },
   };
 }

@@ -59,6 +59,26 @@ const MARGIN = 16;
 /** The text shrinks until it covers no more than this fraction of the image. */
 const LARGEST_SHARE = 0.35;
 
+const inked = ({ colours, rightToLeft }: StillLook, texts: readonly string[]): string =>
+  `<g fill="${colour(colours, 'text')}"${rightToLeft ? ' direction="rtl"' : ''}>${texts.join('')}</g>`;
+
+/** Adds a figure's captions below the picture, as a numbered list. The image grows to hold them. */
+export function withNumberedCaptions(look: StillLook, captions: readonly string[]): StillLook {
+  const { width } = look.size.laid;
+  const indent = MARGIN + 2 * FONT_SIZE;
+  const lines = captions.flatMap((caption, at) =>
+    wrap(caption, width - indent - MARGIN, FONT_SIZE)
+      .text.split('\n')
+      .map((line, row) => ({ line, number: row === 0 ? `${at + 1}.` : '' })),
+  );
+  const yOf = (row: number): number => Math.round((row + 1) * FONT_SIZE * LINE_HEIGHT);
+  const put = (text: string, x: number, row: number): string =>
+    text &&
+    `<text x="${look.rightToLeft ? width - x : x}" y="${yOf(row)}" font-size="${FONT_SIZE}">${escapeMarkup(text)}</text>`;
+  const texts = lines.map(({ line, number }, row) => put(number, MARGIN, row) + put(line, indent, row));
+  return withBand({ ...look, grows: true }, { height: yOf(lines.length), markup: inked(look, texts) });
+}
+
 /**
  * Adds a caption below the picture.
  *
@@ -77,7 +97,5 @@ export function withCaption(look: StillLook, caption: string, others: readonly s
     (line, row) =>
       `<text x="${width / 2}" y="${Math.round((row + 1) * size * LINE_HEIGHT)}" font-size="${size}" text-anchor="middle">${escapeMarkup(line)}</text>`,
   );
-  const direction = look.rightToLeft ? ' direction="rtl"' : '';
-  const markup = `<g fill="${colour(look.colours, 'text')}"${direction}>${lines.join('')}</g>`;
-  return withBand(look, { height: heightAt(size), markup });
+  return withBand(look, { height: heightAt(size), markup: inked(look, lines) });
 }

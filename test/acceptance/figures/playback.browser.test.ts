@@ -185,6 +185,32 @@ describe('a network-partition figure', () => {
     assert.deepEqual([printed, figure.currentTime], [figure.notes.at(-1)!.text, currentTime]);
   });
 
+  it('prints the captions of the run that it shows, in place of the table', async () => {
+    const figure = await show(tag('paused'));
+    const printed = (selector: string): string[] => {
+      dispatchEvent(new Event('beforeprint'));
+      const texts = [...figure.shadowRoot!.querySelectorAll(selector)].map(({ textContent }) => textContent);
+      dispatchEvent(new Event('afterprint'));
+      return texts;
+    };
+    const texts = () => figure.notes.map(({ text }) => text);
+    const usual = texts();
+    assert.deepEqual([printed('.story li'), printed('table')], [usual, []]);
+    assert.equal(part(figure, '.story'), null);
+
+    await figure.seek(figure.engine.session.figure.beats[1]!.lastMs);
+    assert.deepEqual(printed('.story li'), usual.slice(0, 2));
+
+    await renderUntil(() => part(figure, '[role=switch]'), 'the switch');
+    part(figure, '[role=switch]')!.click();
+    await renderUntil(() => texts().length > 0 && texts().at(-1) !== usual.at(-1), 'the other story');
+    await figure.seek(spanOf(figure).endMs);
+    assert.deepEqual(printed('.story li'), texts());
+
+    figure.engine.view.act('crash', 'n1');
+    assert.deepEqual([printed('.story li'), printed('table').length], [[], 1]);
+  });
+
   it('ends as an introduction too, which keeps its button', async () => {
     const figure = await show('<ds-told view="2d"></ds-told>');
     await playToEnding(figure);

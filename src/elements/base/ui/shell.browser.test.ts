@@ -240,6 +240,17 @@ describe('the shell', () => {
     assert.equal(figure.root.querySelectorAll('tbody tr').length, 1, 'a pause brings it up to date');
   });
 
+  it('prints no raw data', () => {
+    const view = new FakeViewModel();
+    view.table = { caption: 'State', columns: ['Node', 'orders'], rows: [['Shop', '[{name: "7"}]']], rawFrom: 1 };
+    view.printing = true;
+    const cells = [...mount(640, view).root.querySelectorAll('th, td')];
+    assert.deepEqual(
+      cells.map(({ textContent }) => textContent),
+      ['Node', 'Shop'],
+    );
+  });
+
   it('prints its table even if it was closed, and closes it afterwards', async () => {
     const view = new FakeViewModel();
     const figure = mount(640, view);

@@ -12,6 +12,7 @@ import type { ViewModel } from '../view-model.ts';
 import { loadPart } from '../page/load-part.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 import type { Controls } from './controls/controls.ts';
+import { dataTable } from './data-table.ts';
 import { CLOSE, icon, PAUSE, PLAY, REPLAY } from './icons.ts';
 import { layoutAt } from '../../../story/picture/breakpoints.ts';
 import { NodeLayer } from './node-layer.ts';
@@ -162,6 +163,8 @@ export class Shell implements StageShell {
     const strip = html`<slot name="strip" part="strip" ?hidden=${!view.lesson.shows('strip')}></slot>`;
     // Outside the panel, it leaves the menus next to the controls that open them. Paper has no controls.
     const isStripLast = hasPicture && view.lesson.hasStripLast && !view.printing;
+    const listed = view.printing ? view.story.captionsSoFar : [];
+    const isListed = listed.length > 0;
     this.#rendered = true;
     if (view.selection?.kind === 'node') this.#returnTo = view.selection.id;
     return html`<div
@@ -173,7 +176,7 @@ export class Shell implements StageShell {
     >
       ${problemList(problems, text, false)}
       <div
-        class="base ${view.noControls ? 'bare' : ''} ${outcome || hasHint || view.statusLook ? 'with-footnote' : ''} ${outcome ? 'with-outcome' : ''}"
+        class="base ${view.noControls ? 'bare' : ''} ${outcome || hasHint || view.statusLook ? 'with-footnote' : ''} ${outcome ? 'with-outcome' : ''} ${isListed ? 'listed' : ''}"
         part="base"
         aria-busy=${view.busy}
       >
@@ -197,7 +200,14 @@ export class Shell implements StageShell {
         ${factsInHeader || (hasCards && layout === 'wide') ? nothing : this.#facts()}
         ${hasPicture && !isStripLast ? strip : nothing} ${this.#bar()} ${this.#controls?.sheets() ?? nothing}
         <div class="status ${view.statusLook}" part="status" role="status">${view.status}</div>
-        ${this.#details()}
+        ${
+          isListed
+            ? html`<ol class="story">
+                ${listed.map((each) => html`<li>${each}</li>`)}
+              </ol>`
+            : nothing
+        }
+        ${this.#details(isListed)}
       </div>
       ${isStripLast ? strip : nothing}
       <div class="caption" part="caption" ?hidden=${!this.#captioned}>
@@ -238,9 +248,10 @@ export class Shell implements StageShell {
     </div>`;
   }
 
-  #details(): TemplateResult {
+  /** @param isListed - Whether a figure's captions take the table's place on paper. */
+  #details(isListed: boolean): TemplateResult {
     const { text, printing, noControls } = this.#view;
-    const open = this.#tableOpen || (printing && !noControls);
+    const open = this.#tableOpen || (printing && !noControls && !isListed);
     return html`<details class="table" part="table" ?open=${open} @toggle=${this.#onTable}>
       <summary>${text('ui.table')}${icon(CLOSE)}</summary>
       ${open ? this.#rows() : nothing}
@@ -252,27 +263,9 @@ export class Shell implements StageShell {
     const now = performance.now();
     if (!this.#table || !this.#view.playing || this.#view.printing || now - this.#table.at >= TABLE_EVERY)
       this.#table = { at: now, content: this.#view.table };
-    const { caption, columns, rows } = this.#table.content;
-    return html`<div class="scroll" tabindex="0" role="region" aria-label=${caption}>
-      <table>
-        <caption>
-          ${caption}
-        </caption>
-        <thead>
-          <tr>
-            ${columns.map((column) => html`<th scope="col">${column}</th>`)}
-          </tr>
-        </thead>
-        <tbody>
-          ${rows.map(
-            (row) =>
-              html`<tr>
-                ${row.map((value, i) => (i === 0 ? html`<th scope="row">${value}</th>` : html`<td>${value}</td>`))}
-              </tr>`,
-          )}
-        </tbody>
-      </table>
-      ${this.#log()}
+    const { content } = this.#table;
+    return html`<div class="scroll" tabindex="0" role="region" aria-label=${content.caption}>
+      ${dataTable(content, this.#view.printing)} ${this.#log()}
     </div>`;
   }
 

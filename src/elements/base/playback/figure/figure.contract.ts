@@ -27,6 +27,8 @@ export interface FigureState {
   /** For each caption, the time that shows it when nothing moves. */
   readonly stops: readonly number[];
   readonly caption: Caption | null;
+  /** The texts of a figure's captions up to now. Empty once the run has left the story. */
+  readonly captionsSoFar: readonly string[];
   /** Whether a caption's conditions hold now. False until they have loaded. */
   holds(when: string | undefined): boolean;
   /** Lets it play although little of it is in view, because someone has asked for that. */

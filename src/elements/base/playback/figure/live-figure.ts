@@ -152,6 +152,18 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
       : (session.guard(() => this.#rehearsal?.captionAt(session.moment)) ?? null);
   }
 
+  /** A value in a caption is only known for the present moment. */
+  get captionsSoFar(): readonly string[] {
+    const { span } = this;
+    const session = this.#session;
+    if (!this.isFigure || !span || this.#hasValues || (session.touched && !session.concept.scripted)) return [];
+    return session.guard(() => this.#rehearsal?.captionsUntil(session.moment, span.openMs)) ?? [];
+  }
+
+  get #hasValues(): boolean {
+    return this.#context.host.querySelector('ds-value,[data-ds=value]') !== null;
+  }
+
   /** Whether a caption will follow before the reader could finish the element's own sentence. */
   get isBetweenCaptions(): boolean {
     const { nowMs, touched, clock } = this.#session;
@@ -232,7 +244,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
   /** What a rehearsal depends on. With a value in a caption, the text is left out, because it keeps changing. */
   #keyOf(recipe: Recipe): string {
     const { children } = this.#session;
-    const hasValues = this.#context.host.querySelector('ds-value,[data-ds=value]') !== null;
+    const hasValues = this.#hasValues;
     return JSON.stringify([
       this.#runKey(recipe),
       storySpan(this.#session),

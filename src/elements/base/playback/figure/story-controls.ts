@@ -37,6 +37,10 @@ export class StoryControls<Config extends object, State> implements StoryView {
     return this.#context.preferences.reduced && this.#session.figure.stops.length > 1;
   }
 
+  get captionsSoFar(): readonly string[] {
+    return this.#session.figure.captionsSoFar;
+  }
+
   get switch() {
     return this.#session.actions.readonly ? null : this.#session.figure.switch;
   }

@@ -173,7 +173,10 @@ export const layoutStyles = css`
       transition: background-color 120ms;
     }
   }
-  /* Print: picture, readouts and table stacked at their natural heights. Labels are drawn into the picture. */
+  .story {
+    display: none;
+  }
+  /* Print: picture, readouts and captions or table stacked at their natural heights. Labels are drawn into the picture. */
   @media print {
     :host {
       block-size: auto !important;
@@ -227,9 +230,14 @@ export const layoutStyles = css`
     .log,
     .sheet,
     .table > summary,
+    .listed .told,
     .float,
     .status {
       display: none !important;
+    }
+    .story {
+      display: block;
+      margin: 0 16px 8px;
     }
     .line {
       block-size: auto !important;
