@@ -4,8 +4,9 @@ import { isPartitioned } from '../../models/cap-theorem/readouts.ts';
 import { isRunning, keyShown, neededFor, reachOf } from '../../models/cap-theorem/service.ts';
 import { hasSeen } from '../../models/cap-theorem/version.ts';
 import type { Version } from '../../models/cap-theorem/version.ts';
-import { keepsSiblings } from '../../models/cap-theorem/state.ts';
+import { keepsSiblings, keys } from '../../models/cap-theorem/state.ts';
 import type { CapState } from '../../models/cap-theorem/state.ts';
+import { eventsOf, mainWrites } from '../../story/past-events.ts';
 import type { CapMoment, Id } from './cap-theorem.types.ts';
 
 type Holds = (moment: CapMoment) => boolean;
@@ -41,9 +42,29 @@ function suspectEachOther({ replicas }: CapState): boolean {
 const isInTwo = ({ network, replicas }: CapState): boolean =>
   network.groups?.length === 2 && [...replicas.values()].every(isRunning);
 
-/** The first replica's last answer about the stock. */
-const stockRead = ({ last }: CapMoment) =>
-  last?.('cap.response', ({ node, data }) => node === 'n1' && data['op'] === 'read' && data['key'] === 'mugs')?.data;
+/**
+ * A story of two writes to one key, the stock before and after a sale. `copies` says which of them each replica holds,
+ * as in `0 1`, and `read` which the first replica last answered with.
+ */
+function saleOf(moment: CapMoment) {
+  const { state, last } = moment;
+  const requests = eventsOf(moment, 'cap.request').filter(({ data }) => data['op'] === 'write');
+  const writes = mainWrites(requests, state.config.writeRate > 0 ? keys : []);
+  if (writes.length !== 2) return undefined;
+  const key = String(writes[0]!.data['key']);
+  const placeOf = (value: unknown): number => writes.findIndex(({ data }) => data['value'] === value);
+  const answer = last?.(
+    'cap.response',
+    ({ node, data }) => node === 'n1' && data['op'] === 'read' && data['key'] === key,
+  );
+  return {
+    copies: [...state.replicas.values()]
+      .map(({ copies }) => copies.get(key)?.map(({ value }) => placeOf(value)))
+      .join(' '),
+    read: placeOf(answer?.data['value']),
+    isStale: answer?.data['stale'] === true,
+  };
+}
 
 /** The latest write and read, if they had the quorums of now. `spare` is R + W − N. */
 function lastSets(state: CapState) {
@@ -130,18 +151,19 @@ export const captions: { readonly [id in Id]?: Holds } = {
     isParted(state) &&
     (last?.('cap.response', ({ node, data }) => node === nearOf(state) && data['stale'] === true)?.seq ?? -1) >
       (last?.('cap.partition')?.seq ?? Infinity),
-  'cap-theorem.note.misses-write': ({ state }) => isParted(state) && held(state, 'mugs') === '1 0',
+  'cap-theorem.note.misses-write': (moment) => isParted(moment.state) && saleOf(moment)?.copies === '0 1',
   'cap-theorem.note.carries-on': ({ state }) => isParted(state) && refusing(state) === '100',
   'cap-theorem.note.lesson': ({ state }) => state.replicas.size > 1,
   'cap-theorem.note.restarted': ({ state, last }) =>
     state.replicas.size === 1 && isWhole(state) && Boolean(last?.('fault.recover')),
-  'cap-theorem.note.offers-sold': (moment) =>
-    isParted(moment.state) &&
-    held(moment.state, 'mugs') === '1 0' &&
-    stockRead(moment)?.['stale'] === true &&
-    stockRead(moment)?.['value'] === '1',
-  'cap-theorem.note.caught-up': (moment) =>
-    moment.state.readQuorum === 1 && held(moment.state, 'mugs') === '0 0' && stockRead(moment)?.['value'] === '0',
+  'cap-theorem.note.offers-sold': (moment) => {
+    const sale = saleOf(moment);
+    return isParted(moment.state) && sale?.copies === '0 1' && sale.isStale && sale.read === 0;
+  },
+  'cap-theorem.note.caught-up': (moment) => {
+    const sale = saleOf(moment);
+    return moment.state.readQuorum === 1 && sale?.copies === '1 1' && sale.read === 1;
+  },
   'cap-theorem.note.none-confirms': ({ state }) => isInTwo(state) && /^1+$/.test(refusing(state)),
   'cap-theorem.note.majority-serves': ({ state }) => isInTwo(state) && refusing(state) === '100',
   'cap-theorem.note.needs-all': ({ state }) =>

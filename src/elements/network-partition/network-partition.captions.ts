@@ -6,6 +6,7 @@ import { localClockUs, primariesOf } from '../../models/network-partition/state.
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { tilesOf } from '../../models/network-partition/views.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
+import { copiesOf, haveDiverged, rivalsOf, versionsOf, writesOf } from './story-writes.ts';
 
 type Holds = (moment: PartitionMoment) => boolean;
 
@@ -48,29 +49,23 @@ const hasLostOne = (state: PartitionState): boolean =>
   state.stats.lostUpdates > 0 &&
   all(state).every(({ durable }) => durable.incarnation === 0);
 
-/** Each node's values for a key, such as `12|12 8`. */
-const copies = (state: PartitionState, key: string): string =>
-  all(state)
-    .map((node) => held(node, key))
-    .join('|');
-/** Whether a node holds this price, with this vector clock. */
-const hasVector = (state: PartitionState, id: string, value: string, clock: string): boolean =>
-  state.config.resolve === 'siblings' &&
-  tilesOf(state.nodes.get(id)!).some(
-    (tile) => tile.key === 'price' && tile.value === value && tile.clockText === clock,
+/** Whether the node at this index holds the story's key with this vector clock. */
+const hasVector = (moment: PartitionMoment, at: number, clock: string): boolean =>
+  moment.state.config.resolve === 'siblings' && !!versionsOf(moment)[at]?.some((each) => each.clockText === clock);
+/** Whether the write of the client at this index beat the other's by its timestamp, which is the only loss so far. */
+function hasWon(moment: PartitionMoment, at: 0 | 1): boolean {
+  const { state, last } = moment;
+  if (!hasLostOne(state) || state.stats.lostUpdates !== 1) return false;
+  const rivals = rivalsOf(moment);
+  const [kept, lost] = [rivals[at], rivals[1 - at]];
+  if (!kept || !lost) return false;
+  const merge = last?.(
+    'partition.merge',
+    ({ data }) => data['key'] === lost.key && String(data['lost']) === lost.value,
   );
-const accepted = ({ last }: PartitionMoment, value: string) =>
-  last?.('partition.write', ({ data }) => data['accepted'] === true && data['value'] === value);
-/** Whether one confirmed value beat another by its timestamp, which is the only loss so far. */
-function hasWon(moment: PartitionMoment, kept: string, lost: string): boolean {
-  const merge = moment.last?.('partition.merge', ({ data }) => String(data['lost']) === lost)?.data;
   return (
-    hasLostOne(moment.state) &&
-    moment.state.stats.lostUpdates === 1 &&
-    merge !== undefined &&
-    String(merge['result']) === kept &&
-    all(moment.state).some((node) => held(node, String(merge['key'])) === kept) &&
-    [kept, lost].every((value) => accepted(moment, value))
+    String(merge?.data['result']) === kept.value &&
+    all(state).some((node) => held(node, String(kept.key)) === kept.value)
   );
 }
 const clocksAgree: Holds = ({ state, nowUs }) =>
@@ -175,17 +170,20 @@ const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   uneven: ({ state: { wall } }) => wall?.kind === 'one-way' || wall?.kind === 'partial',
   'two-primaries': ({ state }) =>
     state.wall?.kind === 'full' && state.wall.sides.every((_, at) => leaders(state, at).length > 0),
-  disagree: ({ state }) =>
-    writableNodes(state).length === 2 && new Set(writableNodes(state).map((node) => held(node, 'price'))).size === 2,
+  disagree: (moment) => {
+    const { state } = moment;
+    const copies = copiesOf(moment).filter((_, at) => canAccept(state, all(state)[at]!));
+    return copies.length === 2 && copies[0] !== copies[1];
+  },
   'needs-majority': ({ state: { wall, config } }) => wall?.kind === 'full' && config.policy === 'quorum',
   fenced: ({ state }) => all(state).some(({ up, fencedBy }) => !up && fencedBy !== null),
   'needs-lock': ({ state: { wall, config } }) => wall !== null && config.policy === 'fencing-token',
   conflict: ({ state }) => isWhole(state) && state.config.resolve === 'siblings' && state.stats.conflicts > 0,
   'one-lost': ({ state }) => hasLostOne(state),
-  'older-wins': ({ state, last }) =>
-    hasLostOne(state) &&
-    all(state).every((node) => held(node, 'price') === '€12') &&
-    last?.('partition.write', ({ data }) => data['accepted'] === true)?.data['value'] === '€8',
+  'older-wins': (moment) => {
+    const { length } = writesOf(moment);
+    return hasLostOne(moment.state) && length > 1 && copiesOf(moment).every((copy) => copy === `${length - 2}`);
+  },
   merged: ({ state, last }) => isCalm(state) && state.config.resolve === 'crdt' && Boolean(last?.('partition.heal')),
   heartbeats: ({ state }) => isCalm(state),
   'dead-or-cut': ({ state: { wall } }) => wall?.kind === 'full',
@@ -195,27 +193,27 @@ const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
     suspectsFirst(state) && isRunning(state.nodes.get('n1')!) && state.network.cutLinks.has('n1>n2'),
   'right-guess': ({ state }) =>
     suspectsFirst(state) && !state.nodes.get('n1')!.up && canAccept(state, state.nodes.get('n2')!),
-  'two-prices': ({ state }) => copies(state, 'price') === '€12|€8',
-  'later-wins': (moment) => hasWon(moment, '€8', '€12'),
-  'other-wins': (moment) => hasWon(moment, '€12', '€8'),
+  'two-prices': haveDiverged,
+  'later-wins': (moment) => hasWon(moment, 1),
+  'other-wins': (moment) => hasWon(moment, 0),
   'runs-ahead': ({ state: { nodes }, nowUs }) =>
     localClockUs(nodes.get('n1')!, nowUs) > localClockUs(nodes.get('n2')!, nowUs),
   'same-time': clocksAgree,
   'newer-wins': (moment) =>
-    clocksAgree(moment) && hasWon(moment, '€8', '€12') && accepted(moment, '€8')!.seq > accepted(moment, '€12')!.seq,
-  'first-vector': ({ state }) => hasVector(state, 'n1', '12', 'n1:1'),
-  'second-vector': ({ state }) => hasVector(state, 'n2', '8', 'n2:1'),
-  concurrent: ({ state }) =>
-    state.config.resolve === 'siblings' && all(state).every((node) => held(node, 'price') === '12 8'),
+    clocksAgree(moment) && hasWon(moment, 1) && rivalsOf(moment)[1]!.seq > rivalsOf(moment)[0]!.seq,
+  'first-vector': (moment) => hasVector(moment, 0, 'n1:1'),
+  'second-vector': (moment) => hasVector(moment, 1, 'n2:1'),
+  concurrent: (moment) =>
+    moment.state.config.resolve === 'siblings' &&
+    new Set(copiesOf(moment)).size === 1 &&
+    versionsOf(moment)[0]!.length === 2,
   descends: (moment) =>
-    hasVector(moment.state, 'n2', '8', 'n1:1 n2:1') &&
-    moment.state.stats.conflicts === 0 &&
-    accepted(moment, '12')?.node === 'n1',
-  'has-mug': ({ state }) => state.wall !== null && held(state.nodes.get('n1'), 'cart') === 'mug',
-  'has-tea': ({ state }) => state.wall !== null && copies(state, 'cart') === 'mug|tea',
-  'both-items': ({ state }) =>
-    state.config.resolve === 'crdt' && all(state).every((node) => held(node, 'cart') === 'mug tea'),
-  'one-item': (moment) => hasWon(moment, 'tea', 'mug'),
+    hasVector(moment, 1, 'n1:1 n2:1') && moment.state.stats.conflicts === 0 && writesOf(moment)[0]!.node === 'n1',
+  'has-mug': (moment) =>
+    moment.state.wall !== null && copiesOf(moment)[0] === '0' && writesOf(moment)[0]!.client === 'c1',
+  'has-tea': (moment) => moment.state.wall !== null && copiesOf(moment).join() === '0,1',
+  'both-items': (moment) => moment.state.config.resolve === 'crdt' && copiesOf(moment).every((copy) => copy === '0 1'),
+  'one-item': (moment) => hasWon(moment, 1),
   'asks-fence': ({ state }) => all(state).some((node) => isRunning(node) && node.volatile.fencing !== null),
   'peer-off': ({ state: { nodes } }) =>
     nodes.size === 2 && (nodes.get('n2')!.fencedBy === 'n1' || nodes.get('n1')!.fencedBy === 'n2'),

@@ -7,6 +7,7 @@ import type { Log } from '../../models/raft-cluster/log.ts';
 import { isDeposed } from './drawing/roles.ts';
 import { canCommit, hasRandomTimeouts, members, reachedBy } from './raft-cluster.words.ts';
 import type { Id, RaftMoment } from './raft-cluster.types.ts';
+import { ordersOf } from './story-orders.ts';
 
 type Sight = Pick<RaftMoment, 'state' | 'last' | 'nowUs'>;
 type Holds = (moment: Sight) => boolean;
@@ -82,14 +83,28 @@ const stores = (member: Member | undefined, command: string): boolean =>
 /** A snapshot may hold a command that has left the log. */
 const lacks = (state: ClusterState, id: string, command: string): boolean =>
   server(state, id)?.node.durable.log.snapshotIndex === 0 && !stores(server(state, id), command);
-const orderWaitsAt = (state: ClusterState, id: string): boolean =>
-  !has(state.witness.committed, 'Tokyo') &&
-  hasRole(state, id, 'leader') &&
-  stores(server(state, id), 'Tokyo') &&
-  !canCommit(state, server(state, id)!);
 
-/** Whether every server has applied exactly these commands, in this order. */
-const allApplied = (state: ClusterState, commands: string): boolean =>
+/**
+ * Whether there are this many orders or more, and each from there on satisfies `is`. A caption quotes one order, and
+ * this keeps it true among others that an author has added.
+ */
+function fromOrder(moment: Sight, nth: number, is: (command: string) => boolean): boolean {
+  const orders = ordersOf(moment).slice(nth - 1);
+  return orders.length > 0 && orders.every(is);
+}
+
+function orderWaitsAt(moment: Sight, id: string): boolean {
+  const { state } = moment;
+  return (
+    hasRole(state, id, 'leader') &&
+    !canCommit(state, server(state, id)!) &&
+    fromOrder(moment, 2, (order) => !has(state.witness.committed, order) && stores(server(state, id), order))
+  );
+}
+
+/** Whether there are two commands, and every server has applied exactly those, in this order. */
+const allApplied = (state: ClusterState, commands: readonly string[]): boolean =>
+  commands.length === 2 &&
   members(state).every(
     ({
       node: {
@@ -100,7 +115,7 @@ const allApplied = (state: ClusterState, commands: string): boolean =>
       log.snapshotIndex === 0 &&
       entriesFrom(log, 1, volatile.lastApplied)
         .flatMap(({ command }) => command || [])
-        .join() === commands,
+        .join() === commands.join(),
   );
 
 export const captions: { readonly [id in Id]?: Holds } = {
@@ -248,28 +263,36 @@ export const captions: { readonly [id in Id]?: Holds } = {
     moment.state.config.electionTimeoutUs[0] >= 5 * moment.state.config.heartbeatUs,
   'raft-cluster.note.head-start': ({ state }) => hasRandomTimeouts(state) && leaderOf(state) !== null,
   'raft-cluster.note.outnumbered': ({ state }) => leaderOf(state) !== null && !hasQuorum(state),
-  'raft-cluster.note.order-confirmed': ({ last }) =>
-    Boolean(last?.('raft.client', ({ data }) => data['ok'] === true && data['value'] === 'Tokyo')),
-  'raft-cluster.note.order-waits': ({ state }) => members(state).some(({ node }) => orderWaitsAt(state, node.id)),
-  'raft-cluster.note.order-stranded': ({ state }) =>
-    members(state).some(({ node: { id } }) => orderWaitsAt(state, id) && !leads(state, id)),
+  'raft-cluster.note.order-confirmed': (moment) =>
+    fromOrder(
+      moment,
+      2,
+      (order) => !!moment.last?.('raft.client', ({ data }) => data['ok'] === true && data['value'] === order),
+    ),
+  'raft-cluster.note.order-waits': (moment) => members(moment.state).some(({ node }) => orderWaitsAt(moment, node.id)),
+  'raft-cluster.note.order-stranded': (moment) =>
+    members(moment.state).some(({ node: { id } }) => orderWaitsAt(moment, id) && !leads(moment.state, id)),
   'raft-cluster.note.order-discarded': (moment) => {
-    const id = deposedSinceHeal(moment) ?? '';
-    const added = moment.last?.('raft.append', ({ node, data }) => node === id && data['command'] === 'Tokyo');
-    return (
-      !!added &&
-      stores(server(moment.state, id), 'Paris') &&
-      !has(moment.state.witness.committed, 'Tokyo') &&
-      lacks(moment.state, id, 'Tokyo')
-    );
+    const { state, last } = moment;
+    const id = deposedSinceHeal(moment);
+    const isDiscarded = (order: string): boolean =>
+      !!last?.('raft.append', ({ node, data }) => node === id && data['command'] === order) &&
+      !has(state.witness.committed, order) &&
+      lacks(state, id!, order);
+    return !!id && fromOrder(moment, 2, isDiscarded) && stores(server(state, id), ordersOf(moment)[0]!);
   },
   'raft-cluster.note.no-gaps': ({ last }) =>
     Boolean(last?.('raft.reject', ({ node, data }) => node === 'n2' && data['reason'] === 'missing-entry')),
-  'raft-cluster.note.same-order': ({ state }) => allApplied(state, 'X,Y'),
-  'raft-cluster.note.other-order': ({ state }) => allApplied(state, 'Y,X'),
-  'raft-cluster.note.misses-order': ({ state }) =>
-    !isUp(state, 'n3') && lacks(state, 'n3', 'Paris') && members(state).some((each) => stores(each, 'Paris')),
-  'raft-cluster.note.lacks-order': ({ state }) =>
-    hasRole(state, 'n3', 'candidate') && has(state.witness.committed, 'Paris') && lacks(state, 'n3', 'Paris'),
-  'raft-cluster.note.has-order': ({ state }) => leads(state, 'n3') && stores(server(state, 'n3'), 'Paris'),
+  'raft-cluster.note.same-order': (moment) => allApplied(moment.state, ordersOf(moment)),
+  'raft-cluster.note.other-order': (moment) => allApplied(moment.state, ordersOf(moment).reverse()),
+  'raft-cluster.note.misses-order': (moment) => {
+    const { state } = moment;
+    const isMissed = (order: string) => lacks(state, 'n3', order) && members(state).some((each) => stores(each, order));
+    return !isUp(state, 'n3') && fromOrder(moment, 1, isMissed);
+  },
+  'raft-cluster.note.lacks-order': (moment) =>
+    hasRole(moment.state, 'n3', 'candidate') &&
+    fromOrder(moment, 1, (order) => has(moment.state.witness.committed, order) && lacks(moment.state, 'n3', order)),
+  'raft-cluster.note.has-order': (moment) =>
+    leads(moment.state, 'n3') && fromOrder(moment, 1, (order) => stores(server(moment.state, 'n3'), order)),
 };

@@ -12,6 +12,8 @@ import type { World } from './world.ts';
 const maxOutstanding = 64;
 const maxHops = 3;
 
+export const backgroundKeys = ['x', 'y', 'z'];
+
 /** Client timeout, in µs. */
 export function clientTimeoutUs({ config }: PartitionState): number {
   return Math.max(config.detectTimeoutUs, 6 * (config.latencyUs + config.jitterUs));
@@ -27,7 +29,7 @@ export function onClientTick(state: PartitionState, id: string, world: World): v
 /** Generates a random write to one of three keys, suited to the value type. */
 function drawRequest(state: PartitionState, { id }: Client, world: World): Request {
   const random = world.random(`values ${id}`);
-  const key = 'xyz'[random.integer(0, 2)]!;
+  const key = backgroundKeys[random.integer(0, 2)]!;
   const letter = 'abcdef'[random.integer(0, 5)]!;
   const remove = random.chance(0.3);
   const amount = random.integer(1, 3);
