@@ -44,6 +44,8 @@ export interface ElementInfo {
   readonly targets: readonly string[];
   readonly milestones: readonly string[];
   readonly readouts: readonly { readonly name: string; readonly unit: string; readonly description: string }[];
+  /** The named conditions that are worth suggesting. */
+  readonly conditions: readonly { readonly name: string; readonly description: string }[];
   readonly cssProperties: readonly Member[];
 }
 
@@ -76,6 +78,7 @@ interface Declaration {
   readonly 'x-actions'?: readonly (Partial<ActionInfo> & { readonly name: string })[];
   readonly 'x-targets'?: readonly string[];
   readonly 'x-milestones'?: readonly string[];
+  readonly 'x-conditions'?: ElementInfo['conditions'];
   readonly 'x-readouts'?: ElementInfo['readouts'];
 }
 
@@ -130,6 +133,7 @@ const elementOf = (declared: Declaration, kind: ElementInfo['kind']): ElementInf
   actions: (declared['x-actions'] ?? []).map((action) => ({ note: '', arguments: [], ...action })),
   targets: declared['x-targets'] ?? [],
   milestones: declared['x-milestones'] ?? [],
+  conditions: declared['x-conditions'] ?? [],
   readouts: declared['x-readouts'] ?? [],
   cssProperties: (declared.cssProperties ?? []).map(memberOf),
 });

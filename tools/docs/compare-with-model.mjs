@@ -47,6 +47,7 @@ export function compareWithModel(diagram) {
     ),
     ...compare('layer', Object.keys(layers), concept.layers ?? []),
     ...compare('picture', Object.keys(pictures), Object.keys(concept.pictures)),
+    ...nonexistent('condition', Object.keys(diagram.conditions), diagram.accepted),
     ...differences('guarantee', Object.keys(guarantees), concept.expects ?? []),
   ].map((problem) => `tools/docs/diagrams/${diagram.slug}.mjs: ${problem}`);
 }

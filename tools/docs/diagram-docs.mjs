@@ -5,6 +5,7 @@ import { withProtocolDocs } from './diagrams/protocol.mjs';
 import { faultEvents } from './diagrams/shared.mjs';
 
 await import('../ts-node-hook.mjs');
+const { loadConditions } = await importFile('src/story/figure/conditions.ts');
 
 /** The contents of the code spans in Markdown text. */
 export const codeSpans = (text) => [...text.matchAll(/`([^`]+)`/g)].map(([, span]) => span);
@@ -17,6 +18,8 @@ async function load(slug) {
     guarantees = {},
     layers = {},
     pictures = {},
+    // Only those that mean what their name says in any run. The others guard the captions of one story.
+    conditions = {},
     rejectedActions,
     readouts,
     ...described
@@ -34,7 +37,7 @@ async function load(slug) {
   const events = new Map([...Object.entries(described.events), ...faults]);
   const panels = await concept.panels?.();
   const english = { ...concept.strings, ...panels?.strings };
-  const conditions = Object.keys((panels ?? concept).captions ?? {});
+  const accepted = (await loadConditions(concept)).names;
   return [
     `ds-${slug}`,
     {
@@ -42,6 +45,7 @@ async function load(slug) {
       concept,
       english,
       conditions,
+      accepted,
       actions,
       targets,
       guarantees,

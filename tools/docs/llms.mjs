@@ -80,6 +80,7 @@ function describeElement({ tagName, summary, attributes = [], ...element }) {
   const figures = entries.filter(({ tag, scenario, script }) => tag === tagName && (scenario ?? script));
   const actions = element['x-actions']?.map((action) => withChoices(action.name, action.arguments, ' '));
   const readouts = element['x-readouts']?.map((readout) => readout.name);
+  const conditions = element['x-conditions'] ?? [];
   return [
     `#### \`<${tagName}>\`\n\n${plain(summary ?? element.description)}\n`,
     ...figures.map((figure) => `- \`${wayTo(figure)}\`: ${figure.title}. ${figure.summary}`),
@@ -88,6 +89,7 @@ function describeElement({ tagName, summary, attributes = [], ...element }) {
     ...listOf('Actions and their arguments', actions),
     ...listOf('Targets', element['x-targets']),
     ...listOf('Readouts', readouts),
+    ...conditions.map(({ name, description }) => `- Condition \`${name}\`: ${description}`),
   ].join('\n');
 }
 

@@ -55,7 +55,7 @@ const htmlAttributes = new Set([
 
 const { version } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
 
-/** Each element's actions, targets, scenarios, pictures, milestones and readouts, by class name. */
+/** Each element's actions, targets, scenarios, pictures, milestones, conditions and readouts, by class name. */
 const concepts = new Map();
 for (const slug of slugs()) {
   const diagram = diagrams.get(`ds-${slug}`);
@@ -70,6 +70,7 @@ for (const slug of slugs()) {
     milestones: [...concept.events]
       .filter(([type, { milestone }]) => milestone && diagram.events.has(type))
       .map(([type]) => type),
+    conditions: Object.entries(diagram.conditions).map(([name, description]) => ({ name, description })),
     readouts: await (concept.protocol ? protocolReadouts(diagram) : readoutsOf(slug)),
   });
 }
@@ -138,6 +139,7 @@ const conceptExtensions = {
       declaration['x-actions'] = actions;
       declaration['x-targets'] = targets;
       declaration['x-milestones'] = concept.milestones;
+      declaration['x-conditions'] = concept.conditions;
       declaration['x-readouts'] = concept.readouts;
       for (const entry of [...(declaration.attributes ?? []), ...(declaration.members ?? [])]) {
         const words = entry.inheritedFrom && concept.choices.get(entry.name);

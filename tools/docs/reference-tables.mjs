@@ -197,18 +197,11 @@ export const figuresTable = ({ slug, english }) =>
     ]),
   );
 
-/** Each condition is described by the caption of the same name, or else by one that uses it. */
-export function conditionsTable({ concept, english, conditions }) {
-  const captions = [...concept.scenarios.values()].flatMap(({ figure }) => figure?.captions ?? []);
-  return table(
-    ['Condition', 'A caption that depends on it'],
-    conditions.map((id) => {
-      const name = id.replace(/^.*\.note\./, '');
-      const text = english[id] ?? english[captions.find(({ when }) => when.split(/\s*;\s*/).includes(name))?.text];
-      return [code(name), text?.replace(/\{[\w-]+\}/g, code)];
-    }),
+export const conditionsTable = (conditions) =>
+  table(
+    ['Condition', 'What it tests'],
+    conditions.map(({ name, description }) => [code(name), description]),
   );
-}
 
 export function scenariosTable({ tagName, attributes }, scenarios) {
   const attributeText = ([field, value]) => {

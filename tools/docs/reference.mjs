@@ -155,8 +155,8 @@ function modelSections(declaration, diagram) {
     ),
     section(
       'Named conditions',
-      tables.conditionsTable(diagram),
-      'The `when` of a `<ds-note>` accepts these, besides comparisons of readouts and settings.',
+      tables.conditionsTable(declaration['x-conditions']),
+      'Use these as [conditions](../figures.md#conditional-captions), besides comparisons of readouts and settings.',
     ),
     section(
       'Actions',

@@ -122,7 +122,6 @@ export async function vocabularyOf(diagram: Diagram): Promise<Vocabulary> {
     nodes,
     ends: hasEnds ? fitting((id) => drops(`${id}>${first.find((other) => other !== id) ?? id}`)) : [],
     namedActions: namedActionsOf(diagram),
-    conditions: (await loadConditions(concept)).names,
     layers: layersOf(concept),
     settings: Object.entries(concept.settings)
       .filter(([name]) => name !== concept.children?.setting)

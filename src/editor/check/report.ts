@@ -34,8 +34,6 @@ export interface TargetReport {
 
 /** The other names that a figure's markup can use. */
 export interface Vocabulary {
-  /** The named conditions for `when`. */
-  readonly conditions: readonly string[];
   /** What `hide` accepts besides nodes. */
   readonly layers: readonly string[];
   /** The element's own attributes. */

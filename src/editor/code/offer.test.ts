@@ -37,6 +37,7 @@ describe('completion', () => {
     [raft('<ds-at target="‸" do="crash">'), 'leader'],
     [raft('<ds-at do="cut groups=n1|‸'), 'n2'],
     [raft('<ds-at do="set ‸'), 'latency'],
+    [raft('<ds-at when="‸'), 'elected', 'election'],
     [raft('<ds-at when="term>1; leader=‸'), 'n3'],
     [raft('<ds-note time="1s">Now {‸'), 'n1'],
     [`${raft()}<button commandfor="‸`, 'r'],
@@ -180,6 +181,7 @@ describe('explanations', () => {
     [raft('<ds-at do="time‸out n1"></ds-at>'), /election timeout/],
     [raft('<ds-at do="crash n‸1"></ds-at>'), /Oslo/],
     [raft('<ds-at do="crash Os‸lo"></ds-at>'), /^n1/],
+    [raft('<ds-at when="out‸numbered"></ds-at>'), /cannot reach a majority/],
     [raft('<ds-at when="te‸rm>1"></ds-at>'), /leader’s term/],
     ['<ds-system flow="users > api" readout="wai‸ting.api"></ds-system>', /^waiting\.api .{12}/],
   ] as const)

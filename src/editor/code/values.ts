@@ -108,12 +108,8 @@ function condition(value: Value): Offer {
   const own = isWait ? settingsOf(value) : [];
   const [, name] = /^([^\s=!]+)\s*!?=[^:]*$/.exec(typed) ?? [];
   if (!name) {
-    const named = isWait ? (value.figure?.vocabulary?.conditions ?? []) : [];
-    const conditions = named.map((label) => ({
-      label,
-      detail: 'condition',
-      info: 'A named condition. It needs no comparison.',
-    }));
+    const named = isWait ? (value.element?.conditions ?? []) : [];
+    const conditions = named.map((each) => ({ label: each.name, detail: 'condition', info: each.description }));
     return { typed, words: [...readouts(value), ...conditions, ...followedBy('=|', settings(value, own))] };
   }
   const unit = readouts(value).find(({ label }) => label === name)?.detail;

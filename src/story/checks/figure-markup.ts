@@ -75,14 +75,11 @@ function conditionMistake(
     return /^!?=$/.test(operator)
       ? message('command.invalid-value', { name, allowed: allowedOf(spec) })
       : checkMessage('markup.setting-comparison', { name });
-  const names = operator
-    ? [...readoutNames(measured.measures, measured.readouts, measured.nameOf), ...settings.keys()]
-    : conditions.names;
+  const names = [...readoutNames(measured.measures, measured.readouts, measured.nameOf), ...settings.keys()];
   const why = checkMessage('markup.unknown-condition', { name: excerpt(name) });
-  const meant = nearest(name, names);
-  return meant || names.length === 0
-    ? withMeant(why, meant)
-    : checkMessage('markup.choices', { why, names: names.join(', ') });
+  // Most named conditions are only true to their names in one figure, so they are corrected but never listed.
+  const meant = nearest(name, operator ? names : conditions.names);
+  return meant ? withMeant(why, meant) : checkMessage('markup.choices', { why, names: names.join(', ') });
 }
 
 /** Explains a wait whose event did not come. */

@@ -97,3 +97,8 @@ export const events = {
     'The result of the `consistent` or `available` check changed. `witness` lists operations that cannot be linearized, in the same format as the readout.',
   'fault.wipe': '`node` lost its disk. `lost` is the number of versions that existed nowhere else.',
 };
+
+export const conditions = {
+  together: 'Every replica runs, and there is no partition.',
+  cut: 'The network is split into groups.',
+};

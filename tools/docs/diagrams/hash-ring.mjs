@@ -86,3 +86,8 @@ export const events = {
     'With bounded loads, `key` skipped the servers in `full`, starting with `node`, and went to `owner`.',
   'ring.rebuild': 'The setting named in `reason` changed, and `moved` keys moved.',
 };
+
+export const conditions = {
+  joins: 'The latest change was a server joining, and it took keys from another.',
+  'others-stay': 'The latest change was a join or a crash, and no key moved between other servers.',
+};

@@ -94,3 +94,7 @@ export const events = {
   'lb.fail-probe': '`backend` (also in `node`) will fail its next `count` health checks; −1 means all of them.',
   'lb.algorithm': 'An action switched to `algorithm`.',
 };
+
+export const conditions = {
+  overloaded: '`request-rate` is more than all backends together could serve at full speed.',
+};

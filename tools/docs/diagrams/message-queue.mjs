@@ -138,3 +138,8 @@ export const events = {
   'mq.member-added': 'Consumer `node` was added to `group`.',
   'mq.member-removed': 'Consumer `node` was removed from `group`.',
 };
+
+export const conditions = {
+  'held-twice': 'In a queue, two consumers work on one message because its visibility timeout ran out.',
+  'late-ack': 'In a queue, a consumer has acknowledged a message after the broker took it back.',
+};

@@ -108,3 +108,10 @@ export const events = {
     "`node` merged `key`, keeping the values in `result` and discarding those in `lost`. `strategy` is `'lww'`, `'siblings'`, `'crdt'`, `'app'` or `'epoch'`.",
   'fault.wipe': '`node` lost its disk. `lost` is the number of accepted writes that existed nowhere else.',
 };
+
+export const conditions = {
+  'two-primaries': 'The network is fully split, and each side has a primary that accepts writes.',
+  reconnected: 'A partition has healed, and no link is cut.',
+  fenced: 'A node is off because another had it powered off.',
+  'same-time': 'The clocks of all nodes agree.',
+};

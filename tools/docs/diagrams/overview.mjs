@@ -54,3 +54,8 @@ export const events = {
 
 /** The model recognises these only to explain why they do not apply. */
 export const rejectedActions = ['wipe', 'skew'];
+
+export const conditions = {
+  crashed: 'A node has crashed during the run.',
+  suspected: 'A node is down, and another suspects it.',
+};

@@ -110,3 +110,10 @@ export const events = {
   'raft.client':
     'Client `node` finished operation `op` with `outcome` after `latency` ms. `ok` is true if it was acknowledged, `failure` explains a failure, and `peer` is the server that replied. `value` is the command written or the value read. Reads add `key` and `stale`.',
 };
+
+export const conditions = {
+  elected: 'A server leads.',
+  successor: 'A server leads that is not the first leader, and was elected since the latest crash or step-down.',
+  outnumbered: 'There is a leader, but it cannot reach a majority.',
+  'too-few': 'There is no leader, and at most half of the voters are up.',
+};

@@ -110,3 +110,12 @@ export const events = {
     'Last write wins: `node` discarded `value` of `key` in favour of `kept`. `confirmed` is true if the discarded write had been confirmed, and `tie` if the timestamps were equal.',
   'fault.slow': 'A `node` or a `link` was slowed down by `factor`.',
 };
+
+export const conditions = {
+  'confirms-first': 'A single primary has replicas, and confirms writes without waiting for them.',
+  'copies-first': 'A single primary waits for a replica before it confirms a write.',
+  'at-risk': 'A single primary runs, and a failover now would lose a confirmed write.',
+  degraded: 'A single primary has given up waiting for its replicas.',
+  'primary-down': 'The single primary is down.',
+  'lost-write': 'A new primary runs, and the latest failover lost a confirmed write.',
+};

@@ -62,3 +62,7 @@ export const events = {
     'An operator forced `decision` for `transaction` on participant `node`. Fires again with `decided` if the coordinator’s decision turns out to differ.',
   'tpc.leader': 'Coordinator `node` became the leader in `term`.',
 };
+
+export const conditions = {
+  blocked: 'No coordinator leads, and a participant is in doubt.',
+};
