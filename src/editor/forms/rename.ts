@@ -11,6 +11,7 @@ import { keepingChoice } from './built-in.ts';
 import type { Facts, NamedNode } from './facts.ts';
 import { relabelNode } from './flowchart.ts';
 import { literal, mermaidHolders, mermaidOf } from './mermaid.ts';
+import { isSample } from './sample-data.ts';
 import { relabelParticipant } from './sequence.ts';
 import { hasWords, wordingsOf } from './wordings.ts';
 import type { Wording } from './wordings.ts';
@@ -112,6 +113,7 @@ export interface Mention {
 /** The author's words that spell out a former name, other than in a placeholder or in one of the `current` names. */
 export function mentionsOf(post: Post, figure: Figure, old: string, current: readonly string[]): Mention[] {
   return wordingsOf(post, figure).flatMap((wording) => {
+    if (isSample(wording)) return [];
     const taken = [...current, ...(wording.text.match(/\{[^{}]*\}/g) ?? [])].flatMap((name) =>
       spansOf(name, wording.text),
     );

@@ -5,6 +5,7 @@ import type { Edit, Figure, Part, Post, Span } from '../post/types.ts';
 import { sequenceOf } from './mermaid.ts';
 import { changePassage, collapsed, readPassage } from './passage.ts';
 import { rowWordings } from './rows.ts';
+import { sampleWordings } from './sample-data.ts';
 import { titleLine } from './sequence.ts';
 import { stateWordings } from './state.ts';
 import { wordDiff } from './word-diff.ts';
@@ -26,6 +27,7 @@ export interface Section {
 }
 
 export const stateHeading = 'State';
+export const samplesHeading = 'Keys and values';
 
 const inlineTags = 'a,abbr,b,bdi,br,cite,code,del,dfn,em,i,ins,kbd,mark,q,s,small,span,strong,sub,sup,time,u,var,wbr';
 const withoutWords = 'pre,.mermaid,script,style,svg,img,textarea';
@@ -155,6 +157,7 @@ export function sectionsOf(post: Post, figure: Figure): Section[] {
   const sequence = sequenceOf(post, figure);
   const sections: (readonly [string, Wording[]])[] = [
     [stateHeading, sequence ? stateWordings(sequence) : []],
+    [samplesHeading, sampleWordings(post, figure)],
     ['Messages and notes', sequence ? rowWordings(sequence) : []],
     ['Captions', [...inAll(figure.children.filter(({ tag }) => tag === 'ds-note')), ...captions.flatMap(within)]],
     ...figure.steps.map((step, at) => [figure.steps.length > 1 ? `Step ${at + 1}` : 'Step', inAll([step])] as const),

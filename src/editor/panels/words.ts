@@ -11,7 +11,7 @@ import '../forms/forms.css';
 import { mermaidOf } from '../forms/mermaid.ts';
 import { collapsed, valueSign } from '../forms/passage.ts';
 import { fieldLabel, mentionsOf, rename, replaceMentions } from '../forms/rename.ts';
-import { reword, sectionsOf, stateHeading, titleOf, wordingsOf } from '../forms/wordings.ts';
+import { reword, samplesHeading, sectionsOf, stateHeading, titleOf, wordingsOf } from '../forms/wordings.ts';
 import type { Section, Wording } from '../forms/wordings.ts';
 import type { Panel, Session } from '../session.ts';
 
@@ -32,7 +32,7 @@ class Words {
   readonly #host: HTMLElement;
   readonly #session: Session;
   readonly #form: Form;
-  /** By a node's id, or by the key of a field of state. `old` is the name that the sentences still have. */
+  /** By a node's id, or by the key of a term's field. `old` is the name that the sentences still have. */
   readonly #renamed = new Map<string, { readonly old: string; readonly name: string }>();
 
   constructor(host: HTMLElement, session: Session) {
@@ -68,7 +68,8 @@ class Words {
       ${repeat(
         sectionsOf(post, figure),
         ({ heading }) => heading,
-        (section) => (section.heading === stateHeading ? this.#state(section) : this.#section(section)),
+        (section) =>
+          [stateHeading, samplesHeading].includes(section.heading) ? this.#terms(section) : this.#section(section),
       )}`;
   }
 
@@ -136,7 +137,7 @@ class Words {
     return this.#field(shown, start);
   }
 
-  #state({ heading, wordings }: Section) {
+  #terms({ heading, wordings }: Section) {
     return html`<fieldset class="fields">
       <legend>${heading}</legend>
       <div class="node-names">
