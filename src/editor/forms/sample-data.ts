@@ -3,7 +3,6 @@ import { applyEdits, setAttributes } from '../post/edits.ts';
 import type { Edit, Figure, Part, Post, Span } from '../post/types.ts';
 import { literal } from './mermaid.ts';
 import { collapsed } from './passage.ts';
-import type { Wording } from './wordings.ts';
 
 /** By the name of their argument. */
 const labels = { key: 'Key', value: 'Value', command: 'Command', item: 'Item', path: 'Path' };
@@ -99,9 +98,9 @@ function replaced(post: Post, uses: readonly Use[], words: string): Edit[] {
   });
 }
 
-export const isSample = ({ key }: Wording): boolean => key.startsWith('sample-');
+export const isSample = ({ key }: { readonly key: string }): boolean => key.startsWith('sample-');
 
-export function sampleWordings(post: Post, figure: Figure): Wording[] {
+export function sampleWordings(post: Post, figure: Figure) {
   const parts = partsOf(post, figure);
   const given = parts.flatMap(argumentsOf);
   const initial = [...(figure.attributes.get('initial') ?? '').matchAll(/([^\s,;=]+)=([^\s,;]+)/g)].flatMap(
