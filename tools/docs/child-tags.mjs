@@ -36,7 +36,7 @@ const timed = {
       time,
     ],
     ['until', 'string | number', 'When the caption disappears. By default, it stays until the next one.', '', time],
-    ['expect', 'string', 'Conditions on readouts that must hold when it appears: `inDoubt=0; committed>=1`.'],
+    ['expect', 'string', 'Conditions, as in `when`, that must hold when it appears: `inDoubt=0; committed>=1`.'],
     [
       'when',
       'string',

@@ -13,7 +13,7 @@ const ofControlsAndAnswers = {
   'data-ds-alternative': 'On a button, makes its press discard earlier presses.',
   'data-ds-gesture': 'Lets the reader operate a button or slider from the picture, as in `tap n2` or `drag r1`.',
   'data-ds-answer': 'Marks the answer to one outcome of a step’s control.',
-  'data-ds-when': 'Conditions on readouts that select this answer, such as `answered=0`.',
+  'data-ds-when': 'Conditions, as in a note’s `when`, that select this answer, such as `answered=0`.',
   'data-ds-after': 'The slider values and commands that select this answer, such as `set retries=2`.',
   'data-ds-final': 'On a challenge’s reason, says that no further move can win this attempt.',
   'data-ds-position': 'Marks the words that say, in print, which position of the control an answer is for.',

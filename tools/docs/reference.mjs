@@ -44,7 +44,7 @@ const stepAttributes = [
     'In a [script](../mermaid-sequences.md#reading-steps), the message at which the step stops, in place of times.',
   ],
   ['data-ds-look', 'What to show in close-up, such as `n1,n2`. If empty, shows everything.'],
-  ['data-ds-expect', 'Conditions on readouts that must hold when the step stops, such as `term>=2`.'],
+  ['data-ds-expect', 'Conditions, as in a note’s `when`, that must hold when the step stops, such as `term>=2`.'],
   ['data-ds-picture', "The [picture](elements.md#pictures) to draw. Replaces the diagram's `picture`."],
   ['data-ds-hide', "Layers and nodes to hide. Replaces the diagram's `hide`; `none` hides nothing."],
   ['data-ds-follow', 'Labels each message, and keeps the last answer beside its receiver.'],

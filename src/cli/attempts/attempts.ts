@@ -3,11 +3,12 @@ import { positionsOf } from '../../story/answers/positions.ts';
 import type { Answers } from '../../story/answers/answers.ts';
 import { isOwnValue, textAcross, valuesIn } from '../../story/answers/values.ts';
 import type { NamedAttempt } from '../../story/challenge/attempts.ts';
+import { alternativesIn } from '../../story/text/comparisons.ts';
 import { readoutOf } from '../../story/challenge/goal.ts';
 import type { Reason } from '../../story/challenge/reasons.ts';
 import { attachedIds } from '../../story/checks/attached-for.ts';
 import type { Finding } from '../../story/checks/finding.ts';
-import { readCondition, readValue, withoutValues } from '../../story/checks/readout-conditions.ts';
+import { isComparison, readCondition, readValue, withoutValues } from '../../story/checks/readout-conditions.ts';
 import type { Measured } from '../../story/checks/readout-conditions.ts';
 import { asChild } from '../../story/markup/children.ts';
 import type { MarkupElement } from '../../story/markup/element.ts';
@@ -127,7 +128,11 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
       const value = rows[0] && readValue(name, withoutValues(rows[0].measured));
       if (value && 'mistake' in value) throw new Error(`${place}: --show ${inEnglish(value.mistake)}`);
     }
-    const names = [...new Set([...tests.map(readoutOf), ...more])];
+    const measures = rows[0]?.measured.measures ?? {};
+    const compared = tests
+      .flatMap((test) => (isComparison(test, measures) ? test : alternativesIn(test)))
+      .filter((test) => isComparison(test, measures));
+    const names = [...new Set([...compared.map(readoutOf), ...more])];
     machine.print([`${place}: ${heading}`, ...rows.map((row) => describe(row, names)), ''].join('\n'));
     if (note) printRemarks(page, [remarkOn(element, note)], machine, 'note: ');
   }

@@ -38,6 +38,7 @@ describe('completion', () => {
     [raft('<ds-at do="cut groups=n1|‸'), 'n2'],
     [raft('<ds-at do="set ‸'), 'latency'],
     [raft('<ds-at when="‸'), 'elected', 'election'],
+    [raft('<ds-note time="1s" expect="‸'), 'elected'],
     [raft('<ds-at when="term>1; leader=‸'), 'n3'],
     [raft('<ds-note time="1s">Now {‸'), 'n1'],
     [`${raft()}<button commandfor="‸`, 'r'],

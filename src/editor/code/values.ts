@@ -103,12 +103,12 @@ function command(value: Value): Offer {
 
 function condition(value: Value): Offer {
   const typed = lastOf(value.typed, /;| or |\|\|/);
-  // An answer's `data-ds-when` only compares readouts.
-  const isWait = value.attribute === 'when' && value.owner.tag.startsWith('ds-');
-  const own = isWait ? settingsOf(value) : [];
+  // A goal only compares readouts.
+  const isGoal = value.attribute === 'goal';
+  const own = isGoal ? [] : settingsOf(value);
   const [, name] = /^([^\s=!]+)\s*!?=[^:]*$/.exec(typed) ?? [];
   if (!name) {
-    const named = isWait ? (value.element?.conditions ?? []) : [];
+    const named = isGoal ? [] : (value.element?.conditions ?? []);
     const conditions = named.map((each) => ({ label: each.name, detail: 'condition', info: each.description }));
     return { typed, words: [...readouts(value), ...conditions, ...followedBy('=|', settings(value, own))] };
   }

@@ -148,6 +148,16 @@ describe('<ds-challenge>', () => {
       assert.deepEqual([await verdict(), visible()], ['This is one solution.', []]);
     });
 
+    it('selects by settings, alternatives and named conditions', async () => {
+      const why = `<p slot="why" data-ds-when="choose=ap or together">Whole.</p>
+        <p slot="why" data-ds-when="cut; choose=cp">Split.</p>`;
+      const { press, verdict } = await show(undefined, controls + why);
+      press('Cut');
+      assert.deepEqual([await verdict(), visible()], ['Your next move.', ['Split.']]);
+      press('Try again', 'Read');
+      assert.deepEqual([await verdict(), visible()], ['Your next move.', ['Whole.']]);
+    });
+
     it('says that an attempt cannot be won if it began with the moves of a final reason', async () => {
       const { press, verdict } = await show(undefined, reasons);
       press('Write', 'Cut');

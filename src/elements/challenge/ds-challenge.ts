@@ -1,16 +1,16 @@
 import { html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
-import { excerpt } from '../../models/kernel/grammar.ts';
 import type { SettingValue } from '../../models/kernel/settings.ts';
 import { endOf, rulesOf, untouched } from '../../story/challenge/attempt.ts';
 import type { Attempt } from '../../story/challenge/attempt.ts';
 import { advice, parseGoal, standings, whyLost } from '../../story/challenge/goal.ts';
 import type { Standing } from '../../story/challenge/goal.ts';
-import { readReasons, reasonElements, reasonFor } from '../../story/challenge/reasons.ts';
+import { grammarOfReasons, readReasons, reasonElements, reasonFor } from '../../story/challenge/reasons.ts';
 import type { Reason } from '../../story/challenge/reasons.ts';
 import { buttonOf, buttonSelector, controlsOf, moveOf, parseAttempt } from '../../story/challenge/solution.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import type { Measured } from '../../story/checks/readout-conditions.ts';
+import type { MeasuredMoment } from '../../story/checks/readout-conditions.ts';
+import { momentOf } from '../../story/moment.ts';
 import type { Parameter } from '../../story/parameter.ts';
 import { sliderParameter } from '../../story/run/action-parameter.ts';
 import { own } from '../../story/settings/challenge.settings.ts';
@@ -24,8 +24,8 @@ import { problemList } from '../base/ui/problem-list.ts';
 import { challengeStyles } from './challenge.styles.ts';
 import { Commentary, textOf } from './commentary.ts';
 import { conditionList } from './conditions.ts';
-import { isReadersRun } from '../base/playback/authored.ts';
 import { authoredStory, Game } from './game.ts';
+import { reportReasons } from './report-reasons.ts';
 import { showEnd } from './show-end.ts';
 
 type Verdict = 'your-turn' | 'running' | 'next-move' | 'missed' | 'dead-end' | 'out-of-moves' | 'solved' | 'shown';
@@ -59,7 +59,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
 
   /** Id of the diagram. The challenge takes control of it, so use a dedicated diagram. */
   @setting(own) for!: string;
-  /** Conditions on readouts, as in `data-ds-expect`, each with an optional label: `lostInAll=0: Orders lost; failovers=1`. */
+  /** Comparisons of readouts, each with an optional label: `lostInAll=0: Orders lost; failovers=1`. */
   @setting(own) goal!: string;
   /** The winning commands, in order: `set mode=sync` for a slider, or a button's `command`. */
   @setting(own) solution!: string;
@@ -165,23 +165,24 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     );
   }
 
-  #measure({ source }: Game): Measured {
-    const { naming, readouts, concept } = source.parts.session;
-    return { ...naming, text: this.text, readouts, measures: this.fetched(concept.measures) ?? {} };
+  #measure({ source }: Game): MeasuredMoment {
+    const { naming, readouts, concept, story, run } = source.parts.session;
+    const measures = this.fetched(concept.measures) ?? {};
+    return { ...naming, moment: momentOf(story, run), text: this.text, readouts, measures };
   }
 
-  /** The valid reasons. It reports the first mistake in the others. */
+  /** Null while it or the measures load, and undefined if the reasons only compare readouts. */
+  #grammar({ parts: { session } }: Game['source']) {
+    const all = this.fetched(session.concept.measures);
+    return all === null ? null : this.fetched(grammarOfReasons(session.concept, reasonElements(this), all ?? {}));
+  }
+
   #reasons(game: Game): readonly Reason[] {
-    const { reasons, mistakes } = readReasons(reasonElements(this), this.#measure(game), this.#parse.bind(this, game));
-    // The reader's moves may have removed what a reason names.
-    if (isReadersRun(game.source.parts.session)) return reasons;
-    if (mistakes[0]) {
-      const { element, attribute = '', phrase } = mistakes[0];
-      const value = excerpt(element.getAttribute(attribute) ?? '');
-      const topic = `${attribute} ${value}`;
-      this.problems.report('reasons', { code: 'bad-attribute', topic, recoverable: true, attribute, value, phrase });
-    } else this.problems.clear('reasons');
-    return reasons;
+    const grammar = this.#grammar(game.source);
+    if (grammar === null) return [];
+    const read = readReasons(reasonElements(this), this.#measure(game), grammar, this.#parse.bind(this, game));
+    reportReasons(this.problems, game, read.mistakes);
+    return read.reasons;
   }
 
   /** During playback, the numbers may change in every frame. They keep the pace of the diagram's own text. */
@@ -198,19 +199,18 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     const [source] = this.isConnected ? this.sources : [];
     if (this.#game?.source !== source) this.#stop();
     const { concept } = source?.parts.session ?? {};
-    const isLoaded = this.fetched(concept?.measures) !== null && this.fetched(concept?.targets) !== null;
-    const current =
-      source && isLoaded
-        ? this.checked(() => {
-            const { session } = source.parts;
-            if (!this.#game) {
-              const span = { openMs: Number(session.settings.get('time')), endMs: session.storyMs };
-              this.#game = new Game(source, rulesOf(this, span, authoredStory(source)));
-              this.#checkChildren(this.#game);
-            }
-            return standings(parseGoal(this.goal), this.#measure(this.#game));
-          })
-        : null;
+    const isLoaded = source && ![this.#grammar(source), this.fetched(concept?.targets)].includes(null);
+    const current = isLoaded
+      ? this.checked(() => {
+          const { session } = source.parts;
+          if (!this.#game) {
+            const span = { openMs: Number(session.settings.get('time')), endMs: session.storyMs };
+            this.#game = new Game(source, rulesOf(this, span, authoredStory(source)));
+            this.#checkChildren(this.#game);
+          }
+          return standings(parseGoal(this.goal), this.#measure(this.#game));
+        })
+      : null;
     this.#standings = current ?? [];
     this.#judge(current && this.#game);
     const shown = JSON.stringify([

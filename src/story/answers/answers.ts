@@ -1,7 +1,7 @@
 /** The answers of a reading step: its descendants with `data-ds-answer`, which say what a control's position shows. */
 import { advice } from '../challenge/goal.ts';
 import { measuredOf } from '../challenge/proof.ts';
-import { readReasons } from '../challenge/reasons.ts';
+import { grammarOfReasons, readReasons } from '../challenge/reasons.ts';
 import type { Reason } from '../challenge/reasons.ts';
 import { buttonOf, buttonSelector, moveOf, parseAttempt, sliderOf, slidersIn } from '../challenge/solution.ts';
 import type { Controls, Slider } from '../challenge/solution.ts';
@@ -67,9 +67,11 @@ export async function readAnswers(place: StepPlace): Promise<Answers> {
   const parameterOf = (slider: Slider): Parameter => sliderParameter(story, targets, slider, diagram);
   const elements = answersIn(step);
   const bare = elements.filter((each) => conditionsIn(each.getAttribute('data-ds-when') ?? '').length === 0);
+  const measured = await measuredOf(story, startWithIds(story));
   const { reasons, mistakes } = readReasons(
     elements.filter((each) => !bare.includes(each)),
-    await measuredOf(story, startWithIds(story)),
+    measured,
+    await grammarOfReasons(story.concept, elements, measured.measures)?.(),
     (attribute, written) => parseAttempt(attribute, written, controls, Infinity, parameterOf),
     attributes,
   );

@@ -6,7 +6,7 @@ import type { NamedAttempt, Shortfall } from '../challenge/attempts.ts';
 import { maxEvents, measuredOf } from '../challenge/proof.ts';
 import { reasonFor } from '../challenge/reasons.ts';
 import type { Reason } from '../challenge/reasons.ts';
-import type { Measured } from '../checks/readout-conditions.ts';
+import type { MeasuredMoment } from '../checks/readout-conditions.ts';
 import { viewCommands } from '../markup/commands.ts';
 import { detourFor, isDetour } from '../markup/detour.ts';
 import { runInSlices } from '../run/slices.ts';
@@ -18,7 +18,7 @@ import type { Answers } from './answers.ts';
 export const maxMoves = 3;
 
 interface Result {
-  readonly measured: Measured;
+  readonly measured: MeasuredMoment;
   /** Why the system refused the last press, if it did. */
   readonly refusal: string | undefined;
 }

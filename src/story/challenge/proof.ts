@@ -1,5 +1,5 @@
 /** Judges attempts on hidden runs, and proves that a challenge is worth setting: doing nothing loses, and the solution wins. */
-import type { Measured } from '../checks/readout-conditions.ts';
+import type { MeasuredMoment } from '../checks/readout-conditions.ts';
 import { momentOf } from '../moment.ts';
 import { namingOf } from '../naming.ts';
 import { runInSlices } from '../run/slices.ts';
@@ -14,15 +14,15 @@ import type { Condition } from './goal.ts';
 /** Bounds the work that a mistyped time, such as `2h` for `2s`, can cause. */
 export const maxEvents = 2_000_000;
 
-export async function measuredOf(story: Story, run: ReturnType<typeof startWithIds>): Promise<Measured> {
+export async function measuredOf(story: Story, run: ReturnType<typeof startWithIds>): Promise<MeasuredMoment> {
   const { concept } = story;
   const measures = (await concept.measures?.()) ?? {};
   const moment = momentOf(story, run);
-  return { readouts: concept.readouts(moment), measures, ...namingOf(story, moment) };
+  return { moment, readouts: concept.readouts(moment), measures, ...namingOf(story, moment) };
 }
 
 /** The readouts at the end of an attempt, or null if the run exceeds the event limit. */
-export async function play(authored: Story, rules: Rules, attempt: Attempt): Promise<Measured | null> {
+export async function play(authored: Story, rules: Rules, attempt: Attempt): Promise<MeasuredMoment | null> {
   const story = withMoves(await settledWithChoices(authored, attempt), attempt, rules);
   const run = startWithIds(story);
   const isOver = await runInSlices(run, endOf(attempt, rules), () => run.timeline.handled < maxEvents);

@@ -3,12 +3,14 @@ import { excerpt } from '../../models/kernel/grammar.ts';
 import { BadAttribute } from '../checks/bad-attribute.ts';
 import { attribute as written, withMeant } from '../checks/did-you-mean.ts';
 import type { Finding } from '../checks/finding.ts';
+import { grammarLoader } from '../checks/grammar-loader.ts';
 import { nearest } from '../checks/nearest.ts';
-import { conditionsIn, readCondition, withoutValues } from '../checks/readout-conditions.ts';
-import type { Measured } from '../checks/readout-conditions.ts';
+import { conditionsIn, readAny, withoutValues } from '../checks/readout-conditions.ts';
+import type { Grammar, MeasuredMoment } from '../checks/readout-conditions.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import { isOn } from '../markup/parse-step.ts';
 import type { Story } from '../story.ts';
+import type { Measures } from '../text/measures.ts';
 import { message } from '../text/message.ts';
 import { withChoices } from './attempt.ts';
 import type { Attempt } from './attempt.ts';
@@ -17,8 +19,9 @@ import { isSameMove } from './solution.ts';
 
 export interface Reason {
   readonly element: MarkupElement;
-  /** Conditions on readouts, which must all hold. */
+  /** Conditions, which must all hold. */
   readonly when: readonly string[];
+  readonly holds: (measured: MeasuredMoment) => boolean;
   /** The values that the attempt must have, and the moves that it must begin with. */
   readonly after: Attempt;
   /** Whether the author claims that the attempt can no longer be won. */
@@ -30,12 +33,20 @@ const reasonAttributes = ['data-ds-when', 'data-ds-after', 'data-ds-final'];
 export const reasonElements = (challenge: MarkupElement): MarkupElement[] =>
   [...challenge.children].filter((child) => child.getAttribute('slot') === 'why');
 
+export const grammarOfReasons = (concept: Story['concept'], elements: readonly MarkupElement[], measures: Measures) =>
+  grammarLoader(
+    concept,
+    elements.map((each) => each.getAttribute('data-ds-when') ?? ''),
+    measures,
+  );
+
 type ParseAttempt = (attribute: string, written: string) => Attempt;
 
 /** @throws `BadAttribute` */
 function readReason(
   element: MarkupElement,
-  measured: Measured,
+  measured: MeasuredMoment,
+  grammar: Grammar | undefined,
   parseAttempt: ParseAttempt,
   attributes: readonly string[],
 ): Reason {
@@ -50,7 +61,7 @@ function readReason(
   }
   const when = conditionsIn(element.getAttribute('data-ds-when') ?? '');
   for (const test of when) {
-    const reading = readCondition(test, withoutValues(measured));
+    const reading = readAny(test, withoutValues(measured), grammar);
     if ('mistake' in reading)
       throw new BadAttribute(
         'data-ds-when',
@@ -61,6 +72,8 @@ function readReason(
   return {
     element,
     when,
+    holds: (result) =>
+      when.map((test) => readAny(test, result, grammar)).every((each) => 'holds' in each && each.holds),
     after: after ? parseAttempt('data-ds-after', after) : { choices: [], moves: [] },
     isFinal: isOn(element.getAttribute('data-ds-final') ?? 'false'),
   };
@@ -69,7 +82,8 @@ function readReason(
 /** The valid reasons in document order, and the mistakes in the others. */
 export function readReasons(
   elements: readonly MarkupElement[],
-  measured: Measured,
+  measured: MeasuredMoment,
+  grammar: Grammar | undefined,
   parseAttempt: ParseAttempt,
   attributes: readonly string[] = reasonAttributes,
 ): { readonly reasons: readonly Reason[]; readonly mistakes: readonly Finding[] } {
@@ -77,7 +91,7 @@ export function readReasons(
   const mistakes: Finding[] = [];
   for (const element of elements) {
     try {
-      reasons.push(readReason(element, measured, parseAttempt, attributes));
+      reasons.push(readReason(element, measured, grammar, parseAttempt, attributes));
     } catch (error) {
       if (!(error instanceof BadAttribute)) throw error;
       // A slider reports its own errors.
@@ -93,19 +107,15 @@ export function reasonFor(
   reasons: readonly Reason[],
   authored: Story,
   attempt: Attempt,
-  measured: Measured,
+  measured: MeasuredMoment,
 ): Reason | undefined {
   const { settings, actions } = withChoices(authored, attempt).recipe;
-  const holds = (test: string): boolean => {
-    const reading = readCondition(test, measured);
-    return 'holds' in reading && reading.holds;
-  };
   return reasons.find(
-    ({ when, after }) =>
+    ({ holds, after }) =>
       after.choices.every(
         ({ parameter, value }) => (parameter.action?.read(actions) ?? parameter.read(settings)) === value,
       ) &&
       after.moves.every((move, at) => isSameMove(move, attempt.moves[at])) &&
-      when.every(holds),
+      holds(measured),
   );
 }

@@ -1,11 +1,13 @@
 /** Replays a story to check the claims of its steps and notes. Needs no DOM, and is loaded only if there are claims. */
 import { excerpt } from '../../models/kernel/grammar.ts';
+import type { Moment } from '../concept.ts';
 import type { Claim } from '../markup/claims.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
 import type { Phrase } from '../text/strings.ts';
-import { failedConditions, readValue } from './readout-conditions.ts';
+import { failedConditions, readAny, readValue } from './readout-conditions.ts';
 import { checkMessage } from './check-message.ts';
+import { grammarLoader } from './grammar-loader.ts';
 import { momentOf } from '../moment.ts';
 import { namingOf } from '../naming.ts';
 import { runWhenIdle } from '../run/slices.ts';
@@ -32,6 +34,8 @@ export async function failedClaims<Config extends object, State>(
 ): Promise<readonly FailedClaim[]> {
   const { concept } = story;
   const measures = (await concept.measures?.()) ?? {};
+  const written = claims.flatMap(({ attribute, expect }) => (attribute === 'data-ds-readout' ? [] : expect));
+  const grammar = await grammarLoader(concept as unknown as Story['concept'], written, measures)?.();
   const run = startRun(story);
   const failed: FailedClaim[] = [];
   for (const claim of [...claims].sort((a, b) => a.timeMs - b.timeMs)) {
@@ -52,11 +56,18 @@ export async function failedClaims<Config extends object, State>(
       continue;
     }
     const moment = momentOf(story, run);
-    const measured = { readouts: concept.readouts(moment), measures, ...namingOf(story, moment) };
+    const measured = {
+      moment: moment as Moment<unknown>,
+      readouts: concept.readouts(moment),
+      measures,
+      ...namingOf(story, moment),
+    };
     if (attribute === 'data-ds-readout') {
       const found = readValue(expect, measured);
       if ('mistake' in found) fail(expect, found.mistake);
-    } else for (const { condition, why } of failedConditions(expect, measured)) fail(condition, why);
+    } else
+      for (const { condition, why } of failedConditions(expect, measured, (each) => readAny(each, measured, grammar)))
+        fail(condition, why);
   }
   return failed;
 }

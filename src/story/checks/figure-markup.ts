@@ -1,9 +1,6 @@
 /** Checks the `when`, `readout` and switch that an author wrote. A page loads this only if it has one of them. */
-import { excerpt } from '../../models/kernel/grammar.ts';
-import { attributeOf } from '../../models/kernel/settings.ts';
 import type { Moment } from '../concept.ts';
-import { alternativesIn, loadConditions } from '../figure/conditions.ts';
-import type { Conditions } from '../figure/conditions.ts';
+import { loadConditions } from '../figure/conditions.ts';
 import { chosenReadouts } from '../figure/readouts.ts';
 import { placed, storySpan } from '../figure/span.ts';
 import type { FigureMarkup } from '../figure/span.ts';
@@ -14,17 +11,17 @@ import { idOfDiagram, writtenAs } from '../markup/find-diagram.ts';
 import { htmlAttributes, parseEach } from '../markup/timed-children.ts';
 import { momentOf } from '../moment.ts';
 import { runWhenIdle } from '../run/slices.ts';
-import { allowedOf } from '../settings/allowed-values.ts';
 import { startRun, startWithIds, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
-import { entryOf, readoutNames } from '../text/measures.ts';
+import { alternativesIn } from '../text/comparisons.ts';
 import { message } from '../text/message.ts';
 import type { Phrase } from '../text/strings.ts';
 import { checkMessage } from './check-message.ts';
+import { conditionMistake } from './condition-grammar.ts';
 import { attribute, withMeant } from './did-you-mean.ts';
 import type { Finding } from './finding.ts';
 import { nearest } from './nearest.ts';
-import { conditionsIn, readCondition, readValue } from './readout-conditions.ts';
+import { conditionsIn, readValue } from './readout-conditions.ts';
 import { momentsOf, settle } from '../figure/settle.ts';
 import type { Delay } from '../run/timing.ts';
 import { duration } from '../markup/write-markup.ts';
@@ -55,31 +52,6 @@ function switchMistakes(diagram: MarkupElement, { children: { question } }: Figu
     ...phrases.map((phrase) => ({ element, phrase })),
     ...others.map((other) => ({ element: other, phrase: checkMessage('markup.second-switch', { tag }) })),
   ];
-}
-
-function conditionMistake(
-  condition: string,
-  { concept }: Story,
-  conditions: Conditions<unknown>,
-  moment: Moment<unknown>,
-) {
-  if (conditions.test(condition, moment) !== undefined) return null;
-  const measured = conditions.measure(moment);
-  const settings = new Map(Object.entries(concept.settings).map((entry) => [attributeOf(...entry), entry[1]]));
-  const [, name = '', operator = ''] = /^([^=<>!]*?) ?(?:([=<>!]+).*)?$/.exec(condition) ?? [];
-  const spec = settings.get(name.toLowerCase());
-  const reading = readCondition(condition, measured);
-  if (entryOf(name, measured.measures) || !name || /[=<>].+=|[=<>]$/.test(condition))
-    return 'mistake' in reading ? reading.mistake : null;
-  if (spec)
-    return /^!?=$/.test(operator)
-      ? message('command.invalid-value', { name, allowed: allowedOf(spec) })
-      : checkMessage('markup.setting-comparison', { name });
-  const names = [...readoutNames(measured.measures, measured.readouts, measured.nameOf), ...settings.keys()];
-  const why = checkMessage('markup.unknown-condition', { name: excerpt(name) });
-  // Most named conditions are only true to their names in one figure, so they are corrected but never listed.
-  const meant = nearest(name, operator ? names : conditions.names);
-  return meant ? withMeant(why, meant) : checkMessage('markup.choices', { why, names: names.join(', ') });
 }
 
 /** Explains a wait whose event did not come. */
@@ -136,7 +108,9 @@ export async function figureMistakes(diagram: MarkupElement, markup: FigureMarku
     for (const condition of conditionsIn([...notes, ...actions, ...spare, ...waits][0]?.when ?? '').flatMap(
       alternativesIn,
     ))
-      await check(elements[at]!, 'when', condition, (moment) => conditionMistake(condition, story, conditions, moment));
+      await check(elements[at]!, 'when', condition, (moment) =>
+        conditionMistake(condition, story.concept, conditions, moment),
+      );
   const moments = [...momentsOf(story.concept).keys()];
   for (const [at, { waits }] of parsed.entries()) {
     const name = waits?.[0]?.postpones;

@@ -1,9 +1,10 @@
 /** Comparisons of readouts, with a message for each mistake. */
 import { excerpt } from '../../models/kernel/grammar.ts';
-import { compare, conditionsIn, valueNamed } from '../text/comparisons.ts';
+import type { Moment } from '../concept.ts';
+import { alternativesIn, compare, conditionsIn, valueNamed } from '../text/comparisons.ts';
 import type { Measured, Reading, Slip } from '../text/comparisons.ts';
-import { held } from '../text/measures.ts';
-import type { Unit } from '../text/measures.ts';
+import { entryOf, held } from '../text/measures.ts';
+import type { Measures, Unit } from '../text/measures.ts';
 import { message } from '../text/message.ts';
 import type { Phrase } from '../text/strings.ts';
 import { checkMessage } from './check-message.ts';
@@ -12,6 +13,16 @@ import { nearest } from './nearest.ts';
 
 export { conditionsIn };
 export type { Measured, Reading };
+
+export interface MeasuredMoment extends Measured {
+  readonly moment: Moment<unknown>;
+}
+
+/** Evaluates any condition that `when` accepts. */
+export type Grammar = (
+  condition: string,
+  measured: MeasuredMoment,
+) => { readonly holds: boolean } | { readonly mistake: Phrase };
 
 export interface FailedCondition {
   readonly condition: string;
@@ -41,7 +52,7 @@ function phraseOf(found: Slip): Phrase {
 }
 
 /** For testing names alone, because a node that one run adds is missing from the others. A script has all its names in every run. */
-export const withoutValues = (measured: Measured): Measured =>
+export const withoutValues = <Given extends Measured>(measured: Given): Given =>
   measured.measures[held] ? measured : { ...measured, readouts: {} };
 
 /** The value of a readout, or an error if its name is unknown. */
@@ -56,14 +67,35 @@ export function readCondition(condition: string, measured: Measured): Reading | 
   return 'slip' in found ? { mistake: phraseOf(found) } : found;
 }
 
+/** Whether a condition only compares one readout. A script has no named conditions, so its values may contain “or”. */
+export function isComparison(condition: string, measures: Measures): boolean {
+  const [, ...others] = alternativesIn(condition);
+  const isOne = others.length === 0 || (!!measures[held] && others.some((each) => !/[=<>]/.test(each)));
+  return isOne && entryOf(condition.replace(/\s*[=<>!].*/, ''), measures) !== undefined;
+}
+
+/** @param grammar - Absent if all conditions are comparisons. */
+export const readAny = (condition: string, measured: MeasuredMoment, grammar: Grammar | undefined) =>
+  grammar && !isComparison(condition, measured.measures)
+    ? grammar(condition, measured)
+    : readCondition(condition, measured);
+
 /** The conditions that are malformed or do not hold. */
-export function failedConditions(written: string, measured: Measured): readonly FailedCondition[] {
+export function failedConditions(
+  written: string,
+  measured: Measured,
+  read: (condition: string) => Reading | ReturnType<Grammar> = (each) => readCondition(each, measured),
+): readonly FailedCondition[] {
   if (written.length > maxLength) return [{ condition: written, why: message('command.too-long') }];
   const conditions = conditionsIn(written);
   return (conditions.length > 0 ? conditions : ['']).flatMap((condition) => {
-    const reading = readCondition(condition, measured);
+    const reading = read(condition);
     if ('mistake' in reading) return { condition, why: reading.mistake };
-    const { name, actual, holds } = reading;
-    return holds ? [] : { condition, why: checkMessage('expect.actual-value', { name, actual: actual ?? 'none' }) };
+    if (reading.holds) return [];
+    if (!('name' in reading)) return { condition, why: checkMessage('markup.ends-without', { condition }) };
+    return {
+      condition,
+      why: checkMessage('expect.actual-value', { name: reading.name, actual: reading.actual ?? 'none' }),
+    };
   });
 }

@@ -1,6 +1,6 @@
 /** The `when` of a caption or a wait: comparisons of readouts and settings, and the element's named conditions. */
 import { attributeOf, parseSetting } from '../../models/kernel/settings.ts';
-import { conditionsIn, compare } from '../text/comparisons.ts';
+import { alternativesIn, conditionsIn, compare } from '../text/comparisons.ts';
 import type { Measured } from '../text/comparisons.ts';
 import type { Concept, Moment, Readouts } from '../concept.ts';
 import { entryOf } from '../text/measures.ts';
@@ -17,8 +17,6 @@ export interface Conditions<State> {
   /** Whether all the conditions in an attribute hold. One with a mistake does not. */
   hold(when: string | undefined, moment: Moment<State>): boolean;
 }
-
-export const alternativesIn = (condition: string): string[] => condition.split(/ or | ?\|\| ?/i);
 
 /**
  * When to test conditions again during a wait: at each event, and in between for those that only need time to pass.

@@ -150,3 +150,5 @@ export const conditionsIn = (written: string): readonly string[] =>
     .split(';')
     .map(plain)
     .filter((condition) => condition !== '');
+
+export const alternativesIn = (condition: string): string[] => condition.split(/ or | ?\|\| ?/i);

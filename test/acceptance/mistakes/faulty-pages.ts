@@ -64,7 +64,7 @@ export const faultyPages: readonly FaultyPage[] = [
   // Challenges
   ['a misspelled readout in a goal', ring() + challenge('goal="servrs>4"'), `challenge.error.invalid ${meant} expect.unknown-readout`],
   ['a solution that no control offers', ring() + challenge('goal="servers>4" solution="add"'), 'challenge.error.invalid challenge.error.not-offered'],
-  ['a misspelled readout in a reason', ring() + challenge('goal="servers>4" time="1s"', '<p slot="why" data-ds-when="servrs=4">Text</p>'), `challenge.error.invalid ${meant} expect.unknown-readout`],
+  ['a misspelled readout in a reason', ring() + challenge('goal="servers>4" time="1s"', '<p slot="why" data-ds-when="servrs=4">Text</p>'), `challenge.error.invalid ${meant} markup.unknown-condition`],
   ['a reason after a move that no control offers', ring() + challenge('goal="servers>4" time="1s"', '<p slot="why" data-ds-after="add">Text</p>'), 'challenge.error.invalid challenge.error.not-offered'],
   ['a misspelled attribute of a reason', ring() + challenge('goal="servers>4" time="1s"', '<p slot="why" data-ds-wen="servers=4">Text</p>'), `attribute.unknown ${meant}`],
   ['too few labels', `${ring()}<ds-slider for="a" name="servers" values="3 4" labels="Three"></ds-slider>`, 'slider.error.label-count'],
@@ -100,7 +100,8 @@ export const faultyPages: readonly FaultyPage[] = [
   ['a word that points at nothing', raft() + '<p data-ds-for="a"><b data-ds-point="n9">S9</b></p>', 'markup.choices markup.unknown-look'],
   ['an alternative outside a step', raft() + step('') + '<button commandfor="a" command="--pause" data-ds-alternative>Go</button>', 'markup.misplaced-alternative'],
   ['a pointing word outside a step', raft() + step('') + '<b data-ds-point="n1">S1</b>', 'markup.point-outside-step'],
-  ['a claim about no readout', raft() + step('data-ds-expect="trem=1"'), `expect.failed expect.unknown-readout ${meant}`],
+  ['a claim about no readout', raft() + step('data-ds-expect="trem=1"'), `expect.failed markup.unknown-condition ${meant}`],
+  ['a false named claim', raft('', '<ds-note time="500ms" expect="too-few or nodes=2">Text</ds-note>'), 'expect.failed markup.ends-without'],
 
   // Gestures
   ['a misspelled gesture', raft() + gesture('tpa n1'), `gesture.invalid ${meant} gesture.unknown`],

@@ -4,7 +4,7 @@ import type { Attempt, Rules } from '../../../story/challenge/attempt.ts';
 import { advice, parseGoal } from '../../../story/challenge/goal.ts';
 import type { Condition } from '../../../story/challenge/goal.ts';
 import { measuredOf } from '../../../story/challenge/proof.ts';
-import { readReasons, reasonElements } from '../../../story/challenge/reasons.ts';
+import { grammarOfReasons, readReasons, reasonElements } from '../../../story/challenge/reasons.ts';
 import { controlsOf, parseAttempt } from '../../../story/challenge/solution.ts';
 import type { Controls, Slider } from '../../../story/challenge/solution.ts';
 import { BadAttribute } from '../../../story/checks/bad-attribute.ts';
@@ -42,6 +42,9 @@ export async function readChallenge(element: SourceElement, diagram: Diagram): P
   const parse = (attribute: string, written: string): Attempt =>
     parseAttempt(attribute, written, controls, maxMoves, parameterOf);
   const solution = String(settings.get('solution')).trim();
+  const reasons = reasonElements(element);
+  const measured = await measuredOf(story, startWithIds(story));
+  const grammar = await grammarOfReasons(story.concept, reasons, measured.measures)?.();
   return {
     story,
     parameterOf,
@@ -50,6 +53,6 @@ export async function readChallenge(element: SourceElement, diagram: Diagram): P
     maxMoves,
     goal: parseGoal(String(settings.get('goal'))),
     solution: solution ? parse('solution', solution) : null,
-    ...readReasons(reasonElements(element), await measuredOf(story, startWithIds(story)), parse),
+    ...readReasons(reasons, measured, grammar, parse),
   };
 }

@@ -16,7 +16,7 @@ const markup = `<style>li { min-height: 70vh }</style>
     <p>The read is refused. <a href="#store">Replay</a></p>
     <p><ds-slider for="store" name="choose" values="cp ap" labels="Refuse; Answer"></ds-slider></p>
     <p id="error" data-ds-answer data-ds-when="answered=0" hidden>An error.</p>
-    <p id="value" data-ds-answer data-ds-when="answered=1" hidden>A value. ${'It may be stale. '.repeat(12)}</p>
+    <p id="value" data-ds-answer data-ds-when="answered=1; choose=ap or together" hidden>A value. ${'It may be stale. '.repeat(12)}</p>
     <p id="after">More text.</p>
   </li>
   <li id="press" data-ds-for="store" data-ds-time="610ms" data-ds-until="800ms">

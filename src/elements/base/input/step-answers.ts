@@ -8,8 +8,9 @@ import { untouched } from '../../../story/challenge/attempt.ts';
 import type { Move } from '../../../story/challenge/attempt.ts';
 import { reasonFor } from '../../../story/challenge/reasons.ts';
 import { moveOf } from '../../../story/challenge/solution.ts';
-import type { Measured } from '../../../story/checks/readout-conditions.ts';
+import type { MeasuredMoment } from '../../../story/checks/readout-conditions.ts';
 import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
+import type { Moment } from '../../../story/concept.ts';
 import { hasAnswers, positionAttribute } from '../../../story/markup/parse-step.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { namingOf } from '../../../story/naming.ts';
@@ -29,7 +30,7 @@ const styles = unsafeCSS(answerStyles);
 /** A run at rest. */
 interface Result {
   readonly story: Story;
-  readonly measured: Measured;
+  readonly measured: MeasuredMoment;
 }
 
 export class StepAnswers<Config extends object, State> {
@@ -162,7 +163,12 @@ export class StepAnswers<Config extends object, State> {
   get #onScreen(): Result {
     const { story, run } = this.#session;
     const moment = momentOf(story, run);
-    const measured = { readouts: story.concept.readouts(moment), measures: this.#measures, ...namingOf(story, moment) };
+    const measured = {
+      moment: moment as Moment<unknown>,
+      readouts: story.concept.readouts(moment),
+      measures: this.#measures,
+      ...namingOf(story, moment),
+    };
     return { story: story as unknown as Story, measured };
   }
 
