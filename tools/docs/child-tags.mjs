@@ -36,6 +36,13 @@ const timed = {
       time,
     ],
     ['until', 'string | number', 'When the caption disappears. By default, it stays until the next one.', '', time],
+    [
+      'still',
+      'string | number',
+      'In a figure, where stepping by caption stops, such as `620ms`, or `+20ms` after its `time`.',
+      '',
+      time,
+    ],
     ['expect', 'string', 'Conditions, as in `when`, that must hold when it appears: `inDoubt=0; committed>=1`.'],
     [
       'when',

@@ -78,9 +78,10 @@ export async function compile(slug, { path, source, scenario, title }) {
       endMs: values.until,
       stillMs: parseDuration(attributes.get('data-still') ?? '').value ?? values.until,
       readouts: readouts.map(({ name }) => name),
-      captions: notes.map(({ fromMs, untilMs, key, when, look }) => ({
+      captions: notes.map(({ fromMs, untilMs, stillMs, key, when, look }) => ({
         fromMs,
         ...(untilMs < Infinity && { untilMs }),
+        stillMs,
         text: `${slug}.note.${key}`,
         when,
         ...(look && { look }),

@@ -192,6 +192,28 @@ function checkOwnCaptions(diagram: Diagram, positions: readonly Position[]): Rem
   );
 }
 
+/** The parser only knows a note's own times, and not when its conditions hold or the next one replaces it. */
+function checkStills(diagram: Diagram, positions: readonly Position[]): Remark[] {
+  return childrenOf(diagram).flatMap(({ element, notes: [note] }, at) => {
+    if (note?.stillMs === undefined) return [];
+    const shown = positions.flatMap((position) => {
+      const { text, fromMs, stillMs } = childrenOf(position)[at]!.notes[0]!;
+      const captions = figureCaptions(position);
+      return position
+        .rehearsal!.beats.filter(
+          ({ caption }) => captions[caption]?.text === text && captions[caption].fromMs === fromMs,
+        )
+        .map((beat) => ({ ...beat, isKept: beat.stillMs === stillMs }));
+    });
+    if (shown.length === 0 || shown.some(({ isKept }) => isKept)) return [];
+    const [still, from, until] = [note.stillMs, shown[0]!.fromMs, shown[0]!.lastMs].map((ms) => duration(ms));
+    return noteOn(
+      element,
+      `its still, at ${still}, is ignored, because the caption is shown from ${from} to ${until}. Choose a time in between, or remove still`,
+    );
+  });
+}
+
 /** The captions and the picture that the plain tag has, and this one lacks. */
 async function checkLosses(diagram: Diagram, positions: readonly Position[]): Promise<Remark[]> {
   const { figure, concept, settings, story, children } = diagram;
@@ -232,7 +254,7 @@ export async function checkFigure(diagram: Diagram): Promise<Remark[]> {
   // A script's last step is its ending.
   if (rehearsal && !concept.scripted) found.push(...checkEndings(diagram, positions), ...checkLastAction(diagram));
   if (!positions.every((each) => each.rehearsal?.isComplete)) return found;
-  found.push(...checkOwnCaptions(diagram, positions));
+  found.push(...checkOwnCaptions(diagram, positions), ...checkStills(diagram, positions));
   return namedFigure(diagram) ? [...found, ...(await checkLosses(diagram, positions))] : found;
 }
 

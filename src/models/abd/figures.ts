@@ -29,7 +29,7 @@ export const figures = {
     stillMs: 2150,
     readouts: ['linearizability'],
     captions: [
-      { fromMs: 1200, text: 'abd.note.writing', when: 'writing' },
+      { fromMs: 1200, stillMs: 1360, text: 'abd.note.writing', when: 'writing' },
       { fromMs: 1380, text: 'abd.note.first-reads', when: 'writing; first-reads' },
       { fromMs: 1580, text: 'abd.note.first-saw-both', when: 'first-saw-both; skip-write-back=false' },
       { fromMs: 1580, text: 'abd.note.skips', when: 'first-saw-both; skip-write-back=true' },

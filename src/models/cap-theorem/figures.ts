@@ -227,8 +227,8 @@ export const figures = {
     stillMs: 3000,
     readouts: ['overlap', 'staleReads'],
     captions: [
-      { fromMs: 1000, text: 'cap-theorem.note.write-set', when: 'corner=cp' },
-      { fromMs: 2000, text: 'cap-theorem.note.read-set', when: 'corner=cp' },
+      { fromMs: 1000, stillMs: 1900, text: 'cap-theorem.note.write-set', when: 'corner=cp' },
+      { fromMs: 2000, stillMs: 2300, text: 'cap-theorem.note.read-set', when: 'corner=cp' },
       { fromMs: 2800, text: 'cap-theorem.note.must-overlap', when: 'must-overlap' },
       { fromMs: 2800, text: 'cap-theorem.note.can-miss', when: 'can-miss' },
     ],

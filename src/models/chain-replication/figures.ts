@@ -24,8 +24,8 @@ export const figures = {
     stillMs: 1950,
     readouts: [],
     captions: [
-      { fromMs: 0, text: 'chain-replication.note.intact', when: 'intact' },
-      { fromMs: 550, text: 'chain-replication.note.blocked', when: 'blocked' },
+      { fromMs: 0, stillMs: 250, text: 'chain-replication.note.intact', when: 'intact' },
+      { fromMs: 550, stillMs: 800, text: 'chain-replication.note.blocked', when: 'blocked' },
       { fromMs: 900, text: 'chain-replication.note.tail', when: 'blocked; read-anywhere=false' },
       { fromMs: 900, text: 'chain-replication.note.any', when: 'blocked; read-anywhere=true' },
       { fromMs: 1400, text: 'chain-replication.note.bypassed', when: 'bypassed; linearizability=true' },

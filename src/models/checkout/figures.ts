@@ -17,7 +17,7 @@ export const figures = {
     readouts: ['charges'],
     captions: [
       { fromMs: 210, text: 'checkout.note.asks', when: 'asks' },
-      { fromMs: 300, text: 'checkout.note.reply-lost', when: 'reply-lost' },
+      { fromMs: 300, stillMs: 400, text: 'checkout.note.reply-lost', when: 'reply-lost' },
       { fromMs: 700, text: 'checkout.note.again', when: 'again' },
       { fromMs: 800, text: 'checkout.note.twice', when: 'twice' },
       { fromMs: 800, text: 'checkout.note.remembers', when: 'once' },
@@ -43,7 +43,7 @@ export const figures = {
     readouts: ['charges'],
     captions: [
       { fromMs: 210, text: 'checkout.note.asks', when: 'asks' },
-      { fromMs: 300, text: 'checkout.note.reply-lost', when: 'reply-lost' },
+      { fromMs: 300, stillMs: 400, text: 'checkout.note.reply-lost', when: 'reply-lost' },
       { fromMs: 700, text: 'checkout.note.again', when: 'again' },
       { fromMs: 700, text: 'checkout.note.no-retry', when: 'unknown; retries=0; charges=1' },
       { fromMs: 800, text: 'checkout.note.twice', when: 'twice' },
@@ -69,7 +69,7 @@ export const figures = {
     readouts: ['charges'],
     captions: [
       { fromMs: 210, text: 'checkout.note.asks', when: 'asks' },
-      { fromMs: 300, text: 'checkout.note.reply-lost', when: 'reply-lost' },
+      { fromMs: 300, stillMs: 400, text: 'checkout.note.reply-lost', when: 'reply-lost' },
       { fromMs: 300, text: 'checkout.note.request-lost', when: 'request-lost' },
       { fromMs: 700, text: 'checkout.note.charged-unknown', when: 'unknown; charges>0' },
       { fromMs: 700, text: 'checkout.note.uncharged-unknown', when: 'unknown; request-lost' },
@@ -135,7 +135,7 @@ export const figures = {
       { fromMs: 1, text: 'checkout.note.in-memory', when: 'in-memory' },
       { fromMs: 150, text: 'checkout.note.kept', when: 'kept' },
       { fromMs: 150, text: 'checkout.note.wiped', when: 'wiped' },
-      { fromMs: 600, text: 'checkout.note.resumed', when: 'resumed' },
+      { fromMs: 600, stillMs: 850, text: 'checkout.note.resumed', when: 'resumed' },
       { fromMs: 600, text: 'checkout.note.never-charged', when: 'wiped; messagesSent=0' },
       { fromMs: 1000, text: 'checkout.note.delivered', when: 'resumed; paid=1' },
     ],

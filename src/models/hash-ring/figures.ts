@@ -147,7 +147,7 @@ export const figures = {
       { fromMs: 1000, text: 'hash-ring.note.spread', when: 'spread' },
       { fromMs: 2400, text: 'hash-ring.note.popular', when: 'popular' },
       { fromMs: 7400, text: 'hash-ring.note.hot-spot', when: 'hot-spot' },
-      { fromMs: 8000, text: 'hash-ring.note.suffixes', when: 'suffixes' },
+      { fromMs: 8000, stillMs: 8600, text: 'hash-ring.note.suffixes', when: 'suffixes' },
       { fromMs: 10000, text: 'hash-ring.note.split', when: 'split' },
     ],
     question: {

@@ -32,6 +32,7 @@ export interface Figure {
   readonly captions: readonly {
     readonly fromMs: number;
     readonly untilMs?: number;
+    readonly stillMs?: number | undefined;
     readonly text: string;
     readonly when: string;
     readonly look?: string;
@@ -52,7 +53,12 @@ export function scaledFigure(figure: Figure, scale: number): Figure {
     endMs: at(figure.endMs),
     actions: actions.map((each) => ({ ...each, timeMs: at(each.timeMs) })),
     waits: waits.map((each) => ({ ...each, timeMs: at(each.timeMs) })),
-    captions: captions.map((each) => ({ ...each, fromMs: at(each.fromMs), untilMs: at(each.untilMs ?? Infinity) })),
+    captions: captions.map((each) => ({
+      ...each,
+      fromMs: at(each.fromMs),
+      untilMs: at(each.untilMs ?? Infinity),
+      stillMs: each.stillMs && at(each.stillMs),
+    })),
     pacing: pacing.map(({ fromMs, pace }) => ({ fromMs: at(fromMs), pace: pace * scale })),
   };
 }

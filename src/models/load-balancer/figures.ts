@@ -103,9 +103,9 @@ export const figures = {
     stillMs: 2100,
     readouts: [],
     captions: [
-      { fromMs: 100, text: 'load-balancer.note.by-path', when: 'by-path' },
+      { fromMs: 100, stillMs: 700, text: 'load-balancer.note.by-path', when: 'by-path' },
       { fromMs: 100, text: 'load-balancer.note.no-path', when: 'layer=4' },
-      { fromMs: 750, text: 'load-balancer.note.images-wait', when: 'images-wait' },
+      { fromMs: 750, stillMs: 1300, text: 'load-balancer.note.images-wait', when: 'images-wait' },
       { fromMs: 900, text: 'load-balancer.note.any-path', when: 'layer=4' },
       { fromMs: 1400, text: 'load-balancer.note.cart-passes', when: 'cart-passes; images-wait' },
       { fromMs: 1700, text: 'load-balancer.note.cart-stuck', when: 'layer=4; cart-stuck' },

@@ -30,7 +30,7 @@ export const figures = {
     stillMs: 4000,
     readouts: ['ready', 'processed'],
     captions: [
-      { fromMs: 1900, text: 'message-queue.note.waiting', when: 'waiting' },
+      { fromMs: 1900, stillMs: 3000, text: 'message-queue.note.waiting', when: 'waiting' },
       { fromMs: 4000, text: 'message-queue.note.drains', when: 'drains' },
       { fromMs: 7400, text: 'message-queue.note.drained', when: 'drains; drained' },
       { fromMs: 4000, text: 'message-queue.note.backlog-left', when: 'waiting; ready>0; losses=0' },
@@ -126,7 +126,7 @@ export const figures = {
     stillMs: 12000,
     readouts: ['groups.0.lag'],
     captions: [
-      { fromMs: 3000, text: 'message-queue.note.offset', when: 'offset' },
+      { fromMs: 3000, stillMs: 5300, text: 'message-queue.note.offset', when: 'offset' },
       { fromMs: 5500, text: 'message-queue.note.outpaced', when: 'outpaced' },
       { fromMs: 9000, text: 'message-queue.note.lag-grows', when: 'lag' },
       { fromMs: 9000, text: 'message-queue.note.faster', when: 'faster' },
@@ -255,11 +255,11 @@ export const figures = {
     stillMs: 12000,
     readouts: ['losses', 'duplicates'],
     captions: [
-      { fromMs: 2800, text: 'message-queue.note.bookmark-first', when: 'bookmark-first' },
-      { fromMs: 2800, text: 'message-queue.note.work-first', when: 'work-first' },
+      { fromMs: 2800, stillMs: 4500, text: 'message-queue.note.bookmark-first', when: 'bookmark-first' },
+      { fromMs: 2800, stillMs: 4500, text: 'message-queue.note.work-first', when: 'work-first' },
       { fromMs: 4600, text: 'message-queue.note.uncommitted', when: 'work-first; uncommitted' },
       { fromMs: 4600, text: 'message-queue.note.too-early', when: 'consumer-down; lost' },
-      { fromMs: 6000, text: 'message-queue.note.resumes', when: 'resumes' },
+      { fromMs: 6000, stillMs: 8000, text: 'message-queue.note.resumes', when: 'resumes' },
       { fromMs: 10700, text: 'message-queue.note.repeats', when: 'repeats; losses=0' },
       { fromMs: 10700, text: 'message-queue.note.skipped', when: 'skipped' },
     ],
@@ -298,7 +298,7 @@ export const figures = {
     readouts: ['processed', 'duplicates'],
     captions: [
       { fromMs: 2800, text: 'message-queue.note.together', when: 'together' },
-      { fromMs: 2800, text: 'message-queue.note.work-first', when: 'work-first' },
+      { fromMs: 2800, stillMs: 4500, text: 'message-queue.note.work-first', when: 'work-first' },
       { fromMs: 4600, text: 'message-queue.note.uncommitted', when: 'uncommitted' },
       { fromMs: 6000, text: 'message-queue.note.resumes', when: 'resumes' },
       { fromMs: 13000, text: 'message-queue.note.saved-once', when: 'saved-once' },
@@ -350,7 +350,7 @@ export const figures = {
     stillMs: 8000,
     readouts: ['groups.0.lag', 'deadLetters'],
     captions: [
-      { fromMs: 2300, text: 'message-queue.note.offset', when: 'offset' },
+      { fromMs: 2300, stillMs: 3800, text: 'message-queue.note.offset', when: 'offset' },
       { fromMs: 3950, text: 'message-queue.note.retried', when: 'blocked' },
       { fromMs: 5150, text: 'message-queue.note.blocked', when: 'blocked' },
       { fromMs: 5150, text: 'message-queue.note.set-aside', when: 'set-aside; deadLetters=1' },

@@ -30,7 +30,7 @@ export const figures = {
     stillMs: 5500,
     readouts: ['lostUpdates', 'failed'],
     captions: [
-      { fromMs: 190, text: 'network-partition.note.one-primary', when: 'one-primary' },
+      { fromMs: 190, stillMs: 1500, text: 'network-partition.note.one-primary', when: 'one-primary' },
       { fromMs: 2000, text: 'network-partition.note.silence', when: 'silence' },
       { fromMs: 3300, text: 'network-partition.note.two-primaries', when: 'two-primaries' },
       { fromMs: 3300, text: 'network-partition.note.needs-majority', when: 'needs-majority' },

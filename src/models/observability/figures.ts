@@ -75,7 +75,7 @@ export const figures = {
     readouts: ['latencyP50', 'latencyP95'],
     captions: [
       { fromMs: 1000, text: 'observability.note.counts', when: 'counts' },
-      { fromMs: 1310, text: 'observability.note.partly-slow', when: 'partly-slow' },
+      { fromMs: 1310, stillMs: 2250, text: 'observability.note.partly-slow', when: 'partly-slow' },
       { fromMs: 1310, text: 'observability.note.all-slow', when: 'all-slow' },
       { fromMs: 2300, text: 'observability.note.tail-hidden', when: 'tail; latencyP95>300ms' },
       { fromMs: 2400, text: 'observability.note.median-rises', when: 'latencyP50>300ms' },

@@ -110,9 +110,9 @@ export const figures = {
     stillMs: 420,
     readouts: ['writesAcknowledged'],
     captions: [
-      { fromMs: 255, text: 'raft-cluster.note.commits', when: 'commits' },
-      { fromMs: 335, text: 'raft-cluster.note.one-down', when: 'one-down' },
-      { fromMs: 335, text: 'raft-cluster.note.outnumbered', when: 'outnumbered' },
+      { fromMs: 255, stillMs: 320, text: 'raft-cluster.note.commits', when: 'commits' },
+      { fromMs: 335, stillMs: 395, text: 'raft-cluster.note.one-down', when: 'one-down' },
+      { fromMs: 335, stillMs: 395, text: 'raft-cluster.note.outnumbered', when: 'outnumbered' },
       { fromMs: 405, text: 'raft-cluster.note.order-confirmed', when: 'one-down; order-confirmed' },
       { fromMs: 405, text: 'raft-cluster.note.order-waits', when: 'order-waits' },
     ],
@@ -185,8 +185,8 @@ export const figures = {
     stillMs: 470,
     readouts: ['leader'],
     captions: [
-      { fromMs: 275, text: 'raft-cluster.note.commits', when: 'commits' },
-      { fromMs: 275, text: 'raft-cluster.note.misses-order', when: 'misses-order' },
+      { fromMs: 275, stillMs: 350, text: 'raft-cluster.note.commits', when: 'commits' },
+      { fromMs: 275, stillMs: 350, text: 'raft-cluster.note.misses-order', when: 'misses-order' },
       { fromMs: 400, text: 'raft-cluster.note.crash', when: 'crash' },
       { fromMs: 440, text: 'raft-cluster.note.lacks-order', when: 'lacks-order' },
       { fromMs: 440, text: 'raft-cluster.note.has-order', when: 'has-order' },
@@ -218,7 +218,7 @@ export const figures = {
     stillMs: 410,
     readouts: [],
     captions: [
-      { fromMs: 287, text: 'raft-cluster.note.sequences', when: 'commits' },
+      { fromMs: 287, stillMs: 312, text: 'raft-cluster.note.sequences', when: 'commits' },
       { fromMs: 328, text: 'raft-cluster.note.no-gaps', when: 'no-gaps' },
       { fromMs: 405, text: 'raft-cluster.note.same-order', when: 'same-order' },
       { fromMs: 405, text: 'raft-cluster.note.other-order', when: 'other-order' },

@@ -36,8 +36,8 @@ export const figures = {
     stillMs: 2500,
     readouts: ['retries'],
     captions: [
-      { fromMs: 100, text: 'service-mesh.note.one-retried', when: 'host-retried' },
-      { fromMs: 700, text: 'service-mesh.note.counts-errors', when: 'host-retried' },
+      { fromMs: 100, stillMs: 660, text: 'service-mesh.note.one-retried', when: 'host-retried' },
+      { fromMs: 700, stillMs: 1450, text: 'service-mesh.note.counts-errors', when: 'host-retried' },
       { fromMs: 700, text: 'service-mesh.note.kept-out', when: 'kept-out' },
       { fromMs: 2300, text: 'service-mesh.note.kept-in', when: 'host-retried; kept-in' },
     ],

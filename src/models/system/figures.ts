@@ -196,7 +196,7 @@ export const figures = {
         { fromMs: 2500, text: 'system.note.advice', when: 'advice' },
         { fromMs: 5000, text: 'system.note.waiting', when: 'waiting' },
         { fromMs: 15000, text: 'system.note.no-breaker', when: 'no-breaker' },
-        { fromMs: 15000, text: 'system.note.breaker-added', when: 'breaker-added' },
+        { fromMs: 15000, stillMs: 15000, text: 'system.note.breaker-added', when: 'breaker-added' },
         { fromMs: 17000, text: 'system.note.open', when: 'open; waiting.web<10' },
       ],
       question: {
@@ -326,8 +326,8 @@ export const figures = {
       stillMs: 14950,
       readouts: ['asked', 'waiting.consumer'],
       captions: [
-        { fromMs: 2000, text: 'system.note.keeps-up', when: 'keeps-up' },
-        { fromMs: 4000, text: 'system.note.consumer-slow', when: 'consumer-slow' },
+        { fromMs: 2000, stillMs: 2900, text: 'system.note.keeps-up', when: 'keeps-up' },
+        { fromMs: 4000, stillMs: 6000, text: 'system.note.consumer-slow', when: 'consumer-slow' },
         { fromMs: 6500, text: 'system.note.sender-pauses', when: 'sender-pauses' },
         { fromMs: 6500, text: 'system.note.sender-goes-on', when: 'sender-goes-on' },
         { fromMs: 11000, text: 'system.note.pushed-back', when: 'pushed-back' },
@@ -365,7 +365,7 @@ export const figures = {
       stillMs: 90,
       readouts: [],
       captions: [
-        { fromMs: 0, text: 'system.note.cache-first', when: 'cache-first' },
+        { fromMs: 0, stillMs: 4, text: 'system.note.cache-first', when: 'cache-first' },
         { fromMs: 8, text: 'system.note.cache-miss', when: 'cache-miss' },
         { fromMs: 38, text: 'system.note.cache-filled', when: 'cache-filled' },
         { fromMs: 45, text: 'system.note.read-again', when: 'read-again' },
@@ -479,7 +479,7 @@ export const figures = {
       stillMs: 17200,
       readouts: [],
       captions: [
-        { fromMs: 0, text: 'system.note.all-errors', when: 'all-errors' },
+        { fromMs: 0, stillMs: 1000, text: 'system.note.all-errors', when: 'all-errors' },
         { fromMs: 1400, text: 'system.note.waits-double', when: 'waits-double' },
         { fromMs: 1400, text: 'system.note.waits-equal', when: 'waits-equal' },
         { fromMs: 12000, text: 'system.note.errors-over', when: 'errors-over' },

@@ -120,7 +120,7 @@ export const figures = {
     stillMs: 593,
     readouts: ['participantsCommitted', 'longestLock'],
     captions: [
-      { fromMs: 100, text: 'two-phase-commit.note.copies', when: 'three-disks' },
+      { fromMs: 100, stillMs: 150, text: 'two-phase-commit.note.copies', when: 'three-disks' },
       { fromMs: 200, text: 'two-phase-commit.note.leader-gone', when: 'leader-gone' },
       { fromMs: 200, text: 'two-phase-commit.note.two-down', when: 'two-down' },
       { fromMs: 515, text: 'two-phase-commit.note.standby-finished', when: 'taken-over' },

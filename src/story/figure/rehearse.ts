@@ -12,7 +12,9 @@ import type { Conditions } from './conditions.ts';
 import { readingSeconds } from './reading-time.ts';
 import { namedFigure, placed, storySpan } from './span.ts';
 import { hasAutoPace } from '../settings/resolved-settings.ts';
-import type { FigureMarkup } from './span.ts';
+import type { FigureMarkup, Span } from './span.ts';
+import { sightingAt, stillAmong, stopsOf } from './stops.ts';
+import type { Sighting } from './stops.ts';
 import { storedBeats } from './stored-beats.ts';
 import type { Stretch } from './stored-beats.ts';
 import { onClock } from '../run/timing.ts';
@@ -34,6 +36,8 @@ export interface Rehearsal<State = unknown> {
   readonly longest: string | undefined;
   /** False if the story has too many events to be rehearsed to its end. */
   readonly isComplete: boolean;
+  /** Where stepping stops under each caption in this part of the story. */
+  stopsIn(span: Span): number[];
   captionAt(moment: Moment<State>): Caption | null;
   /** The texts of the captions from `openMs` up to this moment, in order. */
   captionsUntil(moment: Moment<State>, openMs: number): string[];
@@ -133,7 +137,9 @@ export async function rehearse<Config extends object, State>(
   const stored = namedFigure(markup) && storedBeats(store, given, story);
   for (const stretch of stored ?? []) add(stretch, momentOf(story, run));
   let isComplete = true;
-  const times = sampleTimes(written);
+  const named = captions.flatMap(({ stillMs = -1 }) => (openMs <= stillMs && stillMs <= endMs ? stillMs : []));
+  const times = [...new Set([...sampleTimes(written), ...named])].sort((a, b) => a - b);
+  const seen: Sighting[][] = [];
   const isStretched = timing || (times.at(-1) ?? 0) - openMs > stretchedSeconds * story.concept.pace;
   const latency = story.specs.get('latency');
   // In a network much faster than usual, a whole round trip fits between two samples.
@@ -145,7 +151,16 @@ export async function rehearse<Config extends object, State>(
     const before = beats.at(-1);
     const at = captionIndex(captions, conditions, moment, before?.first);
     if (at === before?.caption) beats[beats.length - 1] = { ...before, lastMs: ms };
-    else add({ fromMs: ms, lastMs: ms, caption: at }, moment);
+    else add({ fromMs: ms, lastMs: ms, caption: at, stillMs: ms }, moment);
+    (seen[beats.length - 1] ??= []).push(sightingAt(moment));
+  }
+  for (const [at, sightings] of seen.entries()) {
+    const { fromMs, lastMs, caption } = beats[at]!;
+    const { stillMs: ownMs = -1 } = captions[caption] ?? {};
+    // In another position of the switch, or after an edit, the caption may not hold at the moment that it names.
+    const stillMs =
+      fromMs <= ownMs && ownMs <= lastMs ? ownMs : at === seen.length - 1 ? lastMs : stillAmong(sightings);
+    beats[at] = { ...beats[at]!, stillMs };
   }
   function captionAt(moment: Moment<State>): Caption | null {
     const current = figureCaptions(placed(given, timing));
@@ -159,6 +174,7 @@ export async function rehearse<Config extends object, State>(
     paces:
       scripted?.pacesOf(story.recipe.settings, story.recipe.actions, stretchesOf(beats)) ??
       pacesOf(beats, written, markup, story.concept.pace),
+    stopsIn: (span) => stopsOf(beats, span),
     captionAt,
     captionsUntil(moment, fromMs) {
       const past = beats.filter((beat) => fromMs <= beat.lastMs && beat.fromMs <= moment.nowUs / 1000);

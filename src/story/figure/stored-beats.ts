@@ -15,6 +15,8 @@ export interface Stretch {
   readonly lastMs: number;
   /** Its index in `figureCaptions`, or -1. */
   readonly caption: number;
+  /** The moment that stands for it when nothing moves. */
+  readonly stillMs: number;
 }
 
 type Told = Pick<Story, 'recipe'> & { readonly concept: Pick<Story['concept'], 'slug' | 'settings'> };
@@ -24,21 +26,27 @@ function fingerprint(given: FigureMarkup, { concept, recipe }: Told, hasNames: b
   const { settings, scenario, seed, actions, timing } = recipe;
   const markup = placed(given, timing);
   const own = [...Object.keys(concept.settings), ...(hasNames ? ['names'] : [])].map((name) => settings[name]);
-  const captions = figureCaptions(markup).map(({ fromMs, untilMs, when, builtIn }) => [fromMs, untilMs, when, builtIn]);
+  const captions = figureCaptions(markup).map((each) => [
+    each.fromMs,
+    each.untilMs,
+    each.when,
+    each.builtIn,
+    each.stillMs,
+  ]);
   const text = JSON.stringify([concept.slug, scenario, own, seed, actions, timing, storySpan(markup), captions]);
   return [text, [...text].reverse().join('')].map((each) => fnv1a32(each).toString(36)).join('');
 }
 
 /** One entry. A line of the store has those of an element, with spaces between them. */
 export const storeBeats = (markup: FigureMarkup, story: Told, beats: readonly Stretch[], hasNames: boolean): string =>
-  `${fingerprint(markup, story, hasNames)}=${beats.map(({ fromMs, lastMs, caption }) => [fromMs, lastMs, caption]).join(';')}`;
+  `${fingerprint(markup, story, hasNames)}=${beats.map(({ fromMs, lastMs, caption, stillMs }) => [fromMs, lastMs, caption, stillMs]).join(';')}`;
 
 export function storedBeats(store: readonly string[], markup: FigureMarkup, story: Told): Stretch[] | undefined {
   const keys = [false, true].map((hasNames) => fingerprint(markup, story, hasNames));
   const entries = store.flatMap((line) => line.split(' ')).map((entry) => entry.split('='));
   const [, beats] = entries.find(([key]) => keys.includes(key!)) ?? [];
   return beats?.split(';').map((beat) => {
-    const [fromMs = 0, lastMs = 0, caption = -1] = beat.split(',').map(Number);
-    return { fromMs, lastMs, caption };
+    const [fromMs = 0, lastMs = 0, caption = -1, stillMs = 0] = beat.split(',').map(Number);
+    return { fromMs, lastMs, caption, stillMs };
   });
 }

@@ -18,6 +18,8 @@ import type { Timing } from '../run/timing.ts';
 export interface Caption {
   readonly fromMs: number;
   readonly untilMs: number;
+  /** Where stepping by caption stops under it. */
+  readonly stillMs?: number | undefined;
   readonly text: string;
   /** The caption's subjects, as the author names them. Inferred from the text if absent. */
   readonly look?: string;
@@ -68,7 +70,7 @@ export const htmlAttributes: ReadonlySet<string> = new Set([
 ]);
 
 /** Fields that are accepted with or without the `data-ds-` prefix, on either form of child. */
-const shared = /^(?:time|until|do|target|look|expect|when|postpones|groups|factor)$/;
+const shared = /^(?:time|until|still|do|target|look|expect|when|postpones|groups|factor)$/;
 
 /** Reads one child's fields, from plain or `data-ds-` attributes. */
 function fieldsOf(
@@ -215,7 +217,7 @@ function readNote(
   const until = given && isRelative(written!, previous) ? exactMs(fromMs + given) : given;
   const text = (element.textContent ?? '').slice(0, 4096).replace(/\s+/g, ' ').trim();
   const letters = [...text];
-  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|look|expect|when)$/.test(name));
+  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|still|look|expect|when)$/.test(name));
   const when = fields.get('when')?.slice(0, 4096);
   const expect = fields.get('expect');
   const look = fields.get('look')?.slice(0, 256);
@@ -226,13 +228,20 @@ function readNote(
         value: excerpt(written),
       }),
     );
+  const untilMs = until !== undefined && until > fromMs ? until : Infinity;
+  const still = fields.get('still');
+  const stillMs = exactMs((/^\s*\+/.test(still ?? '') ? fromMs : 0) + (parseDuration(still ?? '').value ?? NaN));
+  const isStillInside = fromMs <= stillMs && stillMs < untilMs;
+  if (still !== undefined && !isStillInside)
+    faults.push(message('child.invalid-still', { child, value: excerpt(still) }));
   if (text === '') faults.push(message('child.empty', { child }));
   if (letters.length > noteLength) faults.push(message('child.truncated', { child }));
   if (strange.length > 0)
     faults.push(message('child.unknown-argument', { child, action: 'ds-note', names: strange.join(', ') }));
   return {
     fromMs,
-    untilMs: until !== undefined && until > fromMs ? until : Infinity,
+    untilMs,
+    ...(isStillInside && { stillMs }),
     text: letters.slice(0, noteLength).join(''),
     ...(look !== undefined && { look }),
     ...(expect !== undefined && { expect }),

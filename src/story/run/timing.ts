@@ -48,10 +48,17 @@ export const offClock = (clockMs: number, delays: readonly Delay[] = []): number
     clockMs,
   );
 
-export const movedNote = <Note extends { readonly fromMs: number; readonly untilMs: number }>(
+export const movedNote = <
+  Note extends { readonly fromMs: number; readonly untilMs: number; readonly stillMs?: number | undefined },
+>(
   note: Note,
   delays?: readonly Delay[],
-): Note => ({ ...note, fromMs: onClock(note.fromMs, delays), untilMs: onClock(note.untilMs, delays) });
+): Note => ({
+  ...note,
+  fromMs: onClock(note.fromMs, delays),
+  untilMs: onClock(note.untilMs, delays),
+  ...(note.stillMs !== undefined && { stillMs: onClock(note.stillMs, delays) }),
+});
 
 /** An action keeps its `when` if its event never came. */
 export function movedAction<Action extends TimedAction>(action: Action, delays: readonly Delay[]): Action {

@@ -155,7 +155,12 @@ export async function writeSource(
   const [first, last] = [await momentAt(span.openMs), await momentAt(span.endMs < Infinity ? span.endMs : 0)];
   const lasting = concept.nodes(first.state).filter((id) => concept.nodes(last.state).includes(id));
   const notes = (autoPace ? figureNotes(markup, span, last, lasting) : await introductionNotes(story, span))
-    .map((note) => ({ ...note, fromMs: asWritten(note.fromMs), untilMs: asWritten(Math.min(note.untilMs, leftMs)) }))
+    .map((note) => ({
+      ...note,
+      fromMs: asWritten(note.fromMs),
+      untilMs: asWritten(Math.min(note.untilMs, leftMs)),
+      stillMs: note.stillMs && asWritten(note.stillMs),
+    }))
     .filter(({ fromMs, untilMs }) => fromMs < untilMs && fromMs <= endMs);
   const pacing = figure?.pacing?.map(({ fromMs, pace }) => ({
     fromMs: asWritten(onClock(fromMs, timing?.builtIn)),

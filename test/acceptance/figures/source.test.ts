@@ -74,7 +74,7 @@ async function assertSameFigure(source: string, markup: string): Promise<void> {
   for (const [at, tag] of tags.entries()) {
     const outline = (each: Diagram) => [
       playedSpan(each),
-      each.rehearsal!.beats.map(({ fromMs, text }) => [fromMs, spaced(text)]),
+      each.rehearsal!.beats.map(({ fromMs, stillMs, text }) => [fromMs, stillMs, spaced(text)]),
       questionOf(each, each.story.text)!.label,
     ];
     assert.deepEqual(outline(copies[at]!), outline(tag));

@@ -283,6 +283,8 @@ export const strings: BaseWords = {
   'child.invalid-command': '{child} do="{value}": {why}; es bleibt weg',
   'child.invalid-until':
     '{child} until="{value}" ist keine Zeit nach der eigenen, etwa 2s; der Text bleibt bis zum nächsten',
+  'child.invalid-still':
+    '{child} still="{value}" muss eine Zeit sein, zu der der Text zu sehen ist, etwa +50ms nach seinem Beginn; die Angabe wird ignoriert',
   'child.empty': '{child} hat keinen Text und zeigt nichts',
   'child.truncated': '{child} wird nach 280 Zeichen abgeschnitten',
   'child.no-effect': '{child} bewirkt nichts: {why}',

@@ -54,6 +54,8 @@ export const messages = {
   'child.invalid-command': '{child} do="{value}": {why}; it is ignored',
   'child.invalid-until':
     '{child} until="{value}" must be a time after the note starts, such as 2s; it stays until the next note',
+  'child.invalid-still':
+    '{child} still="{value}" must be a time while the note is shown, such as +50ms after its start; it is ignored',
   'child.empty': '{child} has no text to show',
   'child.truncated': '{child} is truncated to 280 characters',
   'child.no-effect': '{child} has no effect: {why}',

@@ -285,6 +285,8 @@ export const strings: BaseWords = {
   'child.invalid-command': '{child} do="{value}": {why}; se omite',
   'child.invalid-until':
     '{child} until="{value}" no es un tiempo posterior al suyo, como 2s; se queda hasta el siguiente',
+  'child.invalid-still':
+    '{child} still="{value}" debe ser un momento en que se muestra el texto, como +50ms tras su inicio; se ignora',
   'child.empty': '{child} no tiene texto y no muestra nada',
   'child.truncated': '{child} se corta tras 280 caracteres',
   'child.no-effect': '{child} no hace nada: {why}',

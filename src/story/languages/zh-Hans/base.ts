@@ -279,6 +279,7 @@ export const strings: BaseWords = {
   'child.negative-time': '{child} time="{value}" 早于运行的开始；使用 0',
   'child.invalid-command': '{child} do="{value}"：{why}；略去',
   'child.invalid-until': '{child} until="{value}" 不是晚于其自身的时间（如 2s）；一直显示到下一条',
+  'child.invalid-still': '{child} still="{value}" 必须是该说明显示期间的时间（如开始后 +50ms）；已忽略',
   'child.empty': '{child} 没有文字，什么也不显示',
   'child.truncated': '{child} 超过 280 个字符，其余略去',
   'child.no-effect': '{child} 不起作用：{why}',

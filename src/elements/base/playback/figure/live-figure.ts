@@ -137,7 +137,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const times =
       concept.scripted?.restsOf(run.settings, run.actions) ??
       (this.isFigure
-        ? this.beats.flatMap(({ text, lastMs }) => (text ? lastMs : []))
+        ? (this.#rehearsal?.stopsIn(span) ?? [])
         : (scenario?.notes ?? []).map(({ fromMs }) => Math.floor(fromMs * 1000 - 1) / 1000));
     return [...new Set([...times, span.endMs])]
       .filter((ms) => span.openMs <= ms && ms <= span.endMs && ms < Infinity)
@@ -249,7 +249,13 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
       this.#runKey(recipe),
       storySpan(this.#session),
       children.question,
-      children.notes.map(({ fromMs, untilMs, when, text }) => [fromMs, untilMs, when, hasValues || text]),
+      children.notes.map(({ fromMs, untilMs, stillMs, when, text }) => [
+        fromMs,
+        untilMs,
+        stillMs,
+        when,
+        hasValues || text,
+      ]),
     ]);
   }
 
