@@ -8,7 +8,7 @@ import type { Story } from '../../story/story.ts';
 import { specsOf, readSettings } from '../../story/settings/specs.ts';
 import { readSnapshot } from '../../story/run/snapshot.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
-import { commonWords } from '../../story/languages/en/base.ts';
+import { commonWords, shellWords } from '../../story/languages/en/base.ts';
 import { parameterWords } from '../../story/languages/en/parameter.ts';
 import { fetchWords } from '../../story/languages/index.ts';
 import { findFigures } from './figures.ts';
@@ -32,7 +32,7 @@ import { settle } from '../../story/figure/settle.ts';
 import { placedChildren } from '../../story/markup/placed-children.ts';
 import { loadWording, wordingOf } from '../../story/wording/load.ts';
 
-addDefaults('en', { ...commonWords, ...parameterWords });
+addDefaults('en', { ...commonWords, ...parameterWords, ...shellWords });
 
 export type AnyConcept = Concept<object, unknown>;
 

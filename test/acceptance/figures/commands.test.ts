@@ -77,6 +77,10 @@ describe('the images of a figure', () => {
     assert.match(await image(ownFigure.replace('nodes="3"', '$& names="Oslo"'), '--time', '450ms'), /Oslo is one of/);
   });
 
+  it('say yes or no for such a readout of abd', async () => {
+    assert.match(await image(tagOf('abd', 'linearizability')), /Linearizable yes/);
+  });
+
   it('honour when on any other diagram too', async () => {
     assert.match(await image(ownFigure.replace(' auto-pace', ''), '--time', '1s'), /Nobody leads/);
   });
