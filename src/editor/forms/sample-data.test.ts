@@ -51,6 +51,21 @@ describe('the keys and values of a story', () => {
     assert.equal(typed(split, 'video', 'song'), split.replaceAll('video', 'song'));
   });
 
+  it('change only where they are data', () => {
+    const note =
+      '<ds-note when="consistent=true; stored.left=true; stored.left!=12; writes=12">Yes.</ds-note></ds-replication>';
+    const stock = tag('replication', 'write key=left value=true; write key=left value=12').replace(
+      '</ds-replication>',
+      note,
+    );
+    assert.match(typed(stock, 'true', 'plenty'), /"consistent=true; stored.left=plenty;/);
+    assert.match(typed(stock, '12', '15'), /stored.left!=15; writes=12"/);
+    assert.match(
+      typed(tag('raft-cluster', 'write command=Paris', ' names="Oslo, Paris"'), 'Paris', 'Lima'),
+      /Oslo, Paris/,
+    );
+  });
+
   it('are quoted while they have a space', () => {
     const spaced = typed(tag('raft-cluster', 'write command=X node=n1'), 'X', 'SET 5');
     assert.equal(spaced, tag('raft-cluster', "write command='SET 5' node=n1"));

@@ -17,6 +17,9 @@ interface Use extends Span {
   readonly place: 'command' | 'attribute' | 'list';
 }
 
+/** `keys` are all those of its story. */
+type Sample = Pick<Use, 'kind' | 'text'> & { readonly keys: readonly string[] };
+
 /** The suffix of a split key, as in `video#2`, stays. */
 const argument = /(?<=\s)(key|value|command|item|path)=(?:'([^']+)'|([^\s;'"“‘]+?)(?=(?:#\d+)?(?:[\s;]|$)))/g;
 /** Its `value` is a setting's. */
@@ -45,23 +48,27 @@ function argumentsOf(part: Part): Use[] {
   });
 }
 
-/** What stands before a sample in the attributes that are not commands. A number in a condition may be a count. */
-function leadIn(part: Part, attribute: string, { kind, text }: Pick<Use, 'kind' | 'text'>): string | undefined {
+/** What stands before a sample in the attributes that are not commands. */
+function leadIn(part: Part, attribute: string, { kind, text, keys }: Sample): string | undefined {
   const name = attribute.replace(/^data-ds-/, '');
   const isNumber = /^[\d.]+$/.test(text);
   const item = String.raw`^|[\s,;]`;
   if (name === 'initial') return kind === 'key' ? item : '=';
   if (name === 'routes') return kind === 'path' ? item : undefined;
-  if (name === 'names') return isNumber ? undefined : String.raw`(?:^|,)\s*`;
+  // An item without `=` is a node's name.
+  if (name === 'names') return isNumber ? undefined : String.raw`(?:^|,)\s*(?=[^,=]*=)`;
   if (name === 'values')
     return part.attributes.get('name') === kind && part.attributes.has('target') ? item : undefined;
-  if (!/^(?:when|expect|goal|readout|name)$/.test(name) || isNumber) return undefined;
-  return kind === 'key' ? String.raw`\.` : '=';
+  if (!/^(?:when|expect|goal|readout|name)$/.test(name)) return undefined;
+  if (kind === 'key') return isNumber ? undefined : String.raw`\.`;
+  // Only a readout of one of the story's keys holds a value.
+  return keys.length > 0 ? String.raw`\.(?:${keys.map(literal).join('|')})\s*!?=\s*` : undefined;
 }
 
-function otherUses(part: Part, { kind, text }: Pick<Use, 'kind' | 'text'>): Use[] {
+function otherUses(part: Part, sample: Sample): Use[] {
+  const { kind, text } = sample;
   return [...part.attributes].flatMap(([attribute, written]) => {
-    const before = leadIn(part, attribute, { kind, text });
+    const before = leadIn(part, attribute, sample);
     const found = before ? written.matchAll(new RegExp(`(?<=${before})${literal(text)}(?![^\\s,;:=!<>])`, 'g')) : [];
     return [...found].map(({ index }): Use => ({
       kind,
@@ -108,6 +115,7 @@ export function sampleWordings(post: Post, figure: Figure) {
   );
   // A queue treats `poison` as a keyword.
   const samples = [...initial, ...given].filter(({ text }) => text !== '' && text !== 'poison');
+  const keys = samples.flatMap(({ kind, text }) => (kind === 'key' ? text : []));
   return (Object.keys(labels) as Kind[]).flatMap((kind) => {
     const texts = [...new Set(samples.flatMap((each) => (each.kind === kind ? each.text : [])))];
     return texts.map((text, at) => ({
@@ -120,7 +128,7 @@ export function sampleWordings(post: Post, figure: Figure) {
         if (texts.includes(words)) return `Another ${kind} is “${words}”. Change that one first.`;
         const uses = [
           ...given.filter((use) => use.kind === kind && use.text === text),
-          ...parts.flatMap((part) => otherUses(part, { kind, text })),
+          ...parts.flatMap((part) => otherUses(part, { kind, text, keys })),
         ];
         return faultOf(words, uses) ?? replaced(post, uses, words);
       },

@@ -1,8 +1,8 @@
 /** The condition under which each scenario caption is true, by key. The reader may have changed the planned run. */
-import { routesOf } from '../../models/load-balancer/config.ts';
 import type { Algorithm, Backend, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
-import { isInRotation, routeFor, waitingAt } from '../../models/load-balancer/views.ts';
+import { isInRotation, waitingAt } from '../../models/load-balancer/views.ts';
+import { eventsOf } from '../../story/past-events.ts';
 import { statusOf } from './drawing/backends.ts';
 import { getsRequests } from './load-balancer.words.ts';
 import type { BalancingMoment, Id } from './load-balancer.types.ts';
@@ -54,21 +54,22 @@ const isPlain: Holds = ({ state }) => state.config.routes.length === 0;
 
 const isAvoided = (backend: Backend, state: LoadBalancerState): boolean =>
   [...state.balancers.values()].every(({ up, views }) => up && views.get(backend.id)!.downBy !== null);
-const isRouted: Holds = ({ state }) =>
-  areAllUsed(state, 2) && state.config.routes.map(({ backends }) => backends.join()).join(' ') === 'b1 b2';
-/**
- * Whether a request is for the route to this backend, which `routes` names even at layer 4. Captions quote the paths
- * that the story requests, so none is if the routes do not cover those.
- */
-function isFor(
-  { state, settings, last }: BalancingMoment,
-  id: string,
-): (request: { readonly path: string }) => boolean {
-  const config = { ...state.config, layer: 7 as const, routes: routesOf(String(settings['routes'])) };
-  const routeOf = (path: unknown) => routeFor(config, String(path));
-  const stray = last?.('lb.request', ({ data }) => data['path'] !== '/' && !routeOf(data['path']));
-  return ({ path }) => !stray && routeOf(path)?.backends.join() === id;
+/** The story's slow path and its other one. The built-in captions quote the usual two, so those come first. */
+function pathsOf(moment: BalancingMoment): readonly [slow: string, other: string] {
+  const asked = eventsOf(moment, 'lb.request').map(({ data }) => String(data['path']));
+  const { routes, requestRate } = moment.state.config;
+  const routed = routes.map(({ prefix }) => prefix).reverse();
+  // Random traffic hides the order of the story's own requests.
+  const paths = requestRate > 0 ? [...routed, ...asked] : [...asked, ...routed];
+  const slow = paths.includes('/images') ? '/images' : (paths[0] ?? '');
+  return [slow, paths.includes('/cart') ? '/cart' : (paths.find((path) => path !== slow) ?? '')];
 }
+const isRouted: Holds = (moment) => {
+  const { state } = moment;
+  const [slow, other] = pathsOf(moment);
+  const routes = state.config.routes.map(({ prefix, backends }) => `${prefix}:${backends.join()}`);
+  return areAllUsed(state, 2) && routes.join(' ') === `${other}:b1 ${slow}:b2`;
+};
 
 const takesTurns = both(by('round-robin'), isPlain, ({ state }) => areAllUsed(state, state.backends.size));
 
@@ -179,7 +180,10 @@ export const captions: { readonly [id in Id]?: Holds } = {
   ),
   'load-balancer.note.fewest-open': both(by('least-connections'), isPlain, weighs(1, 1)),
   'load-balancer.note.by-path': isRouted,
-  'load-balancer.note.images-wait': (moment) => on('b2', ({ queue }) => queue.some(isFor(moment, 'b2')))(moment),
+  'load-balancer.note.images-wait': (moment) => {
+    const [slow] = pathsOf(moment);
+    return on('b2', ({ queue }) => queue.some(({ path }) => path === slow))(moment);
+  },
   'load-balancer.note.cart-passes': both(
     isRouted,
     on('b1', (backend) => backend.up && waitingAt(backend) === 0),
@@ -198,10 +202,12 @@ export const captions: { readonly [id in Id]?: Holds } = {
       new Set(state.config.serviceTimeUs).size === 1 && all(state).every(({ up, slow }) => up && slow === 1),
   ),
   'load-balancer.note.slow-spared': on('b2', ({ up, slow }) => up && slow > 1),
-  'load-balancer.note.cart-stuck': (moment) =>
-    all(moment.state).some(
-      ({ queue, serving }) => queue.some(isFor(moment, 'b1')) && serving.some(isFor(moment, 'b2')),
-    ),
+  'load-balancer.note.cart-stuck': (moment) => {
+    const [slow, other] = pathsOf(moment);
+    return all(moment.state).some(
+      ({ queue, serving }) => queue.some(({ path }) => path === other) && serving.some(({ path }) => path === slow),
+    );
+  },
   'load-balancer.note.unchecked': ({ state }) =>
     !probes(state) && state.config.passiveErrors === 0 && !state.config.retries,
   'load-balancer.note.probed-out': on(

@@ -49,9 +49,12 @@ const hasLostOne = (state: PartitionState): boolean =>
   state.stats.lostUpdates > 0 &&
   all(state).every(({ durable }) => durable.incarnation === 0);
 
-/** Whether the node at this index holds the story's key with this vector clock. */
-const hasVector = (moment: PartitionMoment, at: number, clock: string): boolean =>
-  moment.state.config.resolve === 'siblings' && !!versionsOf(moment)[at]?.some((each) => each.clockText === clock);
+/** Whether the node at this index holds a write of the client on its side, with this vector clock. */
+function hasVector(moment: PartitionMoment, at: number, clock: string): boolean {
+  if (moment.state.config.resolve !== 'siblings') return false;
+  const version = versionsOf(moment)[at]?.find(({ clockText }) => clockText === clock);
+  return writesOf(moment).some(({ client, value }) => client === `c${at + 1}` && value === version?.value);
+}
 /** Whether the write of the client at this index beat the other's by its timestamp, which is the only loss so far. */
 function hasWon(moment: PartitionMoment, at: 0 | 1): boolean {
   const { state, last } = moment;

@@ -71,7 +71,8 @@ export function readCondition(condition: string, measured: Measured): Reading | 
 export function isComparison(condition: string, measures: Measures): boolean {
   const [, ...others] = alternativesIn(condition);
   const isOne = others.length === 0 || (!!measures[held] && others.some((each) => !/[=<>]/.test(each)));
-  return isOne && entryOf(condition.replace(/\s*[=<>!].*/, ''), measures) !== undefined;
+  // A named condition may be spelled like a readout, as `at-risk` is.
+  return isOne && /[=<>]/.test(condition) && entryOf(condition.replace(/\s*[=<>!].*/, ''), measures) !== undefined;
 }
 
 /** @param grammar - Absent if all conditions are comparisons. */

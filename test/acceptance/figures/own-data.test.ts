@@ -67,7 +67,10 @@ describe('a caption that quotes data', () => {
     ['network-partition', 'crdt', '', at('4500ms', 'write side-2 key=cart value=jam'), 'both items'],
     ['raft-cluster', 'total-order-broadcast', '', at('280ms', 'write command=Z'), 'first “X”'],
     ['cap-theorem', 'stale-read', '', at('1ms', 'write n1 key=mugs value=7'), 'mug that is gone'],
-    ['load-balancer', 'path-routing', 'routes="/a:b1 /b:b2" request-rate="20"', '', '/images'],
+    ['load-balancer', 'path-routing', 'routes="/a:b1 /b:b2" request-rate="20"', '', 'behind /images'],
+    ['load-balancer', 'path-routing', 'routes="/images:b1 /:b2" request-rate="5"', '', '/images wait'],
+    ['load-balancer', 'path-routing', 'routes="/images:b1 /cart:b2" request-rate="5"', '', '/cart has'],
+    ['network-partition', 'vector-clocks', 'partition="n2|n1"', '', 'Price 12 has seen'],
   ] as const;
   for (const [slug, name, attributes, children, words] of cases)
     it(`is left out of ${slug} ${name} if it could mean other data: ${words}`, async () => {
@@ -78,4 +81,11 @@ describe('a caption that quotes data', () => {
         [true, false],
       );
     });
+});
+
+it('A condition holds for the sample that it was published with, even if that is the only one', async () => {
+  const children =
+    '<ds-at time="500ms" do="write command=Tokyo"></ds-at><ds-note time="0" when="order-confirmed">Yes.</ds-note>';
+  const { rehearsal } = await open(tagOf('raft-cluster', 'none', 'client-rate="0" until="1s" auto-pace', children));
+  assert.equal(rehearsal!.beats.at(-1)!.text, 'Yes.');
 });

@@ -24,6 +24,14 @@ describe('settings, alternatives and named conditions', () => {
     assert.match(await problemsOf(claim('servers=4 or jions')), /Did you mean joins/);
   });
 
+  it('may be spelled like a readout', async () => {
+    const note = '<ds-note time="0" expect="at-risk">Text.</ds-note>';
+    assert.match(
+      await problemsOf(`<ds-replication scenario="none" until="1s">Text.${note}</ds-replication>`),
+      /does not hold/,
+    );
+  });
+
   it('select the answer of a step', async () => {
     assert.equal(await problemsOf(answers('others-stay; algorithm=ring')), '');
     assert.match(await problemsOf(answers('algorithm=rong')), /data-ds-when="algorithm=rong"/);
