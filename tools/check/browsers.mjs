@@ -47,8 +47,6 @@ const allowed = new Set([
   'position-area',
   'position-area: bottom',
   'position-area: span-left',
-  'position-try-fallbacks',
-  'position-try-fallbacks: flip-block',
   ':popover-open',
   'text-align: match-parent',
   'float: inline-end',
