@@ -93,6 +93,14 @@ describe('pasting into the editor', () => {
     assert.equal(editor.session.post.text, ring);
   });
 
+  it('starts a figure from the beginning if it replaces another', async () => {
+    const editor = await openEditor(ring);
+    const { preview } = editor.session;
+    await preview.seek(0, 5000);
+    paste(editor, '<ds-hash-ring\npaused names="Oslo, Lima" vnodes="2">Two cities share the keys.</ds-hash-ring>');
+    assert.equal((await preview.state(0)).time, 0);
+  });
+
   it('leaves a whole post as it is, and adds a link to it', async () => {
     const editor = await openEditor(ring);
     const [post, link] = [`# Rings\n\n~~~html\n${ring}~~~\n\n`, `https://example.org/view.html#${encodeLink(ring)}`];

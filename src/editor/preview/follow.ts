@@ -1,5 +1,6 @@
 /** Connects the editor's text and cursor to its preview. */
 import type { LineMoment, Report } from '../check/report.ts';
+import { replacesMost } from '../drafts/keeper.ts';
 import { figureAt } from '../post/post.ts';
 import type { Session } from '../session.ts';
 import { scriptMomentAt } from './script-moment.ts';
@@ -56,7 +57,9 @@ export function follow(session: Session): void {
   view.contentDOM.addEventListener('pointerdown', () => (last = ''));
   session.subscribe((change) => {
     if (change === 'open' || change === 'text') void preview.show(session.post);
-    if (change === 'open') {
+    // The moment of the old figure means nothing in one that was pasted over it.
+    const edit = change === 'text' ? session.lastEdit : undefined;
+    if (change === 'open' || (edit?.isUserEvent('input.paste') && replacesMost(edit))) {
       [isDue, last] = [false, ''];
       void preview.reset();
     }
