@@ -365,7 +365,10 @@ describe('the notes of ds-elements check', () => {
     ['users --> kafka --> indexer\n%% ds overrides="users.rate=100; indexer.time=5s"', /indexer is overloaded/],
     ['users --> api --> db', /^$/],
     ['users --> api; Broker', /Broker has no links, and never gets a request\.$/],
-    ['users --> lb; lb -->|100%| shop; lb -->|0%| beta --> db', /^[^,]*beta and db never get a request[^!]*each.$/],
+    [
+      'users --> lb; lb -->|100%| shop; lb -->|0%| beta --> db',
+      /^[^,]*beta and db never get a request[^!]*each, as in [^,]*$/,
+    ],
     ['users --> lb; lb -->|99.99%| shop; lb -->|0.01%| admin --> db', /^$/],
     ['users --> lb --> a[App]; lb --> b[App standby] --> db', /^$/],
   ] as const)
@@ -374,6 +377,14 @@ describe('the notes of ds-elements check', () => {
         (await command('s.mmd', `flowchart LR\n%% ds until="2s"\n${text}`, 'check')).complaints.join(),
         note,
       ));
+
+  for (const text of ['users --> api; Cron --> api', 'users --> api -.-> Db[(Hints)]'])
+    it(`end with a line that settles them, for: ${text}`, async () => {
+      const source = `flowchart LR\n%% ds until="2s"\n${text}`;
+      const notesOf = async (all: string) => (await command('s.mmd', all, 'check')).complaints.join();
+      const line = /as in (.*)/.exec(await notesOf(source))![1];
+      assert.equal(await notesOf(`${source}\n${line}`), '');
+    });
 
   it('are printed beside problems too', async () => {
     const desk = new FakeMachine({

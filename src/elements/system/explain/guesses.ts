@@ -53,7 +53,7 @@ const onPart = (system: Named, { name }: NodeConfig, value: string, attributes: 
 });
 
 /** Names the link as it was drawn, and preserves an inferred direction when its kind is corrected. */
-function onLink(system: Named, link: LinkConfig, value: string, attributes: Attributes): Correction {
+export function onLink(system: Named, link: LinkConfig, value: string, attributes: Attributes): Correction {
   const { inferred, attributes: stated = {} } = system.source.links.get(link.id) ?? {};
   const [from, to] = (inferred?.isReversed ? [link.to, link.from] : [link.from, link.to]).map(
     (at) => system.config.nodes[at]!.name,

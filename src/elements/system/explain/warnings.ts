@@ -1,8 +1,10 @@
 /** Signs that a system behaves differently from what its author intended. None is necessarily a mistake. */
+import type { LinkConfig } from '../../../models/system/config.ts';
 import { backlogOf, laggingConsumer, queuesOf } from '../../../models/system/measures/backlog.ts';
 import { listOf } from './crash-table.ts';
 import { runCrashes } from './crashes.ts';
 import type { Effects } from './effects.ts';
+import { onLink } from './guesses.ts';
 import type { Subject } from './subject.ts';
 import { advance, reachableParts, startTrial } from './trial.ts';
 import type { TrialOptions } from './trial.ts';
@@ -25,9 +27,9 @@ function doubt(
   parts: readonly string[],
   { nameOf, text }: Subject,
   key: KeyIn<Id, 'explain.doubt.'> = about,
-  seconds = 0,
+  more: { readonly seconds?: number; readonly line?: string } = {},
 ) {
-  const values = { names: listOf(parts.map(nameOf), text), count: parts.length, seconds };
+  const values = { names: listOf(parts.map(nameOf), text), count: parts.length, ...more };
   return parts.length === 0 ? [] : [{ about, parts, text: text(`explain.doubt.${key}`, values) }];
 }
 
@@ -100,14 +102,19 @@ export async function findDoubts(
     return changesNothing(known?.get(id) ?? runs!.effects.get(at)!) ? id : [];
   });
   const idle = idleParts(subject);
-  const isLinked = (id: string): boolean =>
-    config.links.some(({ from, to }) => [from, to].some((at) => config.nodes[at]!.id === id));
-  const unlinked = idle.filter((id) => !isLinked(id));
+  const linksOf = (id: string | undefined, ends: readonly ('from' | 'to')[] = ['from', 'to']) =>
+    config.links.filter((link) => ends.some((end) => config.nodes[link[end]]!.id === id));
+  const linked = idle.filter((id) => linksOf(id).length > 0);
+  const unlinked = idle.filter((id) => !linked.includes(id));
+  const example = (link: LinkConfig | undefined, attributes: Record<string, string>) =>
+    link && { line: onLink(subject, link, '', attributes).line };
+  const inputs = linksOf(needless[0], ['to']);
+  const query = inputs.find(({ kind }) => kind !== 'replication') ?? inputs[0];
   const key = Number.isFinite(firstActionMs) ? 'early-overload' : 'overload';
   return [
-    ...doubt('overload', overloaded, subject, key, firstActionMs / 1000),
-    ...doubt('idle', idle.filter(isLinked), subject),
+    ...doubt('overload', overloaded, subject, key, { seconds: firstActionMs / 1000 }),
+    ...doubt('idle', linked, subject, 'idle', example(linksOf(linked[0])[0], { kind: 'drawn' })),
     ...doubt('idle', unlinked, subject, 'unlinked'),
-    ...doubt('database', needless, subject),
+    ...doubt('database', needless, subject, 'database', example(query, { kind: 'call', always: '' })),
   ];
 }

@@ -118,11 +118,11 @@ export const strings: ExplainWords = {
   'explain.doubt.early-overload':
     '{names} {count|ist|sind} vor der ersten Aktion bei {seconds} s überlastet. Senke die Rate der Clients oder ergänze Worker oder Replikate.',
   'explain.doubt.idle':
-    '{names} {count|erhält|erhalten} nie eine Anfrage. Wenn das so gewollt ist, setze {count|an einer Verbindung|an je einer Verbindung} kind="drawn".',
+    '{names} {count|erhält|erhalten} nie eine Anfrage. Wenn das so gewollt ist, setze {count|an einer Verbindung|an je einer Verbindung} kind="drawn", etwa mit {line}',
   'explain.doubt.unlinked':
     '{names} {count|hat|haben} keine Verbindungen und {count|erhält|erhalten} nie eine Anfrage.',
   'explain.doubt.database':
-    'Ein Ausfall {count|der Datenbank|einer der Datenbanken} {names} ändert nichts. Wenn Anfragen davon abhängen, setze an der Verbindung dorthin kind="call" und always.',
+    'Ein Ausfall {count|der Datenbank|einer der Datenbanken} {names} ändert nichts. Wenn Anfragen davon abhängen, setze an der Verbindung dorthin kind="call" und always, etwa mit {line}',
   'explain.verdict.single': 'Einzelne Ausfallpunkte: {names}',
   'explain.verdict.cold': 'Einzelne Ausfallpunkte, sobald ein Cache leer ist: {names}',
   'explain.verdict.undecided': 'Wahrscheinliche Ausfallpunkte, die der Lauf nicht bestätigen konnte: {names}',

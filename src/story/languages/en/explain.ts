@@ -108,10 +108,10 @@ export const strings = {
   'explain.doubt.early-overload':
     '{names} {count|is|are} overloaded before the first action, at {seconds}s. Lower the rate of the clients, or add workers or replicas.',
   'explain.doubt.idle':
-    '{names} never {count|gets|get} a request. If that is intended, confirm it with kind="drawn" on {count|one of its links|one of the links of each}.',
+    '{names} never {count|gets|get} a request. If that is intended, confirm it with kind="drawn" on {count|one of its links|one of the links of each}, as in {line}',
   'explain.doubt.unlinked': '{names} {count|has|have} no links, and never {count|gets|get} a request.',
   'explain.doubt.database':
-    'Crashing {count|the database|any of the databases} {names} changes nothing. If requests depend on {count|it|one of them}, set kind="call" and always on the link to it.',
+    'Crashing {count|the database|any of the databases} {names} changes nothing. If requests depend on {count|it|one of them}, set kind="call" and always on the link to it, as in {line}',
   'explain.verdict.single': 'Single points of failure: {names}',
   'explain.verdict.cold': 'Single points of failure once a cache is empty: {names}',
   'explain.verdict.undecided': 'Likely single points of failure, which the run could not confirm: {names}',

@@ -113,10 +113,10 @@ export const strings: ExplainWords = {
   'explain.doubt.early-overload':
     'Hay sobrecarga en {names} antes de la primera acción, a los {seconds} s. Baja la tasa de los clientes o añade workers o réplicas.',
   'explain.doubt.idle':
-    '{names} nunca {count|recibe|reciben} solicitudes. Si es intencionado, pon kind="drawn" en {count|uno de sus enlaces|un enlace de cada una}.',
+    '{names} nunca {count|recibe|reciben} solicitudes. Si es intencionado, pon kind="drawn" en {count|uno de sus enlaces|un enlace de cada una}, como en {line}',
   'explain.doubt.unlinked': '{names} no {count|tiene|tienen} enlaces y nunca {count|recibe|reciben} solicitudes.',
   'explain.doubt.database':
-    'La caída de {count|la base de datos|cualquiera de las bases de datos} {names} no cambia nada. Si las solicitudes dependen de ella, pon kind="call" y always en su enlace.',
+    'La caída de {count|la base de datos|cualquiera de las bases de datos} {names} no cambia nada. Si las solicitudes dependen de ella, pon kind="call" y always en su enlace, como en {line}',
   'explain.verdict.single': 'Puntos únicos de fallo: {names}',
   'explain.verdict.cold': 'Puntos únicos de fallo si una caché se vacía: {names}',
   'explain.verdict.undecided': 'Probables puntos únicos de fallo, que la ejecución no pudo confirmar: {names}',

@@ -105,10 +105,10 @@ export const strings: ExplainWords = {
   'explain.doubt.overload': '{names} 在没有任何操作时就已过载。请降低客户端的速率，或增加工作线程或副本。',
   'explain.doubt.early-overload':
     '{names} 在第一个操作（{seconds} 秒）之前就已过载。请降低客户端的速率，或增加工作线程或副本。',
-  'explain.doubt.idle': '{names} 从未收到请求。如果这是有意的，请在其任一连线上设置 kind="drawn"。',
+  'explain.doubt.idle': '{names} 从未收到请求。如果这是有意的，请在其任一连线上设置 kind="drawn"，例如 {line}',
   'explain.doubt.unlinked': '{names} 没有连线，从未收到请求。',
   'explain.doubt.database':
-    '数据库 {names} 崩溃不会带来任何变化。如果请求依赖它，请在指向它的连线上设置 kind="call" 和 always。',
+    '数据库 {names} 崩溃不会带来任何变化。如果请求依赖它，请在指向它的连线上设置 kind="call" 和 always，例如 {line}',
   'explain.verdict.single': '单点故障：{names}',
   'explain.verdict.cold': '缓存为空时的单点故障：{names}',
   'explain.verdict.undecided': '可能的单点故障（本次运行无法确认）：{names}',
