@@ -168,6 +168,12 @@ describe("the editor's forms", function () {
     assert.equal(session.post.text, text.replace(/3s.0s/g, '2s,0s'));
   });
 
+  it('does not offer the saved form of a flowchart as a setting', async () => {
+    const { focus, panel } = await openPanel('Settings', 'flowchart LR\nusers --> api');
+    await focus('overrides');
+    assert.equal(panel.querySelector('#setting-parts'), null);
+  });
+
   it('removes a named figure’s own sequence diagram, and brings it back', async () => {
     const text =
       '<ds-network-partition scenario="split-brain" picture="split-brain" view="2d" paused></ds-network-partition>';

@@ -220,6 +220,16 @@ describe('the editor’s page', () => {
     assert.equal(editor.all('.drafts span').filter(({ textContent }) => textContent === 'Keys').length, 1);
   });
 
+  it('names a draft by its title, and never by its settings', async () => {
+    const editor = await openEditor(ring);
+    for (const head of ['title: "Checkout"', 'config:\n  look: neo']) {
+      editor.session.apply([{ from: 0, to: editor.session.post.text.length, text: `---\n${head}\n---\ngraph LR\n` }]);
+      editor.one('#open').click();
+      assert.equal(editor.one('.drafts span').textContent, head.startsWith('title') ? 'Checkout' : 'graph LR');
+      editor.one<HTMLDialogElement>('#open-dialog').close();
+    }
+  });
+
   for (const [theme, width] of [
     ['light', 1200],
     ['dark', 390],

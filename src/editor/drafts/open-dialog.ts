@@ -10,7 +10,8 @@ const dates = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'm
 /** A draft has no name, so this is its first heading, label or title, or else its first words. */
 function titleOf({ text }: Draft): string {
   const start = text.slice(0, 2000);
-  const words = /(?:<h\d>|^#+ |label="|^[ \t]*title )([^"<\n]+)/m.exec(start)?.[1] ?? start.replace(/<[^<>]*>/g, ' ');
+  const title = /(?:<h\d>|^#+ |label="|^[ \t]*title:? ["']?)([^"<\n]+)/m.exec(start)?.[1];
+  const words = title ?? start.replace(/^---\n[^]*?\n---|^(?:%%|```).*|<[^<>]*>/gm, ' ');
   return (words.trim() || start.trim()).replace(/\s+/g, ' ').slice(0, 80) || 'Empty';
 }
 

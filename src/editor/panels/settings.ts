@@ -78,6 +78,8 @@ class Settings {
     ]);
     // Steps and controls would lose their diagram.
     names.delete('id');
+    // The children set it, and only saved runs need it.
+    if (!attributes.has('parts')) names.delete('parts');
     // The text itself is the flow.
     if (description) names.delete('flow');
     return [...names].map((name) => {
