@@ -1,7 +1,7 @@
 /** Decides whether a paste is ours, and divides it into diagrams and the prose between them. */
 import type { SourceElement } from '../document/source/elements.ts';
 import { frontMatter } from '../document/source/markdown.ts';
-import { isPlayable } from '../editor/post/format.ts';
+import { isPlayable } from '../document/source/format.ts';
 import { treeOf } from '../editor/post/place.ts';
 import { readPost } from '../editor/post/post.ts';
 import type { Post } from '../editor/post/post.ts';

@@ -1,7 +1,6 @@
 /** Opens a pasted link, and takes the diagram out of a pasted answer. */
 import { html, render } from 'lit';
 import { fragmentIn } from '../links/pasted-link.ts';
-import { mayBeWhole } from '../post/format.ts';
 import { lineBefore, replaceSpan } from '../post/lines.ts';
 import type { Session } from '../session.ts';
 import type { Drafts } from './drafts.ts';
@@ -38,7 +37,7 @@ export function connectPasting(host: HTMLElement, session: Session, drafts: Draf
     host.hidden = !post.pasted;
     const button = html`<button type="button" class="primary" @click=${keepDiagram}>Remove</button>`;
     render(post.pasted && html`<span>${post.pasted.remark.text}.</span>${button}`, host);
-    if (!post.pasted || change !== 'text' || !lastEdit!.isUserEvent('input.paste') || mayBeWhole(post)) return;
+    if (!post.pasted || post.pasted.remark.isNote || change !== 'text' || !lastEdit!.isUserEvent('input.paste')) return;
     // If the paste only adds to a text, the rest is the author's own, and theirs to remove.
     if (replacesMost(lastEdit!) || lastEdit!.startState.sliceDoc().trim() === '') queueMicrotask(keepDiagram);
   });

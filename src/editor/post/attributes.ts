@@ -68,12 +68,7 @@ export function addMarker(text: string, { description, fence }: Part, attributes
   return insert(end, `${newline}%% ds${attributes}${text[end] === '<' ? newline : ''}`);
 }
 
-function editMarkers(
-  text: string,
-  part: Part,
-  changes: ReadonlyMap<string, string | null>,
-  added: readonly string[],
-): Edit[] {
+function editMarkers(text: string, part: Part, changes: Map<string, string | null>, added: string[]): Edit[] {
   const markers = markersIn(text, part.description!, part.fence!.prefix);
   const addition = added.map((attribute) => ` ${attribute}`).join('');
   if (markers.length === 0) return addition ? [addMarker(text, part, addition)] : [];

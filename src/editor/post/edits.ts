@@ -22,12 +22,9 @@ function asStandIns(markup: string): string {
     if (!name.startsWith('ds-')) return [];
     const host = name === 'ds-value' ? 'span' : 'div';
     if (kind === 'end') return { from, to, text: `</${host}>` };
-    return [
-      { from: from + 1, to: from + 1 + name.length, text: `${host} data-ds="${name.slice(3)}"` },
-      ...attributes.flatMap(({ name: each, at }) =>
-        /^(?:id$|slot$|data-)/.test(each) ? [] : { from: at, to: at, text: 'data-ds-' },
-      ),
-    ];
+    const own = attributes.filter((each) => !/^(?:id$|slot$|data-)/.test(each.name));
+    const start = { from: from + 1, to: from + 1 + name.length, text: `${host} data-ds="${name.slice(3)}"` };
+    return [start, ...own.map(({ at }) => ({ from: at, to: at, text: 'data-ds-' }))];
   });
   return applyEdits(markup, edits);
 }
@@ -82,10 +79,8 @@ export const remove = ({ text }: Post, part: Part): Edit[] => [removeSpan(text, 
 export function asMarkdown(post: Post): string {
   const { text, format, figures } = post;
   if (format === 'description') return asFile(post).source;
-  const markers = figures.flatMap(({ fence, description }, at) =>
-    fence?.mermaid && description && !markersIn(text, description, fence.prefix)[0]
-      ? addMarker(text, figures[at]!)
-      : [],
-  );
+  const markers = figures
+    .filter(({ fence, description }) => fence?.mermaid && description && !markersIn(text, description, fence.prefix)[0])
+    .map((figure) => addMarker(text, figure));
   return applyEdits(text, markers);
 }

@@ -1,29 +1,20 @@
 /** The editor's text as a file that the command line can read. */
 import { apply } from '../../document/article/edits.ts';
-import { isPlayable } from './format.ts';
+import { isPlayable } from '../../document/source/format.ts';
 import { unmarkedFences } from './mermaid-fences.ts';
 import type { Post } from './types.ts';
 
 /** In characters. The text is read again after each keystroke. */
 export const maxPostLength = 200_000;
 
-export interface PostFile {
-  readonly path: string;
-  readonly source: string;
-  /** The number of lines before the text: line `n` of the file is line `n - lineOffset` of the text. */
-  readonly lineOffset: number;
-}
-
-export function asFile({ text, format }: Pick<Post, 'text' | 'format'>): PostFile {
+/** `lineOffset` is the number of lines before the text: line `n` of the file is line `n - lineOffset` of the text. */
+export function asFile({ text, format }: Pick<Post, 'text' | 'format'>) {
   if (text.length > maxPostLength) return { path: 'post.html', source: '', lineOffset: 0 };
   if (format === 'html') return { path: 'post.html', source: text, lineOffset: 0 };
   if (format === 'description') {
     const ticks = '`'.repeat(1 + (text.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 2));
-    return {
-      path: 'post.md',
-      source: `${ticks}ds\n${text}${text.endsWith('\n') ? '' : '\n'}${ticks}\n`,
-      lineOffset: 1,
-    };
+    const source = `${ticks}ds\n${text}${text.endsWith('\n') ? '' : '\n'}${ticks}\n`;
+    return { path: 'post.md', source, lineOffset: 1 };
   }
   // Unlike a `%% ds` line, this moves no offset.
   const asOurs = unmarkedFences(text)

@@ -4,16 +4,11 @@ import { marker } from '../../fences/fence.ts';
 import { readInfo } from '../../fences/info.ts';
 import type { Span } from './types.ts';
 
-export interface UnmarkedFence {
-  /** The rest of the opening line, after the backticks. */
-  readonly info: Span;
-  readonly source: string;
-}
-
 /** Group 1 ends with the backticks, and group 2 is the rest of the line. */
 export const openingLine = /^(.*?(?:`{3,}|~{3,}|:{3,}))(.*)(?:\r\n?|\n)?/;
 
-export function unmarkedFences(text: string): UnmarkedFence[] {
+/** `info` is the rest of the opening line, after the backticks. */
+export function unmarkedFences(text: string): { readonly info: Span; readonly source: string }[] {
   if (!/mermaid/i.test(text)) return [];
   return blocksOf(text, 'commonmark').flatMap(({ kind, from, to }) => {
     const [opening = '', lead = '', info = ''] = openingLine.exec(text.slice(from, to)) ?? [];

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { assert } from '../../../test/assert.ts';
 import { findPasted } from '../../document/source/pasted.ts';
-import { mayBeWhole } from './format.ts';
 import { readDraft } from './pasted.ts';
 
 const fenced = (info: string, content: string, mark = '```'): string => `${mark}${info}\n${content}\n${mark}`;
@@ -59,7 +58,7 @@ describe('a pasted answer', () => {
           for (const text of [form(diagram), form(diagram).replaceAll('\n', '\r\n')]) {
             const { pasted, remarks } = readDraft(text);
             assert.equal(pasted?.text.replace(/^%% (?:Explanation|Guests -->).*\n/m, ''), `${diagram}\n`, text);
-            assert.ok(!mayBeWhole(readDraft(text)), text);
+            assert.ok(!pasted!.remark.isNote, text);
             assert.deepEqual(remarks, [pasted!.remark]);
           }
       });
@@ -78,7 +77,10 @@ describe('a pasted answer', () => {
 
   it('only offers to remove a flow’s closing sentence, which could name a part', () => {
     const post = readDraft(`a > b\nb > c\n\n${after}`);
-    assert.deepEqual([post.pasted?.text, mayBeWhole(post), post.remarks[0]!.isNote], ['a > b\nb > c\n', true, true]);
+    assert.deepEqual(
+      [post.pasted?.text, post.pasted?.remark.isNote, post.remarks[0]!.isNote],
+      ['a > b\nb > c\n', true, true],
+    );
   });
 
   it('names the lines to remove', () => {
@@ -136,6 +138,73 @@ describe('a pasted answer', () => {
     assert.equal(readDraft(`${sequence}\n\nHow it works:\n${item}`).pasted?.text, `${sequence}\n%% ${item}\n`);
   });
 
+  it('takes no part from an explanation, whatever the parser makes of its lines', () => {
+    const statements = (text: string) => readDraft(text).pasted?.text.replace(/^%% .*\n/gm, '');
+    for (const rest of [
+      'How it works:\n\nAPI\nHandles the calls.\n\nDB\nStores the things.',
+      'API\nHandles the calls.',
+      'How it works\nGuests ask at the desk.',
+      ...['FAQ', 'Key', 'Trade-offs', 'User → API → DB', '---'].map((line) => `It is simple.\n\n${line}\n\n${after}`),
+      'It is simple.\n\nGraph\nAsk me anything.',
+    ])
+      assert.equal(statements(`${chart}\n\n${rest}`), `${chart}\n`, rest);
+    for (const line of ['### Notes', 'Participant A is the client.', 'Title it as you like.'])
+      for (const rest of [`It is simple.\n\n${line}`, `${line}\n${after}`])
+        assert.equal(statements(`${sequence}\n\n${rest}`), `${sequence}\n`, rest);
+  });
+
+  it('keeps a mistyped last statement', () => {
+    for (const text of [
+      ...['B>>A: all done', 'Note A: all done', 'B to A: All done.'].map((line) => `${sequence}\n${line}`),
+      `${sequence}\n\nB>>A: all done`,
+      `${chart}\nWeb app (EU)`,
+    ]) {
+      assert.equal(readDraft(text).pasted, undefined, text);
+      for (const form of [answer(text), answer(fenced('', text))])
+        assert.equal(readDraft(form).pasted?.text, `${text}\n`, form);
+    }
+    const late = 'B->>A all done.';
+    assert.equal(readDraft(answer(`${sequence}\n\nPhase two:\n${late}`)).pasted?.text, `${sequence}\n%% ${late}\n`);
+    for (const line of ['Web app', 'B to A: All done.'])
+      assert.equal(readDraft(answer(`${sequence}\n\n${line}`)).pasted?.text, `${sequence}\n%% ${line}\n`);
+  });
+
+  it('keeps all of a closed fence', () => {
+    for (const text of [`${chart}\n\nCache\nIt stores pages.`, 'a > b\nb: 3 replicas.'])
+      assert.equal(readDraft(answer(fenced('', text))).pasted?.text, `${text}\n`);
+  });
+
+  it('is not split by a statement that ends like a header', () => {
+    for (const line of ['B--)A: flowchart', 'B-xA: graph TD', 'alt Output: flowchart\nA->>B: x\nend'])
+      for (const form of [answer, inFences['a text fence']!]) {
+        const text = `${sequence}\n${line}\nB->>A: ok`;
+        assert.equal(readDraft(form(text)).pasted?.text, `${text}\n`);
+      }
+    for (const lead of ['And the calls: ', 'mermaidCopy code'])
+      assert.equal(readDraft(readDraft(`${chart}\n\n${lead}${sequence}`).pasted!.text).figures.length, 2);
+  });
+
+  it('gives whatever would play by itself', () => {
+    const headers = ['graph', 'Flowchart LR', 'flowchart-v2 LR', 'graph td', 'flowchart\tLR'];
+    for (const text of [
+      ...headers.map((header) => `${header}\na --> b`),
+      'graph LR a --> b',
+      'sequencediagram\na->>b: x',
+      'users -> api -> db',
+      'users → api → db',
+      '用户 > 接口 > 数据库',
+    ]) {
+      assert.equal(readDraft(text).figures.length, 1, text);
+      assert.equal(readDraft(answer(fenced('', text))).pasted?.text, `${text}\n`);
+    }
+  });
+
+  it('takes no diagram from the words around a fence', () => {
+    for (const words of ['Guests → desk → rooms', 'Flowchart\nIt is guests -> desk', 'Graph TD goes down'])
+      for (const text of [`Here:\n${fenced('', chart)}\n${words}`, `Here:\n${words}\n${fenced('', chart)}`])
+        assert.equal(readDraft(text).pasted?.text, `${chart}\n`, text);
+  });
+
   it('is not seen in a diagram without a fault', () => {
     for (const rest of ['```', '\n```', '\nCache', '\nx["The\ngraph TD\nof it"] --> y'])
       assert.equal(readDraft(chart + rest).pasted, undefined, rest);
@@ -152,12 +221,12 @@ describe('a pasted answer', () => {
     const page = `<h1>Hotel</h1>\n<pre class="mermaid">${chart}\n</pre>\n<p>More</p>`;
     for (const text of [
       `---\ntitle: My post\n---\n\n${prose}`,
-      `# Hotel\n\n${prose}`,
+      ...['# Hotel', '## Hotel', 'Hotel\n-----', 'Hotel\n====='].map((title) => `${title}\n\n${prose}`),
       page,
       `<!doctype html>\n${page}`,
     ]) {
       const post = readDraft(text);
-      assert.ok(mayBeWhole(post) && post.remarks.every(({ isNote }) => isNote), text);
+      assert.ok(post.pasted?.remark.isNote && post.remarks.every(({ isNote }) => isNote), text);
     }
   });
 
@@ -167,6 +236,12 @@ describe('a pasted answer', () => {
     assert.match(said(`${before}\n\nusers > api > db`).join(), /^3 .*looks like a flow/);
     assert.equal(readDraft(`${before}\n\n${fenced('ds', 'users > api > db')}`).figures.length, 1);
     assert.match(said(answer(fenced('sh', 'cat a > b'))).join(), /no diagram/);
+    assert.match(said(`${before}\n\nusers -> api -> db`).join(), /^3 .*looks like a flow/);
+    assert.match(said(`Mine.\n\n${fenced('sh', 'ls')}\n\ngraph theory is fun.`).join(), /no diagram/);
+    assert.match(said(answer(fenced('html', '<ds-chart for="a"></ds-chart>'))).join(), /^3 .*shown as code/);
+    const tag = '<ds-node name="desk"></ds-node>';
+    assert.deepEqual([said(`${chart}\n${tag}\n%% old: a --> c`), said(`a > desk\n${tag}\n# a > cdn`)], [[], []]);
+    assert.match(said(`${chart}\n${tag}\n%% new\ndesk --> safe`).join(), /^7 .*Move the tags/);
   });
 
   it('only ever loses text, and names a line that exists', () => {

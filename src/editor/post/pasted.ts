@@ -1,6 +1,6 @@
 /** Separate from `readPost()`, because the view page and the WordPress block do without the Mermaid parsers. */
 import { faultsIn, findPasted } from '../../document/source/pasted.ts';
-import { isPlayable, mayBeWhole } from './format.ts';
+import { isFlow, isPlayable, startsLikePost } from '../../document/source/format.ts';
 import { readPost } from './post.ts';
 import type { Post } from './types.ts';
 
@@ -14,5 +14,8 @@ export function readDraft(text: string): Post {
   if (!pasted) return post;
   const isSound = format === 'description' && isPlayable(text) && faultsIn(text).length === 0;
   if (figures.length > 0 && (isIncomplete || isSound || pasted.text[0] === '<')) return post;
-  return { ...post, pasted, remarks: [mayBeWhole(post) ? { ...pasted.remark, isNote: true } : pasted.remark] };
+  // All of a post may be meant, and in a flow any line can name a part.
+  const isNote = format === 'description' ? !isPlayable(text) && isFlow(text) : startsLikePost(text);
+  const remark = { ...pasted.remark, ...(isNote && { isNote }) };
+  return { ...post, pasted: { ...pasted, remark }, remarks: [remark] };
 }

@@ -2,6 +2,7 @@
 import { renderMarkdown } from '../../document/article/markdown.ts';
 import { customDiagrams } from '../../document/source/custom-diagrams.ts';
 import type { SourceElement } from '../../document/source/elements.ts';
+import { formatOf } from '../../document/source/format.ts';
 import { readMarkdown } from '../../document/source/markdown.ts';
 import type { Markup } from '../../document/source/markdown.ts';
 import { lineIn, lineStarts } from '../../document/source/stray-tags.ts';
@@ -15,7 +16,6 @@ import { playedSlugs } from '../../story/markup/tags.ts';
 import { protocolScripts } from '../protocols.ts';
 import { fenceAt, placesInFence } from './fence-places.ts';
 import { asFile, maxPostLength } from './file.ts';
-import { formatOf } from './format.ts';
 import { placeOf, treeOf } from './place.ts';
 import type { Place } from './place.ts';
 import { remarksOn } from './remarks.ts';
@@ -52,12 +52,7 @@ function partAt(element: SourceElement, place: Place, line: number, fence: Fence
   return { ...place, tag, form, line, fence, element, attributes: new Map(attributes) };
 }
 
-function locate(
-  text: string,
-  format: Format,
-  { html, fences: spans }: Markup,
-  root: SourceElement,
-): Pick<Post, 'fences' | 'partOf'> {
+function locate(text: string, format: Format, { html, fences: spans }: Markup, root: SourceElement) {
   const toText = (at: number): number => {
     const last = spans.filter(({ markup }) => markup.to <= at).at(-1);
     return last ? at + last.to - last.markup.to : at;
@@ -126,9 +121,8 @@ function htmlOf(text: string, format: Format, source: string): string {
  */
 function isHalfTyped(element: SourceElement): boolean {
   const names = element.getAttributeNames().join();
-  return (
-    names.includes('<') || (/["']/.test(names) && (element.localName.includes('-') || /data-ds|command/.test(names)))
-  );
+  const isOurs = element.localName.includes('-') || /data-ds|command/.test(names);
+  return names.includes('<') || (isOurs && /["']/.test(names));
 }
 
 function read(text: string): Post {

@@ -1,11 +1,12 @@
 /** Explains why a text draws nothing here, or draws more here than it would in a post. */
 import type { Remark } from '../../document/source/diagnostics.ts';
 import { lineAt } from '../../document/source/html.ts';
+import { isFlow, isPlayable } from '../../document/source/format.ts';
 import { otherMermaidType } from '../../fences/fence.ts';
-import { formatOf } from './format.ts';
 import { unmarkedFences } from './mermaid-fences.ts';
 import type { Post } from './types.ts';
 
+const codeBlock = /(```|~~~)(?:.*\1|.*([^]*?)(?:\1|$))/g;
 const unmarked = 'To play this diagram in a Markdown post, add the line %% ds inside its fence';
 const unread = 'This line is not drawn, because it follows a tag. Move the tags below the diagram’s last line';
 const lateFlow = 'This line looks like a flow. To draw it, remove the text around it, or put it in a ds fence';
@@ -15,8 +16,9 @@ const unsupported = (type: string): string =>
 
 export function remarksOn(post: Omit<Post, 'html' | 'remarks'>): Remark[] {
   const { text, format, figures, fences, isIncomplete } = post;
-  const late = format === 'description' && /<\/ds-(?:at|note|node|link)>\s*\n[^<\n]*(?:-->|->>| > )/.exec(text);
-  if (late) return [{ line: lineAt(text, late.index + late[0].length - 1), text: unread }];
+  const live = format === 'description' ? text.replace(/^[ \t]*(?:%%|#|\/\/).*/gm, '') : '';
+  const late = /<\/ds-(?:at|note|node|link)>\s*\n[^<\n]*(?:-->|->>| > )/.exec(live);
+  if (late) return [{ line: lineAt(live, late.index + late[0].length - 1), text: unread }];
   const isNote = figures.length > 0;
   const remarks = (format === 'markdown' ? unmarkedFences(text) : []).flatMap(({ info, source }): Remark | [] => {
     const [line, type] = [lineAt(text, info.from), otherMermaidType(source)];
@@ -26,10 +28,10 @@ export function remarksOn(post: Omit<Post, 'html' | 'remarks'>): Remark[] {
   if (isNote || isIncomplete || remarks.length > 0 || text.trim() === '') return remarks;
   const type = otherMermaidType(text);
   if (type) return [{ line: lineAt(text, text.indexOf(type)), text: unsupported(type) }];
-  const lines = text.replace(/(```|~~~)[^]*?\1/g, (code) => code.replace(/.+/g, '')).split('\n');
-  const flow = lines.findIndex((line) => line.includes(' > ') && formatOf(line) === 'description');
+  const lines = text.replace(codeBlock, (code) => code.replace(/.+/g, '')).split('\n');
+  const flow = lines.findIndex((line) => isFlow(line) && !/>\s*$/.test(line));
   if (flow >= 0) return [{ line: flow + 1, text: lateFlow, isNote: true }];
-  const sample = /(?:```|~~~).*\s*(?:<ds-|flowchart|graph |sequenceDiagram)/.exec(text);
+  const sample = [...text.matchAll(codeBlock)].find(({ 2: code = '' }) => /^\s*<ds-/.test(code) || isPlayable(code));
   if (sample) return [{ line: lineAt(text, sample.index), text: fenced, isNote: true }];
   const advice = 'Add a tag such as <ds-raft-cluster></ds-raft-cluster>, or start with a Mermaid flowchart or a line';
   return [{ line: 1, text: `This text has no diagram. ${advice} such as users > api > db`, isNote: true }];
