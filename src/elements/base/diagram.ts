@@ -243,7 +243,8 @@ export abstract class DsDiagram<
       throw new TypeError('act(action) needs an action name such as "crash"');
     if (target !== undefined && target !== null && typeof target !== 'string')
       throw new TypeError('act(action, target) needs an id or a name');
-    return this.#parts.session.actions.act(action, target ?? undefined, plainArguments(args), 'script');
+    const result = this.#parts.session.actions.act(action, target ?? undefined, plainArguments(args), 'script');
+    return result.ok ? result : { ...result, reason: withoutIsolates(result.reason) };
   }
 
   /** Returns the settings, seed, scenario and actions needed to replay this run, as JSON-compatible data. */
@@ -280,7 +281,7 @@ export abstract class DsDiagram<
   describe(event: ModelEventDetail): Promise<EventWords> {
     if (typeof event !== 'object' || event === null || typeof event.type !== 'string' || !Number.isFinite(event.time))
       throw new TypeError('describe(event) needs an event from ds-event or events()');
-    return this.#parts.session.descriptions.wordsOf(event);
+    return this.#parts.session.descriptions.wordsOf(event).then((all) => ({ ...all, text: withoutIsolates(all.text) }));
   }
 
   /** Exports the run as text. The default format, `ds-json`, is the snapshot as JSON. `<ds-observability>` has more formats. */

@@ -24,6 +24,8 @@ export type Diagram = HTMLElement & {
   events(from?: number, to?: number): readonly ModelEventDetail[];
   seek(ms: number): void;
   describe(event: ModelEventDetail): Promise<EventWords>;
+  /** Unlike `describe()`, this keeps the marks that hold right-to-left names in order on screen. */
+  readonly engine?: { readonly session: { readonly descriptions: { readonly wordsOf: Diagram['describe'] } } };
 };
 
 /** An id and its diagram: `undefined` if not loaded yet, or null if the element is missing or not a diagram. */

@@ -174,6 +174,20 @@ describe('ds-timeline', () => {
     );
   });
 
+  it('keeps a right-to-left name in order, with marks that the API leaves out', async () => {
+    const { figure, rows } = await show(
+      `<ds-listed id="a" names="n1=שרת" ${still}></ds-listed><ds-timeline for="a"></ds-timeline>`,
+    );
+    const diagram = figure('a');
+    assert.ok(diagram.act('crash', 'n1').ok);
+    await until(() => rows().join().includes('\u2068שרת\u2069'), 'an isolated name');
+    const crash = diagram.events(0, 1).find(({ node }) => node === 'n1')!;
+    const plain = /^[^\u2068\u2069]*שרת[^\u2068\u2069]*$/;
+    assert.match((await diagram.describe(crash)).text, plain);
+    const refusal = diagram.act('partition', 'n1');
+    assert.ok(!refusal.ok && !/[\u2068\u2069]/.test(refusal.reason));
+  });
+
   it("reports an unknown id until its diagram exists, and still lists the other diagram's events", async () => {
     expectConsole('warn', /ds-timeline: for="a ghost".*no element has the id "ghost"/);
     const { figure, rows, messages, box, timeline } = await show(

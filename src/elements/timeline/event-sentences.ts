@@ -50,19 +50,17 @@ export class EventSentences {
 
   /** Requests the missing sentences, and notifies once when all have arrived. */
   ask(happened: readonly DiagramEvent[]): void {
-    const coming: Promise<void>[] = [];
-    for (const each of happened) {
-      const key = this.keyOf(each);
-      if (this.#said.has(key) || this.#asked.has(key)) continue;
+    const coming = happened.flatMap(({ id, diagram, event }) => {
+      const key = this.keyOf({ id, diagram, event });
+      if (this.#said.has(key) || this.#asked.has(key)) return [];
       this.#asked.add(key);
-      coming.push(
-        each.diagram.describe(each.event).then(({ text, milestone }) => {
-          this.#asked.delete(key);
-          this.#said.set(key, text);
-          this.#milestones.set(`${each.diagram.localName} ${each.event.type}`, milestone);
-        }),
-      );
-    }
+      const words = diagram.engine?.session.descriptions.wordsOf(event) ?? diagram.describe(event);
+      return words.then(({ text, milestone }) => {
+        this.#asked.delete(key);
+        this.#said.set(key, text);
+        this.#milestones.set(`${diagram.localName} ${event.type}`, milestone);
+      });
+    });
     if (coming.length === 0) return;
     void Promise.all(coming).then(() => {
       for (const key of [...this.#said.keys()].slice(0, Math.max(0, this.#said.size - most))) this.#said.delete(key);

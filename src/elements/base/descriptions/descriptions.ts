@@ -12,7 +12,6 @@ import type { NameOf, DisplayNames } from '../../../story/text/names.ts';
 import type { StringId } from '../../../story/languages/words.ts';
 import { loadWording } from '../../../story/wording/load.ts';
 import { loadPart } from '../page/load-part.ts';
-import { withoutIsolates } from '../../../story/text/without-isolates.ts';
 
 type Refusal = Exclude<ActionResult, { readonly ok: true }>;
 
@@ -146,7 +145,7 @@ export class Descriptions<Config extends object, State> {
     } catch {
       // The page may have passed a malformed event.
     }
-    return { text: withoutIsolates(said ?? type), milestone: this.isMilestone(type) };
+    return { text: said ?? type, milestone: this.isMilestone(type) };
   }
 
   #sentence(event: ModelEvent): string | undefined {

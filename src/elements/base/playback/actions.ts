@@ -14,7 +14,6 @@ import type { Playhead } from './playhead.ts';
 import { inTurn, runViewCommand } from './view-commands.ts';
 import type { SessionState } from './session.contract.ts';
 import type { KeyIn, StringId } from '../../../story/languages/words.ts';
-import { withoutIsolates } from '../../../story/text/without-isolates.ts';
 
 /** Maximum length of a rejection reason, in characters. */
 const longestReason = 300;
@@ -175,7 +174,7 @@ export class Actions<Config extends object, State> {
       const said = this.#session.descriptions.reasonOf(result);
       const reason = said.length > longestReason ? `${said.slice(0, longestReason)}…` : said;
       if (by === 'user') announcer.refuse(reason);
-      return { ok: false, ...(result.id !== undefined && { id: result.id }), reason: withoutIsolates(reason) };
+      return { ok: false, ...(result.id !== undefined && { id: result.id }), reason };
     }
     if (by === 'user') this.#session.clock.goOn(over);
     else if (over) this.#playhead.isExtended = true;
