@@ -31,12 +31,9 @@ export function addStrings(language: string, strings: Strings): void {
     ...['all-up', 'crash-all', 'crash-some', 'crash-none', 'crash-unknown', 'back'].map(
       (key) => [`system.note.simulated-${key}`, `system.note.${key}`] as const,
     ),
-    ['system.what-if-down', 'system.down'],
     ...Object.entries({ ...sharedKeys, ...elementKeys }),
   ];
-  const migrated = aliases
-    .filter(([, key]) => Object.hasOwn(strings, key))
-    .map(([id, key]) => [id, strings[key]!] as const);
+  const migrated = aliases.flatMap(([id, key]) => (Object.hasOwn(strings, key) ? [[id, strings[key]!] as const] : []));
   const current = Object.entries(strings).map(([id, text]) => [id, withNodeIds(id, text)] as const);
   addById(language, Object.fromEntries([...migrated, ...current]));
 }

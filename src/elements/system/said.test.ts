@@ -1,8 +1,10 @@
 /** A flowchart shows only what its author said. */
 import { assert } from '../../../test/assert.ts';
+import { addStrings } from '../../compat/add-strings.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
 import { onlyNodes } from '../../story/text/names.ts';
+import { translator } from '../../story/text/strings.ts';
 import { nodeLabel } from '../../story/text/node-label.ts';
 import './graph/index.ts';
 import { concept } from './system.concept.ts';
@@ -49,6 +51,13 @@ describe('the built-in crash', () => {
       concept.sentence(momentAt(2, { flow, scenario, actions: [at(1, 'crash', 'api')] })).strong;
     assert.equal(statusIn('users > api', 'intro'), 'Simulated what-if: api is down.');
     assert.equal(statusIn('users > api', 'none'), 'api is down.');
+  });
+
+  it('stays a what-if when the author rewords the status', () => {
+    addStrings('en-NZ', { 'system.down': '{name} is offline.' });
+    const moment = momentAt(2, { flow: 'users > api', scenario: 'intro', actions: [at(1, 'crash', 'api')] });
+    const { strong } = concept.sentence({ ...moment, text: translator('en-NZ') });
+    assert.equal(strong, 'Simulated what-if: api is offline.');
   });
 
   it('gives a reworded caption no other part as its clients', () => {

@@ -52,7 +52,8 @@ function wordsOf(moment: SystemMoment, finding: Finding, headline: Finding): str
   const names = Object.entries(parts).map(([place, at]) => [place, name(state.config.nodes[at]!.id)] as const);
   const values = { ...finding.values, ...Object.fromEntries(names) };
   if (key === 'down' && isEmpty(state.config.nodes[parts['name']!]!)) return text('system.empty', values);
-  if (key === 'down' && isWhatIf(moment, parts['name'])) return text('system.what-if-down', values);
+  if (key === 'down' && isWhatIf(moment, parts['name']))
+    return text('system.what-if-down', { ...values, status: text('system.down', values) });
   if (hasFoundedMetric(moment, finding, headline)) return text(`system.${key}`, values);
   if (key === 'steady-cache' || key === 'steady-busy' || key === 'fleet.cpu') return [];
   return text(hasPlainWording(key) ? `system.plain.${key}` : `system.${key}`, values);

@@ -238,7 +238,7 @@ describe('the system audit', () => {
       const key = id.replace(/^system\.(?:plain\.)?/, '');
       const isLive = id in liveWords && !key.startsWith('error.');
       return /^(?:mark|say|verdict|note)\.|^subtitle|^fact\.(?!backlog|undelivered|retrying)/.test(key) ||
-        (isLive && text.endsWith('.'))
+        (isLive && /(?:\.|\{status\})$/.test(text))
         ? key
         : [];
     });
