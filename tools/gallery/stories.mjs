@@ -54,7 +54,7 @@ const recipesOf = (file) =>
         topic: 'Cookbook',
         code: example,
         title,
-        summary: paragraph.replaceAll('`', ''),
+        summary: paragraph.replace(/\[([^\]]+)\]\([^)]+\)/g, '$1').replaceAll('`', ''),
         url: `docs/${file.replace(/md$/, 'html')}${isWholePage ? '' : `#${anchorOf(heading)}`}`,
         example: `docs/${file.replace('.md', '')}/${anchorOf(heading)}`,
         ...drawn(firstDiagramIn(parseFragment(example)), parseFragment(`<p ${attributes}>`).childNodes[0]),

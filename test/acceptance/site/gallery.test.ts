@@ -35,6 +35,10 @@ describe('the gallery, demo/elements.html', () => {
     assert.deepEqual(repeated, []);
   });
 
+  it('has no Markdown in a summary', () => {
+    for (const { summary } of cards) assert.ok(!/\]\(|`|\*\*/.test(summary), summary);
+  });
+
   it('names the scenario that each bare tag plays', async () => {
     for (const { markup } of figures.filter(({ isDefault }) => isDefault)) {
       const bare = await open(markup.replace(/ scenario="[^"]+"/, ''));
