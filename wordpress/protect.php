@@ -65,13 +65,16 @@ add_filter( 'pre_kses', 'ds_elements_remove_styles', 9, 2 );
 function ds_elements_keep_text( $markup ) {
 	$smilies = $GLOBALS['wp_smiliessearch'] ?? null;
 	$disarm  = fn( $smiley ) => preg_replace_callback( '/[!-~]/', fn( $first ) => '&#' . ord( $first[0] ) . ';', $smiley[0], 1 );
-	$escape  = function ( $found ) use ( $smilies, $disarm ) {
+	$in_pre  = false;
+	$escape  = function ( $found ) use ( $smilies, $disarm, &$in_pre ) {
 		if ( ! isset( $found['text'] ) ) {
+			$in_pre = preg_match( '~^<(/?)pre[\s>]~i', $found[0], $pre ) ? '' === $pre[1] : $in_pre;
 			return $found[0];
 		}
 		$text = $smilies ? preg_replace_callback( $smilies, $disarm, $found[0] ) : $found[0];
-		// Doubled brackets already print a shortcode, except in a flowchart's `a[[video]]`.
-		return preg_replace( array( '~(?<!\w)\[\[([\w-]++)[^\[\]]*+](?:[^\[]*+\[/\1])?](*SKIP)(*FAIL)|\[~', '~:(?=//)~' ), array( '&#x5B;', '&#58;' ), $text );
+		// Doubled brackets already print a shortcode, except in a flowchart, where they are a shape.
+		$printed = $in_pre ? '' : '(?<!\w)\[\[([\w-]++)[^\[\]]*+](?:[^\[]*+\[/\1])?](*SKIP)(*FAIL)|';
+		return preg_replace( array( "~$printed\\[~", '~:(?=//)~' ), array( '&#x5B;', '&#58;' ), $text );
 	};
 	$pattern = '~' . DS_ELEMENTS_TAG . '|' . DS_ELEMENTS_SHORTCODE . '|(?<text>(?:[^<\[]++|\[(?!\[?/?ds\b))++)~is';
 	return preg_replace_callback( $pattern, $escape, $markup ) ?? $markup;
@@ -83,9 +86,9 @@ function ds_elements_start_of( $test ) {
 }
 
 /** Calls `$change` with each element whose start tag matches `$start`, which names the tag in its group `tag`. */
-function ds_elements_replace_elements( $start, $change, $content, $inside = '.*?' ) {
+function ds_elements_replace_elements( $start, $change, $content, $rest = '.*?</\k<tag>\s*>' ) {
 	$each = fn( $found ) => empty( $found['tag'] ) ? $found[0] : $change( $found[0] );
-	return preg_replace_callback( "~$start$inside</\\k<tag>\\s*>|" . DS_ELEMENTS_TAG . '~is', $each, $content ) ?? $content;
+	return preg_replace_callback( "~$start$rest|" . DS_ELEMENTS_TAG . '~is', $each, $content ) ?? $content;
 }
 
 function ds_elements_keep_diagram_text( $content ) {
@@ -97,8 +100,10 @@ function ds_elements_keep_captions( $content ) {
 	$captions = '<(?<tag>ds-note|ds-slider|\w++(?=[^<>]*\sdata-ds=.?(?:note|slider)\b))[\s>]';
 	$mermaid  = '<(?:ds-|[^<>]*\sdata-ds=.?)(?:system|script)\b[^<>]*+>[^<]*+<(?<tag>pre)[\s>]';
 	// An element that is not closed must not reach into the next diagram. A stand-in may contain tags with its own name.
-	$inside = '(?<inside>(?:[^<]++|<(?!/?\k<tag>[\s>]|/?ds-(?!value))|<\k<tag>[\s>](?&inside)</\k<tag>\s*>)*+)';
-	return ds_elements_replace_elements( "(?|$captions|$mermaid)", 'ds_elements_keep_text', $content, $inside );
+	$inside = '(?<inside>(?:[^<]++|<(?!/?\k<tag>[\s>]|/?ds-(?!value))|<\k<tag>[\s>](?&inside)</\k<tag>\s*>)*+)</\k<tag>\s*>';
+	// A paragraph needs no end tag. It ends where a block starts or ends.
+	$paragraph = '(?:[^<]++|<(?!/?(?:p|div|section|article|aside|figure|blockquote|[uod]l|li|table|h[1-6])[\s>]|/?ds-(?!value)))*+';
+	return ds_elements_replace_elements( "(?=(?<p><p\\s)?)(?|$captions|$mermaid)", 'ds_elements_keep_text', $content, "(?(<p>)$paragraph|$inside)" );
 }
 
 /** For display, brackets must not end a shortcode and newlines must not become `<br>`. */

@@ -31,7 +31,7 @@ const figure = `<ds-hash-ring>
 <ds-note time="0">${words} to <ds-value name="keys">9</ds-value> [gallery]</ds-note>
 <ds-slider name="nodes">${words}</ds-slider>
 </ds-hash-ring>`;
-const chart = 'flowchart LR\na[embed] --> b[[video]] --> c[audio]';
+const chart = 'flowchart LR\na[embed] --> b[[video]] --> c[audio]\n用户[[video store]] --> d [[video file]]';
 
 function checkCaptions(site) {
   for (const { html } of inEveryForm(site, figure)) {
@@ -60,6 +60,12 @@ function checkCaptions(site) {
       'span',
       'x <span>y [video]',
     ],
+    [forms.block(`<ds-system><pre>${chart}</pre></ds-system>`), 'pre', chart],
+    ...['<p data-ds="note">two</p>', ''].map((next) => [
+      forms.html(`<div data-ds="hash-ring"><p data-ds="note">one [video] :x${next}</div>`),
+      'p',
+      'one [video] :x',
+    ]),
     [forms.block('<ds-hash-ring>[ds note]Play [video][/ds]</ds-hash-ring>'), 'ds-note', 'Play [video]'],
   ];
   const posts = publishAll(
@@ -78,6 +84,7 @@ function checkProse(site) {
     `[ds hash-ring]${prose}[ds note]A[/ds][/ds]`,
     `<ds-hash-ring><ds-note>A</ds-note><p slot="caption">${prose}</p></ds-hash-ring>`,
     `<ds-hash-ring><ds-note>A</ds-hash-ring> ${prose} <ds-hash-ring><ds-note>B</ds-note></ds-hash-ring>`,
+    forms.html(`<div data-ds="hash-ring"><p data-ds="note">A</div>${prose}`),
     forms.block(`<ds-steps><ds-hash-ring></ds-hash-ring><p>${prose}</p></ds-steps>`),
   ];
   for (const { html } of publishAll(site, sources)) assert.match(html, /<audio.*😡/s);
