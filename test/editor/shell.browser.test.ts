@@ -44,6 +44,7 @@ describe('the editor’s drafts', () => {
     prepend(editor, '<p>Kept</p>');
     editor.view.location.hash = 'new=script';
     await until(() => editor.session.figure?.tag === 'ds-script', 'the starter');
+    assert.match(editor.one('#pasted').innerText, /paste Mermaid/);
     editor.one('#open').click();
     (editor.one('[aria-label^="Delete Kept"]').previousElementSibling as HTMLElement).click();
     await shows(editor, `<p>Kept</p>${ring}`);

@@ -5,6 +5,7 @@ import { lineBefore, replaceSpan } from '../post/lines.ts';
 import type { Session } from '../session.ts';
 import type { Drafts } from './drafts.ts';
 import { replacesMost } from './keeper.ts';
+import { starters } from './starters.ts';
 
 const removed = 'The text around the diagram was removed. Undo restores it.';
 
@@ -34,9 +35,10 @@ export function connectPasting(host: HTMLElement, session: Session, drafts: Draf
   session.subscribe((change) => {
     if (change !== 'text' && change !== 'open') return;
     const { post, lastEdit } = session;
-    host.hidden = !post.pasted;
+    const hint = post.text === starters[0].text ? 'To draw your own, paste Mermaid over this.' : '';
+    host.hidden = !post.pasted && !hint;
     const button = html`<button type="button" class="primary" @click=${keepDiagram}>Remove</button>`;
-    render(post.pasted && html`<span>${post.pasted.remark.text}.</span>${button}`, host);
+    render(post.pasted ? html`<span>${post.pasted.remark.text}.</span>${button}` : hint, host);
     if (!post.pasted || post.pasted.remark.isNote || change !== 'text' || !lastEdit!.isUserEvent('input.paste')) return;
     // If the paste only adds to a text, the rest is the author's own, and theirs to remove.
     if (replacesMost(lastEdit!) || lastEdit!.startState.sliceDoc().trim() === '') queueMicrotask(keepDiagram);

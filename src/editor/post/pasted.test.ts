@@ -83,6 +83,13 @@ describe('a pasted answer', () => {
     );
   });
 
+  it('only offers to remove the sentences around a mermaid fence, until the fence is marked', () => {
+    const { pasted, figures } = readDraft(answer(fenced('mermaid', chart)));
+    assert.deepEqual([pasted?.text, pasted?.remark.isNote, figures.length], [`${chart}\n`, true, 1]);
+    const posts = [answer(fenced('mermaid', `${chart}\n%% ds`)), `# Hotel\n\n${answer(fenced('mermaid', chart))}`];
+    for (const text of [fenced('mermaid', chart), ...posts]) assert.equal(readDraft(text).pasted, undefined, text);
+  });
+
   it('names the lines to remove', () => {
     const { line, text } = readDraft(answer(fenced('', chart))).remarks[0]!;
     assert.deepEqual([line, /^Lines (.*) have/.exec(text)?.[1]], [1, '1–3 and 8–10']);
