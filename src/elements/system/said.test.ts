@@ -161,7 +161,7 @@ describe('the legend of a flowchart', () => {
 
   it('gives a dotted arrow no meaning that the author did not give it', () => {
     const text = 'users --> api --> db\napi -.-> ads';
-    assert.deepEqual(linesIn(text), []);
+    assert.deepEqual(linesIn(text), ['Simulated as optional']);
     assert.equal(
       inspect(seen(text), 'node', 'ads')!.fields.at(-1)!.value,
       'Optional call (guessed from the line style)',
@@ -170,15 +170,40 @@ describe('the legend of a flowchart', () => {
     assert.deepEqual(linesIn('users --> api --> db\napi -.->|best effort| ads'), ['Optional call']);
   });
 
-  it('explains a look unless a guessed link has it too', () => {
+  it('names the kind of a look unless a guessed link has it too', () => {
     const text = 'users --> api --> db\napi -.->|best effort| ads';
     assert.deepEqual(linesIn(`${text}\napi --> Consul[Service registry]`), ['Optional call']);
-    assert.deepEqual(linesIn(`${text}\napi -.-> foo`), []);
+    assert.deepEqual(linesIn(`${text}\napi -.-> foo`), ['Simulated as optional']);
+  });
+
+  for (const [arrow, entry] of [
+    ['Grafana --> db', 'Simulated without waiting'],
+    ['api --> Prometheus', 'Simulated without waiting'],
+    ['api -->|metrics| Prometheus', 'Telemetry'],
+    ['api --> jobs[Job queue] -.-> worker', 'Simulated without waiting'],
+    ['api -.->|async| mailer', 'Asynchronous'],
+    ['db --> copy[(Read replica)]', 'Replication'],
+    ['api --> spare[API standby]', 'Simulated without waiting'],
+    ['admins[Admin users] -.-> api', 'Simulated as a call'],
+  ] as const)
+    it(`says “${entry}” of ${arrow}`, () =>
+      assert.deepEqual(linesIn(`users --> api --> db[(Orders)]\n${arrow}`), [entry]));
+
+  it('says what the simulation does with a guessed link', () => {
+    for (const [arrow, part, entry, success] of [
+      ['api -.-> ads', 'ads', 'Simulated as optional', 1],
+      ['api --> Prometheus', 'prometheus', 'Simulated without waiting', 1],
+      ['api -.-> gate[Gateway] --> stock', 'gate', 'Simulated as a call', 0],
+    ] as const) {
+      const text = `users --> api\n${arrow}\n${success ? 'api --> db' : ''}`;
+      const moment = momentAt(5, { flow: chart(text), actions: [at(1, 'crash', part)] });
+      assert.deepEqual([linesIn(text), concept.readouts(moment).success], [[entry], success]);
+    }
   });
 
   it('lists each kind once', () => {
     const text = 'users --> api --> db\nJenkins --> api\nJenkins -.-> db\napi --> Grafana\ndb -.-> Grafana';
-    assert.deepEqual(linesIn(text).sort(), ['Not simulated', 'Telemetry']);
+    assert.deepEqual(linesIn(text).sort(), ['Not simulated', 'Simulated without waiting']);
     assert.ok(linesIn(text, { 'Jenkins > api': 'kind=drawn', 'Jenkins > db': 'kind=drawn' }).includes('Drawn only'));
   });
 });

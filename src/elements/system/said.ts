@@ -13,11 +13,7 @@ export function guessedKind({ settings, text }: SystemMoment, part: NodeConfig):
   return text('system.guess.default', { kind: text(roleWord(roleOfKind(part))) });
 }
 
-/** Whether the author, the label or the names at its ends give the kind of a link. A dotted line can mean anything. */
-export function isKindSaid({ settings, state }: SystemMoment, { id, from, kind }: LinkConfig): boolean {
+export function isKindSaid({ settings }: SystemMoment, { id }: LinkConfig): boolean {
   const { inferred, attributes = {} } = systemOf(settings).source.links.get(id) ?? {};
-  if (!inferred?.evidence || 'kind' in attributes || (kind === 'telemetry' && !inferred.doubt)) return true;
-  // A service's standby need not hold a copy of anything.
-  if (inferred.evidence === 'standby') return state.config.nodes[from]!.kind !== 'service';
-  return kind !== 'drawn' && ['label', 'copy', 'delivery'].includes(inferred.evidence);
+  return !inferred || inferred.isSaid || 'kind' in attributes;
 }

@@ -120,9 +120,11 @@ function legend(moment: SystemMoment): ReturnType<Own['legend']> {
     const looks = links.flatMap((link) => linesOf(moment, link).map((look) => ({ ...look, link })));
     const { role, line = 'solid' as const } = looks.find((look) => look.line) ?? looks[0]!;
     const isSaid = looks.every((look) => (look.line ?? 'solid') !== line || isKindSaid(moment, look.link));
-    // A plain blue line needs no entry. Of a guess, only what the simulation leaves out is a fact.
-    if ((role === 'client' && line === 'solid') || !(isSaid || kind === 'drawn')) return [];
-    return { role, line, label: text(isSaid ? `system.kind.${kind}` : 'system.legend.unused') };
+    // A plain blue line needs no entry. Of a guess, only what the simulation does with it is a fact.
+    if (role === 'client' && line === 'solid') return [];
+    const use =
+      kind === 'drawn' ? 'unused' : kind === 'call' || kind === 'optional' ? (`as-${kind}` as const) : 'as-message';
+    return { role, line, label: text(isSaid ? `system.kind.${kind}` : `system.legend.${use}`) };
   });
   return [
     { role: 'client', shape: 'cube', label: text('system.legend.call') },

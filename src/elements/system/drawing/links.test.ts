@@ -27,7 +27,7 @@ describe('the flowchart picture', () => {
     );
     assert.deepEqual(
       concept.legend(moment).flatMap(({ line, label }) => (line ? `${label} ${line}` : [])),
-      ['Telemetry solid'],
+      ['Simulated as a call dots', 'Simulated without waiting solid'],
     );
   });
 

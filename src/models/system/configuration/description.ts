@@ -154,6 +154,8 @@ export interface InferredLink extends ArrowStyle {
   /** The calls may also go the other way. */
   readonly isContested?: boolean;
   readonly kind: LinkKind;
+  /** The author or the chart's words give the kind, so readers may be told it. */
+  readonly isSaid: boolean;
   readonly evidence: Evidence | undefined;
   /** Why the call is made whether or not a cache has the answer. */
   readonly always: 'write' | 'state' | 'only-store' | undefined;

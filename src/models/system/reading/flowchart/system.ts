@@ -119,6 +119,14 @@ function reasonForAlways({ from, to, label }: Link, links: readonly Link[], kind
     : undefined;
 }
 
+/** A dotted line can mean anything, and the names at its ends can only say that one holds a copy of the other. */
+function isKindSaid({ from, label, kind, evidence }: Link, kinds: Kinds): boolean {
+  if (evidence === undefined || (kind === 'telemetry' && arrowSays.telemetry(label))) return true;
+  // A service's standby need not hold a copy of anything.
+  if (evidence === 'standby') return kinds.get(from) !== 'service';
+  return kind !== 'drawn' && (evidence === 'label' || evidence === 'copy');
+}
+
 function describeLink(link: Link, links: readonly Link[], kinds: Kinds): LinkDescription {
   const { from, to, caption, kind, evidence, heads, lines, isReversed, fromZone, toZone } = link;
   const always = isAwaited(link) ? reasonForAlways(link, links, kinds) : undefined;
@@ -130,6 +138,7 @@ function describeLink(link: Link, links: readonly Link[], kinds: Kinds): LinkDes
     inferred: {
       kind,
       evidence,
+      isSaid: isKindSaid(link, kinds),
       doubt: doubtOf(link, links, kinds),
       ...(isContested(link, links, kinds) && { isContested: true }),
       always,
