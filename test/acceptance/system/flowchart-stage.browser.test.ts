@@ -57,6 +57,26 @@ describe('a flowchart in a <ds-system>', () => {
     await until(() => box('.node').width > before.width, 'the zoom');
   });
 
+  for (const style of ['width:340px;height:400px', 'width:390px;height:260px;--ds-compact:1'])
+    it(`shows all of it at one press, with no button over the picture: ${style}`, async () => {
+      const { all, box, shows } = await show(`<pre>${chart}</pre>`, style);
+      await until(() => all('[aria-label="Show all"]').length > 0, 'the button');
+      assert.equal(shows('users') && shows('h'), false);
+      all('[aria-label="Show all"]')[0]!.click();
+      await until(() => shows('users') && shows('h'), 'the whole chart');
+      const [stage, others] = [box('.stage'), all('.node, .type .block, .controls > .button')];
+      assert.ok(all('.type .block').some(({ textContent }) => textContent === 'reserves'));
+      for (const button of all('.tools button')) {
+        const { left, right, top, bottom, width } = button.getBoundingClientRect();
+        assert.ok(width >= 24 && left >= stage.left && right <= stage.right, button.title);
+        for (const other of others.map((each) => each.getBoundingClientRect()))
+          assert.ok(
+            other.right <= left || other.left >= right || other.bottom <= top || other.top >= bottom,
+            button.title,
+          );
+      }
+    });
+
   it('follows the part that a caption is about, until the reader pans', async () => {
     const notes = '<ds-note time="1s">Records is full.</ds-note><ds-note time="2s" look="">Quiet.</ds-note>';
     const { figure, all, shows } = await show(`<pre>${chart}</pre>${notes}`, 'width:390px;height:400px');
@@ -75,7 +95,7 @@ describe('a flowchart in a <ds-system>', () => {
 
   it('follows the built-in crash, however few its parts are', async () => {
     const few = 'flowchart LR\nusers --> a[Entry Gateway] --> b[Order Service] --> c[Stock Service] --> db[(Records)]';
-    const { figure, shows } = await show(`<pre>${few}</pre>`, 'width:300px;height:300px');
+    const { figure, shows } = await show(`<pre>${few}</pre>`, 'width:260px;height:300px');
     assert.equal(shows('db'), false);
     await figure.seek(6000);
     await until(() => shows('db'), 'the crashed part');

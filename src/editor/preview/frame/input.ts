@@ -3,15 +3,9 @@ import { figureOf } from './figures.ts';
 import { scrollToShow } from './playback.ts';
 import { emit } from './port.ts';
 
-/**
- * The frame can neither download nor copy, and a link to it would be empty. The editor's Share menu does all that. And a large
- * flowchart needs its zoom buttons, which the compact layout would hide. The four arrows would cover too much.
- */
+/** The frame can neither download nor copy, and a link to it would be empty. The editor's Share menu does all that. */
 const adaptations = new CSSStyleSheet();
-adaptations.replaceSync(`.button.export{display:none!important}
-.compact .pans .header{display:flex;padding-inline-end:56px}
-.compact .pans .header>.tools{display:flex}
-.compact .tools>:not([data-tool=in],[data-tool=out],[data-tool=full]){display:none}`);
+adaptations.replaceSync('.button.export{display:none!important}');
 
 function use({ target }: Event): void {
   const figure = figureOf(target as Node);

@@ -81,7 +81,6 @@ export function drawLink(
   load: number,
   picture: PictureBuilder,
 ): void {
-  const { nodes } = moment.state.config;
   const tip = (layout.cards ? 10 : 11) / (layout.plate.scale ?? 42);
   const lines = linesOf(moment, link).map((look) => (isUncertain ? { ...look, ...uncertainLook } : look));
   lines.forEach(({ role, width, line, heads }, n, { length }) => {
@@ -113,16 +112,4 @@ export function drawLink(
       picture.paint({ form: 'area', id: `${own}/${end}`, tone, over: true, points: [way[0]!, ...wings] });
     }
   });
-  const isSelected = [link.id, nodes[link.from]!.id, nodes[link.to]!.id].includes(moment.selected ?? '');
-  if (isSelected && link.label !== '' && !layout.cards?.labels.some((label) => label.id === `${id}/label`))
-    picture.label({
-      id: `${id}/label`,
-      at: { ...along(points, 0.5), y: 0 },
-      text: link.label.replace(/\n/g, ' '),
-      role: 'text',
-      priority: 'note',
-      side: 'centre',
-      ground: 'pill',
-      small: true,
-    });
 }

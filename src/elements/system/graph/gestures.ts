@@ -23,6 +23,8 @@ export const commands = {
   down: (view: MovableView) => view.panBy(0, -PAN_STEP),
   out: (view: MovableView) => view.zoomBy(1 / ZOOM_STEP),
   in: (view: MovableView) => view.zoomBy(ZOOM_STEP),
+  // Zooming out stops at the whole picture.
+  all: (view: MovableView) => view.zoomBy(0),
 };
 
 type Events = HTMLElementEventMap;

@@ -13,6 +13,7 @@ const icons = {
   right: 'm6 3 5 5-5 5',
   up: 'm3 10 5-5 5 5',
   down: 'm3 6 5 5 5-5',
+  all: 'M1 3v10M15 3v10M4 8h8M6 6 4 8l2 2m4-4 2 2-2 2',
   out: 'M3 8h10',
   in: 'M3 8h10M8 3v10',
   full: 'M2 6V2h4m4 0h4v4m0 4v4h-4m-4 0H2v-4',
@@ -20,11 +21,25 @@ const icons = {
 
 type Name = keyof typeof icons;
 
+/**
+ * The buttons narrow to stay in one row. A compact diagram has no header, so they stand in the strip beside its
+ * picture, between More and Play.
+ */
+const styles = `@media screen{
+.tools{min-inline-size:0}
+.tools>.button{inline-size:36px;min-inline-size:24px;flex-shrink:1;padding-inline:0}
+@media (pointer:coarse){.tools>.button{inline-size:40px}}
+.compact .pans .header:not(.with-facts){display:contents}
+.compact .pans .header>.tools{display:flex;flex-direction:column;direction:inherit;position:absolute;z-index:2;inset-block-start:50px;inset-inline-end:6px}}`;
+/** In that strip: the most useful buttons first, the px that each takes, and the px of More and Play. */
+const strip = { names: ['all', 'in', 'out', 'full'], each: 44, taken: 96 };
+
 export class Toolbar {
   readonly #host: ViewportHost<HTMLElement>;
   readonly #view: MovableView;
   readonly #container: HTMLElement;
   readonly #buttons: readonly (readonly [Name, HTMLElement])[];
+  readonly #sheet: CSSStyleSheet;
   /** Pan buttons stay once they have appeared, so that zooming does not shift a button from under the pointer. */
   #pans = { x: false, y: false };
 
@@ -33,9 +48,13 @@ export class Toolbar {
     this.#view = view;
     this.#container = host.stage.querySelector('.tools')!;
     this.#buttons = (Object.keys(icons) as Name[]).map((name) => [name, this.#button(name)]);
+    this.#sheet = new host.stage.ownerDocument.defaultView!.CSSStyleSheet();
+    this.#sheet.replaceSync(styles);
+    const root = host.element.shadowRoot!;
+    root.adoptedStyleSheets = [...root.adoptedStyleSheets, this.#sheet];
   }
 
-  update({ inset }: Frame): void {
+  update({ inset, height }: Frame): void {
     const { stage, element } = this.#host;
     const { isActive, range } = this.#view;
     this.#pans = { x: isActive && (this.#pans.x || range.x > 0), y: isActive && (this.#pans.y || range.y > 0) };
@@ -43,10 +62,12 @@ export class Toolbar {
     if (isActive) stage.style.setProperty('--free', `${inset.top}px ${inset.right}px 0 ${inset.left}px`);
     const { x, y } = this.#pans;
     const full = isActive && element.ownerDocument.fullscreenEnabled;
-    const isShown = { left: x, right: x, up: y, down: y, out: isActive, in: isActive, full };
-    for (const [name, button] of this.#buttons) if (!isShown[name]) button.remove();
+    const isUseful = { left: x, right: x, up: y, down: y, all: isActive, out: isActive, in: isActive, full };
+    const fitting = stage.closest('.compact') && strip.names.slice(0, Math.max(0, height - strip.taken) / strip.each);
+    const isShown = (name: Name): boolean => isUseful[name] && (!fitting || fitting.includes(name));
+    for (const [name, button] of this.#buttons) if (!isShown(name)) button.remove();
     this.#buttons
-      .filter(([name]) => isShown[name])
+      .filter(([name]) => isShown(name))
       .forEach(([name, button], at) => {
         const label = this.#host.text(`system.view.${name}`);
         if (button.title !== label) button.setAttribute('aria-label', (button.title = label));
@@ -58,6 +79,8 @@ export class Toolbar {
   dispose(): void {
     this.#host.stage.classList.remove('pans');
     this.#container.replaceChildren();
+    const root = this.#host.element.shadowRoot!;
+    root.adoptedStyleSheets = root.adoptedStyleSheets.filter((sheet) => sheet !== this.#sheet);
   }
 
   #button(name: Name): HTMLElement {

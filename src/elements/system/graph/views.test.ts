@@ -1,17 +1,18 @@
 import { assert } from '../../../../test/assert.ts';
 import { cameraOf } from '../../../scene/camera.ts';
-import { chartPose } from '../../../scene/chart-view.ts';
+import { chartPose, chartSize } from '../../../scene/chart-view.ts';
 import { isInView, overlaps } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import type { AreaPaint } from '../../../scene/picture.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
+import { onlyNodes } from '../../../story/text/names.ts';
 import { translator } from '../../../story/text/strings.ts';
 import '../system.late.ts';
 import { concept } from '../system.concept.ts';
 import { at, momentAt } from '../testing.ts';
 import './index.ts';
-import { firstView, revealing } from './views.ts';
+import { firstView, openingSize, rangeOf, revealing } from './views.ts';
 import type { FramedPicture, View } from './views.ts';
 
 const flow = `flowchart TB
@@ -36,14 +37,50 @@ function seen(shown: FramedPicture, { zoom, pan }: View) {
   return { camera, cardOf, texts: layoutLabels(picture, camera).texts };
 }
 
+const inset = { top: 0, right: 0, bottom: 0, left: 0 };
+const pictureIn = (width: number, height: number, text = flow) =>
+  pictureOf(concept, {
+    ...momentAt(0, { flow: text }),
+    name: onlyNodes((id) => (id === 'tax' ? 'Tax Service' : id)),
+    text: translator('en'),
+    tall: width < 400,
+    room: { width, height },
+  });
+
 describe('a chart that does not fit its stage', () => {
+  it('keeps the labels of its arrows, and every line of its nodes', () => {
+    const wordy = `${flow}\ncart -->|asks for a quote| tax["Tax Service<br>Rates for every region that we ship to"]`;
+    for (const [width, height] of [
+      [320, 200],
+      [640, 330],
+      [240, Infinity],
+    ] as const) {
+      const shown = pictureIn(width, height, wordy).labels.map(({ text }) => text.replace(/\s/g, ' '));
+      for (const words of ['HTTPS', 'reads', 'asks for a quote', 'Rates for every region that we ship to'])
+        assert.ok(shown.includes(words), `${words} at ${width} px`);
+    }
+  });
+
+  it('opens whole while its text stays near 9 px, and otherwise at full size', () => {
+    const picture = pictureIn(900, Infinity);
+    const { width, height } = chartSize(picture.plate);
+    const opened = (share: number, unit = 1) => {
+      const shown = { picture, frame: { ...openingSize(picture.plate, width * share), width: width * share, inset } };
+      const { zoom } = firstView(shown, unit);
+      return [zoom, shown.frame.height / height, Math.sign(rangeOf(shown, zoom).x)].map((value) => +value.toFixed(2));
+    };
+    assert.deepEqual(opened(0.75), [0.75, 0.75, 0]);
+    assert.deepEqual(opened(0.65), [1, 1, 1]);
+    assert.equal(opened(0.75, 1.5)[0], 1.5, 'for a reader who needs larger text');
+  });
+
   for (const [width, height] of [
     [660, 330],
     [370, 180],
     [680, 640],
   ] as const)
     it(`shows a crashed part whole, and never puts its tag on another, at ${width} × ${height} px`, () => {
-      const frame = { width, height, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
+      const frame = { width, height, inset };
       for (const part of parts) {
         const moment = momentAt(1.2, { flow, actions: [at(1, 'crash', part)] });
         const picture = pictureOf(concept, {
