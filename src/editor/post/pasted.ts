@@ -12,7 +12,11 @@ function withOffer(post: Post): Post {
   const pasted =
     hasProse && !startsLikePost(text) && unmarkedFences(text).length === figures.length && findPasted(text);
   if (!pasted || readPost(pasted.text).figures.length !== figures.length) return post;
-  const remark = { ...pasted.remark, text: 'The text around the diagram will be shared with it', isNote: true };
+  const remark = {
+    ...pasted.remark,
+    text: 'The text around the diagram will be shared with it',
+    isNote: true as const,
+  };
   return { ...post, pasted: { ...pasted, remark } };
 }
 

@@ -95,7 +95,7 @@ describe('a flowchart in a <ds-system>', () => {
 
   it('follows the built-in crash, however few its parts are', async () => {
     const few = 'flowchart LR\nusers --> a[Entry Gateway] --> b[Order Service] --> c[Stock Service] --> db[(Records)]';
-    const { figure, shows } = await show(`<pre>${few}</pre>`, 'width:260px;height:300px');
+    const { figure, shows } = await show(`<pre>${few}</pre>`, 'width:300px;height:300px');
     assert.equal(shows('db'), false);
     await figure.seek(6000);
     await until(() => shows('db'), 'the crashed part');

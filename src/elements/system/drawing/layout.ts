@@ -1,5 +1,6 @@
 /** Positions of parts, zones and roads. Small systems use a built-in layout; others load dagre and grow the stage. */
 import type { SystemConfig } from '../../../models/system/config.ts';
+import { chartSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Growth } from '../../../story/concept.ts';
 import { includes } from '../../../story/picture/layers.ts';
@@ -14,7 +15,6 @@ export type { Cards, Layout, Place };
 
 interface GraphLayout extends Pick<Growth<SystemMoment>, 'firstPose' | 'viewport'> {
   layOut(moment: SystemMoment, room: Size): Layout;
-  openingSize(plate: Layout['plate'], width: number): Size;
 }
 
 let graphLayout: GraphLayout | undefined;
@@ -84,7 +84,7 @@ export const pairLayout = (moment: SystemMoment): Layout =>
 export const sizing: Omit<Growth<SystemMoment>, 'load'> = {
   size(moment, width) {
     const { plate } = layoutOf({ ...moment, room: { width, height: Infinity } });
-    return plate.scale === undefined ? undefined : graphLayout?.openingSize(plate, width);
+    return plate.scale === undefined ? undefined : chartSize(plate);
   },
   firstPose: (picture, frame) => graphLayout?.firstPose(picture, frame),
   viewport: (host) => graphLayout?.viewport(host),

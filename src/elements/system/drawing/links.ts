@@ -81,6 +81,7 @@ export function drawLink(
   load: number,
   picture: PictureBuilder,
 ): void {
+  const { nodes } = moment.state.config;
   const tip = (layout.cards ? 10 : 11) / (layout.plate.scale ?? 42);
   const lines = linesOf(moment, link).map((look) => (isUncertain ? { ...look, ...uncertainLook } : look));
   lines.forEach(({ role, width, line, heads }, n, { length }) => {
@@ -112,4 +113,21 @@ export function drawLink(
       picture.paint({ form: 'area', id: `${own}/${end}`, tone, over: true, points: [way[0]!, ...wings] });
     }
   });
+  const isSelected = [link.id, nodes[link.from]!.id, nodes[link.to]!.id].includes(moment.selected ?? '');
+  // The layout had no room for the links' labels. An ellipsis shows where one is left out.
+  if (
+    (isSelected || layout.cards) &&
+    link.label !== '' &&
+    !layout.cards?.labels.some((label) => label.id.endsWith('/label'))
+  )
+    picture.label({
+      id: `${id}/label`,
+      at: { ...along(points, 0.5), y: 0 },
+      text: isSelected ? link.label.replace(/\n/g, ' ') : '…',
+      role: 'text',
+      priority: 'note',
+      side: 'centre',
+      ground: 'pill',
+      small: true,
+    });
 }

@@ -16,6 +16,8 @@ export interface Style {
   readonly isTight?: boolean;
   /** Replicas and worker slots are drawn. */
   readonly isDetailed: boolean;
+  readonly hasDetails: boolean;
+  readonly hasLinkLabels: boolean;
 }
 
 /** Positions are centres, relative to the centre of the card. */
@@ -52,7 +54,8 @@ function cardOf(node: NodeContent, style: Style, scale: number, ports: number): 
   const rise = (BODY.rise + (isTall ? 0.14 : 0.02)) * form.size * scale;
   const body = { width: form.width * scale, height: form.depth * FORESHORTENING * scale + rise };
   const heading = wrap(node.heading, style.measure, style.measure > 100 ? 13 : 12, style.isTight ? 500 : 600);
-  const detail = wrap(node.detail, Math.max(style.measure * 1.15, heading.width), 12);
+  const more = style.hasDetails ? node.detail : node.detail && '…';
+  const detail = wrap(more, Math.max(style.measure * 1.15, heading.width), 12);
   const badge = style.isDetailed && (node.kind === 'cache' || node.kind === 'queue') ? BADGE : { width: 0, height: 0 };
   const text = {
     width: Math.max(heading.width, detail.width, badge.width),
@@ -95,7 +98,9 @@ export function typeset(content: Content, style: Style): Typeset {
     nodes: nodes.map((node, at) =>
       cardOf(node, style, scaleOf(content, style), Math.max(ports[at]!.from, ports[at]!.to)),
     ),
-    labels: links.map(({ label }, at) => padded(wrapLabel(graph.edges[at]!.isHidden ? '' : label, style))),
+    labels: links.map(({ label }, at) =>
+      padded(wrapLabel(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style)),
+    ),
     titles: zones.map(({ title }) => {
       const { width, height } = wrapTitle(title, style.measure * 1.5);
       return { width, height: height + UNDER_TITLE };

@@ -1,4 +1,4 @@
-/** Chooses the direction, card style and folding that show the most in the available room. No text is ever left out. */
+/** Chooses the direction, card style and folding that show the most in the available room. */
 import type { Size } from '../../../scene/graph/graph.ts';
 import { flatLayout, nestedLayout } from '../../../scene/graph/nested.ts';
 import type { Placer } from '../../../scene/graph/nested.ts';
@@ -7,7 +7,6 @@ import { layered } from '../../../scene/graph/stack.ts';
 import { typeset } from './cards.ts';
 import type { Style, Typeset } from './cards.ts';
 import type { Content } from './content.ts';
-import { LEAST_ZOOM } from './views.ts';
 
 export interface Choice extends Plan {
   readonly layout: Placer;
@@ -18,14 +17,14 @@ export interface Choice extends Plan {
 /** The cost of each compromise, in equivalent px of height. */
 const costs = {
   simpleBodies: 900,
+  noDetails: 1200,
+  noLinkLabels: 1550,
   turned: 500,
   folded: 450,
   backwardEdges: 150,
   /** Wide cards in a densely linked graph, which force links into detours. */
   squeezed: 300,
-  overflowing: 3000,
-  /** It overflows too far to open whole. */
-  cropped: 3000,
+  panning: 3000,
   /** Per additional screenful to pan across. */
   overflow: 5000,
 } as const;
@@ -42,15 +41,38 @@ const cardShapes = [
 ] as const;
 
 /** Ordered by cost. */
-function stylesFor({ nodes }: Content): readonly (Style & { readonly cost: number })[] {
-  const simple = cardShapes.map((shape) => ({ ...shape, isDetailed: false }));
-  if (!nodes.some(({ detailed }) => detailed)) return simple.sort((a, b) => a.cost - b.cost);
-  return simple
-    .flatMap((style) => [
-      { ...style, isDetailed: true },
-      { ...style, cost: style.cost + costs.simpleBodies },
-    ])
-    .sort((a, b) => a.cost - b.cost);
+function stylesFor({
+  nodes,
+  links,
+}: Content): readonly (Style & { readonly cost: number; readonly panningCost: number })[] {
+  const options = (isPresent: boolean, cost: number) => [
+    { on: isPresent, cost: 0 },
+    ...(isPresent ? [{ on: false, cost }] : []),
+  ];
+  const styles = [];
+  for (const bodies of options(
+    nodes.some(({ detailed }) => detailed),
+    costs.simpleBodies,
+  ))
+    for (const details of options(
+      nodes.some(({ detail }) => detail),
+      costs.noDetails,
+    ))
+      for (const labels of options(
+        links.some(({ label }) => label),
+        costs.noLinkLabels,
+      ))
+        for (const shape of cardShapes)
+          styles.push({
+            ...shape,
+            isDetailed: bodies.on,
+            hasDetails: details.on,
+            hasLinkLabels: labels.on,
+            cost: shape.cost + bodies.cost + details.cost + labels.cost,
+            // Leaving words out is only worth it if the rest then fits.
+            panningCost: details.cost + labels.cost > 0 ? Infinity : costs.panning,
+          });
+  return styles.sort((a, b) => a.cost - b.cost);
 }
 
 function bestFor(content: Content, layout: Placer, room: Size) {
@@ -84,8 +106,7 @@ function bestFor(content: Content, layout: Placer, room: Size) {
         style.cost +
         height +
         (isSqueezed ? costs.squeezed : 0) +
-        (overflow > 0 ? costs.overflowing + overflow * costs.overflow : 0) +
-        (Math.min(room.width / width, room.height / height) < LEAST_ZOOM ? costs.cropped : 0);
+        (overflow > 0 ? style.panningCost + overflow * costs.overflow : 0);
       if (!best || cost < best.cost)
         best = { choice, cost, isComplete: overflow === 0 && style.cost < costs.simpleBodies };
     }

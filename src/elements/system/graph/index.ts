@@ -1,5 +1,6 @@
 /** The drawing code that only flowcharts and large systems need. Importing it enables the graph layout. */
 import type { SystemConfig } from '../../../models/system/config.ts';
+import { chartSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import { cached } from '../../../scene/graph/cached.ts';
 import { systemOf } from '../description.ts';
@@ -8,7 +9,7 @@ import type { Layout } from '../drawing/layout.ts';
 import { contentOf, zonesOf } from './content.ts';
 import { graphLayout } from './graph-layout.ts';
 import { PanZoom } from './pan-zoom.ts';
-import { firstPose, openingSize } from './views.ts';
+import { firstPose } from './views.ts';
 import type { ViewportHost } from '../../../story/picture/viewport.ts';
 import type { SystemMoment } from '../system.types.ts';
 
@@ -32,10 +33,9 @@ function layoutIn({ state: { config }, settings, name, tall }: SystemMoment, roo
 
 useGraphLayout({
   firstPose,
-  openingSize,
   viewport: (host: ViewportHost<HTMLElement>) => new PanZoom(host),
   layOut(moment, room) {
     const free = layoutIn(moment, { ...room, height: Infinity });
-    return openingSize(free.plate, room.width).height <= room.height + 1 ? free : layoutIn(moment, room);
+    return chartSize(free.plate).height <= room.height + 1 ? free : layoutIn(moment, room);
   },
 });

@@ -30,7 +30,7 @@ export class PanZoom implements Viewport {
   #current = this.#own;
   /** How far the picture can be panned each way from the centre, in px. */
   range: Spot = { x: 0, y: 0 };
-  /** False while the picture fits at full size, leaving gestures and keys to the page and the other tools. */
+  /** False while the picture fits, leaving gestures and keys to the page and the other tools. */
   isActive = false;
 
   constructor(host: ViewportHost<HTMLElement>) {
@@ -69,8 +69,7 @@ export class PanZoom implements Viewport {
     if (cut || isNew || share >= 1) this.#move = undefined;
     this.#current = this.#move ? viewBetween(this.#move.from, goal, Math.max(0, share)) : goal;
     this.range = rangeOf(shown, this.#own.zoom);
-    const atFullSize = rangeOf(shown, unit);
-    this.isActive = atFullSize.x + atFullSize.y > 0 || this.#hasZoomed;
+    this.isActive = this.range.x + this.range.y > 0 || this.#hasZoomed;
     this.#toolbar.update(frame);
     return chartPose(picture.plate, frame, this.#current.zoom, this.#current.pan);
   }

@@ -12,7 +12,7 @@ import '../system.late.ts';
 import { concept } from '../system.concept.ts';
 import { at, momentAt } from '../testing.ts';
 import './index.ts';
-import { firstView, openingSize, rangeOf, revealing } from './views.ts';
+import { firstView, revealing } from './views.ts';
 import type { FramedPicture, View } from './views.ts';
 
 const flow = `flowchart TB
@@ -48,30 +48,28 @@ const pictureIn = (width: number, height: number, text = flow) =>
   });
 
 describe('a chart that does not fit its stage', () => {
-  it('keeps the labels of its arrows, and every line of its nodes', () => {
-    const wordy = `${flow}\ncart -->|asks for a quote| tax["Tax Service<br>Rates for every region that we ship to"]`;
-    for (const [width, height] of [
-      [320, 200],
-      [640, 330],
-      [240, Infinity],
-    ] as const) {
-      const shown = pictureIn(width, height, wordy).labels.map(({ text }) => text.replace(/\s/g, ' '));
-      for (const words of ['HTTPS', 'reads', 'asks for a quote', 'Rates for every region that we ship to'])
-        assert.ok(shown.includes(words), `${words} at ${width} px`);
-    }
-  });
+  const wordy = `${flow}\ncart -->|asks for a quote| tax["Tax Service<br>Rates for every region that we ship to"]`;
+  const words = ['HTTPS', 'reads', 'asks for a quote', 'Rates for every region that we ship to'];
 
-  it('opens whole while its text stays near 9 px, and otherwise at full size', () => {
-    const picture = pictureIn(900, Infinity);
-    const { width, height } = chartSize(picture.plate);
-    const opened = (share: number, unit = 1) => {
-      const shown = { picture, frame: { ...openingSize(picture.plate, width * share), width: width * share, inset } };
-      const { zoom } = firstView(shown, unit);
-      return [zoom, shown.frame.height / height, Math.sign(rangeOf(shown, zoom).x)].map((value) => +value.toFixed(2));
-    };
-    assert.deepEqual(opened(0.75), [0.75, 0.75, 0]);
-    assert.deepEqual(opened(0.65), [1, 1, 1]);
-    assert.equal(opened(0.75, 1.5)[0], 1.5, 'for a reader who needs larger text');
+  it('leaves words out only so that the rest fits, and shows an ellipsis for each', () => {
+    let shortened = 0;
+    for (const width of [200, 240, 280, 320, 640, 900])
+      for (const height of [200, 330, 480, Infinity]) {
+        const { labels, plate } = pictureIn(width, height, wordy);
+        const shown = labels.map(({ text }) => text.replace(/\s/g, ' '));
+        const missing = words.filter((each) => !shown.includes(each)).length;
+        assert.equal(shown.filter((text) => text === '…').length, missing, `${width} × ${height}`);
+        if (missing === 0) continue;
+        shortened += 1;
+        const size = chartSize(plate);
+        assert.ok(size.width <= width + 1 && size.height <= height + 1, `${width} × ${height}`);
+      }
+    assert.ok(shortened > 0);
+    const shared = pictureIn(900, Infinity, 'graph LR\nsubgraph Shop\na & b\nend\nusers -->|HTTPS| Shop').labels;
+    assert.ok(
+      shared.every(({ text }) => text !== '…'),
+      'the links of one arrow share its label',
+    );
   });
 
   for (const [width, height] of [

@@ -1,8 +1,8 @@
 /** Which part of a graph layout is in view, as pure geometry. */
 import { chartPose, chartSize, FORESHORTENING, freeSize, zoomToFit } from '../../../scene/chart-view.ts';
 import type { Extent } from '../../../scene/focus.ts';
-import type { Size, Spot } from '../../../scene/graph/graph.ts';
-import type { Floor, Picture, Plate } from '../../../scene/picture.ts';
+import type { Spot } from '../../../scene/graph/graph.ts';
+import type { Floor, Picture } from '../../../scene/picture.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 
 export type FramedPicture = Pick<Shot, 'picture' | 'frame'>;
@@ -17,16 +17,6 @@ export interface View {
 const MARGIN = 44;
 /** A close-up zooms as much as in other diagrams, and its subjects fill at most this fraction of the stage. */
 const CLOSE_UP = { zoom: 1.9, share: 0.85 };
-
-/** How far a picture shrinks so that it opens whole. Its smallest text is then about 9 px instead of 12. */
-export const LEAST_ZOOM = 8.5 / 12;
-
-/** The size at which a picture opens on a stage of this width that can grow. */
-export function openingSize(plate: Plate, width: number): Size {
-  const size = chartSize(plate);
-  const fit = width / size.width;
-  return fit < 1 && fit >= LEAST_ZOOM ? { width, height: size.height * fit } : size;
-}
 
 const clamp = (value: number, limit: number): number => Math.max(-limit, Math.min(limit, value));
 
@@ -63,11 +53,10 @@ export function revealing(shown: FramedPicture, { zoom, pan }: View, ids: readon
   return withinRange(shown, { zoom, pan: { x: nearest('x', room.width), y: nearest('y', room.height) } });
 }
 
-/** The initial view: the whole picture if that is readable, or else at full size with the clients visible. */
+/** The initial view: at a readable size, with the clients visible. */
 export function firstView(shown: FramedPicture, unit: number): View {
   const { plate, nodes } = shown.picture;
-  const fit = zoomToFit(plate, shown.frame);
-  const centred = { zoom: fit >= LEAST_ZOOM * unit ? fit : unit, pan: { x: 0, y: 0 } };
+  const centred = { zoom: Math.max(unit, zoomToFit(plate, shown.frame)), pan: { x: 0, y: 0 } };
   return revealing(shown, centred, nodes.flatMap(({ id, role }) => (role === 'client' ? id : [])).slice(0, 1));
 }
 
