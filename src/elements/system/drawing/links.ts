@@ -113,20 +113,18 @@ export function drawLink(
       picture.paint({ form: 'area', id: `${own}/${end}`, tone, over: true, points: [way[0]!, ...wings] });
     }
   });
-  const isSelected = [link.id, nodes[link.from]!.id, nodes[link.to]!.id].includes(moment.selected ?? '');
-  // The layout had no room for the links' labels. An ellipsis shows where one is left out.
-  if (
-    (isSelected || layout.cards) &&
-    link.label !== '' &&
-    !layout.cards?.labels.some((label) => label.id.endsWith('/label'))
-  )
+  // The layout labels every link but a loop, or else none. An ellipsis shows where a label is left out.
+  const isLoop = link.from === link.to;
+  const isShown = isLoop || [link.id, nodes[link.from]!.id, nodes[link.to]!.id].includes(moment.selected ?? '');
+  const isLeftOut = isLoop || !layout.cards?.labels.some((label) => label.id.endsWith('/label'));
+  if (link.label !== '' && isLeftOut && (isShown || layout.cards))
     picture.label({
       id: `${id}/label`,
       at: { ...along(points, 0.5), y: 0 },
-      text: isSelected ? link.label.replace(/\n/g, ' ') : '…',
+      text: isShown ? link.label.replace(/\n/g, ' ') : '…',
       role: 'text',
       priority: 'note',
-      side: 'centre',
+      side: isLoop ? 'below' : 'centre',
       ground: 'pill',
       small: true,
     });

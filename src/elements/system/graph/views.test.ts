@@ -72,6 +72,13 @@ describe('a chart that does not fit its stage', () => {
     );
   });
 
+  it('labels an arrow from a part to itself', () => {
+    for (const label of ['', '|HTTPS|']) {
+      const { labels } = pictureIn(900, Infinity, `graph LR\nusers -->${label} api\napi -->|retry| api`);
+      assert.equal(labels.filter(({ text }) => text === 'retry').length, 1);
+    }
+  });
+
   for (const [width, height] of [
     [660, 330],
     [370, 180],
