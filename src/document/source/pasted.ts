@@ -26,13 +26,15 @@ const glue =
 /** Other headers, such as "Graph", could also be a heading, a part or the start of a sentence. */
 const unmistakable = /--|->|;|%%|^\S+\s+[TBLRtblr][BDTRLbdtrl]$|^(?:flowchart|[Ss]equence)\S*$/;
 /** A line that was meant as a statement, even if the parser rejects it. */
-const meant = /^(?:[\sa-z]|Note (?:over|left|right)|End$|[^-*\d].*?(?:--|==|->|>>|-[x)].{0,99}:)|\w+[[({])/;
+const meant = /^(?:[\sa-z]|%%|Note (?:over|left|right)|End$|[^-*\d].*?(?:--|==|->|>>|-[x)].{0,99}:)|\w+[[({])/;
 /** The parser accepts some lines of an explanation: a heading of one word, and a list item with an arrow. */
 const heading = /^(?:\p{Lu}\p{Ll}{3,}|\p{Lo}+|mermaid|##.*)$/u;
 const item = /^(?:[*•\d]\S* |\*\*|\S.* (?:→|--?>) [^[({|]*:)/;
 const prose = /^(?:(?!\w+ ?--?>).*[.!?:。！？：]$|<\/|##|\*\*|\||---$|\s*(?:[-*•]|\d+[.)]) )/;
-/** With a colon in the middle, it may be a mistyped message. */
-const sentence = new RegExp(`^(?!\\w[^:]*: )${prose.source}`);
+/** In a sequence diagram, such a line may be a mistyped message. In a flowchart, it explains something. */
+const labelled = /^\w[^:[({@]*: /;
+/** In a plain fence, these are a command or a sketch rather than a flow. */
+const command = /^\[|\w\.\w|\s-\w/;
 
 /** The lines from one on, without its indentation and quote marks. */
 function dedented(lines: readonly string[]): string[] {
@@ -54,9 +56,9 @@ export const faultsIn = (text: string): readonly { readonly line: number }[] =>
   isSequenceDiagram(text) ? readScript(text).problems.filter((each) => !isHarmless(each)) : readChart(text).slips;
 
 /** A mistyped statement usually follows the others directly, without a blank line. */
-function startsProse(text: string, isRead: boolean, isApart: boolean): boolean {
+function startsProse(text: string, isRead: boolean, isApart: boolean, isSentence: boolean): boolean {
   const signs = [!isRead, isApart, /^\p{Lu}[\p{L} -]+$/u.test(text)].filter(Boolean).length;
-  return heading.test(text) || (!meant.test(text) && (sentence.test(text) || signs > 1));
+  return heading.test(text) || (!meant.test(text) && (isSentence || signs > 1));
 }
 
 /** How many lines belong to the Mermaid diagram that they start with, and which later ones may be statements. */
@@ -69,11 +71,15 @@ function measure(lines: readonly string[], isLast: boolean): readonly [length: n
   const isItem = (text: string): boolean => item.test(text) && !item.test(filled[1]?.text ?? text);
   const isSure = filled.map(({ text, isRead }) => isRead && meant.test(text) && !heading.test(text) && !isItem(text));
   const sure = Math.max(0, isSure.lastIndexOf(true));
-  const cut = filled.findIndex(({ text, at, isRead }, n) => n > sure && startsProse(text, isRead, !own[at - 1]));
+  const isSentence = (text: string): boolean => (labelled.test(text) ? !isSequenceDiagram(own[0]!) : prose.test(text));
+  const cut = filled.findIndex(
+    ({ text, at, isRead }, n) => n > sure && startsProse(text, isRead, !own[at - 1], isSentence(text)),
+  );
   const rest = filled.slice(cut);
-  const isProse = (text: string, at: number): boolean => prose.test(text) || (!own[at - 1] && / .+ /.test(text));
+  const isProse = (text: string, at: number): boolean =>
+    prose.test(text) || isSentence(text) || (!own[at - 1] && / .+ /.test(text));
   if (cut < 1 || (isLast && rest.every(({ text, at, isRead }) => isRead || !isProse(text, at)))) return [own.length];
-  const doubtful = rest.filter(({ text, isRead }, n) => isRead || !(n ? prose : sentence).test(text));
+  const doubtful = rest.filter(({ text, isRead }, n) => isRead || !(isSentence(text) || (n && prose.test(text))));
   return [Math.max(end, filled[cut - 1]!.at + 1), doubtful.map(({ text }) => text)];
 }
 
@@ -95,10 +101,16 @@ function headersIn(lines: readonly string[], isStart: boolean): number[] {
 }
 
 /** The diagrams between two fence lines, as ranges of lines. `opener` and `closer` are what follows their backticks. */
-function rangesIn(lines: readonly string[], opener?: string, closer?: string): [number, number, string[]?][] {
+function rangesIn(
+  lines: readonly string[],
+  mayFlow: boolean,
+  opener?: string,
+  closer?: string,
+): [number, number, string[]?][] {
   const [headers, isClosed] = [headersIn(lines, opener !== undefined), opener !== undefined && closer === ''];
   const tags = lines.findIndex((line) => /^<(?!!--)/.test(bare(line)));
-  const hasFlow = !closer && /^(?:|te?xt|plain\w*)$/.test(opener ?? '-') && isFlow(bare(lines[0]));
+  const isPlain = !closer && /^(?:|te?xt|plain\w*)$/.test(opener ?? '-');
+  const hasFlow = mayFlow && isPlain && isFlow(bare(lines[0])) && !command.test(bare(lines[0]));
   const arrows = lines.map((line) => line.search(flowArrow) >= 0).lastIndexOf(true);
   const closing = lines.findIndex((line, at) => at > arrows && /^\w.*[.!?]$/.test(line));
   const isWhole = headers.length === 0 && (hasFlow || readInfo(opener ?? '')?.language === 'ds');
@@ -123,10 +135,12 @@ export function findPasted(source: string): Pasted | undefined {
   const kept = lines.map((line) => line === '');
   // A fence line without a language closes the fence that is open. A single one may have lost its opening.
   let opener = fences.length > 3 ? undefined : '';
+  // Beside a Mermaid diagram, a line with arrows only sums it up.
+  const mayFlow = headersIn(lines, false).length === 0;
   const diagrams = fences.slice(1).flatMap((end, n) => {
     const start = fences[n]! + 1;
     if (n > 0) opener = infoAt(start - 1) || (opener === undefined || n === 1 ? '' : undefined);
-    return rangesIn(lines.slice(start, end), opener, infoAt(end)).flatMap(([from, to, doubtful = []]) => {
+    return rangesIn(lines.slice(start, end), mayFlow, opener, infoAt(end)).flatMap(([from, to, doubtful = []]) => {
       const own = dedented(lines.slice(start + from, start + to)).map(unglued);
       own.forEach((line, at) => (kept[start + from + at] = line.trim() === lines[start + from + at]!.trim()));
       const text = [...own, ...doubtful.map((line) => `%% ${line}`)].join('\n').trim();

@@ -87,6 +87,7 @@ describe('a pasted answer', () => {
     const { pasted, figures } = readDraft(answer(fenced('mermaid', chart)));
     assert.deepEqual([pasted?.text, pasted?.remark.isNote, figures.length], [`${chart}\n`, true, 1]);
     const posts = [answer(fenced('mermaid', `${chart}\n%% ds`)), `# Hotel\n\n${answer(fenced('mermaid', chart))}`];
+    posts.push(answer(`${fenced('mermaid', chart)}\n\n<ds-chart for="a"></ds-chart>`));
     for (const text of [fenced('mermaid', chart), ...posts]) assert.equal(readDraft(text).pasted, undefined, text);
   });
 
@@ -210,6 +211,25 @@ describe('a pasted answer', () => {
     for (const words of ['Guests → desk → rooms', 'Flowchart\nIt is guests -> desk', 'Graph TD goes down'])
       for (const text of [`Here:\n${fenced('', chart)}\n${words}`, `Here:\n${words}\n${fenced('', chart)}`])
         assert.equal(readDraft(text).pasted?.text, `${chart}\n`, text);
+  });
+
+  it('takes no flow from a command, a sketch or a summary', () => {
+    const others = ['cat a.txt > b.txt', 'ls -l > list', '[Client] --> [API]'];
+    for (const text of others) assert.equal(readDraft(answer(fenced('', text))).pasted, undefined, text);
+    for (const text of [...others, 'User → API → DB'])
+      assert.equal(readDraft(answer(`${fenced('', chart)}\n\n${fenced('', text)}`)).pasted?.text, `${chart}\n`, text);
+  });
+
+  it('keeps what follows a comment that reads like a sentence', () => {
+    for (const line of ['%% ds until="5s"', 'DB@{ shape: cyl }', 'API:::hot']) {
+      const text = `${chart}\n%% Settings:\n${line}`;
+      assert.equal(readDraft(`${text}\n\n${after}`).pasted?.text, `${text}\n`);
+    }
+  });
+
+  it('takes a word and a colon below a flowchart for an explanation', () => {
+    for (const rest of ['Note: the API talks to the DB.', '\nKey points\nAPI: handles calls\nDB: stores things'])
+      assert.equal(readDraft(`${chart}\n${rest}`).pasted?.text.replace(/^%% .*\n/gm, ''), `${chart}\n`, rest);
   });
 
   it('is not seen in a diagram without a fault', () => {

@@ -11,7 +11,7 @@ function withOffer(post: Post): Post {
   const hasProse = /\p{L}/u.test(text.slice(0, fences[0]?.from ?? 0) + text.slice(fences.at(-1)?.to ?? Infinity));
   const pasted =
     hasProse && !startsLikePost(text) && unmarkedFences(text).length === figures.length && findPasted(text);
-  if (!pasted || readPost(pasted.text).figures.length !== figures.length) return post;
+  if (!pasted || /<ds-|data-ds/.test(text) || readPost(pasted.text).figures.length !== figures.length) return post;
   const remark = {
     ...pasted.remark,
     text: 'The text around the diagram will be shared with it',
