@@ -107,7 +107,7 @@ async function visit(browser, address, use) {
     await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
     const response = await tab.goto(address);
     if (use) await use(tab).catch((error) => said.push(error.message));
-    else if ((await response.text()).includes('<ds-'))
+    else if ((await response.text()).split('</head>').at(-1).includes('<ds-'))
       await tab.waitForSelector(diagrams.join(), { timeout: timeoutMs }).catch(() => said.push('no diagram comes'));
     said.push(...(await tab.evaluate(findEmptyElements, timeoutMs, diagrams)), ...(await emptyFrames(tab)));
     for (const width of widths) {
