@@ -34,7 +34,8 @@ export default {
   browserLogs: false,
   browserStartTimeout: 60_000,
   testsStartTimeout: 60_000,
-  testsFinishTimeout: options.isDeep ? 3_600_000 : 600_000,
+  // The longest file takes 7 minutes in Chromium, and more in WebKit or on a busy machine.
+  testsFinishTimeout: options.isDeep ? 3_600_000 : 1_800_000,
   // Only meant to stop a hung test. On a busy machine, the slowest take over a minute.
   testFramework: { config: { ui: 'bdd', timeout: 180_000 } },
   reporters: [
