@@ -27,8 +27,10 @@ interface Parts {
   announce(text: string): void;
 }
 
-/** How long the check leaves the preview for painting an edit, and the longest that it waits for one, in ms. */
-const [paintingMs, patienceMs] = [50, 1000];
+/** How long the check leaves the preview for painting an edit. */
+const paintingMs = 50;
+/** The longest that the check waits for the preview to paint. */
+const patienceMs = 1000;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 

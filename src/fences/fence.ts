@@ -95,7 +95,8 @@ export function descriptionIn(source: string): string {
   const uncommented = source.replace(comments, (line) => '%'.repeat(line.length));
   const firstTag = uncommented.search(/^\s*<|<ds-|<(?<=\n[ \t]*<)(?:p|div|button)[\s>]/i);
   if (firstTag < 0) return source;
-  const [head, tail] = [source.slice(0, firstTag), source.slice(firstTag)];
+  const head = source.slice(0, firstTag);
+  const tail = source.slice(firstTag);
   const isDescribed =
     /^<ds-(?:at|note|node|link)\b/i.test(tail) ||
     ((flowchart.test(head) || head.includes('>')) && /\n[ \t]*$/.test(head));
@@ -108,7 +109,8 @@ function readContent(source: string): Fence {
   if (!tail) return readDescription(source);
   if (!head) return parseMarkup(source);
   // Markup may follow a description. The newlines keep line numbers right.
-  const [described, rest] = [readDescription(head.trimEnd()), parseMarkup(head.replace(/[^\n]+/g, '') + tail)];
+  const described = readDescription(head.trimEnd());
+  const rest = parseMarkup(head.replace(/[^\n]+/g, '') + tail);
   const diagram = described.nodes[0] as FenceElement;
   // The author's own sequence takes the place of the one that a script gets.
   if (diagram.tag === 'ds-script' && /<ds-sequence\b/i.test(tail)) diagram.children.pop();

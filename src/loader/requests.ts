@@ -75,7 +75,8 @@ function stubsOf(methods: string): object {
   return stubs;
 }
 
-const [diagramStubs, companionStubs] = [stubsOf(diagramMethods), stubsOf(companionMethods)];
+const diagramStubs = stubsOf(diagramMethods);
+const companionStubs = stubsOf(companionMethods);
 
 /**
  * Adds stubs for `ready` and the methods. Each loads the element first. The upgrade replaces

@@ -87,8 +87,8 @@ export function sameArcs(one: readonly ArcMark[], other: readonly ArcMark[]): bo
   if (one === other) return true;
   if (one.length !== other.length) return false;
   for (let i = 0; i < one.length; i++) {
-    const a = one[i]!,
-      b = other[i]!;
+    const a = one[i]!;
+    const b = other[i]!;
     if (a === b) continue;
     if (
       a.start !== b.start ||

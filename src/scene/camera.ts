@@ -29,8 +29,10 @@ const FOOTROOM = 0.7;
 
 /** From any steeper, upright faces are too short for their text. The step is that of the 2D view's drawings of bodies. */
 export const TILT = { steepest: 42, step: 2 } as const;
-/** The share of the free height that a cropped plate should span, in a frame of at least this many px across. */
-const [FILLED, TILTS_FROM] = [0.8, 640];
+/** The share of the free height that a cropped plate should span. */
+const FILLED = 0.8;
+/** That share applies in a frame of at least this many px across. */
+const TILTS_FROM = 640;
 /** A shallower plate holds a single row of bodies, which a steeper view would only flatten. */
 const ONE_ROW = 5;
 
@@ -84,8 +86,10 @@ export interface Axes {
 }
 
 export function axesOf({ elevation, azimuth }: Pick<Pose, 'elevation' | 'azimuth'>): Axes {
-  const [sine, cosine] = [Math.sin(elevation * DEGREE), Math.cos(elevation * DEGREE)];
-  const [aside, ahead] = [Math.sin(azimuth * DEGREE), Math.cos(azimuth * DEGREE)];
+  const sine = Math.sin(elevation * DEGREE);
+  const cosine = Math.cos(elevation * DEGREE);
+  const aside = Math.sin(azimuth * DEGREE);
+  const ahead = Math.cos(azimuth * DEGREE);
   return {
     right: { x: ahead, y: 0, z: -aside },
     up: { x: -aside * sine, y: cosine, z: -ahead * sine },

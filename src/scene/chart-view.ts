@@ -29,7 +29,8 @@ export const chartSize = ({ width, depth, scale = 1 }: Plate): Size => ({
 
 /** The zoom that fits the whole plate. Enlargement is capped, to stay in proportion to the page's text. */
 export function zoomToFit(plate: Plate, frame: Frame): number {
-  const [room, size] = [freeSize(frame), chartSize(plate)];
+  const room = freeSize(frame);
+  const size = chartSize(plate);
   return Math.min(1.4, room.width / size.width, room.height / size.height);
 }
 

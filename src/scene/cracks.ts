@@ -34,7 +34,8 @@ function separate(side: readonly Floor[], rest: readonly Floor[], scale: number)
   let best: Cut | null = null;
   let bestScore = -Infinity;
   const corners = (places: readonly Floor[]): readonly Floor[] => places.flatMap((place) => cornersOf(place, scale));
-  const [near, far] = [corners(side), corners(rest)];
+  const near = corners(side);
+  const far = corners(rest);
   for (let step = 0; step < 72; step += 1) {
     const angle = (step * Math.PI) / 36;
     const normal = { x: Math.cos(angle), z: Math.sin(angle) };
@@ -56,7 +57,8 @@ function separate(side: readonly Floor[], rest: readonly Floor[], scale: number)
 function across(cut: Cut, plate: Plate): readonly [Floor, Floor] | null {
   const along = { x: -cut.normal.z, z: cut.normal.x };
   const start = { x: cut.normal.x * cut.offset, z: cut.normal.z * cut.offset };
-  let [from, to] = [-Infinity, Infinity];
+  let from = -Infinity;
+  let to = Infinity;
   for (const [at, way, half] of [
     [start.x, along.x, plate.width / 2],
     [start.z, along.z, plate.depth / 2],
@@ -65,7 +67,8 @@ function across(cut: Cut, plate: Plate): readonly [Floor, Floor] | null {
       if (Math.abs(at) > half) return null;
       continue;
     }
-    const [a, b] = [(-half - at) / way, (half - at) / way];
+    const a = (-half - at) / way;
+    const b = (half - at) / way;
     from = Math.max(from, Math.min(a, b));
     to = Math.min(to, Math.max(a, b));
   }
@@ -92,7 +95,8 @@ function bend(side: readonly string[], { places, plate }: Layout): readonly Floo
   const gaps = ids.flatMap((id, at) => {
     const next = ids[(at + 1) % ids.length] ?? id;
     if (side.includes(id) === side.includes(next)) return [];
-    const [a, b] = [places.get(id), places.get(next)];
+    const a = places.get(id);
+    const b = places.get(next);
     if (!a || !b) return [];
     const middle = { x: (middleOf(a).x + middleOf(b).x) / 2, z: (middleOf(a).z + middleOf(b).z) / 2 };
     return [{ middle, border: borderBeyond(middle, { x: a.x - b.x, z: a.z - b.z }, plate) }];
@@ -109,7 +113,8 @@ function bend(side: readonly string[], { places, plate }: Layout): readonly Floo
       z: points.reduce((sum, { z }) => sum + z, 0) / points.length,
     };
   };
-  const [inner, outer] = [mean(true), mean(false)];
+  const inner = mean(true);
+  const outer = mean(false);
   const way = [
     first.border,
     first.middle,
@@ -173,7 +178,8 @@ export function crossing(from: Floor, to: Floor, cracks: readonly (readonly Floo
   let first: number | null = null;
   for (const crack of cracks) {
     for (let at = 0; at + 1 < crack.length; at += 1) {
-      const [a, b] = [crack[at], crack[at + 1]];
+      const a = crack[at];
+      const b = crack[at + 1];
       if (a === undefined || b === undefined) continue;
       const share = intersection(from, to, a, b);
       if (share !== null && (first === null || share < first)) first = share;

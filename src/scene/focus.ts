@@ -100,7 +100,8 @@ const spanOf = (values: readonly number[]): Span => ({ low: Math.min(...values),
  * subject stays in view.
  */
 function pushed(subject: Span, plate: Span, free: Span): number {
-  const [before, after] = [plate.low - free.low, free.high - plate.high];
+  const before = plate.low - free.low;
+  const after = free.high - plate.high;
   // Centre a plate that is too small to fill the space.
   const bare = before + after > 0 ? (before - after) / 2 : Math.max(0, before) - Math.max(0, after);
   const most = bare > 0 ? subject.low - free.low : free.high - subject.high;

@@ -6,10 +6,16 @@ import { onCircle } from './shapes.ts';
 import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
-/** The largest magnification relative to the home pose: of a whole plate, and of one that is already cropped. */
-const [CLOSEST, CLOSEST_CROPPED] = [1.3, 1.1];
-/** A turn needs more room, so the picture may shrink to this share: in a frame of at least `ROOMY` px, and in a smaller one. */
-const [SMALLEST, SMALLEST_NARROW, ROOMY] = [0.92, 0.96, 640];
+/** The largest magnification of a whole plate, relative to the home pose. */
+const CLOSEST = 1.3;
+/** The same for a plate that is already cropped. */
+const CLOSEST_CROPPED = 1.1;
+/** A turn needs more room, so the picture may shrink to this share in a roomy frame. */
+const SMALLEST = 0.92;
+/** The same share in a smaller frame. */
+const SMALLEST_NARROW = 0.96;
+/** The least size of a roomy frame, in px. */
+const ROOMY = 640;
 /** Room around the outermost bodies. */
 const MARGIN = { side: 0.03, top: 0.05, bottom: 0.03, least: 10 } as const;
 /** Roughly how far a label extends sideways from its anchor, in world units. */
@@ -32,7 +38,8 @@ function contentOf(picture: Picture, frame: Frame): Point[] {
   // There may be hundreds of solids, so each contributes only its two outer corners.
   for (const solid of solids) {
     if (solid.moves) continue;
-    const [across, deep] = [solid.width / 2, solidDepth(solid) / 2];
+    const across = solid.width / 2;
+    const deep = solidDepth(solid) / 2;
     points.push(
       { x: solid.x - across, y: solidTop(solid), z: solid.z - deep },
       { x: solid.x + across, y: solid.y ?? 0, z: solid.z + deep },

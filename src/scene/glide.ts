@@ -48,7 +48,9 @@ function displaced(picture: Picture, offsets: ReadonlyMap<string, Offset>, left:
   );
   return {
     ...moved(picture, (at) => {
-      let [x, z, total] = [0, 0, 1e-12];
+      let x = 0;
+      let z = 0;
+      let total = 1e-12;
       for (const [anchor, offset] of anchors) {
         // Falls steeply with distance, so that a mark beside a node moves as one with it.
         const weight = 1 / (1e-4 + (anchor.x - at.x) ** 2 + (anchor.z - at.z) ** 2) ** 3;
@@ -117,7 +119,8 @@ export class Glide {
 
   /** Starts a move if the layout differs from the previous one. */
   aim(target: Picture, nowMs: number): void {
-    const [before, shown] = [this.#target, this.#shown];
+    const before = this.#target;
+    const shown = this.#shown;
     this.#target = target;
     if (!before || !shown) return;
     const hasJumped = (node: NodeMark, at: number): boolean => {

@@ -4,7 +4,8 @@ import type { PaintMark, Picture } from './picture.ts';
 
 export function without(picture: Picture, ids: ReadonlySet<string>): Picture {
   if (ids.size === 0) return picture;
-  const [owns, leads] = [ownedBy(picture, ids), leadingTo(picture, ids)];
+  const owns = ownedBy(picture, ids);
+  const leads = leadingTo(picture, ids);
   const isKept = (mark: { readonly id: string }): boolean => owns(mark) !== true;
   const links = picture.links.filter((link) => !(owns(link) ?? leads(link)));
   const endsAtHidden = (paint: PaintMark): boolean =>

@@ -23,13 +23,14 @@ function toBox(box: Box, x: number, y: number): number {
 
 /** The approximate distance to the ellipse that fills a box. */
 function toEllipse({ left, right, top, bottom }: Box, x: number, y: number): number {
-  const [rx, ry] = [(right - left) / 2, (bottom - top) / 2];
+  const rx = (right - left) / 2;
+  const ry = (bottom - top) / 2;
   return Math.max(0, Math.hypot((x - left - rx) / rx, (y - top - ry) / ry) - 1) * Math.min(rx, ry);
 }
 
 function toSegment(x: number, y: number, a: { x: number; y: number }, b: { x: number; y: number }): number {
-  const dx = b.x - a.x,
-    dy = b.y - a.y;
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
   const square = dx * dx + dy * dy;
   const share = square === 0 ? 0 : Math.max(0, Math.min(1, ((x - a.x) * dx + (y - a.y) * dy) / square));
   return Math.hypot(x - a.x - dx * share, y - a.y - dy * share);
@@ -64,7 +65,8 @@ export function spotOf(
   if (kind === 'link') {
     const line = paints.find((paint) => paint.form === 'line' && paint.link === id);
     if (line?.form === 'line') {
-      const [from, to] = [line.points[(line.points.length - 1) >> 1]!, line.points[line.points.length >> 1]!];
+      const from = line.points[(line.points.length - 1) >> 1]!;
+      const to = line.points[line.points.length >> 1]!;
       return camera.project({ x: (from.x + to.x) / 2, y: 0, z: (from.z + to.z) / 2 });
     }
     const link = links.find((each) => each.id === id);

@@ -12,8 +12,8 @@ export function hull(points: readonly Dot[]): Dot[] {
     const kept: Dot[] = [];
     for (const p of list) {
       while (kept.length > 1) {
-        const b = kept[kept.length - 1]!,
-          a = kept[kept.length - 2]!;
+        const b = kept[kept.length - 1]!;
+        const a = kept[kept.length - 2]!;
         if ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x) > 0) break;
         kept.pop();
       }

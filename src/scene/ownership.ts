@@ -32,10 +32,14 @@ export function ownedBy({ nodes, links, solids }: Picture, subjects: ReadonlySet
 /** Whether a path starts or ends at a subject. */
 export function leadingTo({ nodes }: Picture, subjects: ReadonlySet<string>) {
   const isAtSubject = (end: Floor): boolean => {
-    let [nearest, least] = ['', REACH ** 2];
+    let nearest = '';
+    let least = REACH ** 2;
     for (const { id, x, z } of nodes) {
       const away = (end.x - x) ** 2 + (end.z - z) ** 2;
-      if (away < least || (away === least && nearest === '')) [nearest, least] = [id, away];
+      if (away < least || (away === least && nearest === '')) {
+        nearest = id;
+        least = away;
+      }
     }
     return subjects.has(nearest);
   };

@@ -2,12 +2,18 @@
 import type { Floor, PacketMark, Point } from './picture.ts';
 import { onCircle, trimmedLine } from './shapes.ts';
 
-/** The heights at which a packet leaves its sender, reaches its receiver and lies on the ground, in world units. */
-const [LEAVES, LANDS, LIES] = [0.7, 0.45, 0.25];
+/** The height at which a packet leaves its sender, in world units. */
+const LEAVES = 0.7;
+/** The height at which a packet reaches its receiver. */
+const LANDS = 0.45;
+/** The height at which a packet lies on the ground. */
+const LIES = 0.25;
 /** The height of a packet that rides on its link. */
 const RIDES = 0.33;
-/** How high an arc rises for each unit of its length, and at most. Any higher, and it would seem to leave its link. */
-const [RISE, MOST_RISE] = [0.13, 0.55];
+/** How high an arc rises for each unit of its length. */
+const RISE = 0.13;
+/** The most that an arc rises. Any higher, and it would seem to leave its link. */
+const MOST_RISE = 0.55;
 /** How far below the ground a packet has fallen into a chasm when it is gone. */
 const CHASM = 1.1;
 /** Trimmed off each end of the path, so that a packet leaves from the edge of a body rather than its centre. */
@@ -55,7 +61,8 @@ export function packetPoint(packet: PacketMark, share?: number): Point {
 /** How far a packet is turned, in radians clockwise on screen. It leans along its arc, and tumbles once it is lost. */
 export function packetRoll({ path, share, lost = 0, falls, rides }: PacketMark): number {
   if (path.kind === 'arc') return 0;
-  const [across, deep] = [path.to.x - path.from.x, path.to.z - path.from.z];
+  const across = path.to.x - path.from.x;
+  const deep = path.to.z - path.from.z;
   const lean = rides ? 0 : (0.3 * (2 * share - 1) * across) / (Math.hypot(across, deep) || 1);
   return lean + (across < 0 ? -1 : 1) * (falls ? 2.2 * lost : 0.4 * Math.min(1, 2.5 * lost));
 }

@@ -51,19 +51,19 @@ function roundedPolygon(corners: readonly Floor[], radius: number, steps = 5): F
 }
 
 function roundedCorner(before: Floor, corner: Floor, after: Floor, radius: number, steps: number): Floor[] {
-  const ax = before.x - corner.x,
-    az = before.z - corner.z;
-  const bx = after.x - corner.x,
-    bz = after.z - corner.z;
-  const a = Math.hypot(ax, az),
-    b = Math.hypot(bx, bz);
+  const ax = before.x - corner.x;
+  const az = before.z - corner.z;
+  const bx = after.x - corner.x;
+  const bz = after.z - corner.z;
+  const a = Math.hypot(ax, az);
+  const b = Math.hypot(bx, bz);
   const cosine = (ax * bx + az * bz) / (a * b);
   const half = Math.acos(Math.max(-1, Math.min(1, cosine))) / 2;
   const reach = Math.min(radius / Math.tan(half), a / 2, b / 2);
   const round = reach * Math.tan(half);
   const toCentre = round / Math.sin(half);
-  const mx = ax / a + bx / b,
-    mz = az / a + bz / b;
+  const mx = ax / a + bx / b;
+  const mz = az / a + bz / b;
   const m = Math.hypot(mx, mz);
   const centre = { x: corner.x + (mx / m) * toCentre, z: corner.z + (mz / m) * toCentre };
   const start = Math.atan2(corner.z + (az / a) * reach - centre.z, corner.x + (ax / a) * reach - centre.x);
@@ -78,8 +78,8 @@ function roundedCorner(before: Floor, corner: Floor, after: Floor, radius: numbe
 
 /** A rectangle centred on the origin, clockwise from its back left corner. */
 export function rectangle(width: number, depth: number): Floor[] {
-  const x = width / 2,
-    z = depth / 2;
+  const x = width / 2;
+  const z = depth / 2;
   return [
     { x: -x, z: -z },
     { x, z: -z },
@@ -137,8 +137,8 @@ export function trimmedLine(from: Floor, to: Floor, trim: number): { readonly fr
 export function doubled(link: LinkMark): LinkMark[] {
   const { from, to, double: gap = 0, ...rest } = link;
   const length = Math.hypot(to.x - from.x, to.z - from.z) || 1;
-  const dx = (-(to.z - from.z) / length) * (gap / 2),
-    dz = ((to.x - from.x) / length) * (gap / 2);
+  const dx = (-(to.z - from.z) / length) * (gap / 2);
+  const dz = ((to.x - from.x) / length) * (gap / 2);
   return [1, -1].map((side) => ({
     ...rest,
     id: `${link.id}/${side > 0 ? 'a' : 'b'}`,

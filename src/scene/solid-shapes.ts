@@ -20,7 +20,8 @@ export interface SolidForm {
 
 /** The width-to-depth ratios for which blocks are built. Other ratios stretch the nearest one. */
 const RATIOS = [0.4, 0.7, 1, 1.4, 2, 2.8, 4, 6, 9, 13] as const;
-const [CORNER, BEVEL] = [0.16, 0.09];
+const CORNER = 0.16;
+const BEVEL = 0.09;
 
 const disc: SolidForm = {
   name: 'solid-round',
@@ -31,7 +32,8 @@ const disc: SolidForm = {
 };
 
 const blocks = RATIOS.map((ratio): SolidForm => {
-  const [radius, bevel] = [CORNER * Math.min(1, ratio), BEVEL * Math.min(1, ratio)];
+  const radius = CORNER * Math.min(1, ratio);
+  const bevel = BEVEL * Math.min(1, ratio);
   return {
     name: `solid-block-${ratio}`,
     ratio,
@@ -79,8 +81,8 @@ export function bevelHeight(form: SolidForm, solid: SolidMark): number {
 
 /** Scales an outline to a solid's footprint. */
 export function shaped(outline: readonly Floor[], solid: SolidMark, ratio: number, grow = 1): Floor[] {
-  const sx = (solid.width / ratio) * grow,
-    sz = solidDepth(solid) * grow;
+  const sx = (solid.width / ratio) * grow;
+  const sz = solidDepth(solid) * grow;
   return outline.map(({ x, z }) => ({ x: x * sx, z: z * sz }));
 }
 
@@ -123,10 +125,10 @@ export function linePoints(line: LinePaint): Point[] {
   const steps = 10;
   const run: Point[] = [];
   for (let i = 0; i + 1 < points.length; i++) {
-    const p0 = points[Math.max(0, i - 1)]!,
-      p1 = points[i]!,
-      p2 = points[i + 1]!,
-      p3 = points[Math.min(points.length - 1, i + 2)]!;
+    const p0 = points[Math.max(0, i - 1)]!;
+    const p1 = points[i]!;
+    const p2 = points[i + 1]!;
+    const p3 = points[Math.min(points.length - 1, i + 2)]!;
     for (let k = 0; k < steps; k++) {
       const t = k / steps;
       const at = (a: number, b: number, c: number, d: number): number =>
@@ -148,11 +150,11 @@ function onScreen(from: Point, to: Point, { axes }: Camera): [number, number] {
 export function dashesOf(points: readonly Point[], on: number, off: number, camera?: Camera): Point[][] {
   const pieces: Point[][] = [];
   let piece: Point[] = points[0] ? [points[0]] : [];
-  let drawing = true,
-    left = on;
+  let drawing = true;
+  let left = on;
   for (let i = 0; i + 1 < points.length; i++) {
-    const a = points[i]!,
-      b = points[i + 1]!;
+    const a = points[i]!;
+    const b = points[i + 1]!;
     const length = camera ? Math.hypot(...onScreen(a, b, camera)) : Math.hypot(b.x - a.x, b.y - a.y, b.z - a.z);
     let gone = 0;
     while (length - gone > left) {
@@ -177,9 +179,11 @@ export function arrowHead(points: readonly Point[], width: number, camera: Camer
   const [before, end] = points.slice(-2) as [Point, Point];
   const way = onScreen(before, end, camera);
   const scale = Math.max(0.2, width * 3.2) / (Math.hypot(...way) || 1);
-  const [across, high] = [way[0] * scale, way[1] * scale];
+  const across = way[0] * scale;
+  const high = way[1] * scale;
   const corner = (ahead: number, aside: number): Point => {
-    const [x, y] = [across * ahead - high * aside, high * ahead + across * aside];
+    const x = across * ahead - high * aside;
+    const y = high * ahead + across * aside;
     return { x: end.x + right.x * x + up.x * y, y: end.y + up.y * y, z: end.z + right.z * x + up.z * y };
   };
   return [corner(-0.75, 0.58), corner(0.35, 0), corner(-0.75, -0.58)];

@@ -6,8 +6,8 @@ function spans(arcs: readonly ArcMark[]): { readonly end: number; readonly role:
   const list: { start: number; end: number; role: Role }[] = [];
   for (const { start, end, role } of arcs) {
     const turns = Math.floor(start);
-    const from = start - turns,
-      to = end - turns;
+    const from = start - turns;
+    const to = end - turns;
     if (to > 1) list.push({ start: from, end: 1, role }, { start: 0, end: to - 1, role });
     else list.push({ start: from, end: to, role });
   }
@@ -16,8 +16,8 @@ function spans(arcs: readonly ArcMark[]): { readonly end: number; readonly role:
 
 /** The index of the span that contains `turn`, or the last index if none does. */
 function spanAt(list: readonly { readonly end: number }[], turn: number): number {
-  let low = 0,
-    high = list.length - 1;
+  let low = 0;
+  let high = list.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (list[middle]!.end > turn) high = middle;

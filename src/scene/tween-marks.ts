@@ -87,9 +87,9 @@ export class MarkTweener<Mark extends { readonly id: string; readonly moves?: bo
 
   #now({ mark, from, changedMs, enteredMs }: Track<Mark>, progress: Progress, drop = DROP): Mark {
     if (changedMs === LONG_AGO && enteredMs === LONG_AGO) return mark;
-    const share = progress(changedMs, this.#ways.falls?.(from, mark)),
-      presence = progress(enteredMs),
-      fallen = progress(enteredMs, true);
+    const share = progress(changedMs, this.#ways.falls?.(from, mark));
+    const presence = progress(enteredMs);
+    const fallen = progress(enteredMs, true);
     return share >= 1 && presence >= 1 && fallen >= 1
       ? mark
       : this.#ways.between(from, mark, share, presence, drop * (1 - fallen));

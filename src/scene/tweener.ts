@@ -37,8 +37,8 @@ export function bezier(x1: number, y1: number, x2: number, y2: number): (share: 
   return (share) => {
     if (share <= 0) return 0;
     if (share >= 1) return 1;
-    let low = 0,
-      high = 1;
+    let low = 0;
+    let high = 1;
     for (let i = 0; i < 16; i++) {
       const middle = (low + high) / 2;
       if (at(middle, x1, x2) < share) low = middle;
@@ -121,7 +121,8 @@ export class Tweener {
   next(target: Picture, nowMs: number, mode: TweenMode = 'play'): Picture {
     const { crop = { x: 0, z: 0 } } = target.plate;
     if (mode === 'cut' || this.#fresh) this.#origin = crop;
-    const [x, z] = [crop.x - this.#origin.x, crop.z - this.#origin.z];
+    const x = crop.x - this.#origin.x;
+    const z = crop.z - this.#origin.z;
     const shown = shifted(this.#between(shifted(target, x, z), nowMs, mode), -x, -z);
     // Shifting copies every mark, so start again from the new crop once all have arrived.
     return (x === 0 && z === 0) || this.#busy ? shown : this.next(target, nowMs, 'cut');

@@ -44,7 +44,8 @@ export function hasSource({ figures: [figure], format, isIncomplete }: Post): bo
  * @param source - As that diagram wrote it, so it has the author's settings.
  */
 export function withSource(post: Post, source: string): string {
-  const [own, full] = [post.figures[0]!, readPost(source).figures[0]!];
+  const own = post.figures[0]!;
+  const full = readPost(source).figures[0]!;
   const typed = post.text.slice(own.content.from, own.content.to).trimEnd();
   const inside = source.slice(full.content.from, full.content.to);
   const text = typed ? typed + inside.slice(inside.search(/\s*(?:<|$)/)) : inside;

@@ -22,7 +22,8 @@ const fitIn = (blocks: Block[], parentId: string): boolean =>
 
 /** Adds blocks in place of an empty block, or after one, such as the list around an item. False if none may be added. */
 export function addBlocks(blocks: Block[], nearId: string | undefined): boolean {
-  const [editor, actions] = [wp.data.select(store), wp.data.dispatch(store)];
+  const editor = wp.data.select(store);
+  const actions = wp.data.dispatch(store);
   if (!nearId) {
     actions.insertBlocks(blocks, 0, '');
     return fitIn(blocks, '');

@@ -44,7 +44,8 @@ function isMeantForUs({ text, format, root, isIncomplete }: Post, richText: stri
 /** Steps and controls stay with the diagram next to them. */
 function divided(html: string): Piece[] {
   const pieces: Piece[] = [];
-  let [at, hasDiagram] = [0, false];
+  let at = 0;
+  let hasDiagram = false;
   for (const element of treeOf(html)
     .root.querySelectorAll('head,body')
     .flatMap(({ children }) => children)) {
@@ -57,7 +58,8 @@ function divided(html: string): Piece[] {
     if (html.slice(at, from).trim()) pieces.push({ kind: 'prose', html: html.slice(at, from) });
     const joins: boolean = pieces.at(-1)?.kind === kind && !(isNew && hasDiagram);
     pieces.push({ kind, html: joins ? pieces.pop()!.html + html.slice(at, to) : html.slice(from, to) });
-    [at, hasDiagram] = [to, isNew || (joins && hasDiagram)];
+    at = to;
+    hasDiagram = isNew || (joins && hasDiagram);
   }
   return html.slice(at).trim() ? [...pieces, { kind: 'prose', html: html.slice(at) }] : pieces;
 }

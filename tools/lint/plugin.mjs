@@ -29,6 +29,12 @@ const ofMath = (names) =>
 
 const textOnly = 'Text reaches the page through template expressions or textContent only.';
 
+/** The head of a `for` loop has room for only one statement. */
+const declaration = 'VariableDeclaration:not(ForStatement > *)';
+/** An array whose items are all written out, so that destructuring it only pairs names with values. */
+const list = 'ArrayExpression:not(:has(> SpreadElement))';
+const oneName = 'Declare each name in a statement of its own, beside its value.';
+
 export default {
   meta: { name: 'local' },
   rules: {
@@ -91,6 +97,13 @@ export default {
       noSyntax(
         'TaggedTemplateExpression[tag.name=/^(html|svg)$/] > TemplateLiteral > TemplateElement[value.raw=/\\sstyle\\s*=/]',
         'A strict policy blocks style attributes: use a class, or set el.style in updated().',
+      ),
+    ),
+    'one-name-per-declaration': rule(
+      noSyntax(`${declaration}[declarations.length>1]`, oneName),
+      noSyntax(
+        `${declaration} > [id.type='ArrayPattern'] > ${list}, ${declaration} > [id.type='ArrayPattern'] > TSAsExpression > ${list}`,
+        oneName,
       ),
     ),
     'no-focused-tests': rule(

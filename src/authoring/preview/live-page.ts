@@ -58,7 +58,8 @@ export class LivePage {
   }
 
   update({ html, version: id }: Pick<Rendered, 'html' | 'version'>): void {
-    const [old, window] = [this.#version, this.#window];
+    const old = this.#version;
+    const window = this.#window;
     if (!old || !window || old.id === id) return;
     const next = versionOf(new DOMParser().parseFromString(html, 'text/html'));
     if (old.fixed === null || old.fixed !== next.fixed || !isIntact(old.body)) return this.reload();

@@ -61,10 +61,12 @@ function valueOf(old: Mirror, next: Mirror): number {
 /** Returns the matching old node, if any, for each new node. Uses a weighted longest common subsequence. */
 function align(before: readonly Mirror[], after: readonly Mirror[]): (Mirror | undefined)[] {
   const most = Math.min(before.length, after.length);
-  let [head, tail] = [0, 0];
+  let head = 0;
+  let tail = 0;
   while (head < most && before[head]!.source === after[head]!.source) head++;
   while (head + tail < most && before.at(-1 - tail)!.source === after.at(-1 - tail)!.source) tail++;
-  const [olds, nexts] = [before.slice(head, before.length - tail), after.slice(head, after.length - tail)];
+  const olds = before.slice(head, before.length - tail);
+  const nexts = after.slice(head, after.length - tail);
 
   const best = Array.from({ length: olds.length + 1 }, () => new Uint32Array(nexts.length + 1));
   for (let i = olds.length - 1; i >= 0; i--)

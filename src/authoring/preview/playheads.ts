@@ -103,7 +103,8 @@ export class Playheads {
   }
 
   #read(candidate: Element): Playhead | null {
-    const [diagram, opening] = [elementOf(candidate), this.#openings.get(candidate)];
+    const diagram = elementOf(candidate);
+    const opening = this.#openings.get(candidate);
     // A scene without a shadow root has not started, and reading its time would start it.
     if (!opening || !isDiagram(diagram) || !diagram.shadowRoot) return null;
     const { height } = candidate.getBoundingClientRect();

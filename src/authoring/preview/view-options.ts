@@ -36,7 +36,8 @@ export function connectViewOptions(frame: HTMLIFrameElement): void {
     root.setAttribute(themeAttribute, theme);
     if (frame.contentDocument?.documentElement) applyTheme(frame.contentDocument);
   });
-  const [toggle, panel] = [byId('toggle'), byId('panel')];
+  const toggle = byId('toggle');
+  const panel = byId('panel');
   toggle.addEventListener('click', () => {
     panel.hidden = !panel.hidden;
     toggle.setAttribute('aria-expanded', String(!panel.hidden));

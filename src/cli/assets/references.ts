@@ -92,7 +92,8 @@ export async function mapImports(
   visit: (specifier: string, isDynamic: boolean) => Promise<string>,
 ): Promise<string> {
   await init();
-  let [result, done] = ['', 0];
+  let result = '';
+  let done = 0;
   for (const { n: specifier, s: start, e: end, d: dynamicAt } of parse(code)[0]) {
     if (specifier === undefined) continue;
     const isDynamic = dynamicAt >= 0;

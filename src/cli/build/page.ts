@@ -74,7 +74,8 @@ function dropRemoteImages(document: Parent): void {
 
 async function linkElement(element: Element, post: Post, linker: Linker, { target }: Build): Promise<void> {
   const visit = linker.visitor(post);
-  const [href, hasSource] = [attributeOf(element, 'href'), attributeOf(element, 'src') !== undefined];
+  const href = attributeOf(element, 'href');
+  const hasSource = attributeOf(element, 'src') !== undefined;
   await mapUrls(element, visit);
   if (element.tagName === 'style') setText(element, await mapCssUrls(textOf(element), visit));
   // A browser does not navigate to a `data:` URL, but saves it.

@@ -34,7 +34,8 @@ export interface Target {
 
 /** Always starts with a dot, as a module specifier must. */
 export function relativeUrl(path: string, from: string): string {
-  const [to, folders] = [path.split('/'), from.split('/').slice(0, -1)];
+  const to = path.split('/');
+  const folders = from.split('/').slice(0, -1);
   let shared = 0;
   while (shared < Math.min(folders.length, to.length - 1) && folders[shared] === to[shared]) shared++;
   return ('../'.repeat(folders.length - shared) || './') + encodePath(to.slice(shared).join('/'));

@@ -8,7 +8,8 @@ import { readPage } from '../../document/source/page.ts';
 import { chooseFigure, preflight } from '../pages.ts';
 
 export async function execute(args: Arguments, machine: Machine): Promise<boolean> {
-  const [format, id] = [args.choice('format', ['table', 'json']), args.text('id')];
+  const format = args.choice('format', ['table', 'json']);
+  const id = args.text('id');
   const report = args.text('all') === null ? shortReport : fullReport;
   const page = await readPage(args.onlyPage, machine);
   const chosen = id === null ? page.figures : [chooseFigure(page, page.figures, id)];

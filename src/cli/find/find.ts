@@ -65,7 +65,8 @@ async function searchOnCores(
   for (const result of results) result.catch(() => undefined);
   const ending = new AbortController();
   const workers: Background<Job, Reply>[] = [];
-  let [next, finished] = [0, 0];
+  let next = 0;
+  let finished = 0;
 
   async function work(run: (index: number) => Promise<BatchResult>): Promise<void> {
     while (next < count && !ending.signal.aborted) {
@@ -126,7 +127,9 @@ function optionsOf(args: Arguments): FindViolationOptions {
 }
 
 export async function execute(args: Arguments, machine: Machine): Promise<boolean> {
-  const [id, options, threads] = [args.text('id'), optionsOf(args), args.integer('threads', 1, 256)];
+  const id = args.text('id');
+  const options = optionsOf(args);
+  const threads = args.integer('threads', 1, 256);
   const steps = args.integer('steps', 0, 10_000) ?? undefined;
   const format = args.choice('format', ['html', 'json']);
   const page = await readPage(args.onlyPage, machine);

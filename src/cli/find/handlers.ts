@@ -12,7 +12,9 @@ import { toUs } from '../../story/run/time.ts';
 import type { Story } from '../../story/story.ts';
 import { oneLine } from '../../document/source/page.ts';
 
-const [timeWidth, labelWidth, lineWidth] = [9, 9, 100];
+const timeWidth = 9;
+const labelWidth = 9;
+const lineWidth = 100;
 
 /** Short items share a line. */
 function packed(items: readonly string[]): string[] {

@@ -124,7 +124,9 @@ async function poster(page: Page, options: Options, machine: Machine, retries = 
 }
 
 export function execute(args: Arguments, machine: Machine): Promise<boolean> {
-  const [files, base, out] = [args.text('files'), args.text('base'), args.text('out')];
+  const files = args.text('files');
+  const base = args.text('base');
+  const out = args.text('out');
   if (base !== null && files === null) throw new UsageError('--base needs --files, because inlined stills have no URL');
   if (base !== null && /[\s\\?#]|^(?!https?:)[a-z]+:/i.test(base))
     throw new UsageError(`--base ${base} must be the URL of a folder, such as /stills/ or https://example.com/stills/`);

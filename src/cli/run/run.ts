@@ -95,7 +95,9 @@ async function planRuns(diagram: Diagram, heading: string, args: Arguments) {
 
 export async function execute(args: Arguments, machine: Machine): Promise<boolean> {
   const format = args.choice('format', ['table', 'csv', 'json']);
-  const [id, everyMs, untilMs] = [args.text('id'), args.duration('every'), args.duration('until')];
+  const id = args.text('id');
+  const everyMs = args.duration('every');
+  const untilMs = args.duration('until');
   const page = await readPage(args.onlyPage, machine);
   const figures = id === null ? page.figures : [chooseFigure(page, page.figures, id)];
   if (!(await preflight(page, figures, machine))) return false;

@@ -28,7 +28,8 @@ export async function chartBand(
   const attributes = view?.attributes ?? new Map<string, string>();
   const chart = await readChart({ stories, attributes, nowMs: untilMs, text: story.text });
   chart.work(() => true);
-  const [plot, width] = [chart.view(), size.laid.width - 2 * margin];
+  const plot = chart.view();
+  const width = size.laid.width - 2 * margin;
   const plotSize = { width, height: chart.naturalHeight(width, false), isStrip: false };
 
   /** Only the chart's other diagrams need a run of their own. */

@@ -8,7 +8,8 @@ import attrs from 'markdown-it-attrs';
 import { readFence } from '../../fences/fence.ts';
 import { matchAt } from '../source/stray-tags.ts';
 
-const [leftDelimiter, rightDelimiter] = ['\ufdd5', '\ufdd6'];
+const leftDelimiter = '\ufdd5';
+const rightDelimiter = '\ufdd6';
 
 /** A list runs no code. The checker would not see a reading step in it, and the plugin hides the cells under a span. */
 const refused = 'on|href=|src=|data-ds|colspan|rowspan';

@@ -11,7 +11,9 @@ export type Note = (offset: number, text: string) => void;
 /** Of two edits that overlap, the first one applies. */
 export function apply(source: string, edits: readonly Edit[]): { text: string; lines: number[] } {
   const lines = [1];
-  let [text, done, line] = ['', 0, 1];
+  let text = '';
+  let done = 0;
+  let line = 1;
   const breaksIn = (part: string): number => lineStarts(part).length - 1;
   const end = { from: source.length, to: source.length, text: '' };
   for (const edit of [...edits, end].sort((a, b) => a.from - b.from || a.to - b.to)) {

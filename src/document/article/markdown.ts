@@ -81,7 +81,8 @@ function notesOn(tokens: readonly Token[], text: string): Remark[] {
   const notes: Remark[] = [];
   const note = (line: number, what: string): void => void notes.push({ line, text: what, isNote: true });
   const lines = text.split(/\r\n?|\n/);
-  let [line, columns] = [1, 0];
+  let line = 1;
+  let columns = 0;
   for (const token of tokens) {
     if (token.map) line = token.map[0] + 1;
     if (isMermaid(token))

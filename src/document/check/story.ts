@@ -238,7 +238,8 @@ const inspections = 240;
 function checkVerdicts({ figure, concept, settings, story, endMs }: Diagram): Remark[] {
   const expected = new Set(parseList(String(settings.get('expect'))).value);
   if (expected.size === 0) return [];
-  const [run, lengthMs] = [startRun(story), storyLength(story)];
+  const run = startRun(story);
+  const lengthMs = storyLength(story);
   const found: Remark[] = [];
   const inspect = (): void => {
     for (const { verdict, message } of concept.verdicts?.(momentOf(story, run)) ?? [])

@@ -75,7 +75,8 @@ const endsLine = (text: string, at: number): boolean => matchAt(/[ \t]*$/my, tex
 
 /** Keeps the length and the lines. */
 export function withoutComments(text: string, comments: readonly Span[]): string {
-  let [result, done] = ['', 0];
+  let result = '';
+  let done = 0;
   for (const { from, to } of comments) {
     const spaces = fill(text.slice(from, to), ' ');
     // With spaces alone, the words after the comment would be indented code.
@@ -120,7 +121,10 @@ class Scanner implements Scan {
       while (blocks[next] && blocks[next]!.to < to) next++;
       // The comment may have opened a fence or a list. Neither lasts from its text into an unindented block.
       const isOver = blocks[next]?.kind === 'text' && matchAt(/[ \t]*(?:\r?\n){2,}\S/y, text, to);
-      if (to > end && !isOver) [blocks, next] = [findBlocks(), 0];
+      if (to > end && !isOver) {
+        blocks = findBlocks();
+        next = 0;
+      }
     }
     this.prose += text.slice(this.prose.length);
   }

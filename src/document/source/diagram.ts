@@ -57,7 +57,8 @@ function outlineOfFigure(figure: FoundFigure, concept: AnyConcept, seed?: string
   const settings = readSettings(specsOf(concept), (name) => figure.attributes.get(name));
   const said = concept.children?.read(figure.element);
   if (concept.children && said) settings.writeText(concept.children.setting, said);
-  const [children, steps] = [parseTimedChildren(figure.children), figure.steps.map(parseStep)];
+  const children = parseTimedChildren(figure.children);
+  const steps = figure.steps.map(parseStep);
   return outlineOf(concept, { settings, children, steps, teller: tellerOf(figure.element, settings), seed });
 }
 

@@ -31,7 +31,8 @@ function asHtml(name: string, braces: string): string | undefined {
   const quote = ['"', "'"].find((each) => !text?.includes(each));
   if (text === undefined || !quote) return undefined;
   const at = braces.indexOf(value) + (text === value ? 0 : 1);
-  const [before, after] = [braces.slice(0, at), braces.slice(at + text.length)];
+  const before = braces.slice(0, at);
+  const after = braces.slice(at + text.length);
   return `${name}=${blank(before.slice(1))}${quote}${text}${quote}${blank(after.slice(1))}`;
 }
 
@@ -43,7 +44,8 @@ export function withoutExpressions(source: string, onComputed: (written: string,
     for (let match; (match = attribute.exec(source));) {
       if (source[attribute.lastIndex] !== '{') continue;
       const [, space = match[0], name = ''] = match;
-      const [from, to] = [match.index + space.length, endOfBraces(source, attribute.lastIndex)];
+      const from = match.index + space.length;
+      const to = endOfBraces(source, attribute.lastIndex);
       if (to < 0) break;
       const written = source.slice(from, to);
       const isReact = /^(?:style|className|key|ref|on[A-Z].*)$/.test(name);

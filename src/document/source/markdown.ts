@@ -103,7 +103,9 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
   const faults: Remark[] = [];
   const warnings: Remark[] = [...remarks, ...notes];
   const caveats: Remark[] = [];
-  let [html, done, quotes] = ['', 0, 0];
+  let html = '';
+  let done = 0;
+  let quotes = 0;
   for (const token of parser.parse(mkDocsAsLists(toCommonMark(text.replace(/^\ufeff/, ''), dialect)), {})) {
     const { type, map, info, content } = token;
     if (type.startsWith('blockquote')) quotes += token.nesting;
@@ -111,8 +113,10 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
     const indented = map && type === 'code_block' && indentedMarkup(content);
     if (indented && isInDiagram(html)) faults.push(remarkOn({ line: map[0] + 1 }, indented));
     if (!map || !(fence || type === 'inline' || type === 'html_block')) continue;
-    const [first, last] = [map[0], map[1] - 1];
-    const [{ from }, { to }] = [lines[first]!, lines[last]!];
+    const first = map[0];
+    const last = map[1] - 1;
+    const { from } = lines[first]!;
+    const { to } = lines[last]!;
     const block = text.slice(from, to);
     html += blank(text.slice(done, from));
     done = to;

@@ -107,7 +107,8 @@ function rangesIn(
   opener?: string,
   closer?: string,
 ): [number, number, string[]?][] {
-  const [headers, isClosed] = [headersIn(lines, opener !== undefined), opener !== undefined && closer === ''];
+  const headers = headersIn(lines, opener !== undefined);
+  const isClosed = opener !== undefined && closer === '';
   const tags = lines.findIndex((line) => /^<(?!!--)/.test(bare(line)));
   const isPlain = !closer && /^(?:|te?xt|plain\w*)$/.test(opener ?? '-');
   const hasFlow = mayFlow && isPlain && isFlow(bare(lines[0])) && !command.test(bare(lines[0]));

@@ -30,7 +30,8 @@ export function select(
   { path, entry, unit }: ReadoutSelector,
   nameOf: DisplayNames,
 ): (readonly [string, Plain])[] {
-  const [parts, pattern] = [path.split('.'), entry.split('.')];
+  const parts = path.split('.');
+  const pattern = entry.split('.');
   const plain = (text: string): string => text.toLowerCase().replace(/\s*(?:→|-?>)\s*/g, '>');
   const walk = (value: Plain | undefined, names: readonly string[]): (readonly [string, Plain])[] => {
     const part = parts[names.length];

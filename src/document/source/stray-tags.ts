@@ -59,7 +59,8 @@ export const lineStarts = (text: string): number[] => [
 
 /** The number of the line that has an offset. */
 export function lineIn(starts: readonly number[], at: number): number {
-  let [low, high] = [0, starts.length];
+  let low = 0;
+  let high = starts.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (starts[middle]! <= at) low = middle + 1;
@@ -75,10 +76,12 @@ function blankComments(text: string, dialect: Dialect): { blanked: string; notes
   const starts = lineStarts(text);
   // A stray tag must not start an HTML block that hides a comment.
   const withoutTags = text.replace(/^\ufeff/, '').replace(/<(?!!--)/g, lessThan);
-  let [blanked, done] = ['', 0];
+  let blanked = '';
+  let done = 0;
   for (const { type, map } of withHtml.parse(toCommonMark(withoutTags, dialect), {})) {
     if (type !== 'html_block') continue;
-    const [from, to] = [starts[map![0]]!, starts[map![1]] ?? text.length];
+    const from = starts[map![0]]!;
+    const to = starts[map![1]] ?? text.length;
     const block = text.slice(from, to).replace(/(?<=<!--)(?!-?>)[^]*?(?=-->)/, (inside) => {
       if (!/\n\s*\n/.test(inside)) return ' '.repeat(inside.length);
       // In a fence that is still open, `-->` is an arrow of a diagram, and the comment was never closed.
@@ -133,7 +136,8 @@ class Scanner {
       // An HTML block has no code spans.
       if (written === undefined && isHtml) pieces.lastIndex = index + 1;
       if (written === undefined) continue;
-      const [at, name] = [block.from + index, written.replace('/', '').toLowerCase()];
+      const at = block.from + index;
+      const name = written.replace('/', '').toLowerCase();
       const valid = matchAt(validTag, text, at);
       const whole = isDeclaration(name) ? `<${name}` : (valid ?? matchAt(sloppyTag, text, at));
       const end = at + (whole?.length ?? written.length + 1);
@@ -202,7 +206,8 @@ class Scanner {
     const found = foreign.has(name) ? this.#endTagOf(name, end, block) : closer.exec(text);
     if (!found) return false;
     const close = found.index;
-    const [inside, after] = [text.slice(end, close), close + found[0].length];
+    const inside = text.slice(end, close);
+    const after = close + found[0].length;
     if (isComment) {
       // This one ends with its paragraph, or with the HTML block around it.
       if (close >= block.to && (isInline || /\n[\s>]*\n/.test(inside))) return false;

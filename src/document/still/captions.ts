@@ -43,7 +43,8 @@ export async function captionsOf(diagram: Diagram, page: Page, hasScenario = tru
  * A step's text ends where its playback would stop, since it may not be true after that.
  */
 export async function captionsWithSteps(diagram: Diagram, page: Page): Promise<CaptionAt<unknown>> {
-  const [usual, own] = [await captionsOf(diagram, page), await captionsOf(diagram, page, false)];
+  const usual = await captionsOf(diagram, page);
+  const own = await captionsOf(diagram, page, false);
   const steps = await Promise.all(
     diagram.figure.steps.map(async (step, at) => {
       const element = renderedStep(step.element, page);

@@ -30,7 +30,8 @@ type Point = readonly [x: number, y: number];
 
 /** Distance from a point to the line through two others. */
 function distance([x, y]: Point, [ax, ay]: Point, [bx, by]: Point): number {
-  const [dx, dy] = [bx - ax, by - ay];
+  const dx = bx - ax;
+  const dy = by - ay;
   const length = Math.sqrt(dx * dx + dy * dy);
   return length === 0 ? Math.sqrt((x - ax) ** 2 + (y - ay) ** 2) : Math.abs(dx * (y - ay) - dy * (x - ax)) / length;
 }
@@ -44,10 +45,14 @@ function simplifyPolyline(points: readonly Point[]): Point[] {
   const open: [number, number][] = [[0, points.length - 1]];
   for (let span = open.pop(); span; span = open.pop()) {
     const [from, to] = span;
-    let [far, most] = [-1, tolerance];
+    let far = -1;
+    let most = tolerance;
     for (let at = from + 1; at < to; at++) {
       const off = distance(points[at]!, points[from]!, points[to]!);
-      if (off > most) [far, most] = [at, off];
+      if (off > most) {
+        far = at;
+        most = off;
+      }
     }
     if (far < 0) continue;
     kept.add(far);
@@ -86,8 +91,10 @@ export function squeezePath(d: string): string {
   if (/[^MLQZ\d. -]/.test(d)) return d.replace(/ 0 ([01]) ([01]) /g, ' 0 $1$2').replace(/(^|[^\d.])0\./g, '$1.');
   let out = '';
   let last = '';
-  let [x, y] = [0, 0];
-  let [startX, startY] = [0, 0];
+  let x = 0;
+  let y = 0;
+  let startX = 0;
+  let startY = 0;
   const parts = [...d.matchAll(command)].map(([, letter, places = '']): Part =>
     letter ? { letter: letter as 'M' | 'L' | 'Q', numbers: (places.match(/-?[\d.]+/g) ?? []).map(tenths) } : null,
   );
@@ -95,21 +102,24 @@ export function squeezePath(d: string): string {
     if (!part) {
       out += 'z';
       last = 'z';
-      [x, y] = [startX, startY];
+      x = startX;
+      y = startY;
       continue;
     }
     const { letter, numbers } = part;
     if (letter === 'M') {
       out += `M${joined(numbers)}`;
       last = 'M';
-      [startX, startY] = [numbers[0] ?? 0, numbers[1] ?? 0];
+      startX = numbers[0] ?? 0;
+      startY = numbers[1] ?? 0;
     } else {
       const name = letter === 'L' ? 'l' : 'q';
       const steps = joined(numbers.map((value, at) => value - (at % 2 === 0 ? x : y)));
       out += last === name ? (steps.startsWith('-') ? steps : ` ${steps}`) : `${name}${steps}`;
       last = name;
     }
-    [x, y] = [numbers.at(-2) ?? x, numbers.at(-1) ?? y];
+    x = numbers.at(-2) ?? x;
+    y = numbers.at(-1) ?? y;
   }
   return out;
 }

@@ -70,7 +70,8 @@ type Found = Omit<Cursor, 'line'>;
 
 function inMarkup(before: string, after: string): Found {
   // The letter makes a name or value of what is still empty.
-  let [quote, tags]: [string, Tag[] | undefined] = ['', undefined];
+  let quote = '';
+  let tags: Tag[] | undefined;
   for (quote of ['', '"', "'"]) if ((tags = parsed(`${before}z${quote}>`))) break;
   tags ??= [];
   const current = (tags.at(-1)?.to ?? 0) > before.length ? tags.pop() : undefined;
@@ -103,7 +104,8 @@ function inAttributes(tag: string, before: string, after: string): Found {
 
 /** The fence around an offset, or the text between two fences. */
 function blockAt(text: string, offset: number): { from: number; to: number; info?: string } {
-  let [from, to] = [0, text.length];
+  let from = 0;
+  let to = text.length;
   let opening: { ticks: string; info: string } | undefined;
   for (const { 0: line, 1: ticks = '', 2: info = '', index } of text.matchAll(/^[ \t>]*(`{3,}|~{3,})([^`\n]*)$/gm)) {
     if (opening && (!ticks.startsWith(opening.ticks) || info.trim())) continue;

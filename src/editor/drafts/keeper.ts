@@ -7,8 +7,10 @@ const sizeOf = (text: string): number => wordsOf(text).join('').length;
 /** The same for a text whose lines were only moved. */
 const keyOf = (text: string): string => (text.match(/\S.*/g) ?? []).sort().join('\n');
 
-/** In characters. Below these, one edit or a run of deletions only corrects the first words of a text. */
-const [shortestEdit, shortestRun] = [10, 40];
+/** In characters. A shorter edit only corrects the first words of a text. */
+const shortestEdit = 10;
+/** In characters. A shorter run of deletions only corrects the first words of a text. */
+const shortestRun = 40;
 
 /**
  * What an edit puts in and takes out, and how many letters and digits are lost. A panel or a command may rewrite a long
@@ -16,7 +18,8 @@ const [shortestEdit, shortestRun] = [10, 40];
  */
 function effectOf(edit: Transaction, isExact = false) {
   const event = edit.annotation(Transaction.userEvent) ?? '';
-  let [removed, inserted] = ['', 0];
+  let removed = '';
+  let inserted = 0;
   edit.changes.iterChanges((from, to, _start, _end, text) => {
     // An IME rewrites its own syllables.
     if (event !== 'input.type.compose') removed += ` ${edit.startState.sliceDoc(from, to)}`;
@@ -47,12 +50,14 @@ export class Keeper {
 
   /** Leaves the present text in its draft, however little an edit changes it. */
   keep(): void {
-    [this.#kept, this.#run] = [this.current?.text, undefined];
+    this.#kept = this.current?.text;
+    this.#run = undefined;
   }
 
   /** Throws if storage is blocked or full. */
   save(edit: Transaction): void {
-    const [store, text] = [this.#store, edit.newDoc.toString()];
+    const store = this.#store;
+    const text = edit.newDoc.toString();
     const earlier = this.#left.size > 0 ? this.#left.get(keyOf(text)) : undefined;
     const { lost, inserted, isLong } = effectOf(edit, earlier !== undefined);
     const run = this.#run ?? { draft: this.current, lost: 0 };
@@ -60,7 +65,8 @@ export class Keeper {
     const isKept = run.draft && run.draft.text === this.#kept;
     this.#run = inserted > 0 || isKept ? undefined : run;
     if (run.draft && (isKept || ((isLong || run.lost >= shortestRun) && 2 * run.lost > sizeOf(run.draft.text)))) {
-      const [{ text: whole }, previous] = [run.draft, this.current];
+      const { text: whole } = run.draft;
+      const previous = this.current;
       // Even if saving fails, the next edit must not overwrite it.
       this.current = run.draft = undefined;
       this.#left.set(keyOf(whole), previous?.text === whole ? previous : store.save(whole, previous));

@@ -16,7 +16,8 @@ function titleOf({ text }: Draft): string {
 }
 
 export function showOpenDialog(dialog: HTMLDialogElement, drafts: Drafts): void {
-  const [saved, openId] = [drafts.store.list(), drafts.keeper.current?.id];
+  const saved = drafts.store.list();
+  const openId = drafts.keeper.current?.id;
   /** They stay in storage until the dialog closes, so that they can be restored. */
   const deleted = new Set<Draft>();
   dialog.onclose = () => deleted.forEach(({ id }) => drafts.store.delete(id));
@@ -32,7 +33,8 @@ export function showOpenDialog(dialog: HTMLDialogElement, drafts: Drafts): void 
   }
 
   function row(draft: Draft) {
-    const [title, verb] = [titleOf(draft), deleted.has(draft) ? 'Restore' : 'Delete'];
+    const title = titleOf(draft);
+    const verb = deleted.has(draft) ? 'Restore' : 'Delete';
     return html`<li>
       <button type="button" ?disabled=${deleted.has(draft)} @click=${() => open(draft)}>
         <span>${title}</span>

@@ -12,7 +12,8 @@ const removed = 'The text around the diagram was removed. Undo restores it.';
 export function connectPasting(host: HTMLElement, session: Session, drafts: Drafts): void {
   function openLink(event: ClipboardEvent): void {
     const fragment = fragmentIn(event.clipboardData?.getData('text/plain') ?? '');
-    const [{ text, format }, { from, to }] = [session.post, session.view.state.selection.main];
+    const { text, format } = session.post;
+    const { from, to } = session.view.state.selection.main;
     // In the author's own post, or after a space, bracket or quote in a line, it is meant as a link in the text.
     const isInPost = drafts.keeper.current && format !== 'description' && 2 * (to - from) < text.trim().length;
     if (!fragment || isInPost || /[^\s>]\s*\s$|[("'=<]$/.test(lineBefore(text, from))) return;

@@ -9,7 +9,8 @@ import { allowOnlyOwnFiles } from '../preview/own-files.ts';
 import { Preview } from '../preview/preview.ts';
 
 const query = new URLSearchParams(location.search);
-const [host, alert] = [byId('preview'), byId('alert')];
+const host = byId('preview');
+const alert = byId('alert');
 
 function parameter(name: string, valid: RegExp, expected: string): string | undefined {
   const value = query.get(name) ?? undefined;
@@ -20,7 +21,8 @@ function parameter(name: string, valid: RegExp, expected: string): string | unde
 
 /** Posts `{type: 'ds-height', element, height}` to the parent, as `embed.html` does. */
 function reportHeight(preview: Preview, element: string | undefined): void {
-  let [content, told] = [0, 0];
+  let content = 0;
+  let told = 0;
   function tell(): void {
     const around = byId('foot').getBoundingClientRect().bottom + scrollY - preview.frame.getBoundingClientRect().height;
     const height = Math.ceil(content + around);

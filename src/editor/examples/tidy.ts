@@ -30,7 +30,9 @@ const inlineText = (piece: Piece): string =>
 
 /** Markdown only takes a custom element for a block if its whole start tag is on one line. */
 function blockLines(piece: Tagged): string[] {
-  const [start, content, end] = [startTag(piece), linesOf(piece.children), `</${piece.tag}>`];
+  const start = startTag(piece);
+  const content = linesOf(piece.children);
+  const end = `</${piece.tag}>`;
   const line = `${start}${content.join('')}${end}`;
   const isShort = line.length <= columns || content.join('').length <= columns / 4;
   return isShort && !piece.children.some(isBlock) ? [line] : [start, ...content.map((each) => `  ${each}`), end];

@@ -22,7 +22,9 @@ export function slidersOf({ children, controls }: Figure, name?: string, action?
 export function offering(post: Post, slider: Part, spec: SettingSpec, old: string, next: string): Edit[] {
   const items = itemsIn({ name: '', spec } as Parameter, textOf(slider, 'values'));
   const read = (text: string): SettingValue => readValue(spec, text) ?? NaN;
-  const [values, wanted, labels] = [items.map(read), read(next), labelsIn(textOf(slider, 'labels'))];
+  const values = items.map(read);
+  const wanted = read(next);
+  const labels = labelsIn(textOf(slider, 'labels'));
   const offered = spec.kind === 'pair' ? scaledTo(wanted, values, spec.max) : values;
   if (values.length < 2 || Number.isNaN(wanted) || offered.includes(wanted)) return [];
   // The label of a switch names the keyword that it turns on. That of a radio button names its own.

@@ -28,12 +28,14 @@ function proposals(written: string, id: string, old: string, name: string): Edit
         .map(literal)
         .join(String.raw`(?:\s|<br\s*/?>|\\n)+`),
   );
-  const [labelled, bare]: [Edit[], Edit[][]] = [[], []];
+  const labelled: Edit[] = [];
+  const bare: Edit[][] = [];
   const scanner = new Scanner(written);
   for (const { index } of written.matchAll(new RegExp(String.raw`(?<![\p{L}\p{N}_])${literal(id)}`, 'gu'))) {
     if (index < scanner.at || lineBefore(written, index).includes('%%')) continue;
     scanner.at = index;
-    const [vertex, end] = [readVertex(scanner), index + id.length];
+    const vertex = readVertex(scanner);
+    const end = index + id.length;
     if (vertex?.id !== id) continue;
     const [, lead = '', label] = labelPattern.exec(written.slice(end, scanner.at)) ?? [];
     const from = end + lead.length;

@@ -50,8 +50,10 @@ export class Form {
     session.subscribe((change) => {
       if (change === 'cursor' || change === 'report' || this.#isApplying) return;
       // The fields stay through an edit, so that the panel keeps its focus and its scroll position.
-      if (change !== 'text' || host.hidden || session.figure?.tag !== this.#tag)
-        [this.facts, this.isLoading] = [undefined, true];
+      if (change !== 'text' || host.hidden || session.figure?.tag !== this.#tag) {
+        this.facts = undefined;
+        this.isLoading = true;
+      }
       this.#typing = undefined;
       this.#typed.clear();
       onOtherChange();

@@ -55,7 +55,8 @@ function insertionPoint({ units, inline, from: start }: Passage, { from, to }: S
   const depthAt = (at: number): number => inline.filter((part) => part.from < at && at < part.to).length;
   const replaced = units.slice(from, to);
   const words = replaced.filter(({ text }) => text !== ' ');
-  const [before, after] = [units[from - 1]?.spans.at(-1)!.to, units[to]?.spans[0]!.from];
+  const before = units[from - 1]?.spans.at(-1)!.to;
+  const after = units[to]?.spans[0]!.from;
   const between = [before ?? [], after ?? [], inline.flatMap((part) => [part.from, part.to])]
     .flat()
     .filter((at) => (before ?? 0) <= at && at <= (after ?? Infinity));

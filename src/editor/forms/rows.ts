@@ -76,9 +76,11 @@ const flat = (script: Script): Script => ({
 
 export function rowWordings(mermaid: Mermaid) {
   const script = readScript(mermaid.source);
-  const [senders, offsets] = [sendersOf(script), rowOffsets(mermaid, script.rows)];
+  const senders = sendersOf(script);
+  const offsets = rowOffsets(mermaid, script.rows);
   return script.rows.flatMap((row, at) => {
-    const [label, text] = [labelOf(row, script), collapsed(row.text)];
+    const label = labelOf(row, script);
+    const text = collapsed(row.text);
     function change(changes: readonly Edit[]): Edit[] | string {
       const words = applyEdits(text, changes);
       if (words === '') return 'Type at least one character.';

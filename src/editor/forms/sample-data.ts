@@ -42,7 +42,8 @@ function argumentsOf(part: Part): Use[] {
     if (!/^(?:data-ds-)?(?:do|command|solution|after)$/.test(attribute)) return [];
     return [...written.matchAll(argument)].flatMap(({ 0: whole, 1: kind = '', 2: quoted, 3: bare = '', index }) => {
       if (isSet(written.slice(written.lastIndexOf(';', index) + 1))) return [];
-      const [from, to] = [index + kind.length + 1, index + whole.length];
+      const from = index + kind.length + 1;
+      const to = index + whole.length;
       return { kind: kind as Kind, text: quoted ?? bare, part, attribute, place: 'command', from, to };
     });
   });

@@ -107,7 +107,8 @@ const redCount = (script: Script): number => JSON.stringify(script.rows).split('
 
 export function stateWordings(mermaid: Mermaid) {
   const script = readScript(mermaid.source);
-  const [fields, offsets] = [fieldsOf(script), rowOffsets(mermaid, script.rows)];
+  const fields = fieldsOf(script);
+  const offsets = rowOffsets(mermaid, script.rows);
   const names = fields.filter(({ part }) => part === 'Name');
   return fields.map((term, at) => ({
     key: `state-${at}`,

@@ -20,8 +20,10 @@ function common(a: readonly Edit[], b: readonly Edit[]): (readonly [number, numb
   for (let [i, j] = [0, 0]; i < rows && j < b.length;) {
     if (a[i]!.text === b[j]!.text) pairs.push([i++, j++]);
     // On a tie, a word was replaced, even if the new one also comes later.
-    else if (lengths[i + 1]![j + 1] === lengths[i]![j]) [i, j] = [i + 1, j + 1];
-    else if (lengths[i + 1]![j]! >= lengths[i]![j + 1]!) i++;
+    else if (lengths[i + 1]![j + 1] === lengths[i]![j]) {
+      i = i + 1;
+      j = j + 1;
+    } else if (lengths[i + 1]![j]! >= lengths[i]![j + 1]!) i++;
     else j++;
   }
   return pairs;
@@ -29,22 +31,36 @@ function common(a: readonly Edit[], b: readonly Edit[]): (readonly [number, numb
 
 /** The edits that turn `old` into `next`, in order. */
 export function wordDiff(old: string, next: string): Edit[] {
-  const [a, b] = [tokensOf(old), tokensOf(next)];
+  const a = tokensOf(old);
+  const b = tokensOf(next);
   const edits: Edit[] = [];
-  let [from, start] = [0, 0];
+  let from = 0;
+  let start = 0;
   const replaceUpTo = (oldEnd: number, nextEnd: number): void => {
-    let [to, text] = [oldEnd, next.slice(start, nextEnd)];
-    if (from < to && old[from] === ' ' && text.startsWith(' ')) [from, text] = [from + 1, text.slice(1)];
-    if (from < to && old[to - 1] === ' ' && text.endsWith(' ')) [to, text] = [to - 1, text.slice(0, -1)];
+    let to = oldEnd;
+    let text = next.slice(start, nextEnd);
+    if (from < to && old[from] === ' ' && text.startsWith(' ')) {
+      from = from + 1;
+      text = text.slice(1);
+    }
+    if (from < to && old[to - 1] === ' ' && text.endsWith(' ')) {
+      to = to - 1;
+      text = text.slice(0, -1);
+    }
     if (old.slice(from, to) !== text) edits.push({ from, to, text });
-    [from, start] = [oldEnd, nextEnd];
+    from = oldEnd;
+    start = nextEnd;
   };
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   for (const [nextI, nextJ] of [...common(a, b), [a.length, b.length] as const]) {
     // As many new words as old ones: each takes the place of one.
     if (nextI - i === nextJ - j) while (i < nextI) replaceUpTo(a[i++]!.to, b[j++]!.to);
     replaceUpTo(a[nextI]?.from ?? old.length, b[nextJ]?.from ?? next.length);
-    [from, start, i, j] = [a[nextI]?.to ?? 0, b[nextJ]?.to ?? 0, nextI + 1, nextJ + 1];
+    from = a[nextI]?.to ?? 0;
+    start = b[nextJ]?.to ?? 0;
+    i = nextI + 1;
+    j = nextJ + 1;
   }
   return edits;
 }

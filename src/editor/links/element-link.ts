@@ -31,7 +31,8 @@ export async function textOfElement(parameters: URLSearchParams): Promise<string
   const concept = await builtInConcept(slug);
   const names = ['lang', 'dir', ...[...specsOf(concept)].map(([name, spec]) => attributeOf(name, spec))];
   const written: WrittenTag = { tag: `ds-${slug}`, attributes: new Map(), lines: [], remarks: [] };
-  const [colours, ignored]: [string[], string[]] = [[], []];
+  const colours: string[] = [];
+  const ignored: string[] = [];
   for (const [name, value] of new Map(parameters)) {
     if (names.includes(name)) written.attributes.set(name, value);
     else if (isColour(name, value)) colours.push(`${name}: ${value}`);

@@ -83,7 +83,8 @@ class Settings {
     // The text itself is the flow.
     if (description) names.delete('flow');
     return [...names].map((name) => {
-      const [info, fact] = [documented.find((each) => each.name === name), known?.get(name)];
+      const info = documented.find((each) => each.name === name);
+      const fact = known?.get(name);
       const grammar = (listed && info?.grammar) ?? fact?.grammar ?? info?.grammar ?? { kind: 'string' };
       const common = name !== 'scenario' && name !== 'picture' && info?.common === true;
       return { name, grammar, common, description: info?.description ?? '', fallback: fact?.fallback ?? '' };
@@ -103,7 +104,8 @@ class Settings {
     // What a control varies comes first, and then what only this kind of diagram has.
     const rank = ({ name, common }: AttributeInfo): number =>
       slidersOf(figure, name).length > 0 ? 0 : !written.includes(name) ? 3 : common || name === 'scenario' ? 2 : 1;
-    const [first, others] = [all.filter((each) => rank(each) < 3), all.filter((each) => rank(each) === 3)];
+    const first = all.filter((each) => rank(each) < 3);
+    const others = all.filter((each) => rank(each) === 3);
     first.sort((a, b) => rank(a) - rank(b) || written.indexOf(a.name) - written.indexOf(b.name));
     const groups = [
       ['In your text', first, true],
@@ -151,7 +153,8 @@ class Settings {
     const chosen = this.#form.facts?.chosen ?? [];
     this.#last = { name, scenario: this.#chosenScenario() };
     const { grammar, fallback = '' } = this.#form.facts?.settings.get(name) ?? {};
-    const [old, sliders] = [figure!.attributes.get(name) ?? fallback, slidersOf(figure!, name)];
+    const old = figure!.attributes.get(name) ?? fallback;
+    const sliders = slidersOf(figure!, name);
     return (value) => [
       ...setAttributes(post, figure!, keepingChoice(figure!, chosen, [name, value])),
       ...sliders.flatMap((each) => (grammar ? offering(post, each, grammar, old, value ?? fallback) : [])),

@@ -92,7 +92,9 @@ class Words {
 
   #field({ key, label, text, offset }: Omit<Wording, 'change'>, start: () => Write, placeholder = '') {
     const form = this.#form;
-    const [id, value, fault] = [idOf(key), form.shownIn(key, text), form.faultOf(key)];
+    const id = idOf(key);
+    const value = form.shownIn(key, text);
+    const fault = form.faultOf(key);
     // The preview follows the cursor, so this shows the moment of a caption or step.
     const show = (anchor: number) => this.#session.view.dispatch({ selection: { anchor }, scrollIntoView: true });
     return html`<div class="field">

@@ -16,10 +16,18 @@ const escaped = (value: string): string =>
 /** Escapes only the part of a value that changes, so that the rest keeps its references and line breaks. */
 function rewritten(raw: string, value: string, escape: (text: string) => string): string {
   const pieces: string[] = raw.match(/&#?\w+;|[^]/gu) ?? [];
-  let [start, end, rest] = ['', '', value];
+  let start = '';
+  let end = '';
+  let rest = value;
   const read = (at: number): string => decodeReferences(pieces.at(at)!);
-  while (pieces[0] && rest.startsWith(read(0))) [rest, start] = [rest.slice(read(0).length), start + pieces.shift()!];
-  while (pieces[0] && rest.endsWith(read(-1))) [rest, end] = [rest.slice(0, -read(-1).length), pieces.pop()! + end];
+  while (pieces[0] && rest.startsWith(read(0))) {
+    rest = rest.slice(read(0).length);
+    start = start + pieces.shift()!;
+  }
+  while (pieces[0] && rest.endsWith(read(-1))) {
+    rest = rest.slice(0, -read(-1).length);
+    end = pieces.pop()! + end;
+  }
   const next = start + escape(rest) + end;
   // A bare `&` may have become the start of a reference.
   return decodeReferences(next) === value ? next : escape(value);

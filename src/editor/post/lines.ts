@@ -25,7 +25,8 @@ export function removeSpan(text: string, { from, to }: Span): Edit {
 
 /** Replaces a span, without touching the start and the end that stay the same. */
 export function replaceSpan(text: string, { from, to }: Span, next: string): Edit[] {
-  const [old, wanted] = [Array.from(text.slice(from, to)), Array.from(next)];
+  const old = Array.from(text.slice(from, to));
+  const wanted = Array.from(next);
   let start = 0;
   while (start < old.length && old[start] === wanted[start]) from += old[start++]!.length;
   while (Math.min(old.length, wanted.length) > start && old.at(-1) === wanted.at(-1)) {

@@ -26,7 +26,8 @@ function attributesOf({ place }: SourceElement, html: string, toText: ToText): W
   return place.start!.attributes.map(({ name, at }) => {
     assignment.lastIndex = at + name.length;
     const [all = '', equals, , , bare] = assignment.exec(html) ?? [];
-    const [from, quote] = [toText(at), bare === undefined ? 1 : 0];
+    const from = toText(at);
+    const quote = bare === undefined ? 1 : 0;
     const to = from + name.length + all.length;
     const value = equals ? { from: from + name.length + equals.length + quote, to: to - quote } : undefined;
     return { name, from, to, value };

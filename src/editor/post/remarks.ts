@@ -21,7 +21,8 @@ export function remarksOn(post: Omit<Post, 'html' | 'remarks'>): Remark[] {
   if (late) return [{ line: lineAt(live, late.index + late[0].length - 1), text: unread }];
   const isNote = figures.length > 0;
   const remarks = (format === 'markdown' ? unmarkedFences(text) : []).flatMap(({ info, source }): Remark | [] => {
-    const [line, type] = [lineAt(text, info.from), otherMermaidType(source)];
+    const line = lineAt(text, info.from);
+    const type = otherMermaidType(source);
     if (fences.some(({ from, to }) => from < info.from && info.to <= to)) return { line, text: unmarked, isNote: true };
     return type ? { line, text: unsupported(type), ...(isNote && { isNote }) } : [];
   });

@@ -60,7 +60,8 @@ export function follow(session: Session): void {
     // The moment of the old figure means nothing in one that was pasted over it.
     const edit = change === 'text' ? session.lastEdit : undefined;
     if (change === 'open' || (edit?.isUserEvent('input.paste') && replacesMost(edit))) {
-      [isDue, last] = [false, ''];
+      isDue = false;
+      last = '';
       void preview.reset();
     }
     // Scrolling would move a figure from under the pointer that selected it.

@@ -11,7 +11,8 @@ import { Notice } from './notice.ts';
 /** Whether one text is an edit of the other, and not something else that was pasted over it. */
 function isEditOf(before: string, after: string): boolean {
   const most = Math.min(before.length, after.length);
-  let [head, tail] = [0, 0];
+  let head = 0;
+  let tail = 0;
   while (head < most && before[head] === after[head]) head++;
   while (head + tail < most && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
   return head + tail > most / 2;
@@ -56,7 +57,8 @@ export class Preview extends Channel {
     this.#mayHold &&= isEditOf(this.#latest?.text ?? '', post.text);
     this.#latest = post;
     // The frame may share the page's thread. If it cannot keep up with the keys, it waits for a pause.
-    const [now, gapMs] = [performance.now(), Math.min(typingGapMs, 3 * this.#updateMs)];
+    const now = performance.now();
+    const gapMs = Math.min(typingGapMs, 3 * this.#updateMs);
     this.#notBefore = now - this.#editedAt < gapMs ? now + gapMs : 0;
     this.#editedAt = now;
     return this.#update();
@@ -64,7 +66,8 @@ export class Preview extends Channel {
 
   /** Starts the latest post over, as a reload would. */
   reset(): Promise<void> {
-    [this.#startsOver, this.#mayHold] = [true, false];
+    this.#startsOver = true;
+    this.#mayHold = false;
     return this.#update();
   }
 
@@ -114,7 +117,9 @@ export class Preview extends Channel {
   async #send(post: Post): Promise<void> {
     const startsOver = this.#startsOver;
     const mayHold = this.#mayHold && !!this.#shown?.figures.length;
-    [this.#isDue, this.#startsOver, this.#mayHold] = [false, false, true];
+    this.#isDue = false;
+    this.#startsOver = false;
+    this.#mayHold = true;
     // A text that was not read at all has no HTML, and a remark says why.
     if (mayHold && post.isIncomplete && post.html !== '' && !this.#shown!.isIncomplete)
       return this.#notice.hold('markup');

@@ -72,7 +72,8 @@ class ShareMenu {
   /** Call it when the warnings have changed. */
   update(): void {
     const { post, warnings } = this.#options;
-    const [chosen, result] = [this.#chosen, this.#result];
+    const chosen = this.#chosen;
+    const result = this.#result;
     const serious = [
       ...(result && 'error' in result ? [result.error] : []),
       ...contentWarnings(post, document.baseURI, this.#leftOut, chosen.kind),
@@ -165,7 +166,8 @@ class ShareMenu {
   async #make(): Promise<void> {
     this.#discard();
     this.update();
-    const [choice, signal] = [this.#chosen, this.#turn.signal];
+    const choice = this.#chosen;
+    const signal = this.#turn.signal;
     const { post, source } = this.#options;
     // One tag leaves nothing to edit.
     const needsSource = choice.kind === 'markup' ? this.#wantsSource : choice.name === 'Edit link';

@@ -10,7 +10,9 @@ export function connectTabs(session: Session, panels: Readonly<Record<string, Pa
   const menu = [...byId('tools').querySelectorAll('button')];
   const tools = menu.map(({ value }) => value);
   const renderers = new Map<string, (() => void) | undefined>();
-  let [shown, tool, problems] = ['Text', tools[0], 0];
+  let shown = 'Text';
+  let tool = tools[0];
+  let problems = 0;
   const names = () => ['Text', ...Object.keys(panels)].filter((name) => name === tool || !tools.includes(name));
 
   function move(event: KeyboardEvent): void {

@@ -24,7 +24,8 @@ type Replica = { version: Version; source?: string };
 
 /** Saved runs include these places. The pictures keep those of the replicas. */
 function layout({ id, role, ids }: ProtocolNodeView): [number, number] {
-  const [at, count] = [ids(role).indexOf(id), ids(role).length];
+  const at = ids(role).indexOf(id);
+  const count = ids(role).length;
   if (role === 'replica') return [(at + 0.5) / count, 1];
   return at === 0 ? [0.5, 2] : [(at - 0.5) / (count - 1), 0];
 }

@@ -169,7 +169,8 @@ export abstract class TimeView extends Attached {
 
   /** In the place of a picture, the text grows with the stage, as the picture's would. */
   get #fit() {
-    const [zoom, room] = [this.#zoom, this.#room];
+    const zoom = this.#zoom;
+    const room = this.#room;
     if (!this.isStrip || this.sources[0]?.parts.view.lesson.shows('picture') !== false) return { zoom, room };
     if (this.#printing) return { zoom: 1, room: paperStage };
     return { zoom: Math.max(zoom, Math.min(1.5 * zoom, room.width / 600)), room };
@@ -190,7 +191,8 @@ export abstract class TimeView extends Attached {
     sources[0]?.parts.session.pacer.viewers.add(this.#viewer);
     this.#scrubbed = sources;
     for (const { parts, element } of sources) {
-      const [own, other] = [this.getBoundingClientRect(), element.getBoundingClientRect()];
+      const own = this.getBoundingClientRect();
+      const other = element.getBoundingClientRect();
       parts.view.useTimeAxis(this, Math.max(own.top - other.bottom, other.top - own.bottom) < nearby);
     }
   }

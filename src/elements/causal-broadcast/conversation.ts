@@ -7,8 +7,10 @@ interface Inbox {
   readonly buffer: readonly { readonly name: string }[];
 }
 
-/** The first messages of the first two nodes. */
-export const [QUESTION, REPLY] = ['A1', 'B1'];
+/** The first message of the first node. */
+export const QUESTION = 'A1';
+/** The first message of the second node. */
+export const REPLY = 'B1';
 
 export const inboxOf = ({ state }: ProtocolMoment, id: string): Inbox =>
   (state.members.get(id)?.data as Inbox | undefined) ?? { log: [], buffer: [] };

@@ -52,7 +52,8 @@ export const clipped = (x: number, y: number, width: number, height: number, sha
 /** The minimum and maximum y of each segment between two x values. */
 export function extentsOf(curve: Curve, from: number, to: number): (readonly [top: number, bottom: number])[] {
   return curve.map((stretch) => {
-    let [top, bottom] = [Infinity, -Infinity];
+    let top = Infinity;
+    let bottom = -Infinity;
     for (let at = 1; at < stretch.length; at++) {
       const a = stretch[at - 1]!;
       const b = stretch[at]!;

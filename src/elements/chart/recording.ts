@@ -82,7 +82,8 @@ export class Recording {
   extended(endMs: number): Recording {
     if (endMs <= this.#endMs) return this;
     if (this.#isShared) return Recording.of(this.story, this.entries, endMs);
-    [this.#endMs, this.#key] = [endMs, ''];
+    this.#endMs = endMs;
+    this.#key = '';
     while (endMs * 1000 > this.#stepUs * mostSamples) this.#stepUs *= 2;
     this.rows = this.rows.filter(({ timeMs }) => Math.round(timeMs * 1000) % this.#stepUs === 0);
     return this;

@@ -120,7 +120,8 @@ export class SweepChart implements Chart {
       isComplete: done === total,
       pointsOf: (path: string) =>
         track.sweep.values.map((value): ChartPoint => {
-          const [x, result] = [shown(value), track.sweep.resultOf(value, path)];
+          const x = shown(value);
+          const result = track.sweep.resultOf(value, path);
           return result ? { x, y: result.median, low: result.low, high: result.high } : { x, y: null };
         }),
     }));

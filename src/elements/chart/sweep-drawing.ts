@@ -200,7 +200,8 @@ function drawTicks({ present }: SweepData, axis: Axis, y: number, width: number,
   const hasThumb = axis.has(present) && !isSlanted;
   if (hasThumb) row.reserve(axis.x(present), Math.max(28, textWidth(axis.textOf(present), 12, 600) + 6));
   const shapes = axis.ticks.flatMap((tick) => {
-    const [x, words] = [axis.x(tick), axis.textOf(tick)];
+    const x = axis.x(tick);
+    const words = axis.textOf(tick);
     const mark = line(x, y, x, y + 5, 'link');
     if (isSlanted) {
       const name = label(0, 0, fitted(words, 12, 400, Math.min(115, x * 1.3)), {

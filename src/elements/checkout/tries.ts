@@ -24,10 +24,12 @@ function rowOf(moment: ProtocolMoment, { charges, repeats }: Bank, key: string |
   const items = Array.from({ length: shown }, (_, at): RowItem[] => {
     // The first request stays in view, since it may be the only one that was charged.
     const number = at === 0 ? 1 : requests - shown + at + 1;
-    const [x, isCharged] = [(at + 0.5) * pitch, number <= count];
+    const x = (at + 0.5) * pitch;
+    const isCharged = number <= count;
     // Requests without a key may belong to several orders.
     const caption = text('checkout.try', { tries: key === null ? own[number - 1]!.tries : number });
-    const [request, result] = [x - 0.33 * size, x + 0.37 * size];
+    const request = x - 0.33 * size;
+    const result = x + 0.37 * size;
     return [
       { id: `${number}/request`, body, x: request, size, role: 'client', caption, captionX: x },
       { id: `${number}/charge`, body: isCharged ? 'coin' : 'missing', x: result, size, role: 'link' },

@@ -72,7 +72,8 @@ export function drawRoute(moment: ProtocolMoment, layout: Layout, picture: Pictu
   /** @param hop - Its number in the lookup. A finger has none. */
   const arrow = (from: string, to: string | null, hop?: number): void => {
     if (!to || to === from || !shows(moment, 'links') || !showsNode(moment, from) || !showsNode(moment, to)) return;
-    const [id, points] = [`${hop ? 'hop' : 'finger'}/${from}>${to}`, arcBetween(layout, from, to)];
+    const id = `${hop ? 'hop' : 'finger'}/${from}>${to}`;
+    const points = arcBetween(layout, from, to);
     const look = hop ? { tone: ROLES.ok.line, width: 0.08 } : { tone: ROLES.replica.line, width: 0.05 };
     picture.paint({ form: 'line', id, points, arrow: true, ...look, ...(!hop && { dash: 'dash' }) });
     if (!hop) return;

@@ -15,7 +15,9 @@ function leads(moment: ProtocolMoment, from: number, to: number): boolean | unde
   return local[to] && pastOf(events, local[to]).includes(local[from]!);
 }
 
-const [A, B, C] = [0, 1, 2];
+const A = 0;
+const B = 1;
+const C = 2;
 
 export const captions = {
   'logical-clocks.note.jumps': gotThree(4),

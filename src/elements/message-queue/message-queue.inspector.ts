@@ -20,7 +20,9 @@ export function inspect(moment: QueueMoment, kind: string, id: string): Inspecti
   const { brokers, members, producers } = moment.state;
   switch (kind) {
     case 'node': {
-      const [broker, member, producer] = [brokers.get(id), members.get(id), producers.get(id)];
+      const broker = brokers.get(id);
+      const member = members.get(id);
+      const producer = producers.get(id);
       return broker
         ? inspectBroker(moment, broker)
         : member

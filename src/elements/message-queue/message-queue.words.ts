@@ -294,7 +294,8 @@ export function sentence(moment: QueueMoment): Sentence {
   if ([...state.groups.values()].some(({ name, generation }) => generation === 0 && groups.includes(name)))
     return say(moment, 'joins');
   const lags = groups.map((name) => ({ name, lag: lagInAll(state, name) })).sort((a, b) => b.lag - a.lag);
-  const [worst, best] = [lags[0]!, lags.at(-1)!];
+  const worst = lags[0]!;
+  const best = lags.at(-1)!;
   if (worst.lag > best.lag + 3 && best.lag <= 3 && keepsUp(moment, best.name))
     return {
       strong: text('message-queue.behind-most', { best: best.name, worst: worst.name, lag: worst.lag }),

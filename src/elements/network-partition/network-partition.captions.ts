@@ -60,7 +60,8 @@ function hasWon(moment: PartitionMoment, at: 0 | 1): boolean {
   const { state, last } = moment;
   if (!hasLostOne(state) || state.stats.lostUpdates !== 1) return false;
   const rivals = rivalsOf(moment);
-  const [kept, lost] = [rivals[at], rivals[1 - at]];
+  const kept = rivals[at];
+  const lost = rivals[1 - at];
   if (!kept || !lost) return false;
   const merge = last?.(
     'partition.merge',

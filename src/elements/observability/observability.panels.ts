@@ -68,8 +68,8 @@ function placeOf(ms: number): number {
   const us = ms * 1000;
   const bucket = boundsUs.findIndex((bound) => us <= bound);
   const at = bucket === -1 ? boundsUs.length : bucket;
-  const from = boundsUs[at - 1] ?? 0,
-    to = boundsUs[at] ?? from;
+  const from = boundsUs[at - 1] ?? 0;
+  const to = boundsUs[at] ?? from;
   return (at - first + (to > from ? (us - from) / (to - from) : 0)) / (last - first);
 }
 

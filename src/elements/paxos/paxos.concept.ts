@@ -36,7 +36,10 @@ const shown = {
   ...definition,
   onMessage(node, message, from) {
     const state = node.state as Proposer;
-    if (state.promises) [state.heard, state.own] = [state.promises, state.wanted];
+    if (state.promises) {
+      state.heard = state.promises;
+      state.own = state.wanted;
+    }
     definition.onMessage!(node, message, from);
   },
   links: ({ state }) =>

@@ -34,7 +34,8 @@ const trusts = ({ settings }: Node): boolean => (settings as { trustPrimary?: bo
 
 /** What becomes of a disputed entry. */
 function outcome(node: Node): string {
-  const [votes, count] = [openVotes(node), node.ids('replica').length];
+  const votes = openVotes(node);
+  const count = node.ids('replica').length;
   if (!votes) return '';
   const { slots, orders } = node.state;
   const { phase, commits } = slots.at(-1)!;

@@ -204,7 +204,8 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.compacted': ({ state }) =>
     state.config.snapshotAfter === 8 && members(state).some(({ node }) => node.durable.log.snapshotIndex > 0),
   'raft-cluster.note.installed': ({ state }) => {
-    const [own, leader] = [server(state, 'n3')?.node.durable.log, leaderOf(state)?.node.durable.log];
+    const own = server(state, 'n3')?.node.durable.log;
+    const leader = leaderOf(state)?.node.durable.log;
     return isUp(state, 'n3') && !!own && !!leader && leader.snapshotIndex > (own.snapshotIndex || own.lastIndex);
   },
   'raft-cluster.note.one-way': ({ state }) =>

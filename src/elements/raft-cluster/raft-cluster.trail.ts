@@ -9,7 +9,8 @@ export const rule: TrailRule<ClusterState, Message> = (log, moment) => {
   const { state, text, name } = moment;
   const [won, before] = log.events.filter(({ type }) => type === 'raft.leader').reverse();
   if (!won || !before || won.node === before.node || isOutdated(log, won)) return undefined;
-  const [winner, old] = [won.node!, before.node!];
+  const winner = won.node!;
+  const old = before.node!;
   if (state.members.get(winner)?.node.volatile.role !== 'leader') return undefined;
 
   const votes = log.messages.filter(

@@ -19,7 +19,8 @@ function label(message: Message | PeerMessage, moment: AnyMoment): string | unde
   const { text } = moment;
   switch (message.kind) {
     case 'ship': {
-      const [from, to] = [message.after + 1, message.after + message.records.length];
+      const from = message.after + 1;
+      const to = message.after + message.records.length;
       // A single record has its number or value on it.
       return from === to ? undefined : text('replication.follow.ship', { writes: `${from}–${to}` });
     }

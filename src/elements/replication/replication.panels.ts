@@ -62,7 +62,8 @@ function logWords(moment: ReplicationMoment, id: string): string {
       runs.push(
         text(`replication.run.${kind}`, { range: from === first + at - 1 ? `${from}` : `${from}–${first + at - 1}` }),
       );
-    [from, kind] = [first + at, now];
+    from = first + at;
+    kind = now;
   }
   return runs.join(text.comma) || '–';
 }

@@ -20,7 +20,8 @@ export const rule: TrailRule<ReplicationState, Message> = (log, moment) => {
   const { state, text, name } = moment;
   const [failover, earlier] = log.events.filter(({ type }) => type === 'replication.failover').reverse();
   if (!failover?.data['lost'] || isOutdated(log, failover)) return undefined;
-  const [heir, old] = [failover.node!, String(failover.data['from'])];
+  const heir = failover.node!;
+  const old = String(failover.data['from']);
   const kept = state.servers.get(heir)!.history.at(-1)!.after;
   const own = log.events.filter(
     ({ node, turn }) => node === old && turn > (earlier?.turn ?? 0) && turn < failover.turn,

@@ -43,7 +43,8 @@ const squeezed = (text: string): string => text.normalize().replace(/\s/g, '').t
 
 function compare(value: Plain, operator: string, written: string): boolean | undefined {
   const held = String(value ?? 'none');
-  const [actual, expected] = [amountIn(held), amountIn(written)];
+  const actual = amountIn(held);
+  const expected = amountIn(written);
   // `5 s` is neither more nor less than `20 ms`.
   const gap = actual && expected && [actual.rest, ''].includes(expected.rest) ? actual.amount - expected.amount : NaN;
   if (operator === '=' || operator === '!=')

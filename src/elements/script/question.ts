@@ -140,15 +140,18 @@ export class Question implements ReactiveController {
   /** Stands the panel on the far edge of the ground, in the space that the layout keeps free for it. */
   #place(): void {
     const { shell, view, session, stage } = this.#parts;
-    const [question, row] = [this.#holder.querySelector<HTMLElement>('.question'), rowOf(session.state)];
+    const question = this.#holder.querySelector<HTMLElement>('.question');
+    const row = rowOf(session.state);
     if (!question || row?.kind !== 'branch') return;
     // After a resize, the stage measures itself only in the next frame.
     const { clientWidth: width, clientHeight: height } = shell.stage!;
     const frame = { ...stage.size.frame(view.rightToLeft), width, height };
-    const [free, { unit }] = [freeSize(frame), stage.size];
+    const free = freeSize(frame);
+    const { unit } = stage.size;
     const layout = layoutOf(session.moment, { width: free.width / unit, height: free.height / unit });
     const plate = plateOf(layout);
-    const [zoom, centre] = [zoomToFit(plate, frame), chartPose(plate, frame).centre!];
+    const zoom = zoomToFit(plate, frame);
+    const centre = chartPose(plate, frame).centre!;
     const edge = centre.y + ((layout.sky - layout.height) / 2 - pad + 2) * zoom;
     const across = (layout.measure + 2 * pad) * zoom;
     const { columns } = questionOf(session.moment, row, layout.measure);
@@ -182,6 +185,7 @@ export class Question implements ReactiveController {
       context.announcer.answer(`${strong} ${rest}`, false);
     } else if (applied > (this.#spokenChanges ?? applied) && isAttended)
       context.announcer.add(changesNow(session.moment), false);
-    [this.#spokenStep, this.#spokenChanges] = [step, applied];
+    this.#spokenStep = step;
+    this.#spokenChanges = applied;
   }
 }

@@ -61,13 +61,16 @@ export function pacesOf(settings: GivenValues, actions: Actions, captions: reado
   const isSwitched = hasSwitch(settings);
   const cuts = captions.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]);
   const parts = [0, ...state.path].flatMap((_, step) => {
-    const [startMs, restMs, endMs] = [step * stepMs, step * stepMs + travelMs, (step + 1) * stepMs];
+    const startMs = step * stepMs;
+    const restMs = step * stepMs + travelMs;
+    const endMs = (step + 1) * stepMs;
     const restSeconds = secondsOf(state, step, isSwitched) - travelSeconds;
     const times = [...new Set([startMs, restMs, ...cuts.filter((ms) => startMs < ms && ms < endMs)])];
     return times
       .sort((a, b) => a - b)
       .map((fromMs, at) => {
-        const [ms, isRest] = [(times[at + 1] ?? endMs) - fromMs, fromMs >= restMs];
+        const ms = (times[at + 1] ?? endMs) - fromMs;
+        const isRest = fromMs >= restMs;
         return {
           fromMs,
           ms,

@@ -80,7 +80,8 @@ function downward(band: Band, x: number, top = 0, bottom = band.height): string 
 const arrowYOf = ({ row, headHeight }: Band): number => (row?.kind === 'message' ? headHeight - 8 : headHeight / 2);
 
 function drawLanes({ participants, activations, rows }: Script, { lanes }: SheetPlan, band: Band): Shape[] {
-  const [{ at }, arrowY] = [band, arrowYOf(band)];
+  const { at } = band;
+  const arrowY = arrowYOf(band);
   const between = (x: number, first: number, last: number): string =>
     at < first || at > last
       ? ''
@@ -101,10 +102,12 @@ function drawFrames({ rows }: Script, { width }: SheetPlan, { row, height }: Ban
   const isEdge = row.kind === 'branch' || row.kind === 'end';
   const blocks = [...row.within.map((branch) => (rows[branch] as Branch).block), ...(isEdge ? [row.block] : [])];
   return blocks.flatMap(({ kind, branches }, depth) => {
-    const [left, right] = [insetAt(depth), width - insetAt(depth)];
+    const left = insetAt(depth);
+    const right = width - insetAt(depth);
     const isOwn = isEdge && depth === blocks.length - 1;
     const isStart = isOwn && rows[branches[0]!] === row;
-    const [top, bottom] = [isStart ? 3 : 0, isOwn && row.kind === 'end' ? 4 : height];
+    const top = isStart ? 3 : 0;
+    const bottom = isOwn && row.kind === 'end' ? 4 : height;
     if (kind === 'rect')
       return rectangle(left, top, right, bottom, {
         ...tint(rows[branches[0]!]!.text),
@@ -218,7 +221,9 @@ const drawBand = (script: Script, plan: SheetPlan, band: Band, delays: Delays | 
 
 /** As many whole rows as fit around the current one. A choice shows what follows it, and a message what led to it. */
 function windowOf({ bands }: SheetPlan, current: number, room: number): readonly [first: number, last: number] {
-  let [first, last, used] = [current, current, bands[current]?.height ?? 0];
+  let first = current;
+  let last = current;
+  let used = bands[current]?.height ?? 0;
   const takes = (at: number, most: number): boolean => {
     const fits = at in bands && used + bands[at]!.height <= most + 0.5;
     if (fits) used += bands[at]!.height;

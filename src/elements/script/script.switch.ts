@@ -11,7 +11,8 @@ export function switchOf(settings: GivenValues, text: Translate): SwitchOffer | 
   if (!hasSwitch(settings)) return null;
   const script = scriptOf(settings);
   const choice = onlyAlt(script)!;
-  const [options, labels] = [optionsOf(choice.block), optionTexts(script, choice, text)];
+  const options = optionsOf(choice.block);
+  const labels = optionTexts(script, choice, text);
   const isLabelled = options.map((option) => option !== skip && script.rows[option]!.text !== '');
   // Two branches are off and on. On is the second, unless only the first has a label.
   const on = options.length === 2 ? isLabelled.lastIndexOf(true) : -1;

@@ -33,7 +33,8 @@ export const numbered = (row: Row): string =>
 
 /** The name to draw: with the author's line breaks, unless `names` has replaced it. */
 export function nameLines({ state, name }: ScriptMoment, participant: number): string {
-  const [written, shown] = [state.script.participants[participant]!.name, name(idOf(participant))];
+  const written = state.script.participants[participant]!.name;
+  const shown = name(idOf(participant));
   return oneLine(written) === shown ? written : shown;
 }
 
@@ -92,7 +93,8 @@ export const changesNow = (moment: ScriptMoment): string => {
 export function sentence(moment: ScriptMoment): Sentence {
   const { state, text } = moment;
   const { script, path, step } = state;
-  const [row, changes] = [rowOf(state), changesNow(moment)];
+  const row = rowOf(state);
+  const changes = changesNow(moment);
   if (!row || row.kind === 'end')
     return { strong: text('script.opening'), rest: `${text('script.opening.rest')} ${changes}`.trim() };
   const context = contextOf(script, row, text).at(-1);
@@ -174,7 +176,8 @@ export const measures = {
 /** A participant takes part in the message that destroys it, and in any that the author wrote after that. */
 export function statusOf(state: ScriptState, participant: number): 'absent' | 'destroyed' | 'active' | undefined {
   const { script, path, step } = state;
-  const [at, row] = [path[step - 1] ?? -1, rowOf(state)];
+  const at = path[step - 1] ?? -1;
+  const row = rowOf(state);
   const takesPart = row?.kind === 'message' && (row.from === participant || row.to === participant);
   if (!takesPart && at < (script.participants[participant]!.createdBy ?? -1)) return 'absent';
   if (!takesPart && playedMessages(state).some(({ destroys }) => destroys.includes(participant))) return 'destroyed';
@@ -198,7 +201,8 @@ export function table(moment: ScriptMoment): Table {
   const atStart = changesText(changesAt(state, 0), moment);
   const rows = script.rows.flatMap((row, at) => {
     if (row.kind !== 'message' && (row.kind !== 'note' || row.joins !== undefined)) return [];
-    const [step, block] = [String(path.indexOf(at) + 1 || '–'), contextOf(script, row, text).join('; ')];
+    const step = String(path.indexOf(at) + 1 || '–');
+    const block = contextOf(script, row, text).join('; ');
     const changes = ifState(changesText(changesIn(state, at), moment));
     return [[step, whoOf(row, moment), saidIn(state, at, text), ...changes, block]];
   });
@@ -218,8 +222,10 @@ export function table(moment: ScriptMoment): Table {
 /** A message is in the picture during its step, and for as long as it is delayed. */
 function inspectMessage(moment: ScriptMoment, step: number): Inspection | null {
   const { state, text } = moment;
-  const [at, { waiting, resumed }] = [state.path[step - 1] ?? -1, delaysAt(state.script, state.path, state.step)];
-  const [row, isCurrent] = [state.script.rows[at], step === state.step || at === resumed];
+  const at = state.path[step - 1] ?? -1;
+  const { waiting, resumed } = delaysAt(state.script, state.path, state.step);
+  const row = state.script.rows[at];
+  const isCurrent = step === state.step || at === resumed;
   if (row?.kind !== 'message' || !(isCurrent || waiting.includes(at))) return null;
   const said = {
     label: text('script.column.text'),

@@ -40,7 +40,8 @@ function tickTimes(frame: Frame): number[] {
   const { folds } = frame;
   return [fromUs, ...folds.map((fold) => fold.untilUs)].flatMap((startUs, index) => {
     const marginUs = (8 * time.hopUs) / frame.pxPerHop;
-    const [from, to] = [startUs + (index > 0 ? marginUs : 0), (folds[index]?.fromUs ?? untilUs) - marginUs];
+    const from = startUs + (index > 0 ? marginUs : 0);
+    const to = (folds[index]?.fromUs ?? untilUs) - marginUs;
     const ticks = multiples(from, to, stepUs);
     return ticks.length > 0 ? ticks : multiples(from, to, stepUs / 2).slice(0, 1);
   });

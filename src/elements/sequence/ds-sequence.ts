@@ -208,7 +208,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     if (this.direction !== 'auto') return this.direction === 'down';
     if (isStrip || width >= phoneWidth || !this.#source) return false;
     if (this.#isApart === undefined) {
-      const [box, diagram] = [this.getBoundingClientRect(), this.#source.element.getBoundingClientRect()];
+      const box = this.getBoundingClientRect();
+      const diagram = this.#source.element.getBoundingClientRect();
       this.#isApart = diagram.width === 0 || Math.max(box.top - diagram.bottom, diagram.top - box.bottom) > nearby;
     }
     return this.#isApart;
@@ -223,7 +224,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
 
   protected override draw({ width, height, isStrip }: Size): Scene | null {
     if (this.#script) return this.#script.draw(width, height, this.horizonMs < Infinity);
-    const [prepared, source] = [this.#prepared, this.#source];
+    const prepared = this.#prepared;
+    const source = this.#source;
     if (!prepared || !source) return null;
     const { text } = this;
     const { replay } = prepared;
@@ -274,7 +276,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     const { view, session } = this.#source.parts;
     if (!message) return view.deselect();
     const { excerpt } = this.#sheet;
-    const [fromUs, untilUs] = [Math.max(message.fromUs, excerpt.fromUs), Math.min(message.untilUs, excerpt.untilUs)];
+    const fromUs = Math.max(message.fromUs, excerpt.fromUs);
+    const untilUs = Math.min(message.untilUs, excerpt.untilUs);
     this.#heldUs = Math.floor((fromUs + untilUs) / 2);
     view.pause();
     view.seek(toMs(this.#heldUs));

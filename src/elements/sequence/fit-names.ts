@@ -1,7 +1,8 @@
 /** Wraps the names of lifelines, or shortens them without making two of them look alike. */
 import { fitted, textWidth } from '../../scene/layout/widths.ts';
 
-const [size, weight] = [13, 600];
+const size = 13;
+const weight = 600;
 
 /** The end of a name, starting at the word where it differs from the most similar other name. */
 function distinctEnd(name: string, others: readonly string[]): string {

@@ -7,7 +7,8 @@ const foldWidth = 0.15;
 
 /** Maps a value through matching lists of ascending knots. Outside them, it continues with the given slope. */
 function interpolate(from: readonly number[], to: readonly number[], slope: number, value: number): number {
-  let [low, high] = [0, from.length - 1];
+  let low = 0;
+  let high = from.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     if (from[middle]! <= value) low = middle;

@@ -32,8 +32,10 @@ const margins = { alone: [29, 36, 28], inFigure: [23, 31, 26] } as const;
 const chrome = margins.alone.reduce<number>((sum, margin) => sum + margin, overviewHeight);
 /** In a figure. It does not depend on the lifelines, so the loader can reserve it and the switch cannot change it. */
 export const figureHeight = 176;
-/** In a vertical drawing, the x of the axis and of the first lifeline. */
-const [axisX, firstLaneX] = [52, 84];
+/** In a vertical drawing, the x of the axis. */
+const axisX = 52;
+/** In a vertical drawing, the x of the first lifeline. */
+const firstLaneX = 84;
 
 export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 
@@ -124,7 +126,8 @@ export class Frame {
   }
 
   box(from: Spot, to: Spot): Box {
-    const [[x, y], [right, bottom]] = [this.point(from), this.point(to)];
+    const [x, y] = this.point(from);
+    const [right, bottom] = this.point(to);
     return { x, y, width: Math.max(0, right - x), height: Math.max(0, bottom - y) };
   }
 
@@ -143,7 +146,8 @@ export class Frame {
 
   /** A message's line: from where it is sent to where it arrives or is lost. */
   route(message: RecordedMessage): readonly [Spot, Spot] {
-    const [from, to] = [this.lanes.get(message.from)!, this.lanes.get(message.to)!];
+    const from = this.lanes.get(message.from)!;
+    const to = this.lanes.get(message.to)!;
     // A message from a node to itself runs beside the lifeline.
     const [first, last] =
       from === to ? [from - 7, from - 7] : [from, message.loss ? this.#lostAt(message, from, to) : to];
@@ -157,7 +161,8 @@ export class Frame {
     const partition = loss === 'cut' && this.excerpt.partitions.find((each) => contains(each, untilUs));
     const wall = partition && this.walls(partition).find((across) => (across - from) * (across - to) < 0);
     if (wall) return wall;
-    const [distance, direction] = [Math.abs(to - from), Math.sign(to - from)];
+    const distance = Math.abs(to - from);
+    const direction = Math.sign(to - from);
     const travelled = (distance * (untilUs - fromUs)) / (dueUs - fromUs);
     // The cross stays clear of both lifelines, and of those between them, which had no part in the loss.
     const across = from + direction * clamp(travelled, Math.min(14, distance / 2), distance - 8);

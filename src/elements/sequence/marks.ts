@@ -86,7 +86,8 @@ function drawWalls(frame: Frame): Shape[] {
 /** A tinted band for as long as the network is cut, or a node is crashed or frozen. */
 export function drawOutages(frame: Frame): Shape[] {
   const { lifelines, partitions } = frame.excerpt;
-  const [first, last] = [Math.min(...frame.lanes.values()), Math.max(...frame.lanes.values())];
+  const first = Math.min(...frame.lanes.values());
+  const last = Math.max(...frame.lanes.values());
   const band = (interval: Interval, across: number, width: number, token: string, opacity: number): Shape[] =>
     overlaps(interval, frame.excerpt) ? [stroke(stretch(frame, interval, across), token, width, { opacity })] : [];
   return [
@@ -151,7 +152,8 @@ export function drawArrow(
 ): Shape[] {
   const [from, to] = frame.route(message);
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]) || 1;
-  const [along, across] = [(to[0] - from[0]) / length, (to[1] - from[1]) / length];
+  const along = (to[0] - from[0]) / length;
+  const across = (to[1] - from[1]) / length;
   const beforeEnd = (back: number, aside = 0): Spot => [
     to[0] - along * back - across * aside,
     to[1] - across * back + along * aside,

@@ -28,8 +28,10 @@ export const intersects = (a: Box, b: Box, padding = 0): boolean =>
 
 /** Whether a line segment passes through a box. */
 function crosses({ x, y, width, height }: Box, [x1, y1]: Point, [x2, y2]: Point): boolean {
-  const [dx, dy] = [x2 - x1, y2 - y1];
-  const [offsetX, offsetY] = [x + width / 2 - (x1 + x2) / 2, y + height / 2 - (y1 + y2) / 2];
+  const dx = x2 - x1;
+  const dy = y2 - y1;
+  const offsetX = x + width / 2 - (x1 + x2) / 2;
+  const offsetY = y + height / 2 - (y1 + y2) / 2;
   // They are apart if the x axis, the y axis or the segment's normal separates them.
   return (
     2 * Math.abs(offsetX) < width + Math.abs(dx) &&
@@ -71,7 +73,8 @@ const widthOf = (frame: Frame, { text, token }: Pick<Annotation, 'text' | 'token
 
 function insideBand(frame: Frame, { band, token }: Annotation): Box[] {
   if (!band || frame.room.vertical) return [];
-  const [[from, across], width] = [band.from, widthOf(frame, { text: band.text, token })];
+  const [from, across] = band.from;
+  const width = widthOf(frame, { text: band.text, token });
   const length = Math.max(0, Math.floor((band.to - from - width) / 4));
   return Array.from({ length }, (_, at) => ({ x: from + 4 * (at + 1), y: across - 8, width, height: lineHeight }));
 }

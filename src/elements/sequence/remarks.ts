@@ -7,7 +7,8 @@ import { stroke } from './marks.ts';
 import { groupBy } from './recording.ts';
 import type { RecordedRemark } from './recording.ts';
 
-const [dotRadius, barWidth] = [3.6, 9];
+const dotRadius = 3.6;
+const barWidth = 9;
 
 export const ofKind = ({ excerpt }: Frame, kind: RecordedRemark['kind']): RecordedRemark[] =>
   excerpt.remarks.filter((remark) => remark.kind === kind);
@@ -17,7 +18,8 @@ const spotOf = (frame: Frame, { fromUs, lane }: RecordedRemark): Spot => [frame.
 /** A bar that never ends is dashed. */
 export const drawBars = (frame: Frame): Shape[] =>
   ofKind(frame, 'bar').map((bar) => {
-    const [[from, to], across] = [frame.range(bar), frame.lanes.get(bar.lane!)!];
+    const [from, to] = frame.range(bar);
+    const across = frame.lanes.get(bar.lane!)!;
     return shape('rect', {
       ...frame.box([from, across - barWidth / 2], [Math.max(to, from + 3), across + barWidth / 2]),
       rx: 3,
@@ -35,7 +37,8 @@ export function drawLinesAcross(frame: Frame): Shape[] {
   const dots = ofKind(frame, 'dot').filter(({ key }) => key !== undefined);
   const joins = [...groupBy(dots, ({ key }) => key).values()].map((joined) => {
     const spots = joined.map((dot) => spotOf(frame, dot)).sort((a, b) => a[1] - b[1] || a[0] - b[0]);
-    const [first, last] = [spots[0]!, spots.at(-1)!];
+    const first = spots[0]!;
+    const last = spots.at(-1)!;
     const d = frame.path([first[0], first[1] - 10], ...spots, [last[0], last[1] + 10]);
     // A wide band, because a line would be lost among the arrows that caused the dots.
     const look = { opacity: 0.3, 'stroke-linejoin': 'round', 'stroke-linecap': 'round', class: 'join' };

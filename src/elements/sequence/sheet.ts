@@ -199,7 +199,8 @@ export class Sheet {
     let nearest: { message?: RecordedMessage; distance: number } = { distance: 14 };
     for (const message of this.excerpt.messages) {
       const [from, to] = this.frame.route(message);
-      const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
+      const dx = to[0] - from[0];
+      const dy = to[1] - from[1];
       const share = clamp(((along - from[0]) * dx + (across - from[1]) * dy) / (dx * dx + dy * dy || 1), 0, 1);
       const distance =
         Math.hypot(from[0] + share * dx - along, from[1] + share * dy - across) +

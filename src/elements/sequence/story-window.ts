@@ -58,7 +58,8 @@ export function storyWindow(
   keepsRoutine = false,
 ): TimeWindow {
   const page = pageOf(story, input);
-  const [fromUs, untilUs] = [Math.max(page.fromUs, input.run.fromUs), Math.min(page.untilUs, input.run.untilUs)];
+  const fromUs = Math.max(page.fromUs, input.run.fromUs);
+  const untilUs = Math.min(page.untilUs, input.run.untilUs);
   const inside = input.messages.filter((message) => message.untilUs > fromUs && message.fromUs < untilUs);
   const messages = keepsRoutine ? inside : telling(inside, lifelines);
   const hasFault = lifelines.some(({ spans }) => spans.some((span) => isStopped(span) && overlaps(span, page)));

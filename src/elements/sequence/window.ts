@@ -63,7 +63,8 @@ function* episodes(positions: readonly number[], width: number): Generator<Episo
 
 /** The page for a playhead position: one centred on an episode, or one of those that fill the gap before it. */
 function pageAt(now: number, all: readonly Episode[], folds: readonly number[], width: number): Page {
-  let [gapFrom, gapUntil] = [0, Infinity];
+  let gapFrom = 0;
+  let gapUntil = Infinity;
   for (const [index, [first, last]] of all.entries()) {
     const start = (first + last - width) / 2;
     if (now < start) {
@@ -88,7 +89,8 @@ export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, 
   const hopUs = Math.max(medianHopUs(messages), 0.15 * paceUs);
   const ends = [run.fromUs, run.untilUs, bounds.fromUs ?? run.fromUs, bounds.untilUs ?? run.untilUs];
   const time = new FoldedTime([...messages, ...[...changesUs, ...ends].map(instant)], hopUs);
-  const [first, last] = [time.positionOf(run.fromUs), time.positionOf(run.untilUs)];
+  const first = time.positionOf(run.fromUs);
+  const last = time.positionOf(run.untilUs);
 
   // A hop gets about 23 px on a phone, 40 px in a text column and 50 px on a wide stage. Heavy traffic gets more.
   const messagesPerHop = messages.length / (last - first);

@@ -8,7 +8,8 @@ import { fullWidthQuery } from './steps.styles.ts';
 /** The horizontal range that an element can use without being clipped or covering something beside it, in px. */
 function freeRange(element: Element): { readonly left: number; readonly right: number } {
   const { documentElement: page } = element.ownerDocument;
-  let [left, right] = [0, page.clientWidth];
+  let left = 0;
+  let right = page.clientWidth;
   for (let inner = parentOf(element); inner && inner !== page; inner = parentOf(inner)) {
     const box = inner.getBoundingClientRect();
     // The overflow of the body usually applies to the window, not to its own box.

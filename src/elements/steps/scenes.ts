@@ -170,7 +170,8 @@ export class Scenes {
     const scene = this.#sceneOf(step)!;
     const swap = (): void => {
       if (request !== this.#request || scene === this.#shown) return;
-      [this.#previous, this.#shown] = [this.#shown, scene];
+      this.#previous = this.#shown;
+      this.#shown = scene;
       this.#arrange();
       shotsOf(scene)?.continueFrom(shotsOf(this.#previous)?.cast ?? null);
     };

@@ -40,7 +40,9 @@ const choiceIn = memoized(choose);
 
 export const partToCrash = (values: SettingValues): ReturnType<typeof choose> => choiceIn(systemOf(values));
 
-const [openMs, crashMs, recoverMs] = [1000, 4000, 8500];
+const openMs = 1000;
+const crashMs = 4000;
+const recoverMs = 8500;
 /** In a larger system, the part is pointed out, because it may be outside the view. */
 const mostAtAGlance = 8;
 const note = notesOf('system');

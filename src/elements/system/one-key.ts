@@ -17,7 +17,9 @@ export function oneKeyParts({ config: { nodes, links }, monitor, outcomes }: Sys
     );
   if (!isPlain || links.length !== nodes.length - 1) return undefined;
   const at = (wanted: string): number => nodes.findIndex(({ kind }) => kind === wanted);
-  const [client, cache, service] = [at('clients'), at('cache'), at('service')];
+  const client = at('clients');
+  const cache = at('cache');
+  const service = at('service');
   const calls = (from: number, to: number): boolean => links.some((link) => link.from === from && link.to === to);
   if (nodes.length === 3 && calls(client, cache) && calls(cache, service)) return { client, cache, source: service };
   const isAside =

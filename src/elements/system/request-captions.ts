@@ -42,7 +42,8 @@ const cached =
       }),
     );
   };
-const [aside, through] = [cached(true), cached(false)];
+const aside = cached(true);
+const through = cached(false);
 
 /** Holds if the only request has failed, and its waits grow by `factor` without jitter. */
 const backsOff =

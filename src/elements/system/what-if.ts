@@ -137,7 +137,9 @@ export class WhatIf implements OwnSheetContent {
     this.#work?.abort();
     const { signal } = (this.#work = new AbortController());
     const subject = subjectOf(story);
-    [this.#table, this.#progress, this.#isUnread] = [null, 0, !isFullyRead(subject)];
+    this.#table = null;
+    this.#progress = 0;
+    this.#isUnread = !isFullyRead(subject);
     if (this.#isUnread) return;
     const onProgress = (share: number): void => {
       this.#progress = share;

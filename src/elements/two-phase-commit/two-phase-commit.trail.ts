@@ -21,7 +21,8 @@ export const rule: TrailRule<TwoPhaseCommitState, Message> = (log, moment) => {
   // A decision that is only late is another story.
   if (lost.length < decisions.length) return undefined;
   const stuck = lost.length > 0 ? lost.map(({ message }) => message.to) : inDoubt;
-  const [prepares, votes] = [firsts('prepare', stuck), firsts('vote', stuck)];
+  const prepares = firsts('prepare', stuck);
+  const votes = firsts('vote', stuck);
   if (prepares.length < stuck.length || votes.length < stuck.length) return undefined;
   const coordinator = state.coordinators.get(prepares[0]!.message.from)!;
   const crash = coordinator.up ? undefined : crashOf(log, coordinator.id, prepares[0]!.sent.turn);

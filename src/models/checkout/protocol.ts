@@ -4,7 +4,9 @@
  */
 import type { ProtocolNode, ProtocolNodeView, ProtocolOptions } from '../protocol/types.ts';
 
-export const [SHOP, BANK, STOCK] = ['n1', 'n2', 'n3'] as const;
+export const SHOP = 'n1';
+export const BANK = 'n2';
+export const STOCK = 'n3';
 
 const settings = {
   retries: { default: 0, min: 0, max: 5 },
@@ -13,8 +15,10 @@ const settings = {
   onFailure: ['undo', 'stop'],
 } as const;
 
-/** How long the shop takes to act on a note, and how long it waits for a reply. */
-const [DELAY_MS, TIMEOUT_MS] = [200, 500];
+/** How long the shop takes to act on a note. */
+const DELAY_MS = 200;
+/** How long the shop waits for a reply. */
+const TIMEOUT_MS = 500;
 
 type Key = (typeof settings.key)[number];
 type Step = 'charge' | 'reserve' | 'release';

@@ -26,9 +26,15 @@ export function md5Words(text: string): readonly [number, number, number, number
   for (let at = 0; at < bytes.length; at += 1) words[at >> 2]! |= bytes[at]! << (8 * (at % 4));
   words[bytes.length >> 2]! |= 0x80 << (8 * (bytes.length % 4));
   words[words.length - 2] = bytes.length * 8;
-  let [one, two, three, four] = [0x67452301, 0xefcdab89 | 0, 0x98badcfe | 0, 0x10325476];
+  let one = 0x67452301;
+  let two = 0xefcdab89 | 0;
+  let three = 0x98badcfe | 0;
+  let four = 0x10325476;
   for (let block = 0; block < words.length; block += 16) {
-    let [a, b, c, d] = [one, two, three, four];
+    let a = one;
+    let b = two;
+    let c = three;
+    let d = four;
     for (let n = 0; n < 64; n += 1) {
       const mixed = n < 16 ? (b & c) | (~b & d) : n < 32 ? (d & b) | (~d & c) : n < 48 ? b ^ c ^ d : c ^ (b | ~d);
       const turned = rotate((a + mixed + sines[n]! + words[block + taken[n]!]!) | 0, turns[n]!);

@@ -31,7 +31,10 @@ export function nearest(word: string, known: Iterable<string>): string | undefin
     const far = Math.abs(wanted.length - other.length) > most ? Infinity : distance(wanted, other);
     // Leaving a letter out is the more common typo, so `sped` is `speed` rather than `seed`.
     const rank = other.length > wanted.length ? far - 0.5 : far;
-    if (far <= most && rank < least) [best, least] = [each, rank];
+    if (far <= most && rank < least) {
+      best = each;
+      least = rank;
+    }
   }
   return best;
 }

@@ -32,7 +32,8 @@ const linksOf = ({ links, target = '' }: NetworkCall<Addressed>): readonly strin
 function onLink(call: NetworkCall<Addressed>, byUs: number | null): ActionResult {
   const { state, target = '', args, world } = call;
   const type = args['type'] === undefined ? undefined : String(args['type']);
-  const [nth, count] = [Number(args['nth'] ?? 1), Number(args['count'] ?? 1)];
+  const nth = Number(args['nth'] ?? 1);
+  const count = Number(args['count'] ?? 1);
   if (![nth, count].every((value) => Number.isSafeInteger(value) && value > 0)) return refused('refusal.invalid-nth');
   if (byUs !== null && !(Number.isSafeInteger(byUs) && byUs > 0)) return refused('refusal.invalid-delay');
   if (state.network.rules?.length === maxRules) return refused('refusal.too-many-rules', { most: maxRules });

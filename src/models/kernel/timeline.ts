@@ -200,7 +200,10 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
       const gap = handledAt(index + 1) - handledAt(index - 1);
       // Favour nearby keyframes, because most seeks are short: stepping, or scrubbing the slider.
       const loss = gap * (1 + around / (Math.abs(handled - handledAt(index)) + keyframeEvery));
-      if (loss < least) [least, missed] = [loss, index];
+      if (loss < least) {
+        least = loss;
+        missed = index;
+      }
     }
     keyframes.splice(missed, 1);
   }

@@ -51,7 +51,8 @@ export function recordCuts(
 function isForbidden({ wall, links }: Invariants, direction: string): boolean {
   if (links.includes(direction)) return true;
   const [from = '', to = ''] = direction.split('>');
-  const [here, there] = [sideIn(wall?.sides ?? [], from), sideIn(wall?.sides ?? [], to)];
+  const here = sideIn(wall?.sides ?? [], from);
+  const there = sideIn(wall?.sides ?? [], to);
   if (wall === null || here < 0 || there < 0 || here === there) return false;
   if (wall.kind === 'partial') return from !== wall.bridge && to !== wall.bridge;
   return wall.kind !== 'one-way' || here === 0;

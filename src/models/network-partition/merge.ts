@@ -138,7 +138,8 @@ function lostInRegister(
   before: readonly [StoredKey, StoredKey],
   after: StoredKey,
 ): readonly string[] {
-  const [mine, theirs] = [before[0].item, before[1].item];
+  const mine = before[0].item;
+  const theirs = before[1].item;
   if (mine.type !== 'lww-register' || theirs.type !== 'lww-register' || after.item.type !== 'lww-register') return [];
   const [loser, winner] = after.item.stamp === mine.stamp ? [theirs, before[0]] : [mine, before[1]];
   const { actor, counter } = loser.stamp;

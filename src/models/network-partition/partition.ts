@@ -16,7 +16,8 @@ export function sideIn(sides: Partition['sides'], id: string): number {
 
 /** Whether messages in this direction are dropped. In a one-way partition, the first side can receive but not send. */
 export function isBlocked({ sides, kind, bridge }: Partition, from: string, to: string): boolean {
-  const [here, there] = [sideIn(sides, from), sideIn(sides, to)];
+  const here = sideIn(sides, from);
+  const there = sideIn(sides, to);
   if (here === -1 || there === -1 || here === there) return false;
   if (kind === 'one-way') return here === 0;
   return bridge === null || (from !== bridge && to !== bridge);

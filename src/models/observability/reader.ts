@@ -24,8 +24,8 @@ export interface Recording {
 function dedupeSpans(spans: readonly RawSpan[]): readonly RawSpan[] {
   const seen = new Map<string, string>();
   return spans.filter((span) => {
-    const key = `${span.traceId} ${span.spanId}`,
-      told = JSON.stringify(span);
+    const key = `${span.traceId} ${span.spanId}`;
+    const told = JSON.stringify(span);
     if (span.endUs < span.startUs) fail(`span ${span.spanId} ends before it begins`);
     const before = seen.get(key);
     if (before !== undefined && before !== told) fail(`span ${span.spanId} appears twice with different data`);

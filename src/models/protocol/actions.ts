@@ -94,7 +94,8 @@ function timeout(member: Member, call: Call): ActionResult {
  */
 const duplicate: Verb = (call) => {
   const { state, target = String(call.args['message'] ?? ''), args, world } = call;
-  const [links, type] = [directions(target), args['type']];
+  const links = directions(target);
+  const type = args['type'];
   const original = [...state.network.inFlight.values()].find(
     ({ id, lostUs, message: { from, to, body } }) =>
       lostUs === null &&

@@ -146,7 +146,9 @@ export function parseDefinition(given: unknown, reserved: ReservedNames): Protoc
       taken.add(name);
       return name;
     });
-  const [invariants, eventually, goals] = [checksIn('invariants'), checksIn('eventually'), checksIn('goals')];
+  const invariants = checksIn('invariants');
+  const eventually = checksIn('eventually');
+  const goals = checksIn('goals');
   if (definition.settle !== undefined && eventually.length === 0)
     fail('settle is the time that the properties of eventually get, so add eventually or remove it');
 

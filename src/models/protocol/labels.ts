@@ -8,7 +8,8 @@ import { checkKeys, mustBe, textOf, unknownChoice } from './validation.ts';
 
 const maxItems = 1000;
 const maxLinks = 64;
-const [maxRows, maxColumns] = [6, 10];
+const maxRows = 6;
+const maxColumns = 10;
 
 /** An invalid colour or body only warns, and does not stop the run. */
 function choiceOf<Word extends string>(name: string, value: unknown, words: readonly Word[]): Word | undefined {

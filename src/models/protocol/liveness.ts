@@ -11,7 +11,8 @@ import { isRunning, presentIn, violate } from './state.ts';
 import type { Context, ProtocolState } from './state.ts';
 import { mayStayDown, settleMsOf } from './tolerance.ts';
 
-const [settlingHops, settlingTimers] = [50, 10];
+const settlingHops = 50;
+const settlingTimers = 10;
 
 function settleUsOf(context: Context): number {
   const { config, longestTimerUs = 0 } = context.state;

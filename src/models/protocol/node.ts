@@ -164,7 +164,10 @@ class Node extends NodeInfo implements ProtocolNode<Data> {
 }
 
 function countBurst({ state, world }: Context): void {
-  if (world.nowUs - state.burstFromUs >= burstMs * 1000) [state.burst, state.burstFromUs] = [0, world.nowUs];
+  if (world.nowUs - state.burstFromUs >= burstMs * 1000) {
+    state.burst = 0;
+    state.burstFromUs = world.nowUs;
+  }
   if (++state.burst > maxBurst)
     fail(`more than ${maxBurst} events happened in ${burstMs} ms. Check for a timer or message loop without a delay`);
 }

@@ -47,11 +47,15 @@ export interface Step extends Call {
 
 /** Wraps a model, and reports each call after it has ended. Rejected actions have no effect, and are left out. */
 export function withCalls(model: ProtocolModel, onCall: (call: Call, state: ProtocolState) => void): ProtocolModel {
-  let [timeUs, order] = [0, 0];
+  let timeUs = 0;
+  let order = 0;
   let events: ModelEvent[] = [];
   let watched: World;
   const report = (state: ProtocolState, input?: Pick<Call, 'action' | 'arrived'>): void => {
-    if (watched.nowUs !== timeUs) [timeUs, order] = [watched.nowUs, 0];
+    if (watched.nowUs !== timeUs) {
+      timeUs = watched.nowUs;
+      order = 0;
+    }
     onCall({ timeUs, order: order++, ...input, events }, state);
     events = [];
   };
@@ -168,7 +172,8 @@ class Tracer {
   }
 
   #effectOn({ id, data, timers, up, frozen }: Member, { timeUs, events }: Call): Effect[] {
-    const [turn, known] = [this.#turns.get(id), this.#known.get(id)];
+    const turn = this.#turns.get(id);
+    const known = this.#known.get(id);
     if (!turn && known?.data === data && known.up === up && known.frozen === frozen) return [];
     this.#known.set(id, { data, timers: new Map(timers), up, frozen });
     const fired = events.find(({ type }) => type === 'protocol.timer')?.data['name'];

@@ -61,7 +61,10 @@ export const initialOf = ({ base, data }: Log): Data | undefined => (base === 0 
 export function forgetUpTo(log: Log, lsn: number): void {
   if (lsn <= log.base) return;
   const last = recordAt(log, lsn);
-  if (last !== undefined) [log.baseTimeline, log.baseClockUs] = [last.timeline, last.clockUs];
+  if (last !== undefined) {
+    log.baseTimeline = last.timeline;
+    log.baseClockUs = last.clockUs;
+  }
   log.data = dataAt(log, lsn);
   log.records = log.records.slice(lsn - log.base);
   log.base = lsn;

@@ -22,7 +22,8 @@ export const strategyConfig = (settings: ReplicationSettings): StrategyConfig =>
 const forPeers = (config: StrategyConfig): config is PeerConfig => isPeerMode(config.mode);
 
 export function strategies(): Model<StrategyConfig, StrategyState> {
-  const [log, peers] = [replication(), peerReplication()];
+  const log = replication();
+  const peers = peerReplication();
   const create = (config: StrategyConfig, world: World): StrategyState =>
     forPeers(config) ? peers.create(config, world) : log.create(config, world);
   return {

@@ -81,7 +81,8 @@ export function splitMessage(statement: string): WrittenMessage | null {
   const ends = statement.slice(0, colon);
   const found = arrow.exec(ends) ?? cross.exec(ends);
   if (!found) return null;
-  const [before, after] = [ends.slice(0, found.index).trim(), ends.slice(found.index + found[0].length).trim()];
+  const before = ends.slice(0, found.index).trim();
+  const after = ends.slice(found.index + found[0].length).trim();
   const [, sign = '', circle, second = ''] = /^([+-]?)\s*(\(\))?\s*(.*)$/s.exec(after)!;
   const first = before.replace(/\(\)$/, '').trim();
   if (!isName(first) || !isName(second) || first.endsWith('-')) return null;

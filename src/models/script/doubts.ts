@@ -54,10 +54,13 @@ function namesIn(text: string): string[] {
 function readWith(written: readonly Statement[], overruled: ReadonlySet<number>, participants: ReadonlySet<string>) {
   const open: string[] = [];
   const statements: (Statement & { isMessage: boolean })[] = [];
-  const [doubts, notes, known] = [[] as number[], [] as Problem[], new Set<string>()];
+  const doubts = [] as number[];
+  const notes = [] as Problem[];
+  const known = new Set<string>();
   for (const [at, statement] of written.entries()) {
     const { line, text, joint } = statement;
-    const [keyword, last] = [keywordOf(text), statements.at(-1)];
+    const keyword = keywordOf(text);
+    const last = statements.at(-1);
     const values = { value: excerpt(text) };
     let isMessage = looksLikeMessage(text, known);
     const message = isMessage ? splitMessage(text)! : undefined;
@@ -99,11 +102,13 @@ export function resolveDoubts(written: readonly Statement[], overruled: Readonly
 export function areAlike(one: string, other: string): boolean {
   const [a, b] = [one, other].map((name) => name.toLowerCase().replace(/[\s_-]/g, '')) as [string, string];
   if (a === b) return true;
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (a[start] === b[start]) start++;
   const shortest = Math.min(a.length, b.length);
   while (start + end < shortest && a.at(-1 - end) === b.at(-1 - end)) end++;
-  const [x, y] = [a.slice(start, a.length - end), b.slice(start, b.length - end)];
+  const x = a.slice(start, a.length - end);
+  const y = b.slice(start, b.length - end);
   if (shortest < 4 || start === 0 || !/^[a-z]*$/.test(x + y)) return false;
   return x.length === 2 ? y === x[1]! + x[0]! : end > 0 && x.length <= 1 && y.length <= 1;
 }

@@ -53,7 +53,8 @@ function afterStep(before: readonly Holding[], assignments: readonly Assignment[
   const held = new Map(before.map((each) => [keyOf(each), each]));
   // Only the last value that a step gives a name is ever seen.
   for (const [key, assignment] of new Map(assignments.map((each) => [keyOf(each), each]))) {
-    const [old, { value }] = [held.get(key), assignment];
+    const old = held.get(key);
+    const { value } = assignment;
     if (old && looks(old.value) === looks(value)) continue;
     held.set(key, { ...assignment, was: old?.value, first: step === 0 ? value : old?.first, step });
   }

@@ -55,7 +55,8 @@ export function pathOf({ rows }: Script, picks: Picks): readonly number[] {
 /** Whether two rows are on different branches of a choice, so that only one of them can play. */
 export const excludes = (rows: readonly Row[], one: Row, other: Row): boolean =>
   one.within.some((branch, depth) => {
-    const [{ block }, rival] = [rows[branch] as Branch, other.within[depth] ?? branch];
+    const { block } = rows[branch] as Branch;
+    const rival = other.within[depth] ?? branch;
     return rival !== branch && block.branches.includes(rival) && optionsOf(block).length > 0;
   });
 

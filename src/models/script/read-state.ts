@@ -46,7 +46,8 @@ class Names {
 }
 
 function withValues(note: Note, names: Names, problems: Problem[]): Note {
-  const [captions, values]: [string[], Value[]] = [[], []];
+  const captions: string[] = [];
+  const values: Value[] = [];
   for (const line of note.text.split('\n')) {
     const read = readValue(line, note.from !== note.to);
     if (read && 'fault' in read) problems.push({ line: note.line, ...read });
@@ -112,7 +113,8 @@ function isBeyondLimit(row: Row, held: readonly Set<string>[]): boolean {
 
 /** Beyond a limit, the result is the problem alone. */
 export function withState(script: Script): Script | Problem {
-  const [problems, names] = [[...script.problems], new Names()];
+  const problems = [...script.problems];
+  const names = new Names();
   const held = script.participants.map(() => new Set<string>());
   const rows: Row[] = [];
   for (const row of script.rows) {

@@ -234,7 +234,8 @@ class Reader {
     const keys = names.split(',').map((name) => name.trim());
     if (!side || !keys.every(isName)) return this.#report('bad-note', { value: excerpt(`Note ${written}`) });
     const covered = keys.map((key) => this.#mention(key));
-    const [from, to] = [Math.min(...covered), Math.max(...covered)];
+    const from = Math.min(...covered);
+    const to = Math.max(...covered);
     this.#add({ kind: 'note', ...this.#place(text), side: side.toLowerCase() as Note['side'], from, to });
   }
 
@@ -308,7 +309,8 @@ class Reader {
   }
 
   #finish(): Script {
-    const [rows, participants] = [this.#rows, this.#participants];
+    const rows = this.#rows;
+    const participants = this.#participants;
     this.#closeBox();
     for (const { kind, branches } of [...this.#open].reverse()) {
       this.#report('unclosed', { keyword: kind }, rows[branches[0]!]!.line);
@@ -341,7 +343,10 @@ export function readWithoutState(source: string): Script {
     if (mistakesIn(best) === 0) break;
     const tried = new Set([...overruled, doubt]);
     const script = new Reader().read(resolveDoubts(written, tried));
-    if (script.rows.length > 0 && mistakesIn(script) < mistakesIn(best)) [best, overruled] = [script, tried];
+    if (script.rows.length > 0 && mistakesIn(script) < mistakesIn(best)) {
+      best = script;
+      overruled = tried;
+    }
   }
   return best;
 }

@@ -40,7 +40,8 @@ function splitLine(written: string, line: number): Statement[] {
     // After a keyword or a semicolon, `→` is prose.
     const mayBeMessage = keywordOf(raw.trim()) === '' && (statements.length === 0 || />>|»/.test(raw));
     const piece = mayBeMessage ? withPlainArrow(raw) : raw;
-    const [last, text] = [statements.at(-1), piece.trim()];
+    const last = statements.at(-1);
+    const text = piece.trim();
     const endsEntity = last !== undefined && /[#&]\w{1,8}$/.test(last.slice(-9));
     const startsOne = text === '' || text.startsWith('%%') || keywordOf(text) !== '' || splitMessage(text) !== null;
     if (last !== undefined && (endsEntity || !startsOne)) statements[statements.length - 1] += `;${raw}`;
@@ -70,7 +71,8 @@ export function statementsOf(source: string): Statement[] {
   const lastText = lines.map((line) => /[^\s`~]/.test(line)).lastIndexOf(true);
   const names = wideNamesIn(source);
   for (let at = 0; at < lines.length; at++) {
-    const [line, written] = [at + 1, lines[at]!.trim()];
+    const line = at + 1;
+    const written = lines[at]!.trim();
     const text = withNarrowSigns(written, keywordOf(written), names);
     const isFrontMatter = text === '---' && statements.length === 0;
     const closer = isFrontMatter ? '---' : closerOf(text);

@@ -38,7 +38,8 @@ export function stretchTo(
 ): Stretch | { readonly isOnOtherBranch: boolean; readonly texts: readonly string[] } {
   const { script, path } = stateAfter(source, actions);
   const keyOf = (text: string): string => (script.keepsState ? loosely(text).replace(/ ?= ?/g, '=') : loosely(text));
-  const [rows, wanted] = [[opening, ...script.rows.keys()], keyOf(name)];
+  const rows = [opening, ...script.rows.keys()];
+  const wanted = keyOf(name);
   const texts = rows.flatMap((row) => textsOf(script, row));
   const isExact = texts.some((text) => keyOf(text) === wanted);
   const fits = (row: number): boolean =>
@@ -90,7 +91,8 @@ export function detourOf(
     if (choice === undefined) return null;
     const around = script.rows[choice]!.within.map((branch) => [blockAt(branch).branches[0]!, branch] as const);
     for (const [row, option] of [...around, [choice, optionNamed(script, choice, target)!] as const]) {
-      const [position, step] = [optionsOf(blockAt(row)).indexOf(option) + 1, state.path.indexOf(row) + 1];
+      const position = optionsOf(blockAt(row)).indexOf(option) + 1;
+      const step = state.path.indexOf(row) + 1;
       if (position === 0 || (row !== choice && takenIn(blockAt(row), state.picks) === option)) continue;
       if (step === 0) return null;
       // After the choice has begun, and after the author's own picks in it.
@@ -102,7 +104,8 @@ export function detourOf(
   }
   const { path } = state;
   const stepsUpTo = (last: number): number => path.filter((row) => row <= last).length;
-  const [first, rest] = [Math.min(...picked), rowAt(restMs)];
+  const first = Math.min(...picked);
+  const rest = rowAt(restMs);
   const staysAtRest = path.includes(rest) && picked.every((row) => row < rest);
   const last = staysAtRest ? rest : Math.max(rest, ...picked.map((row) => blockAt(row).end));
   return {

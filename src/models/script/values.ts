@@ -47,7 +47,8 @@ type Mistake = Omit<Problem, 'line'>;
 
 function valueOf(name: string, written: string): Value {
   const base = { name, ...tagged(written) };
-  const [word, lower] = [name.toLowerCase(), base.text.toLowerCase()];
+  const word = name.toLowerCase();
+  const lower = base.text.toLowerCase();
   if (word === 'status' || word === 'role' || word === 'network') {
     const isKnown = [...statuses, ...leadingRoles, 'cut', 'ok'].includes(lower);
     const mood = base.mood ?? (word === 'role' ? undefined : moodOf(lower));
@@ -60,7 +61,8 @@ function valueOf(name: string, written: string): Value {
     return { ...base, kind: 'list', items: items.map(tagged) };
   }
   const [, first, second] = countPattern.exec(base.text) ?? [];
-  const [count, limit] = [numberIn(first), numberIn(second)];
+  const count = numberIn(first);
+  const limit = numberIn(second);
   if (limit > 0)
     return { ...base, kind: 'count', count, limit, mood: base.mood ?? (count > limit ? 'bad' : undefined) };
   if (word === 'instances' && first && !second) return { ...base, kind: 'instances', name: word, count };

@@ -61,7 +61,8 @@ export function overdueWaits(
 
 /** How the mesh's own requests ended. To serve an impostor is no success, and to refuse one is no failure. */
 export function insideTotals({ stats, outside }: ServiceMeshState, nowUs: number, seconds?: number) {
-  const [all, foreign] = [recentTotals(stats, nowUs, seconds), recentTotals(outside, nowUs, seconds)];
+  const all = recentTotals(stats, nowUs, seconds);
+  const foreign = recentTotals(outside, nowUs, seconds);
   return { ok: all.ok - foreign.ok, failed: all.failed - foreign.failed };
 }
 

@@ -149,7 +149,11 @@ export function place({ moves = [] }: Part, [x, y, z]: Vector, isDirection = fal
     if (roll) [x, y] = [x * cos(roll) - y * sin(roll), x * sin(roll) + y * cos(roll)];
     if (tip) [y, z] = [y * cos(tip) - z * sin(tip), y * sin(tip) + z * cos(tip)];
     if (turn) [x, z] = [x * cos(turn) + z * sin(turn), z * cos(turn) - x * sin(turn)];
-    if (!isDirection) [x, y, z] = [to[0] + x * size, to[1] + y * size, to[2] + z * size];
+    if (!isDirection) {
+      x = to[0] + x * size;
+      y = to[1] + y * size;
+      z = to[2] + z * size;
+    }
   }
   return [x, y, z];
 }

@@ -15,9 +15,11 @@ function drawFill(pen: Pen, key: string, { strips, colour, opacity }: Fill): voi
 
 /** A sheared unit square, so that the gradient follows the slope of the edge, and cliffs of one colour share it. */
 function drawCurtain(pen: Pen, key: string, { from, to, height, fade, opacity }: Curtain): void {
-  const [a, b] = [pen.at(from), pen.at(to)];
+  const a = pen.at(from);
+  const b = pen.at(to);
   // On whole pixels, neighbours meet without a hairline.
-  const [left, right] = [Math.round(a.x), Math.round(b.x)];
+  const left = Math.round(a.x);
+  const right = Math.round(b.x);
   const down = height * pen.camera.axes.up.y * pen.camera.scale;
   const matrix = [right - left, b.y - a.y, 0, down, left, a.y - 0.3 * Math.sign(down)].map(
     (value) => Math.round(value * 10) / 10,

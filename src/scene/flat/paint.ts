@@ -88,8 +88,8 @@ function writeRing(
     });
     return;
   }
-  const inner = radius - wide / 2,
-    outer = radius + wide / 2;
+  const inner = radius - wide / 2;
+  const outer = radius + wide / 2;
   const d =
     to - from >= 0.9995
       ? polygonPath(pen.outline(circle(outer, sides), y, at)) + polygonPath(pen.outline(circle(inner, sides), y, at))

@@ -179,8 +179,8 @@ export class Pen {
     const middle = this.at({ ...place, y });
     const front = this.at({ x: place.x, z: place.z + radius, y });
     const back = this.at({ x: place.x, z: place.z - radius, y });
-    const rx = px(radius * middle.scale),
-      ry = px((front.y - back.y) / 2);
+    const rx = px(radius * middle.scale);
+    const ry = px((front.y - back.y) / 2);
     const cy = (front.y + back.y) / 2;
     this.add(
       key,

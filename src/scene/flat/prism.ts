@@ -6,17 +6,17 @@ import { hull, polygonPath, type Gradient, type Pen, type Stop } from './pen.ts'
 /** The gradient across a prism's wall, shaded from the outline normals that face the viewer. */
 function wallGradient(outline: readonly Floor[], base: string): Gradient {
   const count = outline.length;
-  let left = Infinity,
-    right = -Infinity;
+  let left = Infinity;
+  let right = -Infinity;
   for (const { x } of outline) {
     left = Math.min(left, x);
     right = Math.max(right, x);
   }
   const stops: Stop[] = [];
   for (let i = 0; i < count; i++) {
-    const a = outline[(i + count - 1) % count]!,
-      b = outline[(i + 1) % count]!,
-      at = outline[i]!;
+    const a = outline[(i + count - 1) % count]!;
+    const b = outline[(i + 1) % count]!;
+    const at = outline[i]!;
     const length = Math.hypot(b.x - a.x, b.z - a.z) || 1;
     const normal = { x: -(b.z - a.z) / length, z: (b.x - a.x) / length };
     // Outlines run clockwise seen from above, so the outward normal points left of the direction of travel.

@@ -7,7 +7,8 @@ export function inOrder(positions: readonly number[]): number[] {
   const ends: number[] = [];
   const previous: (number | undefined)[] = [];
   positions.forEach((position, index) => {
-    let [low, high] = [0, ends.length];
+    let low = 0;
+    let high = ends.length;
     // Fast path: nearly every item extends the longest subsequence.
     if (high > 0 && positions[ends[high - 1]!]! < position) low = high;
     while (low < high) {

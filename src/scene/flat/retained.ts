@@ -54,7 +54,8 @@ export class Definitions {
 
   /** Records that a path has changed. */
   replace(was: Partial<Primitive>, is: Partial<Primitive>): void {
-    const [before, after] = [definitionOf(was), definitionOf(is)];
+    const before = definitionOf(was);
+    const after = definitionOf(is);
     if (before === after) return;
     if (before) {
       const id = definitionId(before);

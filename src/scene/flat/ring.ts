@@ -82,8 +82,8 @@ function addRun(pen: Pen, layer: Layers, ring: RingMark, run: Run, turn: number)
   addCurvedWall(pen, layer, ring.inner, run, y, sides, (middle) => Math.cos(2 * Math.PI * middle) > -0.12);
   if (length >= 3) {
     // Draw only the end faces that face the viewer. The start face points anticlockwise and the end face clockwise.
-    const startFront = Math.sin(2 * Math.PI * run.from) < 0,
-      endFront = Math.sin(2 * Math.PI * run.to) > 0;
+    const startFront = Math.sin(2 * Math.PI * run.from) < 0;
+    const endFront = Math.sin(2 * Math.PI * run.to) > 0;
     if (startFront) layer.ends += endFace(pen, ring, run.from);
     if (endFront) layer.ends += endFace(pen, ring, run.to);
     layer.edge += polygonPath(pen.outline(arcPoints(ring.outer, run.from, run.to, sides), y), false);
@@ -114,8 +114,8 @@ function addCurvedWall(
 }
 
 function endFace(pen: Pen, ring: RingMark, turn: number): string {
-  const inner = onCircle(ring.inner, turn),
-    outer = onCircle(ring.outer, turn);
+  const inner = onCircle(ring.inner, turn);
+  const outer = onCircle(ring.outer, turn);
   return polygonPath([
     pen.at({ ...inner, y: ring.height }),
     pen.at({ ...outer, y: ring.height }),

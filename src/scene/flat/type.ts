@@ -34,7 +34,10 @@ function rounded(value: number): number {
 
 function plaque(left: number, top: number, right: number, bottom: number, radius: number): string {
   const r = Math.min(radius, (right - left) / 2, (bottom - top) / 2);
-  const [l, t, w, h] = [rounded(left), rounded(top), rounded(right - left - 2 * r), rounded(bottom - top - 2 * r)];
+  const l = rounded(left);
+  const t = rounded(top);
+  const w = rounded(right - left - 2 * r);
+  const h = rounded(bottom - top - 2 * r);
   return `M${rounded(l + r)} ${t}h${w}a${r} ${r} 0 0 1 ${r} ${r}v${h}a${r} ${r} 0 0 1 ${-r} ${r}h${-w}a${r} ${r} 0 0 1 ${-r} ${-r}v${-h}a${r} ${r} 0 0 1 ${r} ${-r}Z`;
 }
 
@@ -54,7 +57,8 @@ export function textPrimitives(
   const of = (token: string): string => colour(colours, token);
   const { key, leader, ground, badge, size, badgeSize = size, weight } = item;
   if (leader) {
-    const [x, y] = [rounded(leader.to.x), rounded(leader.to.y)];
+    const x = rounded(leader.to.x);
+    const y = rounded(leader.to.y);
     const d = `M${rounded(leader.from.x)} ${rounded(leader.from.y)}L${x} ${y}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0`;
     paths.push({ key: `${key}/leader`, d, fill: of(ground ?? 'text'), stroke: of(ground ?? 'text'), width: 1.5 });
   }
@@ -103,7 +107,8 @@ export function textPrimitives(
       });
     }
     if (!badge || !chip) continue;
-    const [right, half] = [item.x + line.width / 2, badgeSize / 2 + 2.5];
+    const right = item.x + line.width / 2;
+    const half = badgeSize / 2 + 2.5;
     paths.push({
       key: `${key}/badge`,
       d: plaque(right - chip, middle - half, right, middle + half, 5.5),

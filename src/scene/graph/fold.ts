@@ -29,7 +29,10 @@ function ranksOf({ graph, nodes }: Skeleton, perRank: number): ReadonlyMap<numbe
   while (waiting.length > 0) {
     const ready = waiting.filter((node) => sources[node]!.every((source) => ranks.has(source)));
     const next = ready.reduce((best, node) => (merit(node) > merit(best) ? node : best));
-    if (count > 0 && !fits(next)) [rank, count] = [rank + 1, 0];
+    if (count > 0 && !fits(next)) {
+      rank = rank + 1;
+      count = 0;
+    }
     ranks.set(next, rank);
     waiting.splice(waiting.indexOf(next), 1);
     group = graph.nodes[next];

@@ -68,8 +68,12 @@ export function crosses(line: readonly Spot[], { left, right, top, bottom }: Box
     const from = line[at - 1] ?? to;
     // Most segments are far above or below the box.
     if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
-    const [dx, dy] = [to.x - from.x || 1e-9, to.y - from.y || 1e-9];
-    const [x1, x2, y1, y2] = [(left - from.x) / dx, (right - from.x) / dx, (top - from.y) / dy, (bottom - from.y) / dy];
+    const dx = to.x - from.x || 1e-9;
+    const dy = to.y - from.y || 1e-9;
+    const x1 = (left - from.x) / dx;
+    const x2 = (right - from.x) / dx;
+    const y1 = (top - from.y) / dy;
+    const y2 = (bottom - from.y) / dy;
     return Math.max(0, Math.min(x1, x2), Math.min(y1, y2)) < Math.min(1, Math.max(x1, x2), Math.max(y1, y2));
   });
 }

@@ -69,8 +69,10 @@ function joined(
   inner: Placement,
   outer: Placement,
 ): Placement {
-  const [from, to] = [inner.groups[0]!, outer.nodes.at(-1)!];
-  const [dx, dy] = [to.left - from.left, to.top - from.top];
+  const from = inner.groups[0]!;
+  const to = outer.nodes.at(-1)!;
+  const dx = to.left - from.left;
+  const dy = to.top - from.top;
   const spot = ({ x, y }: Spot): Spot => ({ x: x + dx, y: y + dy });
   const box = (b: Box): Box => ({ left: b.left + dx, right: b.right + dx, top: b.top + dy, bottom: b.bottom + dy });
   const merge = <Item>(key: keyof Subset, own: readonly Item[], others: readonly Item[]): Item[] =>
@@ -111,7 +113,8 @@ export function nestedLayout(
     const part = graphOf(graph, subset, collapsed);
     return nestedLayout(part, towards, pick(directions, subset.groups)) ?? flatLayout(part, towards);
   };
-  const [inner, outer] = [layoutOf(inside, own), layoutOf(outside, direction, group)];
+  const inner = layoutOf(inside, own);
+  const outer = layoutOf(outside, direction, group);
   const innerPlan = ({ sizes }: Plan): Plan => ({
     sizes: sizesOf(sizes, inside),
     isTurned: /LR|RL/.test(own),

@@ -27,7 +27,8 @@ function regroup(ranked: Ranked): void {
   const counts: number[] = [];
   const number = (ids: readonly string[]): void => {
     for (const { id } of ids.map((each) => ({ id: each, key: keyOf(each) })).sort((a, b) => a.key - b.key)) {
-      const [node, children] = [ranked.node(id), ranked.children(id)];
+      const node = ranked.node(id);
+      const children = ranked.children(id);
       if (children.length > 0) number(children);
       else node.order = counts[node.rank!] = (counts[node.rank!] ?? -1) + 1;
     }
@@ -69,7 +70,10 @@ function bestOrder({ groups, toleratedCrossings = 0 }: Graph, ...[ranked, sort]:
   for (const candidate of [() => untangle(ranksIn(ranked)), () => heuristicOrder(ranked, sort)]) {
     if (limit <= 0) break;
     const ranks = candidate();
-    if (crossingsIn(ranks) < limit) [best, limit] = [ranks, crossingsIn(ranks)];
+    if (crossingsIn(ranks) < limit) {
+      best = ranks;
+      limit = crossingsIn(ranks);
+    }
   }
   for (const { id, order } of best.flat()) ranked.node(id).order = order;
   return ranked.nodes().map((id) => ranked.node(id).order);

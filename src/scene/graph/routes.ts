@@ -98,10 +98,13 @@ export function routesOf(
         ? { box: boxes.groups[group]!, row: side === 'from' ? border.last : border.first, towards, isGroup: true }
         : { box: boxes.nodes[edge[side]]!, row: nodes[edge[side]]!.first, towards };
     });
-  const [starts, ends] = [endsAt('from'), endsAt('to')];
+  const starts = endsAt('from');
+  const ends = endsAt('to');
   const tracks = new Tracks();
   const routers = graph.edges.map(({ from, to }, at) => {
-    const [start, end, label] = [starts[at], ends[at], boxes.labels[at]];
+    const start = starts[at];
+    const end = ends[at];
+    const label = boxes.labels[at];
     if (!start || !end) return () => (from === to ? loopAt(boxes.nodes[from]!) : []);
     const first = { x: portOf(start, starts, portGap), y: start.box.bottom };
     const last = { x: portOf(end, ends, portGap), y: end.box.top };

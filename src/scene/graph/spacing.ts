@@ -92,7 +92,9 @@ function spaceAcross(
     return xs;
   }
   const leftmost = pushRight([...halves]);
-  let [needed, start, end] = [0, Infinity, -Infinity];
+  let needed = 0;
+  let start = Infinity;
+  let end = -Infinity;
   for (let at = 0; at < items.length; at++) {
     needed = Math.max(needed, leftmost[at]! + halves[at]!);
     start = Math.min(start, items[at]!.x - halves[at]!);
@@ -105,7 +107,8 @@ function spaceAcross(
     Math.max(leftmost[at]!, Math.min(rightmost[at]!, ((x - start) * width) / wanted)),
   );
   // Both solutions satisfy the constraints, so their mean does too, and it favours neither side.
-  const [one, other] = [pushRight([...targets]), pushLeft(targets)];
+  const one = pushRight([...targets]);
+  const other = pushLeft(targets);
   const xs = new Map<Item, number>();
   items.forEach((item, at) => xs.set(item, (one[at]! + other[at]!) / 2));
   return { width, xs };

@@ -17,7 +17,8 @@ export function stacked(graph: Graph): Graph {
   const outermost = (node: number, other: number): number | undefined =>
     paths[node]!.filter((group) => !paths[other]!.includes(group)).at(-1);
   const edges = graph.edges.map((edge) => {
-    const [source, target] = [outermost(edge.from, edge.to), outermost(edge.to, edge.from)];
+    const source = outermost(edge.from, edge.to);
+    const target = outermost(edge.to, edge.from);
     if (source === undefined || target === undefined || graph.edges.some((other) => joins(other, target, source)))
       return edge;
     const span = Math.max(...ranks[source]!) - ranks[source]![edge.from]! + 1 + ranks[target]![edge.to]!;
@@ -35,7 +36,8 @@ export function layered(graph: Graph): Graph | undefined {
   const layers = graph.nodes.map((group, node) => ancestry(graph, group).at(-1) ?? graph.groups.length + node);
   const forwards: (readonly [from: number, to: number])[] = [];
   const edges = graph.edges.map((edge) => {
-    const [from, to] = [layers[edge.from]!, layers[edge.to]!];
+    const from = layers[edge.from]!;
+    const to = layers[edge.to]!;
     if (from === to || edge.isWeak || edge.isBackwards) return edge;
     const reached = new Set([to]);
     for (const layer of reached) for (const [start, end] of forwards) if (start === layer) reached.add(end);

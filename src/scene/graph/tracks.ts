@@ -11,7 +11,8 @@ const MOST_NEAR = 4;
 /** The x of a downward line at each height that it passes. */
 function* samplesOf(line: readonly Spot[]): Generator<readonly [level: number, x: number]> {
   for (let at = 1; at < line.length; at += 1) {
-    const [from, to] = [line[at - 1]!, line[at]!];
+    const from = line[at - 1]!;
+    const to = line[at]!;
     for (let level = Math.ceil(from.y / STEP); level * STEP < to.y; level += 1)
       yield [level, from.x + ((to.x - from.x) * (level * STEP - from.y)) / (to.y - from.y)];
   }

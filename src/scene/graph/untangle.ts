@@ -46,9 +46,11 @@ export function untangle(ranks: Slot[][]): Slot[][] {
     for (const rank of behind === 'above' ? ranks : [...ranks].reverse())
       for (let next = 1; next < rank.length; next += 1)
         for (let at = next; at > 0 && shouldSwap(rank[at - 1]!, rank[at]!, behind); at -= 1) {
-          const [left, right] = [rank[at - 1]!, rank[at]!];
+          const left = rank[at - 1]!;
+          const right = rank[at]!;
           [rank[at - 1], rank[at]] = [right, left];
-          [right.order, left.order] = [at - 1, at];
+          right.order = at - 1;
+          left.order = at;
         }
   }
   return ranks;

@@ -58,7 +58,8 @@ function edgesOf<Of extends Shape>(of: Of, index: number, all: readonly Of[]): E
   const pairs = of.outline.map((to, i) => [of.outline.at(i - 1)!, to] as const);
   const turn = Math.sign(pairs.reduce((area, [a, b]) => area + a.x * b.z - a.z * b.x, 0));
   return pairs.flatMap(([a, b]) => {
-    const [from, to] = [across(a), across(b)];
+    const from = across(a);
+    const to = across(b);
     if (Math.abs(to - from) < 10 * TINY) return [];
     const slope = (b.z - a.z) / (to - from);
     const enters = turn * Math.sign(to - from);
@@ -94,7 +95,8 @@ export function carve<Of extends Shape>(
     for (const edge of active) {
       counts[edge.of.cuts ? 1 : 0]! += edge.enters;
       if (keeps(counts[0]! > 0, counts[1]! > 0) === (back !== undefined)) continue;
-      const [left, right] = [pointAt(edge, u), pointAt(edge, next)];
+      const left = pointAt(edge, u);
+      const right = pointAt(edge, next);
       if (edge.shoreEnd === u) edge.shore![back ? 'to' : 'from'] = right;
       else shores.push((edge.shore = { from: back ? left : right, to: back ? right : left, of: edge.of }));
       edge.shoreEnd = next;

@@ -13,7 +13,8 @@ export const openness = ({ state, open }: WallMark): number => open ?? (state ==
 /** The outline of a chasm. It widens towards the front, so that both of its walls face the viewer. */
 export function chasmOf(wall: WallMark): Floor[] {
   const { points, gap = GAP } = wall;
-  const [first, last] = [points[0]!, points.at(-1)!];
+  const first = points[0]!;
+  const last = points.at(-1)!;
   const beyond = (end: Floor, near: Floor): Floor => {
     const share = OVERRUN / (Math.hypot(end.x - near.x, end.z - near.z) || 1);
     return { x: end.x + (end.x - near.x) * share, z: end.z + (end.z - near.z) * share };

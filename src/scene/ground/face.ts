@@ -55,7 +55,8 @@ export const sideOf = (from: Floor, to: Floor, thickness: number, y = 0): Strip<
 /** A flat band along a line. It runs past each end by `overrun` times its width. */
 export function bandOf(from: Floor, to: Floor, width: number, overrun = 0): Strip {
   const share = width / (Math.hypot(to.x - from.x, to.z - from.z) || 1);
-  const [x, z] = [(to.x - from.x) * share, (to.z - from.z) * share];
+  const x = (to.x - from.x) * share;
+  const z = (to.z - from.z) * share;
   const rung = (at: Floor, past: number): readonly [Floor, Floor] => [
     { x: at.x + x * past + z / 2, z: at.z + z * past - x / 2 },
     { x: at.x + x * past - z / 2, z: at.z + z * past + x / 2 },

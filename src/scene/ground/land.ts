@@ -35,14 +35,16 @@ interface Level extends View {
   readonly opacity: number;
 }
 
-const [DROP, CROPPED_DROP] = [1.6, 2.2];
+const DROP = 1.6;
+const CROPPED_DROP = 2.2;
 const CHASM_WALL = 1.6;
 /** The azimuth that the light comes from. */
 const LIGHT = -43;
 
 /** The colour of a road, lip or zone. High contrast makes roads and lips as strong as the lines and names on them. */
 export function pavingOf(colours: Colours, token: string): string {
-  const [ground, own] = [colour(colours, 'plate'), colour(colours, token)];
+  const ground = colour(colours, 'plate');
+  const own = colour(colours, token);
   return (token === 'grid' || token === 'plate-edge') && contrast(ground, own) > 3 ? mix(ground, own, 0.15) : own;
 }
 
@@ -118,7 +120,8 @@ function archesOf({ from, to, height, opacity }: Curtain, of: string): Face[] {
 
 function cliffsOf(level: Level, edges: readonly Edge[]): Face[] {
   const { lands, colours, y, opacity } = level;
-  const [rock, fault] = [colour(colours, 'plate-side'), mix(colour(colours, 'fail-body'), abyssOf(colours), 0.3)];
+  const rock = colour(colours, 'plate-side');
+  const fault = mix(colour(colours, 'fail-body'), abyssOf(colours), 0.3);
   const fades = new Map<number, Fade>();
   // A cliff goes on under a bridge.
   const high = lands.filter(({ height }) => height > 0);

@@ -33,7 +33,8 @@ export function causeway(path: readonly Floor[], width: number | ((share: number
   };
   const bank = (side: number): Floor[] =>
     path.map((at, i) => {
-      const [a, b] = [heading(path[i - 1] ?? at, at), heading(at, path[i + 1] ?? at)];
+      const a = heading(path[i - 1] ?? at, at);
+      const b = heading(at, path[i + 1] ?? at);
       const half = (typeof width === 'number' ? width : width(i / (path.length - 1))) / 2;
       const reach = (side * half) / Math.max(0.5, 1 + a.x * b.x + a.z * b.z);
       return { x: at.x + (a.z + b.z) * reach, z: at.z - (a.x + b.x) * reach };

@@ -55,12 +55,17 @@ export interface Line {
   readonly phase?: number;
 }
 
-/** The length and half the width of an arrowhead, and the share of a depth that the camera shows. */
-const [HEAD, BARB, DEPTH] = [0.26, 0.14, 0.53];
+/** The length of an arrowhead. */
+const HEAD = 0.26;
+/** Half the width of an arrowhead. */
+const BARB = 0.14;
+/** The share of a depth that the camera shows. */
+const DEPTH = 0.53;
 
 /** The line up to the arrow's tip, and two barbs that look equally long on screen. */
 function arrowOf([start, end]: Stretch, back: number): Stretch[] {
-  const [x, z] = [end.x - start.x, end.z - start.z];
+  const x = end.x - start.x;
+  const z = end.z - start.z;
   const share = Math.max(0.1, 1 - back / Math.hypot(x, z));
   const tip = { x: start.x + x * share, z: start.z + z * share };
   const seen = Math.hypot(x, z * DEPTH);

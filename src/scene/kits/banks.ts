@@ -16,7 +16,8 @@ export interface Banks {
 
 /** @param borders - The x of the left edge, of each crack, and of the right edge. */
 export function banksOf(borders: readonly number[], back: number, front: number): Banks {
-  const [left, right] = [borders[0]!, borders.at(-1)!];
+  const left = borders[0]!;
+  const right = borders.at(-1)!;
   const joints = borders.slice(1, -1);
   const lobe = Math.min(...borders.slice(1).map((x, i) => 0.42 * (x - borders[i]!)));
   const shore = (z: number, inwards: number): Floor[] =>

@@ -24,7 +24,8 @@ export const lengthOf = (points: readonly Floor[]): number =>
 export function upTo(points: readonly Floor[], share: number): Floor[] {
   let left = Math.max(0, share) * lengthOf(points);
   for (let at = 1; at < points.length; at += 1) {
-    const [from, to] = [points[at - 1]!, points[at]!];
+    const from = points[at - 1]!;
+    const to = points[at]!;
     const length = apart(from, to);
     if (left < length) {
       const part = left / length;

@@ -177,7 +177,8 @@ function arrange(ids: readonly string[], needs: Needs): Layout {
     places.set(client, { x, z: isBeside ? 0 : 1, side: 0 });
     edges.push({ x: x + way, z: 0 });
   }
-  const [wide, deep] = [spanOf(edges.map(({ x }) => x)), spanOf(edges.map(({ z }) => z))];
+  const wide = spanOf(edges.map(({ x }) => x));
+  const deep = spanOf(edges.map(({ z }) => z));
   const centred = (all: ReadonlyMap<string, Floor>): Map<string, Floor> =>
     new Map([...all].map(([id, { x, z }]) => [id, { x: x - wide.middle, z: z - deep.middle }]));
   const ground = { places: centred(places), logs: centred(logs), length: hasLogs ? length : 0, scale };
@@ -232,12 +233,14 @@ export function drawGround(picture: PictureBuilder, { plate, islands, cracks }: 
 
 /** A name stays outside the ring, where no link crosses it: over or opposite a log at the side, or under one in front. */
 export function nameOf({ places, logs, length, scale }: Layout, id: string): Pick<NodeMark, 'nameSide' | 'nameOffset'> {
-  const [at, log] = [places.get(id)!, logs.get(id)!];
+  const at = places.get(id)!;
+  const log = logs.get(id)!;
   if (log.x !== at.x) return { nameSide: log.x < at.x || (length > 0 && log.z === at.z) ? 'left' : 'right' };
   return { nameOffset: { z: Math.max(1.1 * scale, log.z - at.z + 0.6) } };
 }
 
 function spanOf(values: readonly number[]): { readonly middle: number; readonly length: number } {
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   return { middle: (low + high) / 2, length: high - low };
 }

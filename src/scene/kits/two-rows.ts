@@ -18,7 +18,9 @@ export interface TitledRow {
 }
 
 export const ROW_LENGTH = 7;
-const [WIDTH, PITCH, DECK] = [9.2, 6.4, 1.1];
+const WIDTH = 9.2;
+const PITCH = 6.4;
+const DECK = 1.1;
 const LEFT = WIDTH / 2 - ROW_LENGTH;
 
 /** The point on a row that is `x` from its left end. */

@@ -44,10 +44,10 @@ export function isInView(camera: Camera, place: Floor): boolean {
 }
 
 function bounds(camera: Camera, points: readonly Point[]): Box {
-  let left = Infinity,
-    right = -Infinity,
-    top = Infinity,
-    bottom = -Infinity;
+  let left = Infinity;
+  let right = -Infinity;
+  let top = Infinity;
+  let bottom = -Infinity;
   for (const point of points) {
     const { x, y } = camera.project(point);
     left = Math.min(left, x);

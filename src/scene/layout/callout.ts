@@ -4,8 +4,12 @@ import { clamp, type Wish } from './measure.ts';
 import { isFree, type Ground, type Place, type Size } from './sides.ts';
 import type { LaidText } from './text.ts';
 
-/** The shortest line, the step of the search, and how far the line stays from the box's corners, in px. */
-const [NEAREST, STEP, CORNER] = [14, 8, 12];
+/** The shortest line, in px. */
+const NEAREST = 14;
+/** The step of the search, in px. */
+const STEP = 8;
+/** How far the line stays from the box's corners, in px. */
+const CORNER = 12;
 /** The room under a callout, in px. The top of a round thing on a node is a little higher than the node's box. */
 const CLEAR = 8;
 
@@ -39,19 +43,24 @@ export function placeAbove({ around, node, soars }: Wish, { width, height }: Siz
 /** The free place that is nearest to the cause. */
 export function placeAnywhere({ around }: Wish, { width, height }: Size, ground: Ground): Place | null {
   const { stage } = ground;
-  let [best, least] = [null as Place | null, Infinity];
+  let best = null as Place | null;
+  let least = Infinity;
   for (let y = stage.top + height / 2; y < stage.bottom; y += STEP)
     for (let x = stage.left + width / 2 + 2; x < stage.right; x += 2 * STEP) {
       const box = boxAround(Math.round(x), Math.round(y), width, height);
       const away = gapBetween(box, around);
-      if (away >= STEP && away < least && isFree(box, ground)) [best, least] = [{ side: 'above', box }, away];
+      if (away >= STEP && away < least && isFree(box, ground)) {
+        best = { side: 'above', box };
+        least = away;
+      }
     }
   return best;
 }
 
 /** The line from the edge of a callout to the dot on its cause. */
 export function leaderOf(box: Box, { left, right, top, bottom }: Box): NonNullable<LaidText['leader']> {
-  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  const x = (left + right) / 2;
+  const y = (top + bottom) / 2;
   const isBeside = box.bottom > top && box.top < bottom;
   const to = isBeside ? { x: box.left > x ? right : left, y } : { x, y: box.top > y ? bottom : top };
   return { from: { x: clamp(to.x, box.left + 4, box.right - 4), y: clamp(to.y, box.top + 4, box.bottom - 4) }, to };

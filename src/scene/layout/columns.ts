@@ -99,7 +99,8 @@ export function placeInColumns(
     const high = Math.max(0, ...nodes.map((node) => node[axis] + node.reach(after)));
     return { size: high - low, offsets: nodes.map((node) => node[axis] - (low + high) / 2) };
   };
-  const [along, across] = [span('x', 'left', 'right'), span('z', 'top', 'bottom')];
+  const along = span('x', 'left', 'right');
+  const across = span('z', 'top', 'bottom');
   const [x, z] = isDown ? [across, along] : [along, across];
   return { places: nodes.map(({ at }) => ({ x: x.offsets[at]!, z: z.offsets[at]! })), width: x.size, depth: z.size };
 }

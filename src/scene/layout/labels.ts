@@ -43,8 +43,10 @@ export interface Layout {
 
 /** How long a label stays on a side before it may switch, in ms of viewing time. */
 const HOLD_MS = 600;
-/** More lines to names, or longer ones in px, would be a tangle. */
-const [MOST_LINES, LONGEST_LINE] = [4, 110];
+/** More lines to names would be a tangle. */
+const MOST_LINES = 4;
+/** In px. Longer lines would be a tangle too. */
+const LONGEST_LINE = 110;
 
 /** Places a label at its anchor, clamped to the stage. Null if the anchor is off the stage. */
 function standing({ around }: Wish, { width, height }: Measured, stage: Box): Place | null {

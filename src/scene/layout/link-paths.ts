@@ -35,8 +35,8 @@ export const waysOf = (picture: Picture, camera: Camera): readonly Way[] =>
 
 /** Whether a link passes through a box. Clips it against the sides, then against the top and bottom. */
 export function crosses({ from, to }: Way, { left, right, top, bottom }: Box): boolean {
-  let first = 0,
-    last = 1;
+  let first = 0;
+  let last = 1;
   for (const [start, length, low, high] of [
     [from.x, to.x - from.x, left, right],
     [from.y, to.y - from.y, top, bottom],
@@ -52,8 +52,10 @@ export function crosses({ from, to }: Way, { left, right, top, bottom }: Box): b
 
 /** The distance in px from the centre of a box to a link. */
 export function awayFrom({ from, to }: Way, { left, right, top, bottom }: Box): number {
-  const [x, y] = [(left + right) / 2 - from.x, (top + bottom) / 2 - from.y];
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const x = (left + right) / 2 - from.x;
+  const y = (top + bottom) / 2 - from.y;
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const share = Math.max(0, Math.min(1, (x * dx + y * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(x - share * dx, y - share * dy);
 }

@@ -71,7 +71,8 @@ export function briefAmong(name: string, names: readonly string[], most: number)
   if (name.length <= most) return name;
   const others = names.filter((other) => other !== name);
   const cuts = [...name.matchAll(/[-_.:/ ]/g)].map(({ index }) => index);
-  const [starts, ends] = [cuts.map((at) => name.slice(0, at)).reverse(), cuts.map((at) => name.slice(at + 1))];
+  const starts = cuts.map((at) => name.slice(0, at)).reverse();
+  const ends = cuts.map((at) => name.slice(at + 1));
   // A host name begins with what is its own, and other names end with it.
   const parts = [...(name.includes('.') ? [] : ends), ...starts];
   // A few letters say no more than a sign does.
@@ -83,8 +84,10 @@ export function briefAmong(name: string, names: readonly string[], most: number)
 /** Whether a label stands in for the name of its node. */
 export const isName = ({ id, node }: LabelMark): boolean => id === `${node}/name`;
 
-/** Where a line may end. A dot before a digit is part of a number. */
-const [IN_PHRASE, IN_WORD] = [/(?<=.[ -])(?=.)/gu, /(?<=.[_-])(?=.)|(?<=.\.)(?=\p{L})/gu];
+/** Where a line may end between words. */
+const IN_PHRASE = /(?<=.[ -])(?=.)/gu;
+/** Where a line may end inside a word. A dot before a digit is part of a number. */
+const IN_WORD = /(?<=.[_-])(?=.)|(?<=.\.)(?=\p{L})/gu;
 
 /** Breaks a text into two lines, at the space, hyphen or dot nearest its middle. Unchanged if it has none. */
 export function inTwoLines(text: string): string {

@@ -73,7 +73,8 @@ const AMBIGUITY_PX = 1;
 function boxOn(side: Side, { around, under = around, gap = OFF }: Seeker, { width, height }: Size, stage: Box): Box {
   const { left, right, top, bottom } = side.startsWith('below') ? under : around;
   const off = side === 'centre' ? 0 : gap;
-  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  const x = (left + right) / 2;
+  const y = (top + bottom) / 2;
   const reach = (right - left) / 2 + (off && off + 2) + width / 2;
   const far = side.includes('far') || side === 'left' || side === 'right' ? reach : reach / 2;
   const across = side.endsWith('left') ? -far : side.endsWith('right') ? far : 0;
@@ -96,8 +97,8 @@ export function isOwn(box: Box, { around, spot = around, node, link }: Seeker, {
     return ways.every((way) => way === own || awayFrom(way, box) >= away - AMBIGUITY_PX);
   }
   if (node === undefined) return true;
-  let own = gapBetween(box, spot),
-    other = Infinity;
+  let own = gapBetween(box, spot);
+  let other = Infinity;
   for (const body of bodies) {
     if (body.node === undefined) continue;
     if (body.node === node) own = Math.min(own, gapBetween(box, body));

@@ -58,7 +58,8 @@ export function laid(
   words: Pick<LaidText, 'text' | 'caption' | 'badge' | 'badgeSize' | 'size'>,
   { left, top, right, bottom }: Box,
 ): LaidText {
-  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  const x = (left + right) / 2;
+  const y = (top + bottom) / 2;
   const { text, caption, badge, badgeSize, size } = words;
   // prettier-ignore
   return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, ground, text, caption, badge, badgeSize, size };

@@ -68,7 +68,8 @@ function offRim({ islands }: Picture, camera: Camera, { x }: NodeMark, under: Bo
     const z = Math.max(...crossings);
     // An edge inside other ground is not drawn.
     if (cuts.some((other) => !other.isSlab && other.crossings.filter((each) => each > z).length % 2 === 1)) continue;
-    const [rim, cliff] = [camera.project({ x, y: 0, z }).y, camera.project({ x, y: -LIP, z }).y];
+    const rim = camera.project({ x, y: 0, z }).y;
+    const cliff = camera.project({ x, y: -LIP, z }).y;
     const isAcross = rim < under.bottom + line - 4 && cliff > under.bottom;
     if (crossings.length > 0 && isAcross && cliff + line + 4 < camera.frame.height - camera.frame.inset.bottom)
       return { ...under, bottom: cliff };
@@ -231,7 +232,8 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
   const callout = calloutOf(labels);
   return labels.map((label) => {
     const { id, role, text, badge, brief, side, strong, ground } = label;
-    const [named, isCallout] = [isName(label), label === callout];
+    const named = isName(label);
+    const isCallout = label === callout;
     const size = label.small ? smallSize(camera) : named || strong ? nameSize(camera) : labelSize(camera);
     const tone = ground !== 'pill' || strong ? ROLES[role].text : 'text';
     const look = { key: `label/${id}`, id, role, size, weight: strong || named ? 650 : 500 };

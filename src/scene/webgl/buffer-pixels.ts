@@ -15,7 +15,8 @@ export function size(canvas: HTMLCanvasElement, width: number, height: number, u
 
 /** Converts a region of the frame to buffer pixels. */
 export function areaOf({ left, top, right, bottom }: Box, ratio: number, width: number, height: number): Area {
-  const [x, y] = [Math.floor(left * ratio), Math.max(0, height - Math.ceil(bottom * ratio))];
+  const x = Math.floor(left * ratio);
+  const y = Math.max(0, height - Math.ceil(bottom * ratio));
   return {
     x,
     y,

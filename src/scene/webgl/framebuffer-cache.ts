@@ -97,7 +97,8 @@ export class FramebufferCache {
       this.#free(before);
       this.#free(this.#settled);
       const up = (size: number, least = 0): number => Math.max(least, Math.ceil(size / grain) * grain);
-      const [wide, high] = [up(width, before?.width), up(height, before?.height)];
+      const wide = up(width, before?.width);
+      const high = up(height, before?.height);
       this.#settled = this.#samples > 0 ? this.#make(wide, high, 0, false) : null;
       this.#drawn = this.#make(wide, high, this.#samples, true);
     }
@@ -124,7 +125,8 @@ export class FramebufferCache {
 
   #copy(from: WebGLFramebuffer, to: WebGLFramebuffer | null, { x, y, width, height }: Area): void {
     const gl = this.#gl;
-    const [right, top] = [x + width, y + height];
+    const right = x + width;
+    const top = y + height;
     gl.bindFramebuffer(gl.READ_FRAMEBUFFER, from);
     gl.bindFramebuffer(gl.DRAW_FRAMEBUFFER, to);
     gl.blitFramebuffer(x, y, right, top, x, y, right, top, gl.COLOR_BUFFER_BIT, gl.NEAREST);

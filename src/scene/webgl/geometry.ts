@@ -31,7 +31,8 @@ export class Geometry {
       this.#points[to]![axis]! - this.#points[a]![axis]! + (axis === 1 ? this.#tops[to]! - this.#tops[a]! : 0);
     let facing = 0;
     for (let axis = 0; axis < 3; axis++) {
-      const [u, v] = [(axis + 1) % 3, (axis + 2) % 3];
+      const u = (axis + 1) % 3;
+      const v = (axis + 2) % 3;
       const normal = this.#normals[a]![axis]! + this.#normals[b]![axis]! + this.#normals[c]![axis]!;
       facing += normal * (from(b, u) * from(c, v) - from(b, v) * from(c, u));
     }

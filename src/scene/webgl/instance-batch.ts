@@ -103,8 +103,8 @@ function write(
     opacity = 1,
   }: Instance,
 ): void {
-  const [r, g, b] = channels(colour),
-    [lr, lg, lb] = channels(line);
+  const [r, g, b] = channels(colour);
+  const [lr, lg, lb] = channels(line);
   array.set(
     [
       place.x,

@@ -58,7 +58,10 @@ function rowsOf(camera: Camera): typeof rows.of {
 export function boxOf(camera: Camera, points: ArrayLike<number>, more = 0): Box {
   const { frame } = camera;
   const [across, up, away] = rowsOf(camera) as [number[], number[], number[]];
-  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
+  let left = Infinity;
+  let top = Infinity;
+  let right = -Infinity;
+  let bottom = -Infinity;
   for (let at = 0; at < points.length; at += 3) {
     const x = points[at]!;
     const y = points[at + 1]!;
@@ -71,7 +74,8 @@ export function boxOf(camera: Camera, points: ArrayLike<number>, more = 0): Box 
     if (v < top) top = v;
     if (v > bottom) bottom = v;
   }
-  const [x, y] = [frame.width / 2, frame.height / 2];
+  const x = frame.width / 2;
+  const y = frame.height / 2;
   const grow = edge + more;
   return {
     left: (left + 1) * x - grow,
@@ -110,7 +114,8 @@ export function partsOf(camera: Camera, patch: Patch): readonly { readonly shape
 export function differing(before: Patch | null, after: Patch | null): ArrayLike<number> {
   if (!before || !after) return (before ?? after)?.points ?? [];
   const isSame = sameTriangle(before, after);
-  const [old, now] = [before.indices.length / 3, after.indices.length / 3];
+  const old = before.indices.length / 3;
+  const now = after.indices.length / 3;
   const most = Math.min(old, now);
   let start = 0;
   while (start < most && isSame(start, start)) start += 1;
@@ -130,7 +135,8 @@ export function differing(before: Patch | null, after: Patch | null): ArrayLike<
 
 /** Returns a function that compares a triangle of one patch with a triangle of the other. */
 function sameTriangle(one: Patch, other: Patch): (a: number, b: number) => boolean {
-  const [oneLooks, otherLooks] = [new Uint32Array(one.looks.buffer), new Uint32Array(other.looks.buffer)];
+  const oneLooks = new Uint32Array(one.looks.buffer);
+  const otherLooks = new Uint32Array(other.looks.buffer);
   return (a, b) => {
     for (let corner = 0; corner < 3; corner += 1) {
       const v = one.indices[a * 3 + corner]!;

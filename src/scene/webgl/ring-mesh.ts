@@ -48,11 +48,11 @@ export class RingMesh {
   }
 
   #build(ring: RingMark, context: RenderContext): void {
-    const positions: number[] = [],
-      normals: number[] = [],
-      bases: number[] = [],
-      lines: number[] = [],
-      indices: number[] = [];
+    const positions: number[] = [];
+    const normals: number[] = [];
+    const bases: number[] = [];
+    const lines: number[] = [];
+    const indices: number[] = [];
     const turnPx = 2 * Math.PI * ring.outer * context.camera.scale;
     const bevel = Math.min(RING.bevel, ring.height / 3);
     for (const run of this.#runs) {
@@ -75,8 +75,8 @@ export class RingMesh {
       const first = positions.length / 3;
       for (let i = 0; i <= steps; i += 1) {
         const angle = 2 * Math.PI * (run.from + ((run.to - run.from) * i) / steps);
-        const sine = Math.sin(angle),
-          cosine = Math.cos(angle);
+        const sine = Math.sin(angle);
+        const cosine = Math.cos(angle);
         for (const [radius, y, out, up] of profile) {
           positions.push(radius * sine, y, -radius * cosine);
           normals.push(out * sine, up, -out * cosine);
@@ -88,10 +88,10 @@ export class RingMesh {
       for (let i = 0; i < steps; i += 1) {
         for (let k = 0; k + 1 < width; k += 1) {
           if (profile[k]![0] === profile[k + 1]![0] && profile[k]![1] === profile[k + 1]![1]) continue;
-          const a = first + i * width + k,
-            b = a + 1,
-            c = a + width,
-            d = c + 1;
+          const a = first + i * width + k;
+          const b = a + 1;
+          const c = a + width;
+          const d = c + 1;
           indices.push(a, b, c, c, b, d);
         }
       }

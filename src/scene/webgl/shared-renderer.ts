@@ -343,7 +343,8 @@ export class SharedRenderer implements Renderer {
   #reopen(): void {
     const [buffer, renderer] = this.#open();
     this.#retire();
-    [this.#buffer, this.#renderer] = [buffer, renderer];
+    this.#buffer = buffer;
+    this.#renderer = renderer;
     this.#errors = this.#watchErrors();
     this.#contextRestored();
   }

@@ -40,7 +40,8 @@ export class Sheet {
 
   /** Returns the triangles added since the last call, or null if there are none. */
   take(): Patch | null {
-    const [vertices, used] = [this.#vertices, this.#used];
+    const vertices = this.#vertices;
+    const used = this.#used;
     this.#vertices = this.#used = 0;
     if (used === 0) return null;
     // Use one buffer for all three arrays, since allocating costs more than filling.
@@ -55,7 +56,8 @@ export class Sheet {
   }
 
   #room(vertices: number, indices: number): void {
-    const [points, used] = [(this.#vertices + vertices) * pointFloats, this.#used + indices];
+    const points = (this.#vertices + vertices) * pointFloats;
+    const used = this.#used + indices;
     if (points > this.#points.length) {
       const count = (this.#vertices + vertices) * 2;
       this.#points = larger(this.#points, new Float32Array(count * pointFloats));
@@ -76,8 +78,8 @@ export class Sheet {
   /** `u` and `v` are coordinates in a soft disc, from −1 to 1. Without them, the triangle has no falloff. */
   #vertex(x: number, y: number, z: number, alpha = this.#alpha, u?: number, v = 0): number {
     const at = this.#vertices;
-    const points = this.#points,
-      looks = this.#looks;
+    const points = this.#points;
+    const looks = this.#looks;
     points[at * pointFloats] = x;
     points[at * pointFloats + 1] = y;
     points[at * pointFloats + 2] = z;
@@ -151,18 +153,18 @@ export class Sheet {
     // Screen coordinates: x, and the projection of y and z onto the camera's up vector.
     const seen = points.map(({ x, y, z }) => ({ x, v: y * up + z * back }));
     for (let i = 0; i < points.length; i += 1) {
-      const at = points[i]!,
-        here = seen[i]!,
-        before = seen[Math.max(0, i - 1)]!,
-        after = seen[Math.min(points.length - 1, i + 1)]!;
-      const a = Math.hypot(here.x - before.x, here.v - before.v) || 1,
-        b = Math.hypot(after.x - here.x, after.v - here.v) || 1;
-      const tx = (here.x - before.x) / a + (after.x - here.x) / b,
-        tv = (here.v - before.v) / a + (after.v - here.v) / b;
+      const at = points[i]!;
+      const here = seen[i]!;
+      const before = seen[Math.max(0, i - 1)]!;
+      const after = seen[Math.min(points.length - 1, i + 1)]!;
+      const a = Math.hypot(here.x - before.x, here.v - before.v) || 1;
+      const b = Math.hypot(after.x - here.x, after.v - here.v) || 1;
+      const tx = (here.x - before.x) / a + (after.x - here.x) / b;
+      const tv = (here.v - before.v) / a + (after.v - here.v) / b;
       const length = Math.hypot(tx, tv) || 1;
       const turned = i === 0 || i === points.length - 1 ? 1 : Math.max(0.5, length / 2);
-      const x = (-tv / length) * (width / 2 / turned),
-        v = (tx / length) * (width / 2 / turned);
+      const x = (-tv / length) * (width / 2 / turned);
+      const v = (tx / length) * (width / 2 / turned);
       this.#vertex(at.x + x, at.y + v * up, at.z + v * back);
       this.#vertex(at.x - x, at.y - v * up, at.z - v * back);
     }
@@ -197,8 +199,10 @@ export class Sheet {
     sides = 72,
   ): void {
     // Keep vertices on a fixed grid, so that only the end of a growing arc changes between frames.
-    const [start, end] = [Math.min(from, to), Math.max(from, to)];
-    const [low, high] = [Math.floor(start * sides + 1e-6) + 1, Math.ceil(end * sides - 1e-6)];
+    const start = Math.min(from, to);
+    const end = Math.max(from, to);
+    const low = Math.floor(start * sides + 1e-6) + 1;
+    const high = Math.ceil(end * sides - 1e-6);
     const turns = [start, ...Array.from({ length: Math.max(0, high - low) }, (_, i) => (low + i) / sides), end];
     this.#room(turns.length * 2, turns.length * 6);
     this.#use(paint);
@@ -226,18 +230,18 @@ export class Sheet {
       const at = points[i]!;
       const before = points[Math.max(0, i - 1)]!;
       const after = points[Math.min(points.length - 1, i + 1)]!;
-      const ax = at.x - before.x,
-        az = at.z - before.z,
-        bx = after.x - at.x,
-        bz = after.z - at.z;
-      const a = Math.hypot(ax, az) || 1,
-        b = Math.hypot(bx, bz) || 1;
+      const ax = at.x - before.x;
+      const az = at.z - before.z;
+      const bx = after.x - at.x;
+      const bz = after.z - at.z;
+      const a = Math.hypot(ax, az) || 1;
+      const b = Math.hypot(bx, bz) || 1;
       const tx = (i === 0 ? 0 : ax / a) + (i === points.length - 1 ? 0 : bx / b);
       const tz = (i === 0 ? 0 : az / a) + (i === points.length - 1 ? 0 : bz / b);
       const length = Math.hypot(tx, tz) || 1;
       const turned = i === 0 || i === points.length - 1 ? 1 : Math.max(0.5, length / 2);
-      const x = (-tz / length) * (width / 2 / turned),
-        z = (tx / length) * (width / 2 / turned);
+      const x = (-tz / length) * (width / 2 / turned);
+      const z = (tx / length) * (width / 2 / turned);
       this.#vertex(at.x + x, y, at.z + z);
       this.#vertex(at.x - x, y, at.z - z);
     }
@@ -260,14 +264,14 @@ export class Sheet {
     const period = on + off;
     let travelled = -(((phase % period) + period) % period);
     for (let i = 0; i + 1 < points.length; i += 1) {
-      const a = points[i]!,
-        b = points[i + 1]!;
+      const a = points[i]!;
+      const b = points[i + 1]!;
       const length = Math.hypot(b.x - a.x, b.z - a.z);
       const at = (s: number): Floor => ({ x: a.x + ((b.x - a.x) * s) / length, z: a.z + ((b.z - a.z) * s) / length });
       let start = Math.ceil(-travelled / period) * period + travelled - period;
       for (; start < length; start += period) {
-        const from = Math.max(0, start),
-          to = Math.min(length, start + on);
+        const from = Math.max(0, start);
+        const to = Math.min(length, start + on);
         if (to > from) this.ribbon([at(from), at(to)], y, width, paint);
       }
       travelled = ((((travelled - length) % period) + period) % period) - period;

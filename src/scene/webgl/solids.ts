@@ -8,8 +8,8 @@ import { Geometry, SHELL } from './geometry.ts';
 function outwards(outline: readonly Floor[]): Floor[] {
   const count = outline.length;
   return outline.map((_, i) => {
-    const a = outline[(i + count - 1) % count]!,
-      b = outline[(i + 1) % count]!;
+    const a = outline[(i + count - 1) % count]!;
+    const b = outline[(i + 1) % count]!;
     const length = Math.hypot(b.x - a.x, b.z - a.z) || 1;
     return { x: (b.z - a.z) / length, z: -(b.x - a.x) / length };
   });

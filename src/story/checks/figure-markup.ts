@@ -60,7 +60,8 @@ export function missedMessage({ when, missed }: Delay): Phrase {
   const why = actual
     ? checkMessage('markup.ends-with', { actual })
     : checkMessage('markup.ends-without', { condition });
-  const [from, until] = [duration(fromMs), duration(Math.max(fromMs, Math.floor(untilMs / 100) * 100))];
+  const from = duration(fromMs);
+  const until = duration(Math.max(fromMs, Math.floor(untilMs / 100) * 100));
   return checkMessage('markup.never-comes', { attribute: attribute('when', when), from, until, why });
 }
 

@@ -25,8 +25,10 @@ interface Markup extends FigureMarkup {
 /** Two values of a setting. It has an effect if they ever give different pictures. */
 type Probe = readonly [SettingValues, SettingValues];
 
-/** The story is divided into stretches. Messages are brief, so the first few events of each are inspected too. */
-const [stretches, eventsEach] = [40, 3];
+/** The story is divided into this many stretches. */
+const stretches = 40;
+/** Messages are brief, so this many of the first events of each stretch are inspected too. */
+const eventsEach = 3;
 
 /** The probes that never made a difference. Empty as soon as `isSettled` holds for them, or if the check is cancelled. */
 async function withoutEffect<Config extends object, State>(

@@ -59,10 +59,8 @@ function amountOf(text: string): readonly [unit: string, amount: number, precisi
  */
 export function staleText({ textContent }: MarkupElement, actual: string | null): Phrase | null {
   const written = textContent?.trim() ?? '';
-  const [[unit, amount, precision], [actualUnit, actualAmount, actualPrecision]] = [
-    amountOf(written),
-    amountOf(actual ?? ''),
-  ];
+  const [unit, amount, precision] = amountOf(written);
+  const [actualUnit, actualAmount, actualPrecision] = amountOf(actual ?? '');
   const isStale = unit === actualUnit && Math.abs(amount - actualAmount) > 0.501 * Math.max(precision, actualPrecision);
   return isStale ? advice('value.error.stale-text', { written: excerpt(written), actual: actual! }) : null;
 }

@@ -27,7 +27,8 @@ export function sightingAt({ state, nowUs }: Moment<unknown>): Sighting {
 
 /** The sighting at which the caption's first message is halfway, and at the latest the one in the caption's middle. */
 export function stillAmong(seen: readonly Sighting[]): number {
-  const [fromMs, lastMs] = [seen[0]!.ms, seen.at(-1)!.ms];
+  const fromMs = seen[0]!.ms;
+  const lastMs = seen.at(-1)!.ms;
   const first = seen.find(({ flight }) => flight && flight.lengthMs >= leastFlight * (lastMs - fromMs))?.flight;
   const goalMs = Math.min((fromMs + lastMs) / 2, first?.middleMs ?? Infinity);
   return seen.reduce((a, b) => (Math.abs(b.ms - goalMs) < Math.abs(a.ms - goalMs) ? b : a)).ms;

@@ -29,7 +29,8 @@ export function withMessageTimes(
         placed.push({ ...step, missing: found });
         continue;
       }
-      [timeMs, untilMs] = [Math.min(timeMs ?? found.atMs, found.restMs), found.restMs];
+      timeMs = Math.min(timeMs ?? found.atMs, found.restMs);
+      untilMs = found.restMs;
     }
     placed.push({ ...step, timeMs, untilMs });
     afterMs = untilMs ?? timeMs ?? afterMs;

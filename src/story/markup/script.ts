@@ -75,7 +75,8 @@ export const withScripted = (recipe: Recipe, more: readonly TimedAction[]): Reci
 export function recipeOf(markup: Markup, plan = planOf(markup)): Recipe {
   const { values, mode } = markup.settings;
   const waits = waitsOf(markup);
-  const [seed, scenario] = [String(values['seed']), String(values['scenario'])];
+  const seed = String(values['seed']);
+  const scenario = String(values['scenario']);
   const recipe = { settings: values, mode, seed, scenario, actions: timedActions(markup), ...(waits && { waits }) };
   return withScripted(recipe, plan.actions);
 }

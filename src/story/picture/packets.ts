@@ -4,8 +4,10 @@ import { progressOf } from '../../models/kernel/progress.ts';
 import type { Floor, PacketMark, PictureBuilder } from '../../scene/picture.ts';
 import type { Moment } from '../concept.ts';
 
-/** How long a lost message stays visible, in ms of playback: on the ground, and on its way down a chasm. */
-const [dropMs, fallMs] = [900, 1200];
+/** How long a lost message stays visible on the ground, in ms of playback. */
+const dropMs = 900;
+/** How long a lost message stays visible on its way down a chasm, in ms of playback. */
+const fallMs = 1200;
 /** How far a loss has gone when the message has come to rest, and has not begun to fade. */
 const settled = 0.4;
 /** The shortest hop that the eye can follow, in ms of playback. */

@@ -9,8 +9,10 @@ import { subjectsOf } from './subjects.ts';
 
 /** How long a recent event remains the subject, in seconds of playback. */
 const milestoneSeconds = 2.5;
-/** The window around a caption's start in which to look for its event, in seconds of playback. */
-const [before, after] = [0.2, 1];
+/** How long before a caption's start to look for its event, in seconds of playback. */
+const before = 0.2;
+/** How long after a caption's start to look for its event, in seconds of playback. */
+const after = 1;
 
 type EventHistory = Pick<CameraFocusInput, 'pace' | 'events' | 'isMilestone'>;
 

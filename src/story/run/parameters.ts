@@ -118,7 +118,9 @@ export function readValue(spec: SettingSpec, written: string): SettingValue | un
 
 /** @throws `BadAttribute` if the setting does not allow the value. */
 export function parseValue({ spec }: Parameter, attribute: string, written: string): SettingValue {
-  const [text, value, isSwitch] = [written.trim(), readValue(spec, written), spec.kind === 'boolean'];
+  const text = written.trim();
+  const value = readValue(spec, written);
+  const isSwitch = spec.kind === 'boolean';
   if (value !== undefined) return value;
   const allowed = allowedOf(isSwitch ? { ...spec, kind: 'enum', fallback: 'off', words: ['on', 'off'] } : spec);
   throw mistake(attribute, 'parameter.error.invalid-value', { value: excerpt(text), allowed });

@@ -313,11 +313,17 @@ export function paceAt(
   let pace = usual;
   let since = -1;
   for (const change of scenario?.paces ?? []) {
-    if (change.fromMs <= ms && change.fromMs >= since) [pace, since] = [change.pace, change.fromMs];
+    if (change.fromMs <= ms && change.fromMs >= since) {
+      pace = change.pace;
+      since = change.fromMs;
+    }
   }
   for (const cue of actions) {
     const value = cue.action === 'pace' ? Number(cue.target ?? cue.args?.['value']) : NaN;
-    if (cue.timeMs <= ms && cue.timeMs >= since && value > 0 && value <= 1e6) [pace, since] = [value, cue.timeMs];
+    if (cue.timeMs <= ms && cue.timeMs >= since && value > 0 && value <= 1e6) {
+      pace = value;
+      since = cue.timeMs;
+    }
   }
   return pace;
 }

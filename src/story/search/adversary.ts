@@ -174,7 +174,8 @@ export class Adversary {
 
   #interfere(envelope: Envelope<Addressed>): void {
     const { from, to } = envelope.message;
-    const [target, type] = [`${from}>${to}`, messageType(envelope.message)];
+    const target = `${from}>${to}`;
+    const type = messageType(envelope.message);
     const fate = this.#fateOf(target, type);
     if (!fate || !this.#mayTouch(target)) return;
     let nth = 1;

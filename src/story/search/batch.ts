@@ -82,7 +82,8 @@ export interface BatchResult extends Readonly<Tally> {
 /** Runs a batch until its first hit. Yields the number of runs that the whole search has finished. */
 export function* runBatch(plan: Plan, index: number): Generator<number, BatchResult, void> {
   let runs = index * batchRuns;
-  const [count, tally] = [Math.min(batchRuns, plan.runs - runs), emptyTally(plan)];
+  const count = Math.min(batchRuns, plan.runs - runs);
+  const tally = emptyTally(plan);
   for (const hit of runsOf(plan, `batch ${index}`, count, index === 0 ? 100 : 0, tally)) {
     if (hit !== undefined) runs += 1;
     if (hit) return { runs, hit, ...tally };

@@ -18,8 +18,10 @@ addDefaults('en', strings);
 
 /** A saved run can claim a violation at any time, so its replay is bounded. */
 const maxEvents = 50_000;
-/** How long a caption stays, in seconds of playback. */
-const [secondsPerAction, maxSeconds] = [2.5, 8];
+/** How long a caption stays for each action, in seconds of playback. */
+const secondsPerAction = 2.5;
+/** The longest that a caption stays, in seconds of playback. */
+const maxSeconds = 8;
 
 /** Runs a recipe up to its violation. Resolves to null if the guarantee holds at that time. */
 export async function replayViolation(story: Story): Promise<{ run: StoryRun; message: string } | null> {
@@ -46,7 +48,8 @@ export function actionSentence(
   const { type, count = 1, by = 0, groups, factor } = args;
   const link = { from: name(from ?? ''), to: name(to ?? '') };
   const isLink = way !== undefined && !concept.nodes(state).includes(target);
-  const [node, time] = [target && !isLink ? name(target) : '', formatTime(Math.abs(Number(by)), text.tag)];
+  const node = target && !isLink ? name(target) : '';
+  const time = formatTime(Math.abs(Number(by)), text.tag);
   const spec = listedActions(concept.actions).find((each) => each.action === action);
   if (isLink && /^(?:drop|delay|duplicate)$/.test(action))
     return text(`search.${action}${type === undefined ? '' : '-type'}` as StringId, {

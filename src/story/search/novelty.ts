@@ -20,7 +20,8 @@ interface Behavior {
   readonly cells: Map<number, { readonly checkpoint: Checkpoint; uses: number }>;
 }
 
-const [maxBehaviors, maxContexts] = [400, 60];
+const maxBehaviors = 400;
+const maxContexts = 60;
 const commonShare = 0.2;
 /** Longer runs are slow to shrink, and rarely shrink to a story that can be read. */
 const maxSteps = 40;
@@ -153,7 +154,8 @@ export class Novelty {
 
   /** Picks a checkpoint, favoring rare behaviors and their less used contexts. */
   choose(random: RandomStream): Checkpoint | undefined {
-    let [chosen, total] = [undefined as Behavior | undefined, 0];
+    let chosen = undefined as Behavior | undefined;
+    let total = 0;
     for (const behavior of this.#behaviors.values()) {
       const weight = 1 / (behavior.runs + 1);
       total += weight;
@@ -163,7 +165,8 @@ export class Novelty {
     // Otherwise one dead end could use up all runs.
     chosen.runs += 0.1;
     const cells = [...chosen.cells.values()];
-    const [a, b] = [pick(random, cells), pick(random, cells)];
+    const a = pick(random, cells);
+    const b = pick(random, cells);
     const cell = a.uses <= b.uses ? a : b;
     cell.uses += 1;
     return cell.checkpoint;

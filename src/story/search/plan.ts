@@ -91,7 +91,8 @@ function toleranceOf(concept: Plan['concept'], own: Tolerance, { faults, down }:
 function* survey(subject: Subject, seed: string, space: SearchSpace, paceUs: number, settingsUs: readonly number[]) {
   const trial = new Trial({ ...subject, judge: () => undefined }, seed);
   const { simulation } = trial;
-  const [flightsUs, waitsUs] = [[] as number[], [...settingsUs]];
+  const flightsUs = [] as number[];
+  const waitsUs = [...settingsUs];
   for (let round = 0; round < 60; round++) {
     const groups = round % 15 === 0 ? (space.operations?.(simulation.state) ?? []) : [];
     for (const group of groups) if (group.length > 0) trial.act(group[round % group.length]!);

@@ -48,7 +48,8 @@ const affordableEvents = 300;
 
 export function drawProfile({ tolerance, hopUs, timersUs, eventsPerUs }: Plan, random: RandomStream): Profile {
   const scales = [hopUs, 2 * hopUs, 3 * hopUs, 4 * hopUs];
-  let [activeUs, tailUs] = [0, 0];
+  let activeUs = 0;
+  let tailUs = 0;
   for (let tries = 0; tries < 4; tries++) {
     const scaleUs = pick(random, timersUs.length > 0 && random.chance(0.4) ? timersUs : scales);
     activeUs = scaleUs * pick(random, [3, 4, 6]);

@@ -70,7 +70,8 @@ export class Rounds {
     // A cut stops a message at its halfway point. For one that is held over a round, that must come before the round's
     // second cut, while both ends are still on the same side.
     for (let at = this.#rounds.length - 2; at > 0 && this.#delays; at--) {
-      const [round, next] = [this.#rounds[at]!, this.#rounds[at + 1]!];
+      const round = this.#rounds[at]!;
+      const next = this.#rounds[at + 1]!;
       if (at % 2 === 1) round.leadHops = Math.max(round.leadHops, round.workHops + next.leadHops + 2);
     }
   }
@@ -87,7 +88,8 @@ export class Rounds {
   /** Two rivals that take turns are the most likely to undo each other's work. */
   #drawRound(): Round {
     const random = this.#random;
-    const [before, last] = [this.#rounds.at(-2)?.focus, this.#rounds.at(-1)?.focus];
+    const before = this.#rounds.at(-2)?.focus;
+    const last = this.#rounds.at(-1)?.focus;
     if (this.#isHasty) {
       const isKept = last !== undefined && random.chance(0.3);
       return { focus: isKept ? last : pick(random, this.#peers), leadHops: 4, workHops: 1 };
@@ -133,7 +135,8 @@ export class Rounds {
     const actions: Action[] = [];
     for (const { message, lostUs, dueUs: ownUs } of network.inFlight.values()) {
       if (message.to !== node || lostUs !== null || !this.#peers.includes(message.from)) continue;
-      const [target, type] = [`${message.from}>${node}`, messageType(message)];
+      const target = `${message.from}>${node}`;
+      const type = messageType(message);
       const nth = (seen.get(target + type) ?? 0) + 1;
       seen.set(target + type, nth);
       const by = (Math.ceil((dueUs - ownUs) / this.#plan.gridUs) * this.#plan.gridUs) / 1000;
@@ -148,7 +151,8 @@ export class Rounds {
   *#interrupt(node: string, hops: number): Script {
     const { simulation } = this.#trial;
     const startUs = simulation.nowUs;
-    const [sentUs, sets] = [new Set<number>(), pick(this.#random, [1, 2, 2, 3])];
+    const sentUs = new Set<number>();
+    const sets = pick(this.#random, [1, 2, 2, 3]);
     this.#moves.operate([node, ...this.#clients]);
     while (sentUs.size < sets && simulation.nowUs < startUs + hops * this.#hopUs) {
       yield this.#plan.gridUs;
@@ -161,7 +165,9 @@ export class Rounds {
   }
 
   *#play({ focus: planned, leadHops, workHops }: Round, at: number): Script {
-    const [random, clients, hopUs] = [this.#random, this.#clients, this.#hopUs];
+    const random = this.#random;
+    const clients = this.#clients;
+    const hopUs = this.#hopUs;
     const startUs = this.#trial.simulation.nowUs;
     const majority = (this.#peers.length >> 1) + 1;
     // The nodes that saw the last round's work come last, so that a bare quorum may know nothing of it.

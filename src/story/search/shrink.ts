@@ -41,7 +41,8 @@ class Shrinker {
   *#attempt(steps: readonly Step[], seed = this.best.seed): Work<boolean> {
     const untilUs = Math.ceil(1.25 * this.best.timeUs + 4 * this.#plan.hopUs);
     const trial = new Trial(this.#plan, seed);
-    const [sorted, { timeUs }] = [inOrder(steps), this.best];
+    const sorted = inOrder(steps);
+    const { timeUs } = this.best;
     const later = sorted.filter((step) => step.timeUs > timeUs);
     const hit =
       (yield* trial.play(sorted, timeUs, maxEventsPerRun)) ?? (yield* trial.play(later, untilUs, maxEventsPerRun));
@@ -159,8 +160,10 @@ class Shrinker {
     for (let [low, high] = [-1, Math.ceil(this.best.timeUs / gridUs)]; high - low > 1;) {
       const middle = Math.floor((low + high) / 2);
       const hit = yield* new Trial(this.#plan, this.best.seed).play(this.best.steps, middle * gridUs);
-      if (hit && isSame(hit.outcome, this.best.outcome)) [high, this.best] = [middle, hit];
-      else low = middle;
+      if (hit && isSame(hit.outcome, this.best.outcome)) {
+        high = middle;
+        this.best = hit;
+      } else low = middle;
     }
   }
 
@@ -199,7 +202,8 @@ export function* withExplicitCuts(plan: Plan, hit: Hit): Work<Hit> {
 
 export function* shrink(plan: Plan, hit: Hit): Work<Hit> {
   let best = yield* new Shrinker(plan, hit).reduce();
-  let [runs, rivals] = [0, 0];
+  let runs = 0;
+  let rivals = 0;
   const costOf = ({ steps, seed }: Hit): number => steps.length + (seed === plan.recipe.seed ? 0 : otherSeedCost);
   for (const rival of runsOf(plan, 'rivals', maxExtraRuns, best.steps.length > 10 ? 0 : Infinity)) {
     const extra = costOf(best) - shortEnough;

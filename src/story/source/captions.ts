@@ -42,7 +42,8 @@ export async function introductionNotes(story: Story, { openMs, endMs }: Span): 
   const written: Caption[] = [];
   for (const note of run.scenario?.notes ?? []) {
     const guard = captions[note.text];
-    const [fromMs, lastMs] = [Math.max(openMs, note.fromMs), Math.min(endMs, note.untilMs - 0.001)];
+    const fromMs = Math.max(openMs, note.fromMs);
+    const lastMs = Math.min(endMs, note.untilMs - 0.001);
     const seen = [];
     run.enter(fromMs);
     for (let at = 0; at <= samples && fromMs <= lastMs; at++) {

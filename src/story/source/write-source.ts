@@ -141,7 +141,9 @@ export async function writeSource(
   const kept = keptWaits(diagram, story, playhead?.timeMs);
   const asWritten = (ms: number): number => offClock(ms, kept?.delays);
   const recipe = kept ? unsettled(story.recipe) : { ...story.recipe, timing: undefined };
-  const [span, played, figure] = [storySpan(markup)!, playedSpan(markup)!, namedFigure(markup)];
+  const span = storySpan(markup)!;
+  const played = playedSpan(markup)!;
+  const figure = namedFigure(markup);
   const conditions = await loadConditions(concept);
   const autoPace = isFigure(markup);
   // The captions, the end and the question belong to the story, which a reader's action has left.
@@ -157,7 +159,8 @@ export async function writeSource(
     await concept.growth?.load(moment);
     return moment;
   };
-  const [first, last] = [await momentAt(span.openMs), await momentAt(span.endMs < Infinity ? span.endMs : 0)];
+  const first = await momentAt(span.openMs);
+  const last = await momentAt(span.endMs < Infinity ? span.endMs : 0);
   const lasting = concept.nodes(first.state).filter((id) => concept.nodes(last.state).includes(id));
   const notes = (autoPace ? figureNotes(markup, span, last, lasting) : await introductionNotes(story, span))
     .map((note) => ({

@@ -200,7 +200,8 @@ export const withNames = (text: string, name: DisplayNames): string =>
 
 /** The names by which markup can refer to a node, as `meantBy` has them. After a swap, that is the former one. */
 export function namesFor(name: DisplayNames, id: string): string[] {
-  const [former, shown] = [name.former(id), name(id)];
+  const former = name.former(id);
+  const shown = name(id);
   const names = former === shown || keyName(name, shown) !== shown ? [former] : [former, shown];
   return [...names, ...(name.written(id) === id ? [] : [name.written(id)])].map(meantBy);
 }

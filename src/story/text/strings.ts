@@ -166,7 +166,8 @@ export function translator(language: string, wording?: Wording): Translate<strin
   const lookUp = (key: string, otherwise: string, values?: PhraseValues, own?: Wording): string => {
     // A string that falls back to English also needs the plural rules of English.
     const found = chain.find(({ table }) => table.has(key));
-    const [stored, words] = [found?.table.get(key) ?? otherwise, found?.words ?? 'en'];
+    const stored = found?.table.get(key) ?? otherwise;
+    const words = found?.words ?? 'en';
     const given = values ? undoubled(stored, values, (noun) => own?.word(noun, words) ?? noun) : stored;
     // A protocol's buttons have text in place of keys.
     if (own && !found && !values && !/^\S+\.\S+$/.test(key)) return own.label(key);

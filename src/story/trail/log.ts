@@ -77,7 +77,8 @@ export class Replay implements Log {
     let isActed = false;
     const begin = (acts: boolean, due?: LoggedMessage): void => {
       this.#now = { timeUs: watched.nowUs, turn: this.#now.turn + 1 };
-      [isActed, cause] = [acts, due];
+      isActed = acts;
+      cause = due;
     };
     return {
       ...model,

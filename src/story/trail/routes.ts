@@ -149,7 +149,8 @@ export class Router {
         [6, 12, 20, 34, 2 * unit].flatMap((gap) =>
           Array.from({ length: 32 }, (_, at) => {
             // Around the box that just clears the anchor.
-            const [cosine, sine] = [Math.cos((at * Math.PI) / 16), Math.sin((at * Math.PI) / 16)];
+            const cosine = Math.cos((at * Math.PI) / 16);
+            const sine = Math.sin((at * Math.PI) / 16);
             const scale = 1 / Math.max(Math.abs(cosine), Math.abs(sine));
             const x = (own.left + own.right) / 2 + cosine * scale * ((own.right - own.left + width) / 2 + gap);
             const y = (own.top + own.bottom) / 2 + sine * scale * ((own.bottom - own.top + height) / 2 + gap);
@@ -168,7 +169,8 @@ export class Router {
   /** The part of a quadratic curve that lies between the two bodies. */
   #curve(from: NodeMark, to: NodeMark, bend: number): Spot[] {
     const middleOf = (node: NodeMark): Spot => this.#camera.project({ ...node, y: bodyHeight(node) / 2 });
-    const [a, b] = [middleOf(from), middleOf(to)];
+    const a = middleOf(from);
+    const b = middleOf(to);
     const aside = bend / (distance(a, b) || 1);
     const pull = { x: (a.x + b.x) / 2 + (a.y - b.y) * aside, y: (a.y + b.y) / 2 + (b.x - a.x) * aside };
     const whole = Array.from({ length: SAMPLES + 1 }, (_, at): Spot => {

@@ -96,8 +96,10 @@ export const crashOf = ({ events }: Log, id: string, after: number, before = Inf
 export const isOutdated = ({ events }: Log, result: When): boolean =>
   events.some(({ type, turn }) => turn > result.turn && type.startsWith('fault.'));
 
-/** With fewer steps a trail explains nothing, and with more steps or arcs nobody follows it. */
-export const [fewest, most] = [3, 7];
+/** With fewer steps, a trail explains nothing. */
+export const fewest = 3;
+/** With more steps or arcs, nobody follows a trail. */
+export const most = 7;
 
 export const arcCount = (steps: readonly Step[]): number => steps.flatMap(({ arcs }) => arcs).length;
 

@@ -12,16 +12,23 @@ import { endsOf, fits, isFault, marksOf, stepsAt, withTrail } from './marks.ts';
 import type { Trail } from './steps.ts';
 import { finish, loadRule, Tracer } from './trace.ts';
 
-/** In px. */
-const [FONT_SIZE, ROW, GAP, MARGIN] = [13, 20, 16, 16];
+/** This size and the next three are in px. */
+const FONT_SIZE = 13;
+const ROW = 20;
+const GAP = 16;
+const MARGIN = 16;
 
 function bandOf(trail: Trail, { size, colours, rightToLeft }: StillLook): Band {
   const { width } = size.laid;
-  let [start, y] = [MARGIN, ROW / 2 + 2];
+  let start = MARGIN;
+  let y = ROW / 2 + 2;
   const items = stepsAt(trail, width).map((step, at) => {
     const words = `${at + 1}. ${step.text}`;
     const length = textWidth(words, FONT_SIZE, 600);
-    if (start > MARGIN && start + length > width - MARGIN) [start, y] = [MARGIN, y + ROW];
+    if (start > MARGIN && start + length > width - MARGIN) {
+      start = MARGIN;
+      y = y + ROW;
+    }
     const x = Math.round(rightToLeft ? width - start : start);
     start += length + GAP;
     const fill = colour(colours, isFault(step) ? 'fail-text' : 'text');

@@ -20,7 +20,8 @@ const blank = (text: string): string => '#'.repeat(text.length);
 
 function isWhole(language: string, before: string, word: string, after: string): boolean {
   if (language === 'zh-Hans') return true;
-  const [isJoined, goesOn] = [/[\p{L}\d]$/u.test(before), /^[\p{L}\d]/u.test(after)];
+  const isJoined = /[\p{L}\d]$/u.test(before);
+  const goesOn = /^[\p{L}\d]/u.test(after);
   if (language !== 'de') return !isJoined && !goesOn;
   // A German noun has a capital, and may begin or end a compound. “Replikation” is none.
   return isJoined
@@ -40,7 +41,8 @@ function find(text: string, language: string, among: readonly Noun[]): Match[] {
       for (const ending of ['', ...(grammars[language]!.endings ?? [])])
         for (const form of [term.one, term.many].map((each) => each.toLowerCase() + ending))
           for (let index = prose.indexOf(form); index >= 0; index = prose.indexOf(form, index + 1)) {
-            const [word, after] = [text.slice(index, index + form.length), text.slice(index + form.length)];
+            const word = text.slice(index, index + form.length);
+            const after = text.slice(index + form.length);
             // In “Serverseite”, the s is no ending.
             if ((ending || form.endsWith('s') !== term.one.endsWith('s')) && /^\p{L}/u.test(after)) continue;
             if (isWhole(language, text.slice(0, index), word, after)) matches.push({ noun, term, word, index });
@@ -144,7 +146,8 @@ export function createWording(
   /** One pass, so that two names can swap. */
   function replace(text: string, language: string, matches: readonly Match[], english = ''): string {
     const hasLetters = lettered.test(english);
-    let [done, rest] = ['', text];
+    let done = '';
+    let rest = text;
     for (const { noun, term, word, index } of matches) {
       // The mug in a partition's cart is a stored value, which `cargo` leaves alone.
       const isGoods = goods && noun.terms.en[0]!.one === 'mug' && slug !== 'network-partition';

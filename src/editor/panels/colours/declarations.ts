@@ -37,7 +37,8 @@ export function withProperty(css: string, name: string, value: string | null): s
     .at(-1);
   if (value === null) {
     if (!last) return css;
-    const [before, after] = [css.slice(0, last.from), css.slice(last.to)];
+    const before = css.slice(0, last.from);
+    const after = css.slice(last.to);
     if (before.trim() === '') return before + after.trimStart();
     // A list that did not end in a semicolon still does not.
     return withProperty(
@@ -61,7 +62,9 @@ export interface Rule extends Span {
 export function plainRules(css: string): Rule[] {
   const text = masked(css);
   const rules: Rule[] = [];
-  let [depth, start, open] = [0, 0, -1];
+  let depth = 0;
+  let start = 0;
+  let open = -1;
   for (const { 0: mark, index } of text.matchAll(/[{};]/g)) {
     if (mark === '{') open = depth++ === 0 ? index : -1;
     if (mark === '}' && depth > 0 && --depth === 0 && open >= 0) {

@@ -15,7 +15,8 @@ export function actionList(host: HTMLElement, session: Session, draw: () => void
 
   function row(action: Part, at: number) {
     const { post, figure } = session;
-    const [id, name] = [`action-${at}`, ['do', 'target'].flatMap((key) => action.attributes.get(key) ?? []).join(' ')];
+    const id = `action-${at}`;
+    const name = ['do', 'target'].flatMap((key) => action.attributes.get(key) ?? []).join(' ');
     const type = (value: string) => form.type(id, value, () => (typed) => moveAction(post, figure!, action, typed));
     function set(): void {
       form.apply(deleteAction(post, figure!, action));

@@ -73,7 +73,8 @@ export async function searchSeeds(order: SeedOrder, send: (progress: SeedProgres
     return { seed, timeMs, isEarly: timeMs < (written.plan.steps[0]?.atMs ?? openingTime(written, false)) };
   }
 
-  let [matches, sentMs] = [0, -Infinity];
+  let matches = 0;
+  let sentMs = -Infinity;
   for (const { tried, found } of seedsOf(story, wish, from, await loadSettler(concept))) {
     const match = found ? await confirm(tried) : undefined;
     const isLast = (match && ++matches === mostMatches) || tried >= to;

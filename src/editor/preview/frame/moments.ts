@@ -41,7 +41,8 @@ export function keepMoments({ removed, added, edits, apply }: Patch, edited: rea
   const resumptions = playheads.restore(added, apply);
   playheads.forget();
   for (const figure of edited) {
-    const [resumed, place] = [resumptions.get(figure), places.get(keyOf(figure))];
+    const resumed = resumptions.get(figure);
+    const place = places.get(keyOf(figure));
     if (resumed) setRestore(figure, place ? returnTo(figure, place, resumed) : resumed);
   }
   for (const [diagram, write] of edits) setRestore(diagram, playheads.edit(diagram, write));

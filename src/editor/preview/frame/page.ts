@@ -92,13 +92,15 @@ export async function show(version: Version): Promise<{ readonly leftOut: readon
   const edited = after.filter((each) => !before.includes(each)).map(({ live }) => live as Element);
 
   const countIcons = (): number => root.querySelectorAll('[data-icon]').length;
-  const [top, icons] = [scrollY, countIcons()];
+  const top = scrollY;
+  const icons = countIcons();
   const anchor = anchorOf(window, allFigures());
   // Until its waits are settled, an edited story shows another run.
   const settling = [...patch.edits.keys()].filter((each) => startedDiagram(each)?.engine.session.run.recipe.waits);
   const uncover = cover([...patch.removed, ...settling]);
   try {
-    [mirror, shown] = [patch.result, version];
+    mirror = patch.result;
+    shown = version;
     keepMoments(patch, edited);
     setFigures(after.map(({ live }) => live as Element));
     scrollTo(scrollX, Math.round(anchor() || top));

@@ -37,7 +37,8 @@ function naturalHeight(): number {
 export function embed(): void {
   root.classList.add('embedded');
   const report = (): void => void (document.querySelector('main')!.hasChildNodes() && emit('height', naturalHeight()));
-  let [width, height] = [innerWidth, innerHeight];
+  let width = innerWidth;
+  let height = innerHeight;
   let replies = 0;
   new ResizeObserver(() => {
     replies = innerHeight !== height && innerWidth === width ? replies + 1 : 0;

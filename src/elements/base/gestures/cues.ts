@@ -13,8 +13,10 @@ const arrows = 'M4 12h16M8 8l-4 4 4 4m8-8 4 4-4 4';
 /** An icon shows the movement, not its effect: scissors would make a working link look cut. */
 const icons: { readonly [kind: string]: string } = { tap: finger, message: finger, drag: arrows, swipe: arrows };
 
+/** In px. */
+const iconSize = 20;
 /** In px. A ring can be smaller than its target, so that it stays clear of a message's label. */
-const [iconSize, leastRing] = [20, 26];
+const leastRing = 26;
 
 /**
  * The layer lies under the labels, so that it covers none. It must not become a stacking context, because each `.cue`
@@ -63,7 +65,8 @@ const ringOf = ({ width, height }: Handle): Spot => ({
 function cornersOf(handle: Handle): readonly Spot[] {
   if (handle.kind === 'swipe') return [{ x: 0, y: 0 }];
   const ring = ringOf(handle);
-  const [x, y] = [Math.max(17, ring.x / 2), Math.max(17, ring.y / 2 - 4)];
+  const x = Math.max(17, ring.x / 2);
+  const y = Math.max(17, ring.y / 2 - 4);
   return [-y, y].flatMap((up) => [x, -x].map((aside) => ({ x: aside, y: up })));
 }
 

@@ -126,7 +126,8 @@ export class Drag<Config extends object, State> {
   /** Shows one moment of each run that the slider starts. */
   #holdAt(atMs: number): Hold {
     const { clock, playhead } = this.#session;
-    const [wasPlaying, wasMs] = [clock.playing, playhead.destinationMs];
+    const wasPlaying = clock.playing;
+    const wasMs = playhead.destinationMs;
     // The slider sets the playhead after it fires the event.
     const hold = (): void =>
       queueMicrotask(() => {

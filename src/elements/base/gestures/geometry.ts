@@ -49,7 +49,8 @@ export function along(path: readonly Spot[], share: number): Spot & { readonly s
 export function crossing(path: readonly Spot[], from: Spot, to: Spot): Spot | undefined {
   const side = (a: Spot, b: Spot, spot: Spot): number => (b.x - a.x) * (spot.y - a.y) - (b.y - a.y) * (spot.x - a.x);
   for (const [a, b] of segmentsOf(path)) {
-    const [first, second] = [side(from, to, a), side(from, to, b)];
+    const first = side(from, to, a);
+    const second = side(from, to, b);
     if (first * second <= 0 && first !== second && side(a, b, from) * side(a, b, to) <= 0)
       return between(a, b, first / (first - second));
   }

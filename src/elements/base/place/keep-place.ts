@@ -123,7 +123,8 @@ class PlaceKeeper {
       this.#last = { ...this.#last, anchor: undefined, place: undefined };
       return;
     }
-    const [last, now] = [this.#last, measure(this.#pane)];
+    const last = this.#last;
+    const now = measure(this.#pane);
     const scrolled = now.offset - last.offset;
     const moved = isShown(last.anchor) ? topIn(last.anchor, this.#pane) - last.anchorTop : -scrolled;
     const isRewrapped = now.wrapping !== last.wrapping;
@@ -169,7 +170,8 @@ class PlaceKeeper {
     const isReturn = type === 'reload' || type === 'back_forward';
     this.#expect(isReturn, true);
     if (document.readyState === 'complete') return;
-    const [linked, offset] = [linkedPlace(this.#pane), scrollOf(this.#pane)];
+    const linked = linkedPlace(this.#pane);
+    const offset = scrollOf(this.#pane);
     const top = linked.element ? topIn(linked.element, this.#pane) : -Infinity;
     if (isReturn) this.#goTo(offset === 0 ? this.#journey?.saved?.place : undefined);
     else if (top > -Infinity && (offset === 0 || (top > -1 && top < viewThrough(this.#pane).height)))

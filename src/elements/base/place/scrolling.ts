@@ -58,7 +58,8 @@ export class Scrolling {
   settle(): void {
     if (!this.#margin) return;
     const top = (): number => document.body.getBoundingClientRect().top;
-    const [before, isAtTop] = [top(), scrollY <= 0];
+    const before = top();
+    const isAtTop = scrollY <= 0;
     this.#margin.cancel();
     this.#margin = undefined;
     this.#marginPx = 0;

@@ -50,7 +50,8 @@ export function visibleRange(element: Element): { readonly top: number; readonly
 }
 
 export function isInView(element: Element): boolean {
-  const [box, range] = [element.getBoundingClientRect(), visibleRange(element)];
+  const box = element.getBoundingClientRect();
+  const range = visibleRange(element);
   return box.bottom > range.top && box.top < range.bottom;
 }
 

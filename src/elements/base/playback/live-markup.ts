@@ -117,7 +117,8 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
   #apply(written?: string): void {
     const session = this.#session;
     const { host, changes } = this.#context;
-    const [before, now] = [this.#applied, this.shown];
+    const before = this.#applied;
+    const now = this.shown;
     session.pacer.speed = Number(now.settings.get('speed'));
     const coming = session.concept.loadDependencies?.(now.settings.values);
     if (coming) {
@@ -156,7 +157,8 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
         set();
       }
     if (change.kind !== 'restart') return;
-    const [{ begun, nowMs }, { destinationMs }] = [session.run, playhead];
+    const { begun, nowMs } = session.run;
+    const { destinationMs } = playhead;
     session.restart();
     if (change.at === 'playhead') {
       // Followers re-read the leader's actions on a seek to 0.
@@ -228,7 +230,8 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const { mode, scenario } = this.shown.recipe;
     const isRenamed = saved.scenario === this.#session.concept.scenarios.get(scenario)?.formerly;
     const isOtherStory = mode !== 'plain' && saved.scenario !== scenario && !isRenamed;
-    [this.#isOpen, this.#restartedAtMs] = [true, undefined];
+    this.#isOpen = true;
+    this.#restartedAtMs = undefined;
     this.#saved = {
       authors: isAuthors ? saved : this.#saved?.authors,
       isOtherStory: isOtherStory || this.#saved?.isOtherStory === true,

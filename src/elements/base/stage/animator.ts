@@ -87,7 +87,8 @@ export class Animator {
 
   /** An author's edit reveals nothing. The next picture is the first of a new diagram. */
   forgetView(): void {
-    [this.#reading, this.#revealedMs] = [null, -Infinity];
+    this.#reading = null;
+    this.#revealedMs = -Infinity;
   }
 
   /** Lets the nodes that another scene also has travel from their places in it. */

@@ -26,8 +26,10 @@ const MIN_MOVE_INTERVAL = 2800;
 /** How long the camera waits without a subject before going home, in ms. Another often follows soon. */
 const LINGER = 1500;
 
-/** The frame interval that counts as late, in ms, and how many late frames the opening flight tolerates. */
-const [LATE, MOST_LATE] = [150, 2];
+/** The frame interval that counts as late, in ms. */
+const LATE = 150;
+/** How many late frames the opening flight tolerates. */
+const MOST_LATE = 2;
 
 interface Move {
   readonly from: Pose;

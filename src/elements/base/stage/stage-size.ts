@@ -182,7 +182,8 @@ export class StageSize {
     this.#compact = isCompact(this.#element);
     this.#unboxed = isUnboxed(this.#element);
     const laid = getComputedStyle(stage);
-    const [width, height] = [parseFloat(laid.width), parseFloat(laid.height)];
+    const width = parseFloat(laid.width);
+    const height = parseFloat(laid.height);
     // Inside a hidden parent there is no size. The observer fires once it is shown.
     if (!(width >= 1 && height >= 1)) return;
     this.#size = { width, height };

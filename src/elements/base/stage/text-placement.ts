@@ -119,9 +119,11 @@ function carriedAlong(
   const isAlike = ({ key, words }: Anchor, at: number): boolean =>
     key === before[at]!.key && isSame(words, before[at]!.words);
   if (anchors.length !== before.length || !anchors.every(isAlike)) return null;
-  const [then, view] = [inUnits(layout.camera, unit), inUnits(camera, unit)];
+  const then = inUnits(layout.camera, unit);
+  const view = inUnits(camera, unit);
   const texts = layout.texts.map((text, at) => {
-    const [from, to] = [before[layout.holders[at]!], anchors[layout.holders[at]!]];
+    const from = before[layout.holders[at]!];
+    const to = anchors[layout.holders[at]!];
     const stands = !from || !to || (from === to && camera === layout.camera);
     return stands ? text : carried(text, then.project(from.at), view.project(to.at));
   });

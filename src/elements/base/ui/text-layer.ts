@@ -94,7 +94,8 @@ export class TextLayer implements Labels {
     this.#showPart(kept, 'em', text.caption && inOrder(text.caption));
     this.#showLine(kept, text);
     // Rounding to half a px keeps text crisp, and stops centred labels of odd width from jittering.
-    const [x, y] = [Math.round(text.x * 2) / 2, Math.round(text.y * 2) / 2];
+    const x = Math.round(text.x * 2) / 2;
+    const y = Math.round(text.y * 2) / 2;
     // In a font that is wider than estimated, a text would run off the stage. All but callouts yield only a little, so
     // that they stay with their node.
     const inside = `clamp(${MARGIN - x}px, -50%, 100cqw - ${x + MARGIN}px - 100%)`;
@@ -126,7 +127,8 @@ export class TextLayer implements Labels {
       kept.ruled = '';
     }
     const { from, to } = leader;
-    const [across, down] = [to.x - from.x, to.y - from.y];
+    const across = to.x - from.x;
+    const down = to.y - from.y;
     const ruled = `color: var(--_${ground}); width: ${Math.hypot(across, down).toFixed(1)}px; transform: translate(${from.x.toFixed(1)}px, ${from.y.toFixed(1)}px) rotate(${Math.atan2(down, across).toFixed(4)}rad)`;
     if (ruled !== kept.ruled) kept.line.style.cssText = kept.ruled = ruled;
   }

@@ -33,8 +33,10 @@ function nameSidesOf({ state }: CapMoment, places: ReadonlyMap<string, Floor>): 
   return new Map(isAlone ? [[last![0], last![1].x < 0 ? 'left' : 'right']] : []);
 }
 
-/** The distance between two replicas side by side, and between two rows of them. */
-const [COLUMN, ROW] = [2.9, 5];
+/** The distance between two replicas side by side. */
+const COLUMN = 2.9;
+/** The distance between two rows of replicas. */
+const ROW = 5;
 
 /** Two banks, without the triangle. */
 export function banksLayout(moment: CapMoment, nameAhead: number): Layout {

@@ -137,7 +137,8 @@ export function triangleLayout({ state, tall }: Pick<CapMoment, 'state' | 'tall'
 
   const most = Math.max(...sides.map((ids) => ids.length));
   const corners = { p: at(CORNERS.p), a: at(CORNERS.a), c: at(CORNERS.c) };
-  const [back, front] = [corners.p.z - 1.1, corners.c.z + 1.1];
+  const back = corners.p.z - 1.1;
+  const front = corners.c.z + 1.1;
   return {
     plate: {
       shape: 'rectangle',

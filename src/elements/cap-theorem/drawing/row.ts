@@ -23,7 +23,8 @@ export const rowOmits = ['triangle', 'cause', 'answers'];
 
 /** The z of the replicas, and of the table's edges. */
 const ROW = -4.6;
-export const [BACK, FRONT] = [-2.3, 5.6];
+export const BACK = -2.3;
+export const FRONT = 5.6;
 
 /** The smallest text, in units. On a phone, a unit has 30 px or more. */
 const font = { size: 12 / 30, weight: 600 };

@@ -110,7 +110,8 @@ function labelChoice(moment: CapMoment, layout: Cornered, picture: PictureBuilde
   const pair = state.corner;
   const name = pair.toUpperCase();
   const { from, to } = endsOf(layout, pair);
-  const [x, z] = [from.x + (to.x - from.x) * 0.3, from.z + (to.z - from.z) * 0.3];
+  const x = from.x + (to.x - from.x) * 0.3;
+  const z = from.z + (to.z - from.z) * 0.3;
   picture.label({
     id: `triangle/${name}/label`,
     at: pair === 'ca' ? { x, y: 0, z: z + 0.6 } : { x: x + 1.3 * Math.sign(x), y: 0, z: z - 0.5 },

@@ -10,8 +10,12 @@ import type { RowLayout } from '../drawing/row.ts';
 import { valueOf } from '../drawing/stock.ts';
 import { valueName } from '../../../story/text/node-names.ts';
 
-/** The z of the strip that both outlines cover, and the depth of each. They cross there if they share a column. */
-const [SHARED, STRIP, DEPTH] = [1.65, 1.4, 3.4];
+/** The z of the strip that both outlines cover. They cross there if they share a column. */
+const SHARED = 1.65;
+/** The depth of that strip. */
+const STRIP = 1.4;
+/** The depth of each outline. */
+const DEPTH = 3.4;
 const LOOKS = {
   write: { way: -1, role: 'replica', line: {} },
   read: { way: 1, role: 'client', line: { dash: 'dash' } },

@@ -13,8 +13,10 @@ import { BACK, cardWidth, drawRow, FRONT, onTable, rowLayout, rowOmits, shortene
 import type { RowLayout } from '../drawing/row.ts';
 import { valueName } from '../../../story/text/node-names.ts';
 
-/** The generations that fit on the table, and the height of a line on a card. */
-const [ROWS, LINE] = [4, 0.43];
+/** The generations that fit on the table. */
+const ROWS = 4;
+/** The height of a line on a card. */
+const LINE = 0.43;
 
 /** The depth of floor that a card hides, for each unit of its height. */
 const HIDDEN = 1.85;
@@ -56,10 +58,8 @@ const vectorOf = ({ state }: CapMoment, { clock }: Version): string =>
  * their child. `half` is half of the floor that a card covers.
  */
 function arrowOf(from: Floor, to: Floor, cards: readonly Floor[], half: Floor, isJoin: boolean): Floor[] {
-  const [foot, top] = [
-    { ...from, z: from.z + half.z },
-    { ...to, z: to.z - half.z },
-  ];
+  const foot = { ...from, z: from.z + half.z };
+  const top = { ...to, z: to.z - half.z };
   const side = Math.sign(to.x - from.x) * (half.x + 0.05);
   if (side === 0) return [foot, top];
   const parting = [{ ...from, x: from.x + side }, { x: to.x, z: from.z }, top];
@@ -86,7 +86,8 @@ function drawHistory(
       : [inLine(version)];
   const width = cardWidth(pitch, all.flatMap(linesOf));
   const height = isStacked ? 2 * LINE + 0.06 : 0.64;
-  const [first, last] = [BACK + HIDDEN * height + 0.2, FRONT - 0.2];
+  const first = BACK + HIDDEN * height + 0.2;
+  const last = FRONT - 0.2;
   const footOf = (version: Version) => ({
     x: placeOf(layout, version.node).x,
     z: first + ((last - first) * rows.get(version)!) / Math.max(2.5, ...rows.values()),

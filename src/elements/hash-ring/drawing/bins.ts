@@ -20,8 +20,10 @@ const usual = { row: 7.6, server: 2.4, serverZ: -1.9, keysBack: 0.1, keysDepth: 
 /** Longer piers, seen from higher up, have room for the names of keys. */
 const roomy = { row: 10.6, server: 3, serverZ: -3.9, keysBack: -2.1, keysDepth: 6.8, back: -4.9, front: 4.8 };
 const roomyView = { elevation: 42, headroom: 1.3 };
-/** Above the first count, keys are plain blocks. Above the second, they are sampled evenly. */
-const [maxShaped, maxKeys] = [64, 200];
+/** Above this count, keys are plain blocks. */
+const maxShaped = 64;
+/** Above this count, keys are sampled evenly. */
+const maxKeys = 200;
 
 /**
  * Keys that stayed keep their places. The others fly to a tray at the front, and take their new server's colour there.
@@ -36,7 +38,8 @@ function drawKeys(
   const { owners } = state.placement;
   const every = Math.max(1, Math.ceil(owners.length / maxKeys));
   const flights = new Map(flightsOf(state).map((flight) => [flight.key, flight]));
-  const [held, gained] = [new Map<number, number>(), new Map<number, number>()];
+  const held = new Map<number, number>();
+  const gained = new Map<number, number>();
   const take = (counts: Map<number, number>, server: number): number =>
     counts.set(server, (counts.get(server) ?? 0) + 1).get(server)! - 1;
   const sample = Array.from({ length: Math.ceil(owners.length / every) }, (_, n) => n * every);
@@ -49,7 +52,8 @@ function drawKeys(
     return { key, flight, from, slot: take(held, from), newSlot: flight ? take(gained, flight.to) : 0 };
   });
   const stayed = keys.flatMap(({ flight, slot }) => (flight && named[0] ? [] : slot + 1));
-  const [mostHeld, mostGained] = [Math.max(1, ...stayed), Math.max(0, ...gained.values())];
+  const mostHeld = Math.max(1, ...stayed);
+  const mostGained = Math.max(0, ...gained.values());
   const fitting = Math.ceil(Math.sqrt(((mostHeld + mostGained) * width * 0.85) / size.keysDepth));
   // In single file, each key has room for its name.
   const isFile = named.length > 0 && mostHeld + mostGained <= 9;
@@ -62,7 +66,8 @@ function drawKeys(
     z: size.keysBack + (row + Math.floor(slot / columns) + 0.7) * rowPitch,
   });
   if (mostGained > 0) {
-    const [x, back] = [(width / 0.84) * (places.size / 2), size.keysBack + (firstNew - 0.5) * rowPitch];
+    const x = (width / 0.84) * (places.size / 2);
+    const back = size.keysBack + (firstNew - 0.5) * rowPitch;
     const points = [-x, x, x, -x].map((each, n) => ({ x: each, z: n < 2 ? back : size.front }));
     picture.paint({ form: 'line', id: 'moved/tray', tone: 'text', width: 0.04, dash: 'dash', closed: true, points });
   }
@@ -135,7 +140,8 @@ export function drawBins(moment: RingMoment, layout: BinsLayout, picture: Pictur
   const view = named[0] ? roomyView : { headroom: layout.headroom ?? 0.6 };
   picture.plate({ shape: 'rectangle', width: size.row + 0.2, depth, radius: 0.3, ...view, level: true, crop });
   for (const [n, server] of state.servers.entries()) {
-    const [id, at] = [serverId(server.number), places.get(server.number)!];
+    const id = serverId(server.number);
+    const at = places.get(server.number)!;
     const percent = Math.round(loadOf(state, server, false).part * 100);
     const remainder = state.placement.members.findIndex(({ number }) => number === server.number);
     picture.node({

@@ -42,8 +42,10 @@ const attempts = [
   { most: 80, spread: 1.15 },
   { most: 80, spread: 1.3 },
 ];
-/** The distance between the places that are tried, and the longest tie, in world units. */
-const [step, reach] = [0.12, 4];
+/** The distance between the places that are tried, in world units. */
+const step = 0.12;
+/** The longest tie, in world units. */
+const reach = 4;
 
 export const foreshortening = (elevation: number): number => Math.sin((elevation * Math.PI) / 180);
 const widthOf = (line: string): number => textWidth(line, SMALLEST, 650);
@@ -121,16 +123,19 @@ function placeTags(room: TagRoom & View, tags: readonly (readonly [key: number, 
   const { bounds, radius, depth } = room;
   const boxOf = ({ x, z, size }: Standing): Box => boxAround(x, z * depth - 0.2 * size, 1.05 * size, 0.75 * size);
   const keys = new Map([...room.keys].map(([key, place]) => [key, boxOf(place)]));
-  const [taken, ties] = [[...room.taken, ...mark, ...keys.values()], [] as Box[]];
+  const taken = [...room.taken, ...mark, ...keys.values()];
+  const ties = [] as Box[];
   const isInside = (box: Box, share = 1): boolean => {
     const { x, y } = nearestIn(box, { x: 0, y: 0 });
     return Math.hypot(x, y / depth) < share * radius;
   };
   return tags.flatMap(([key, text]) => {
-    const [own, { right: across, bottom: down }] = [keys.get(key), textBox(room, text)];
+    const own = keys.get(key);
+    const { right: across, bottom: down } = textBox(room, text);
     if (!own) return [];
     const from = middleOf(own);
-    let [best, least] = [undefined as Box | undefined, Infinity];
+    let best = undefined as Box | undefined;
+    let least = Infinity;
     for (let y = bounds.bottom - down; y >= bounds.top + down; y -= step)
       for (let x = bounds.left + across; x <= bounds.right - across; x += step) {
         const box = boxAround(x, y, 2 * across, 2 * down);
@@ -145,7 +150,10 @@ function placeTags(room: TagRoom & View, tags: readonly (readonly [key: number, 
         // Lookups travel along the rim of the circle.
         if (isInside(box, 1.1)) cost += 0.25;
         if (ties.some((point) => overlaps(point, box))) cost += 1;
-        if (cost < least) [best, least] = [box, cost];
+        if (cost < least) {
+          best = box;
+          least = cost;
+        }
       }
     if (!best) return [];
     taken.push(best);
@@ -164,7 +172,8 @@ function arrange(moment: RingMoment, named: readonly NamedKey[], given: TagRoom,
     const words = named.slice(0, mostNamed).map((each) => [each.key, wordsOf(moment, each, most)] as const);
     const more = moment.text('hash-ring.more-names', { count: named.length });
     const { right, bottom } = textBox(room, more);
-    const [x, y] = [room.bounds.left + right, room.bounds.bottom - bottom];
+    const x = room.bounds.left + right;
+    const y = room.bounds.bottom - bottom;
     const free = placeTags(room, words, []);
     const tags = free.length === named.length ? free : placeTags(room, words, [textBox(room, more, x, y)]);
     tried.push({ plate, tags, corner: { x, y: 0, z: y / room.depth } });

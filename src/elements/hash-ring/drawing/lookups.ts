@@ -45,7 +45,8 @@ export function lastWalk({ state }: RingMoment): readonly Walk[] {
 }
 
 function keyOf({ nowUs, name, text }: RingMoment, walk: Walk) {
-  const [id, key] = [walk.id, keyName(name, walk.key)];
+  const id = walk.id;
+  const key = keyName(name, walk.key);
   const share = shareOf(nowUs, walk);
   const owner = walk.owner === 0 ? text('hash-ring.nobody') : name(serverId(walk.owner));
   const label = share >= 1 ? text('hash-ring.to', { key, owner }) : key;
@@ -56,9 +57,12 @@ function keyOf({ nowUs, name, text }: RingMoment, walk: Walk) {
 export function drawWalk(moment: RingMoment, walk: Walk, { first }: RackRows, picture: PictureBuilder): void {
   const { places, scale } = first;
   const { id, from, to, owner } = walk;
-  const [key, role, radius] = [keyOf(moment, walk), ownerRole(owner), radii.rail];
+  const key = keyOf(moment, walk);
+  const role = ownerRole(owner);
+  const radius = radii.rail;
   if (!schemeOf(moment.state).tokens) {
-    const [start, place] = [at(from, radius), places.get(owner)];
+    const start = at(from, radius);
+    const place = places.get(owner);
     picture.packet({
       ...key,
       path: { kind: 'line', from: start, to: place ? { ...place, z: place.z + scale } : start },

@@ -57,7 +57,8 @@ function namesOf(taken: readonly Taken[], hasLargeKeys: boolean): Named[] {
 export function ownersLayout(moment: RingMoment): OwnersLayout {
   const { state } = moment;
   const ring = ringLayout(moment, letteredPattern(moment));
-  const [hasKeys, hasCauses] = [includes(moment, 'keys'), includes(moment, 'cause') && schemeOf(state).tokens];
+  const hasKeys = includes(moment, 'keys');
+  const hasCauses = includes(moment, 'cause') && schemeOf(state).tokens;
   const hasLargeKeys = hasCauses && hasKeys && state.placement.owners.length <= most.largeKeys;
   const pins = pinned(moment, ring.arcs, most.pins);
   const taken = hasCauses && includes(moment, 'changes') ? takenIn(state) : [];

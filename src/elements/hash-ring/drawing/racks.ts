@@ -53,8 +53,9 @@ export const signOf = ({ state, name }: RingMoment, server: number): string =>
 /** How many servers colour and pattern can distinguish. */
 export const mostTold = 12;
 
-/** The number of units in the tallest rack, and the height of one. */
-const [mostUnits, unitHeight] = [5, 0.39];
+/** The number of units in the tallest rack. */
+const mostUnits = 5;
+const unitHeight = 0.39;
 
 const lids = {
   plain: [],

@@ -23,7 +23,8 @@ function takenArcs(before: Ring, after: Ring): Taken[] {
   ends.forEach((end, n) => {
     const [server, heir = 0] = [before, after].map((ring) => ring.owners[tokenAt(ring, end)]);
     if (server === undefined || server === heir) return;
-    const [from, last] = [n === 0 ? turnOf(ends.at(-1)!) - 1 : turnOf(ends[n - 1]!), taken.at(-1)];
+    const from = n === 0 ? turnOf(ends.at(-1)!) - 1 : turnOf(ends[n - 1]!);
+    const last = taken.at(-1);
     if (last?.server === server && last.heir === heir && last.to === from) last.to = turnOf(end);
     else taken.push({ from, to: turnOf(end), server, heir });
   });

@@ -33,7 +33,8 @@ export function drawClients(
 function headingOf(moment: BalancingMoment, layout: Layout, id: string): number {
   const backend = latest(moment, ['lb.pick', 'lb.retry'], ({ node }) => node === id)?.peer;
   if (!backend || !layout.places.has(backend)) return 0.25;
-  const [from, to] = [placeOf(layout, id), mouthOf(layout, backend)];
+  const from = placeOf(layout, id);
+  const to = mouthOf(layout, backend);
   return Math.atan2(to.x - from.x, from.z - to.z) / (2 * Math.PI);
 }
 

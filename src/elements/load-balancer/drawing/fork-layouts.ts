@@ -58,7 +58,8 @@ function forkRow(moment: BalancingMoment): Row {
 
 function fork(moment: BalancingMoment, shelf: number, room: { margin: number; phoneLead: number; fan: number }) {
   const row = forkRow(moment);
-  const [before, after] = [row.line - row.lineX, reachOf(moment, row) + shelf + room.margin];
+  const before = row.line - row.lineX;
+  const after = reachOf(moment, row) + shelf + room.margin;
   const layout = arrange(moment, row, { ...room, before, after, headroom: 1.2, clientWidth: 1.25 });
   // The links start at a balancer's side, so that they pass its name.
   const outlet = Math.min(1.2, (layout.mouthX - placeOf(layout, 'm1').x) / 2);

@@ -35,15 +35,20 @@ export function drawPiers({ state }: BalancingMoment, layout: Layout, picture: P
   else rows.forEach((each, at) => slab(`pier-${at}`, pier(each), 0.3, 8));
 }
 
-/** The width of a road, and how far the ground reaches behind and in front of it. The names stand in front. */
-const [ROAD, BACK, FRONT] = [1.1, 1.2, 2];
+/** The width of a road. */
+const ROAD = 1.1;
+/** How far the ground reaches behind a road. */
+const BACK = 1.2;
+/** How far the ground reaches in front of a road, where the names stand. */
+const FRONT = 2;
 
 /** Ground that forks at the balancers, with a road along each branch. */
 export function drawFork(moment: BalancingMoment, layout: ForkLayout, picture: PictureBuilder): void {
   const { state, tall } = moment;
   picture.plate(layout.plate);
   const endX = layout.plate.width / 2;
-  const [clients, balancers] = [[...state.clients.keys()], [...state.balancers.keys()]];
+  const clients = [...state.clients.keys()];
+  const balancers = [...state.balancers.keys()];
   const across = ({ x, z }: Floor, margin: number): Floor[] => [
     { x, z: z - BACK + margin },
     { x, z: z + FRONT - margin },
@@ -110,7 +115,8 @@ export function drawLinks(
   for (const backend of state.backends.values()) {
     const { id } = backend;
     const isUsed = isInRotation(state, backend);
-    const [mouth, { x, z }] = [mouthOf(layout, id), placeOf(layout, id)];
+    const mouth = mouthOf(layout, id);
+    const { x, z } = placeOf(layout, id);
     for (const balancer of balancers)
       draw(balancer.id, id, balancer.up && isUsed, { from: outletOf(layout, balancer.id), to: mouth, role: 'backend' });
     if (open === 'idle' && isUsed) continue;

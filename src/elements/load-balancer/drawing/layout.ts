@@ -78,8 +78,10 @@ export type BalancingPicture = PictureSpec<BalancingMoment, Id, Layout>;
 export const WIDEST_SLOT = 0.54;
 /** The distance between probe results of size 1. */
 export const PROBE = 0.64;
-/** The depth that the rows may take, and the depth of a backend with its name. */
-const [SPAN, ROW] = [16, 4];
+/** The depth that the rows may take. */
+const SPAN = 16;
+/** The depth of a backend with its name. */
+const ROW = 4;
 
 export const columnsOf = ({ state }: BalancingMoment): number => (state.backends.size > 8 ? 2 : 1);
 export const rowsOf = (moment: BalancingMoment): number =>
@@ -117,7 +119,8 @@ export function arrange(moment: BalancingMoment, row: Row, room: Room): Layout {
   const { state, tall } = moment;
   const { clients, balancers, backends } = state;
   const { before, after, headroom, phoneLead = 1.65, fan = 0, frontal = false } = room;
-  const [columns, rows] = [columnsOf(moment), rowsOf(moment)];
+  const columns = columnsOf(moment);
+  const rows = rowsOf(moment);
   const clientColumns = Math.ceil(clients.size / 12);
   const clientRows = Math.ceil(clients.size / clientColumns);
   const depth = Math.max(rows * row.pitch, Math.min(SPAN, Math.max(clientRows, balancers.size) * ROW));

@@ -17,8 +17,10 @@ import type { PoolLayout } from './pool-layouts.ts';
 import { roleOfPath, tailOf } from './tickets.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 
-/** Requests per second of playback: the most that can be read, and the least at which packets shrink to avoid clutter. */
-const [READABLE, CROWDED] = [3, 12.5];
+/** The most requests per second of playback that can be read. */
+const READABLE = 3;
+/** From this many requests per second of playback, packets shrink to avoid clutter. */
+const CROWDED = 12.5;
 
 const watchedRate = ({ state, usPerViewingMs }: BalancingMoment): number =>
   (state.config.requestRate * usPerViewingMs) / 1000;

@@ -43,7 +43,8 @@ function denseRow(moment: BalancingMoment) {
 function twoColumns(moment: BalancingMoment): Layout {
   const stretch = (moment.tall ? 1 : 1.6) / 1.9;
   const dense = denseRow(moment);
-  const [lineX, line] = [-0.7 * dense.backendScale, includes(moment, 'queues') ? 1.7 * stretch : 0.4];
+  const lineX = -0.7 * dense.backendScale;
+  const line = includes(moment, 'queues') ? 1.7 * stretch : 0.4;
   const row = { ...dense, lineX, line, benchX: 0.8 * dense.backendScale + 1, bench: benchOf(moment, 1.5 * stretch) };
   return arrange(moment, row, { before: line - lineX, after: reachOf(moment, row) + 0.2, headroom: 0.9 });
 }
@@ -61,7 +62,8 @@ export interface PoolLayout extends Layout {
 function columnsFrom(moment: BalancingMoment, start: number, phoneBench: number) {
   const { tall } = moment;
   const line = includes(moment, 'queues') ? (tall ? 1.3 : 2.1) : 0;
-  const [benchX, bench] = [start + line + 0.25, benchOf(moment, tall ? phoneBench : 3)];
+  const benchX = start + line + 0.25;
+  const bench = benchOf(moment, tall ? phoneBench : 3);
   const busy: Beside = { at: { x: benchX + bench + 0.6, y: 0, z: 0 }, side: 'centre', priority: 'hint' };
   return { lineX: start + line, line, benchX, benchZ: 0, bench, ...(!tall && { busy }) };
 }

@@ -77,7 +77,8 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
   const waiting = backend.queue.filter(({ probe }) => !probe);
   if (waiting.length === 0 || !shows(moment, 'queues')) return;
   const body = cargoOf(moment, 'request') ?? 'ticket';
-  const [pitch, tight] = [(bodyOf(hasBody(body) ? body : 'ticket').width + layout.ticketGap) * size, CROWDED * size];
+  const pitch = (bodyOf(hasBody(body) ? body : 'ticket').width + layout.ticketGap) * size;
+  const tight = CROWDED * size;
   const room = Math.max(0, line - pitch);
   const crowd = room < pitch ? 1 + Math.floor(room / tight) : 2 + Math.floor((room - pitch) / tight);
   const count = Math.min(waiting.length, crowd);
@@ -221,7 +222,8 @@ export function drawDone(
 ): void {
   if (!shows(moment, 'done')) return;
   const { x, z } = placeOf(layout, id);
-  const [left, pitch] = [x + layout.benchX, layout.shelf / 3];
+  const left = x + layout.benchX;
+  const pitch = layout.shelf / 3;
   const done = (up ? doneBy : failedAt)(moment, id, 3);
   const role = up ? 'ok' : 'fail';
   // Numbers of several digits stand in steps, or they would run together.

@@ -12,7 +12,8 @@ import type { BalancingMoment } from '../load-balancer.types.ts';
 import { drawBranches } from './failover.ts';
 
 /** Requests wait five abreast, so that the longest queue that the settings allow fits in front of its backend. */
-const [ABREAST, ROW] = [5, 0.28];
+const ABREAST = 5;
+const ROW = 0.28;
 
 /** Draws a small block for each waiting request, on a lane as long as the queue's limit. */
 function drawBacklog(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {

@@ -75,7 +75,8 @@ export function drawBookmarks(
     const together = lane.cursors.filter((other) => lane.placeOf(other.offset) === place);
     const aside = (together.indexOf(cursor) - (together.length - 1) / 2) * Math.min(2.1 * half, 0.6 / together.length);
     const x = (place < 0 ? layout.tilesX - (rows.length > 2 ? 0.66 : 0.78) : tileX(layout, place - 0.5)) + aside * size;
-    const [id, role] = [`${lane.id}/bookmark/${name}`, groupRole(index)];
+    const id = `${lane.id}/bookmark/${name}`;
+    const role = groupRole(index);
     picture.prop({ id, body, amount: (index % 3) / 2, x, z: lane.z, size, role, node: members[0]!, shadow: false });
     const lag = Math.max(0, lane.highWatermark - offset);
     return { ...cursor, id, lane, role, place, x, lag, tail: { x, y: tail * size, z: lane.z + DECK * size } };
@@ -92,7 +93,8 @@ export const above =
 
 function labelOf({ text }: QueueMoment, { rows }: Layout, { id, role, tail, lag }: Bookmark): LabelMark {
   const brief = text('message-queue.behind', { count: lag });
-  const [words, small] = [{ text: brief, ...(lag > 0 && { brief }) }, rows.length > 2];
+  const words = { text: brief, ...(lag > 0 && { brief }) };
+  const small = rows.length > 2;
   return { id, at: tail, ...words, role, priority: 'note', side: 'right', ground: 'plain', strong: !small, small };
 }
 

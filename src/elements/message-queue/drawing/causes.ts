@@ -34,7 +34,8 @@ function causesFor(moment: QueueMoment, group: string, { tiles, losses }: Lane):
   const [member] = membersOf(moment.state, group);
   if (!member) return [];
   const own = (type: string) => eventsAbout(moment, type, tiles).filter(({ data }) => data['group'] === group);
-  const [commits, processed] = [own('mq.committed'), own('mq.processed')];
+  const commits = own('mq.committed');
+  const processed = own('mq.processed');
   // Looking for events that never happened would scan the whole log in every frame.
   if (losses.length === 0 && new Set(processed.map(offsetOf)).size === processed.length) return [];
   const crashes = eventsAbout(moment, 'fault.crash', tiles).filter(({ node }) => node === member);
@@ -68,7 +69,8 @@ function causesFor(moment: QueueMoment, group: string, { tiles, losses }: Lane):
 /** How a group's bookmark came to be where it is, in a run that has lost and repeated nothing. */
 function historyOf(moment: QueueMoment, { tiles, highWatermark }: Lane, cursor: Cursor): Cause | undefined {
   const { state } = moment;
-  const [member, offset] = [cursor.members[0]!, cursor.offset];
+  const member = cursor.members[0]!;
+  const offset = cursor.offset;
   const at = (kind: Cause['kind'], from: number): Cause => ({ kind, member, offset: from, from, seq: 0 });
   const own = (type: string) => eventsAbout(moment, type, tiles).filter(({ node }) => node === member);
   const taken = own('mq.delivered');
@@ -89,7 +91,8 @@ function historyOf(moment: QueueMoment, { tiles, highWatermark }: Lane, cursor: 
   const saved = eventsAbout(moment, 'mq.processed', tiles).map(offsetOf);
   const redone = tiles.find((tile) => {
     const tries = taken.filter((event) => offsetOf(event) === tile.offset).map(({ seq }) => seq);
-    const [first, last] = [Math.min(...tries), Math.max(...tries)];
+    const first = Math.min(...tries);
+    const last = Math.max(...tries);
     return (
       saved.includes(tile.offset) && first < crash.seq && last > crash.seq && !hasMoved(commits, tile.offset, last)
     );
@@ -116,7 +119,8 @@ export function drawCauses(scene: Scene, lane: Lane): Cause | undefined {
 function drawCause({ text, name, layout, picture }: Scene, lane: Lane, cause: Cause): void {
   const topAt = (offset: number): Point =>
     bookmarkTop(layout, lane, tileX(layout, Math.max(0, lane.placeOf(offset)) - 0.5));
-  const [from, to] = [topAt(cause.from), topAt(cause.to ?? cause.from)];
+  const from = topAt(cause.from);
+  const to = topAt(cause.to ?? cause.from);
   const line = { form: 'line', tone: 'text', width: 0.09, over: true } as const;
   const isThere = lane.cursors.some(({ offset }) => offset === cause.from);
   if (['skipped', 'repeated', 'joined'].includes(cause.kind) && !isThere)

@@ -22,7 +22,8 @@ function drawLeft(scene: Scene, member: string, ids: readonly string[], role: 'f
 /** The way of a message from the consumer that never acknowledged it to the one that has it now. */
 function drawMove(scene: Scene, member: string, { message, heir }: { message: string; heir: string }) {
   const { text, layout, picture } = scene;
-  const [from, to] = [drawLeft(scene, member, [message], 'idle'), heldPlace(layout, heir)];
+  const from = drawLeft(scene, member, [message], 'idle');
+  const to = heldPlace(layout, heir);
   const points = Array.from({ length: 13 }, (_, at) => ({
     x: from.x - 0.45 - 0.2 * Math.sin((at * Math.PI) / 12),
     y: 0.3,
@@ -45,7 +46,8 @@ export function drawHandover(scene: Scene): boolean {
   if (!member || !shows(scene, 'cause')) return member !== undefined;
   const point = (at: LabelMark['at'], role: 'ok' | 'fail', words: string): void =>
     picture.label({ ...callout(role), at, text: words });
-  const [owned, again] = [partitionOf(scene, member), redeliveryAfter(scene, member)];
+  const owned = partitionOf(scene, member);
+  const again = redeliveryAfter(scene, member);
   const lost = lostWith(scene, member);
   const row = owned && rowOf(layout, state, owned.partition);
   if (owned?.heir && row) {

@@ -52,7 +52,9 @@ export function drawLagBracket({ text, layout, picture }: Scene, [mark, other]: 
   if (!mark || other || mark.place < 0 || mark.place > 1) return;
   const { lane, x, role } = mark;
   if (lane.later === 0 || lane.highWatermark !== lane.endOffset) return;
-  const [from, to, z] = [x + 0.3, tileX(layout, layout.slots - 0.6), lane.z + DECK * layout.size + 0.05];
+  const from = x + 0.3;
+  const to = tileX(layout, layout.slots - 0.6);
+  const z = lane.z + DECK * layout.size + 0.05;
   const points = [
     { x: from, y: 0, z },
     { x: from, y: -0.3, z },

@@ -71,7 +71,8 @@ export function lanesOf(moment: QueueMoment, layout: Layout): Lane[] {
 
 /** The first row. A lone bookmark stays in view, with the record before it, or with all of them if they fit. */
 export function logOf(moment: QueueMoment, { rows, slots }: Layout): Lane {
-  const [{ state }, row] = [moment, rows[0]!];
+  const { state } = moment;
+  const row = rows[0]!;
   const cursors = cursorsOf(state, row, replicaOf(state, row)?.log.startOffset);
   const [only, other] = includes(moment, 'cursors') ? cursors : [];
   const keep = !only || other ? Infinity : only.offset < slots - 1 ? 0 : only.offset - 1;
@@ -106,14 +107,16 @@ export function drawRecords(scene: Scene, lane: Lane, bodies = BODIES): void {
   const { leader, isr } = state.controller.parts[partition]!;
   const isStale =
     state.brokers.get(replica ?? leader ?? '')?.up !== true || (replica !== null && !isr.includes(replica));
-  const [role, z] = [isStale ? 'idle' : 'broker', lane.z + 0.06] as const;
+  const role = isStale ? 'idle' : 'broker';
+  const z = lane.z + 0.06;
   if (lane.earlier > 0) {
     const at = { x: layout.earlierX, y: 0.15 * layout.size, z };
     picture.prop({ ...at, id: `${id}/earlier`, body: ellipsis, role, tone: 'text', contour: 0, shadow: false });
   }
   const cargo = (!isInput(state.config, partition) && cargoOf(scene, 'response')) || cargoOf(scene, 'item');
   lane.tiles.forEach((tile, at) => {
-    const [entry, body] = [`${id}:${tile.offset}`, bodies[tile.state]];
+    const entry = `${id}:${tile.offset}`;
+    const body = bodies[tile.state];
     if (!body) return;
     const isLost = tile.diverged || lane.losses.some(({ offset }) => offset === tile.offset);
     picture.prop({
@@ -138,7 +141,8 @@ export function drawBacklog({ text, layout, picture }: Scene, lane: Lane): void 
   const { id, later: count } = lane;
   if (count === 0) return;
   const { size, slots } = layout;
-  const [x, z] = [tileX(layout, slots - 1), lane.z + 0.06];
+  const x = tileX(layout, slots - 1);
+  const z = lane.z + 0.06;
   const sheets = Math.min(count, 14, Math.ceil(1.8 * Math.sqrt(count)));
   for (let at = 0; at < sheets; at += 1) {
     const place = { x: x + 0.06 * (at % 2), y: 0.13 * size * at, z };

@@ -69,7 +69,8 @@ const hasLongOffsets = ({ brokers }: QueueState): boolean =>
 function castOf(moment: QueueMoment, { rows, least = 1, isNarrow = moment.tall }: Needs) {
   const { state } = moment;
   const [beside = [], ...others] = [...state.groups.keys()].map((name) => membersOf(state, name));
-  const [inFront, producers] = [others.flat(), included(moment, 'producers').length];
+  const inFront = others.flat();
+  const producers = included(moment, 'producers').length;
   const isBehind =
     isNarrow && producers === 1 && state.brokers.size === 1 && rows.length <= (inFront.length > 0 ? 2 : 3);
   const files = Math.ceil(beside.length / 6);
@@ -138,7 +139,8 @@ function arrange(moment: QueueMoment, needs: Needs): Draft {
   const endX = tilesX + length;
   const beside = besideLanes(moment, needs, cast, endX + 0.2 + TRACK * (moment.state.groups.size - 1));
   const inFront = beforeLanes(moment, cast, endX, beside.scale);
-  const [back, front] = [-depth / 2 - (isBehind ? ROW - 0.4 : 0) + 0.9, apron + depth / 2 + inFront.depth - 0.7];
+  const back = -depth / 2 - (isBehind ? ROW - 0.4 : 0) + 0.9;
+  const front = apron + depth / 2 + inFront.depth - 0.7;
   // With more members than lanes, each lane stays level with its reader, so that no line crosses a name.
   const levels = cast.deepest <= 4 && cast.files === 1 && included(moment, 'brokers').length === 0 ? cast.deepest : 0;
   return {

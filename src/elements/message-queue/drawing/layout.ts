@@ -140,8 +140,10 @@ type Columns = ReturnType<typeof columnsOf>;
  * @param behindZ - Where the only producer stands, if that is behind the broker.
  */
 export function sourcesOf(moment: QueueMoment, { zOf, scaleOf }: Columns, behindZ?: number) {
-  const [brokers, producers] = [[...moment.state.brokers.keys()], included(moment, 'producers')];
-  const [brokerScale, producerScale] = [scaleOf(brokers.length), scaleOf(producers.length)];
+  const brokers = [...moment.state.brokers.keys()];
+  const producers = included(moment, 'producers');
+  const brokerScale = scaleOf(brokers.length);
+  const producerScale = scaleOf(producers.length);
   const isBehind = behindZ !== undefined;
   const brokerX = isBehind || producers.length === 0 ? 0.9 : moment.tall ? 2.2 : 3.6;
   const producerX = isBehind ? brokerX + 0.5 : (moment.tall ? 0.7 : 1.05) * producerScale;
@@ -161,7 +163,8 @@ export interface Draft extends Omit<Layout, 'plate' | 'islands' | 'middle' | 'sl
 /** Moves a draft to the centre of its plate, and adds its ground. */
 export function finished({ extent, ...draft }: Draft, groundOf: (layout: Layout) => IslandMark[]): Layout {
   const { width, back, front, headroom } = extent;
-  const [dx, dz] = [-width / 2, -(back + front) / 2];
+  const dx = -width / 2;
+  const dz = -(back + front) / 2;
   const layout: Layout = {
     ...draft,
     plate: { shape: 'rectangle', width, depth: front - back, radius: 0, headroom },
@@ -202,7 +205,8 @@ export function rowOf({ rows }: Layout, { controller }: QueueState, partition: n
 
 /** Where a member holds the record that it is processing, and how large that is. */
 export function workPlace(layout: Layout, id: string): Floor & { readonly size: number } {
-  const [{ x, z }, size] = [placeOf(layout, id), Math.min(1.12, layout.size)];
+  const { x, z } = placeOf(layout, id);
+  const size = Math.min(1.12, layout.size);
   return { x: x - layout.reach * layout.memberScale - 0.3 * size, z: z + 0.3, size };
 }
 

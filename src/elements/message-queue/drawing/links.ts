@@ -12,7 +12,8 @@ import type { Scene } from './layout.ts';
 
 /** The way from a producer at the back to a broker, which goes round the other brokers. */
 function drawTrack({ layout, picture }: Scene, producer: string, broker: string, isUp: boolean): void {
-  const [from, to] = [placeOf(layout, producer), placeOf(layout, broker)];
+  const from = placeOf(layout, producer);
+  const to = placeOf(layout, broker);
   const corner = { x: to.x - 1.55, z: from.z + 1.2 };
   const link = `${producer}-${broker}`;
   picture.paint({

@@ -111,7 +111,8 @@ function isPassed({ state, tall, layout }: Scene, { id, group }: Member): boolea
 function drawMember(scene: Scene, member: Member, kind: string): void {
   const { state, name, text, layout, picture } = scene;
   const { id, group, claims } = member;
-  const [at, scale] = [placeOf(layout, id), layout.memberScale];
+  const at = placeOf(layout, id);
+  const scale = layout.memberScale;
   const role = groupRole(state.groups.get(group)?.index ?? 0);
   const now = memberState(state, member);
   const isStream = state.config.mode === 'stream';

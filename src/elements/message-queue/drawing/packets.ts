@@ -85,7 +85,8 @@ export const shownMessages = (moment: QueueMoment): readonly Envelope<Message>[]
 
 /** Records for consumers start at their lane. Everything else travels from node to node. */
 function endsOf({ state }: QueueMoment, layout: Layout, message: Message): readonly [Floor, Floor] | null {
-  const [from, to] = [layout.places.get(message.from), layout.places.get(message.to)];
+  const from = layout.places.get(message.from);
+  const to = layout.places.get(message.to);
   if (!from || !to || message.from === message.to) return null;
   if (message.kind === 'consume-reply') {
     const row = rowOf(layout, state, message.partition);

@@ -195,7 +195,8 @@ function drawHeld(scene: Scene, holder: string, leased: readonly Queued[], isQui
 }
 
 export function heldPlace(layout: Layout, holder: string, nth = 0) {
-  const [{ x, z }, size] = [placeOf(layout, holder), Math.min(1.05, 1.3 * layout.memberScale)];
+  const { x, z } = placeOf(layout, holder);
+  const size = Math.min(1.05, 1.3 * layout.memberScale);
   return { x: x - 0.6 * layout.memberScale - 0.36 * size, z: z + 0.4 - 0.4 * nth, size };
 }
 

@@ -81,7 +81,9 @@ export function resultsOf(moment: QueueMoment, layout: Layout, { partition, tile
   const { z } = placeOf(layout, member.id);
   const counts = tiles.map(({ offset }) => timesProcessed(processed, partition, { group, offset }));
   return tiles.flatMap((tile, at): { readonly prop: Prop; readonly from?: number }[] => {
-    const [x, times, id] = [tileX(layout, at), counts[at]!, `${member.id}/result/${tile.offset}`];
+    const x = tileX(layout, at);
+    const times = counts[at]!;
+    const id = `${member.id}/result/${tile.offset}`;
     if (losses.some((loss) => loss.group === group && loss.offset === tile.offset))
       return [{ prop: { id, body: missingResult, x, z, size: 1.35, text: '', role: 'fail' } }];
     // A pair shrinks to make room for the results next to it.

@@ -60,7 +60,9 @@ function arrange(moment: QueueMoment): Draft {
   const { state, tall } = moment;
   const { extent, row, frontZ, scale, brokerX, memberX, frontXs, ...lane } = tall ? PHONE : WIDE;
   const { beside, inFront } = castOf(state);
-  const [producers, brokers, rows] = [included(moment, 'producers'), [...state.brokers.keys()], rowsOf(moment)];
+  const producers = included(moment, 'producers');
+  const brokers = [...state.brokers.keys()];
+  const rows = rowsOf(moment);
   const zOf = (nth: number, count: number): number => (nth - (count - 1) / 2) * (count > 3 ? 0.85 * row : row);
   const column = (ids: readonly string[], x: number): [string, Floor][] =>
     ids.map((id, nth) => [id, { x, z: zOf(nth, ids.length) }]);

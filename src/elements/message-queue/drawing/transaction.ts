@@ -35,7 +35,8 @@ export function outputOf({ layout, ...moment }: Scene): Lane {
 /** Without transactions, the same lane has a result under each record, for each time that it was processed. */
 export function drawPlainResults(scene: Scene, input: Lane): void {
   const { state, layout, picture } = scene;
-  const [row, [member]] = [layout.rows[1]!, state.members.values()];
+  const row = layout.rows[1]!;
+  const [member] = state.members.values();
   drawFrame(scene, row);
   // The picture omits the layer, which would add a terrace, but these are results all the same.
   const results =
@@ -66,12 +67,11 @@ export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]):
   const { size } = layout;
   const x = tileX(layout, place - 0.5);
   const room = 0.2 * size;
-  const [from, to] = [Math.min(tileX(layout, first - 0.5), x - room), Math.max(tileX(layout, last + 0.5), x) + room];
+  const from = Math.min(tileX(layout, first - 0.5), x - room);
+  const to = Math.max(tileX(layout, last + 0.5), x) + room;
   // The box leans from under the results to over the bookmark, so that it holds both from any elevation.
-  const [front, back] = [
-    { y: -0.5, z: output.z + DECK * size },
-    { ...bookmarkTop(layout, input, x), y: 1.3 * size },
-  ];
+  const front = { y: -0.5, z: output.z + DECK * size };
+  const back = { ...bookmarkTop(layout, input, x), y: 1.3 * size };
   const points = [
     { ...front, x: from },
     { ...front, x: to },

@@ -10,8 +10,10 @@ import { drawReady, letterOf, marksOf } from '../drawing/queue.ts';
 import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
 import { BROKERS, PRODUCERS } from './empty.ts';
 
-/** How far the consumer's message is from the end of the queue, and the ledges from both. */
-const [REACH, FRONT] = [1.8, 5.4];
+/** How far the consumer's message is from the end of the queue. */
+const REACH = 1.8;
+/** How far the ledges are from the queue and the consumer. */
+const FRONT = 5.4;
 
 const layoutOf = (moment: QueueMoment): Layout =>
   cached(moment, ['retries'], () =>

@@ -27,7 +27,8 @@ export const transaction: QueuePicture = {
     const layout = spacedLayout(moment, ROWS);
     const scene = sceneOf(moment, layout, picture);
     drawClaims(scene);
-    const [input, hasTransactions] = [logOf(moment, layout), fitsTransaction(moment)];
+    const input = logOf(moment, layout);
+    const hasTransactions = fitsTransaction(moment);
     const lanes = hasTransactions ? [input, outputOf(scene)] : [input];
     for (const lane of lanes) {
       drawFrame(scene, lane, lane.tiles.length + lane.later);

@@ -21,8 +21,12 @@ interface Merge {
 
 /** The most cards in a row that can be read on a phone. */
 const MOST = { before: 3, after: 5 } as const;
-/** The x of a node, and the z of the two rows. */
-const [SIDE, BEFORE, AFTER] = [2.7, -2.9, 3.3];
+/** The x of a node. */
+const SIDE = 2.7;
+/** The z of the first row. */
+const BEFORE = -2.9;
+/** The z of the second row. */
+const AFTER = 3.3;
 
 /** The latest merge, while both nodes hold its result and its values fit. */
 export function mergeOf(moment: PartitionMoment): Merge | undefined {

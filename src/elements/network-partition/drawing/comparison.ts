@@ -19,7 +19,8 @@ import type { PartitionMoment } from '../network-partition.types.ts';
 
 /** The x of each write's board, and the z of the boards and of the arrow. */
 const COLUMNS = [-1.9, 2.85] as const;
-const [BACK, FRONT] = [-1.9, 2.9];
+const BACK = -1.9;
+const FRONT = 2.9;
 const BOARD = { width: 3.2, height: 1.65, y: 1.5 } as const;
 /** Writes with vector clocks stand on the ground on either side of the store, and are larger, for their rows of counts. */
 const VECTOR = { x: 3.02, size: 1.24 } as const;

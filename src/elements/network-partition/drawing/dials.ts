@@ -16,7 +16,8 @@ export function drawDials(moment: PartitionMoment, layout: Layout, picture: Pict
   for (const node of moment.state.nodes.values()) {
     const shownMs = localClockUs(node, moment.nowUs) / 1000;
     const { x, z } = placeOf(layout, node.id);
-    const [id, at] = [`${node.id}/dial`, { x: x + 1.45 * Math.sign(x), y: 0.45, z }];
+    const id = `${node.id}/dial`;
+    const at = { x: x + 1.45 * Math.sign(x), y: 0.45, z };
     const body = dial(shownMs, trueMs, turnFor(Math.abs(shownMs - trueMs)));
     picture.prop({ id, node: node.id, body, ...at, size: 1.15, role: 'text', shadow: false });
     const look = { role: 'text', priority: 'fact', side: 'centre', ground: 'plain', sure: true } as const;

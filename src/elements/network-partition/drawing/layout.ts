@@ -96,7 +96,8 @@ function facing(
   const [half, inner, pitch] = tall ? [5.2, 2.3, 7] : wide;
   const outer = inner + (tall && rows === 2 ? 0.5 : 1.7);
   const depth = (rows - 1) * pitch * (rows > 2 ? 0.8 : 1) + 4.2;
-  const [first, last] = [1.6 - depth / 2, depth / 2 - 2.6];
+  const first = 1.6 - depth / 2;
+  const last = depth / 2 - 2.6;
   const places = new Map<string, Floor>();
   const nameSides = new Map<string, NodeMark['nameSide']>();
   const yards = sides.map((side, at) => {
@@ -132,7 +133,8 @@ function inRows(state: PartitionState, sides: readonly (readonly string[])[], ta
     const isOuter = at === 0 || at === sides.length - 1;
     const first = (widths[at]! - (count - 1) * CELL.width) / 2 + (isOuter && count > 1 ? 0.25 * GAP : 0);
     side.forEach((id, order) => {
-      const [column, row] = [order % count, Math.floor(order / count)];
+      const column = order % count;
+      const row = Math.floor(order / count);
       const z = ahead - ROOM.clients - row * CELL.depth - (column % 2) * STAGGER;
       places.set(id, { x: from(first + column * CELL.width), z });
       if (row > 0 && order + count >= side.length) nameSides.set(id, 'above');

@@ -24,7 +24,8 @@ export function pairsOf(state: PartitionState): readonly (readonly [string, stri
 }
 
 function isBehindOther({ places }: Layout, from: string, to: string): boolean {
-  const [a, b] = [places.get(from)!.x, places.get(to)!.x];
+  const a = places.get(from)!.x;
+  const b = places.get(to)!.x;
   return [...places].some(([id, { x }]) => id.startsWith('n') && (x - a) * (x - b) < 0);
 }
 
@@ -36,7 +37,8 @@ const isLedBy = (one: PartitionNode, other: PartitionNode): boolean =>
 
 export function drawLinks({ state }: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
   for (const [from, to] of pairsOf(state)) {
-    const [a, b] = [state.nodes.get(from), state.nodes.get(to)];
+    const a = state.nodes.get(from);
+    const b = state.nodes.get(to);
     if (!a || !b) continue;
     // Across a chasm, a second link would run behind the nearer node of a row.
     if (state.wall && !layout.isFacing && state.nodes.size === 3 && isBehindOther(layout, from, to)) continue;

@@ -13,10 +13,16 @@ import { clientMarks, nodeMark, storeMark } from './nodes.ts';
 import { errorOf } from './rivals.ts';
 import type { Rival, Rivals } from './rivals.ts';
 
-/** The z of the two axes, and of the cards in front of them. */
-const [REALLY, STAMPED, CARDS] = [-4.6, 1.1, 4.6];
-/** The part of an axis that holds times. Its name is to the left. */
-const [LEFT, RIGHT] = [-2, 4.2];
+/** The z of the axis of real time. */
+const REALLY = -4.6;
+/** The z of the axis of timestamps. */
+const STAMPED = 1.1;
+/** The z of the cards in front of the axes. */
+const CARDS = 4.6;
+/** Where the times on an axis begin. Its name is to the left. */
+const LEFT = -2;
+/** Where the times on an axis end. */
+const RIGHT = 4.2;
 /** The distance between the two clients: the usual one, and the least at which their names stay apart. */
 const GAP = { usual: 2.4, least: 1.5 } as const;
 /** The least distance between the two cards. */
@@ -114,13 +120,15 @@ export function drawTimeAxes(moment: PartitionMoment, layout: Layout, rivals: Ri
   drawAxis(moment, 'really', REALLY, picture);
   drawAxis(moment, 'stamped', STAMPED, picture);
   const xOf = scaleOf(rivals);
-  const [a, b] = [xOf(rivals[0].timestamp), xOf(rivals[1].timestamp)];
+  const a = xOf(rivals[0].timestamp);
+  const b = xOf(rivals[1].timestamp);
   const reach = Math.max(PITCH, Math.abs(a - b)) / 2;
   // The higher stamp wins, so the card that is kept is on the right.
   const cardOf = ({ isKept }: Rival): Floor => ({ x: (a + b) / 2 + (isKept ? reach : -reach), z: CARDS });
   const places = new Map<string, Floor>();
   for (const rival of rivals) {
-    const [from, card] = [{ x: xOf(rival.acceptedMs), z: REALLY }, cardOf(rival)];
+    const from = { x: xOf(rival.acceptedMs), z: REALLY };
+    const card = cardOf(rival);
     places.set(rival.client, from);
     if (rival.isKept)
       for (const [at, id] of ['n1', 'n2'].entries()) places.set(id, { ...card, x: card.x + 0.6 * (at - 0.5) });

@@ -53,10 +53,12 @@ export const structuredLine: LaneView = {
     const role = roleOfLog[cause.severity]!;
     const points = block({ x: board.x + board.width / 2, z: board.z }, board.width - 0.1, board.depth);
     picture.paint({ form: 'area', id: 'logs/band', tone: `${role}-body`, opacity: 0.5, edge: role, points });
-    const [first, second] = [board.z - 0.22 * board.depth, board.z + 0.28 * board.depth];
+    const first = board.z - 0.22 * board.depth;
+    const second = board.z + 0.28 * board.depth;
     drawTag('logs', { x: board.x + 1.95, z: first + 0.15 }, followed, picture);
     const look = { ...written, priority: 'fact', sure: true, small: moment.tall } as const;
-    const [service, message] = [`service=${rowName(moment, cause.service)}`, fitted(`msg="${cause.body}"`)];
+    const service = `service=${rowName(moment, cause.service)}`;
+    const message = fitted(`msg="${cause.body}"`);
     picture.label({
       ...look,
       id: 'logs/service',

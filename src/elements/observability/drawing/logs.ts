@@ -183,7 +183,8 @@ export const logRoll: LaneView = {
     const id = state.services.has(selected ?? '') ? selected : `s${state.services.size}`;
     const whole = boardOf('logs', rollRows);
     const board = { ...whole, x: whole.x + 0.3, width: whole.width - 0.6 };
-    const [back, front] = [logs.z + logs.depth / 2, board.z + board.depth / 2 + 0.1];
+    const back = logs.z + logs.depth / 2;
+    const front = board.z + board.depth / 2 + 0.1;
     const teeth = times(41, (i) => ({ x: board.x + (board.width * i) / 40, z: front + 0.14 * (i % 2) }));
     const points = [{ x: board.x + board.width, z: back }, { x: board.x, z: back }, ...teeth];
     picture.paint({ form: 'area', id: 'logs/roll', tone: 'pill', edge: 'link', points });

@@ -62,7 +62,8 @@ export function drawMessages(moment: ObservingMoment, picture: PictureBuilder, l
 function packetOf({ name, text }: ObservingMoment, layout: Layout, message: Message): Packet {
   const { kind, from, to } = message;
   // External requests have no start position.
-  const [start, end] = [layout.places.get(from), kind === 'export' ? layout.collector?.inlet : layout.places.get(to)];
+  const start = layout.places.get(from);
+  const end = kind === 'export' ? layout.collector?.inlet : layout.places.get(to);
   // An envelope starts and ends beside a service, so that it does not cover it.
   const way = start && end && kind !== 'export' ? trimmedLine(start, end, 0.4 * layout.serviceScale) : null;
   return {

@@ -99,7 +99,8 @@ export const metricPins: LaneView = {
 /** A duration's position on the axis, from 0 to 1. Each bucket is equally wide, and linear inside, as the p95 assumes. */
 function alongAxis(us: number): number {
   const bucket = boundsUs.findIndex((bound, at) => at >= BUCKETS.first && (us <= bound || at === BUCKETS.last - 1));
-  const [from, to] = [boundsUs[bucket - 1]!, boundsUs[bucket]!];
+  const from = boundsUs[bucket - 1]!;
+  const to = boundsUs[bucket]!;
   const inside = Math.max(0, Math.min(1, (us - from) / (to - from)));
   return (bucket - BUCKETS.first + inside) / (BUCKETS.last - BUCKETS.first);
 }
@@ -112,7 +113,8 @@ const xOf = ({ x, width }: Plot, ms: number): number => x + width * alongAxis(ms
 /** Draws the axis, and the zone beyond the alert's threshold. It rises above the bars, so that none hides its start. */
 function drawAxis({ text, tall }: ObservingMoment, plot: Plot, { note }: Layout, picture: PictureBuilder): void {
   const { z, top } = plot;
-  const [limit, end] = [xOf(plot, limits.latencyMs), plot.x + plot.width + 0.4];
+  const limit = xOf(plot, limits.latencyMs);
+  const end = plot.x + plot.width + 0.4;
   const corner = (x: number, y: number) => ({ x, y, z: z + 0.3 });
   const zone = [corner(limit, 0), corner(end, 0), corner(end, top), corner(limit, top)];
   picture.paint({ form: 'area', id: 'metrics/too-slow', tone: 'fail', opacity: 0.3, points: zone });
@@ -170,7 +172,8 @@ function drawShare({ state, text, tall }: ObservingMoment, plot: Plot, picture: 
   const { counts, p95 } = recentMetrics(state);
   if (p95 === null) return;
   const pitch = plot.width / (BUCKETS.last - BUCKETS.first);
-  const [from, z] = [xOf(plot, p95), plot.z + 0.3];
+  const from = xOf(plot, p95);
+  const z = plot.z + 0.3;
   const to = Math.min(from - 1, plot.x + pitch * Math.max(0, counts.findIndex(Boolean) - BUCKETS.first));
   const points = [from, to].map((x) => ({ x, y: plot.top - 0.4, z }));
   picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.05, arrow: true, points });
@@ -184,7 +187,8 @@ function drawShare({ state, text, tall }: ObservingMoment, plot: Plot, picture: 
 function drawMedian({ state, text, tall }: ObservingMoment, plot: Plot, picture: PictureBuilder): void {
   const { p50, p95 } = recentMetrics(state);
   if (p50 === null || p95 === null) return;
-  const [id, top] = ['metrics/median', { x: xOf(plot, p50), y: plot.top - 1.2, z: plot.z + 0.3 }];
+  const id = 'metrics/median';
+  const top = { x: xOf(plot, p50), y: plot.top - 1.2, z: plot.z + 0.3 };
   picture.paint({
     form: 'line',
     id,

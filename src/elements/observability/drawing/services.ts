@@ -129,7 +129,9 @@ export function drawCalls({ state }: ObservingMoment, { places, serviceScale }: 
   for (const { id: callee, number, up } of state.services.values()) {
     if (number === 1) continue;
     const caller = `s${callerOf(number, state.callers)}`;
-    const [id, from, to] = [`${caller}-${callee}`, places.get(caller)!, places.get(callee)!];
+    const id = `${caller}-${callee}`;
+    const from = places.get(caller)!;
+    const to = places.get(callee)!;
     if (isCut(state.network, caller, callee) || isCut(state.network, callee, caller)) {
       picture.link({ id, from, to, state: 'blocked', role: 'fail', trim: 0.72 * serviceScale });
       continue;

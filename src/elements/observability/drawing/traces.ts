@@ -91,7 +91,8 @@ const waterfall =
     }
     // The trace cannot tell when a missing span ran, so its gap is as long as the whole.
     followed.torn.slice(0, spans - rows.length).forEach((piece, at) => {
-      const [gap, z] = [`traces/gap-${at}`, zOf(rows.length + at)];
+      const gap = `traces/gap-${at}`;
+      const z = zOf(rows.length + at);
       const points = block({ x: board.x + names + length / 2, z }, length, 0.42);
       picture.paint({ form: 'line', id: gap, tone: 'fail', width: 0.04, dash: 'dash', closed: true, points });
       const name = rowName(moment, nestedSpans(piece.spans)[0]!.span.service);
@@ -149,7 +150,9 @@ const drawSample: Part = ({ state, text, tall }, { lanes: { traces }, word, end,
       ? ({ body: 'record', role: 'span', ...(stores.traces.has(traceId) && { entry: `trace:${traceId}` }) } as const)
       : ({ body: 'missing', role: 'muted' } as const);
     const row = Math.ceil((first - at) / perRow);
-    const [id, x, y] = [`traces/sample-${at}`, xOf(at - first + row * perRow), 1.65 * row];
+    const id = `traces/sample-${at}`;
+    const x = xOf(at - first + row * perRow);
+    const y = 1.65 * row;
     picture.prop({ id, ...look, ...place, x, y });
     if (durationUs <= slowTraceUs) return;
     const snail = { x, y: y + 0.5, z: traces.z + 0.5 };

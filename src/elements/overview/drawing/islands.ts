@@ -62,7 +62,8 @@ const rows = (width: number, across: number, scale: number): Layout => ({
   }),
   isLow: true,
 });
-const [phone, grid] = [rows(10.6, 3.65, 1), rows(14.4, 4.7, 1.03)];
+const phone = rows(10.6, 3.65, 1);
+const grid = rows(14.4, 4.7, 1.03);
 
 /** A frameless phone stage is more than twice as tall as it is wide. */
 const columns = laidOut(7.4, 15.8, (at) => seenAt(at % 2 ? -2 : 2, (at - 4) * 1.72 - 0.2));
@@ -101,7 +102,8 @@ const tallShop = around(
 
 /** The course of the bridge from an island to the next. Between rows, it goes round the name under the first. */
 export function bridgeOf({ places, isLow }: Layout, at: number): Floor[] {
-  const [from, to] = [places[at]!, places[at + 1]!];
+  const from = places[at]!;
+  const to = places[at + 1]!;
   if (!isLow || from.x !== to.x) return [from, to];
   const x = from.x + Math.sign(from.x) * 1.5 * from.scale;
   return [from, { x, z: from.z }, { x, z: to.z }, to];

@@ -9,13 +9,15 @@ import type { FollowedRequest } from '../followed-request.ts';
 import type { OverviewMoment } from '../overview.types.ts';
 import { drawHeartbeat, spokenOf, statusOf } from './archipelago.ts';
 
-const [WIDTH, DEPTH] = [12, 16];
+const WIDTH = 12;
+const DEPTH = 16;
 /** However many machines there are, those on the route are drawn at this scale or more. */
 const ROUTE_SCALE = 0.6;
 
 /** The centre of the nth of `count` cells, which fill an area row by row. A short last row is centred. */
 function cellOf(nth: number, count: number, columns: number, width: number, depth: number): Floor {
-  const [row, rows] = [Math.floor(nth / columns), Math.ceil(count / columns)];
+  const row = Math.floor(nth / columns);
+  const rows = Math.ceil(count / columns);
   const inRow = Math.min(columns, count - row * columns);
   return { x: (((nth % columns) - (inRow - 1) / 2) * width) / columns, z: ((row - (rows - 1) / 2) * depth) / rows };
 }
@@ -24,7 +26,8 @@ function cellOf(nth: number, count: number, columns: number, width: number, dept
 function drawGround(moment: OverviewMoment, picture: PictureBuilder) {
   const { nodes, regions } = moment.state.config;
   const across = Math.ceil(Math.sqrt(regions));
-  const [width, room] = [WIDTH / across - 0.9, DEPTH / Math.ceil(regions / across) - 1.8];
+  const width = WIDTH / across - 0.9;
+  const room = DEPTH / Math.ceil(regions / across) - 1.8;
   const most = Math.ceil(nodes / regions);
   const columns = Math.min(most, Math.ceil(Math.sqrt((1.7 * most * width) / room)));
   const rows = Math.ceil(most / columns);
@@ -122,7 +125,8 @@ export function drawRegions(moment: OverviewMoment, picture: PictureBuilder): vo
   const request = followedRequest(moment);
   const callout = calloutOf(moment, request);
   places.forEach((place, node) => {
-    const [id, status] = [idOf(node), statusOf(state, node)];
+    const id = idOf(node);
+    const status = statusOf(state, node);
     const hop = request?.path.indexOf(node) ?? -1;
     const isLarge = hop >= 0 || callout?.node === node;
     const machine = {

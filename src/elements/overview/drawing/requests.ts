@@ -19,7 +19,8 @@ export function drawRequests(
   for (const envelope of state.network.inFlight.values()) {
     if (envelope.lostUs !== null) continue;
     const { kind, from, to } = envelope.message;
-    const [first, last] = [islandOf(numberOf(from)), islandOf(numberOf(to))];
+    const first = islandOf(numberOf(from));
+    const last = islandOf(numberOf(to));
     const crossed = isDirect ? 0 : Math.abs(last - first);
     const between = Array.from({ length: crossed }, (_, at) => bridgeOf(layout, Math.min(first, last) + at).slice(1))
       .flat()

@@ -102,7 +102,8 @@ function drawCustomer(
   // The first customers are already in line when the run starts.
   const step = orders === 0 ? 1 : smooth(0.1, 0.8, (moment.nowUs - shop.orderedUs) / ORDER_US);
   const next = WINDOW + 1 + orders - number;
-  const [from, to] = [spots[next - 1]!, spots[next]!];
+  const from = spots[next - 1]!;
+  const to = spots[next]!;
   const presence = next === 1 ? smooth(0, 0.2, step) : next === spots.length - 1 ? 1 - smooth(0.35, 0.5, step) : 1;
   if (presence < 0.4) return;
   const at = on(place, from[0] + (to[0] - from[0]) * step, from[1] + (to[1] - from[1]) * step);

@@ -30,11 +30,13 @@ const widestGap = { x: 250, y: 190 };
 function stretch(points: readonly (readonly [string, Spot])[], area: Area, most = Infinity): Map<string, Spot> {
   const along = (axis: keyof Spot, length: number) => {
     const values = points.map(([, point]) => point[axis]);
-    const [low, high] = [Math.min(...values), Math.max(...values)];
+    const low = Math.min(...values);
+    const high = Math.max(...values);
     const scale = high > low ? Math.min(length / (high - low), most * widestGap[axis]) : 0;
     return (value: number): number => area[axis] + length / 2 + (value - (low + high) / 2) * scale;
   };
-  const [x, y] = [along('x', area.width), along('y', area.height)];
+  const x = along('x', area.width);
+  const y = along('y', area.height);
   return new Map(points.map(([id, point]) => [id, { x: x(point.x), y: y(point.y) }]));
 }
 
@@ -45,7 +47,8 @@ const circleSteps = angles
 
 /** An ellipse parameterized by arc length, as a fraction of a turn. */
 function ellipseIn(area: Area): (turn: number) => Spot {
-  const [across, down] = [Math.min(area.width, 2 * area.height) / 2, Math.min(area.height, 1.3 * area.width) / 2];
+  const across = Math.min(area.width, 2 * area.height) / 2;
+  const down = Math.min(area.height, 1.3 * area.width) / 2;
   const lengths = [0];
   for (const { x, y } of circleSteps) lengths.push(lengths.at(-1)! + Math.sqrt((across * x) ** 2 + (down * y) ** 2));
   return (turn) => {
@@ -101,7 +104,9 @@ const byTurn: Arrange = (members, area, variant) => {
       turns[next]! += overlap / 2;
     }
   const wrapped = (values: readonly number[]): number[] => [values.at(-1)! - 1, ...values, values[0]! + 1];
-  const [inputs, outputs, ellipse] = [wrapped(wanted), wrapped(turns), ellipseIn(area)];
+  const inputs = wrapped(wanted);
+  const outputs = wrapped(turns);
+  const ellipse = ellipseIn(area);
   return {
     spots: new Map(sorted.map(({ id }, at) => [id, ellipse(turns[at]!)])),
     ring: (turn) => ellipse(interpolate(inputs, outputs, turn)),

@@ -18,7 +18,9 @@ import { colorRoles } from '../appearance.ts';
 import type { ProtocolMoment } from '../appearance.ts';
 
 const fontSize = 12;
-const [gap, narrowestTile, columnGap] = [3, 22, 10];
+const gap = 3;
+const narrowestTile = 22;
+const columnGap = 10;
 /** The ground beside a row of cells, in px. */
 const rim = 10;
 
@@ -99,7 +101,8 @@ function drawTable(moment: ProtocolMoment, layout: Layout, member: Member, top: 
     label: { table = [] },
   } = member;
   const { tableLines } = layout;
-  const [font, linePx] = [fontOf(layout), lineOf(layout)];
+  const font = fontOf(layout);
+  const linePx = lineOf(layout);
   const room = layout.width - 12;
   const widthOf = (text: string, weight: number): number => 1.05 * textWidth(text, font, weight);
   const rows = table.slice(0, 4 * tableLines).map((row) => {
@@ -123,7 +126,8 @@ function drawTable(moment: ProtocolMoment, layout: Layout, member: Member, top: 
   });
   tray(picture, { id: `${id}/table`, ...patch, corner: 6 * unit.x });
   shown.forEach(({ key, text, color }, index) => {
-    const [left, line] = [Math.floor(index / lines) * (columnWidth + columnGap), index % lines];
+    const left = Math.floor(index / lines) * (columnWidth + columnGap);
+    const line = index % lines;
     const value = fitted(text, font, 600, columnWidth - keyWidth + 1);
     const role = !up || color === 'gray' ? 'muted' : color ? colorRoles[color] : 'text';
     writeOn(picture, layout, `${id}/key-${index}`, at(left + widthOf(key, 500) / 2, line), key, 'muted', 500);
@@ -223,7 +227,8 @@ export function drawRing(
     picture.prop({ id: `key ${id}`, body: 'key', ...at, size: distinct.size > maxKeyLabels ? 0.45 : 0.7, role });
     if (!text || distinct.size > maxKeyLabels) continue;
     // Outside the ring, where there are no arrows.
-    const [dx, dz] = [at.x - centre.x, at.z - centre.z];
+    const dx = at.x - centre.x;
+    const dz = at.z - centre.z;
     const side = Math.abs(dx) > 1.5 * Math.abs(dz) ? (dx > 0 ? 'right' : 'left') : dz > 0 ? 'below' : 'above';
     const words = {
       text: withNames(text, name),

@@ -144,7 +144,8 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
     const most = (edge: 'side' | 'top' | 'bottom'): number => Math.max(0, ...extents.map((_, at) => need(edge, at)));
     // A table must be on the plate, whereas a name can hang on the cliff below it.
     const foot = detail.tableLines > 0 ? framePx.cliff : detail.width > 0 ? 0 : 6;
-    const [side, top] = [most('side'), most('top')];
+    const side = most('side');
+    const top = most('top');
     const height = stage.height - top - most('bottom') - foot;
     return { x: side - stage.width / 2, y: top, width: stage.width - 2 * side, height };
   };
@@ -156,7 +157,8 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
     variant,
   );
   const ys = members.map(({ id }) => trial.spots.get(id)!.y);
-  const [back, front] = [Math.min(...ys), Math.max(...ys)];
+  const back = Math.min(...ys);
+  const front = Math.max(...ys);
   const isRoomy = hasArrows(protocol) && members.length <= 8;
   const isRing = trial.ring !== undefined || protocol.definition.layout === 'ring';
   const servers = ys.filter((_, at) => roleOf(protocol, members[at]!).shape !== 'client');
@@ -180,7 +182,8 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
   const gap = isRoomy ? arrowPx : 0;
   const { spots, ring } = arrange(protocol, members, area, variant);
   const isApart = (a: number, b: number): boolean => {
-    const [one, other] = [spots.get(members[a]!.id)!, spots.get(members[b]!.id)!];
+    const one = spots.get(members[a]!.id)!;
+    const other = spots.get(members[b]!.id)!;
     const [first, second] = one.y < other.y ? [extents[a]!, extents[b]!] : [extents[b]!, extents[a]!];
     const across = Math.abs(one.x - other.x) / Math.max(first.side + second.side, first.radius + second.radius + gap);
     const down = Math.abs(one.y - other.y) / (first.bottom + second.top + gap);

@@ -87,7 +87,8 @@ const pointsBetween = (from: Floor, to: Floor): Floor[] =>
 function clearPart(points: readonly Floor[], names: readonly [Patch, Patch], clearance: number) {
   const skip = (way: readonly Floor[], name: Patch): number =>
     way.reduce((last, point, at) => (distance(point, way[0]!) < clearance || isOn(point, name) ? at + 1 : last), 0);
-  const [from, to] = [skip(points, names[0]), points.length - 1 - skip([...points].reverse(), names[1])];
+  const from = skip(points, names[0]);
+  const to = points.length - 1 - skip([...points].reverse(), names[1]);
   return from < to ? { from: points[from]!, to: points[to]!, trim: 0 } : undefined;
 }
 
@@ -150,8 +151,10 @@ function routeOf(
   bodies: readonly Patch[],
   isMutual: boolean,
 ): Floor[] {
-  const [start, end] = [layout.places.get(from)!, layout.places.get(to)!];
-  const [length, clearance] = [distance(start, end), clearanceOf(layout)];
+  const start = layout.places.get(from)!;
+  const end = layout.places.get(to)!;
+  const length = distance(start, end);
+  const clearance = clearanceOf(layout);
   const left = { x: (end.z - start.z) / length, z: (start.x - end.x) / length };
   const steps = Math.max(8, Math.ceil(length / 0.12));
   const curve = (bulge: number): Floor[] =>
@@ -177,7 +180,8 @@ function routeOf(
     (point) => Math.min(distance(point, start), distance(point, end)) >= clearance,
   );
   const isClear = points.map((point) => !patches.some((patch) => isOn(point, patch)));
-  const [first, last] = [isClear.indexOf(true), isClear.lastIndexOf(true)];
+  const first = isClear.indexOf(true);
+  const last = isClear.lastIndexOf(true);
   const route = last - first >= 1 ? points.slice(first, last + 1) : points;
   return route.filter(
     (_, at) => at === 0 || at === route.length - 1 || (bulge !== 0 && at % 3 === 0 && at < route.length - 2),
@@ -229,7 +233,8 @@ function drawArrows(
 
 function pointAt(points: readonly Floor[], share: number): Floor {
   const index = share * (points.length - 1);
-  const [a, b] = [points[Math.floor(index)]!, points[Math.ceil(index)]!];
+  const a = points[Math.floor(index)]!;
+  const b = points[Math.ceil(index)]!;
   return { x: a.x + (b.x - a.x) * (index % 1), z: a.z + (b.z - a.z) * (index % 1) };
 }
 
@@ -261,9 +266,11 @@ function labelArrow(
 function drawLinkCuts({ network, members }: ProtocolState, { places, scale }: Layout, picture: PictureBuilder): void {
   const pairs = [...network.cutLinks].map((link) => link.split('>').map((id) => members.get(id)!) as [Member, Member]);
   for (const [id, [a, b]] of new Map(pairs.map((pair) => [linkId(...pair), pair]))) {
-    const [from, to] = [places.get(a.id)!, places.get(b.id)!];
+    const from = places.get(a.id)!;
+    const to = places.get(b.id)!;
     const step = scale / (distance(from, to) || 1);
-    const [dx, dz] = [(to.x - from.x) * step, (to.z - from.z) * step];
+    const dx = (to.x - from.x) * step;
+    const dz = (to.z - from.z) * step;
     const points = [-0.36, -0.12, 0.12, 0.36].map((across, at) => {
       const along = at % 2 === 0 ? 0.08 : -0.08;
       return { x: (from.x + to.x) / 2 + dx * along - dz * across, z: (from.z + to.z) / 2 + dz * along + dx * across };

@@ -18,7 +18,8 @@ const maxTrails = 24;
 
 /** Moves a path sideways by message type, so that different messages sent together do not hide each other. */
 function laneBetween(from: Floor, to: Floor, typeIndex: number, scale: number): readonly [Floor, Floor] {
-  const [dx, dz] = [to.x - from.x, to.z - from.z];
+  const dx = to.x - from.x;
+  const dz = to.z - from.z;
   const offset = (0.3 * scale * (((typeIndex + 1) % 3) - 1)) / (Math.hypot(dx, dz) || 1);
   const moved = ({ x, z }: Floor): Floor => ({ x: x - dz * offset, z: z + dx * offset });
   return [moved(from), moved(to)];
@@ -40,7 +41,8 @@ export function drawMessages(
   const packetOf = ({ message }: Envelope<ProtocolMessage>): Packet | null => {
     const { background, body } = message;
     if (message.from === message.to || room[background ? 'background' : 'foreground']-- <= 0) return null;
-    const [start, end] = [layout.places.get(message.from)!, layout.places.get(message.to)!];
+    const start = layout.places.get(message.from)!;
+    const end = layout.places.get(message.to)!;
     const [from, to] = laneBetween(start, end, state.types.indexOf(body.type), layout.scale);
     return {
       ...lookOfPacket(state, message),

@@ -13,8 +13,16 @@ import type { ProtocolMoment } from '../appearance.ts';
 import { few } from './layout.ts';
 import { stopped } from './system.ts';
 
-/** The width of the scene, the x of the nodes and of both ends of the axis, and the distance between rows. */
-const [WIDTH, NODES, LEFT, RIGHT, ROW] = [10.4, -4.3, -3.2, 4.9, 5.6];
+/** The width of the scene. */
+const WIDTH = 10.4;
+/** The x of the nodes. */
+const NODES = -4.3;
+/** The x of the start of the axis. */
+const LEFT = -3.2;
+/** The x of the end of the axis. */
+const RIGHT = 4.9;
+/** The distance between rows. */
+const ROW = 5.6;
 /** The axis covers at least this many latencies, so that it stands still during a short story. */
 const HOPS = 8;
 /** The length of bar that a letter needs on a phone. */
@@ -129,7 +137,8 @@ export function drawOperations(protocol: Protocol, live: ProtocolMoment, picture
     picture.island({ id: `${member.id}/row`, outline: block({ x: 0, z: z + 0.5 }, WIDTH, 3.6), drop: 0.3 });
     drawNode(protocol, moment, row, z, picture);
     for (const each of operations) drawBar(moment, each, { left: xOf(each.start), right: xOf(each.end), z }, picture);
-    const [item, last] = [member.label.items?.at(-1), operations.at(-1)];
+    const item = member.label.items?.at(-1);
+    const last = operations.at(-1);
     if (!item || !last || !shows(moment, 'cells')) return;
     const look = { body: item.body, role: colorRoles[item.color ?? 'blue'], text: withNames(item.text, moment.name) };
     picture.prop({ id: `${member.id}/item`, ...look, x: xOf(last.end) + 0.65, z: z + 0.2, size: 1.4 });

@@ -9,14 +9,19 @@ import { fontOf, lineOf, unit } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { writeOn } from './write-on.ts';
 
+/** In px. */
+const padding = 10;
 /** In px. Columns do not follow their values, so that they stay in place as those change. */
-const [padding, widestColumn, headingColumn] = [10, 58, 128];
+const widestColumn = 58;
+/** In px. */
+const headingColumn = 128;
 
 export function drawProtocolTable({ state, name }: ProtocolMoment, layout: Layout, picture: PictureBuilder): void {
   const { table: rows = [] } = state;
   const { tableBand } = layout;
   if (!tableBand) return;
-  const [font, line] = [fontOf(layout), lineOf(layout)];
+  const font = fontOf(layout);
+  const line = lineOf(layout);
   const widthOf = (text: string): number => 1.05 * textWidth(text, font, 600);
   const columns = Math.max(1, ...rows.map(({ length }) => length - 1));
   const room = layout.plate.width / unit.x - 2 * padding;

@@ -29,7 +29,8 @@ function entriesOf(value: unknown): Map<string, unknown> | undefined {
 function differences(path: string, before: unknown, after: unknown, isItem = false): Change[] {
   const whole = { path, before: printed(before), after: printed(after) };
   if (whole.before === whole.after) return [];
-  const [old, now] = [entriesOf(before), entriesOf(after)];
+  const old = entriesOf(before);
+  const now = entriesOf(after);
   if (!old || !now || isItem || lengthOf([whole]) <= short) return [whole];
   const parts = [...new Set([...old.keys(), ...now.keys()])].flatMap((key) =>
     differences(path + key, old.get(key), now.get(key), Array.isArray(after)),

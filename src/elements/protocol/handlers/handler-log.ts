@@ -47,11 +47,14 @@ export class HandlerLog {
   }
 
   #start(): ProtocolRun {
-    [this.#steps, this.#isTrimmed] = [[], false];
+    this.#steps = [];
+    this.#isTrimmed = false;
     return this.#runOf(
       tracedModel(this.#protocol, (step) => {
-        if (this.#steps.push(step) === 2 * this.#keptSteps)
-          [this.#steps, this.#isTrimmed] = [this.#steps.slice(this.#keptSteps), true];
+        if (this.#steps.push(step) === 2 * this.#keptSteps) {
+          this.#steps = this.#steps.slice(this.#keptSteps);
+          this.#isTrimmed = true;
+        }
       }),
     );
   }

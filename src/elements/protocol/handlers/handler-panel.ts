@@ -52,7 +52,8 @@ export class HandlerPanel {
 
   show(content: Content): void {
     const { step, describe, causes, logs } = content;
-    const [panel, before] = [this.#panel, this.#shown];
+    const panel = this.#panel;
+    const before = this.#shown;
     this.#shown = content;
     if (before.step && !step) {
       if (panel.contains(this.#root.activeElement))

@@ -16,8 +16,14 @@ import { placedIn, slab, unit } from '../drawing/layout.ts';
 import { AXIS, DOT, HOP, isDrawn, NOTE, noteLines, rowsOf } from './layout.ts';
 import type { Dot, Row, Timeline } from './layout.ts';
 
-/** The room above and below the axis, the y of the nodes, and the size of text. */
-const [HEAD, FOOT, NODES, FONT] = [108, 46, -30, 13];
+/** The room above the axis. */
+const HEAD = 108;
+/** The room below the axis. */
+const FOOT = 46;
+/** The y of the nodes. */
+const NODES = -30;
+/** The size of text. */
+const FONT = 13;
 const HEIGHT = HEAD + AXIS + FOOT;
 
 type Spot = readonly [x: number, y: number];
@@ -67,7 +73,8 @@ function drawNode<Data>({ moment, picture, timeline, rows, xs, column }: Sheet<D
   });
   picture.paint({ id: `${id}/line`, ...line([x, NODES], [x, AXIS + 18]), width: 0.03, tone: 'muted', arrow: true });
   const path = rows.filter(({ step }) => step.node === id && timeline.path?.includes(step));
-  const [from = 0, to = 0] = [path[0]?.y, path.at(-1)?.y];
+  const from = path[0]?.y ?? 0;
+  const to = path.at(-1)?.y ?? 0;
   if (to > Math.max(0, from))
     picture.paint({ id: `${id}/path`, ...line([x, Math.max(0, from)], [x, to]), width: 0.1, tone: 'ok' });
   for (const { key, y, text, role, note } of dots) {
@@ -153,7 +160,8 @@ export function drawTimelines<Data>(moment: ProtocolMoment, picture: PictureBuil
     scale: 1 / unit.x,
     level: true,
   });
-  const [top, bottom] = [NODES - 18, AXIS + FOOT];
+  const top = NODES - 18;
+  const bottom = AXIS + FOOT;
   const outline = block(floor([0, (top + bottom) / 2]), width * unit.x, (bottom - top) * unit.z);
   picture.island({ id: 'sheet', outline, drop: slab });
   for (const member of members) drawNode(sheet, member);

@@ -31,9 +31,14 @@ export interface Row<Data> {
   readonly dots: readonly Dot[];
 }
 
-/** The length of the axis, of one latency on it, and of the longest pause. */
-export const [AXIS, HOP, PAUSE] = [250, 44, 100];
-export const [DOT, NOTE] = [25, 16];
+/** The length of the axis. */
+export const AXIS = 250;
+/** The length of one latency on the axis. */
+export const HOP = 44;
+/** The length of the longest pause on the axis. */
+export const PAUSE = 100;
+export const DOT = 25;
+export const NOTE = 16;
 
 /** A long note breaks at its first space, to fit a third of a phone's width. */
 export const noteLines = ({ note = '' }: Partial<Dot> = {}): string[] =>

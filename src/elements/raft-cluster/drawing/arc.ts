@@ -2,10 +2,14 @@
 import { hopPoint } from '../../../scene/packet-path.ts';
 import type { Floor, LinkMark, PictureBuilder } from '../../../scene/picture.ts';
 
-/** How much of a depth, and of a height, the camera shows. */
-const [DEPTH, HEIGHT] = [0.53, 0.85];
-/** The length and half the width of the arrowhead, as they appear. */
-const [HEAD, BARB] = [0.32, 0.16];
+/** How much of a depth the camera shows. */
+const DEPTH = 0.53;
+/** How much of a height the camera shows. */
+const HEIGHT = 0.85;
+/** The length of the arrowhead, as it appears. */
+const HEAD = 0.32;
+/** Half the width of the arrowhead, as it appears. */
+const BARB = 0.16;
 
 export function drawArc(link: LinkMark, picture: PictureBuilder): void {
   // It has no line, and is there to be selected.

@@ -114,7 +114,8 @@ function linkMark(state: ClusterState, layout: ClusterLayout, id: string, pair: 
 
 /** How far before its end a link disappears behind the server or its stopwatch. */
 function reachOf({ from, to }: Way, scale: number): number {
-  const [x, z] = [Math.abs(to.x - from.x), to.z - from.z];
+  const x = Math.abs(to.x - from.x);
+  const z = to.z - from.z;
   const hidden = z < 0 ? 1 : z > 6 * x ? 3.3 : 2.2;
   return Math.hypot(x, z) * scale * Math.min(0.76 / x, hidden / Math.abs(z));
 }

@@ -9,8 +9,10 @@ import type { RaftMoment } from '../raft-cluster.types.ts';
 import { needsOf, placeOf } from './layout.ts';
 import type { ClusterLayout, Guest } from './layout.ts';
 
-/** The distance between the rows, and half the depth of a pillar. */
-const [ROW, DEEP] = [7, 2.05];
+/** The distance between the rows. */
+const ROW = 7;
+/** Half the depth of a pillar. */
+const DEEP = 2.05;
 
 /** The room around a log depends on what its records show. Names hang `below` the rim, unless answers need the room. */
 const ROOM = {
@@ -91,7 +93,8 @@ export function pillarLayout(moment: RaftMoment, design: Design): ClusterLayout 
   const edge = way * Math.max(...xs.map((x) => way * x));
   const guest = { x: edge + way * (last > 0 ? -0.9 : 1.1), z: last > 0 ? -0.6 : 0.2 };
   if (client) xs.push(guest.x + 0.9 * way);
-  const [low, high] = [Math.min(...xs), Math.max(...xs)];
+  const low = Math.min(...xs);
+  const high = Math.max(...xs);
   const depth = last + 2 * DEEP;
   const centred = ({ x, z }: Floor): Floor => ({ x: x - (low + high) / 2, z: z - last / 2 - ahead });
   const feet = [...places].map(([id, at]) => [id, centred(at)] as const);
@@ -152,7 +155,8 @@ const isBehind = ({ places }: Pick<Layout, 'places'>, id: string): boolean =>
  * @param top - How far behind a server the floor appears at its top.
  */
 function endOf(floor: Pick<Layout, 'places' | 'logs'>, top: number, id: string, other: string): Floor {
-  const [at, far] = [placeOf(floor, id), placeOf(floor, other)];
+  const at = placeOf(floor, id);
+  const far = placeOf(floor, other);
   const way = Math.sign(far.x - at.x);
   if (!floor.logs.has(id))
     return { x: at.x, z: at.z + (far.z - at.z > ROW / 2 && Math.abs(far.x - at.x) < 3 ? 1.2 : -0.7) };

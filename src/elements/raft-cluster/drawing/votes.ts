@@ -46,7 +46,8 @@ function drawRefusal(
   picture: PictureBuilder,
 ): void {
   const [voter] = [...node.volatile.votes].find(([, granted]) => !granted) ?? [];
-  const [from, to] = [places.get(voter ?? ''), places.get(node.id)!];
+  const from = places.get(voter ?? '');
+  const to = places.get(node.id)!;
   if (!up || node.volatile.role !== 'candidate' || !voter || !from) return;
   const at = { x: (from.x + to.x) / 2, z: (from.z + to.z) / 2 - 0.3 };
   const id = `${node.id}/refusal`;

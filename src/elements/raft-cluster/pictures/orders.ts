@@ -15,7 +15,8 @@ function wordyRing(moment: RaftMoment): ClusterLayout {
   const ring = ringLayout(moment, { slots: 5 });
   const [first] = ring.places.keys();
   const nameOf: ClusterLayout['nameOf'] = (id, isPassed) => {
-    const [at, log] = [placeOf(ring, id), ring.logs.get(id)!];
+    const at = placeOf(ring, id);
+    const log = ring.logs.get(id)!;
     // The links of the server at the back pass below its log.
     if (ring.cracks.length > 0 || id === first) return ring.nameOf(id, isPassed);
     return { nameOffset: { x: log.x - at.x, z: log.z - at.z + 0.5 } };

@@ -17,7 +17,9 @@ import { ringLayout } from '../drawing/ring-layout.ts';
 import { drawServers } from '../drawing/servers.ts';
 import type { RaftMoment, RaftPicture } from '../raft-cluster.types.ts';
 
-const [SLOTS, SIZE, WIDTH] = [2, 1.35, 1.3];
+const SLOTS = 2;
+const SIZE = 1.35;
+const WIDTH = 1.3;
 
 /** The first entry only opens the term. */
 const commandsOf = ({ node }: Member): readonly LogEntry[] => entriesFrom(node.durable.log, 2, SLOTS);

@@ -91,7 +91,8 @@ function drawArrow(
   tone: string,
   picture: PictureBuilder,
 ): void {
-  const [from, to] = [layout.client.at, layout.places.get(node)!];
+  const from = layout.client.at;
+  const to = layout.places.get(node)!;
   const shoulder = {
     x: to.x - 0.62 * layout.scale * Math.sign(to.x - from.x),
     z: to.z - layout.read.behind * layout.scale,

@@ -15,8 +15,10 @@ import { tileWidth, valueText } from './tiles.ts';
 
 type Outcome = Pick<LabelMark, 'text' | 'role'>;
 
-/** Of a tile: its size, and that of its text. */
-const [SIZE, FONT] = [1.2, 0.44];
+/** The size of a tile. */
+const SIZE = 1.2;
+/** The size of the text on a tile. */
+const FONT = 0.44;
 
 /** How a server's latest request ended. */
 function answerOf(moment: PeersMoment, event: ModelEvent): Outcome {
@@ -122,7 +124,8 @@ function drawPeer(moment: PeersMoment, peer: Peer, at: Floor, picture: PictureBu
 /** A message stays clear of both servers, and each direction keeps to its own side of the link. */
 function laneOf(from: Floor, to: Floor) {
   const length = Math.hypot(to.x - from.x, to.z - from.z);
-  const [x, z] = [(to.x - from.x) / length, (to.z - from.z) / length];
+  const x = (to.x - from.x) / length;
+  const z = (to.z - from.z) / length;
   const moved = (at: Floor, by: number): Floor => ({ x: at.x + by * x, z: at.z + by * z + (z === 0 ? 0.8 * x : 0) });
   return { from: moved(from, 1.5), to: moved(to, -1.5) };
 }

@@ -16,10 +16,14 @@ import { fontFor } from './tiles.ts';
 
 /** Half the width and depth of a pillar, and how far its middle and its log are in front of the server. */
 const PILLAR = { half: 1.7, deep: 2, ahead: 1.05, log: 2.1 } as const;
-/** The room for a chasm, and how much further the farthest replica stands than the nearest. */
-const [CHASM, RANGE] = [0.7, 4.6];
-/** The latencies at the ends of that range. The scale is logarithmic, so that a region and an ocean both fit. */
-const [NEAR_US, FAR_US] = [25_000, 900_000];
+/** The room for a chasm. */
+const CHASM = 0.7;
+/** How much further the farthest replica stands than the nearest. */
+const RANGE = 4.6;
+/** The latency at the near end of that range. The scale is logarithmic, so that a region and an ocean both fit. */
+const NEAR_US = 25_000;
+/** The latency at the far end of that range. */
+const FAR_US = 900_000;
 /** The distance between the rows of values on a pillar. */
 const STEP = 1.6;
 /** The z of the client and of each server, by the number of servers. */
@@ -43,13 +47,15 @@ export function pillarsOf(state: ReplicationState, tall: boolean): Layout {
   // Values replace the log, unless it has writes without a key.
   const hasLog = !state.keys || [...state.servers.values()].some(({ log }) => log.records.some(({ entry }) => !entry));
   const more = STEP * ((state.keys?.length ?? 0) - (hasLog ? 0 : 1));
-  const [ahead, deep] = [PILLAR.ahead + more / 2, PILLAR.deep + more / 2];
+  const ahead = PILLAR.ahead + more / 2;
+  const deep = PILLAR.deep + more / 2;
   const [clientZ = 0, ...rows] = ROWS[replicas.length]!.map((z) => (replicas.length > 1 && z < 0 ? z - more : z));
   const isAlone = replicas.length === 0;
   const whole = isAlone ? 8.6 : 4 * PILLAR.half + CHASM + RANGE;
   const home = (isAlone ? 1 : -1) * (whole / 2 - PILLAR.half);
   const away = (id: string): number => 2 * PILLAR.half + CHASM + RANGE * farness(latencyUs(state, first, id));
-  const [back, front] = [clientZ - 1.1, Math.max(...rows) + ahead + deep];
+  const back = clientZ - 1.1;
+  const front = Math.max(...rows) + ahead + deep;
   const middle = (back + front) / 2;
   const feet = ids.map((id, row): Floor => ({ x: home + (row && away(id)), z: rows[row]! - middle }));
   const client = { x: isAlone ? -2.6 : home + (replicas.length > 1 ? 0.6 : 3.4), z: clientZ - middle };

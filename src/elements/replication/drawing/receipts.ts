@@ -10,7 +10,8 @@ import type { Layout } from './layout.ts';
 import { tileWidth, valueText } from './tiles.ts';
 import { valueWords } from '../values.ts';
 
-const [SLOTS, SIZE] = [4, 1.18];
+const SLOTS = 4;
+const SIZE = 1.18;
 /** The width that receipts with values share. */
 const ROOM = 2.4;
 

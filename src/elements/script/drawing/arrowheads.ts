@@ -15,7 +15,8 @@ function headAt(way: readonly Spot[], { head }: Message, size: number): Stroke[]
   const tip = way[0]!;
   const behind = way.find(({ x, y }) => Math.hypot(tip.x - x, tip.y - y) >= size) ?? way[1]!;
   const length = Math.hypot(tip.x - behind.x, tip.y - behind.y) || 1;
-  const [dx, dy] = [(tip.x - behind.x) / length, (tip.y - behind.y) / length];
+  const dx = (tip.x - behind.x) / length;
+  const dy = (tip.y - behind.y) / length;
   const up = dx < 0 ? -0.45 : 0.45;
   const at = (back: number, side: number): Spot => ({
     x: tip.x + size * (dy * up * side - dx * back),

@@ -105,7 +105,8 @@ export function layoutOf(moment: ScriptMoment, { width, height }: Size): Layout 
   const fits = (layout: Layout): boolean => heightOf(layout) <= height + 0.5;
   const natural = naturalLayout(moment, width);
   if (fits(natural)) return natural;
-  const [room, most] = [roomIn(width), Math.floor(height)];
+  const room = roomIn(width);
+  const most = Math.floor(height);
   const { script, path, step } = moment.state;
   const latest = [...path.slice(0, step).reverse(), ...path].find((at) => 'from' in script.rows[at]!) ?? -1;
   const row = script.rows[latest];

@@ -6,11 +6,9 @@ import type { ScriptMoment, Spot } from '../script.types.ts';
 import { statusOf } from '../script.words.ts';
 
 export function nodeWords({ state, text, selected }: ScriptMoment, participant: number) {
-  const [id, status, { kind }] = [
-    idOf(participant),
-    statusOf(state, participant),
-    state.script.participants[participant]!,
-  ];
+  const id = idOf(participant);
+  const status = statusOf(state, participant);
+  const { kind } = state.script.participants[participant]!;
   return {
     id,
     inlay: '',
@@ -29,7 +27,8 @@ export function drawRings(
   foot: Spot,
   scale: number,
 ): void {
-  const [id, row] = [idOf(participant), rowOf(state)];
+  const id = idOf(participant);
+  const row = rowOf(state);
   const ring = { form: 'ring', at: sketch.floor(foot), width: 0.08, radius: 0.68 * scale } as const;
   if (row?.kind === 'note' && (row.from === participant || row.to === participant))
     sketch.picture.paint({ id: `${id}/note`, ...ring, tone: 'accent', dash: 'dash' });

@@ -62,7 +62,8 @@ function drawParticipants(sketch: Sketch, moment: ScriptMoment, { seats, scale }
 function drawMessage(sketch: Sketch, moment: ScriptMoment, layout: SeatedLayout, message: Message): void {
   const { state, nowUs } = moment;
   if (![message.from, message.to].every((end) => showsNode(moment, idOf(end)))) return;
-  const [id, way] = [`m${state.step}`, wayBetween(layout, message.from, message.to)];
+  const id = `m${state.step}`;
+  const way = wayBetween(layout, message.from, message.to);
   drawArrow(sketch, id, way, message, 'text');
   const share = Math.min(1, (nowUs / 1000 - state.step * stepMs) / travelMs);
   sketch.picture.packet({

@@ -54,7 +54,8 @@ function namesOf(sides: readonly Side[], width: number): ReadonlyMap<Guest | und
   const guests = sides.flat().filter((guest) => guest !== undefined);
   const usual = guests.map(({ name }) => typeset(name, width, 13, 600));
   const small = (name: string): Lines => {
-    const [loose, tight] = [typeset(name, width, 12, 500), typeset(name, width * 1.08, 12, 500)];
+    const loose = typeset(name, width, 12, 500);
+    const tight = typeset(name, width * 1.08, 12, 500);
     // A tight fit reads better than a split word.
     return (loose.isSplit && !tight.isSplit) || (loose.isBroken && !tight.isBroken) ? { ...tight, width } : loose;
   };
@@ -100,7 +101,8 @@ function boxesOn(sides: readonly Side[]) {
 /** One row in front of the aisle, or one on each side of it. */
 function inRows(rows: readonly Side[], room: number, scale: number): Arrangement {
   const step = Math.min(cell.most, (room - 2 * pad) / lengthOf(rows));
-  const [above, below] = [scale * body.above, scale * body.below];
+  const above = scale * body.above;
+  const below = scale * body.below;
   const aisle = rows.length > 1 ? 58 : 46;
   const xOf = (side: number, place: number): number => (place + 0.5 - rows[side]!.length / 2) * step;
   const names = namesOf(rows, step - 10);
@@ -114,11 +116,13 @@ function inRows(rows: readonly Side[], room: number, scale: number): Arrangement
     const isBack = side < rows.length - 1;
     const titles = tallest(boxes.map((box) => (box.side === side ? box.title : undefined)));
     const titleHeight = titles && titles + 6;
-    const [top, bottom] = [y, y + titleHeight + tallest(row.map((guest) => names.get(guest))) + above + below + 4];
+    const top = y;
+    const bottom = y + titleHeight + tallest(row.map((guest) => names.get(guest))) + above + below + 4;
     const foot = isBack ? bottom - below : top + above;
     for (const [place, guest] of row.entries()) {
       if (!guest) continue;
-      const [x, name] = [xOf(side, place), names.get(guest)!];
+      const x = xOf(side, place);
+      const name = names.get(guest)!;
       seats.set(guest.participant, {
         foot: { x, y: foot },
         port: { x, y: isBack ? bottom + 2 : top },
@@ -130,7 +134,8 @@ function inRows(rows: readonly Side[], room: number, scale: number): Arrangement
     return { top, bottom, title: isBack ? top + titleHeight / 2 : bottom - titleHeight / 2 };
   });
   const areas = boxes.map(({ title, first, last, side, lastSide }): Area => {
-    const [left, right] = [xOf(side, first) - step / 2 + 2, xOf(side, last) + step / 2 - 2];
+    const left = xOf(side, first) - step / 2 + 2;
+    const right = xOf(side, last) + step / 2 - 2;
     return {
       from: { x: left, y: bands[side]!.top },
       to: { x: right, y: bands[lastSide]!.bottom },
@@ -143,7 +148,8 @@ function inRows(rows: readonly Side[], room: number, scale: number): Arrangement
 /** A column on each side of the aisle. */
 function inColumns(columns: readonly Side[], room: number, scale: number): Arrangement {
   const width = Math.min(room, 560);
-  const [inner, outer] = [width / 14, width / 2 - 3];
+  const inner = width / 14;
+  const outer = width / 2 - 3;
   const nameEdge = inner + 2 * scale * body.side + 2;
   const names = namesOf(columns, outer - nameEdge - 4);
   const boxes = boxesOn(columns).map((box) => ({ ...box, title: typeset(box.title, outer - inner - 8, 12) }));
@@ -156,10 +162,12 @@ function inColumns(columns: readonly Side[], room: number, scale: number): Arran
       scale * (body.above + body.below) - 1,
       tallest(guests.map((guest) => names.get(guest))) + 8,
     );
-    const [top, middle] = [y, y + (titles && titles + 5) + height / 2];
+    const top = y;
+    const middle = y + (titles && titles + 5) + height / 2;
     for (const [side, guest] of guests.entries()) {
       if (!guest) continue;
-      const [sign, name] = [2 * side - 1, names.get(guest)!];
+      const sign = 2 * side - 1;
+      const name = names.get(guest)!;
       seats.set(guest.participant, {
         foot: { x: sign * (inner + scale * body.side), y: middle + (scale * (body.above - body.below)) / 2 },
         port: { x: sign * inner, y: middle + 4 },
@@ -199,7 +207,8 @@ export function arrangementsOf(guests: readonly Guest[], room: number): Arrangem
 
 /** The way of a message, as points on a curve. */
 export function wayBetween({ seats, swing }: Arrangement, from: number, to: number): Spot[] {
-  const [start, end] = [seats.get(from)!, seats.get(to)!];
+  const start = seats.get(from)!;
+  const end = seats.get(to)!;
   const isSameSide = start.facing.x === end.facing.x && start.facing.y === end.facing.y;
   const reach = isSameSide ? swing : 0.8 * swing;
   // A message to itself leaves and returns on either side of the port.
@@ -215,7 +224,8 @@ export function wayBetween({ seats, swing }: Arrangement, from: number, to: numb
     beside(end, 0, spread),
   ];
   return Array.from({ length: 25 }, (_, at) => {
-    const [t, u] = [at / 24, 1 - at / 24];
+    const t = at / 24;
+    const u = 1 - at / 24;
     const weights = [u * u * u, 3 * u * u * t, 3 * u * t * t, t * t * t];
     const along = (axis: 'x' | 'y'): number => controls.reduce((sum, each, n) => sum + each[axis] * weights[n]!, 0);
     return { x: along('x'), y: along('y') };
@@ -230,13 +240,15 @@ export function envelopeOn(way: readonly Spot[], share: number): Spot {
   const steps = way.slice(1).map(({ x, y }, at) => Math.hypot(x - way[at]!.x, y - way[at]!.y));
   const length = steps.reduce((sum, each) => sum + each);
   const clear = Math.min(length / 2, headSize + envelope.x + 12);
-  const [dx, dy] = [Math.abs(way.at(-1)!.x - way[0]!.x), Math.abs(way.at(-1)!.y - way[0]!.y)];
+  const dx = Math.abs(way.at(-1)!.x - way[0]!.x);
+  const dy = Math.abs(way.at(-1)!.y - way[0]!.y);
   // It would hide most of a short, straight arrow, so it travels beside it.
   const isBeside = length < 70 && Math.min(dx, dy) < 1 && length < dx + dy + 1;
   const [start, end] = isBeside
     ? [envelope.x, length / 2]
     : [Math.min(clear, length / 4), Math.min(0.62 * length, length - clear)];
-  let [left, at] = [start + (end - start) * share, 0];
+  let left = start + (end - start) * share;
+  let at = 0;
   while (left > steps[at]!) left -= steps[at++]!;
   const along = (axis: 'x' | 'y'): number =>
     way[at]![axis] + ((way[at + 1]![axis] - way[at]![axis]) * left) / steps[at]!;

@@ -36,8 +36,14 @@ export interface Lanes {
   readonly hasTiers: boolean;
 }
 
-/** The space in a chip beside and above its text, between pieces, and between chips. */
-const [padX, padY, between, apart] = [4, 2, 2, 3];
+/** The space in a chip beside its text. */
+const padX = 4;
+/** The space in a chip above its text. */
+const padY = 2;
+/** The space between the pieces of a chip. */
+const between = 2;
+/** The space between chips. */
+const apart = 3;
 
 type Words = readonly (readonly [text: string, tone?: string])[];
 
@@ -53,15 +59,23 @@ function wordsOf(value: Value, { text }: ScriptMoment, toneOf: ToneOf): Words {
 /** Sets the words side by side, and wraps them. The size is that of their chip. */
 function flow(words: Words, room: number) {
   const pieces: Piece[] = [];
-  let [x, y, right, bottom] = [padX, padY, 0, 0];
+  let x = padX;
+  let y = padY;
+  let right = 0;
+  let bottom = 0;
   for (const [written, tone] of words) {
     if (written === '') continue;
     const margin = tone ? 6 : 0;
     const text = typeset(written, room - 2 * padX - margin, 12, 500);
-    const [width, height] = [text.width + margin, text.height + 1];
-    if (x > padX && x + width > room - padX) [x, y] = [padX, bottom + between];
+    const width = text.width + margin;
+    const height = text.height + 1;
+    if (x > padX && x + width > room - padX) {
+      x = padX;
+      y = bottom + between;
+    }
     pieces.push({ x, y, width, height, text, tone });
-    [right, bottom] = [Math.max(right, x + width), Math.max(bottom, y + height)];
+    right = Math.max(right, x + width);
+    bottom = Math.max(bottom, y + height);
     x += width + between;
   }
   return { pieces, width: right + padX, height: bottom + padY };
@@ -72,7 +86,8 @@ function chipOf(moment: ScriptMoment, { owner, peer, value }: Assignment, frame:
   const { width, lanes, hasTiers } = frame;
   const toneOf = tonesOf(moment.state.script);
   const words = wordsOf(value, moment, toneOf);
-  const [from, to] = [lanes[owner]!, lanes[peer]!];
+  const from = lanes[owner]!;
+  const to = lanes[peer]!;
   const own = [
     Math.max(edge, (lanes[owner - 1] ?? -Infinity) + 6),
     Math.min(width - edge, (lanes[peer + 1] ?? Infinity) - 6),

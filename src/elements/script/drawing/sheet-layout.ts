@@ -112,7 +112,8 @@ function headOf(moment: ScriptMoment, row: Row | undefined, { width, lanes, gap,
       headHeight: Math.ceil(label.height) + lead + 3,
     };
   }
-  const [from, to] = [lanes[row.from]!, lanes[row.to]!];
+  const from = lanes[row.from]!;
+  const to = lanes[row.to]!;
   const side = row.kind === 'note' && row.side !== 'over' ? (row.side === 'left' ? -1 : 1) : 0;
   // A note stays on its side of the lifeline, unless that is too narrow to read.
   const beside = (side < 0 ? from : width - to) - edge - 12;
@@ -158,7 +159,8 @@ export function planSheet(moment: ScriptMoment, width: number): SheetPlan {
   const boxes = written.flatMap(({ title, colour }, box) => {
     const own = lanes.filter((_, at) => participants[at]!.box === box);
     if (own.length === 0) return [];
-    const [left, right] = [own[0]! - gap / 2 + 1, own.at(-1)! + gap / 2 - 1];
+    const left = own[0]! - gap / 2 + 1;
+    const right = own.at(-1)! + gap / 2 - 1;
     const forms = [title, ...startsOf(title, wordEnds), ...startsOf(title, letterEnds), ''];
     const set = (form: string): Lines => typeset(form, right - left - 2, 12);
     return { left, right, colour, title: set(forms.find((form) => isWhole(set(form)))!) };

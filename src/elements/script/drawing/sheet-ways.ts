@@ -46,7 +46,9 @@ export function waitingX({ rows }: Script, frame: Lanes, at: number): number {
  */
 export function wayOf(script: Script, frame: Lanes, at: number, resumed: number | undefined, y: number): Spot[] {
   const message = script.rows[at] as Message;
-  const [from, to, sign] = [frame.lanes[message.from]!, frame.lanes[message.to]!, signOf(frame, message)];
+  const from = frame.lanes[message.from]!;
+  const to = frame.lanes[message.to]!;
+  const sign = signOf(frame, message);
   const isLoop = from === to;
   const start = isLoop ? { x: from + 3 * sign, y: y - 12 } : { x: from + 2 * sign, y };
   if (message.fate === 'delayed') return [start, { x: waitingX(script, frame, at), y: start.y }];

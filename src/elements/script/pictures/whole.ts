@@ -19,10 +19,8 @@ export const whole: PictureSpec<ScriptMoment, never> = {
     picture.plate(plateOf(layout));
     if ('sites' in layout) drawTown(sketch, moment, layout);
     else seated!.drawSeated(sketch, moment, layout);
-    const [shown, participants] = [
-      ('sites' in layout ? layout.sites : layout.seats).size,
-      moment.state.script.participants.length,
-    ];
+    const shown = ('sites' in layout ? layout.sites : layout.seats).size;
+    const participants = moment.state.script.participants.length;
     if (shown === participants) return;
     const count = `${shown} / ${moment.text('script.subtitle', { participants })}`;
     const x = (layout.measure - 1.08 * textWidth(count, 12)) / 2;

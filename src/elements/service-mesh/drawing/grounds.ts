@@ -20,7 +20,8 @@ export function drawGrounds(
       picture.island({ id: `${id}/pillar`, outline, drop: SLAB });
   for (const [id, outline] of islands) {
     picture.island({ id: `ground/${id}`, outline, drop: SLAB });
-    const [xs, zs] = [outline.map(({ x }) => x), outline.map(({ z }) => z)];
+    const xs = outline.map(({ x }) => x);
+    const zs = outline.map(({ z }) => z);
     // A row of services in front would hide the cliff.
     const place =
       state.services.has(id) && [...places.values()].some(({ x, z }) => z > Math.max(...zs) && x > Math.min(...xs) - 1)

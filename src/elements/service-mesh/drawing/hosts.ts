@@ -33,7 +33,8 @@ export function statusOf(state: ServiceMeshState, host: Host, nowUs: number): Ho
 /** A node's name in a sentence. A picture without versions numbers the hosts, so the sentence must too. */
 export function nameBeside(moment: MeshMoment, id: string): string {
   const { state } = moment;
-  const [host, given] = [state.hosts.get(id), moment.name(id)];
+  const host = state.hosts.get(id);
+  const given = moment.name(id);
   if (!host?.version || hasOwnName(moment, host) || shows(moment, 'versions')) return given;
   const { name, hosts } = state.services.get(host.service)!;
   const isAlone = hosts.every((each) => includesNode(moment, each) === (each === id));
@@ -105,11 +106,13 @@ function drawSidecar(
 ): void {
   const { state, nowUs } = moment;
   const { id } = host;
-  const [at, { x, scale }] = [layout.ends.get(id)!, layout.places.get(id)!];
+  const at = layout.ends.get(id)!;
+  const { x, scale } = layout.places.get(id)!;
   const isUp = status !== 'crashed' && status !== 'down';
   const hasVersion = isUp && shows(moment, 'control-plane') && !layout.hasSheets;
   const role = !isUp ? 'idle' : hasVersion && hasMissedConfig(state, id) ? 'fail' : 'sidecar';
-  const [size, text] = [layout.proxySize ?? 0.95 * scale, hasVersion ? versionAt(state, host) : ''];
+  const size = layout.proxySize ?? 0.95 * scale;
+  const text = hasVersion ? versionAt(state, host) : '';
   picture.prop({ id: `${id}/proxy`, body: 'ball', ...at, size, role, node: id, text });
   const { mtls = 'off' } = state.proxies.get(id)!.policy ?? {};
   const isCertified = isUp && status !== 'expired' && mtls !== 'off' && certificateOf(state, id, nowUs);
@@ -132,7 +135,8 @@ function drawHost(
   const { state, nowUs, text, selected } = moment;
   const { id } = host;
   const { badge, caption, role = roles[status] ?? 'service' } = tag(moment, host, status);
-  const [version, busy] = [versionAt(state, host), host.serving.size + host.queue.length];
+  const version = versionAt(state, host);
+  const busy = host.serving.size + host.queue.length;
   const ejection = status === 'ejected' && ejectionOf(state, id);
   const share = ejection && Math.max(0, ejection.untilUs - nowUs) / (ejection.untilUs - ejection.sinceUs);
   // A large sign would cover the host behind.

@@ -18,7 +18,8 @@ import { sheet } from './sheets.ts';
 
 export function drawLive(moment: MeshMoment, picture: PictureBuilder, layout: Layout): void {
   const { mode = 'plain' } = moment;
-  const [hasCalls, hasResults] = [shows(moment, 'calls'), shows(moment, 'results')];
+  const hasCalls = shows(moment, 'calls');
+  const hasResults = shows(moment, 'results');
   if (hasCalls && layout.retries !== 'results') drawRetries(moment, layout, picture);
   drawOutsider(moment, layout, picture);
   if (hasResults && layout.retries === 'results') drawResults(moment, layout, picture);
@@ -30,7 +31,8 @@ export function drawLive(moment: MeshMoment, picture: PictureBuilder, layout: La
 }
 
 function drawMessages(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
-  const [hasCalls, hasPlane] = [shows(moment, 'calls'), shows(moment, 'control-plane')];
+  const hasCalls = shows(moment, 'calls');
+  const hasPlane = shows(moment, 'control-plane');
   for (const envelope of moment.state.network.inFlight.values())
     if (hasPlane && isControl(envelope.message)) drawOnWire(moment, layout, envelope, picture);
   drawPackets(moment, picture, {
@@ -70,8 +72,8 @@ function drawRetries(moment: MeshMoment, layout: Layout, picture: PictureBuilder
   const seen = new Set<string>();
   for (const { proxy, host, status } of retrying(state)) {
     const id = `retry/${host}-${proxy}`;
-    const from = layout.ends.get(host),
-      to = layout.ends.get(proxy);
+    const from = layout.ends.get(host);
+    const to = layout.ends.get(proxy);
     if (seen.has(id) || from === undefined || to === undefined) continue;
     const label = seen.size === 0 && layout.retries === 'labelled-arcs' ? text('service-mesh.retry', { status }) : '';
     retryArc(picture, { id, from, to, label });

@@ -16,7 +16,8 @@ import { retries } from './retries.ts';
 function drawOpenSwitch({ text }: MeshMoment, { ends }: Layout, { from, to }: Way, picture: PictureBuilder): void {
   const id = `${from}-${to}`;
   const at = (share: number) => along([ends.get(from)!, ends.get(to)!], share);
-  const [hinge, contact] = [at(0.3), at(0.72)];
+  const hinge = at(0.3);
+  const contact = at(0.72);
   const tip = { ...at(0.47), y: 1.3 };
   const wire = { form: 'line', tone: 'leader', width: 0.09 } as const;
   picture.paint({ ...wire, id: `${id}/before`, points: [at(0), hinge] });

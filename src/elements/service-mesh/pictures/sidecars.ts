@@ -43,7 +43,8 @@ export const sidecars: MeshPicture = {
     drawGrounds(moment, layout, picture);
     for (const way of waysOf(moment.state)) drawLink(moment, layout, { ...way, hasArrow: true }, picture);
     for (const id of moment.state.hosts.keys()) {
-      const [host, proxy] = [layout.places.get(id)!, layout.ends.get(id)!];
+      const host = layout.places.get(id)!;
+      const proxy = layout.ends.get(id)!;
       const [from, to] = id === 'h1' ? [host, proxy] : [proxy, host];
       const points = [0.3, 0.68].map((share) => ({ x: from.x + (to.x - from.x) * share, y: 0.35, z: proxy.z }));
       picture.paint({ form: 'line', id: `${id}/local`, tone: 'client', width: 0.08, arrow: true, points });

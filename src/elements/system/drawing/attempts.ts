@@ -13,7 +13,8 @@ export const requestsOf = (state: SystemState): readonly Trace[] => [...tracesOf
 
 export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, picture: PictureBuilder): void {
   const { state, nowUs, text } = moment;
-  const [half, z] = [plate.width / 2 - 0.45, places[0]!.z + 4.7];
+  const half = plate.width / 2 - 0.45;
+  const z = places[0]!.z + 4.7;
   const words = { role: 'text', priority: 'note', ground: 'plain' } as const;
   const axis = [
     { x: -half, z },
@@ -38,7 +39,8 @@ export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, pi
   const change = moment.last?.('system.set', ({ data }) => data['name'] === 'errors');
   const mended = change && state.config.nodes.every(({ errors }) => !errors) ? xOf(change.timeUs) : half;
   if (Math.abs(mended) < half && spans.every(({ sentUs, status }) => xOf(sentUs) < mended || (status ?? 200) === 200)) {
-    const [id, points] = ['attempts/mended', [mended, half].map((x) => ({ x, z: z + 0.35 }))];
+    const id = 'attempts/mended';
+    const points = [mended, half].map((x) => ({ x, z: z + 0.35 }));
     picture.paint({ form: 'line', id, tone: 'ok', width: 0.14, points });
     picture.label({
       ...words,
@@ -49,7 +51,9 @@ export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, pi
     });
   }
   spans.forEach((span, at) => {
-    const [id, x, next] = [`attempts/${span.call}`, xOf(span.sentUs), spans[at + 1]];
+    const id = `attempts/${span.call}`;
+    const x = xOf(span.sentUs);
+    const next = spans[at + 1];
     const [body, role] =
       span.status === null
         ? (['ball', 'client'] as const)

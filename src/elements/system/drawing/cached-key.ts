@@ -41,7 +41,8 @@ export function drawCopies({ state, nowUs, text }: SystemMoment, { places }: Lay
     if (!state.nodes[at]!.replicas[0]!.up) continue;
     const { id: node } = state.config.nodes[at]!;
     const { x, z } = places[at]!;
-    const [id, spot] = [`${node}/copy`, app === undefined ? { x, y: 1.9, z } : { x: x + 1.45, y: 0, z: z + 0.3 }];
+    const id = `${node}/copy`;
+    const spot = app === undefined ? { x, y: 1.9, z } : { x: x + 1.45, y: 0, z: z + 0.3 };
     if (version > 0)
       picture.prop({
         ...spot,
@@ -96,7 +97,8 @@ export function drawSteps(moment: SystemMoment, { places }: Layout, picture: Pic
   if (parts.app === undefined) return;
   const { accesses } = state.monitor.key!;
   const requests = requestsOf(state).filter(({ id }) => accesses[id]);
-  const [earlier, last] = [requests.at(-2), requests.at(-1)];
+  const earlier = requests.at(-2);
+  const last = requests.at(-1);
   if (!last) return;
   // The steps of requests that overlap have no known order.
   const continues = accesses[last.id]!.kind !== 'write' && (earlier?.endedUs ?? Infinity) <= last.askedUs;

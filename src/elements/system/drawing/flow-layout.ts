@@ -15,8 +15,12 @@ import { nameWidth } from './small-layout.ts';
 
 /** The most units that fit across a phone and across a text column. */
 const widest = { tall: 11.6, wide: 20 } as const;
-/** The least length of a road, the distance between two rows on screen, and the width of a pile. */
-const [ROAD, ROW, PILE] = [2.6, 5.4, 1.4];
+/** The least length of a road. */
+const ROAD = 2.6;
+/** The distance between two rows on screen. */
+const ROW = 5.4;
+/** The width of a pile. */
+const PILE = 1.4;
 /** The room for each of several replicas. */
 const STAND = { width: 1.25, depth: 4.8 } as const;
 
@@ -69,7 +73,8 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean, slop
     return { x, z, form, heap: { ...heap, width: PILE, side: isBeyond ? 1 : -1 } };
   });
   const beds = links.map(({ from, to }) => {
-    const [start, end] = [places[from]!, places[to]!];
+    const start = places[from]!;
+    const end = places[to]!;
     return [
       { x: start.x + start.form.width / 2 - 0.6, z: start.z },
       { x: end.x - end.form.width / 2 + 0.6, z: end.z },

@@ -13,8 +13,12 @@ import type { Road } from './inputs.ts';
 import { linesOf } from './links.ts';
 import { drawPaving } from './roads.ts';
 
-/** The width of the thinnest and the broadest arrow, and the length of a head. */
-const [THIN, BROAD, HEAD] = [0.06, 0.95, 0.5];
+/** The width of the thinnest arrow. */
+const THIN = 0.06;
+/** The width of the broadest arrow. */
+const BROAD = 0.95;
+/** The length of an arrowhead. */
+const HEAD = 0.5;
 /** The most requests per second that are easier to follow one by one. */
 const quiet = 5;
 /** Playback time for a call to travel one unit, in ms. */
@@ -52,7 +56,8 @@ export function drawFlow(moment: SystemMoment, design: Design, road: Road, pictu
   ] as const) {
     if (from === to) continue;
     const edges = (wide: number) => [from, to].map((share) => beside(shaft, (share - 0.5) * wide));
-    const [[left, right], wings] = [edges(width), edges(width + 0.36)];
+    const [left, right] = edges(width);
+    const wings = edges(width + 0.36);
     const area = { form: 'area', tone, moves: true } as const;
     picture.paint({ ...area, id: `${id}/${name}`, points: [...left!, ...right!.reverse()] });
     picture.paint({
@@ -81,7 +86,8 @@ function drawNumbers(
   picture: PictureBuilder,
 ): void {
   const { state, text } = moment;
-  const [start, end] = [points[0]!, points.at(-1)!];
+  const start = points[0]!;
+  const end = points.at(-1)!;
   const isStacked = isDown || state.config.links.some((other) => other.from === link.from && other !== link);
   const outside = (isDown ? end.x < start.x : end.z > start.z) ? 1 : -1;
   const hasOutcome = isFounded(moment, 'outcome', link.from);

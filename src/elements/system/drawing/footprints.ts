@@ -72,7 +72,8 @@ export function formOf(node: NodeConfig, count: number, lineup: Lineup): Form {
   const size = sizeOf(bodies, count);
   const rows = (isAll || lineup === 'rows') && node.zones.length < 2 ? Math.min(2, bodies) : 1;
   const columns = Math.ceil(bodies / rows);
-  const [across, deep] = [(BODY.width + 0.06) * size, 3.6 * size];
+  const across = (BODY.width + 0.06) * size;
+  const deep = 3.6 * size;
   const panel = panelDepth(node);
   const width = (columns + (rows - 1) * 0.3) * across;
   const depth = BODY.depth * size + (rows - 1) * deep + (hasWorkers ? SLOTS_DEPTH : 0) + panel;

@@ -7,15 +7,18 @@ import type { SystemMoment } from '../system.types.ts';
 import type { Road } from './inputs.ts';
 import type { Layout } from './layout.ts';
 
-/** The most tokens and calls that are drawn singly. */
-const [TOKENS, CALLS] = [10, 9];
+/** The most tokens that are drawn singly. */
+const TOKENS = 10;
+/** The most calls that are drawn singly. */
+const CALLS = 9;
 const words = { role: 'text', priority: 'note', ground: 'rim', strong: true } as const;
 
 export function drawBucket(moment: SystemMoment, layout: Layout, { at, link }: Road, picture: PictureBuilder): void {
   if (!link.limit) return;
   const { cards, isDown, roads } = layout;
   const id = `${link.id}/bucket`;
-  const [left, size] = [tokensLeft(moment.state, at, moment.nowUs), bucketSize(link)];
+  const left = tokensLeft(moment.state, at, moment.nowUs);
+  const size = bucketSize(link);
   const isRoomy = !cards && !isDown;
   const spot = roadside(roads[at]!, 0.5, isRoomy ? 1.35 : 0.4);
   const count = isRoomy && size <= TOKENS ? Math.floor(size) : 1;

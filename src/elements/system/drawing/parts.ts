@@ -36,7 +36,9 @@ const busyOf = ({ config, node }: Part): number =>
   node.replicas.reduce((sum, { busy, isLeaving }) => sum + (isLeaving ? 0 : Math.min(busy, config.workers)), 0);
 
 function spokenOf(moment: SystemMoment, part: Part): string {
-  const [at, busy, { workers, waiting }] = [part.at, busyOf(part), part.read];
+  const at = part.at;
+  const busy = busyOf(part);
+  const { workers, waiting } = part.read;
   if (workers > 0 && isFounded(moment, 'load', at)) return moment.text('system.spoken', { busy, workers, waiting });
   return isPile(waiting) ? moment.text('system.waiting', { count: waiting }) : '';
 }
@@ -181,7 +183,9 @@ function drawZones(
   runs.forEach((run, n) => {
     const { x, z, replicas } = run[0]!;
     const id = `${config.id}/zone-${n}`;
-    const [left, right, front] = [x - half, run.at(-1)!.x + half, z + half + SLOTS_DEPTH + 0.25];
+    const left = x - half;
+    const right = run.at(-1)!.x + half;
+    const front = z + half + SLOTS_DEPTH + 0.25;
     const edge = run.every(({ role }) => role === 'crashed') ? 'fail' : 'link';
     picture.paint({ form: 'area', id, tone: 'lane', edge, points: terraceOf(left, right, z - half - 0.1, front, 0.1) });
     picture.label({

@@ -33,7 +33,8 @@ export function drawPatience(moment: SystemMoment, layout: Layout, road: Road, p
       node: id,
     });
   const recent = new TimeWindow(state, nowUs);
-  const [timedOut, refused] = [recent.outcome('timedOut'), recent.outcome('refused')];
+  const timedOut = recent.outcome('timedOut');
+  const refused = recent.outcome('refused');
   const body = bodyOf(moment, id, 'client') ?? 'phone';
   // A shop or a server stays where it is when a call fails.
   if (timedOut + refused === 0 || (body !== 'person' && body !== 'phone')) return;

@@ -19,7 +19,8 @@ function endsOf({ state }: SystemMoment, { places }: Layout) {
 /** Stands two parts on one platform, instead of a terrace each. Its front left corner leaves room for stairs. */
 export function onPlatform(moment: SystemMoment, layout: Layout): Layout {
   const [from, to] = endsOf(moment, layout);
-  const [left, right] = [from.x - from.form.width / 2 - MARGIN.x, to.x + to.form.width / 2 + MARGIN.x];
+  const left = from.x - from.form.width / 2 - MARGIN.x;
+  const right = to.x + to.form.width / 2 + MARGIN.x;
   const back = -Math.max(1.5, to.form.depth / 2 + MARGIN.z);
   const outline = [
     [left, -0.45],

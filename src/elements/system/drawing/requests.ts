@@ -136,7 +136,8 @@ function drawWay({ state }: SystemMoment, { roads }: Layout, { links }: Request,
 /** Extends a path, because packets stop short of its ends but a road already starts at the part's edge. */
 function lengthened(from: Floor, to: Floor): { readonly from: Floor; readonly to: Floor } {
   const length = Math.hypot(to.x - from.x, to.z - from.z) || 1;
-  const [x, z] = [((to.x - from.x) / length) * 0.5, ((to.z - from.z) / length) * 0.5];
+  const x = ((to.x - from.x) / length) * 0.5;
+  const z = ((to.z - from.z) / length) * 0.5;
   return { from: { x: from.x - x, z: from.z - z }, to: { x: to.x + x, z: to.z + z } };
 }
 

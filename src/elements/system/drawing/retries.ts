@@ -37,7 +37,8 @@ export function isKeptFull({ state, nowUs }: SystemMoment, link: number): boolea
   const { isOver, waiting } = state.nodes[to]!;
   if (!isOver || !isPile(waiting)) return false;
   const recent = new TimeWindow(state, nowUs);
-  const [arrived, served] = [recent.meter(to, 'arrived'), recent.meter(to, 'started')];
+  const arrived = recent.meter(to, 'arrived');
+  const served = recent.meter(to, 'started');
   const dropped = recent.part(to, 'shed') + recent.part(to, 'displaced') + recent.part(to, 'cancelled');
   // The margins keep it from flickering, since a full queue loses and gains a few requests all the time.
   const isSteady = dropped === 0 && arrived - recent.meter(to, 'refused') > 0.97 * served;
@@ -70,8 +71,10 @@ export function drawLateWay(
 ): void {
   const way = design.lateWay(moment, design, at);
   const before = (distance: number) => upTo(way, 1 - distance / lengthOf(way));
-  const [shaft, tip] = [before(1.05), before(0.45).at(-1)!];
-  const [outline, head] = [causeway(shaft, 0.62), causeway([shaft.at(-1)!, tip], 1.35)];
+  const shaft = before(1.05);
+  const tip = before(0.45).at(-1)!;
+  const outline = causeway(shaft, 0.62);
+  const head = causeway([shaft.at(-1)!, tip], 1.35);
   outline.splice(shaft.length, 0, head[0]!, tip, head[3]!);
   picture.island({ id: `${id}/late`, outline, tone: 'grid', drop: 0.1 });
   picture.prop({ ...way.at(-1)!, id: `${id}/nobody`, body: nobody, role: 'fail', size: 0.98, shadow: false });

@@ -31,7 +31,8 @@ export function roadsIn(moment: SystemMoment, layout: Layout, tickets?: Tickets)
   const reads = state.config.links.map((_, at) => linkReadouts(state, at, nowUs));
   const busiest = Math.max(broad, ...reads.map(({ calls }) => calls));
   return state.config.links.flatMap((link, at) => {
-    const [read, whole] = [reads[at]!, roads[at]!];
+    const read = reads[at]!;
+    const whole = roads[at]!;
     if (isHiddenStandbyLink(moment, link, read)) return [];
     const isCut = cutShare(state, at, 'calls') === 1;
     const isFull =

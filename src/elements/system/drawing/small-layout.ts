@@ -201,7 +201,8 @@ export function smallLayout(config: SystemConfig, options: Options): Layout & { 
       ({ from, to }) => to === at && spots[from]!.z - spots[at]!.z > 0.5 * (spots[at]!.x - spots[from]!.x),
     );
     const beside = sides[at] === 1 ? 'left' : 'right';
-    const [x, z] = [spots[at]!.x - across.middle, (spots[at]!.z - deep.middle) / FORESHORTENING];
+    const x = spots[at]!.x - across.middle;
+    const z = (spots[at]!.z - deep.middle) / FORESHORTENING;
     return {
       x,
       z,
@@ -236,7 +237,8 @@ export function smallLayout(config: SystemConfig, options: Options): Layout & { 
       ...config.nodes.map(({ id }, at) => {
         const { x, z } = places[at]!;
         const { left, right, bottom } = footprints[at]!;
-        const [back, front] = [z - bottom / FORESHORTENING, z + bottom / FORESHORTENING];
+        const back = z - bottom / FORESHORTENING;
+        const front = z + bottom / FORESHORTENING;
         return { id: `${id}/ground`, outline: terraceOf(x - left, x + right, back, front, 0.4), drop: 1.5 };
       }),
       ...config.links.map(({ id }, at) => ({

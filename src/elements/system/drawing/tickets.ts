@@ -21,8 +21,10 @@ import type { SystemMoment } from '../system.types.ts';
 
 /** The most requests per second of playback that can be followed. */
 const readable = 6;
-/** The size of a ticket, and the distance between two in a line. */
-const [SIZE, PITCH] = [1, 0.76];
+/** The size of a ticket. */
+const SIZE = 1;
+/** The distance between two tickets in a line. */
+const PITCH = 0.76;
 /** The longest line. More than that is a pile. */
 const longest = 5;
 /** The fewest messages that travel as one bundle, if they were sent at the same instant. */

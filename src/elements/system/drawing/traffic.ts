@@ -78,7 +78,8 @@ function drawCount(
   // retries leaves room only under its top.
   const covered = isDown || (retries > 0 && !isPile(state.nodes[to]!.waiting)) ? 0 : places[to]!.heap.width;
   const share = isFork ? 0.65 : Math.max(0.2, 0.5 - covered / lengthOf(road) / 2);
-  const [across, down] = [road[1]!.x - road[0]!.x, road[1]!.z - road[0]!.z];
+  const across = road[1]!.x - road[0]!.x;
+  const down = road[1]!.z - road[0]!.z;
   // Outside a fork, where no other part's name is.
   const isBelow = !isDown && isFork && down > 0.5 * across;
   const isSteep = Math.abs(down) > 2 * Math.abs(across);

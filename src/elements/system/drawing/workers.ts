@@ -6,7 +6,9 @@ import { BODY } from './footprints.ts';
 import { terraceOf } from './ground.ts';
 import type { Part } from './inputs.ts';
 
-const [COLUMNS, ROWS, DEPTH] = [10, 2, 0.9];
+const COLUMNS = 10;
+const ROWS = 2;
+const DEPTH = 0.9;
 
 const isSluggish = ({ slow, frozenSinceUs }: Replica): boolean => slow > 1 || frozenSinceUs !== null;
 
@@ -32,7 +34,8 @@ export function drawWorkers(state: SystemState, part: Part, units: readonly Unit
     const left = place.x + feet[body]!.x - width / 2;
     const back = place.z + feet[body]!.z + (BODY.depth * size) / 2 + 0.25;
     const cell = (name: string | number, tone: string, from: number, to: number, row: number, rows: number): void => {
-      const [near, far] = [back + (DEPTH * row) / rows, back + (DEPTH * (row + 1)) / rows - 0.06];
+      const near = back + (DEPTH * row) / rows;
+      const far = back + (DEPTH * (row + 1)) / rows - 0.06;
       const points = terraceOf(left + width * from, left + width * to - 0.03, near, far, 0.01);
       picture.paint({
         form: 'area',

@@ -180,7 +180,8 @@ export async function crashTable(subject: Subject, options: TrialOptions): Promi
   const parts = config.nodes.flatMap(({ kind, replicas }, at) => (kind === 'clients' || replicas === 0 ? [] : at));
   const runs = await runCrashes(config, seed, parts, options);
   const { period } = runs;
-  const [from, until] = [(period.from - crashMs) / 1000, (period.until - crashMs) / 1000];
+  const from = (period.from - crashMs) / 1000;
+  const until = (period.until - crashMs) / 1000;
   return {
     method: text('what-if.method', { from, until }),
     period,

@@ -133,9 +133,11 @@ function equalGroups({ config, run }: Comparison, shareAt: (at: number) => numbe
 
 function poolsOf(comparison: Comparison, strained: ReadonlySet<number>, shareAt: (at: number) => number): Pool[] {
   const { config, crashed, run, calm } = comparison;
-  const [hitEarly, hitLate] = [directlyHit(comparison, 'early'), directlyHit(comparison, 'late')];
+  const hitEarly = directlyHit(comparison, 'early');
+  const hitLate = directlyHit(comparison, 'late');
   return equalGroups(comparison, shareAt).map((group) => {
-    const [sample, usual] = [total(group, run.sampleOf), total(group, calm.sampleOf)];
+    const sample = total(group, run.sampleOf);
+    const usual = total(group, calm.sampleOf);
     const all = (parts: ReadonlySet<number>): boolean => group.every((at) => parts.has(at));
     const share = shareAt(group[0]!);
     const isCertain = isFlawless(comparison, group);

@@ -141,7 +141,8 @@ function routingGuess(
       const options = choice.map(({ to, share }) => ({ name: named(to), isStandby: share === 0 }));
       return { form: choice.length > 1 ? form : null, options };
     });
-  const [steps, choices] = [stepsIn(calls), choicesIn(calls)];
+  const steps = stepsIn(calls);
+  const choices = choicesIn(calls);
   if (!inferred?.routing || parts[at]!.occasional || choices.flat().length < 2) return [];
   const single = choices[0]!.every(({ fallbacks, share }) => fallbacks || share === 0) ? 'pool' : 'one';
   const value = choices.every(({ length }) => length === 1) ? 'all' : choices.length > 1 ? 'mixed' : single;
@@ -183,7 +184,8 @@ function standbyGuess(system: Named, node: NodeConfig, at: number, { inferred }:
   const primary =
     config.nodes.find(({ name }) => name === inferred?.standbyFor) ?? sources.find(({ kind }) => kind === node.kind);
   if (!primary) return [];
-  const [takesOver, none] = [text('explain.standby.for', { name: nameOf(primary.id) }), text('explain.standby.none')];
+  const takesOver = text('explain.standby.for', { name: nameOf(primary.id) });
+  const none = text('explain.standby.none');
   const guess = inferred?.standbyFor
     ? {
         value: takesOver,

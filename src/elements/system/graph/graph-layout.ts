@@ -19,8 +19,10 @@ const RIM = { x: 3, y: 18 };
 /** Minimum plate size in px, so that a small system is not enlarged out of proportion. */
 const SMALLEST = { width: 440, height: 190 };
 
-/** The thickness of an island and of a pad, in px. They are thin, because links run across their front edges. */
-const [SLAB, STEP] = [4, 1.5];
+/** The thickness of an island, in px. It is thin, because links run across its front edge. */
+const SLAB = 4;
+/** The thickness of a pad, which is thin for the same reason. */
+const STEP = 1.5;
 /** The space around each end of a link that is kept for its arrowhead, in px. */
 const HEAD = 32;
 
@@ -33,7 +35,8 @@ function placeTitle(title: string, zone: Box, { routes, labels, nodes, groups }:
   let best = { covered: Infinity, title: { ...whole, x: 0, y: 0 } };
   for (const block of [whole, wrapTitle(title, Math.max(longestWord + 1, 0.7 * whole.width))]) {
     const y = zone.top + (block === whole ? 4 : 1) + block.height / 2;
-    const [first, travel] = [zone.left + 7 + block.width / 2, zone.right - zone.left - 14 - block.width];
+    const first = zone.left + 7 + block.width / 2;
+    const travel = zone.right - zone.left - 14 - block.width;
     const track = boxAround(first + travel / 2, y, Math.abs(travel) + block.width + 10, block.height);
     const near = routes.filter((route) => crosses(route, track));
     for (let step = 0; step <= 24 && best.covered > 0; step += 1) {
@@ -58,7 +61,8 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   const islands: IslandMark[] = [];
   const terraces: AreaPaint[] = [];
   const outlineOf = (box: Box, corner: number): Floor[] => {
-    const [back, front] = [floor({ x: box.left, y: box.top }), floor({ x: box.right, y: box.bottom })];
+    const back = floor({ x: box.left, y: box.top });
+    const front = floor({ x: box.right, y: box.bottom });
     return terraceOf(back.x, front.x, back.z, front.z, corner / scale);
   };
   const label = (id: string, { text, size, weight }: TextBlock, at: Floor, role: Role, ground?: string): LabelMark => ({

@@ -21,7 +21,8 @@ const byConfig = new WeakMap<SystemConfig, Map<string, Layout>>();
 const byContent = new Map<string, Layout>();
 
 function layoutIn({ state: { config }, settings, name, tall }: SystemMoment, room: Size): Layout {
-  const [width, height] = [Math.floor(room.width / STEP) * STEP, Math.floor(room.height / STEP) * STEP];
+  const width = Math.floor(room.width / STEP) * STEP;
+  const height = Math.floor(room.height / STEP) * STEP;
   const layouts = byConfig.get(config) ?? new Map<string, Layout>();
   byConfig.set(config, layouts);
   const titles = settings['names'] ? zonesOf(config, systemOf(settings).source, name).map(({ title }) => title) : [];

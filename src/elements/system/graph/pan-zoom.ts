@@ -52,7 +52,12 @@ export class PanZoom implements Viewport {
     const home = firstView(shown, unit);
     const layout = JSON.stringify([picture.plate, freeSize(frame).width]);
     const isNew = layout !== this.#layout;
-    if (isNew) [this.#layout, this.#hasZoomed, this.#own, this.#followed] = [layout, false, home, undefined];
+    if (isNew) {
+      this.#layout = layout;
+      this.#hasZoomed = false;
+      this.#own = home;
+      this.#followed = undefined;
+    }
     if (!this.#hasZoomed) this.#own = { ...this.#own, zoom: home.zoom };
     this.#own = withinRange(shown, this.#own);
     const key = JSON.stringify([layout, subjects, !look]);

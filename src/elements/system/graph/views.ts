@@ -26,7 +26,8 @@ function toPixels({ plate: { scale = 1 } }: Picture, { x, z }: Floor, zoom: numb
 
 /** How far the picture can be panned each way from the centre, in px. */
 export function rangeOf({ picture, frame }: FramedPicture, zoom: number): Spot {
-  const [size, room] = [chartSize(picture.plate), freeSize(frame)];
+  const size = chartSize(picture.plate);
+  const room = freeSize(frame);
   const excess = (side: 'width' | 'height'): number => Math.max(0, Math.floor((size[side] * zoom - room[side]) / 2));
   return { x: excess('width'), y: excess('height') };
 }
@@ -45,7 +46,8 @@ export function revealing(shown: FramedPicture, { zoom, pan }: View, ids: readon
   const nearest = (axis: 'x' | 'y', size: number): number =>
     cards.reduceRight((offset, card) => {
       const edges = ('points' in card ? card.points : []).map((point) => toPixels(picture, point, zoom)[axis]);
-      const [low, high] = [Math.min(...edges), Math.max(...edges)];
+      const low = Math.min(...edges);
+      const high = Math.max(...edges);
       const centre = (low + high) / 2;
       return clamp(offset + centre, Math.max(0, (size - (high - low)) / 2 - MARGIN * zoom)) - centre;
     }, pan[axis]);

@@ -35,7 +35,8 @@ function designFor({ state, tall }: SystemMoment): Design {
     return { x, z, form, heap: { x: x - 1.1, z, width: 1, side: -1 } };
   });
   const beds = links.map(({ from, to }) => {
-    const [start, end] = [places[from]!, places[to]!];
+    const start = places[from]!;
+    const end = places[to]!;
     return [
       { x: start.x, z: start.z },
       { x: end.x, z: end.z },

@@ -82,7 +82,8 @@ export function compactLayout(moment: CommitMoment, sky = 0): Layout {
 
 /** Up to three participants, on pillars that are wide enough for a row and a disk. It fills a phone's stage. */
 export function roomyLayout({ state: { coordinators, participants }, tall }: CommitMoment, sky = 0): RoomyLayout {
-  const [isShared, isPair] = [coordinators.size > 1, participants.size < 3];
+  const isShared = coordinators.size > 1;
+  const isPair = participants.size < 3;
   const scale = isPair && !isShared ? 1.25 : 1.05;
   // A row of coordinators must leave room for their disks.
   const back = isShared

@@ -49,7 +49,8 @@ export function kindOf(message: Message, { text }: Pick<CommitMoment, 'text'>): 
 function packetOf(moment: CommitMoment, layout: Layout, message: Message): Packet {
   const { state, text, name } = moment;
   const { coordinators } = state;
-  const [from, to] = [layout.places.get(message.from)!, layout.places.get(message.to)!];
+  const from = layout.places.get(message.from)!;
+  const to = layout.places.get(message.to)!;
   // Messages stay apart and in sight at the coordinator, where their paths meet.
   const clear =
     coordinators.has(message.from) !== coordinators.has(message.to) && trimmedLine(from, to, 1.5 * layout.scale);

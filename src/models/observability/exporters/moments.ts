@@ -32,8 +32,8 @@ export function isoDate(us: number): string {
   const day = ofYear - Math.floor((153 * from + 2) / 5) + 1;
   const month = from < 10 ? from + 3 : from - 9;
   const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
-  const hours = Math.floor(rest / 3_600_000),
-    minutes = Math.floor(rest / 60_000) % 60,
-    secs = Math.floor(rest / 1000) % 60;
+  const hours = Math.floor(rest / 3_600_000);
+  const minutes = Math.floor(rest / 60_000) % 60;
+  const secs = Math.floor(rest / 1000) % 60;
   return `${year}-${two(month)}-${two(day)}T${two(hours)}:${two(minutes)}:${two(secs)}.${String(rest % 1000).padStart(3, '0')}Z`;
 }

@@ -57,7 +57,8 @@ function drawIdleUs({ reads, writes, front }: Workload, key: number, random: Ran
 
 /** Sorts keys by idle time, longest first. Packing both into one number avoids a comparator, which is far slower. */
 function byIdleTime(keys: readonly number[], idleUs: Float64Array): readonly number[] {
-  const [keyRange, timeRange] = [0x2_0000, 0xf_ffff_ffff];
+  const keyRange = 0x2_0000;
+  const timeRange = 0xf_ffff_ffff;
   const packed = new Float64Array(keys.length);
   keys.forEach((key, at) => (packed[at] = Math.min(timeRange, Math.floor(Math.sqrt(idleUs[key]!))) * keyRange + key));
   packed.sort().reverse();

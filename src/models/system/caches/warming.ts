@@ -146,7 +146,8 @@ function warmed(history: History, at: number): Warmed | null {
   if (caches.has(at)) return caches.get(at)!;
   caches.set(at, null);
   const part = config.nodes[at]!;
-  const [reads, writes] = [flowAt(history, at), writesAt(history, at)];
+  const reads = flowAt(history, at);
+  const writes = writesAt(history, at);
   const { keys, skew, ttlUs, entries, stale, replicas, balance } = part;
   const signature = [keys, skew, ttlUs, entries, stale, replicas, balance, ...reads, 'writes', ...writes].join();
   const twin = [...caches.values()].find((each) => each?.signature === signature);

@@ -9,8 +9,10 @@ interface Table {
   readonly guide: Int32Array;
 }
 
-/** Limits on the cache: enough for the largest system, whose every request would otherwise rebuild tables. About 58 MB. */
-const [keptTables, keptKeys] = [64, 48 * 100_000];
+/** The cache is large enough for the largest system, whose every request would otherwise rebuild tables. */
+const keptTables = 64;
+/** This many keys take about 58 MB. */
+const keptKeys = 48 * 100_000;
 /** Memoized tables, newest first. Each depends only on `keys` and `skew`, so caching cannot affect a run. */
 const tables: Table[] = [];
 
@@ -68,7 +70,8 @@ type Keys = Pick<Table, 'keys' | 'skew'>;
 
 /** Converts request rates by the keys of one part to rates by the keys of another. */
 export function regrouped(rates: Float64Array, from: Keys, to: Keys): Float64Array {
-  const [sources, targets] = [tableOf(from.keys, from.skew).upTo, tableOf(to.keys, to.skew).upTo];
+  const sources = tableOf(from.keys, from.skew).upTo;
+  const targets = tableOf(to.keys, to.skew).upTo;
   const result = new Float64Array(to.keys);
   for (let source = 0, target = 0, rank = 0; rank < 1;) {
     const next = Math.min(sources[source]!, targets[target]!);

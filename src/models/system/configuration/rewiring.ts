@@ -95,7 +95,9 @@ export function rewired(known: Parts, described: readonly LinkDescription[], tel
       const isCycle =
         cycleClosingEdges(parts.length, [...active, { from, to }]).size > cycleClosingEdges(parts.length, active).size;
       if (kindOf(edge) === 'startup' || (isNew && (isCycle || edges.length >= mostLinks))) continue;
-      const [caller, main, spare] = [parts[from]!, parts[primary]!.name, parts[to]!.name];
+      const caller = parts[from]!;
+      const main = parts[primary]!.name;
+      const spare = parts[to]!.name;
       parts[from] = { ...caller, calls: withFallback(caller.calls, main, spare) };
       primaries.add(primary);
       if (!isNew) continue;

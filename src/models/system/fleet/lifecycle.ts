@@ -44,7 +44,10 @@ export function enter(context: Context, replica: Replica, phase: Lifecycle['phas
     life.isEjected = isEjected;
     life.isHealthy = isHealthy && !isEjected;
     life.streak = life.isHealthy ? streak : 0;
-  } else if (gatesTraffic(policyFor(context, replica))) [life.isHealthy, life.isEjected] = [false, true];
+  } else if (gatesTraffic(policyFor(context, replica))) {
+    life.isHealthy = false;
+    life.isEjected = true;
+  }
   life.isUnprobed = replica.up && !life.isHealthy;
   replica.life = life;
   replica.usage &&= makeUsage(nowUs);

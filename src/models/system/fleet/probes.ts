@@ -36,7 +36,10 @@ export function onProbeResult(context: Context, replica: Replica, status: Status
   if (status === dropped) return;
   const hasPassed = status === 200;
   life.streak = hasPassed === life.isHealthy ? 0 : life.streak + 1;
-  if (life.streak >= (hasPassed ? healthyAfter : unhealthyAfter)) [life.isHealthy, life.streak] = [hasPassed, 0];
+  if (life.streak >= (hasPassed ? healthyAfter : unhealthyAfter)) {
+    life.isHealthy = hasPassed;
+    life.streak = 0;
+  }
   if (!hasPassed || life.isHealthy) life.isUnprobed = false;
   life.failures = hasPassed ? 0 : life.failures + 1;
   if (life.failures < unhealthyAfter || !replica.up || gatesTraffic(policy))

@@ -10,7 +10,8 @@ import { busyCores, coresOf } from './usage.ts';
 /** CPU utilization. If usage is not tracked, assumes one core per worker and counts work when it starts. */
 export function cpuOf(window: TimeWindow, at: number): number | null {
   const part = window.state.config.nodes[at]!;
-  let [cpuUs, uptimeUs] = [window.part(at, 'cpuUs'), window.part(at, 'uptimeUs')];
+  let cpuUs = window.part(at, 'cpuUs');
+  let uptimeUs = window.part(at, 'uptimeUs');
   // Totals accrue lazily, so add the time since each replica's last update.
   for (const replica of replicasOf(window.state, at)) {
     const elapsedUs = replica.up && replica.usage ? window.nowUs - replica.usage.atUs : 0;

@@ -71,7 +71,10 @@ export function supervise(context: Context, at: number, before?: NodeConfig, add
     (each) => isAdded(each) && !each.isLeaving && each.up && each.busy === 0 && each.frozenSinceUs === null,
   );
   // Mark them all down first, or a queue would deliver messages to those that have not started booting yet.
-  for (const replica of fresh) [replica.up, replica.life] = [false, makeLifecycle('stopped', world.nowUs)];
+  for (const replica of fresh) {
+    replica.up = false;
+    replica.life = makeLifecycle('stopped', world.nowUs);
+  }
   for (const replica of replicas) {
     if (fresh.includes(replica)) boot(context, replica);
     else if (!replica.isLeaving) retime(context, replica, policy, isAdded(replica) ? undefined : old);

@@ -123,7 +123,9 @@ export function capacityOf(window: TimeWindow): Capacity {
   const all = demandOf(window);
   const stretches = stretchesOf(state);
   const [lighter, heavier] = loadRange(state, all);
-  let [low, least, high] = [Infinity, Infinity, Infinity];
+  let low = Infinity;
+  let least = Infinity;
+  let high = Infinity;
   let bottleneck: string | null = null;
   for (const from of awaitedParts(state.config))
     for (const link of nodes[from]!.kind === 'queue' ? [] : linksOf(nodes[from]!)) {
@@ -139,7 +141,10 @@ export function capacityOf(window: TimeWindow): Capacity {
       if (required.links[link] === 0) continue;
       const rate = rateAt(required, 1);
       high = Math.min(high, rate && rate / lighter);
-      if (rate < least) [least, bottleneck] = [rate, nodes[to]!.id];
+      if (rate < least) {
+        least = rate;
+        bottleneck = nodes[to]!.id;
+      }
     }
   return bottleneck !== null && low >= precision * high
     ? { capacity: Math.round(least * 100) / 100, bottleneck }

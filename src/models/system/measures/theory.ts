@@ -29,7 +29,8 @@ export function waitFor(workers: number, load: number, variation = 1): number | 
 function erlangArrivalsWait(workers: number, load: number, phases: number): number {
   // The Laplace transform of the interarrival time.
   const transform = (s: number): number => exp(-phases * ln(1 + s / (phases * load)));
-  let [root, high] = [0, 1];
+  let root = 0;
+  let high = 1;
   for (let step = 0; step < 40; step += 1) {
     const middle = (root + high) / 2;
     if (transform(workers * (1 - middle)) > middle) root = middle;

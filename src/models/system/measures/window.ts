@@ -19,7 +19,10 @@ export function highest<Item>(items: Iterable<Item>, scoreOf: (item: Item) => nu
   let most = 0;
   for (const item of items) {
     const score = scoreOf(item);
-    if (score > most) [best, most] = [item, score];
+    if (score > most) {
+      best = item;
+      most = score;
+    }
   }
   return best;
 }

@@ -33,7 +33,8 @@ const priorityOf = (call: Call | null): number => call?.headers?.priority ?? 0;
 
 /** The index after the last waiting job with at least the priority of this one. */
 function endOfClass({ jobs }: SystemState, { items, head }: Fifo, { call }: Job): number {
-  let [low, high] = [head, items.length];
+  let low = head;
+  let high = items.length;
   if (low === high || priorityOf(jobs.get(items.at(-1)!)!.call) >= priorityOf(call)) return high;
   while (low < high) {
     const middle = (low + high) >> 1;

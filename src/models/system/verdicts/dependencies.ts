@@ -5,7 +5,9 @@ import type { Configured } from '../configuration/index.ts';
 
 /** How many of a part's requests need something, or fail. */
 export type Extent = 0 | 1 | 2;
-export const [none, some, all] = [0, 1, 2] as const;
+export const none = 0;
+export const some = 1;
+export const all = 2;
 
 export type Described = Pick<Configured, 'config' | 'source'>;
 

@@ -11,7 +11,9 @@ const head = 17;
 
 function bodyOf(width: number) {
   // Leaning towards the camera, a card is seen at 0.96 of its height.
-  const [wide, high, band] = [width / pxPerUnit, height / pxPerUnit / 0.96, head / pxPerUnit];
+  const wide = width / pxPerUnit;
+  const high = height / pxPerUnit / 0.96;
+  const band = head / pxPerUnit;
   const paper = at(0, 0.035 - band / 2, 0.05, layers(rect('paper', wide - 0.14, high - band - 0.07)));
   return defineBody(`named-card-${width}`, () => leaning(at(0, high / 2, 0, [rect('tone', wide, high, 0.1), paper])));
 }

@@ -40,7 +40,9 @@ export function countForm(contents: readonly Content[], most: number): Form {
     height: tray + line,
     draw(sketch, id, { x, y: top }, content, { isNew }) {
       const [count, limit] = content.count!;
-      const [{ places, filled }, pitch, y] = [filledPlaces(count, limit), pitchOf(limit), top + tray];
+      const { places, filled } = filledPlaces(count, limit);
+      const pitch = pitchOf(limit);
+      const y = top + tray;
       const length = Math.round(places * pitch + 8);
       const body = defineBody(`count-tray-${length}`, () => box('tone', length / pxPerUnit, 0.12, 0.5));
       // Slightly behind what it carries, so that the 2D view paints it first.

@@ -86,7 +86,8 @@ export function listForm(contents: readonly Content[], most: number, own: readon
     height: railY + 6 + (tags.length > 0 ? tagHeight : 0),
     hidden: pitches.length - shownCells(pitches.length, [], pitches, width).filter((cell) => cell >= 0).length,
     draw(sketch, id, top, { name, items = [], tone: listTone }, { isNew, before }) {
-      const [left, y] = [top.x - width / 2, top.y + railY];
+      const left = top.x - width / 2;
+      const y = top.y + railY;
       const changed = before || isNew ? changedItems(items, before?.items) : [];
       const tagged = items.flatMap(({ tag, tone }, at) => (tag || tone === 'fail' ? at : []));
       const cells = shownCells(items.length, [...tagged, ...changed], pitches, width);

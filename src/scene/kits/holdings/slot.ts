@@ -44,7 +44,8 @@ export function slotOf({ own, pasts, others }: SlotSpec, most: number): Slot {
     }),
   );
   const all = [...measured.values()];
-  const [wide, high] = [Math.max(...all.map(({ width }) => width)), Math.max(...all.map(({ height }) => height))];
+  const wide = Math.max(...all.map(({ width }) => width));
+  const high = Math.max(...all.map(({ height }) => height));
   const tags = Math.max(...own.map(({ tag }) => tagWidth(tag)));
   const past = Math.min(widest(pasts, 12), Math.max(wide, most));
   const isOneLine = tags + past + 4 <= Math.max(wide, Math.min(most, longestLine));
@@ -61,11 +62,9 @@ export function slotOf({ own, pasts, others }: SlotSpec, most: number): Slot {
     },
     draw(sketch, id, { x, y }, content, change) {
       const used = measured.get(formOf(content))!.draw(sketch, id, { x, y }, content, change);
-      const [text, tag, top] = [
-        past > 0 ? fitValue(change.past, { width, size: 12, weight: 600 }) : '',
-        tagWidth(content.tag),
-        y + used + 4,
-      ];
+      const text = past > 0 ? fitValue(change.past, { width, size: 12, weight: 600 }) : '';
+      const tag = tagWidth(content.tag);
+      const top = y + used + 4;
       // A list starts at the left, and may be short.
       const centre = content.items
         ? x - (width - Math.max(isOneLine ? tag + widthOf(text, 12) + 4 : tag, widthOf(text, 12))) / 2

@@ -31,7 +31,8 @@ function boxWithin(outer: HTMLElement, inner: Element): Pick<DOMRect, 'left' | '
   const from = outer.getBoundingClientRect();
   const box = inner.getBoundingClientRect();
   const scale = from.width / outer.offsetWidth || 1;
-  const [left, top] = [(box.left - from.left) / scale, (box.top - from.top) / scale];
+  const left = (box.left - from.left) / scale;
+  const top = (box.top - from.top) / scale;
   const width = box.width / scale;
   return { left, top, width, right: left + width, bottom: top + box.height / scale };
 }

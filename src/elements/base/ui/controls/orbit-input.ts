@@ -74,7 +74,8 @@ export class LookAround {
     this.#fresh = false;
     const from = this.#from;
     if (!from) return;
-    const [across, down] = [event.clientX - from.x, event.clientY - from.y];
+    const across = event.clientX - from.x;
+    const down = event.clientY - from.y;
     if (!this.#turning) {
       if (Math.hypot(across, down) < SLOP) return;
       this.#turning = true;

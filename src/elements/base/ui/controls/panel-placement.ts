@@ -94,7 +94,8 @@ export class PanelPlacement {
       return false;
     const key = `${innerWidth} ${innerHeight} ${panel.scrollHeight}`;
     if (panel === this.#panel && key === this.#placed) return true;
-    const [box, column] = [base.getBoundingClientRect(), step.getBoundingClientRect()];
+    const box = base.getBoundingClientRect();
+    const column = step.getBoundingClientRect();
     const isBefore = column.right <= box.left;
     if (!(isBefore || column.left >= box.right) || column.width < NARROW || isCut(host, steps)) return false;
     const set = (name: string, px: number): void => panel.style.setProperty(name, `${Math.round(px)}px`);
@@ -106,7 +107,8 @@ export class PanelPlacement {
     const text = range.getBoundingClientRect();
     const seen = visibleRange(host);
     const top = Math.max(seen.top, box.top) + EDGE;
-    const [above, below] = [text.top - top - EDGE, seen.bottom - text.bottom - 2 * EDGE];
+    const above = text.top - top - EDGE;
+    const below = seen.bottom - text.bottom - 2 * EDGE;
     const isBelow = below >= Math.min(above, panel.scrollHeight);
     const most = Math.max(LOW, isBelow ? below : above);
     const height = Math.min(most, panel.scrollHeight);
@@ -141,7 +143,8 @@ export class PanelPlacement {
     const [pane] = panesOf(base);
     const { left, right } = pane?.getBoundingClientRect() ?? { left: 0, right: innerWidth };
     const below = (bottom - seen.bottom) / scale - EDGE;
-    const [before, after] = [(box.left - left) / scale - 2 * EDGE, (right - box.right) / scale - 2 * EDGE];
+    const before = (box.left - left) / scale - 2 * EDGE;
+    const after = (right - box.right) / scale - 2 * EDGE;
     const side = Math.min(WIDEST, Math.max(before, after));
     const set = (name: string, px: number): void => panel.style.setProperty(name, `${Math.round(px)}px`);
     if (below < LOW && side >= NARROW) {

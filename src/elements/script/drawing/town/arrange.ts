@@ -39,7 +39,10 @@ function packed(stations: readonly Station[], order: readonly number[], room: nu
   let used = Infinity;
   for (const [place, at] of order.entries()) {
     const width = stations[at]!.extent.right - stations[at]!.extent.left + 10;
-    if (used + width > room + 10 || groupOf(at) !== groupOf(order[place - 1] ?? at)) [used] = [0, shape.push(0)];
+    if (used + width > room + 10 || groupOf(at) !== groupOf(order[place - 1] ?? at)) {
+      used = 0;
+      shape.push(0);
+    }
     used += width;
     shape[shape.length - 1]!++;
   }
@@ -47,7 +50,8 @@ function packed(stations: readonly Station[], order: readonly number[], room: nu
 }
 
 function startsFor(stations: readonly Station[], ties: Ties, limits: Limits): Attempt[] {
-  const [arrangement, count] = [new Arrangement(stations, ties, limits), stations.length];
+  const arrangement = new Arrangement(stations, ties, limits);
+  const count = stations.length;
   const groupOf = (at: number): number => ties.boxes.findIndex(({ members }) => members.includes(at));
   const written = [...new Set(stations.flatMap((_, at) => ties.boxes[groupOf(at)]?.members ?? at))];
   const tight = packed(stations, written, limits.width, () => 0);
@@ -115,7 +119,8 @@ export function arrange(casts: readonly (readonly Station[])[], ties: Ties, limi
   arrangement.place(shape, order);
   // The height of a title depends on the width of its box, which is only known now.
   for (const { members, titleHeight } of ties.boxes) {
-    const [{ left, right }, front] = [arrangement.hullOf(members), Math.max(...members.map((at) => ys[at]!))];
+    const { left, right } = arrangement.hullOf(members);
+    const front = Math.max(...members.map((at) => ys[at]!));
     for (const at of members) if (ys[at] === front) titles[at] = titleHeight(right - left);
   }
   // Rows need room for an arrow only if a road leads from one to the next.

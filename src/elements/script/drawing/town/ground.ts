@@ -21,9 +21,12 @@ const isOpen = ({ value }: Holding): boolean => value.text === 'cut';
 /** A crack across the middle of one road, or its seam. A chasm would also cut the roads beside it. */
 function drawCrack(sketch: Sketch, town: Town, cut: Holding): void {
   const { way } = routeBetween(town, cut.owner, cut.peer);
-  const [before, at, after] = [along(way, 0.4), along(way, 0.5), along(way, 0.6)];
+  const before = along(way, 0.4);
+  const at = along(way, 0.5);
+  const after = along(way, 0.6);
   const length = Math.hypot(after.x - before.x, after.y - before.y);
-  const [dx, dy] = [(after.x - before.x) / length, (after.y - before.y) / length];
+  const dx = (after.x - before.x) / length;
+  const dy = (after.y - before.y) / length;
   const points = crackAt(0, -20, 20).map(({ x, z }) =>
     sketch.floor({ x: at.x + 18 * x * dx - z * dy, y: at.y + 18 * x * dy + z * dx }),
   );
@@ -33,7 +36,8 @@ function drawCrack(sketch: Sketch, town: Town, cut: Holding): void {
 
 function drawRoad({ picture, floor }: Sketch, town: Town, [a, b]: Pair, isCut: boolean): void {
   const { road, way, isBlocked } = routeBetween(town, a, b);
-  const [id, { side }] = [`road/${idOf(a)}>${idOf(b)}`, town.sites.get(a)!];
+  const id = `road/${idOf(a)}>${idOf(b)}`;
+  const { side } = town.sites.get(a)!;
   const isShared = side !== 0 || town.districts.some(({ members }) => members.includes(a) || members.includes(b));
   const line = { id, form: 'line', tone: 'plate-edge' } as const;
   // On shared ground it is a path, and behind another participant only a thread.

@@ -27,7 +27,9 @@ const toneOf = ({ head, fate, isDashed }: Message): Role =>
 /** A delayed message pulls over, so that others can use its road. */
 function parkingPlace(town: Town, { from, to }: Message, place: number): Spot {
   const { way } = routeBetween(town, from, to);
-  const [a, b, at] = [way[0]!, way.at(-1)!, along(way, waitsAt)];
+  const a = way[0]!;
+  const b = way.at(-1)!;
+  const at = along(way, waitsAt);
   const length = Math.hypot(b.x - a.x, b.y - a.y);
   const inwards =
     Math.abs(b.y - a.y) > Math.abs(b.x - a.x) ? -Math.sign(at.x || 1) * Math.sign(b.y - a.y) : Math.sign(b.x - a.x);
@@ -75,7 +77,8 @@ function textsOf(trips: readonly Trip[], current: Trip | undefined, town: Town &
     ...trips.flatMap(({ parking }) => (parking ? boxAround(parking.x, parking.y, 28, 22) : [])),
   ];
   return trips.map((trip) => {
-    const [words, near] = [labelOf(trip.message, text), trip.parking ?? along(trip.way, 0.5)];
+    const words = labelOf(trip.message, text);
+    const near = trip.parking ?? along(trip.way, 0.5);
     const bounds = {
       left: -town.width / 2,
       right: town.width / 2,
@@ -97,7 +100,8 @@ function drawTrip(
   isResumed: boolean,
 ): void {
   const { state, nowUs } = moment;
-  const [id, tone] = [`m${state.step}`, toneOf(message)];
+  const id = `m${state.step}`;
+  const tone = toneOf(message);
   const isLost = !parking && way.length < routeBetween(town, message.from, message.to).way.length;
   const arrow: Message = message.fate ? { ...message, isTwoWay: false, head: parking ? 'none' : 'cross' } : message;
   drawArrow(sketch, id, way, arrow, tone, isLost);
@@ -138,7 +142,8 @@ export function drawMessages(
   const rows = messages.map((each) => script.rows.indexOf(each));
   const places = once(town, `texts ${rows} ${current?.way.length}`, () => textsOf(trips, current, town, text));
   for (const [at, trip] of trips.entries()) {
-    const [{ message, way, parking }, place] = [trip, places[at]];
+    const { message, way, parking } = trip;
+    const place = places[at];
     const id = trip === current ? `m${step}` : `waiting-${rows[at]}`;
     if (place) sketch.plaque(`${id}/text`, place.lines.join('\n'), place, place.size, toneOf(message));
     if (trip === current) drawTrip(sketch, moment, town, trip, resumed !== undefined);

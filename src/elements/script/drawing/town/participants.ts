@@ -27,7 +27,8 @@ const valueIn = (held: readonly Holding[], kind: Value['kind']): Value | undefin
   held.find(({ value }) => value.kind === kind)?.value;
 
 function roleOf({ state }: ScriptMoment, at: number, held: readonly Holding[]): Role {
-  const [[plain, body], rank] = [lookOf(state.script, at), valueIn(held, 'role')?.text];
+  const [plain, body] = lookOf(state.script, at);
+  const rank = valueIn(held, 'role')?.text;
   const stopped = statusOf(state, at) === 'destroyed' ? 'down' : stoppedRoles.get(valueIn(held, 'status')?.text);
   if (stopped) return stopped;
   if (isLeading(rank)) return body === 'drums' ? 'acting-primary' : 'leader';
@@ -43,7 +44,9 @@ function drawBody(sketch: Sketch, moment: ScriptMoment, site: Site, held: readon
     scale,
     resident: { participant: at },
   } = site;
-  const [role, body, status] = [roleOf(moment, at, held), lookOf(script, at)[1], valueIn(held, 'status')?.text];
+  const role = roleOf(moment, at, held);
+  const body = lookOf(script, at)[1];
+  const status = valueIn(held, 'status')?.text;
   const values = held.map(({ value }) => value);
   const person =
     (script.participants.slice(0, at).filter((_, other) => lookOf(script, other)[1] === body).length % 3) / 8;
@@ -89,7 +92,8 @@ function drawName(
   const id = idOf(resident.participant);
   const signs = (['role', 'status'] as const).flatMap((kind, at) => {
     const holding = held.find(({ value }) => value.kind === kind);
-    const [word, mood] = [signOf(holding?.value, text), holding?.value.mood];
+    const word = signOf(holding?.value, text);
+    const mood = holding?.value.mood;
     const isNew = holding?.step === state.step && state.step > 0;
     const tone = mood ? moodTones[mood] : isNew ? 'client' : kind === 'status' ? plainTone : undefined;
     return word ? { kind, word, tone, y: signsY[at]!, width: (tone ? tagWidth(word) : widthOf(word, 12)) + 10 } : [];
@@ -132,7 +136,8 @@ export function drawParticipant(
 ): void {
   const { state, text } = moment;
   const { foot, scale, slots, resident } = site;
-  const [id, life] = [idOf(resident.participant), statusOf(state, resident.participant)];
+  const id = idOf(resident.participant);
+  const life = statusOf(state, resident.participant);
   const held = all.filter(({ owner, value }) => owner === resident.participant && value.kind !== 'network');
   const instances = valueIn(held, 'instances');
   const bodies = instances?.kind === 'instances' ? bodiesFor(instances.count) : 1;
@@ -146,8 +151,10 @@ export function drawParticipant(
   drawName(sketch, moment, site, held, isThere && life !== 'destroyed');
   for (const { keys, slot, x, y } of slots) {
     const isHere = ({ owner, value }: Holding): boolean => owner === resident.participant && keys.includes(value.name);
-    const [holding, coming] = [held.find(isHere), ending.find(isHere)];
-    const [key, top] = [`${id}/:${coming?.value.name.replaceAll('/', '//')}`, { x: foot.x + x, y: foot.y + y }];
+    const holding = held.find(isHere);
+    const coming = ending.find(isHere);
+    const key = `${id}/:${coming?.value.name.replaceAll('/', '//')}`;
+    const top = { x: foot.x + x, y: foot.y + y };
     if (holding) slot.draw(sketch, key, top, contentOf(state.script, holding.value, text), changeOf(moment, holding));
     else if (coming) slot.drawUnset(sketch, key, top, contentOf(state.script, coming.value, text).name);
   }

@@ -42,7 +42,8 @@ const titleOf = (title: string, width: number): Lines => typeset(title, width - 
  */
 function sidesOf(script: Script, cast: readonly number[], roads: Ties['roads']): number[] {
   const cuts = assignmentsOf(script).filter(({ value }) => value.kind === 'network');
-  const [a, b] = [cast.indexOf(cuts[0]?.owner ?? -1), cast.indexOf(cuts[0]?.peer ?? -1)];
+  const a = cast.indexOf(cuts[0]?.owner ?? -1);
+  const b = cast.indexOf(cuts[0]?.peer ?? -1);
   if (a < 0 || b < 0 || cuts.some(({ owner, peer }) => owner !== cast[a] || peer !== cast[b])) return [];
   const boxOf = (at: number): number => script.participants[cast[at]!]!.box ?? -1 - at;
   const sides: number[] = cast.map((_, at) => (boxOf(at) === boxOf(a) ? -1 : boxOf(at) === boxOf(b) ? 1 : 0));
@@ -167,7 +168,8 @@ export function planTown(script: Script, residents: readonly Resident[], width: 
   if (best.isFaulty && wanted.sides.length > 0) best = bestFor({ ...wanted, sides: [] });
   const { stations, feet, ties } = best;
   const sites = stations.map((station, at): Site => {
-    const [foot, { ground, extent, solids }] = [feet[at]!, station];
+    const foot = feet[at]!;
+    const { ground, extent, solids } = station;
     const placed = {
       ground: moved(ground, foot),
       extent: moved(extent, foot),

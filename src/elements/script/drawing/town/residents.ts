@@ -81,7 +81,8 @@ export const textsOf = (value: Value): string[] =>
 /** What a value was. Empty if the picture already shows that, as when it was empty or a list has only grown. */
 export function pastOf(was: Value | undefined, now: Value, text: Translate, isOpening = false): string {
   if (!was?.text || was.text === now.text) return '';
-  const [before, after] = [textsOf(was), textsOf(now)];
+  const before = textsOf(was);
+  const after = textsOf(now);
   if (was.kind === 'list' && now.kind === 'list' && before.every((item, at) => item === after[at])) return '';
   const list = `[${before.map((item) => item || text('script.none')).join(', ')}]`;
   const hasSameLimit = was.kind === 'count' && now.kind === 'count' && was.limit === now.limit;

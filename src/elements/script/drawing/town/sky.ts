@@ -90,7 +90,8 @@ function drawCaption(sketch: Sketch, id: string, note: Note, town: Town & Sky, t
 
 /** @param mood - That of the step's changes, which colours its caption. */
 export function drawSky(sketch: Sketch, moment: ScriptMoment, town: Town & Sky, mood: Mood | undefined): void {
-  const [{ step }, row] = [moment.state, rowOf(moment.state)];
+  const { step } = moment.state;
+  const row = rowOf(moment.state);
   const [above, said] = wordsOf(moment, row);
   // At a choice, the panel must cover both lines.
   const skyTop = row?.kind === 'branch' ? -clearance - heightOf(captionOf(said, town.measure)) : town.skyTop;

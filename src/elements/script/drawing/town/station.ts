@@ -40,7 +40,8 @@ export interface Station {
 
 /** How far each further instance stands to the side, at scale 1. */
 export const instanceStep = 17;
-const [gap, rim] = [8, 9];
+const gap = 8;
+const rim = 9;
 
 /** A slot with the width of its column. */
 type Keyed = { readonly keys: readonly string[]; readonly slot: Slot; readonly width: number };
@@ -77,18 +78,20 @@ const hiddenIn = (lines: readonly Keyed[][]): number => lines.flat().reduce((sum
 function nameOf({ name, roles, statuses }: Resident, most: number, top: number) {
   const usual = typeset(name, most, 13, 600);
   const text = usual.isSplit || usual.lines.length > 2 ? typeset(name, most + 10, 12, 600) : usual;
-  let [y, line, width, bottom] = [
-    top + text.height / 2,
-    text.lines.length > 1 ? Infinity : text.width,
-    text.width,
-    top + text.height,
-  ];
+  let y = top + text.height / 2;
+  let line = text.lines.length > 1 ? Infinity : text.width;
+  let width = text.width;
+  let bottom = top + text.height;
   const signsY = [roles, statuses].map((words) => {
     const wide = Math.max(0, ...words.map(tagWidth));
     if (wide === 0) return y;
     if (line + 10 + wide <= most) line += 10 + wide;
-    else [y, line] = [bottom + tagHeight / 2, wide];
-    [width, bottom] = [Math.max(width, line), Math.max(bottom, y + tagHeight / 2)];
+    else {
+      y = bottom + tagHeight / 2;
+      line = wide;
+    }
+    width = Math.max(width, line);
+    bottom = Math.max(bottom, y + tagHeight / 2);
     return y;
   }) as [number, number];
   return {
@@ -121,7 +124,8 @@ function stationOf(resident: Resident, { scale, cell, row, holdings }: Style, le
   let isBeside = false;
   if (lines.length > 0 && (isCramped || (resident.sharesList && holdings !== 'wrapped') || holdings === 'beside')) {
     const most = row - 2 * rim - margin - start;
-    const [beside, under] = [linesOf(resident, most), linesOf(resident, row - 2 * rim)];
+    const beside = linesOf(resident, most);
+    const under = linesOf(resident, row - 2 * rim);
     const fits = beside.every((line) => widthOf(line) <= most) && !narrow.name.isSplit;
     const isAsGood = hiddenIn(beside) <= (hiddenIn(under) && hiddenIn(under) + 3) && beside.length <= under.length + 1;
     isBeside = fits && (isAsGood || (resident.sharesList && hiddenIn(under) > 0));

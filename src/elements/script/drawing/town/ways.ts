@@ -61,11 +61,15 @@ function routeOf(town: Town, from: Site, to: Site): Route {
     road.filter((spot) =>
       others.some(({ extent, solids }) => contains(extent, spot, 7) && solids.some((box) => contains(box, spot, 7))),
     ).length;
-  let [road, hits] = [[a, b], Infinity];
+  let road = [a, b];
+  let hits = Infinity;
   for (const bulge of [0, 30, -30, 55, -55, 80, -80, 110, -110, 150, -150, 210, -210, 290, -290]) {
     const tried = curve(a, b, bulge, town);
     const own = hitsOn(tried);
-    if (own < hits) [road, hits] = [tried, own];
+    if (own < hits) {
+      road = tried;
+      hits = own;
+    }
     if (hits === 0) break;
   }
   const titles = titlesOf(town);
@@ -73,7 +77,8 @@ function routeOf(town: Town, from: Site, to: Site): Route {
     const own = [...solids, ...titles.filter((_, at) => town.districts[at]!.members.includes(resident.participant))];
     return road.map((spot) => own.some((box) => contains(box, spot, 3)));
   };
-  const [first, last] = [covers(from).lastIndexOf(true), covers(to).indexOf(true)];
+  const first = covers(from).lastIndexOf(true);
+  const last = covers(to).indexOf(true);
   const middle = Math.max(2, Math.min(road.length - 3, (first + last) >> 1));
   const way = last - first >= 4 ? road.slice(first, last + 1) : road.slice(middle - 2, middle + 3);
   return { road, way, isBlocked: hits > 0 };
@@ -99,7 +104,9 @@ export const routeBetween = (town: Town, from: number, to: number): Route =>
 /** The point at a share of a way. */
 export function along(way: readonly Spot[], share: number): Spot {
   const place = Math.max(0, Math.min(1, share)) * (way.length - 1);
-  const [a, b, rest] = [way[Math.floor(place)]!, way[Math.ceil(place)]!, place % 1];
+  const a = way[Math.floor(place)]!;
+  const b = way[Math.ceil(place)]!;
+  const rest = place % 1;
   return { x: a.x + (b.x - a.x) * rest, y: a.y + (b.y - a.y) * rest };
 }
 

@@ -140,7 +140,8 @@ const isProvider = ({ to, label, isStatedCall }: Link, kinds: Kinds): boolean =>
 
 /** Why this arrow is one of several alternatives for a request, or undefined if every request takes it. */
 function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): RoutingEvidence | undefined {
-  const [caller, target] = [kinds.get(link.from), kinds.get(link.to)];
+  const caller = kinds.get(link.from);
+  const target = kinds.get(link.to);
   const calls = own.filter(({ kind }) => kind === 'call');
   if (shareIn(link) !== undefined && link.from !== link.to) return 'shares';
   if (link.kind !== 'call') return undefined;

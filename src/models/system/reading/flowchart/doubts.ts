@@ -97,7 +97,8 @@ const mayBeReplaced = (link: Link, links: readonly Link[], kinds: Kinds): boolea
 
 export function doubtOf(link: Link, links: readonly Link[], kinds: Kinds): ArrowDoubt | undefined {
   const { from, to, kind, evidence, heads } = link;
-  const [caller, target] = [kinds.get(from), kinds.get(to)];
+  const caller = kinds.get(from);
+  const target = kinds.get(to);
   const isSaid = shareIn(link) !== undefined || (kind === 'optional' && evidence === 'label');
   if (mayBeVisit(link, kinds)) return { isNeeded: false, route: 'side', mayLackFailover: false };
   if (caller === 'queue' || isSaid || !(isAwaited(link) || mayWait(link, kinds))) return undefined;

@@ -9,7 +9,10 @@ export function withoutEmbedded(text: string): string {
   let depth = 0;
   for (const [at, line] of lines.entries()) {
     if (depth === 0) {
-      if (opening.test(line)) [start, depth] = [at, 1];
+      if (opening.test(line)) {
+        start = at;
+        depth = 1;
+      }
       continue;
     }
     if (line.trimStart().startsWith('}')) depth -= 1;

@@ -124,7 +124,8 @@ function boxesOf(chart: Chart, zones: ReadonlyMap<string, Zone>): ReadonlyMap<st
       taken.add(keyOf(name));
       const label = labels[at]!;
       const around = chart.zones.find(({ members }) => members.includes(id));
-      const [zone, isGuest] = [zones.get(around?.id ?? '')?.name, around?.guests.includes(id) === true];
+      const zone = zones.get(around?.id ?? '')?.name;
+      const isGuest = around?.guests.includes(id) === true;
       return [id, { id, name, label, ...splitLabel(label, labels), shape, zone, isGuest }];
     }),
   );
@@ -164,7 +165,8 @@ export function graphOf(parsed: Chart, holdsData: (box: Box) => boolean, isDirec
     const ends = new Map([...zones.keys()].map((id) => [id, endsOf(directed, id, side, stores)]));
     return (id: string) => (ends.get(id) ?? [id]).flatMap((each) => boxes.get(each) ?? []);
   };
-  const [sources, targets] = [resolver('from'), resolver('to')];
+  const sources = resolver('from');
+  const targets = resolver('to');
   const arrows = new Map<string, Arrow>();
   const visible = chart.links.filter(({ stroke }) => stroke !== 'invisible');
   const own = new Set(visible.map(({ from, to }) => JSON.stringify([boxes.get(from)?.name, boxes.get(to)?.name])));

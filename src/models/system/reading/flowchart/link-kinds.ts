@@ -65,7 +65,8 @@ function guessOperations({ from, to, label }: Arrow, arrows: readonly Arrow[], k
 function guessFromStore(arrow: Arrow, arrows: readonly Arrow[], kinds: Kinds): Guess | undefined {
   const { from, to, label } = arrow;
   const kindOf = (box: Box) => (kinds.get(box) === 'external' && isStorage(box) ? 'database' : kinds.get(box));
-  const [source, target] = [kindOf(from), kindOf(to)];
+  const source = kindOf(from);
+  const target = kindOf(to);
   if (source === 'external' && arrowSays.event(label)) return ['async', 'label'];
   if (!isStore(source)) return undefined;
   if (arrowSays.replication(label)) return ['replication', 'label'];

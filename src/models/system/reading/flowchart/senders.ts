@@ -137,7 +137,8 @@ function placedKind(box: Box, arrows: readonly Arrow[], kindOf: Described): Kind
 /** A node that is not named as a client is one if it sends to the same nodes as clients do, and only hears back. */
 function isLikeClients(box: Box, arrows: readonly Arrow[], known: readonly Box[], kindOf: Described): boolean {
   const targetsOf = (each: Box): readonly Box[] => arrows.flatMap(({ from, to }) => (from === each ? to : []));
-  const [targets, incoming] = [targetsOf(box), incomingOf(box, arrows)];
+  const targets = targetsOf(box);
+  const incoming = incomingOf(box, arrows);
   return (
     (kindOf(box) === undefined || /app$/i.test(subjectOf(box))) &&
     incoming.length > 0 &&
