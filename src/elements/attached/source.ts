@@ -2,7 +2,7 @@
 import type { ReactiveController } from 'lit';
 import type { Change } from '../base/changes.ts';
 import type { Diagram } from '../base/linked-diagrams.ts';
-import type { DiagramParts } from '../base/parts.ts';
+import type { PartsForCompanions } from '../base/parts.contract.ts';
 import { storyLength } from '../../story/story.ts';
 import type { Story } from '../../story/story.ts';
 
@@ -10,7 +10,7 @@ export class Source {
   /** As written in `for`; empty for the enclosing diagram. */
   readonly id: string;
   readonly element: Diagram;
-  readonly parts: DiagramParts<object, unknown>;
+  readonly parts: PartsForCompanions;
   /** Stops listening to the diagram. */
   readonly release: () => void;
   #story: Story | null = null;
@@ -21,7 +21,7 @@ export class Source {
   constructor(id: string, element: Diagram, changed: (change: Change) => void) {
     this.id = id;
     this.element = element;
-    this.parts = (element as Diagram & { readonly engine: DiagramParts<object, unknown> }).engine;
+    this.parts = (element as Diagram & { readonly engine: PartsForCompanions }).engine;
     const { changes, host, language } = this.parts.context;
     const tell = (change: Change): void => {
       this.#stale ||= change !== 'frame' && change !== 'events';

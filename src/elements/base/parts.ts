@@ -23,6 +23,7 @@ import { sceneAttribute } from './page/scene.ts';
 import { Updates } from './page/updates.ts';
 import { Visibility } from './page/visibility.ts';
 import type { Page } from './page/page.ts';
+import type { PartsForCompanions } from './parts.contract.ts';
 import { Expectations } from './playback/expectations.ts';
 import { LookAhead } from './playback/look-ahead.ts';
 import { Session } from './playback/session.ts';
@@ -46,7 +47,7 @@ interface ElementServices {
   resolveReady(detail: ReadyDetail): void;
 }
 
-export class DiagramParts<Config extends object, State> {
+export class DiagramParts<Config extends object, State> implements PartsForCompanions<Config, State> {
   readonly context: DiagramContext;
   readonly session: Session<Config, State>;
   readonly stage: Stage<Config, State>;

@@ -57,7 +57,7 @@ export class DsSystem
           loadPart(() => import('./what-if.ts')),
           fetchWords(view.language, 'what-if', loadPart),
         ]);
-        return new WhatIf(view, this.shadowRoot!, () => this.#story, close);
+        return new WhatIf(view, this, () => this.#story, close);
       },
     });
   }

@@ -4,13 +4,13 @@ import type { TemplateResult } from 'lit';
 import type { Case } from '../../models/system/verdicts/failures.ts';
 import { extremeReading } from '../../models/system/verdicts/readings.ts';
 import { fetchWords } from '../../story/languages/index.ts';
+import type { Snapshot } from '../../story/run/snapshot.ts';
 import type { Story } from '../../story/story.ts';
 import { loadPart } from '../base/page/load-part.ts';
 import { adopt } from '../base/ui/controls/adopt-styles.ts';
 import { sheetHead } from '../base/ui/controls/keys.ts';
 import type { OwnSheetContent } from '../base/ui/controls/custom-sheet.ts';
 import type { ViewModel } from '../base/view-model.ts';
-import type { DsSystem } from './ds-system.ts';
 import { crashTable } from './explain/crash-table.ts';
 import { groupsOf, stated } from './explain/statements.ts';
 import type { Group, StatedCrash } from './explain/statements.ts';
@@ -89,9 +89,18 @@ interface Row extends StatedCrash {
   readonly readings: readonly Reading[];
 }
 
+/** What the sheet needs from `<ds-system>`. */
+interface Host extends HTMLElement {
+  overrides: string;
+  readonly currentTime: number;
+  seek(ms: number): Promise<void>;
+  snapshot(): Snapshot;
+}
+
 export class WhatIf implements OwnSheetContent {
   readonly coversPicture = true;
   readonly #view: ViewModel;
+  readonly #host: Host;
   readonly #root: ShadowRoot;
   readonly #story: () => Story;
   readonly #close: () => void;
@@ -106,16 +115,13 @@ export class WhatIf implements OwnSheetContent {
   /** What the open sheet showed at the last render. */
   #shown: string | null = null;
 
-  constructor(view: ViewModel, root: ShadowRoot, story: () => Story, close: () => void) {
+  constructor(view: ViewModel, host: Host, story: () => Story, close: () => void) {
     this.#view = view;
-    this.#root = root;
+    this.#host = host;
+    this.#root = host.shadowRoot!;
     this.#story = story;
     this.#close = close;
-    adopt(root, styles);
-  }
-
-  get #host(): DsSystem {
-    return this.#root.host as DsSystem;
+    adopt(this.#root, styles);
   }
 
   /** A reset or a reading step returns to the author's run, which was not written for the reader's assumption. */

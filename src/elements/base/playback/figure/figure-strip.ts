@@ -5,7 +5,11 @@ import type { FigureMarkup } from '../../../../story/figure/span.ts';
 import type { DiagramContext } from '../../context.ts';
 import { loadPart } from '../../page/load-part.ts';
 
-const definitions = {
+/**
+ * A page may load only one diagram's file, so the diagram has to fetch its strip's element. Each module registers its
+ * tag, and nothing that it exports is used here.
+ */
+const definitions: Record<Strip['slug'], () => Promise<unknown>> = {
   chart: () => import('../../../chart/ds-chart.ts'),
   sequence: () => import('../../../sequence/ds-sequence.ts'),
 };
@@ -48,7 +52,7 @@ export class FigureStrip {
       event.stopPropagation();
       if ((event as CustomEvent<{ code: string }>).detail.code === 'bad-attribute') leaveOut();
     });
-    loadPart<unknown>(definitions[slug]).catch(leaveOut);
+    loadPart(definitions[slug]).catch(leaveOut);
     return element;
   }
 }
