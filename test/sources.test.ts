@@ -34,10 +34,20 @@ function importsOf(path: string, text: string): string[] {
   return [...statements].map(([, to]) => resolved(path, to!));
 }
 
+/** The files that a file names in `import('…')`, whether as a dynamic import or as a type. */
+function inlineImportsOf(path: string, text: string): string[] {
+  const calls = text.matchAll(/\bimport\(\s*(?:\/\*.*?\*\/\s*)*'(\.[^']+)'/g);
+  return [...calls].map(([, to]) => resolved(path, to!));
+}
+
+/** The files that a file depends on through imports of any kind. */
+function dependenciesOf(path: string, text: string): string[] {
+  return [...importsOf(path, text), ...inlineImportsOf(path, text)];
+}
+
 /** The files that a file may load when it runs: static and dynamic imports, but not type imports. */
 function loadedBy(path: string, text: string): string[] {
-  const dynamic = [...text.matchAll(/\bimport\(\s*'(\.[^']+)'/g)].map(([, to]) => resolved(path, to!));
-  return [...importsOf(path, text.replace(/^(?:import|export) type\b/gm, '')), ...dynamic];
+  return dependenciesOf(path, text.replace(/^(?:import|export) type\b/gm, ''));
 }
 
 /** The shortest chains of imports that lead from `roots` into `base` or `attached`. */
@@ -71,6 +81,18 @@ function circleIn(imports: ReadonlyMap<string, ReadonlySet<string>>): readonly s
   return null;
 }
 
+/** A message that shows one cycle of imports of any kind and says how to break it. Empty if there is none. */
+function describeCycle(sources: ReadonlyMap<string, string>): string {
+  const imports = new Map([...sources].map(([path, text]) => [path, new Set(dependenciesOf(path, text))]));
+  const cycle = circleIn(imports);
+  if (!cycle) return '';
+  return (
+    `These files form an import cycle, counting type imports and dynamic imports:\n  ${cycle.join('\n  → ')}\n` +
+    'If a file imports its owner for a type, declare an interface with only what it needs, as ' +
+    'src/elements/base/parts.contract.ts does. If two files share code, move it to a file that both import.'
+  );
+}
+
 /** The imports of every kind between the folders of `base`. A file outside any folder counts as one of its own. */
 function importsInBase(sources: ReadonlyMap<string, string>): Map<string, Set<string>> {
   const folderOf = (path: string): string | undefined => /^src\/elements\/base\/([^/]+)/.exec(path)?.[1];
@@ -78,7 +100,7 @@ function importsInBase(sources: ReadonlyMap<string, string>): Map<string, Set<st
   for (const [path, text] of sources) {
     const from = folderOf(path);
     if (!from) continue;
-    const folders = [...importsOf(path, text), ...loadedBy(path, text)].flatMap((to) => folderOf(to) ?? []);
+    const folders = dependenciesOf(path, text).flatMap((to) => folderOf(to) ?? []);
     imports.set(from, new Set([...(imports.get(from) ?? []), ...folders.filter((to) => to !== from)]));
   }
   return imports;
@@ -96,11 +118,9 @@ describe('the sources', () => {
     );
   });
 
-  it('have no static import cycles, including type imports', async () => {
-    const imports = new Map(
-      [...(await readSources(isTest))].map(([path, text]) => [path, new Set(importsOf(path, text))]),
-    );
-    assert.equal(circleIn(imports)?.join(' → ') ?? '', '', 'move what two files share into one below both');
+  it('have no import cycles, including type and dynamic imports', async () => {
+    const message = describeCycle(await readSources(isTest));
+    if (message) assert.fail(message);
   });
 
   it('have no import cycles between the folders of base, including type and dynamic imports', async () => {
@@ -143,5 +163,38 @@ describe('the sources', () => {
     assert.deepEqual(chainsToPageCode(sources, ['src/cli/a.ts']), [
       'src/cli/a.ts → src/cli/b.ts → src/cli/c.ts → src/elements/base/page.ts',
     ]);
+  });
+});
+
+describe('the check for import cycles', () => {
+  /** A page imports a diagram, whose strip loads a chart on demand. */
+  const withChart = (chart: string): ReadonlyMap<string, string> =>
+    new Map([
+      ['src/page.ts', "import './base/diagram.ts';"],
+      ['src/base/diagram.ts', "import type { Contract } from './contract.ts';\nimport { load } from './strip.ts';"],
+      ['src/base/contract.ts', 'export interface Contract {}'],
+      ['src/base/strip.ts', "export const load = () => import('../chart/chart.ts');"],
+      ['src/chart/chart.ts', chart],
+    ]);
+
+  const waysBack = {
+    'a static import': "import { Diagram } from '../base/diagram.ts';",
+    'an import for side effects': "import '../base/diagram.ts';",
+    'a type import on several lines': "import type {\n  Diagram,\n} from '../base/diagram.ts';",
+    'a re-export': "export * from '../base/diagram.ts';",
+    'a dynamic import': "const load = () => import('../base/diagram.ts');",
+    'a dynamic import with a comment': "const load = () => import(/* @vite-ignore */ '../base/diagram.ts');",
+    'an inline type': "let diagram: import('../base/diagram.ts').Diagram;",
+  };
+  for (const [way, chart] of Object.entries(waysBack))
+    it(`shows the cycle and its cure when ${way} closes it`, () => {
+      assert.match(
+        describeCycle(withChart(chart)),
+        /:\s+\S+diagram\.ts\s+→ \S+strip\.ts\s+→ \S+chart\.ts\s+→ \S+diagram\.ts\n.*declare an interface/,
+      );
+    });
+
+  it('accepts two files that share an interface', () => {
+    assert.equal(describeCycle(withChart("import type { Contract } from '../base/contract.ts';")), '');
   });
 });

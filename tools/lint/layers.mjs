@@ -1,4 +1,7 @@
-/** A lint rule that keeps imports pointing down the layers. It sees static, dynamic and type imports. */
+/**
+ * A lint rule that keeps imports pointing down the layers. It sees static, dynamic and type imports, but only one file
+ * at a time, so `test/sources.test.ts` looks for cycles.
+ */
 import { posix, relative } from 'node:path';
 import { protocolSlugs } from '../build/entries.mjs';
 import { root, toPosix } from '../paths.mjs';
