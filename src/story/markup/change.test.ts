@@ -4,7 +4,7 @@ import { scenarioFor, standaloneKey } from '../../models/kernel/scenario.ts';
 import { readSnapshot } from '../run/snapshot.ts';
 import { readSettings, specsOf } from '../settings/specs.ts';
 import { changeBetween } from './change.ts';
-import type { RunState } from './change.ts';
+import type { Circumstances, RunState } from './change.ts';
 import { outlineOf } from './outline.ts';
 import type { Outline, WrittenMarkup } from './outline.ts';
 import { noTimedChildren } from './timed-children.ts';
@@ -41,6 +41,13 @@ describe('An outline', () => {
     assert.notEqual(outline({ nodes: '3', latency: 'slow' }, {}, before).settings, before.settings);
   });
 
+  it('takes a new teller, even if its settings stay the same', () => {
+    const before = outline({ scenario: 'none' });
+    const now = outline({ scenario: 'none' }, { teller: 'page' }, before);
+    assert.equal(now.settings, before.settings);
+    assert.equal(now.teller, 'page');
+  });
+
   it('is the base of a saved run that still has the mark of a standalone diagram', () => {
     const { specs, values } = outline({ scenario: 'split-brain' }).settings;
     const saved = { format: 'ds-snapshot', tag: 'ds-x', scenario: 'split-brain', actions: [], time: 0, hash: '' };
@@ -52,8 +59,11 @@ describe('An outline', () => {
 
 describe('A change of markup', () => {
   const before = outline();
+  const playing: RunState = { begun: true, isSaved: false, isJustRestarted: false, settings: before.settings.values };
+  const decide = (now: Outline, more: Partial<Circumstances> = {}, from = before) =>
+    changeBetween(from, now, { run: playing, isOpen: true, endsChoice: false, ...more });
   const change = (now: Outline, written?: string, run: Partial<RunState> = {}, from = before) =>
-    changeBetween(from, now, { begun: true, isSaved: false, settings: from.settings.values, ...run }, written);
+    decide(now, { written, run: { ...playing, settings: from.settings.values, ...run } }, from).run;
   const opening = { kind: 'restart', at: 'opening' };
 
   it('only redraws for a view setting or a caption', () => {
@@ -79,6 +89,13 @@ describe('A change of markup', () => {
     assert.deepEqual(change(outline({}, { children: crash })), { kind: 'restart', at: 'playhead' });
   });
 
+  it('keeps the playhead for a new wait, although the actions stay the same', () => {
+    const waiting = (when: string) => outline({}, { children: { ...crash, waits: [{ timeMs: 50, when }] } });
+    const from = waiting('leaders = 1');
+    assert.deepEqual(change(waiting('leaders = 2'), undefined, {}, from), { kind: 'restart', at: 'playhead' });
+    assert.deepEqual(change(waiting('leaders = 1'), undefined, {}, from), { kind: 'redraw' });
+  });
+
   it('restarts when reading steps take over a figure', () => {
     const attributes = { scenario: 'split-brain' };
     assert.deepEqual(change(outline(attributes, { teller: 'page' }), undefined, {}, outline(attributes)), opening);
@@ -88,5 +105,45 @@ describe('A change of markup', () => {
     const now = outline({ seed: '2' }, { children: crash });
     assert.deepEqual(change(now, undefined, { isSaved: true }), { kind: 'redraw' });
     assert.deepEqual(change(now, 'seed', { isSaved: true }), opening);
+  });
+
+  it('keeps a saved run if new actions come together with a view setting', () => {
+    const now = outline({ label: 'Hello' }, { children: crash });
+    assert.deepEqual(change(now, 'label', { isSaved: true }), { kind: 'redraw' });
+  });
+
+  it('restarts any run, even a saved one, when it ends the choice on the switch', () => {
+    assert.deepEqual(decide(before, { endsChoice: true }).run, opening);
+    assert.deepEqual(decide(before, { endsChoice: true, run: { ...playing, isSaved: true } }).run, opening);
+  });
+
+  it('does not restart a run that has not been built', () => {
+    assert.deepEqual(decide(outline({ seed: '2' }), { run: undefined, endsChoice: true }).run, { kind: 'redraw' });
+  });
+
+  it('seeks for a new time, also in a run that it rebuilds for new actions', () => {
+    const expected = { run: { kind: 'redraw' }, seekMs: 2000, clock: undefined, changed: ['time'] };
+    assert.deepEqual(decide(outline({ time: '2s' })), expected);
+    assert.equal(decide(outline({ time: '2s' }, { children: crash })).seekMs, 2000);
+    assert.equal(decide(outline({ label: 'Hello' })).seekMs, undefined);
+  });
+
+  it('opens at a new time instead of seeking, if the run restarts or has just restarted', () => {
+    const run = { ...playing, isJustRestarted: true };
+    for (const decided of [decide(outline({ time: '2s' }), { run }), decide(outline({ time: '2s', seed: '2' }))])
+      assert.deepEqual([decided.run, decided.seekMs], [opening, undefined]);
+    assert.deepEqual(decide(outline({ label: 'Hello' }), { run }).run, { kind: 'redraw' });
+  });
+
+  it('pauses or plays only when `paused` changes', () => {
+    const paused = outline({ paused: '' });
+    assert.equal(decide(paused).clock, 'pause');
+    assert.equal(decide(before, {}, paused).clock, 'play');
+    assert.equal(decide(outline({ paused: '', seed: '2' }), {}, paused).clock, undefined);
+  });
+
+  it('leaves the clock alone until the diagram is open', () => {
+    const { seekMs, clock } = decide(outline({ time: '2s', paused: '' }), { isOpen: false });
+    assert.deepEqual([seekMs, clock], [undefined, undefined]);
   });
 });

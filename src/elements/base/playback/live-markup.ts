@@ -1,7 +1,7 @@
 /** Keeps the outline of a diagram's markup up to date, and the run and the clock in step with it. */
 import type { ReactiveController } from 'lit';
 import { changeBetween } from '../../../story/markup/change.ts';
-import type { RunChange } from '../../../story/markup/change.ts';
+import type { RunChange, RunState } from '../../../story/markup/change.ts';
 import { outlineOf } from '../../../story/markup/outline.ts';
 import type { Outline } from '../../../story/markup/outline.ts';
 import { tellerOf } from '../../../story/markup/teller.ts';
@@ -15,6 +15,7 @@ import type { Actions } from './actions.ts';
 import { checkNames } from './check-names.ts';
 import type { Pacer } from './pacer.ts';
 import type { Playhead } from './playhead.ts';
+import { RecentRestart } from './recent-restart.ts';
 import type { MarkupState, SessionState } from './session.contract.ts';
 
 type Session<Config extends object, State> = SessionState<Config, State> & {
@@ -34,22 +35,21 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
   readonly #written: WrittenSettings;
+  readonly #recentRestart: RecentRestart;
   #outlines: Outlines<Config, State>;
   /** The outline that the run follows. It lags behind while the dependencies of a newer one load. */
   #applied: Outline<Config, State>;
   #isOpen = false;
-  /** Where a write has restarted the run. Cleared by an action or a render, so that only one task's writes count as one. */
-  #restartedAtMs: number | undefined;
   #saved: MarkupState['saved'];
 
   constructor(context: DiagramContext, session: Session<Config, State>, written: WrittenSettings) {
     this.#context = context;
     this.#session = session;
     this.#written = written;
+    this.#recentRestart = new RecentRestart(context, session);
     const teller = tellerOf(context.host, written);
     const outline = outlineOf(session.concept, { settings: written, children: noTimedChildren, steps: [], teller });
     this.#outlines = { authored: outline, shown: (this.#applied = outline) };
-    context.changes.listen((change) => change === 'act' && (this.#restartedAtMs = undefined));
   }
 
   get authored(): Outline<Config, State> {
@@ -79,12 +79,8 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     return { authored, shown: outlineOf(concept, { ...page, settings, seed: leader?.seed }, last?.shown) };
   }
 
-  get #isRestarted(): boolean {
-    return this.#restartedAtMs !== undefined && this.#restartedAtMs === this.#session.playhead.destinationMs;
-  }
-
   get #hasBegun(): boolean {
-    return !this.#isRestarted && this.#session.run.begun;
+    return !this.#recentRestart.isCurrent && this.#session.run.begun;
   }
 
   /** Reads the markup again without touching the run, for a caller that replaces it next. */
@@ -132,23 +128,29 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
       return void coming.then(again, () => addEventListener('online', again, { once: true }));
     }
     this.#applied = now;
-    const isChanged = (name: string): boolean => !Object.is(before.settings.get(name), now.settings.get(name));
-    const changed = before.settings === now.settings ? [] : [...now.settings.specs.keys()].filter(isChanged);
-    // After a restart, `time` only says where a figure opens.
-    const startsOver = session.reader.endChoice(before, now, written) || (isChanged('time') && this.#isRestarted);
-    if (session.hasRun) {
-      const run = { begun: this.#hasBegun, isSaved: session.restored, settings: session.run.settings };
-      this.#change(startsOver ? { kind: 'restart', at: 'opening' } : changeBetween(before, now, run, written));
-      if (changed.length > 0) checkNames(this.#context, session);
-    }
-    if (!this.#isOpen) return;
-    if (isChanged('time') && !this.#isRestarted) void session.clock.seek(Number(now.settings.get('time')));
-    if (isChanged('paused')) session.clock[now.settings.get('paused') ? 'pause' : 'play']('author');
+    const endsChoice = session.reader.endChoice(before, now, written);
+    const run = this.#runState;
+    const change = changeBetween(before, now, { run, isOpen: this.#isOpen, endsChoice, written });
+    this.#changeRun(change.run);
+    if (run && change.changed.length > 0) checkNames(this.#context, session);
+    if (change.seekMs !== undefined) void session.clock.seek(change.seekMs);
+    if (change.clock) session.clock[change.clock]('author');
     // Play and pause emit their own change.
-    if (changed.some((name) => name !== 'paused')) changes.emit('jump');
+    if (this.#isOpen && change.changed.some((name) => name !== 'paused')) changes.emit('jump');
   }
 
-  #change(change: RunChange): void {
+  get #runState(): RunState | undefined {
+    const session = this.#session;
+    if (!session.hasRun) return undefined;
+    return {
+      begun: this.#hasBegun,
+      isSaved: session.restored,
+      isJustRestarted: this.#recentRestart.isCurrent,
+      settings: session.run.settings,
+    };
+  }
+
+  #changeRun(change: RunChange): void {
     const session = this.#session;
     const { playhead } = session;
     if (change.kind === 'live')
@@ -161,14 +163,13 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const { destinationMs } = playhead;
     session.restart();
     if (change.at === 'playhead') {
-      // Followers re-read the leader's actions on a seek to 0.
-      playhead.emitSeek(destinationMs);
+      playhead.announceNewActions(destinationMs);
       void playhead.go(destinationMs);
       return playhead.emitSeek(0);
     }
     const toMs = session.leader?.playhead.destinationMs ?? (this.#isOpen ? this.#restartMs : undefined);
     if (toMs !== undefined) void playhead.go(toMs);
-    if (this.#isOpen) this.#restartedAtMs = playhead.destinationMs;
+    if (this.#isOpen) this.#recentRestart.note();
     if (begun) playhead.emitSeek(nowMs);
   }
 
@@ -198,10 +199,6 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
       host.ownerDocument.addEventListener('DOMContentLoaded', () => this.update(), { once: true });
   }
 
-  hostUpdate(): void {
-    this.#restartedAtMs = undefined;
-  }
-
   /** Chooses the opening time, and whether to play. */
   open(): void {
     const { preferences, changes } = this.#context;
@@ -218,7 +215,8 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
   /** Until it opens again, markup means what it means to a new element. */
   close(): void {
     this.#isOpen = false;
-    this.#saved = this.#restartedAtMs = undefined;
+    this.#saved = undefined;
+    this.#recentRestart.forget();
   }
 
   /**
@@ -231,7 +229,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const isRenamed = saved.scenario === this.#session.concept.scenarios.get(scenario)?.formerly;
     const isOtherStory = mode !== 'plain' && saved.scenario !== scenario && !isRenamed;
     this.#isOpen = true;
-    this.#restartedAtMs = undefined;
+    this.#recentRestart.forget();
     this.#saved = {
       authors: isAuthors ? saved : this.#saved?.authors,
       isOtherStory: isOtherStory || this.#saved?.isOtherStory === true,

@@ -98,6 +98,14 @@ export class Playhead {
     );
   }
 
+  /**
+   * Makes the diagrams that follow this one read its actions again. Call it after a restart, before the playhead leaves
+   * time 0: the new run's branch has the old one's id, so followers can only tell it by a `ds-seek` that ends at 0.
+   */
+  announceNewActions(from: number): void {
+    this.emitSeek(from);
+  }
+
   emitEnd(): void {
     fire(this.#context.host, 'ds-end', { time: this.nowMs });
   }
