@@ -65,6 +65,8 @@ describe('state in a script', () => {
       ['__proto__ = 1', { name: '__proto__', text: '1' }],
       ['user:7 = x=1', { name: 'user:7', text: 'x=1' }],
       ['tokens = 3 of 4', { kind: 'count', count: 3, limit: 4, mood: undefined }],
+      ['tokens = 4 of 4', { kind: 'count', count: 4, limit: 4, mood: undefined }],
+      ['tokens = 5 of 4', { kind: 'count', count: 5, limit: 4, mood: 'bad' }],
       ['open = 1.500 of 1,000', { kind: 'count', count: 1500, limit: 1000, mood: 'bad' }],
       ['cpu = 0.250 of 1', { kind: 'card', mood: undefined }],
       ['tokens = 0 of 0', { kind: 'card' }],
