@@ -14,9 +14,9 @@ export function currentLookup(state: HashRingState): Lookup | null {
 }
 
 export const following: Following<RingMoment, never, Drawn> = {
-  answers({ state, text, name, last }, { pointsAtOwner }) {
+  answers({ state, text, name, last }, layout) {
     const lookup = currentLookup(state);
-    if (!lookup || last?.('ring.lookup') === null || pointsAtOwner) return [];
+    if (!lookup || last?.('ring.lookup') === null || layout.pointsAtOwner) return [];
     return [
       {
         node: lookup.owners[0]!,

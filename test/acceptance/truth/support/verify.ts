@@ -15,7 +15,7 @@ import { addStrings, translator } from '../../../../src/story/text/strings.ts';
 import type { PhraseValues, Translate } from '../../../../src/story/text/strings.ts';
 import { parseSeed } from '../../../../src/models/kernel/fnv.ts';
 import type { Action, ModelEvent, Plain } from '../../../../src/models/kernel/model.ts';
-import type { Envelope, NetworkState } from '../../../../src/models/kernel/network-state.ts';
+import type { NetworkState } from '../../../../src/models/kernel/network-state.ts';
 import { Stream } from '../../../../src/models/kernel/random.ts';
 import { Simulation } from '../../../../src/models/kernel/simulation.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
@@ -23,6 +23,8 @@ import { part } from './oracle.ts';
 import type { Claim, Oracle, Script, Seen } from './oracle.ts';
 import { drawAction, writeSettings } from './random-reader.ts';
 import { untrueAnswer } from './answers.ts';
+import { Deliveries } from './deliveries.ts';
+import type { Message } from './deliveries.ts';
 import { untrueLabel } from './labels.ts';
 import { readoutChecker } from './readouts.ts';
 import type { Sensitivity } from './readouts.ts';
@@ -73,7 +75,6 @@ export interface FigurePlay {
   readonly button: number;
 }
 
-type Message = { readonly from: string; readonly to: string };
 type Networked = { readonly network?: NetworkState<Message> };
 
 const specsOf = ({ settings, scenarios }: AnyConcept): ReadonlyMap<string, SettingSpec> =>
@@ -109,9 +110,7 @@ class Verifier {
   readonly #untrueReadout: ReturnType<typeof readoutChecker>;
   /** The settings that each config was built from. */
   readonly #origin = new WeakMap<object, WrittenSettings['values']>();
-  #inFlight = new Map<string, Envelope<Message>>();
-  /** The ids of those that a node has buffered. */
-  #waiting = new Set<string>();
+  readonly #deliveries = new Deliveries();
   /** Newest first. */
   readonly #events: ModelEvent[] = [];
   readonly #arrived: Message[] = [];
@@ -209,21 +208,7 @@ class Verifier {
     const { state, nowUs } = this.#simulation;
     const events = this.#simulation.takeEvents();
     for (const event of events) this.#events.unshift(event);
-    const { network } = state as Networked;
-    const arrived: Message[] = [];
-    const sent: Message[] = [];
-    if (network !== undefined) {
-      const waiting = new Set([...network.waiting.values()].flat().map(({ id }) => id));
-      const lost = new Set(network.lost.map(({ id }) => id));
-      // A buffered message is in flight again before it arrives. A crash can discard more than `lost` keeps.
-      for (const [id, { message }] of this.#inFlight)
-        if (!network.inFlight.has(id) && !waiting.has(id) && !lost.has(id) && !this.#waiting.has(id))
-          arrived.push(message);
-      this.#waiting = waiting;
-      for (const [id, { message }] of network.inFlight) if (!this.#inFlight.has(id)) sent.push(message);
-      this.#inFlight = new Map(network.inFlight);
-      for (const each of [...network.waiting.values()].flat()) this.#inFlight.set(each.id, each);
-    }
+    const { arrived, sent } = this.#deliveries.since((state as Networked).network);
     this.#arrived.push(...arrived);
     this.#oracle.note?.(this.#ledger, { state, nowUs, arrived, sent, events, action });
     return events;
