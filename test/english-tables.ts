@@ -1,5 +1,5 @@
 import { cures } from '../src/models/system/configuration/advice.ts';
-import { faults, wrappers } from '../src/models/system/reading/sentences.ts';
+import { syntaxMessages, wrappers } from '../src/models/system/reading/sentences.ts';
 import { importers } from '../src/loader/elements.ts';
 import type { Strings } from '../src/story/text/strings.ts';
 import * as messages from '../src/story/languages/en/messages.ts';
@@ -16,6 +16,7 @@ export async function englishTables(slug: string): Promise<readonly Strings[]> {
     tables.push(...Object.values(messages), (await import('../src/models/kernel/refusal.ts')).reasons);
   if (importers.has(slug) || slug === 'protocol' || slug === 'script')
     tables.push(((await import(`../src/models/${slug}/reasons.ts`)) as { readonly reasons: Strings }).reasons);
-  if (slug === 'system') tables.push(wrappers, prefixed('system.config.', cures), prefixed('system.syntax.', faults));
+  if (slug === 'system')
+    tables.push(wrappers, prefixed('system.config.', cures), prefixed('system.syntax.', syntaxMessages));
   return tables;
 }

@@ -24,7 +24,7 @@ const isSentence = (text: string): boolean =>
     .filter((word) => word.length > 1).length > 2;
 
 /** Lists the mistakes in a translation table, compared with the English one. */
-function mistakesIn(english: Strings, table: Strings): string[] {
+function problemsIn(english: Strings, table: Strings): string[] {
   return Object.entries(table).flatMap(([key, value]) => {
     const original = english[key];
     if (original === undefined) return [`${key} is no key of the English table`];
@@ -75,7 +75,7 @@ describe('translations', () => {
       it(`of ${slug} in ${tag} have the order and placeholders of the English strings`, async () => {
         const parts = await englishTables(slug);
         const { strings } = await load();
-        assert.deepEqual(mistakesIn(Object.assign({}, ...parts) as Strings, strings), []);
+        assert.deepEqual(problemsIn(Object.assign({}, ...parts) as Strings, strings), []);
         for (const part of parts)
           assert.deepEqual(
             Object.keys(strings).filter((key) => Object.hasOwn(part, key)),

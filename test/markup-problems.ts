@@ -69,7 +69,7 @@ export async function read(markup: string): Promise<Read> {
     reportBadSettings(problems, settings);
     reportUnknownAttributes(problems, host, [...figure.attributes.keys()].filter(isUnknownAttribute(specs)), specs);
     const script = parseTimedChildren(figure.children);
-    reportBadChildren(problems, script.faults);
+    reportBadChildren(problems, script.problems);
     const scenario = String(settings.get('scenario'));
     const own = scenarioFor(concept, { settings: settings.values });
     const actions = [...(own?.actions ?? []), ...script.actions];

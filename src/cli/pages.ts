@@ -2,14 +2,19 @@
 import { checkRunnable } from '../document/check/story.ts';
 import { reasonOf } from '../document/errors.ts';
 import { customDiagrams, needsImport, noDiagrams } from '../document/source/custom-diagrams.ts';
-import type { FoundFigure, Remark } from '../document/source/figures.ts';
+import type { FoundFigure, SourceProblem } from '../document/source/figures.ts';
 import { oneLine, readPage } from '../document/source/page.ts';
 import type { Page } from '../document/source/page.ts';
 import type { Machine } from './machine.ts';
 
 /** Prints `file:line: message` in line order, without repeats. Returns the number of lines. */
-export function printRemarks({ path }: Page, remarks: readonly Remark[], machine: Machine, prefix = ''): number {
-  const sorted = [...remarks].sort((a, b) => a.line - b.line);
+export function printProblems(
+  { path }: Page,
+  problems: readonly SourceProblem[],
+  machine: Machine,
+  prefix = '',
+): number {
+  const sorted = [...problems].sort((a, b) => a.line - b.line);
   const lines = new Set(sorted.map(({ line, text }) => `${path}:${line}: ${prefix}${oneLine(text)}`));
   for (const line of lines) machine.complain(line);
   return lines.size;
@@ -17,9 +22,9 @@ export function printRemarks({ path }: Page, remarks: readonly Remark[], machine
 
 /** Prints the problems of these figures. Returns false if they would not run as their author wrote them. */
 export async function preflight(page: Page, figures: readonly FoundFigure[], machine: Machine): Promise<boolean> {
-  const { faults, notes } = await checkRunnable(page, figures);
-  printRemarks(page, notes, machine, 'note: ');
-  return printRemarks(page, faults, machine) === 0;
+  const { problems, notes } = await checkRunnable(page, figures);
+  printProblems(page, notes, machine, 'note: ');
+  return printProblems(page, problems, machine) === 0;
 }
 
 /** Continues with the next page after a failure. Resolves to true if all succeed. */

@@ -373,8 +373,8 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
    * @param isEnd - The run ends here, so those that are still waiting to be judged count too.
    */
   readonly undecided?: (moment: OwnMoment<State, Own>, isEnd: boolean) => readonly Breach[];
-  /** What has gone wrong so far in code that an author supplied. A fatal mistake has stopped the run. */
-  readonly mistakes?: (
+  /** What has gone wrong so far in code that an author supplied. A fatal problem has stopped the run. */
+  readonly problems?: (
     state: State,
     seed: string,
   ) => readonly { readonly topic: string; readonly phrase: Phrase; readonly isFatal: boolean }[];

@@ -55,12 +55,12 @@ function problemOf(post: Post): string | undefined {
   const {
     text,
     figures,
-    remarks: [remark],
+    problems: [problem],
     isIncomplete,
   } = post;
-  const [fault] = fenceProblemsOf(post);
-  if (fault) return `${fault.text}.`;
-  if (remark && figures.length === 0 && (isIncomplete || piecesOf(text).length === 0)) return `${remark.text}.`;
+  const [inFence] = fenceProblemsOf(post);
+  if (inFence) return `${inFence.text}.`;
+  if (problem && figures.length === 0 && (isIncomplete || piecesOf(text).length === 0)) return `${problem.text}.`;
   return isIncomplete
     ? wp.i18n.__('A tag or a quote is still open. Close it before you publish.', 'ds-elements')
     : undefined;
@@ -104,7 +104,7 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
           'The diagram could not write its source. Remove the attributes that you added, or check your connection.',
           'ds-elements',
         )
-      : (problemOf(post) ?? preview.mistake);
+      : (problemOf(post) ?? preview.problem);
 
   return h(
     'div',

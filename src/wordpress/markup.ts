@@ -1,8 +1,8 @@
 /** What the block stores: plain HTML, so that the fallback text survives without the plugin. */
 import { parseFragment, serialize } from 'parse5';
-import type { Remark } from '../document/source/diagnostics.ts';
+import type { SourceProblem } from '../document/source/diagnostics.ts';
 import type { SourceElement } from '../document/source/elements.ts';
-import { decodeReferences, HtmlFault, parseHtml } from '../document/source/html.ts';
+import { decodeReferences, HtmlProblem, parseHtml } from '../document/source/html.ts';
 import { readMarkdown } from '../document/source/markdown.ts';
 import { applyEdits } from '../editor/post/edits.ts';
 import { asFile } from '../editor/post/file.ts';
@@ -35,8 +35,8 @@ function isProvided(element: SourceElement): boolean {
 export const asText = (text: string): string => `<pre>${escapeText(text)}</pre>`;
 
 /** A fence leaves out what it may not contain. */
-export const fenceProblemsOf = (post: Post): readonly Remark[] =>
-  post.fences.length > 0 ? readMarkdown(asFile(post).source, 'commonmark').faults : [];
+export const fenceProblemsOf = (post: Post): readonly SourceProblem[] =>
+  post.fences.length > 0 ? readMarkdown(asFile(post).source, 'commonmark').problems : [];
 
 /** Mermaid text, a fence or HTML, as HTML without our script tags. A fence with a problem stays text. */
 export function markupOf(text: string): string {
@@ -57,7 +57,7 @@ function uncut(html: string): string {
     parseHtml(html);
     return html;
   } catch (error) {
-    if (!(error instanceof HtmlFault)) throw error;
+    if (!(error instanceof HtmlProblem)) throw error;
     return uncut(html.slice(0, error.at)) + html.slice(error.at).replaceAll('<', '&lt;');
   }
 }

@@ -28,7 +28,7 @@ function created(node: FenceNode, page: Document): Element | string {
 export interface Preview {
   readonly element: unknown;
   /** The first mistake that a diagram reported. Its own message may be far from the field. */
-  readonly mistake: string;
+  readonly problem: string;
   /** Asks the first diagram with this tag to write itself out. */
   sourceOf(tag: string): Promise<string>;
 }
@@ -36,11 +36,11 @@ export interface Preview {
 export function usePreview(content: string): Preview {
   const ref = useRef<HTMLElement | null>(null);
   const shown = useRef('');
-  const [mistake, setMistake] = useState('');
+  const [problem, setProblem] = useState('');
   useEffect(() => {
     const report = (event: Event): void => {
       const { code, message } = (event as CustomEvent<ErrorDetail>).detail;
-      if (code.startsWith('bad-')) setMistake((first) => first || message);
+      if (code.startsWith('bad-')) setProblem((first) => first || message);
     };
     ref.current!.addEventListener('ds-error', report, true);
   }, []);
@@ -48,7 +48,7 @@ export function usePreview(content: string): Preview {
     const place = ref.current;
     if (!place || shown.current === content) return;
     shown.current = content;
-    setMistake('');
+    setProblem('');
     place.replaceChildren(...inertContentOf(treeOf(content).root).map((node) => created(node, place.ownerDocument)));
   };
   useEffect(() => {
@@ -57,7 +57,7 @@ export function usePreview(content: string): Preview {
   }, [content]);
   return {
     element: h('div', { ref }),
-    mistake,
+    problem,
     async sourceOf(tag) {
       show();
       // The loader's observer gives a new element its methods.

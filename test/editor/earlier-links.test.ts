@@ -22,7 +22,11 @@ const open = async (parameters: Record<string, string>) =>
 
 async function diagramIn(text: string): Promise<Diagram> {
   const { page } = await pageOf(text);
-  assert.deepEqual([page.diagrams.size, ...page.faults, ...page.prepared.flatMap(({ faults }) => faults)], [1], text);
+  assert.deepEqual(
+    [page.diagrams.size, ...page.problems, ...page.prepared.flatMap(({ problems }) => problems)],
+    [1],
+    text,
+  );
   return [...page.diagrams.values()][0]!;
 }
 

@@ -135,11 +135,11 @@ describe("the editor's forms", function () {
     for (const { name } of elements.get('ds-load-balancer')!.attributes) assert.ok(labels().includes(name), name);
 
     await sendKeys({ type: 'no' });
-    await until(() => one('#setting-speed-fault').textContent.includes('"no"'), 'the message');
+    await until(() => one('#setting-speed-problem').textContent.includes('"no"'), 'the message');
     assert.ok(page.activeElement === speed);
     await audit();
     one('[aria-label="Reset speed"]').click();
-    assert.deepEqual([session.post.text, speed.value, one('#setting-speed-fault').textContent], [text, '', '']);
+    assert.deepEqual([session.post.text, speed.value, one('#setting-speed-problem').textContent], [text, '', '']);
 
     await focus('weights');
     await sendKeys({ type: '2' });
@@ -192,7 +192,7 @@ describe("the editor's forms", function () {
     const { session, page, panel, focus, press, audit, one } = await openPanel('Record', text);
     (await focus('crash n1')).select();
     await sendKeys({ type: 'x' });
-    assert.match(one('#action-0-fault').textContent, /“x” is not a time/);
+    assert.match(one('#action-0-problem').textContent, /“x” is not a time/);
     await audit();
     await sendKeys({ press: 'Backspace' });
     await sendKeys({ type: '0.5s' });

@@ -15,11 +15,11 @@ import { assert } from '../assert.ts';
 async function meaningOf(html: string) {
   const found = findFigures(html);
   const figure = found.figures[0]!;
-  const { settings, children, faults } = prepare(figure, await builtInConcept(figure.slug));
+  const { settings, children, problems } = prepare(figure, await builtInConcept(figure.slug));
   return [
     settings.values,
     children,
-    [...found.faults, ...faults],
+    [...found.problems, ...problems],
     figure.element.querySelectorAll('ds-chart,ds-sequence').length,
   ];
 }
@@ -33,7 +33,7 @@ export async function assertSurvivesLineBreaks(source: string): Promise<void> {
     readMarkdown(text, 'commonmark'),
   );
   assert.deepEqual(
-    markdown.flatMap(({ faults }) => faults),
+    markdown.flatMap(({ problems }) => problems),
     [],
   );
   const forms = [savedForm(asWordPress(post, site).text), asStandIns(post, site).text];

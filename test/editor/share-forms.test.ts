@@ -37,15 +37,15 @@ const notesOf = (form: Form, text: string, page = site): string => shared(form, 
 async function read({ path, source }: { path: string; source: string }, isChecked: boolean) {
   const machine = new FakeMachine({ [path]: source });
   const page = await readPage(path, machine);
-  assert.deepEqual(isChecked ? (await checkPage(page)).problems : page.faults, [], source);
+  assert.deepEqual(isChecked ? (await checkPage(page)).problems : page.problems, [], source);
   assert.ok(page.diagrams.size > 0, source);
   return {
-    diagrams: [...page.diagrams.values()].map(({ story, children, plan, endMs, faults }) => [
+    diagrams: [...page.diagrams.values()].map(({ story, children, plan, endMs, problems }) => [
       story.recipe,
       children,
       plan,
       endMs,
-      faults,
+      problems,
     ]),
     controls: page.root
       .querySelectorAll('ds-slider,ds-value,ds-chart,ds-challenge,button,[data-ds-answer]')

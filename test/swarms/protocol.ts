@@ -73,8 +73,8 @@ export const pingPong = {
 export const strictModel = (definition: object): Model<ProtocolConfig, ProtocolState> => ({
   ...protocolModel(parse(definition)),
   check({ failure, warnings }) {
-    const [mistake] = failure ? [failure] : (warnings?.values() ?? []);
-    if (mistake) throw new Error(mistake.text);
+    const [problem] = failure ? [failure] : (warnings?.values() ?? []);
+    if (problem) throw new Error(problem.text);
   },
 });
 

@@ -30,7 +30,7 @@ const files = {
     '# Scripts\n\n' +
     script('state id="state"', 'Note over B: price = 12', 'A->>B: Hi') +
     script('id="cast"', ...[...'BCDEFGHI'].map((name) => `A->>Guest ${name}: Hi`)) +
-    script('id="slip"', 'Client->>Server: Hi', 'Sever->>Client: Bye'),
+    script('id="typo"', 'Client->>Server: Hi', 'Sever->>Client: Bye'),
   'posts/more/b.md': `# B\n\n<div style="height: 400vh"></div>\n\n${fence(`<ds-raft-cluster ${shared}></ds-raft-cluster>`)}`,
 };
 const types = { '.html': 'text/html', '.js': 'text/javascript', '.svg': 'image/svg+xml' };
@@ -105,7 +105,7 @@ export const cases = {
     for (const address of [`${disk}scripts.html`, `${server}site/scripts.html`]) {
       const worded = new Promise((resolve) => tab.once('console', resolve));
       await tab.goto(address);
-      for (const [id, words] of Object.entries({ state: 'price', cast: 'Guest I', slip: 'Client' })) {
+      for (const [id, words] of Object.entries({ state: 'price', cast: 'Guest I', typo: 'Client' })) {
         await untilLive(tab, `#${id}`);
         await tab.waitForFunction(
           (a, b) => document.getElementById(a).shadowRoot.querySelector('.type')?.textContent.includes(b),

@@ -39,7 +39,7 @@ const stripOf = ({ slug, attributes }) => ({
 export async function compile(slug, { path, source, scenario, title }) {
   const page = await readPage(path, { read: async () => Buffer.from(source) });
   const [diagram] = page.diagrams.values();
-  if (!diagram) throw new Error(`${path}: ${page.faults.map(({ text }) => text).join('; ')}`);
+  if (!diagram) throw new Error(`${path}: ${page.problems.map(({ text }) => text).join('; ')}`);
   const { concept, story, children } = diagram;
   const { element, attributes, children: found } = diagram.figure;
   const settings = readSettings(specsOf(concept), (name) => attributes.get(name));
@@ -48,8 +48,8 @@ export async function compile(slug, { path, source, scenario, title }) {
     child.notes.map((note) => ({ ...note, key: found[at].element.getAttribute('data-key') })),
   );
   const known = [...settings.specs].map((entry) => attributeOf(...entry));
-  const mistakes = [
-    ...children.faults.map(inEnglish),
+  const problems = [
+    ...children.problems.map(inEnglish),
     ...settings.bad.map(({ attribute, value }) => `${attribute}="${value}" is invalid`),
     ...[...attributes.keys()].map((name) => !known.includes(name) && !name.startsWith('data-') && `${name} is unknown`),
     ...['until', 'auto-pace', 'readout'].map((name) => !attributes.has(name) && `${name} is missing`),
@@ -59,7 +59,7 @@ export async function compile(slug, { path, source, scenario, title }) {
     page.views.length > 1 && 'only one <ds-chart> or <ds-sequence> fits on a phone',
     !children.question && '<ds-slider> is missing',
   ].filter(Boolean);
-  if (mistakes.length > 0) throw new Error(`${path}: ${mistakes.join('; ')}`);
+  if (problems.length > 0) throw new Error(`${path}: ${problems.join('; ')}`);
 
   const id = `${slug}.figure.${scenario}`;
   const readouts = chosenReadouts(diagram, translator('en'));

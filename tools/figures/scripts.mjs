@@ -11,12 +11,12 @@ const fields = ['topic', 'summary', 'terms', 'source', 'source-url'];
 export function readScriptFile(path, source) {
   const card = Object.fromEntries([...source.matchAll(cardLine)].map(([, field, value]) => [field, value]));
   const title = /^ *title (.+)$/m.exec(source)?.[1];
-  const mistakes = [
+  const problems = [
     !title && 'a title is missing',
     ...fields.map((field) => !card[field] && `"%% card ${field}:" is missing`),
     ...Object.keys(card).map((field) => !fields.includes(field) && `"%% card ${field}:" is unknown`),
   ].filter(Boolean);
-  if (mistakes.length > 0) throw new Error(`${path}: ${mistakes.join('; ')}`);
+  if (problems.length > 0) throw new Error(`${path}: ${problems.join('; ')}`);
   return {
     path,
     script: basename(path, '.mmd'),

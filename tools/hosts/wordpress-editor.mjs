@@ -189,7 +189,7 @@ async function checkPreview(page, site) {
   assert.doesNotMatch(await canvas.$eval('ds-system', ({ outerHTML }) => outerHTML), /unsafe/);
 }
 
-async function checkMistake(page, site) {
+async function checkProblem(page, site) {
   const canvas = await openEditor(page, site);
   await startWith(canvas);
   await paste(page, '<ds-system flow="users > api"><ds-node name="postgres"></ds-node></ds-system>');
@@ -232,7 +232,7 @@ export const blockChecks = {
   'editing a figure': as('author', checkEditing),
   // The diagram's warning in the console must be the page's only error.
   'a mistake is shown at the field': (site, browser) =>
-    assert.rejects(as('author', checkMistake)(site, browser), { message: /^ds-system: postgres: .*$/ }),
+    assert.rejects(as('author', checkProblem)(site, browser), { message: /^ds-system: postgres: .*$/ }),
   'an old post opens': as('author', checkOldPost),
   'every variation is saved': as('author', checkVariations),
   pasting: as('author', checkPastes),

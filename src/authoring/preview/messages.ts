@@ -33,7 +33,7 @@ export interface DiagramReport {
 
 export interface Report {
   readonly problems: readonly Finding[];
-  /** Doubts, and checks that could not be performed. */
+  /** Suspected problems, and checks that could not be performed. */
   readonly notes: readonly Finding[];
   /** A note names something that was not checked. */
   readonly isPartial?: boolean;

@@ -23,11 +23,11 @@ import { outcomesOf } from '../../document/check/challenge/outcomes.ts';
 import type { Outcome } from '../../document/check/challenge/outcomes.ts';
 import { inContext } from '../../document/errors.ts';
 import type { Machine } from '../machine.ts';
-import { remarkOf, remarkOn } from '../../document/source/diagnostics.ts';
+import { problemOf, problemOn } from '../../document/source/diagnostics.ts';
 import type { Diagram } from '../../document/source/diagram.ts';
 import type { SourceElement } from '../../document/source/elements.ts';
 import { oneLine, readPage } from '../../document/source/page.ts';
-import { chooseFigure, preflight, printRemarks } from '../pages.ts';
+import { chooseFigure, preflight, printProblems } from '../pages.ts';
 
 interface Row extends NamedAttempt {
   readonly measured: Measured;
@@ -45,7 +45,7 @@ interface Listing {
   readonly note: string | null;
 }
 
-type Listed = Listing | { readonly mistakes: readonly Finding[] };
+type Listed = Listing | { readonly problems: readonly Finding[] };
 
 const testsOf = (reasons: readonly Reason[]): string[] => reasons.flatMap(({ when }) => when);
 
@@ -58,7 +58,7 @@ function textOf({ element }: Reason, diagram: MarkupElement, measured: Measured)
 
 async function listAttempts(element: SourceElement, diagram: Diagram): Promise<Listed> {
   const challenge = await readChallenge(element, diagram);
-  if (challenge.mistakes.length > 0) return challenge;
+  if (challenge.problems.length > 0) return challenge;
   const { outcomes, shortfall } = await outcomesOf(challenge);
   const lost = ({ reason, measured }: Outcome): string =>
     reason
@@ -73,7 +73,7 @@ async function listAttempts(element: SourceElement, diagram: Diagram): Promise<L
 }
 
 async function listPositions(answers: Answers): Promise<Listed> {
-  if (answers.mistakes.length > 0) return answers;
+  if (answers.problems.length > 0) return answers;
   const { positions, shortfall } = await positionsOf(answers);
   return {
     heading: `${positions.filter(({ reason }) => reason).length} of ${positions.length} positions have an answer`,
@@ -122,11 +122,11 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
   for (const { element, list } of lists.sort((a, b) => a.element.line - b.element.line)) {
     const place = `${page.path}:${element.line}`;
     const listed = await inContext(place, list);
-    if ('mistakes' in listed) return printRemarks(page, listed.mistakes.map(remarkOf), machine) === 0;
+    if ('problems' in listed) return printProblems(page, listed.problems.map(problemOf), machine) === 0;
     const { heading, tests, rows, note } = listed;
     for (const name of more) {
       const value = rows[0] && readValue(name, withoutValues(rows[0].measured));
-      if (value && 'mistake' in value) throw new Error(`${place}: --show ${inEnglish(value.mistake)}`);
+      if (value && 'problem' in value) throw new Error(`${place}: --show ${inEnglish(value.problem)}`);
     }
     const measures = rows[0]?.measured.measures ?? {};
     const compared = tests
@@ -134,7 +134,7 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
       .filter((test) => isComparison(test, measures));
     const names = [...new Set([...compared.map(readoutOf), ...more])];
     machine.print([`${place}: ${heading}`, ...rows.map((row) => describe(row, names)), ''].join('\n'));
-    if (note) printRemarks(page, [remarkOn(element, note)], machine, 'note: ');
+    if (note) printProblems(page, [problemOn(element, note)], machine, 'note: ');
   }
   return true;
 }

@@ -4,7 +4,7 @@ import type { Arguments } from '../arguments.ts';
 import { encodePath } from '../assets/references.ts';
 import { indexOf } from './index-page.ts';
 import { Library, loader } from './library.ts';
-import type { FileRemark } from './linker.ts';
+import type { FileProblem } from './linker.ts';
 import { OneFile } from './one-file.ts';
 import { writePage, writeSite } from './output.ts';
 import { buildPage } from './page.ts';
@@ -36,28 +36,28 @@ function addressesOf(given: string | null, page: string | undefined): Settings['
     new URL(isPage && place === page ? '' : `./${encodePath(place).replace(/(^|\/)index\.html$/, '$1')}`, folder).href;
 }
 
-/** Prints the remarks, and throws if any is a problem. */
-function report(remarks: readonly FileRemark[], out: string, machine: Machine): void {
+/** Prints the problems, and throws unless all of them are notes. */
+function report(problems: readonly FileProblem[], out: string, machine: Machine): void {
   const lines = (wanted: boolean): Set<string> =>
     new Set(
-      remarks
+      problems
         .filter(({ isNote = false }) => isNote === wanted)
         .sort((a, b) => a.name.localeCompare(b.name, 'en') || a.line - b.line)
         .map(({ name, line, text }) => `${name}:${line}: ${wanted ? 'note: ' : ''}${oneLine(text)}`),
     );
-  const problems = lines(false);
+  const errors = lines(false);
   machine.progress('');
-  for (const line of [...lines(true), ...problems]) machine.complain(line);
-  if (problems.size > 0) throw new Error(`${out}: not written, because of ${count(problems.size, 'problem')}`);
+  for (const line of [...lines(true), ...errors]) machine.complain(line);
+  if (errors.size > 0) throw new Error(`${out}: not written, because of ${count(errors.size, 'problem')}`);
 }
 
-async function check({ name, remarks }: Post, machine: Machine): Promise<FileRemark[]> {
+async function check({ name, problems: inDocument }: Post, machine: Machine): Promise<FileProblem[]> {
   const page = await readPage(name, machine);
   const { problems, notes } = await checkPage(page, (line) => machine.progress(line));
   // What a site generator would drop is kept here.
   const relevant = notes.filter(({ text }) => !text.startsWith('most site generators'));
-  const all = [...problems, ...remarks, ...relevant.map((note) => ({ ...note, isNote: true as const }))];
-  return all.map((remark) => ({ ...remark, name }));
+  const all = [...problems, ...inDocument, ...relevant.map((note) => ({ ...note, isNote: true as const }))];
+  return all.map((problem) => ({ ...problem, name }));
 }
 
 /** Posts with mistakes are not built, since their stills may be impossible to draw. */
@@ -67,16 +67,16 @@ async function buildPages(
   out: string,
   machine: Machine,
 ): Promise<BuiltPage[]> {
-  const remarks: FileRemark[] = [];
+  const problems: FileProblem[] = [];
   const pages: BuiltPage[] = [];
   for (const post of posts) {
     const found = await check(post, machine);
-    remarks.push(...found);
+    problems.push(...found);
     if (found.some(({ isNote }) => !isNote)) continue;
     machine.progress(`Building ${post.name}`);
     pages.push(await inContext(post.name, () => buildPage(post, settings, machine)));
   }
-  report([...remarks, ...pages.flatMap((page) => page.remarks)], out, machine);
+  report([...problems, ...pages.flatMap((page) => page.problems)], out, machine);
   return pages;
 }
 

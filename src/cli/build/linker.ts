@@ -12,7 +12,7 @@ import {
 } from '../assets/references.ts';
 import type { Use, Visit } from '../assets/references.ts';
 import { reasonOf } from '../../document/errors.ts';
-import type { Remark } from '../../document/source/diagnostics.ts';
+import type { SourceProblem } from '../../document/source/diagnostics.ts';
 import { decode, encode } from '../../document/source/encoding.ts';
 import { isPageFile } from '../../document/source/page.ts';
 import type { Library } from './library.ts';
@@ -23,7 +23,7 @@ import type { Target } from './target.ts';
 /** A file that has URLs. */
 export type Referrer = Pick<Post, 'name' | 'path' | 'place' | 'source'>;
 
-export interface FileRemark extends Remark {
+export interface FileProblem extends SourceProblem {
   readonly name: string;
 }
 
@@ -39,7 +39,7 @@ const useAFolder = 'build a folder, as in --out site/';
 const suffixOf = (url: string): string => /[?#].*/s.exec(url)?.[0] ?? '';
 
 export class Linker {
-  readonly remarks: FileRemark[] = [];
+  readonly problems: FileProblem[] = [];
   /** The code of the post's scripts. */
   readonly scripts: string[] = [];
   /** The post's own import map. */
@@ -54,11 +54,11 @@ export class Linker {
     this.#post = post;
   }
 
-  /** A URL that cannot be followed is recorded in `remarks`, and stays as it is. */
+  /** A URL that cannot be followed is recorded in `problems`, and stays as it is. */
   visitor(from: Referrer): Visit {
     return (url, use) =>
       this.#follow(url, use, from).catch((error: unknown) => {
-        this.#remark(url, from, reasonOf(error), use === 'link');
+        this.#report(url, from, reasonOf(error), use === 'link');
         return url;
       });
   }
@@ -75,10 +75,10 @@ export class Linker {
       const url = key === undefined ? specifier : this.imports[key] + specifier.slice(key.length);
       if (key !== undefined && isLocal(url) && !url.startsWith('/')) return visit(`/${this.#fromPost(url)}`, 'module');
       if (/^(\.{0,2}\/|https?:|data:)/.test(url) || libraryPathOf(url)) return visit(url, 'module');
-      this.#remark(url, from, 'a browser cannot import a package by name. Import a file by its path, starting with ./');
+      this.#report(url, from, 'a browser cannot import a package by name. Import a file by its path, starting with ./');
       return url;
     }).catch(() => {
-      this.#remark(code.trim().split('\n')[0]!, from, 'this module has a syntax error');
+      this.#report(code.trim().split('\n')[0]!, from, 'this module has a syntax error');
       return code;
     });
   }
@@ -92,10 +92,10 @@ export class Linker {
     return pathOf(url, this.#post.path);
   }
 
-  #remark(url: string, { name, source }: Referrer, reason: string, isNote = false): void {
+  #report(url: string, { name, source }: Referrer, reason: string, isNote = false): void {
     const written = decodeUrl(url);
     const text = `${isNote ? 'the link to ' : ''}${written.length > 120 ? excerpt(written) : written}: ${reason}`;
-    this.remarks.push({ name, line: lineOf(url, source), text, ...(isNote && { isNote }) });
+    this.problems.push({ name, line: lineOf(url, source), text, ...(isNote && { isNote }) });
   }
 
   /** A URL that starts with a slash refers to the posts' folder, or else to the current one. */

@@ -23,7 +23,7 @@ import { removeComments } from './comments.ts';
 import { completeHead, isArticleStyles, summaryOf } from './head.ts';
 import type { Summary } from './head.ts';
 import { Linker } from './linker.ts';
-import type { Build, FileRemark } from './linker.ts';
+import type { Build, FileProblem } from './linker.ts';
 import { addScripts, isImportMap, protocolModules } from './scripts.ts';
 import type { Post } from './sources.ts';
 import { addStills, previewImage } from './stills.ts';
@@ -41,7 +41,7 @@ export interface BuiltPage extends Summary {
   readonly html: string;
   /** The image of its link preview. */
   readonly preview: { readonly place: string; readonly bytes: Uint8Array } | undefined;
-  readonly remarks: readonly FileRemark[];
+  readonly problems: readonly FileProblem[];
 }
 
 /** Hints name files at their old places. A still that `poster` put after a fence is now inside the diagram. */
@@ -110,7 +110,7 @@ async function linkDocument(
   build: Build,
 ): Promise<void> {
   const refuse = (written: string, text: string): void =>
-    void linker.remarks.push({ name: post.name, line: lineOf(written, post.source.toLowerCase()), text });
+    void linker.problems.push({ name: post.name, line: lineOf(written, post.source.toLowerCase()), text });
   for (const element of descendants(document).filter(isObsolete)) remove(element);
   if (build.remoteImages === 'drop') dropRemoteImages(document);
   const elements = descendants(document);
@@ -167,5 +167,11 @@ export async function buildPage(post: Post, settings: Settings, machine: Machine
   await completeHead(document, post, summary, { url: addressOf?.(post.place), image }, library);
   if (post.isArticle && sources.posts.length > 1 && post.place !== 'index.html') addLinkToIndex(document, post);
   await addScripts(document, post, modules, linker, settings);
-  return { ...summary, post, html: serialize(document, { scriptingEnabled: false }), preview, remarks: linker.remarks };
+  return {
+    ...summary,
+    post,
+    html: serialize(document, { scriptingEnabled: false }),
+    preview,
+    problems: linker.problems,
+  };
 }

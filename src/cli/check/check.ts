@@ -5,7 +5,7 @@ import { findPasted } from '../../document/source/pasted.ts';
 import type { Arguments } from '../arguments.ts';
 import { findPages } from '../find-pages.ts';
 import type { Machine } from '../machine.ts';
-import { forEachPage, printRemarks } from '../pages.ts';
+import { forEachPage, printProblems } from '../pages.ts';
 
 const count = (n: number, noun: string): string => `${n || 'no'} ${noun}${n === 1 ? '' : 's'}`;
 
@@ -16,11 +16,11 @@ async function withAdvice(page: Page, machine: Machine) {
   const isMermaid = isMermaidFile(page.path);
   const pasted = (isMermaid ? problems.length > 0 : page.figures.length === 0) && findPasted(page.source);
   if (!pasted) return { problems, notes };
-  if (isMermaid && pasted.text.startsWith('`')) return { problems: [pasted.remark], notes: [] };
+  if (isMermaid && pasted.text.startsWith('`')) return { problems: [pasted.problem], notes: [] };
   if (isMermaid && !pasted.text.startsWith('<')) {
     const bytes = new TextEncoder().encode(' \n'.repeat(pasted.line - 1) + pasted.text);
     const rest = await check(await readPage(page.path, { read: async () => bytes, beside: (file) => file }));
-    return { problems: [pasted.remark, ...rest.problems], notes: rest.notes };
+    return { problems: [pasted.problem, ...rest.problems], notes: rest.notes };
   }
   const text = 'This looks like a diagram, but does not play. In a Markdown file, put it in one closed ds fence';
   return { problems, notes: [...notes, { line: pasted.line, text }] };
@@ -35,8 +35,8 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
   }
   return forEachPage(pages, machine, async (page) => {
     const { problems, notes } = await withAdvice(page, machine);
-    printRemarks(page, notes, machine, 'note: ');
-    const printed = printRemarks(page, problems, machine);
+    printProblems(page, notes, machine, 'note: ');
+    const printed = printProblems(page, problems, machine);
     const verdict = notes.some(({ isUntried }) => isUntried)
       ? `${printed > 0 ? `${count(printed, 'problem')}, ` : ''}only partly checked (see the notes)`
       : count(printed, 'problem');

@@ -112,11 +112,11 @@ describe('a guarantee in a long history', () => {
       ['at-most-once', 'no-loss'],
       ['at-least-once', 'no-duplicates'],
     ]) {
-      const page = (fault: string) =>
+      const page = (problem: string) =>
         diagram(
           'message-queue',
           `mode="queue" delivery="${delivery}" produce-rate="50" visibility-timeout="1s" prefetch="20" process-time="5ms" until="130s" expect="${verdict}"`,
-          fault,
+          problem,
         );
       assert.match(await run(page('')), /^0 /);
       assert.match(await run(page(at(110_000, 'set loss=20%'))), new RegExp(`^1 .*Expected ${verdict}`));

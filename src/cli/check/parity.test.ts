@@ -55,7 +55,7 @@ describe('the same mistake in a timed child, a step and a button', () => {
 });
 
 describe('the times of a reading step', () => {
-  const mistakes = [
+  const problems = [
     [script, 'data-ds-time="9s"', /ends earlier, at 3999 ms/],
     [script, 'data-ds-time="1s" data-ds-until="4.6s"', /data-ds-until="4600ms" .* ends earlier/],
     [element('hash-ring'), 'data-ds-time="2s"', /ends earlier, at 1000 ms/],
@@ -67,7 +67,7 @@ describe('the times of a reading step', () => {
     [script, 'data-ds-message="Ask" data-ds-until="3s"', /already says where/],
     [element('hash-ring'), 'data-ds-message="Ask"', /only a <ds-script>/],
   ] as const;
-  for (const [diagram, attributes, expected] of mistakes)
+  for (const [diagram, attributes, expected] of problems)
     it(`are wrong with ${attributes} in ${/ds-[\w-]+/.exec(diagram())![0]}`, async () => {
       const { code, said } = await check(`${diagram()}\n<p data-ds-for="d" ${attributes}>Text</p>`);
       assert.equal(code, 1);

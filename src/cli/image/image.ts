@@ -99,7 +99,7 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
   if (unused) throw new UsageError(`--${unused} does not apply to ${type.toUpperCase()}`);
   const options = args.drawOptions;
   const page = await readPage(args.onlyPage, machine);
-  if (page.faults.length > 0) return preflight(page, [], machine);
+  if (page.problems.length > 0) return preflight(page, [], machine);
   const figure = chooseFigure(
     page,
     [...page.figures, ...page.views],

@@ -8,8 +8,8 @@ import { insertStills } from '../stills/insert-stills.ts';
 import type { Still } from '../stills/insert-stills.ts';
 import { inContext } from '../../document/errors.ts';
 import type { Machine } from '../machine.ts';
-import { isMermaidFile, readPage, remarkOn } from '../../document/source/page.ts';
-import { forEachPage, preflight, printRemarks } from '../pages.ts';
+import { isMermaidFile, readPage, problemOn } from '../../document/source/page.ts';
+import { forEachPage, preflight, printProblems } from '../pages.ts';
 import type { Page } from '../../document/source/page.ts';
 
 interface Options extends DrawOptions {
@@ -37,7 +37,7 @@ async function drawStills(page: Page, options: Options, machine: Machine): Promi
   let isComplete = true;
   const stills = await drawPageStills(page, options, (figure, reason) => {
     isComplete = false;
-    printRemarks(page, [remarkOn(figure, reason)], machine);
+    printProblems(page, [problemOn(figure, reason)], machine);
   });
   return isComplete ? stills : null;
 }

@@ -1,11 +1,11 @@
-/** The remarks that only a rendered page gives: its Markdown, the files that it needs, and its scripts. */
+/** The problems that only a rendered page shows: its Markdown, the files that it needs, and its scripts. */
 import { documentOf } from '../../document/article/document.ts';
 import type { Folder } from '../assets/folder.ts';
 import { decodeUrl, isLoader, isLocal, libraryPathOf, lineOf, mapUrls, pathOf } from '../assets/references.ts';
 import { attributeOf, descendants, hasWord, parseDocument } from '../../document/article/tree.ts';
 import type { Element } from '../../document/article/tree.ts';
 import { ownPath } from '../../authoring/preview/messages.ts';
-import type { Remark } from '../../document/source/diagnostics.ts';
+import type { SourceProblem } from '../../document/source/diagnostics.ts';
 import { posterClass } from '../../document/source/figures.ts';
 import type { Page } from '../../document/source/page.ts';
 
@@ -20,7 +20,7 @@ function scriptIn(element: Element): string | undefined {
   return handler && `${handler.name}=`;
 }
 
-function scriptNotes({ source, isMarkdown }: Page, elements: readonly Element[], noScripts: boolean): Remark[] {
+function scriptNotes({ source, isMarkdown }: Page, elements: readonly Element[], noScripts: boolean): SourceProblem[] {
   const script = elements.map(scriptIn).find(Boolean);
   if (!script || !(isMarkdown || noScripts)) return [];
   const text = noScripts
@@ -29,11 +29,11 @@ function scriptNotes({ source, isMarkdown }: Page, elements: readonly Element[],
   return [{ line: lineOf(script, source.toLowerCase()), text, isNote: true }];
 }
 
-export async function checkDocument(page: Page, folder: Folder, noScripts: boolean): Promise<Remark[]> {
+export async function checkDocument(page: Page, folder: Folder, noScripts: boolean): Promise<SourceProblem[]> {
   const { path, source } = page;
-  const { html, remarks } = documentOf(path, source.replace(/^\ufeff/, ''));
+  const { html, problems } = documentOf(path, source.replace(/^\ufeff/, ''));
   const elements = descendants(parseDocument(html));
-  const missing = new Map<string, Remark>();
+  const missing = new Map<string, SourceProblem>();
   // Stills are not shown while the diagrams are live, and `build` draws new ones.
   for (const element of elements.filter((each) => !hasWord(each, 'class', posterClass)))
     await mapUrls(element, async (url, use) => {
@@ -44,5 +44,5 @@ export async function checkDocument(page: Page, folder: Folder, noScripts: boole
         missing.set(url, { line: lineOf(url, source), text: `${decodeUrl(url)}: ${await folder.whyMissing(file)}` });
       return url;
     });
-  return [...remarks, ...missing.values(), ...scriptNotes(page, elements, noScripts)];
+  return [...problems, ...missing.values(), ...scriptNotes(page, elements, noScripts)];
 }

@@ -21,8 +21,8 @@ export interface Job {
   readonly noScripts?: boolean;
 }
 
-const findingsOf = (remarks: readonly Finding[]): Finding[] =>
-  remarks.map(({ line, text }) => ({ line, text })).sort((a, b) => a.line - b.line);
+const findingsOf = (problems: readonly Finding[]): Finding[] =>
+  problems.map(({ line, text }) => ({ line, text })).sort((a, b) => a.line - b.line);
 
 /** The questions about a system, and its guesses and default numbers with one entry for each part or link. */
 function reviewOf({ story }: Diagram): Pick<DiagramReport, 'questions' | 'assumptions'> {
@@ -61,10 +61,10 @@ export async function reportOn(
     await importProtocols(imports, machine);
     const page = await readPage(path, confined);
     const { problems, notes } = await checkPage(page);
-    const remarks = await checkDocument(page, folder, noScripts);
+    const inDocument = await checkDocument(page, folder, noScripts);
     return {
-      problems: findingsOf([...problems, ...remarks.filter(({ isNote }) => !isNote)]),
-      notes: findingsOf([...remarks.filter(({ isNote }) => isNote), ...notes]),
+      problems: findingsOf([...problems, ...inDocument.filter(({ isNote }) => !isNote)]),
+      notes: findingsOf([...inDocument.filter(({ isNote }) => isNote), ...notes]),
       ...(notes.some(({ isUntried }) => isUntried) && { isPartial: true }),
       diagrams: page.figures.map((figure) => describe(figure, page)),
     };

@@ -46,7 +46,7 @@ export async function answerEdits({ html, diagrams }: Page): Promise<Edit[]> {
   const edits: Edit[] = [];
   for (const diagram of diagrams.values())
     for (const answers of await answersOf(diagram)) {
-      const played = answers.mistakes.length > 0 ? null : await positionsOf(answers).catch(() => null);
+      const played = answers.problems.length > 0 ? null : await positionsOf(answers).catch(() => null);
       if (!played) continue;
       for (const reason of answers.reasons) {
         const { label, values } = printedOf(answers, played, reason);

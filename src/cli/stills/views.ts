@@ -10,7 +10,7 @@ import { keyMoment } from '../../document/still/key-moment.ts';
 import type { FoundFigure, FoundView } from '../../document/source/figures.ts';
 import type { Diagram } from '../../document/source/diagram.ts';
 import { drawers, enclosingOf } from '../../document/source/figure-strip.ts';
-import { attachedFault, attachedIds } from '../../story/checks/attached-for.ts';
+import { attachedProblem, attachedIds } from '../../story/checks/attached-for.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { diagramOf, diagramWithId, isUndefined } from '../../story/markup/find-diagram.ts';
 import { withoutIsolates } from '../../story/text/without-isolates.ts';
@@ -25,9 +25,9 @@ export function diagramsOf({ element }: FoundView, figures: readonly FoundFigure
       throw new Error(
         `<${named.localName}> is not a built-in element. To run its code, name the file that defines it in --import`,
       );
-    return { id, figure, ...(!figure && { fault: 'missing' as const }) };
+    return { id, figure, ...(!figure && { problem: 'missing' as const }) };
   });
-  const phrase = attachedFault(element, written, links, Infinity);
+  const phrase = attachedProblem(element, written, links, Infinity);
   if (phrase) throw new BadAttribute('for', phrase);
   return links.map(({ figure }) => figure!);
 }

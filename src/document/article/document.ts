@@ -2,7 +2,7 @@
 import { articleStyles } from '../../authoring/preview/messages.ts';
 import { escapeText, quoted } from '../../scene/escape.ts';
 import { dialectOf } from '../source/commonmark.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import { decode } from '../source/encoding.ts';
 import { flowchartPage, isMarkdownFile, isMermaidFile } from '../source/page.ts';
 import { directionOf, noFields } from './front-matter.ts';
@@ -14,7 +14,7 @@ export interface PostDocument {
   /** False if the file is a whole page, with its own style. */
   readonly isArticle: boolean;
   readonly fields: Fields;
-  readonly remarks: readonly Remark[];
+  readonly problems: readonly SourceProblem[];
 }
 
 const maxBytes = 20_000_000;
@@ -30,22 +30,22 @@ export function article(
   title: string,
   content: string,
   fields = noFields,
-  remarks: readonly Remark[] = [],
+  problems: readonly SourceProblem[] = [],
 ): PostDocument {
   const direction = directionOf(fields) && ' dir="rtl"';
   const html =
     `<!doctype html><html lang=${quoted(fields.language || 'en')}${direction}><head><meta charset="utf-8">` +
     `<meta name="viewport" content="width=device-width, initial-scale=1"><title>${escapeText(title)}</title>` +
     `<link rel="stylesheet" href="${articleStyles}"></head><body><main>\n${content}</main></body></html>`;
-  return { html, isArticle: true, fields, remarks };
+  return { html, isArticle: true, fields, problems };
 }
 
 export function documentOf(path: string, source: string): PostDocument {
   if (isMermaidFile(path)) return article(path, flowchartPage(source));
   if (isMarkdownFile(path)) {
-    const { html, fields, remarks } = renderMarkdown(source, dialectOf(path));
-    return article(path, html, fields, remarks);
+    const { html, fields, problems } = renderMarkdown(source, dialectOf(path));
+    return article(path, html, fields, problems);
   }
   const isWholePage = /^(?:\s|<!--(?:(?!-->)[^])*-->|<\?[^>]*>)*<(?:!doctype|html)\b/i.test(source);
-  return isWholePage ? { html: source, isArticle: false, fields: noFields, remarks: [] } : article(path, source);
+  return isWholePage ? { html: source, isArticle: false, fields: noFields, problems: [] } : article(path, source);
 }

@@ -3,7 +3,7 @@ import { parse as parseToml, TomlDate, TomlError } from 'smol-toml';
 import { parse as parseYaml, YAMLParseError } from 'yaml';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { reasonOf } from '../errors.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import { templateTag, uncommented } from './generators.ts';
 
 /** A missing field is an empty string. */
@@ -43,7 +43,7 @@ function parse(matter: string): unknown {
     : parseYaml(text, { schema: 'failsafe', uniqueKeys: false, logLevel: 'error' });
 }
 
-function faultOf(error: unknown): Remark {
+function problemOf(error: unknown): SourceProblem {
   const line = error instanceof YAMLParseError ? error.linePos?.[0].line : error instanceof TomlError ? error.line : 1;
   const reason = reasonOf(error).replace(/( at line \d+, column \d+:)?(\n[^]*)?$/, '');
   return { line: line ?? 1, text: `Front matter: ${reason}. Put quotes around a value that contains punctuation` };
@@ -58,15 +58,15 @@ function isLanguageTag(tag: string): boolean {
 }
 
 /** @param matter - With its `---` or `+++` lines, or empty. */
-export function readFrontMatter(matter: string): { fields: Fields; remarks: Remark[] } {
+export function readFrontMatter(matter: string): { fields: Fields; problems: SourceProblem[] } {
   let values: unknown;
   try {
     values = parse(matter) ?? {};
   } catch (error) {
-    return { fields: noFields, remarks: [faultOf(error)] };
+    return { fields: noFields, problems: [problemOf(error)] };
   }
   if (typeof values !== 'object' || Array.isArray(values))
-    return { fields: noFields, remarks: [{ line: 2, text: 'Front matter: expected lines such as title: My post' }] };
+    return { fields: noFields, problems: [{ line: 2, text: 'Front matter: expected lines such as title: My post' }] };
   const byName = new Map(Object.entries(values!).map(([name, value]) => [name.toLowerCase(), value]));
   const field = (...names: string[]): string =>
     names.map((name) => uncommented(textOf(byName.get(name)))).find(Boolean) ?? '';
@@ -83,10 +83,10 @@ export function readFrontMatter(matter: string): { fields: Fields; remarks: Rema
   const rows = matter.split(/\r\n?|\n/);
   const line = rows.findIndex((text) => /^lang\b/i.test(text)) + 1 || 1;
   const text = `Front matter: lang "${excerpt(language)}" is not a language tag such as en or de-AT`;
-  const notes = (Object.values(fields).join('\n').match(templateTag) ?? []).map((tag): Remark => ({
+  const notes = (Object.values(fields).join('\n').match(templateTag) ?? []).map((tag): SourceProblem => ({
     line: rows.findIndex((row) => row.includes(tag)) + 1 || 1,
     text: `Front matter: ${excerpt(tag)} is shown as typed, because templates are not run`,
     isNote: true,
   }));
-  return { fields, remarks: isValid ? notes : [{ line, text }, ...notes] };
+  return { fields, problems: isValid ? notes : [{ line, text }, ...notes] };
 }

@@ -10,7 +10,7 @@ const html = (source: string, dialect: Dialect = 'commonmark'): string =>
   renderMarkdown(source, dialect).html.replace(/>\n/g, '>');
 const shown = (source: string, dialect?: Dialect): string => textOf(parseDocument(html(source, dialect)));
 const noted = (source: string, dialect: Dialect = 'commonmark'): number[] =>
-  renderMarkdown(source, dialect).remarks.map(({ line }) => line);
+  renderMarkdown(source, dialect).problems.map(({ line }) => line);
 
 async function check(name: string, text: string): Promise<string> {
   const desk = new FakeMachine({ [name]: text });
@@ -147,10 +147,10 @@ describe('prose that looks like the syntax of a generator', () => {
           fc.constantFrom<Dialect>('commonmark', 'mdx'),
           (parts, dialect) => {
             const post = parts.join('');
-            const { html: page, remarks } = renderMarkdown(post, dialect);
+            const { html: page, problems } = renderMarkdown(post, dialect);
             assert.ok(!/[\ufdd0-\ufddf]|%EF%B7|<\w[^<>{]* onclick=/.test(page), page);
-            for (const { line } of remarks) assert.ok(line >= 1 && line <= post.split(/[\r\n]/).length);
-            if (all === pieces && !post.includes('```') && remarks.length === 0)
+            for (const { line } of problems) assert.ok(line >= 1 && line <= post.split(/[\r\n]/).length);
+            if (all === pieces && !post.includes('```') && problems.length === 0)
               assert.equal(page.split('Word').length, post.split('Word').length, page);
           },
         ),

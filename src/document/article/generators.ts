@@ -3,7 +3,7 @@ import { excerpt } from '../../models/kernel/grammar.ts';
 import { reference } from '../../scene/escape.ts';
 import { highlighted, scanComments } from '../source/comments.ts';
 import type { Dialect } from '../source/commonmark.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import type { Span } from '../source/figures.ts';
 import { endOfBraces, isComponent } from '../source/jsx.ts';
 import { blocksOf, lineIn, lineStarts, matchAt } from '../source/stray-tags.ts';
@@ -17,7 +17,7 @@ export interface Rewritten {
   readonly text: string;
   /** For each line of the text, its number in the source. */
   readonly lines: readonly number[];
-  readonly notes: readonly Remark[];
+  readonly notes: readonly SourceProblem[];
 }
 
 const rawTag = /\{%-? *(?:end)?raw *-?%\}/g;
@@ -130,9 +130,9 @@ function noteTheRest(source: string, prose: string, dialect: Dialect, note: Note
 /** @param body - With blank front matter. */
 export function rewrite(body: string, dialect: Dialect, title: string): Rewritten {
   const source = body.replace(/\r\n?/g, '\n');
-  // The checker has the remarks on comments.
+  // The checker reports the problems in comments.
   const { comments, prose } = scanComments(source, dialect);
-  const notes: Remark[] = [];
+  const notes: SourceProblem[] = [];
   const starts = lineStarts(source);
   const note: Note = (offset, text) => void notes.push({ line: lineIn(starts, offset), text, isNote: true });
   const edits = [

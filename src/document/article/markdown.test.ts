@@ -2,7 +2,7 @@ import { assert } from '../../../test/assert.ts';
 import { renderMarkdown } from './markdown.ts';
 
 const render = (source: string) => renderMarkdown(source, 'commonmark');
-const remarksOn = (source: string): string[] => render(source).remarks.map(({ line, text }) => `${line}: ${text}`);
+const problemsOn = (source: string): string[] => render(source).problems.map(({ line, text }) => `${line}: ${text}`);
 
 describe('Markdown in an article', () => {
   it('has footnotes, including one that is only a URL', () => {
@@ -83,33 +83,33 @@ describe('Markdown in an article', () => {
   });
 
   it('reports mistakes in front matter with their lines', () => {
-    assert.match(remarksOn('---\nlang: en\ntitle: Raft: a story\n---\n')[0]!, /^3: Front matter: .*Put quotes/);
-    assert.match(remarksOn('+++\na = 1\ntitle = Raft\n+++\n')[0]!, /^3: Front matter: [^\n]*$/);
-    assert.match(remarksOn('---\ntitle: a\nlang: English\n---\n')[0]!, /^3: .*"English" is not a language tag/);
+    assert.match(problemsOn('---\nlang: en\ntitle: Raft: a story\n---\n')[0]!, /^3: Front matter: .*Put quotes/);
+    assert.match(problemsOn('+++\na = 1\ntitle = Raft\n+++\n')[0]!, /^3: Front matter: [^\n]*$/);
+    assert.match(problemsOn('---\ntitle: a\nlang: English\n---\n')[0]!, /^3: .*"English" is not a language tag/);
   });
 
   it('notes a table row that loses cells', () => {
     assert.match(
-      remarksOn('| A | B |\n| - | - |\n| a \\| b | c |\n| `a | b` | c |\n').join(),
+      problemsOn('| A | B |\n| - | - |\n| a \\| b | c |\n| `a | b` | c |\n').join(),
       /^4: [^,]*left out[^:]*$/,
     );
   });
 
   it("leaves other Mermaid diagrams to Mermaid's script, if the post has it", () => {
-    const { html, remarks } = render('```mermaid\nerDiagram\n```\n\n<script src="js/mermaid.min.js"></script>\n');
+    const { html, problems } = render('```mermaid\nerDiagram\n```\n\n<script src="js/mermaid.min.js"></script>\n');
     assert.match(html, /^<pre class="mermaid language-mermaid">erDiagram\n<\/pre>/);
-    assert.deepEqual(remarks, []);
+    assert.deepEqual(problems, []);
   });
 
   it("keeps a Mermaid fence as code, if the post's script looks for that", () => {
     const script = `<script type="module">import m from './mermaid.js'; m.run({ querySelector: 'code.language-mermaid' })</script>`;
-    const { html, remarks } = render(`\`\`\`mermaid\npie\n\`\`\`\n\n${script}\n`);
+    const { html, problems } = render(`\`\`\`mermaid\npie\n\`\`\`\n\n${script}\n`);
     assert.match(html, /^<pre><code class="language-mermaid">pie\n<\/code><\/pre>/);
-    assert.deepEqual(remarks, []);
+    assert.deepEqual(problems, []);
   });
 
   it('notes what it leaves out or shows as code', () => {
-    const notes = remarksOn('---\na: b\n---\n{{< figure >}} `{% x %}`\n\n```mermaid\npie\n```\n\n[^lost]: Text\n');
+    const notes = problemsOn('---\na: b\n---\n{{< figure >}} `{% x %}`\n\n```mermaid\npie\n```\n\n[^lost]: Text\n');
     assert.match(
       notes.join('\n'),
       /^4: \{\{< figure >\}\} is shown as typed.*\n6: this mermaid fence.*\n10: the footnote \[\^lost\].*$/,

@@ -10,7 +10,7 @@ import { frontMatter } from '../source/markdown.ts';
 import { jsxAsHtml } from '../source/jsx.ts';
 import { toCommonMark } from '../source/commonmark.ts';
 import type { Dialect } from '../source/commonmark.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import { lessThan } from '../source/html.ts';
 import { markStrayTags } from '../source/stray-tags.ts';
 import { admonitions, hasUnreadColons, withColons } from './admonitions.ts';
@@ -77,8 +77,8 @@ function leaveToMermaid(tokens: readonly Token[]): void {
 const cellsIn = (row: string): number => row.replace(/^[\s>]*\|?|[\s|]*$/g, '').split(/(?<!\\)\|/).length;
 
 /** Notes on what is shown as typed, and on text that no reader sees. */
-function notesOn(tokens: readonly Token[], text: string): Remark[] {
-  const notes: Remark[] = [];
+function notesOn(tokens: readonly Token[], text: string): SourceProblem[] {
+  const notes: SourceProblem[] = [];
   const note = (line: number, what: string): void => void notes.push({ line, text: what, isNote: true });
   const lines = text.split(/\r\n?|\n/);
   let line = 1;
@@ -136,10 +136,13 @@ function hasOwnTitle(tokens: readonly Token[], title: string): boolean {
   return first?.tag === 'h1' && (first.text === title || headings.filter(({ tag }) => tag === 'h1').length === 1);
 }
 
-export function renderMarkdown(source: string, dialect: Dialect): { html: string; fields: Fields; remarks: Remark[] } {
+export function renderMarkdown(
+  source: string,
+  dialect: Dialect,
+): { html: string; fields: Fields; problems: SourceProblem[] } {
   const matter = frontMatter.exec(source)?.[0] ?? '';
-  const { fields, remarks } = readFrontMatter(matter);
-  const unused: Remark[] = [];
+  const { fields, problems } = readFrontMatter(matter);
+  const unused: SourceProblem[] = [];
   const markdown = new MarkdownIt({ html: true, linkify: true })
     .disable(dialect === 'mdx' ? ['code'] : [])
     .use(footnotes)
@@ -166,5 +169,5 @@ export function renderMarkdown(source: string, dialect: Dialect): { html: string
   const title = fields.title && !hasOwnTitle(tokens, fields.title) ? `<h1>${escapeText(fields.title)}</h1>\n` : '';
   const html = (title + withColons(content)).replace(/^(?:[^]*?<\/h1>\n?)?/, (start) => start + bylineOf(fields));
   const notes = [...unused, ...notesOn(tokens, text)].map((note) => ({ ...note, line: body.lines[note.line - 1]! }));
-  return { html, fields, remarks: [...remarks, ...body.notes, ...notes].sort((a, b) => a.line - b.line) };
+  return { html, fields, problems: [...problems, ...body.notes, ...notes].sort((a, b) => a.line - b.line) };
 }

@@ -1,7 +1,7 @@
 /** Checks the attributes of diagrams, and of the charts, sliders and other companions that refer to them. */
-import { attachedFault, attachedIds } from '../../story/checks/attached-for.ts';
+import { attachedProblem, attachedIds } from '../../story/checks/attached-for.ts';
 import { reportUnknownAttributes } from '../../story/checks/attribute-advice.ts';
-import { listedFault } from '../../story/checks/listed-for.ts';
+import { listedProblem } from '../../story/checks/listed-for.ts';
 import { reportBadSettings, reportUnusedNames } from '../../story/checks/report-bad-input.ts';
 import { unknownAttributes } from '../../story/checks/unknown-attributes.ts';
 import { missingDiagram, unclosedValue, unknownReadout } from '../../story/checks/value.ts';
@@ -34,8 +34,8 @@ import type { Diagram } from '../source/diagram.ts';
 import type { Page } from '../source/page.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import type { SourceElement } from '../source/elements.ts';
-import { collect, remarkOf, remarkOnError } from '../source/diagnostics.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import { collect, problemOf, problemOnError } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 
 async function checkValue({ stories, attributes }: PosterRequest): Promise<void> {
   const story = stories[0]!;
@@ -48,23 +48,23 @@ interface Companion {
   readonly table: SettingTable;
   /** The ids in `for`. An empty one stands for the enclosing diagram. */
   readonly ids: (written: string, element: SourceElement) => readonly string[];
-  readonly faultOfFor: (element: SourceElement, written: string, links: readonly Link[]) => Phrase | null;
+  readonly problemOfFor: (element: SourceElement, written: string, links: readonly Link[]) => Phrase | null;
   /** Rejects with the first error. */
   readonly check?: (request: PosterRequest) => Promise<unknown>;
-  /** Like `check`, for a companion that needs its children. It resolves to remarks on them. */
-  readonly checkElement?: (element: SourceElement, diagram: Diagram) => Promise<Remark[]>;
+  /** Like `check`, for a companion that needs its children. It resolves to their problems. */
+  readonly checkElement?: (element: SourceElement, diagram: Diagram) => Promise<SourceProblem[]>;
   /** Like `check`, for each of its diagrams. */
   readonly checkEach?: (settings: Settings, diagram: Diagram) => Promise<unknown>;
 }
 
-const attached = (maxDiagrams: number): Pick<Companion, 'ids' | 'faultOfFor'> => ({
+const attached = (maxDiagrams: number): Pick<Companion, 'ids' | 'problemOfFor'> => ({
   ids: attachedIds,
-  faultOfFor: (element, written, links) => attachedFault(element, written, links, maxDiagrams),
+  problemOfFor: (element, written, links) => attachedProblem(element, written, links, maxDiagrams),
 });
 
-const listed = (ifEmpty?: Phrase): Pick<Companion, 'ids' | 'faultOfFor'> => ({
+const listed = (ifEmpty?: Phrase): Pick<Companion, 'ids' | 'problemOfFor'> => ({
   ids: idsIn,
-  faultOfFor: (_, written, links) => listedFault(written, links, ifEmpty),
+  problemOfFor: (_, written, links) => listedProblem(written, links, ifEmpty),
 });
 
 const companions: Readonly<Record<string, Companion>> = {
@@ -77,19 +77,19 @@ const companions: Readonly<Record<string, Companion>> = {
   'ds-value': {
     table: value,
     ids: (written) => [written.trim()],
-    faultOfFor: (element, written, [link]) => (link?.fault ? missingDiagram(element, written) : null),
+    problemOfFor: (element, written, [link]) => (link?.problem ? missingDiagram(element, written) : null),
     check: checkValue,
   },
 };
 
-const checkNames = (element: SourceElement, specs: SettingSpecs): Remark[] =>
+const checkNames = (element: SourceElement, specs: SettingSpecs): SourceProblem[] =>
   collect(element, (problems) => {
     for (const [owner, names] of unknownAttributes(element, specs))
       reportUnknownAttributes(problems, owner, names, specs);
   });
 
-async function checkCompanion(element: SourceElement, page: Page): Promise<Remark[]> {
-  const { table, ids, faultOfFor, check, checkElement, checkEach } = companions[element.localName]!;
+async function checkCompanion(element: SourceElement, page: Page): Promise<SourceProblem[]> {
+  const { table, ids, problemOfFor, check, checkElement, checkEach } = companions[element.localName]!;
   const attributes = new Map(element.attributes.map(({ name, value }) => [name, value]));
   const settings = readSettings(new Map(Object.entries(table)), (name) => attributes.get(name));
   const found = [
@@ -100,15 +100,19 @@ async function checkCompanion(element: SourceElement, page: Page): Promise<Remar
   const written = String(settings.get('for'));
   const links = ids(written, element).map((id) => {
     const named = id === '' ? diagramOf(element) : diagramWithId(element, id);
-    const fault: Link['fault'] = !named ? 'missing' : isDiagram(named) || isUndefined(named) ? undefined : 'no-diagram';
+    const problem: Link['problem'] = !named
+      ? 'missing'
+      : isDiagram(named) || isUndefined(named)
+        ? undefined
+        : 'no-diagram';
     return {
       id,
-      ...(fault && { fault }),
+      ...(problem && { problem }),
       diagram: [...page.diagrams.values()].find(({ figure }) => figure.element === named),
     } as const;
   });
-  const phrase = faultOfFor(element, written, links);
-  if (phrase) return [...found, remarkOf({ element, phrase, attribute: 'for' })];
+  const phrase = problemOfFor(element, written, links);
+  if (phrase) return [...found, problemOf({ element, phrase, attribute: 'for' })];
   const diagrams = links.flatMap(({ diagram }) => diagram ?? []);
   if (diagrams.length === 0 || diagrams.length < links.length) return found;
   const stories = diagrams.map(({ story }) => story);
@@ -117,13 +121,13 @@ async function checkCompanion(element: SourceElement, page: Page): Promise<Remar
     for (const diagram of diagrams) await checkEach?.(settings, diagram);
     await check?.({ stories, attributes, width: 640, nowMs: diagrams[0]!.stillMs, text: stories[0]!.text });
   } catch (error) {
-    found.push(remarkOnError(element, error));
+    found.push(problemOnError(element, error));
   }
   return found;
 }
 
-export async function checkAttributes(page: Page): Promise<Remark[]> {
-  const found: Remark[] = [];
+export async function checkAttributes(page: Page): Promise<SourceProblem[]> {
+  const found: SourceProblem[] = [];
   for (const { figure, settings } of page.prepared) found.push(...checkNames(figure.element, settings.specs));
   for (const { figure, settings, story } of page.diagrams.values())
     found.push(
@@ -135,7 +139,7 @@ export async function checkAttributes(page: Page): Promise<Remark[]> {
     // `checkFigure()` reports on a switch.
     if (page.figures.some(({ children }) => children.some((child) => child.element === element))) continue;
     const phrase = element.localName === 'ds-value' && unclosedValue(element);
-    found.push(...(phrase ? [remarkOf({ element, phrase })] : []), ...(await checkCompanion(element, page)));
+    found.push(...(phrase ? [problemOf({ element, phrase })] : []), ...(await checkCompanion(element, page)));
   }
   return found;
 }

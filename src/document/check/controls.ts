@@ -3,7 +3,7 @@ import { listsAll, offerOf } from '../../story/slider/offer.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { refusedValue } from '../../story/checks/refused-values.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
-import { buttonsOf, commandFault, isMistake, slidersOf } from '../../story/checks/buttons.ts';
+import { buttonsOf, commandProblem, isProblem, slidersOf } from '../../story/checks/buttons.ts';
 import { attribute } from '../../story/checks/did-you-mean.ts';
 import { refusalOf } from '../../story/checks/suggestions.ts';
 import { message } from '../../story/text/message.ts';
@@ -22,8 +22,8 @@ import { translator } from '../../story/text/strings.ts';
 import { turnOf } from '../../story/markup/turn.ts';
 import { sliderParameter } from '../../story/run/action-parameter.ts';
 import type { Settings } from '../../story/settings/settings.ts';
-import { asUntried, remarkOf, remarkOn } from '../source/diagnostics.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import { asUntried, problemOf, problemOn } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import type { Diagram } from '../source/diagram.ts';
 import { withWaits } from '../source/diagram.ts';
 
@@ -64,12 +64,12 @@ async function validSliders(diagram: Diagram) {
 type Slider = Awaited<ReturnType<typeof validSliders>>[number];
 
 /** Describes each timed action that names something that does not exist, or is malformed. */
-async function mistakesIn({ story, endMs }: Pick<Diagram, 'story' | 'endMs'>) {
+async function problemsIn({ story, endMs }: Pick<Diagram, 'story' | 'endMs'>) {
   const { actions } = story.recipe;
   const idle = await dryRun({ ...story, own: [0, actions.length], endMs }, () => true, assertReachable);
   return idle.flatMap(({ at, refusal }) => {
     const action = actions[at]!;
-    if (!refusal || !isMistake(refusal, action)) return [];
+    if (!refusal || !isProblem(refusal, action)) return [];
     return {
       key: JSON.stringify(action),
       text: `"${action.action}" at ${action.timeMs} ms has no effect: ${refusal.reason}`,
@@ -77,25 +77,25 @@ async function mistakesIn({ story, endMs }: Pick<Diagram, 'story' | 'endMs'>) {
   });
 }
 
-/** One note for each kind of fault, and one if values were left out. */
+/** One note for each kind of problem, and one if values were left out. */
 async function tryValues(
   { element, parameter, initial, values, isListed }: Slider,
   diagram: Diagram,
-): Promise<Remark[]> {
+): Promise<SourceProblem[]> {
   const { story } = diagram;
-  const found: Remark[] = [];
+  const found: SourceProblem[] = [];
   const note = (value: typeof initial, text: string): void => {
     const choice = `${parameter.name}="${settingText(parameter, value, translator('en'))}"`;
-    found.push({ ...remarkOn(element, `with ${choice}, ${text}. Narrow the slider's values`), isNote: true });
+    found.push({ ...problemOn(element, `with ${choice}, ${text}. Narrow the slider's values`), isNote: true });
   };
-  const onlyTried = (count: number): Remark => {
+  const onlyTried = (count: number): SourceProblem => {
     const text = `has too many values to check. ${count} were tried, across its whole range. The values between them were left out. Give it a larger step, or fewer values`;
-    return asUntried(remarkOn(element, text));
+    return asUntried(problemOn(element, text));
   };
   const unlisted = isListed ? [] : [onlyTried(values.length)];
   // `checkSlider()` tries the values of an action.
   if (parameter.action) return unlisted;
-  // The ends come first, since most faults are there.
+  // The ends come first, since most problems are there.
   const ordered = (some: typeof values) =>
     [...new Set([...extremesOf(values), ...some])].filter((each) => each !== initial);
   const isScenario = parameter.name === 'scenario';
@@ -106,20 +106,20 @@ async function tryValues(
     note(value, `the other settings allow only ${used}`);
     break;
   }
-  // A run can only find a fault in a timed action.
+  // A run can only find a problem in a timed action.
   const isWorthRunning = isScenario || (story.recipe.actions.length > 0 && parameter.spec.change !== 'view');
   if (!isWorthRunning) return [...found, ...unlisted];
   const stride = Math.ceil(values.length / maxAttempts);
   const played = ordered(values.filter((_, at) => at % stride === 0));
   let known: string[] | undefined;
   for (const value of played) {
-    const mistakes = await mistakesIn(
+    const problems = await problemsIn(
       isScenario
         ? await withScenario(diagram, String(value))
         : await withWaits(diagram, withValue(story, parameter, value)),
     );
-    if (mistakes.length > 0) known ??= (await mistakesIn(diagram)).map(({ key }) => key);
-    const first = mistakes.find(({ key }) => !known!.includes(key));
+    if (problems.length > 0) known ??= (await problemsIn(diagram)).map(({ key }) => key);
+    const first = problems.find(({ key }) => !known!.includes(key));
     if (!first) continue;
     note(value, first.text);
     return [...found, ...unlisted];
@@ -128,8 +128,8 @@ async function tryValues(
 }
 
 /** Notes a value that other settings overrule, or that takes away what one of the story's actions needs. */
-export async function checkSliders(diagram: Diagram): Promise<Remark[]> {
-  const found: Remark[] = [];
+export async function checkSliders(diagram: Diagram): Promise<SourceProblem[]> {
+  const found: SourceProblem[] = [];
   for (const slider of await validSliders(diagram)) {
     // `checkFigure()` tries the switch.
     if (diagram.figure.children.some(({ element }) => element === slider.element)) continue;
@@ -164,36 +164,37 @@ async function neverMatched(text: string, commands: readonly Action[], { story, 
   );
 }
 
-export async function checkButtons(diagram: Diagram): Promise<Remark[]> {
+export async function checkButtons(diagram: Diagram): Promise<SourceProblem[]> {
   const { figure, settings, story } = diagram;
   const buttons = buttonsOf(figure.element);
-  // A button needs to work in only one of these stories, so more values could not reveal a fault.
+  // A button needs to work in only one of these stories, so more values could not reveal a problem.
   const varied = (buttons.length > 0 ? await validSliders(diagram) : []).flatMap(({ parameter, initial, values }) =>
     extremesOf(values).flatMap((value) => (value === initial ? [] : withValue(story, parameter, value))),
   );
-  const found: Remark[] = [];
+  const found: SourceProblem[] = [];
   for (const element of buttons) {
     const text = element.getAttribute('command')!;
-    const phrase = await commandFault(text, figure.element, [story, ...varied]);
-    if (phrase) found.push(remarkOf({ element, phrase, attribute: 'command' }));
+    const phrase = await commandProblem(text, figure.element, [story, ...varied]);
+    if (phrase) found.push(problemOf({ element, phrase, attribute: 'command' }));
     const parsed = parseCommands(text);
     const looks = parsed.ok ? parsed.commands.filter(({ action }) => action === 'look') : [];
-    const doubts = parsed.ok && !phrase ? await neverMatched(text, parsed.commands, diagram) : [];
-    for (const { target = '' } of looks) doubts.push(...(await neverInPicture(target, diagram)));
+    const suspected = parsed.ok && !phrase ? await neverMatched(text, parsed.commands, diagram) : [];
+    for (const { target = '' } of looks) suspected.push(...(await neverInPicture(target, diagram)));
     // The reader may create the message or the subject first.
-    for (const why of doubts) found.push({ ...remarkOf({ element, phrase: why, attribute: 'command' }), isNote: true });
+    for (const why of suspected)
+      found.push({ ...problemOf({ element, phrase: why, attribute: 'command' }), isNote: true });
     // A script can remove `readonly`.
     if (settings.get('readonly') && parsed.ok && parsed.commands.some(({ action }) => !viewCommands.includes(action)))
       found.push({
-        ...remarkOn(element, `command="${excerpt(text)}" is refused while the diagram is readonly`),
+        ...problemOn(element, `command="${excerpt(text)}" is refused while the diagram is readonly`),
         isNote: true,
       });
   }
   return found;
 }
 
-export const checkTurns = ({ figure }: Diagram): Remark[] =>
+export const checkTurns = ({ figure }: Diagram): SourceProblem[] =>
   buttonsOf(figure.element).flatMap((element) => {
-    const phrase = turnOf(element).fault;
-    return phrase ? remarkOf({ element, phrase, attribute: 'data-ds-turn' }) : [];
+    const phrase = turnOf(element).problem;
+    return phrase ? problemOf({ element, phrase, attribute: 'data-ds-turn' }) : [];
   });

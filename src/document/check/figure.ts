@@ -3,7 +3,7 @@
  * it may be intended, and readers see nothing false.
  */
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { figureMistakes, missedMessage } from '../../story/checks/figure-markup.ts';
+import { figureProblems, missedMessage } from '../../story/checks/figure-markup.ts';
 import { refusalOf } from '../../story/checks/suggestions.ts';
 import { unfitPictures } from '../../story/checks/unfit-pictures.ts';
 import { figureCaptions } from '../../story/figure/captions.ts';
@@ -24,8 +24,8 @@ import type { Story } from '../../story/story.ts';
 import { inEnglish } from '../../story/text/message.ts';
 import { translator } from '../../story/text/strings.ts';
 import { assertReachable } from '../source/advance.ts';
-import { asUntried, remarkOf, remarkOn, remarkOnError } from '../source/diagnostics.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import { asUntried, problemOf, problemOn, problemOnError } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import { childrenOf, openTag, withWaits } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
 import { drawStrip } from '../source/figure-strip.ts';
@@ -38,7 +38,10 @@ interface Position extends Diagram {
   readonly prefix: string;
 }
 
-const noteOn = (...[place, what]: Parameters<typeof remarkOn>): Remark => ({ ...remarkOn(place, what), isNote: true });
+const noteOn = (...[place, what]: Parameters<typeof problemOn>): SourceProblem => ({
+  ...problemOn(place, what),
+  isNote: true,
+});
 
 /** Whether the author has picked one moment to show, rather than a story. */
 const showsMoment = (settings: Diagram['settings']): boolean =>
@@ -50,7 +53,7 @@ const asWritten = ({ story, recipe }: Diagram): Story => ({
 });
 
 /** The switch that a reader gets, or why there is none. */
-async function openSwitch(diagram: Diagram): Promise<{ control?: Switch; remark?: Remark }> {
+async function openSwitch(diagram: Diagram): Promise<{ control?: Switch; problem?: SourceProblem }> {
   const { figure, story } = diagram;
   const own = figure.children.find(({ element }) => isSwitch(element))?.element;
   const leftOut = `the switch "${questionOf(diagram, story.text)?.label}" is left out`;
@@ -64,13 +67,13 @@ async function openSwitch(diagram: Diagram): Promise<{ control?: Switch; remark?
     );
     const why = `${leftOut}, because ${parameter.name} is ${value}. Use ${offered.join(' or ')}`;
     return {
-      remark: own
-        ? remarkOn(own, `${why}, or add it to values`)
+      problem: own
+        ? problemOn(own, `${why}, or add it to values`)
         : noteOn(figure, `${why}, or add your own <ds-slider>`),
     };
   } catch (error) {
     if (!(error instanceof BadAttribute)) throw error;
-    return { remark: own ? remarkOnError(own, error) : noteOn(figure, `${leftOut}: ${error.message}`) };
+    return { problem: own ? problemOnError(own, error) : noteOn(figure, `${leftOut}: ${error.message}`) };
   }
 }
 
@@ -95,11 +98,11 @@ async function positionsOf(diagram: Diagram, control: Switch | undefined): Promi
   return positions;
 }
 
-function checkEndings(diagram: Diagram, positions: readonly Position[]): Remark[] {
+function checkEndings(diagram: Diagram, positions: readonly Position[]): SourceProblem[] {
   const { figure, children, settings } = diagram;
   const { endMs } = storySpan(diagram)!;
   // The author's own question needs an answer.
-  const report = children.question ? remarkOn : noteOn;
+  const report = children.question ? problemOn : noteOn;
   if (endMs === Infinity)
     return children.question || settings.textOf('until') === null
       ? [report(figure, 'has no ending. Set until to the time at which the story has made its point')]
@@ -108,7 +111,7 @@ function checkEndings(diagram: Diagram, positions: readonly Position[]): Remark[
     const last = rehearsal!.beats.at(-1);
     if (!rehearsal!.isComplete)
       return asUntried(
-        remarkOn(
+        problemOn(
           figure,
           `${prefix}the story has too many events to be rehearsed beyond ${duration(last?.lastMs ?? 0)}, so later captions are neither paced nor checked. Use an earlier until, or less traffic`,
         ),
@@ -123,10 +126,10 @@ function checkEndings(diagram: Diagram, positions: readonly Position[]): Remark[
 }
 
 /** `checkStory` has already tried the author's own actions in the opening position. */
-async function checkRefusals(diagram: Diagram, positions: readonly Position[]): Promise<Remark[]> {
+async function checkRefusals(diagram: Diagram, positions: readonly Position[]): Promise<SourceProblem[]> {
   const builtIn = namedFigure(diagram) ? scenarioOf(diagram)!.actions.length : 0;
   const known = new Set<string>();
-  const found: Remark[] = [];
+  const found: SourceProblem[] = [];
   for (const position of positions) {
     const { prefix, story } = position;
     const endMs = Math.min(position.endMs, storySpan(position)?.endMs ?? Infinity);
@@ -150,8 +153,8 @@ async function checkRefusals(diagram: Diagram, positions: readonly Position[]): 
   return found;
 }
 
-/** The first wait of a built-in story that the author's edit has defeated. `figureMistakes` reports the author's own. */
-const checkWaits = (positions: readonly Position[]): Remark[] =>
+/** The first wait of a built-in story that the author's edit has defeated. `figureProblems` reports the author's own. */
+const checkWaits = (positions: readonly Position[]): SourceProblem[] =>
   positions
     .flatMap(({ figure, prefix, story }) => {
       const delay = story.recipe.timing?.builtIn.find(({ missed }) => missed);
@@ -160,7 +163,7 @@ const checkWaits = (positions: readonly Position[]): Remark[] =>
     .slice(0, 1);
 
 /** Without `until`, a story with waits ends on its last child, which may be an action. */
-function checkLastAction(diagram: Diagram): Remark[] {
+function checkLastAction(diagram: Diagram): SourceProblem[] {
   if (diagram.settings.textOf('until') !== null) return [];
   const isLast = ({ action, timeMs }: TimedAction) => timeMs === diagram.span!.endMs && !viewCommands.includes(action);
   const cure = 'Add a caption or a wait after it, such as <ds-note time="+3s">, or set until';
@@ -169,7 +172,7 @@ function checkLastAction(diagram: Diagram): Remark[] {
     .map(({ element }) => noteOn(element, `runs as the figure ends, so what follows from it is never shown. ${cure}`));
 }
 
-function checkOwnCaptions(diagram: Diagram, positions: readonly Position[]): Remark[] {
+function checkOwnCaptions(diagram: Diagram, positions: readonly Position[]): SourceProblem[] {
   const { figure } = diagram;
   // Another slider may lead to them.
   if (!slidersOf(figure.element).every(isSwitch) || storySpan(diagram)!.endMs === Infinity) return [];
@@ -194,7 +197,7 @@ function checkOwnCaptions(diagram: Diagram, positions: readonly Position[]): Rem
 }
 
 /** The parser only knows a note's own times, and not when its conditions hold or the next one replaces it. */
-function checkStills(diagram: Diagram, positions: readonly Position[]): Remark[] {
+function checkStills(diagram: Diagram, positions: readonly Position[]): SourceProblem[] {
   return childrenOf(diagram).flatMap(({ element, notes: [note] }, at) => {
     if (note?.stillMs === undefined) return [];
     const shown = positions.flatMap((position) => {
@@ -216,7 +219,7 @@ function checkStills(diagram: Diagram, positions: readonly Position[]): Remark[]
 }
 
 /** The captions, strip and picture that the plain tag has, and this one lacks. */
-async function checkLosses(diagram: Diagram, positions: readonly Position[]): Promise<Remark[]> {
+async function checkLosses(diagram: Diagram, positions: readonly Position[]): Promise<SourceProblem[]> {
   const { figure, concept, settings, story, children } = diagram;
   const plain = await openTag(concept, figure.element.localName, story.recipe.scenario);
   const hasSameSwitch = positions.length > 1 && !children.question;
@@ -245,17 +248,17 @@ async function checkLosses(diagram: Diagram, positions: readonly Position[]): Pr
   return found;
 }
 
-export async function checkFigure(diagram: Diagram): Promise<Remark[]> {
+export async function checkFigure(diagram: Diagram): Promise<SourceProblem[]> {
   const { figure, concept, children, settings, rehearsal } = diagram;
   const hasMarkup =
     children.question || hasWaits(children) || settings.get('readout') || children.notes.some(({ when }) => when);
-  const found = hasMarkup ? (await figureMistakes(figure.element, diagram, asWritten(diagram))).map(remarkOf) : [];
+  const found = hasMarkup ? (await figureProblems(figure.element, diagram, asWritten(diagram))).map(problemOf) : [];
   const isEdited =
     figure.children.length > 0 ||
     ['seed', 'sync', 'autoPace', ...Object.keys(concept.settings)].some((name) => settings.textOf(name) !== null);
   if (diagram.isRecorded || !isEdited || !(rehearsal || children.question)) return found;
-  const { control, remark } = await openSwitch(diagram);
-  if (remark) found.push(remark);
+  const { control, problem } = await openSwitch(diagram);
+  if (problem) found.push(problem);
   // Anything else might only follow from such a mistake.
   if (found.some(({ isNote }) => !isNote)) return found;
   const positions = await positionsOf(diagram, control);
@@ -268,7 +271,7 @@ export async function checkFigure(diagram: Diagram): Promise<Remark[]> {
 }
 
 /** Notes an edit that costs a tag its introduction. */
-export function checkIntroduction({ figure, concept, settings, children, teller }: Diagram): Remark[] {
+export function checkIntroduction({ figure, concept, settings, children, teller }: Diagram): SourceProblem[] {
   if (figure.attributes.has('scenario') || settings.get('scenario') !== 'default') return [];
   // Whoever wrote actions, steps or claims, or picked a moment, means the run that plays.
   const hasClaims = settings.get('expect') || children.notes.some(({ expect }) => expect);

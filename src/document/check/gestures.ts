@@ -1,7 +1,7 @@
 /** Checks `data-ds-gesture`. */
 import { diagramWithId } from '../../story/markup/find-diagram.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { gestureFault } from '../../story/checks/gestures.ts';
+import { gestureProblem } from '../../story/checks/gestures.ts';
 import { gestureAttribute, gestureControls, gestureOf, isSlider, stepOf } from '../../story/gestures/gesture.ts';
 import { trackOf } from '../../story/gestures/track.ts';
 import { gestureMessages } from '../../story/languages/en/messages.ts';
@@ -14,8 +14,8 @@ import { defineMessages } from '../../story/text/message.ts';
 import type { Phrase } from '../../story/text/strings.ts';
 import { advance } from '../source/advance.ts';
 import { readSlider } from './controls.ts';
-import { remarkOf } from '../source/diagnostics.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import { problemOf } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { SourceElement } from '../source/elements.ts';
 
@@ -49,13 +49,13 @@ async function neverMoved(control: SourceElement, diagram: Diagram): Promise<Phr
   return track ? null : defineMessages(gestureMessages)('gesture.no-track');
 }
 
-export async function checkGestures(diagram: Diagram): Promise<Remark[]> {
+export async function checkGestures(diagram: Diagram): Promise<SourceProblem[]> {
   const { figure, settings, story } = diagram;
-  const found: Remark[] = [];
+  const found: SourceProblem[] = [];
   for (const element of gestureControls(figure.element)) {
-    const dragFault = isSlider(element) ? () => neverMoved(element, diagram) : undefined;
-    const phrase = await gestureFault(element, story, settings, dragFault);
-    if (phrase) found.push(remarkOf({ element, phrase, attribute: gestureAttribute }));
+    const dragProblem = isSlider(element) ? () => neverMoved(element, diagram) : undefined;
+    const phrase = await gestureProblem(element, story, settings, dragProblem);
+    if (phrase) found.push(problemOf({ element, phrase, attribute: gestureAttribute }));
   }
   return found;
 }

@@ -8,10 +8,10 @@ import { ownTags } from '../source/custom-diagrams.ts';
 import { importedConcepts } from '../source/imported-concepts.ts';
 import type { SourceElement } from '../source/elements.ts';
 import type { Page } from '../source/page.ts';
-import { remarkOf } from '../source/diagnostics.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import { problemOf } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 
-export function checkStructure({ root, figures, views, prepared, strays }: Page): Remark[] {
+export function checkStructure({ root, figures, views, prepared, strays }: Page): SourceProblem[] {
   const verbs = prepared.flatMap(({ concept }) => concept.actions.map(({ action }) => action));
   const defined = [...ownTags(root), ...importedConcepts.keys()];
   const diagrams = figures.map(({ element }) => element);
@@ -22,5 +22,5 @@ export function checkStructure({ root, figures, views, prepared, strays }: Page)
     [root.querySelectorAll('[command]'), (button) => lostButton(button, verbs)],
     [[root], lostSteps],
   ];
-  return [...strays, ...rules.flatMap(([elements, rule]) => elements.flatMap(rule))].map(remarkOf);
+  return [...strays, ...rules.flatMap(([elements, rule]) => elements.flatMap(rule))].map(problemOf);
 }

@@ -9,7 +9,7 @@ import { keyOf } from '../../models/system/reading/names.ts';
 import { diagramOf, diagramWithId, idsIn } from '../../story/markup/find-diagram.ts';
 import { parseStep } from '../../story/markup/parse-step.ts';
 import { entryOf } from '../../story/text/measures.ts';
-import type { Remark } from '../source/diagnostics.ts';
+import type { SourceProblem } from '../source/diagnostics.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { Page } from '../source/page.ts';
 
@@ -67,7 +67,7 @@ function describe(part: NodeConfig, names: readonly Assumption['name'][]): strin
 }
 
 /** One note for each diagram, at the first metric that rests on an assumption. */
-export function checkMetrics(diagram: Diagram, page: Page): Remark[] {
+export function checkMetrics(diagram: Diagram, page: Page): SourceProblem[] {
   const found = requestsFor(diagram, page)
     .map((request) => ({ ...request, assumptions: assumptionsOf(request.name, diagram) }))
     .filter(({ assumptions }) => assumptions.length > 0);

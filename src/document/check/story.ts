@@ -13,17 +13,17 @@ import { startRun, storyLength } from '../../story/story.ts';
 import type { Phrase } from '../../story/text/strings.ts';
 import { parseDuration, parseList } from '../../models/kernel/grammar.ts';
 import { readCorrections } from '../../models/system/reading/flowchart/corrections.ts';
-import type { FoundFigure, Remark } from '../source/figures.ts';
+import type { FoundFigure, SourceProblem } from '../source/figures.ts';
 import type { Diagram, Prepared } from '../source/diagram.ts';
 import { assertReachable, advance } from '../source/advance.ts';
 import { checkAnswers } from './answers/check.ts';
 import { checkButtons, checkSliders, checkTurns } from './controls.ts';
 import { checkFigure, checkIntroduction } from './figure.ts';
 import { checkGestures } from './gestures.ts';
-import { remarkOn } from '../source/page.ts';
+import { problemOn } from '../source/page.ts';
 import type { Page } from '../source/page.ts';
 import { momentOf } from '../../story/moment.ts';
-import { asUntried, remarkOf, remarkOnError } from '../source/diagnostics.ts';
+import { asUntried, problemOf, problemOnError } from '../source/diagnostics.ts';
 import { looksOf } from '../../story/markup/looks.ts';
 import { unfitPictures } from '../../story/checks/unfit-pictures.ts';
 import { idleAttributes } from '../../story/checks/idle-attributes.ts';
@@ -35,8 +35,8 @@ import { readValue } from '../source/values.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { childrenOf } from '../source/diagram.ts';
 
-const onLine = (line: number, phrases: readonly Phrase[] = []): Remark[] =>
-  phrases.map((phrase) => remarkOn({ line }, phrase));
+const onLine = (line: number, phrases: readonly Phrase[] = []): SourceProblem[] =>
+  phrases.map((phrase) => problemOn({ line }, phrase));
 const stepsOf = ({ steps }: FoundFigure) => steps.map((step) => ({ ...parseStep(step), line: step.line }));
 
 /** The line of the flowchart, node or link that a system error refers to. */
@@ -70,14 +70,14 @@ function lineOfProblem({ figure: { element, line }, concept }: Prepared, { id, v
 }
 
 /** Errors in the description of a system. */
-async function checkDescription(prepared: Prepared): Promise<Remark[]> {
+async function checkDescription(prepared: Prepared): Promise<SourceProblem[]> {
   const { figure, concept, settings } = prepared;
-  const mistakes = (await concept.validate?.(settings.values, (name) => settings.textOf(name))) ?? [];
+  const problems = (await concept.validate?.(settings.values, (name) => settings.textOf(name))) ?? [];
   // The element joins its sentences into one message.
-  const sentences = mistakes.flatMap((mistake) =>
-    mistake.template.startsWith('{0}') ? (Object.values(mistake.values!) as Phrase[]) : mistake,
+  const sentences = problems.flatMap((problem) =>
+    problem.template.startsWith('{0}') ? (Object.values(problem.values!) as Phrase[]) : problem,
   );
-  return sentences.map((sentence) => remarkOn({ ...figure, line: lineOfProblem(prepared, sentence) }, sentence));
+  return sentences.map((sentence) => problemOn({ ...figure, line: lineOfProblem(prepared, sentence) }, sentence));
 }
 
 /** Whether no part of a system could be read, so that there is nothing of the author's to run or draw. */
@@ -91,19 +91,19 @@ export async function isUnreadable({ figure, concept, settings }: Prepared): Pro
 }
 
 /** Errors that can be found without running the story. */
-export async function checkMarkup(prepared: Prepared): Promise<Remark[]> {
-  const steps = stepsOf(prepared.figure).flatMap(({ line, faults }) => onLine(line, faults));
+export async function checkMarkup(prepared: Prepared): Promise<SourceProblem[]> {
+  const steps = stepsOf(prepared.figure).flatMap(({ line, problems }) => onLine(line, problems));
   const notes = ((await prepared.concept.scripted?.ignored(prepared.settings.written.values)) ?? []).map(
-    (phrase): Remark => ({
-      ...remarkOn({ ...prepared.figure, line: lineOfProblem(prepared, phrase) }, phrase),
+    (phrase): SourceProblem => ({
+      ...problemOn({ ...prepared.figure, line: lineOfProblem(prepared, phrase) }, phrase),
       isNote: true,
     }),
   );
-  return [...prepared.faults, ...steps, ...(await checkDescription(prepared)), ...notes];
+  return [...prepared.problems, ...steps, ...(await checkDescription(prepared)), ...notes];
 }
 
 /** Reports actions that have no effect, or only a partial one. */
-async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRejected: boolean })[]> {
+async function checkActions(diagram: Diagram): Promise<(SourceProblem & { readonly isRejected: boolean })[]> {
   const { figure, concept, story, endMs } = diagram;
   if (diagram.isRecorded) return [];
   const lines = [
@@ -125,13 +125,13 @@ async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRe
     names,
   );
   return idle.map(({ at, refusal, reconnected }, index) => ({
-    ...remarkOn({ line: lines[at - from]! }, messages[index]!),
+    ...problemOn({ line: lines[at - from]! }, messages[index]!),
     isRejected: refusal !== undefined,
     ...(reconnected && { isNote: true as const }),
   }));
 }
 
-function checkLength(diagram: Diagram): Remark[] {
+function checkLength(diagram: Diagram): SourceProblem[] {
   const { figure, settings, story, endMs } = diagram;
   const pace = startRun(story).paceAt(0);
   const own = shortStoryMessages(settings, [], endMs, pace);
@@ -153,18 +153,18 @@ function checkLength(diagram: Diagram): Remark[] {
       .slice(mostSteps, mostSteps + 1)
       .map(({ element }) =>
         asUntried(
-          remarkOn(
+          problemOn(
             element,
             `and later steps are ignored on the page, because a diagram has at most ${mostSteps}. Use a second diagram`,
           ),
         ),
       ),
-    ...mistimedSteps(diagram, endMs).map(({ step, phrase }) => remarkOn({ line: figure.steps[step]!.line }, phrase)),
-    ...brief.map((note) => remarkOn({ line: note.line }, briefNoteMessage(note))),
+    ...mistimedSteps(diagram, endMs).map(({ step, phrase }) => problemOn({ line: figure.steps[step]!.line }, phrase)),
+    ...brief.map((note) => problemOn({ line: note.line }, briefNoteMessage(note))),
   ];
 }
 
-async function checkClaims(diagram: Diagram): Promise<Remark[]> {
+async function checkClaims(diagram: Diagram): Promise<SourceProblem[]> {
   const { figure, story, plan, endMs, isRecorded } = diagram;
   const lines = new Map([
     ...childrenOf(diagram).flatMap(({ notes, line }) =>
@@ -176,13 +176,13 @@ async function checkClaims(diagram: Diagram): Promise<Remark[]> {
   ]);
   if (isRecorded)
     return [...lines].map(([{ attribute }, line]) =>
-      asUntried(remarkOn({ line }, `${attribute} is not checked, because the diagram plays a saved run`)),
+      asUntried(problemOn({ line }, `${attribute} is not checked, because the diagram plays a saved run`)),
     );
   const failed = await failedClaims([...lines.keys()], story, endMs);
   return failed.flatMap(({ claim, phrase }) => onLine(lines.get(claim)!, [phrase]));
 }
 
-async function checkLooks(diagram: Diagram): Promise<Remark[]> {
+async function checkLooks(diagram: Diagram): Promise<SourceProblem[]> {
   const { figure, settings, story, plan, endMs } = diagram;
   const lines = new Map([
     ...childrenOf(diagram).flatMap((child) => looksOf(child, [], plan).map((look) => [look, child.line] as const)),
@@ -199,7 +199,7 @@ async function checkLooks(diagram: Diagram): Promise<Remark[]> {
   return found.flatMap(({ look, phrase }) => onLine(lines.get(look)!, [phrase]));
 }
 
-async function checkNames(diagram: Diagram): Promise<Remark[]> {
+async function checkNames(diagram: Diagram): Promise<SourceProblem[]> {
   const { figure, settings, story, plan, endMs } = diagram;
   const steps = stepsOf(figure);
   const found = [
@@ -208,25 +208,25 @@ async function checkNames(diagram: Diagram): Promise<Remark[]> {
   ];
   // A mistake would explain why an attribute has no effect.
   if (found.length === 0)
-    return (await idleAttributes(story, diagram)).map((phrase) => ({ ...remarkOn(figure, phrase), isNote: true }));
-  return found.map(({ step, phrase }) => remarkOn(steps[step] ? { line: steps[step].line } : figure, phrase));
+    return (await idleAttributes(story, diagram)).map((phrase) => ({ ...problemOn(figure, phrase), isNote: true }));
+  return found.map(({ step, phrase }) => problemOn(steps[step] ? { line: steps[step].line } : figure, phrase));
 }
 
 /** Checks the fallback text of each `<ds-value>` that has a fixed time. */
-export async function checkValues(diagram: Diagram, page: Page): Promise<Remark[]> {
+export async function checkValues(diagram: Diagram, page: Page): Promise<SourceProblem[]> {
   const { figure, story } = diagram;
-  const found: Remark[] = [];
+  const found: SourceProblem[] = [];
   for (const element of page.root.querySelectorAll('ds-value[time]')) {
     const id = element.getAttribute('for')?.trim();
     if ((id ? diagramWithId(element, id) : diagramOf(element)) !== figure.element) continue;
     const textAt = await readValue(element, diagram, page).catch((error: unknown) => {
-      found.push(remarkOnError(element, error));
+      found.push(problemOnError(element, error));
     });
     if (!textAt) continue;
     const phrase = parseDuration(element.getAttribute('time')!).fault
       ? null
       : staleText(element, textAt(momentOf(story, startRun(story))));
-    if (phrase) found.push({ ...remarkOf({ element, phrase }), mayFollow: true });
+    if (phrase) found.push({ ...problemOf({ element, phrase }), mayFollow: true });
   }
   return found;
 }
@@ -235,15 +235,15 @@ export async function checkValues(diagram: Diagram, page: Page): Promise<Remark[
 const inspections = 240;
 
 /** Checks the diagram's `expect` attribute, such as `linearizable`, at every instant of the story. */
-function checkVerdicts({ figure, concept, settings, story, endMs }: Diagram): Remark[] {
+function checkVerdicts({ figure, concept, settings, story, endMs }: Diagram): SourceProblem[] {
   const expected = new Set(parseList(String(settings.get('expect'))).value);
   if (expected.size === 0) return [];
   const run = startRun(story);
   const lengthMs = storyLength(story);
-  const found: Remark[] = [];
+  const found: SourceProblem[] = [];
   const inspect = (): void => {
     for (const { verdict, message } of concept.verdicts?.(momentOf(story, run)) ?? [])
-      if (expected.delete(verdict)) found.push(remarkOn(figure, story.text('expect.breached', { verdict, message })));
+      if (expected.delete(verdict)) found.push(problemOn(figure, story.text('expect.breached', { verdict, message })));
   };
   const undecided = new Map<string, string>();
   const noteUndecided = (isEnd: boolean): void => {
@@ -257,23 +257,23 @@ function checkVerdicts({ figure, concept, settings, story, endMs }: Diagram): Re
   for (let at = 1; at <= inspections && expected.size > 0; at++) advance(run, (lengthMs * at) / inspections, lengthMs);
   inspect();
   noteUndecided(true);
-  for (const [verdict, message] of undecided) if (expected.delete(verdict)) found.push(remarkOn(figure, message));
+  for (const [verdict, message] of undecided) if (expected.delete(verdict)) found.push(problemOn(figure, message));
   if (expected.size > 0 && endMs > lengthMs)
     found.push(
       asUntried(
-        remarkOn(figure, `has no end, so expect was checked only for the first ${lengthMs / 1000}s. Set until`),
+        problemOn(figure, `has no end, so expect was checked only for the first ${lengthMs / 1000}s. Set until`),
       ),
     );
   return found;
 }
 
 /** Mistakes in the code of a protocol. */
-function checkCode({ figure, concept, story }: Diagram): (Remark & { readonly isFatal: boolean })[] {
-  if (!concept.mistakes) return [];
+function checkCode({ figure, concept, story }: Diagram): (SourceProblem & { readonly isFatal: boolean })[] {
+  if (!concept.problems) return [];
   const run = startRun(story);
   advance(run, storyLength(story));
-  const mistakes = concept.mistakes(run.timeline.state, story.recipe.seed);
-  return mistakes.map(({ phrase, isFatal }) => ({ ...remarkOn(figure, phrase), isFatal }));
+  const problems = concept.problems(run.timeline.state, story.recipe.seed);
+  return problems.map(({ phrase, isFatal }) => ({ ...problemOn(figure, phrase), isFatal }));
 }
 
 const findsCauses = new Set<unknown>([checkCode, checkActions, checkButtons]);
@@ -281,16 +281,16 @@ const findsCauses = new Set<unknown>([checkCode, checkActions, checkButtons]);
 /** A phone's picture is this wide, and may be this tall if its controls are to share the screen. In px. */
 const phone = { width: 358, height: 640 };
 
-function checkHeight({ figure, concept, story }: Diagram): Remark[] {
+function checkHeight({ figure, concept, story }: Diagram): SourceProblem[] {
   const size = concept.scripted && concept.growth?.size(momentOf(story, startRun(story)), phone.width);
   if (!size || size.height <= phone.height) return [];
   const text = `on a phone, the picture is about ${Math.round(size.height / 10) * 10} px tall, so a caption and its change may not be on screen together. Use fewer participants or names, or split the script`;
-  return [{ ...remarkOn(figure, text), isNote: true }];
+  return [{ ...problemOn(figure, text), isNote: true }];
 }
 
 /** Errors that only appear when the story runs. */
-export async function checkStory(diagram: Diagram): Promise<Remark[]> {
-  const found: Remark[] = [];
+export async function checkStory(diagram: Diagram): Promise<SourceProblem[]> {
+  const found: SourceProblem[] = [];
   for (const check of [
     checkCode,
     checkLength,
@@ -309,35 +309,38 @@ export async function checkStory(diagram: Diagram): Promise<Remark[]> {
     checkHeight,
   ]) {
     try {
-      for (const remark of await check(diagram))
-        found.push(findsCauses.has(check) ? remark : { ...remark, mayFollow: true });
+      for (const problem of await check(diagram))
+        found.push(findsCauses.has(check) ? problem : { ...problem, mayFollow: true });
     } catch (error) {
-      found.push(remarkOnError(diagram.figure.element, error));
+      found.push(problemOnError(diagram.figure.element, error));
     }
   }
   return found;
 }
 
-/** With `faults`, images or numbers generated from these figures would not match the author's story. */
+/** With `problems`, images or numbers generated from these figures would not match the author's story. */
 export async function checkRunnable(
   page: Page,
   figures: readonly FoundFigure[],
-): Promise<{ faults: Remark[]; notes: Remark[] }> {
-  const faults = [...page.faults, ...page.remote.filter(({ line }) => figures.some((figure) => figure.line === line))];
+): Promise<{ problems: SourceProblem[]; notes: SourceProblem[] }> {
+  const problems = [
+    ...page.problems,
+    ...page.remote.filter(({ line }) => figures.some((figure) => figure.line === line)),
+  ];
   const notes = [...page.notes, ...(page.caveats ?? [])];
   for (const prepared of page.prepared.filter(({ figure }) => figures.includes(figure))) {
     const { figure } = prepared;
     const diagram = page.diagrams.get(figure);
-    faults.push(...prepared.faults);
-    const mistakes = await checkDescription(prepared);
-    (mistakes.length > 0 && (await isUnreadable(prepared)) ? faults : notes).push(...mistakes);
+    problems.push(...prepared.problems);
+    const inDescription = await checkDescription(prepared);
+    (inDescription.length > 0 && (await isUnreadable(prepared)) ? problems : notes).push(...inDescription);
     try {
-      for (const remark of diagram ? await checkActions(diagram) : [])
-        (remark.isRejected ? faults : notes).push(remark);
-      for (const remark of diagram ? checkCode(diagram) : []) (remark.isFatal ? faults : notes).push(remark);
+      for (const problem of diagram ? await checkActions(diagram) : [])
+        (problem.isRejected ? problems : notes).push(problem);
+      for (const problem of diagram ? checkCode(diagram) : []) (problem.isFatal ? problems : notes).push(problem);
     } catch (error) {
-      faults.push(remarkOnError(figure.element, error));
+      problems.push(problemOnError(figure.element, error));
     }
   }
-  return { faults, notes };
+  return { problems, notes };
 }

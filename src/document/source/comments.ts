@@ -2,7 +2,7 @@
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { mkDocsAsLists } from './commonmark.ts';
 import type { Dialect } from './commonmark.ts';
-import type { Remark } from './diagnostics.ts';
+import type { SourceProblem } from './diagnostics.ts';
 import type { Span } from './figures.ts';
 import { blocksOf, lineIn, lineStarts, matchAt } from './stray-tags.ts';
 
@@ -10,7 +10,7 @@ export interface Scan {
   readonly comments: readonly Span[];
   /** The text at its own length, with spaces for comments and `\0` for code. */
   readonly prose: string;
-  readonly remarks: readonly Remark[];
+  readonly problems: readonly SourceProblem[];
 }
 
 /** Jekyll's and Hugo's code blocks. */
@@ -88,7 +88,7 @@ export function withoutComments(text: string, comments: readonly Span[]): string
 
 class Scanner implements Scan {
   readonly comments: Span[] = [];
-  readonly remarks: Remark[] = [];
+  readonly problems: SourceProblem[] = [];
   prose = '';
   readonly #text: string;
   readonly #dialect: Dialect;
@@ -163,7 +163,7 @@ class Scanner implements Scan {
     }
     if (!hasMarks) this.#unclosed.add(syntax);
     // In a sentence, it is more likely the subject than a comment.
-    this.remarks.push({
+    this.problems.push({
       line: this.#lineAt(at),
       text: `${start} is not closed, so readers would see it. End the comment with ${syntax.cure}, or put it in backticks`,
       ...(!startsLine(text, at) && { isNote: true }),
@@ -183,7 +183,7 @@ class Scanner implements Scan {
       if (mark === '<!--' || text[to] === '`') return undefined;
       if (to > first) {
         const why = 'other tools end the comment at this -->, and publish the rest. Move the fence out of the post';
-        this.remarks.push({ line: this.#lineAt(first - 1), text: why, isNote: true });
+        this.problems.push({ line: this.#lineAt(first - 1), text: why, isNote: true });
       }
       return this.#noteIfUnsure('<!--', at, to, blockEnd);
     }
@@ -198,7 +198,7 @@ class Scanner implements Scan {
     if (/^\{\{![^\s-]/.test(comment) || (mayBeProse && !startsLine(this.#text, at))) {
       const what = isLong ? `all up to line ${this.#lineAt(to)}` : excerpt(comment.replace(/\s+/g, ' '));
       const text = `${start} starts a comment, so ${what} is left out. To show it, put it in backticks`;
-      this.remarks.push({ line: this.#lineAt(at), text, isNote: true });
+      this.problems.push({ line: this.#lineAt(at), text, isNote: true });
     }
     return to;
   }

@@ -18,9 +18,9 @@ import { outlineOf, placedOutline, storyFrom } from '../../story/markup/outline.
 import type { Outline } from '../../story/markup/outline.ts';
 import { repeatable, withScripted } from '../../story/markup/script.ts';
 import { startWithIds } from '../../story/story.ts';
-import { collect, remarkOn } from './diagnostics.ts';
-import type { Remark } from './diagnostics.ts';
-import { reportBadSettings, reportConflicts, syncFault } from '../../story/checks/report-bad-input.ts';
+import { collect, problemOn } from './diagnostics.ts';
+import type { SourceProblem } from './diagnostics.ts';
+import { reportBadSettings, reportConflicts, syncProblem } from '../../story/checks/report-bad-input.ts';
 import { meantScenario } from '../../story/checks/meant-figure.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { loadConditions } from '../../story/figure/conditions.ts';
@@ -39,7 +39,7 @@ export type AnyConcept = Concept<object, unknown>;
 export interface Prepared extends Outline {
   readonly figure: FoundFigure;
   /** Errors in the author's markup. */
-  readonly faults: readonly Remark[];
+  readonly problems: readonly SourceProblem[];
 }
 
 export interface Diagram extends Prepared {
@@ -65,18 +65,18 @@ function outlineOfFigure(figure: FoundFigure, concept: AnyConcept, seed?: string
 /** Parses attributes and children. */
 export function prepare(figure: FoundFigure, concept: AnyConcept): Prepared {
   const outline = outlineOfFigure(figure, concept);
-  const faults = collect(figure.element, (problems) => {
+  const problems = collect(figure.element, (problems) => {
     reportBadSettings(problems, outline.settings, meantScenario);
     reportConflicts(problems, outline.settings, concept.strings);
   });
   const alone = parseEach(figure.children).flatMap((child, at) =>
-    child.faults.map((fault) => remarkOn({ line: figure.children[at]!.line }, fault)),
+    child.problems.map((problem) => problemOn({ line: figure.children[at]!.line }, problem)),
   );
-  const together = outline.children.faults
-    .map((fault) => remarkOn({ line: figure.line }, fault))
+  const together = outline.children.problems
+    .map((problem) => problemOn({ line: figure.line }, problem))
     .filter(({ text }) => !alone.some((other) => other.text === text));
-  faults.push(...alone, ...together);
-  return { ...outline, figure, faults };
+  problems.push(...alone, ...together);
+  return { ...outline, figure, problems };
 }
 
 /** The diagram at the end of the `sync` chain, whose seed this one shares. Null if it follows none. */
@@ -86,10 +86,10 @@ function leaderOf(prepared: Prepared, all: readonly Prepared[]): Prepared | null
     const id = String(at.settings.get('sync'));
     if (id === '') return at === prepared ? null : at;
     const next = all.find(({ figure }) => figure.id === id.replace(/^#/, ''));
-    if (!next) throw new BadAttribute('sync', syncFault(id, 'sync.unknown-diagram'));
+    if (!next) throw new BadAttribute('sync', syncProblem(id, 'sync.unknown-diagram'));
     at = next;
   }
-  throw new BadAttribute('sync', syncFault(String(prepared.settings.get('sync')), 'sync.cycle'));
+  throw new BadAttribute('sync', syncProblem(String(prepared.settings.get('sync')), 'sync.cycle'));
 }
 
 const stillTimeOf = (prepared: Prepared): number => Math.min(openingTime(prepared, true), prepared.endMs);

@@ -14,11 +14,11 @@ import { isOurs, playedSlugs } from '../../story/markup/tags.ts';
 import { importedConcepts } from './imported-concepts.ts';
 import { parseTree } from './elements.ts';
 import type { SourceElement } from './elements.ts';
-import { HtmlFault, lineAt, tagsOf, unknownReference } from './html.ts';
-import { remarkOf } from './diagnostics.ts';
-import type { Remark } from './diagnostics.ts';
+import { HtmlProblem, lineAt, tagsOf, unknownReference } from './html.ts';
+import { problemOf } from './diagnostics.ts';
+import type { SourceProblem } from './diagnostics.ts';
 
-export type { Remark };
+export type { SourceProblem };
 
 /** The class of the stills inserted into diagrams. The next run replaces any image that has it. */
 export const posterClass = 'ds-poster';
@@ -77,9 +77,9 @@ export interface Found {
   readonly figures: readonly FoundFigure[];
   readonly views: readonly FoundView[];
   /** Errors that prevent editing the page. */
-  readonly faults: readonly Remark[];
+  readonly problems: readonly SourceProblem[];
   /** Notes on skipped elements. */
-  readonly notes: readonly Remark[];
+  readonly notes: readonly SourceProblem[];
 }
 
 const tagsFor = (slugs: Iterable<string>): string => [...slugs].map((slug) => `ds-${slug}`).join();
@@ -117,7 +117,7 @@ function figureOf(element: SourceElement, around: Around): FoundFigure {
 }
 
 /** Browsers show an unknown reference such as `&nope;` literally, which authors never want in an attribute. */
-function unknownReferences({ element, label }: FoundFigure, html: string): Remark[] {
+function unknownReferences({ element, label }: FoundFigure, html: string): SourceProblem[] {
   return [element, ...element.querySelectorAll('ds-at,ds-note,ds-node,ds-link,[data-ds]')]
     .flatMap(({ place }) => place.start?.attributes ?? [])
     .flatMap(({ name, raw, at }) => {
@@ -128,7 +128,7 @@ function unknownReferences({ element, label }: FoundFigure, html: string): Remar
 }
 
 /** Other libraries use `ds-` tags too, so these are not errors. */
-function skippedIn(root: SourceElement): Remark[] {
+function skippedIn(root: SourceElement): SourceProblem[] {
   return root.querySelectorAll(':not(ds-at,ds-note,ds-node,ds-link)').flatMap((element) => {
     const standsFor = element.getAttribute('data-ds')?.toLowerCase();
     const tag = standsFor ? `ds-${standsFor}` : element.localName;
@@ -137,22 +137,22 @@ function skippedIn(root: SourceElement): Remark[] {
   });
 }
 
-function treeOf(html: string, isJsx: boolean, faults: Remark[]): SourceElement {
+function treeOf(html: string, isJsx: boolean, problems: SourceProblem[]): SourceElement {
   try {
     return parseTree(html, tagsOf(html), isJsx);
   } catch (error) {
-    if (!(error instanceof HtmlFault)) throw error;
-    faults.push({ line: lineAt(html, error.at), text: error.message });
+    if (!(error instanceof HtmlProblem)) throw error;
+    problems.push({ line: lineAt(html, error.at), text: error.message });
     return parseTree('', []);
   }
 }
 
-/** Finds all diagrams. Markup errors are returned in `faults` instead of being thrown. */
+/** Finds all diagrams. Markup errors are returned in `problems` instead of being thrown. */
 export function findFigures(html: string, isJsx = false, around: Around = {}): Found {
-  const faults: Remark[] = [];
+  const problems: SourceProblem[] = [];
   const figures: FoundFigure[] = [];
   const views: FoundView[] = [];
-  const root = treeOf(html, isJsx, faults);
+  const root = treeOf(html, isJsx, problems);
   const strays = strayChildren(root, (stray, diagram) => {
     (stray as SourceElement).attributes.push({ name: 'data-ds-strayed', value: '' });
     (diagram as SourceElement).append(stray as SourceElement);
@@ -161,13 +161,13 @@ export function findFigures(html: string, isJsx = false, around: Around = {}): F
     const parent = figures.find((figure) => figure.element === element.parentElement?.closest(diagramTags()));
     const nested = parent ? unusedChildren(parent.element).filter((finding) => finding.element === element) : [];
     const broken = [...unclosedTag(element), ...nested];
-    faults.push(...broken.map(remarkOf));
+    problems.push(...broken.map(problemOf));
     if (broken.length > 0 || !element.isClosed) continue;
     const figure = figureOf(element, around);
-    faults.push(...unknownReferences(figure, html));
+    problems.push(...unknownReferences(figure, html));
     const view = viewSlugs.find((slug) => slug === figure.slug);
     if (view) views.push({ ...figure, slug: view, parent });
     else figures.push(figure);
   }
-  return { root, strays, figures, views, faults, notes: skippedIn(root) };
+  return { root, strays, figures, views, problems, notes: skippedIn(root) };
 }

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { assert } from '../../../test/assert.ts';
-import { HtmlFault, lineAt, tagsOf } from './html.ts';
+import { HtmlProblem, lineAt, tagsOf } from './html.ts';
 
 const names = (html: string): string =>
   tagsOf(html)
@@ -72,7 +72,7 @@ describe('tagsOf', () => {
       ['<p><ds-x ', 3],
       ['<b></b', 3],
     ] as const) {
-      const error = assert.throws(() => tagsOf(html), HtmlFault) as HtmlFault;
+      const error = assert.throws(() => tagsOf(html), HtmlProblem) as HtmlProblem;
       assert.equal(error.at, at, html);
     }
   });
@@ -81,7 +81,7 @@ describe('tagsOf', () => {
     assert.equal(lineAt('a\nb\r\nc\rd', 8), 4);
   });
 
-  it('returns ordered, in-bounds tags or throws HtmlFault for random input', () => {
+  it('returns ordered, in-bounds tags or throws HtmlProblem for random input', () => {
     const piece = fc.constantFrom(
       '<',
       '>',
@@ -115,7 +115,7 @@ describe('tagsOf', () => {
         try {
           tags = tagsOf(html);
         } catch (error) {
-          assert.ok(error instanceof HtmlFault, String(error));
+          assert.ok(error instanceof HtmlProblem, String(error));
           return;
         }
         let last = 0;

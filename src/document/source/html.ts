@@ -34,7 +34,7 @@ export interface Tag {
 }
 
 /** A fatal parse error: a tag or quote that is never closed. */
-export class HtmlFault extends Error {
+export class HtmlProblem extends Error {
   readonly at: number;
 
   constructor(at: number, message: string) {
@@ -83,21 +83,21 @@ class TagRecorder extends Parser<DefaultTreeAdapterMap> {
 }
 
 /** parse5 reports only the end of the file. Closing the tag shows where it began, and whether a quote was open. */
-function unclosedTag(html: string): HtmlFault {
+function unclosedTag(html: string): HtmlProblem {
   const lastTag = (ending: string): Tag | undefined =>
     [...new TagRecorder(html + ending).tags.values()].find(({ to }) => to > html.length);
   const tag = lastTag('>');
   if (tag)
-    return new HtmlFault(
+    return new HtmlProblem(
       tag.from,
       `the tag <${tag.kind === 'end' ? '/' : ''}${tag.name.slice(0, 40)} is missing its closing >`,
     );
   const quoted = lastTag('">') ?? lastTag("'>")!;
   const { name, at } = quoted.attributes.at(-1)!;
-  return new HtmlFault(at, `the quote after ${name.slice(0, 40)}= in <${quoted.name.slice(0, 40)}> is never closed`);
+  return new HtmlProblem(at, `the quote after ${name.slice(0, 40)}= in <${quoted.name.slice(0, 40)}> is never closed`);
 }
 
-/** All tags in source order, and the tree that they make. Throws `HtmlFault` if the text ends inside one. */
+/** All tags in source order, and the tree that they make. Throws `HtmlProblem` if the text ends inside one. */
 export function parseHtml(html: string): { tags: Tag[]; document: DefaultTreeAdapterMap['document'] } {
   const { tags, document, endsInTag } = new TagRecorder(html);
   if (endsInTag) throw unclosedTag(html);

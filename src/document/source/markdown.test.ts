@@ -12,7 +12,7 @@ async function check(path: string, ...lines: string[]): Promise<string> {
 /** The line and attributes of each diagram. */
 async function diagramsIn(path: string, ...lines: string[]): Promise<string[]> {
   const page = await readPage(path, new FakeMachine({ [path]: lines.join('\n') }));
-  assert.deepEqual(page.faults, []);
+  assert.deepEqual(page.problems, []);
   return page.figures.map(({ line, attributes }) => [line, ...[...attributes].map((each) => each.join('='))].join(' '));
 }
 

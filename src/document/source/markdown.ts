@@ -5,7 +5,7 @@ import { idsOf, inEnglish } from '../../story/text/message.ts';
 import { readFence } from '../../fences/fence.ts';
 import { withSuggestion } from '../../fences/suggestions.ts';
 import type { FenceNode } from '../../fences/tree.ts';
-import type { Remark, Span } from './figures.ts';
+import type { SourceProblem, Span } from './figures.ts';
 import { errorsInHtml } from '../../fences/build-errors.ts';
 import { readInfo } from '../../fences/info.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
@@ -15,7 +15,7 @@ import { scanComments, withoutComments } from './comments.ts';
 import { mkDocsAsLists, toCommonMark } from './commonmark.ts';
 import { lineAt, linesUp } from './html.ts';
 import { withoutExpressions } from './jsx.ts';
-import { remarkOn } from './diagnostics.ts';
+import { problemOn } from './diagnostics.ts';
 import { markStrayTags } from './stray-tags.ts';
 import type { Dialect } from './commonmark.ts';
 import { isOurs } from '../../story/markup/tags.ts';
@@ -32,11 +32,11 @@ export interface FenceSpan {
 export interface Markup {
   readonly html: string;
   readonly fences: readonly FenceSpan[];
-  readonly faults: readonly Remark[];
-  /** Mistakes that do not prevent a story from running. */
-  readonly warnings?: readonly Remark[];
+  readonly problems: readonly SourceProblem[];
+  /** Problems that do not prevent a story from running. */
+  readonly warnings?: readonly SourceProblem[];
   /** Ways in which the published page may differ from what the CLI sees. */
-  readonly caveats?: readonly Remark[];
+  readonly caveats?: readonly SourceProblem[];
   /** `<x />` closes an element. */
   readonly isJsx?: boolean;
 }
@@ -92,7 +92,7 @@ function isInDiagram(html: string): boolean {
 export function readMarkdown(source: string, dialect: Dialect): Markup {
   const isMdx = dialect === 'mdx';
   const body = source.replace(frontMatter, blank);
-  const { comments, remarks } = scanComments(body, dialect);
+  const { comments, problems: inComments } = scanComments(body, dialect);
   const { text, notes } = markStrayTags(withoutComments(body, comments).replace(templateCode, blank), dialect);
   const parser = new MarkdownIt('commonmark').disable(['inline', ...unusedRules[dialect]]);
   const lines = [...text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)].map(({ 1: line, index }) => ({
@@ -100,9 +100,9 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
     to: index + line!.length,
   }));
   const fences: FenceSpan[] = [];
-  const faults: Remark[] = [];
-  const warnings: Remark[] = [...remarks, ...notes];
-  const caveats: Remark[] = [];
+  const problems: SourceProblem[] = [];
+  const warnings: SourceProblem[] = [...inComments, ...notes];
+  const caveats: SourceProblem[] = [];
   let html = '';
   let done = 0;
   let quotes = 0;
@@ -111,7 +111,7 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
     if (type.startsWith('blockquote')) quotes += token.nesting;
     const fence = type === 'fence' && readFence(info, content);
     const indented = map && type === 'code_block' && indentedMarkup(content);
-    if (indented && isInDiagram(html)) faults.push(remarkOn({ line: map[0] + 1 }, indented));
+    if (indented && isInDiagram(html)) problems.push(problemOn({ line: map[0] + 1 }, indented));
     if (!map || !(fence || type === 'inline' || type === 'html_block')) continue;
     const first = map[0];
     const last = map[1] - 1;
@@ -129,7 +129,7 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
         .replace(/[^\t>]/g, ' ');
       fences.push({ to, prefix, markup: { from: start, to: html.length } });
       for (const { line, phrase } of fence.problems.map(withSuggestion))
-        faults.push({ line: first + 1 + line, text: `Code fence: ${inEnglish(phrase)}`, ids: idsOf(phrase) });
+        problems.push({ line: first + 1 + line, text: `Code fence: ${inEnglish(phrase)}`, ids: idsOf(phrase) });
       warnings.push(...errorsInHtml(content, first + 2));
       const attributes = readInfo(info)!.attributes.trim();
       const advice = content.trimStart().startsWith('<')
@@ -141,7 +141,7 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
           text: `most site generators drop ${excerpt(attributes)} unless you use a plugin. ${advice}`,
         });
       if (content.replace(/\n$/, '').split('\n').length >= last - first && content !== '')
-        faults.push({ line: first + 1, text: `This code fence is not closed. End it with ${token.markup}` });
+        problems.push({ line: first + 1, text: `This code fence is not closed. End it with ${token.markup}` });
       continue;
     }
     if (type === 'html_block') warnings.push(...errorsInHtml(content, first + 1));
@@ -161,11 +161,11 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
       : markup;
     const open = type === 'inline' && dialect === 'commonmark' && leftOpen(markup);
     if (open)
-      faults.push({
+      problems.push({
         line: first + 1,
         text: `<${open}> is not closed in its paragraph. Remove blank lines before </${open}>, or use a ds fence`,
       });
     html += plain;
   }
-  return { html: html + blank(text.slice(done)), fences, faults, warnings, caveats, isJsx: isMdx };
+  return { html: html + blank(text.slice(done)), fences, problems, warnings, caveats, isJsx: isMdx };
 }

@@ -6,7 +6,7 @@ import { escapeCode } from '../../scene/escape.ts';
 import { inEnglish } from '../../story/text/message.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { findFigures } from './figures.ts';
-import type { Around, Found, FoundFigure, Remark } from './figures.ts';
+import type { Around, Found, FoundFigure, SourceProblem } from './figures.ts';
 import { openStory, prepare } from './diagram.ts';
 import type { AnyConcept, Diagram, Prepared } from './diagram.ts';
 import { decode, encodingOf } from './encoding.ts';
@@ -17,7 +17,7 @@ import { inContext } from '../errors.ts';
 import { directionOf, readFrontMatter } from '../article/front-matter.ts';
 import { frontMatter, readMarkdown } from './markdown.ts';
 import type { Markup } from './markdown.ts';
-import { remarkOn, remarkOnError } from './diagnostics.ts';
+import { problemOn, problemOnError } from './diagnostics.ts';
 import { dialectOf } from './commonmark.ts';
 import { strayTagsInHtml } from './stray-tags.ts';
 
@@ -38,7 +38,7 @@ export interface Page extends Found, Markup {
   /** The figures that can run. */
   readonly diagrams: ReadonlyMap<FoundFigure, Diagram>;
   /** Figures whose `src` only a browser can load. */
-  readonly remote: readonly Remark[];
+  readonly remote: readonly SourceProblem[];
 }
 
 export async function builtInConcept(slug: string): Promise<AnyConcept> {
@@ -49,14 +49,14 @@ export async function builtInConcept(slug: string): Promise<AnyConcept> {
 
 const conceptOf = ({ slug, element }: FoundFigure) => importedConcepts.get(element.localName) ?? builtInConcept(slug);
 
-export { remarkOn };
+export { problemOn };
 
 export const isMarkdownFile = (path: string): boolean => /\.(?:md|mdx|markdown|mdown|mkd|qmd|rmd)$/i.test(path);
 export const isMermaidFile = (path: string): boolean => /\.(?:mmd|mermaid)$/i.test(path);
 export const isPageFile = (path: string): boolean =>
   /\.html?$/i.test(path) || isMarkdownFile(path) || isMermaidFile(path);
 
-const markerFaults = (source: string): Remark[] =>
+const markerProblems = (source: string): SourceProblem[] =>
   (readFence('mermaid', source)?.problems ?? []).map(({ line, phrase }) => ({ line, text: inEnglish(phrase) }));
 
 /** Wraps a Mermaid file in HTML, with its line numbers and the attributes from its `%% ds` line. An empty element would run the built-in system. */
@@ -89,7 +89,7 @@ export async function readPage(path: string, files: Files, around?: Around): Pro
     : {
         html: isMermaidFile(path) ? flowchartPage(source) : source,
         fences: [],
-        faults: isMermaidFile(path) ? markerFaults(source) : [],
+        problems: isMermaidFile(path) ? markerProblems(source) : [],
         warnings: isMermaidFile(path) ? [] : strayTagsInHtml(source),
       };
   const { fields } = readFrontMatter((isMarkdown && frontMatter.exec(source)?.[0]) || '');
@@ -97,25 +97,25 @@ export async function readPage(path: string, files: Files, around?: Around): Pro
   // The page may have its own <ds-paxos>, which the built-in one must not stand in for.
   const own = ownTags(all.root).filter((tag) => !importedConcepts.has(tag));
   const found = { ...all, figures: all.figures.filter(({ element }) => !own.includes(element.localName)) };
-  const faults = [...markup.faults, ...found.faults];
-  const remote: Remark[] = [];
+  const problems = [...markup.problems, ...found.problems];
+  const remote: SourceProblem[] = [];
   const prepared = await Promise.all(found.figures.map(async (figure) => prepare(figure, await conceptOf(figure))));
   const diagrams = new Map<FoundFigure, Diagram>();
   for (const each of prepared) {
     const url = String(each.settings.get('src'));
     const src = `src="${excerpt(url)}"`;
     if (/^([a-z][a-z0-9+.-]*:|\/)/i.test(url)) {
-      remote.push(remarkOn(each.figure, `${src}: only paths relative to the page can be read`));
+      remote.push(problemOn(each.figure, `${src}: only paths relative to the page can be read`));
       continue;
     }
     const openFile = async () => openStory(each, prepared, decode(await files.read(files.beside(path, pathOf(url)))));
     try {
       diagrams.set(each.figure, await (url === '' ? openStory(each, prepared, null) : inContext(src, openFile)));
     } catch (error) {
-      faults.push(remarkOnError(each.figure.element, error));
+      problems.push(problemOnError(each.figure.element, error));
     }
   }
-  return { ...markup, ...found, faults, path, source, encoding, isMarkdown, prepared, diagrams, remote };
+  return { ...markup, ...found, problems, path, source, encoding, isMarkdown, prepared, diagrams, remote };
 }
 
 /** Strips control characters, so that text from a page cannot move the terminal's cursor. */

@@ -8,7 +8,7 @@ import { readScript } from '../../models/script/read.ts';
 import { isHarmless } from '../../models/script/script.ts';
 import { readChart } from '../../models/system/reading/flowchart/chart.ts';
 import { isDiagramTag } from '../../story/markup/diagram-tag.ts';
-import type { Remark } from './diagnostics.ts';
+import type { SourceProblem } from './diagnostics.ts';
 import { fenceLine, flowArrow, isFlow, isPlayable } from './format.ts';
 
 export interface Pasted {
@@ -17,7 +17,7 @@ export interface Pasted {
   /** The line on which the first one starts. */
   readonly line: number;
   /** The first line with other text, and a sentence that names them all. */
-  readonly remark: Remark;
+  readonly problem: SourceProblem;
 }
 
 /** What a copy can leave before the header, such as the words above a code block. */
@@ -51,9 +51,9 @@ const hasDiagramTag = (text: string): boolean =>
   [...text.matchAll(/(?:<ds-|data-ds=")([a-z-]+)/g)].some(([, name]) => isDiagramTag(`ds-${name}`));
 const endOfTags = (lines: readonly string[]): number => lines.map((line) => /\S>$/.test(line)).lastIndexOf(true) + 1;
 
-/** The mistakes that a Mermaid diagram's parser finds. */
-export const faultsIn = (text: string): readonly { readonly line: number }[] =>
-  isSequenceDiagram(text) ? readScript(text).problems.filter((each) => !isHarmless(each)) : readChart(text).slips;
+/** The problems that a Mermaid diagram's parser finds. */
+export const problemsIn = (text: string): readonly { readonly line: number }[] =>
+  isSequenceDiagram(text) ? readScript(text).problems.filter((each) => !isHarmless(each)) : readChart(text).problems;
 
 /** A mistyped statement usually follows the others directly, without a blank line. */
 function startsProse(text: string, isRead: boolean, isApart: boolean, isSentence: boolean): boolean {
@@ -66,8 +66,10 @@ function measure(lines: readonly string[], isLast: boolean): readonly [length: n
   const tags = lines.findIndex((line, at) => at > 0 && /^<(?:ds-|p |div |button )/.test(bare(line)));
   const end = tags < 0 ? 0 : endOfTags(lines);
   const own = dedented(lines).map((line, at) => (at >= tags && at < end ? '' : unglued(line, at)));
-  const faulty = faultsIn(own.join('\n')).map(({ line }) => line);
-  const filled = own.flatMap((text, at) => (text ? { text, at, isRead: at === 0 || !faulty.includes(at + 1) } : []));
+  const problemLines = problemsIn(own.join('\n')).map(({ line }) => line);
+  const filled = own.flatMap((text, at) =>
+    text ? { text, at, isRead: at === 0 || !problemLines.includes(at + 1) } : [],
+  );
   const isItem = (text: string): boolean => item.test(text) && !item.test(filled[1]?.text ?? text);
   const isSure = filled.map(({ text, isRead }) => isRead && meant.test(text) && !heading.test(text) && !isItem(text));
   const sure = Math.max(0, isSure.lastIndexOf(true));
@@ -159,5 +161,5 @@ export function findPasted(source: string): Pasted | undefined {
   const list = new Intl.ListFormat('en-GB').format(ranges.length > 5 ? [...ranges.slice(0, 4), 'others'] : ranges);
   const where = /\D/.test(list) ? `Lines ${list} have` : `Line ${list} has`;
   const text = `${where} text that is not part of ${diagrams.length > 1 ? 'a' : 'the'} diagram. Remove that text`;
-  return { text: `${texts.join('\n\n')}\n`, line: first.line, remark: { line: marks.indexOf('x') + 1, text } };
+  return { text: `${texts.join('\n\n')}\n`, line: first.line, problem: { line: marks.indexOf('x') + 1, text } };
 }

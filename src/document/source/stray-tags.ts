@@ -7,7 +7,7 @@ import footnotes from 'markdown-it-footnote';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { toCommonMark } from './commonmark.ts';
 import type { Dialect } from './commonmark.ts';
-import type { Remark } from './diagnostics.ts';
+import type { SourceProblem } from './diagnostics.ts';
 import { concealing, elementNames, empty, foreign, ofDocument, openEnded, rawText } from './html-names.ts';
 import { lessThan } from './html.ts';
 import { isComponent } from './jsx.ts';
@@ -70,8 +70,8 @@ export function lineIn(starts: readonly number[], at: number): number {
 }
 
 /** Empties each comment that starts a line, and joins its lines. Only `-->` ends it, whatever Markdown it holds. */
-function blankComments(text: string, dialect: Dialect): { blanked: string; notes: Remark[] } {
-  const notes: Remark[] = [];
+function blankComments(text: string, dialect: Dialect): { blanked: string; notes: SourceProblem[] } {
+  const notes: SourceProblem[] = [];
   if (!text.includes('<!--')) return { blanked: text, notes };
   const starts = lineStarts(text);
   // A stray tag must not start an HTML block that hides a comment.
@@ -261,12 +261,12 @@ function isText(tag: Tag, text: string, dialect: Dialect): boolean {
   return isInline && !/<\/(?:[dou]l|ruby|select|table)>/i.test(text.slice(end, block.to));
 }
 
-function remarksOn(text: string, tags: readonly Tag[], say: (tag: Tag, shown: string) => Omit<Remark, 'line'>) {
+function problemsOn(text: string, tags: readonly Tag[], say: (tag: Tag, shown: string) => Omit<SourceProblem, 'line'>) {
   const starts = lineStarts(text);
   let line = 0;
   return tags
     .filter(({ isEnd, partner }) => !isEnd || !partner)
-    .map((tag): Remark => {
+    .map((tag): SourceProblem => {
       while (starts[line]! <= tag.at) line++;
       return { line, ...say(tag, excerpt(text.slice(tag.at, tag.end))) };
     });
@@ -281,14 +281,14 @@ function reasonFor({ name, partner, isBroken, isEnd }: Tag): string {
 }
 
 /** Replaces the `<` of each stray tag with `lessThan`. Front matter must be blank. */
-export function markStrayTags(text: string, dialect: Dialect): { text: string; notes: Remark[] } {
+export function markStrayTags(text: string, dialect: Dialect): { text: string; notes: SourceProblem[] } {
   const { blanked, notes } = blankComments(text, dialect);
   const tags = blanked.includes('<') ? new Scanner(blanked, blocksOf(blanked, dialect)).tags : [];
   const strays = tags.filter((tag) => isText(tag, blanked, dialect));
   const places = new Set(strays.map(({ at }) => at));
   return {
     text: text.replace(/</g, (sign, at: number) => (places.has(at) ? lessThan : sign)),
-    notes: remarksOn(text, strays, (tag, shown) => ({
+    notes: problemsOn(text, strays, (tag, shown) => ({
       text: `${shown} ${reasonFor(tag)}, so preview and build show it as text. Other tools may hide it: put it in backticks`,
       isNote: true,
     })).concat(notes),
@@ -296,13 +296,13 @@ export function markStrayTags(text: string, dialect: Dialect): { text: string; n
 }
 
 /** An HTML file is published as it is, so a tag that hides the rest of it is a problem. */
-export function strayTagsInHtml(html: string): Remark[] {
+export function strayTagsInHtml(html: string): SourceProblem[] {
   const hidesRest = ({ name }: Tag): boolean => name === '!--' || rawText.has(name) || concealing.has(name);
   const strays = new Scanner(html, [{ kind: 'html', from: 0, to: html.length }]).tags.filter(
     (tag) =>
       !tag.isEnd && !tag.partner && (hidesRest(tag) || (/^[a-z]\w*,?$/.test(tag.name) && !elementNames.has(tag.name))),
   );
-  return remarksOn(html, strays, (tag, shown) =>
+  return problemsOn(html, strays, (tag, shown) =>
     hidesRest(tag)
       ? { text: `${shown} ${reasonFor(tag)}, so it takes in the rest of the page. Close it, or write &lt; for its <` }
       : { text: `${shown} ${reasonFor(tag)}, so a browser hides it. Write &lt; for its <`, isNote: true },

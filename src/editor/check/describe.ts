@@ -6,7 +6,7 @@ import type { SourceElement } from '../../document/source/elements.ts';
 import { attributeOf, wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpec } from '../../models/kernel/settings.ts';
 import { listedActions } from '../../story/action-spec.ts';
-import { adds, isMistake } from '../../story/checks/buttons.ts';
+import { adds, isProblem } from '../../story/checks/buttons.ts';
 import { loadConditions } from '../../story/figure/conditions.ts';
 import { momentOf } from '../../story/moment.ts';
 import { layersOf } from '../../story/picture/layers.ts';
@@ -83,7 +83,7 @@ function accepting(story: Story, action: string): (target: string) => boolean {
   const run = startRun(story);
   return (target) => {
     const result = run.act({ action, target }, 'user');
-    return result.ok || !isMistake(result, { action, target });
+    return result.ok || !isProblem(result, { action, target });
   };
 }
 

@@ -1,6 +1,6 @@
 /** Runs the command line's `check` on the editor's text. Needs no DOM, and reads nothing but that text. */
 import { checkPage } from '../../document/check/page.ts';
-import type { Remark } from '../../document/source/diagnostics.ts';
+import type { SourceProblem } from '../../document/source/diagnostics.ts';
 import type { Around } from '../../document/source/figures.ts';
 import { oneLine, readPage } from '../../document/source/page.ts';
 import type { Files, Page } from '../../document/source/page.ts';
@@ -21,9 +21,9 @@ const filesWith = (source: string): Files => ({
 
 /** A file that the editor cannot read may well exist beside the post. */
 function withFilesUntried(page: Page): Page {
-  const untried = page.faults.filter(({ text }) => text.endsWith(noFiles));
-  const faults = page.faults.filter((fault) => !untried.includes(fault));
-  return { ...page, faults, remote: [...page.remote, ...untried] };
+  const untried = page.problems.filter(({ text }) => text.endsWith(noFiles));
+  const problems = page.problems.filter((problem) => !untried.includes(problem));
+  return { ...page, problems, remote: [...page.remote, ...untried] };
 }
 
 /** `figures` is in the order of `Post.figures`. Unlike `page.figures`, it includes those that are not closed. */
@@ -47,27 +47,27 @@ type Read = Awaited<ReturnType<typeof pageOf>>;
 
 const notRunning = { runs: false, nodes: [], actions: [], readouts: [], moments: [] };
 
-const inText = (remarks: readonly Remark[], { lineOf }: Read): Remark[] =>
-  remarks.map((each) => ({ ...each, line: lineOf(each.line) }));
+const inText = (problems: readonly SourceProblem[], { lineOf }: Read): SourceProblem[] =>
+  problems.map((each) => ({ ...each, line: lineOf(each.line) }));
 
-function listed(remarks: readonly Remark[]): Problem[] {
-  const all = remarks.map(({ line, text }) => ({ line, text: forEditor(oneLine(text)) }));
+function listed(problems: readonly SourceProblem[]): Problem[] {
+  const all = problems.map(({ line, text }) => ({ line, text: forEditor(oneLine(text)) }));
   return [...new Map(all.map((each) => [`${each.line} ${each.text}`, each])).values()].sort((a, b) => a.line - b.line);
 }
 
-function problemsOf(remarks: readonly Remark[], read: Read): Problem[] {
-  const { text, figures, remarks: own } = read.post;
+function problemsOf(problems: readonly SourceProblem[], read: Read): Problem[] {
+  const { text, figures, problems: own } = read.post;
   const figureOf = ({ line }: Problem) =>
     figures.find((figure) =>
       [figure, ...figure.steps, ...figure.controls].some(
         (part) => part.line <= line && line < part.line + text.slice(part.from, part.to).split('\n').length,
       ),
     );
-  const all = [...own.filter(({ isNote }) => !isNote), ...inText(remarks, read)];
+  const all = [...own.filter(({ isNote }) => !isNote), ...inText(problems, read)];
   const causes = listed(all.filter(({ mayFollow }) => !mayFollow));
   const others = listed(all.filter(({ mayFollow }) => mayFollow));
-  const faulty = new Set(causes.map(figureOf).filter(Boolean));
-  return causes.concat(others.map((each) => (faulty.has(figureOf(each)) ? { ...each, mayFollow: true } : each)));
+  const withCause = new Set(causes.map(figureOf).filter(Boolean));
+  return causes.concat(others.map((each) => (withCause.has(figureOf(each)) ? { ...each, mayFollow: true } : each)));
 }
 
 async function firstReport(text: string, read: Read, hasVocabulary = false): Promise<Report> {
@@ -78,8 +78,8 @@ async function firstReport(text: string, read: Read, hasVocabulary = false): Pro
       ...(diagram && hasVocabulary && { vocabulary: await vocabularyOf(diagram) }),
     })),
   );
-  const faults = [read.page, ...read.page.prepared].flatMap((each) => each.faults).filter(({ isNote }) => !isNote);
-  return { text, state: 'checking', problems: problemsOf(faults, read), notes: [], isPartial: false, figures };
+  const problems = [read.page, ...read.page.prepared].flatMap((each) => each.problems).filter(({ isNote }) => !isNote);
+  return { text, state: 'checking', problems: problemsOf(problems, read), notes: [], isPartial: false, figures };
 }
 
 /** @param onFigures - Gets a first report before the slow part of the check. */
@@ -92,7 +92,7 @@ export async function reportOn(text: string, onFigures?: (report: Report) => voi
     ...first,
     state: 'done',
     problems: problemsOf(problems, read),
-    notes: listed([...read.post.remarks.filter(({ isNote }) => isNote), ...inText(notes, read)]),
+    notes: listed([...read.post.problems.filter(({ isNote }) => isNote), ...inText(notes, read)]),
     isPartial: notes.some(({ isUntried }) => isUntried),
   };
 }

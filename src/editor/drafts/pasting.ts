@@ -39,8 +39,9 @@ export function connectPasting(host: HTMLElement, session: Session, drafts: Draf
     const hint = post.text === starters[0].text ? 'To draw your own, paste Mermaid over this.' : '';
     host.hidden = !post.pasted && !hint;
     const button = html`<button type="button" class="primary" @click=${keepDiagram}>Remove</button>`;
-    render(post.pasted ? html`<span>${post.pasted.remark.text}.</span>${button}` : hint, host);
-    if (!post.pasted || post.pasted.remark.isNote || change !== 'text' || !lastEdit!.isUserEvent('input.paste')) return;
+    render(post.pasted ? html`<span>${post.pasted.problem.text}.</span>${button}` : hint, host);
+    if (!post.pasted || post.pasted.problem.isNote || change !== 'text' || !lastEdit!.isUserEvent('input.paste'))
+      return;
     // If the paste only adds to a text, the rest is the author's own, and theirs to remove.
     if (replacesMost(lastEdit!) || lastEdit!.startState.sliceDoc().trim() === '') queueMicrotask(keepDiagram);
   });

@@ -45,7 +45,7 @@ describe('a tag that plays a built-in story', () => {
       assert.match(next, kept);
       const [before, after] = [await diagramOf(text), await diagramOf(next)];
       assert.ok(after.children.notes.length > 0);
-      assert.deepEqual(after.faults, []);
+      assert.deepEqual(after.problems, []);
       assert.equal(after.settings.get('picture'), before.settings.get('picture'));
       const { nodes, source } = (await factsOf(next, 0))!;
       assert.deepEqual([nodes, source], [facts.nodes, undefined]);

@@ -52,7 +52,7 @@ function proposals(written: string, id: string, old: string, name: string): Edit
 export function relabelNode(mermaid: Mermaid, figure: Figure, node: NamedNode, name: string): Edit[] | undefined {
   const children = figure.element.querySelectorAll('ds-node,ds-link').map((each) => Object.fromEntries(fieldsOf(each)));
   function read(source: string) {
-    const { description, slips, corrections = [] } = readFlowchart(source, children);
+    const { description, problems, corrections = [] } = readFlowchart(source, children);
     const own = description.nodes.find((each) => keyOf(each.name) === node.id);
     const names = [own?.label ?? own?.name, own?.inferred?.heading];
     const keys = [node.id, keyOf(names[0] ?? '')];
@@ -63,7 +63,7 @@ export function relabelNode(mermaid: Mermaid, figure: Figure, node: NamedNode, n
     const nodes = description.nodes.map((each) =>
       each === own ? [each.zones, each.calls, each.inferred, each.shape ?? 'square'] : each,
     );
-    return { id: own?.name, names, system: { ...description, nodes, uses, slips: slips.length } };
+    return { id: own?.name, names, system: { ...description, nodes, uses, problems: problems.length } };
   }
   const before = read(mermaid.source);
   if (before.id === undefined || !before.names.includes(node.name)) return undefined;

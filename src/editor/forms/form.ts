@@ -33,7 +33,7 @@ export class Form {
   readonly #session: Session;
   readonly #render: () => void;
   /** What a field shows instead of the text's value: it is being typed, or was rejected. */
-  readonly #typed = new Map<string, { readonly value: string; readonly fault: string }>();
+  readonly #typed = new Map<string, { readonly value: string; readonly problem: string }>();
   #typing: Typing | undefined;
   #isApplying = false;
   #isComposing = false;
@@ -88,19 +88,19 @@ export class Form {
     return this.#typed.get(key)?.value ?? written;
   }
 
-  faultOf(key: string): string {
-    return this.#typed.get(key)?.fault ?? '';
+  problemOf(key: string): string {
+    return this.#typed.get(key)?.problem ?? '';
   }
 
   /** @param start - Called on the first keystroke, to make the field's `Write` for the text as it is then. */
   type(key: string, value: string, start: () => Write): void {
     // The field keeps an IME's half-typed syllables to itself.
-    if (this.#isComposing) return void this.#typed.set(key, { value, fault: '' });
+    if (this.#isComposing) return void this.#typed.set(key, { value, problem: '' });
     if (this.#typing?.key !== key) this.settle();
     const typing = (this.#typing ??= { key, write: start(), post: this.#session.post });
     const result = typing.write(value);
-    const [edits, fault] = typeof result === 'string' ? [[], result] : [result, ''];
-    this.#typed.set(key, { value, fault });
+    const [edits, problem] = typeof result === 'string' ? [[], result] : [result, ''];
+    this.#typed.set(key, { value, problem });
     const { text } = this.#session.post;
     this.#apply(replaceSpan(text, { from: 0, to: text.length }, applyEdits(typing.post.text, edits)), true);
   }
@@ -109,7 +109,7 @@ export class Form {
   settle(): void {
     const key = this.#typing?.key;
     if (key === undefined) return;
-    if (!this.faultOf(key)) this.#typed.delete(key);
+    if (!this.problemOf(key)) this.#typed.delete(key);
     this.#typing = undefined;
     this.#render();
   }

@@ -83,7 +83,7 @@ function otherUses(part: Part, sample: Sample): Use[] {
   });
 }
 
-function faultOf(words: string, uses: readonly Use[]): string | undefined {
+function problemOf(words: string, uses: readonly Use[]): string | undefined {
   const isListed = uses.some(({ place }) => place === 'list');
   const [sign] = (isListed ? /[\s;'"“”‘’#,:=]/ : /[;'"“”‘’#]/).exec(words) ?? [];
   if (words === '') return 'Type at least one character.';
@@ -131,7 +131,7 @@ export function sampleWordings(post: Post, figure: Figure) {
           ...given.filter((use) => use.kind === kind && use.text === text),
           ...parts.flatMap((part) => otherUses(part, { kind, text, keys })),
         ];
-        return faultOf(words, uses) ?? replaced(post, uses, words);
+        return problemOf(words, uses) ?? replaced(post, uses, words);
       },
     }));
   });

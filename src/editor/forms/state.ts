@@ -84,7 +84,7 @@ function outlineOf(script: Script, textOf = ({ text }: Term): string => text) {
 }
 
 /** What is wrong with the words whatever line they go into. */
-function faultIn(term: Term, words: string, fields: readonly Term[]): string | undefined {
+function problemIn(term: Term, words: string, fields: readonly Term[]): string | undefined {
   const most = term.part === 'Name' ? limits.valueName : limits.value;
   if (words === '') return 'Type at least one character.';
   if ([...words].length > most) return `Use at most ${most} characters.`;
@@ -120,8 +120,8 @@ export function stateWordings(mermaid: Mermaid) {
     offset: offsets[term.row]!,
     change(changes: readonly Edit[]): Edit[] | string {
       const words = applyEdits(term.text, changes);
-      const fault = faultIn(term, words, fields);
-      if (fault) return fault;
+      const problem = problemIn(term, words, fields);
+      if (problem) return problem;
       const isTag = term.part === 'Tag';
       const shown = isTag ? words.replace(/ ?!+$/, '') : words;
       const wanted = outlineOf(script, (each) => (isSame(each, term) ? shown : each.text));

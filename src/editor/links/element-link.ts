@@ -30,7 +30,7 @@ export async function textOfElement(parameters: URLSearchParams): Promise<string
     throw new Error(`There is no element "${excerpt(element)}". Check the link, or choose a figure in the gallery.`);
   const concept = await builtInConcept(slug);
   const names = ['lang', 'dir', ...[...specsOf(concept)].map(([name, spec]) => attributeOf(name, spec))];
-  const written: WrittenTag = { tag: `ds-${slug}`, attributes: new Map(), lines: [], remarks: [] };
+  const written: WrittenTag = { tag: `ds-${slug}`, attributes: new Map(), lines: [], problems: [] };
   const colours: string[] = [];
   const ignored: string[] = [];
   for (const [name, value] of new Map(parameters)) {
@@ -42,7 +42,7 @@ export async function textOfElement(parameters: URLSearchParams): Promise<string
   }
   if (colours.length > 0) written.attributes.set('style', colours.join('; '));
   if (ignored.length > 0)
-    written.remarks.push(`${written.tag} does not support this part of the link: ${ignored.join(', ')}`);
+    written.problems.push(`${written.tag} does not support this part of the link: ${ignored.join(', ')}`);
   const run = parameters.get('ds-figure');
   if (run !== null) await addSavedRun(written, concept, run);
   written.lines.unshift(escapeText(fallbackOf(written)));

@@ -61,7 +61,7 @@ export async function addSavedRun(written: WrittenTag, concept: AnyConcept, code
     // A run saves neither its names nor its picture, which come from its scenario.
     written.attributes.set('scenario', readRun().recipe.scenario || 'default');
   } catch (error) {
-    written.remarks.push(`The saved run in the link was left out: ${reasonOf(error)}`);
+    written.problems.push(`The saved run in the link was left out: ${reasonOf(error)}`);
     return;
   }
   const saved = readRun();
@@ -77,5 +77,5 @@ export async function addSavedRun(written: WrittenTag, concept: AnyConcept, code
   written.lines.push(...missing.map((action) => commandsLine([action])));
   if (saved.timeMs > read(written, concept).endMs) written.attributes.set('until', duration(saved.timeMs));
   if (!isWritten || !isContained || saved.damaged || saved.revision !== (concept.model.revision ?? 1))
-    written.remarks.push('This may play differently from the run that was saved in the link.');
+    written.problems.push('This may play differently from the run that was saved in the link.');
 }

@@ -7,13 +7,13 @@ export interface WrittenTag {
   /** Its content, as markup. */
   readonly lines: string[];
   /** What could not be carried over. Each becomes a comment. */
-  readonly remarks: string[];
+  readonly problems: string[];
 }
 
-export function markupOf({ tag, attributes, lines, remarks }: WrittenTag): string {
+export function markupOf({ tag, attributes, lines, problems }: WrittenTag): string {
   const written = [...attributes].map(([name, value]) => (value === '' ? name : `${name}=${quoted(value)}`));
   return [
-    ...remarks.map((remark) => `<!-- ${escapeText(remark)} -->`),
+    ...problems.map((problem) => `<!-- ${escapeText(problem)} -->`),
     `<${[tag, ...written].join(' ')}>`,
     ...lines.map((line) => `  ${line}`),
     `</${tag}>\n`,

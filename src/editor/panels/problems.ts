@@ -27,7 +27,7 @@ export const problemsPanel: Panel = (host, session) => {
       <h2>${problems.length > 0 ? counted(problems.length, 'problem') + rest : statusOf(session)}</h2>
       ${
         problems.length > 0
-          ? html`<ul class="remarks problems">
+          ? html`<ul class="problem-list problems">
               ${problems.map(item)}
             </ul>`
           : nothing
@@ -35,7 +35,7 @@ export const problemsPanel: Panel = (host, session) => {
       ${
         following.length > 0
           ? html`<h3>${following.length} more that may follow from ${problems.length > 1 ? 'them' : 'it'}</h3>
-              <ul class="remarks">
+              <ul class="problem-list">
                 ${following.map(item)}
               </ul>`
           : nothing
@@ -44,7 +44,7 @@ export const problemsPanel: Panel = (host, session) => {
         notes.length > 0
           ? html`<h3>Notes</h3>
               <p class="hint">These may be intentional.</p>
-              <ul class="remarks">
+              <ul class="problem-list">
                 ${notes.map(item)}
               </ul>`
           : nothing

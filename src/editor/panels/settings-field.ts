@@ -9,7 +9,7 @@ import type { AttributeInfo } from '../manifest.ts';
 export interface SettingField extends Omit<AttributeInfo, 'common'> {
   /** Undefined if the attribute is not written. */
   readonly value: string | undefined;
-  readonly fault: string;
+  readonly problem: string;
   /** A keystroke, or a move of the slider. */
   type(value: string): void;
   settle(): void;
@@ -20,8 +20,8 @@ const inputOf = ({ target }: Event): HTMLInputElement => target as HTMLInputElem
 
 const isInformative = (fallback: string): boolean => fallback !== '' && fallback !== 'default';
 
-function control({ name, grammar, fallback, value, fault, type, settle, set }: SettingField, id: string) {
-  const about = `${id}-about ${id}-fault`;
+function control({ name, grammar, fallback, value, problem, type, settle, set }: SettingField, id: string) {
+  const about = `${id}-about ${id}-problem`;
   if (grammar.kind === 'boolean')
     return html`<input
       type="checkbox"
@@ -35,7 +35,7 @@ function control({ name, grammar, fallback, value, fault, type, settle, set }: S
     return html`<select
       id=${id}
       aria-describedby=${about}
-      aria-invalid=${fault !== ''}
+      aria-invalid=${problem !== ''}
       @change=${(event: Event) => set(inputOf(event).value || null)}
     >
       ${[...new Set(['', ...grammar.words, value ?? ''])].map(
@@ -55,7 +55,7 @@ function control({ name, grammar, fallback, value, fault, type, settle, set }: S
     spellcheck="false"
     placeholder=${fallback}
     aria-describedby=${about}
-    aria-invalid=${fault !== ''}
+    aria-invalid=${problem !== ''}
     .value=${live(value ?? '')}
     @input=${(event: Event) => type(inputOf(event).value)}
     @blur=${settle}
@@ -82,7 +82,7 @@ function defaultOf({ grammar, fallback }: SettingField): string {
 }
 
 export function settingField(field: SettingField, id = `setting-${field.name}`, verb = 'Reset') {
-  const { name, description, grammar, value, fault, set } = field;
+  const { name, description, grammar, value, problem, set } = field;
   return html`<div class="field setting">
     <div class="row">
       <label for=${id}>${name}</label>
@@ -91,7 +91,7 @@ export function settingField(field: SettingField, id = `setting-${field.name}`, 
         ${verb}
       </button>
     </div>
-    <p class="field-fault" id="${id}-fault" .textContent=${fault}></p>
+    <p class="field-problem" id="${id}-problem" .textContent=${problem}></p>
     <p class="hint" id="${id}-about">${prose(description)} ${hintOf(grammar, description)} ${defaultOf(field)}</p>
   </div>`;
 }

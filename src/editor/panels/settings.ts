@@ -179,7 +179,7 @@ class Settings {
       ...setting,
       description: [setting.description, ...slidersOf(figure, name).map(follows)].join(' '),
       value: form.shownIn(name, '') || written,
-      fault: this.#faultOf(figure, name),
+      problem: this.#problemOf(figure, name),
       type: (value) => form.type(name, value, start),
       settle: () => form.settle(),
       set: (value) => this.#set(name, value),
@@ -187,7 +187,7 @@ class Settings {
   }
 
   /** The checker's messages that are on the attribute's line, and name it. */
-  #faultOf(figure: Figure, name: string): string {
+  #problemOf(figure: Figure, name: string): string {
     const { report, post } = this.#session;
     const written = figure.written.find((each) => [name, `data-ds-${name}`].includes(each.name));
     if (!written || !report) return '';

@@ -94,7 +94,7 @@ class Words {
     const form = this.#form;
     const id = idOf(key);
     const value = form.shownIn(key, text);
-    const fault = form.faultOf(key);
+    const problem = form.problemOf(key);
     // The preview follows the cursor, so this shows the moment of a caption or step.
     const show = (anchor: number) => this.#session.view.dispatch({ selection: { anchor }, scrollIntoView: true });
     return html`<div class="field">
@@ -105,15 +105,15 @@ class Words {
         dir="auto"
         rows=${Math.ceil((value.length + 1) / charactersInRow)}
         placeholder=${placeholder || nothing}
-        aria-invalid=${fault !== ''}
-        aria-describedby="${id}-fault"
+        aria-invalid=${problem !== ''}
+        aria-describedby="${id}-problem"
         .value=${live(value)}
         @beforeinput=${(event: InputEvent) => /^insert(?:LineBreak|Paragraph)$/.test(event.inputType) && event.preventDefault()}
         @input=${({ target }: Event) => form.type(key, (target as HTMLTextAreaElement).value, start)}
         @focus=${() => offset !== undefined && show(offset)}
         @blur=${() => form.settle()}
       ></textarea>
-      <p class="field-fault" id="${id}-fault" aria-live="polite" .textContent=${fault}></p>
+      <p class="field-problem" id="${id}-problem" aria-live="polite" .textContent=${problem}></p>
     </div>`;
   }
 

@@ -56,16 +56,16 @@ describe('a pasted answer', () => {
       it(`gives its diagram, with ${name}`, () => {
         for (const diagram of diagrams)
           for (const text of [form(diagram), form(diagram).replaceAll('\n', '\r\n')]) {
-            const { pasted, remarks } = readDraft(text);
+            const { pasted, problems } = readDraft(text);
             assert.equal(pasted?.text.replace(/^%% (?:Explanation|Guests -->).*\n/m, ''), `${diagram}\n`, text);
-            assert.ok(!pasted!.remark.isNote, text);
-            assert.deepEqual(remarks, [pasted!.remark]);
+            assert.ok(!pasted!.problem.isNote, text);
+            assert.deepEqual(problems, [pasted!.problem]);
           }
       });
 
   it('leaves a text that is too long alone', () => {
-    const { pasted, remarks } = readDraft(`Here:\n${chart}\n`.padEnd(200_001));
-    assert.deepEqual([pasted, /200,001/.test(remarks[0]!.text)], [undefined, true]);
+    const { pasted, problems } = readDraft(`Here:\n${chart}\n`.padEnd(200_001));
+    assert.deepEqual([pasted, /200,001/.test(problems[0]!.text)], [undefined, true]);
   });
 
   it('gives a diagram that shares its lines with other text', () => {
@@ -78,23 +78,23 @@ describe('a pasted answer', () => {
   it('only offers to remove a flow’s closing sentence, which could name a part', () => {
     const post = readDraft(`a > b\nb > c\n\n${after}`);
     assert.deepEqual(
-      [post.pasted?.text, post.pasted?.remark.isNote, post.remarks[0]!.isNote],
+      [post.pasted?.text, post.pasted?.problem.isNote, post.problems[0]!.isNote],
       ['a > b\nb > c\n', true, true],
     );
   });
 
   it('only offers to remove the sentences around a mermaid fence, until the fence is marked', () => {
     const { pasted, figures } = readDraft(answer(fenced('mermaid', chart)));
-    assert.deepEqual([pasted?.text, pasted?.remark.isNote, figures.length], [`${chart}\n`, true, 1]);
+    assert.deepEqual([pasted?.text, pasted?.problem.isNote, figures.length], [`${chart}\n`, true, 1]);
     const posts = [answer(fenced('mermaid', `${chart}\n%% ds`)), `# Hotel\n\n${answer(fenced('mermaid', chart))}`];
     posts.push(answer(`${fenced('mermaid', chart)}\n\n<ds-chart for="a"></ds-chart>`));
     for (const text of [fenced('mermaid', chart), ...posts]) assert.equal(readDraft(text).pasted, undefined, text);
   });
 
   it('names the lines to remove', () => {
-    const { line, text } = readDraft(answer(fenced('', chart))).remarks[0]!;
+    const { line, text } = readDraft(answer(fenced('', chart))).problems[0]!;
     assert.deepEqual([line, /^Lines (.*) have/.exec(text)?.[1]], [1, '1–3 and 8–10']);
-    assert.match(readDraft(`${chart}\nEnjoy!`).remarks[0]!.text, /^Line 5 has/);
+    assert.match(readDraft(`${chart}\nEnjoy!`).problems[0]!.text, /^Line 5 has/);
   });
 
   it('gives several diagrams, and a fence’s attributes', () => {
@@ -232,7 +232,7 @@ describe('a pasted answer', () => {
       assert.equal(readDraft(`${chart}\n${rest}`).pasted?.text.replace(/^%% .*\n/gm, ''), `${chart}\n`, rest);
   });
 
-  it('is not seen in a diagram without a fault', () => {
+  it('is not seen in a diagram without a problem', () => {
     for (const rest of ['```', '\n```', '\nCache', '\nx["The\ngraph TD\nof it"] --> y'])
       assert.equal(readDraft(chart + rest).pasted, undefined, rest);
   });
@@ -253,12 +253,12 @@ describe('a pasted answer', () => {
       `<!doctype html>\n${page}`,
     ]) {
       const post = readDraft(text);
-      assert.ok(post.pasted?.remark.isNote && post.remarks.every(({ isNote }) => isNote), text);
+      assert.ok(post.pasted?.problem.isNote && post.problems.every(({ isNote }) => isNote), text);
     }
   });
 
   it('says why a statement below a tag, or a flow below a sentence, is not drawn', () => {
-    const said = (text: string) => readDraft(text).remarks.map((each) => `${each.line} ${each.text}`);
+    const said = (text: string) => readDraft(text).problems.map((each) => `${each.line} ${each.text}`);
     assert.match(said(`${chart}\n<ds-node name="desk"></ds-node>\ndesk --> safe`).join(), /^6 .*Move the tags/);
     assert.match(said(`${before}\n\nusers > api > db`).join(), /^3 .*looks like a flow/);
     assert.equal(readDraft(`${before}\n\n${fenced('ds', 'users > api > db')}`).figures.length, 1);
@@ -277,10 +277,10 @@ describe('a pasted answer', () => {
     );
     const property = fc.property(fc.array(fc.constantFrom(...lines), { maxLength: 30, size: 'max' }), (some) => {
       const source = some.join('\n');
-      const { text = '', remark } = findPasted(source) ?? {};
+      const { text = '', problem } = findPasted(source) ?? {};
       for (const line of text.split('\n'))
         assert.ok(line.startsWith('```') || source.includes(line.replace(/^%% /, '')), line);
-      assert.ok(!remark || some[remark.line - 1]!.trim() !== '');
+      assert.ok(!problem || some[problem.line - 1]!.trim() !== '');
     });
     fc.assert(property, { seed: 1, numRuns: 1000, includeErrorInReport: true });
   });

@@ -1,5 +1,5 @@
 /** Separate from `readPost()`, because the view page and the WordPress block do without the Mermaid parsers. */
-import { faultsIn, findPasted } from '../../document/source/pasted.ts';
+import { problemsIn, findPasted } from '../../document/source/pasted.ts';
 import { isFlow, isPlayable, startsLikePost } from '../../document/source/format.ts';
 import { unmarkedFences } from './mermaid-fences.ts';
 import { readPost } from './post.ts';
@@ -12,12 +12,12 @@ function withOffer(post: Post): Post {
   const pasted =
     hasProse && !startsLikePost(text) && unmarkedFences(text).length === figures.length && findPasted(text);
   if (!pasted || /<ds-|data-ds/.test(text) || readPost(pasted.text).figures.length !== figures.length) return post;
-  const remark = {
-    ...pasted.remark,
+  const problem = {
+    ...pasted.problem,
     text: 'The text around the diagram will be shared with it',
     isNote: true as const,
   };
-  return { ...post, pasted: { ...pasted, remark } };
+  return { ...post, pasted: { ...pasted, problem } };
 }
 
 /** Reads a text that may have been pasted with more than its diagrams. */
@@ -28,10 +28,10 @@ export function readDraft(text: string): Post {
   const isOpenEnded = post.html !== '' && figures.every(({ fence }) => fence && fence.content.to === fence.to);
   const pasted = isOpenEnded && findPasted(text);
   if (!pasted) return isOpenEnded ? post : withOffer(post);
-  const isSound = format === 'description' && isPlayable(text) && faultsIn(text).length === 0;
+  const isSound = format === 'description' && isPlayable(text) && problemsIn(text).length === 0;
   if (figures.length > 0 && (isIncomplete || isSound || pasted.text[0] === '<')) return post;
   // All of a post may be meant, and in a flow any line can name a part.
   const isNote = format === 'description' ? !isPlayable(text) && isFlow(text) : startsLikePost(text);
-  const remark = { ...pasted.remark, ...(isNote && { isNote }) };
-  return { ...post, pasted: { ...pasted, remark }, remarks: [remark] };
+  const problem = { ...pasted.problem, ...(isNote && { isNote }) };
+  return { ...post, pasted: { ...pasted, problem }, problems: [problem] };
 }

@@ -1,7 +1,7 @@
 /** Where an element of parsed HTML is in the editor's text. */
 import { parseTree } from '../../document/source/elements.ts';
 import type { SourceElement } from '../../document/source/elements.ts';
-import { HtmlFault, parseHtml } from '../../document/source/html.ts';
+import { HtmlProblem, parseHtml } from '../../document/source/html.ts';
 import type { Part, WrittenAttribute } from './types.ts';
 
 export type Place = Pick<Part, 'from' | 'to' | 'content' | 'written' | 'description'>;
@@ -15,7 +15,7 @@ export function treeOf(html: string, isJsx = false): { readonly root: SourceElem
     const { tags, document } = parseHtml(html);
     return { root: parseTree(html, tags, isJsx, document), isCut: false };
   } catch (error) {
-    if (!(error instanceof HtmlFault)) throw error;
+    if (!(error instanceof HtmlProblem)) throw error;
     return { root: treeOf(html.slice(0, error.at), isJsx).root, isCut: true };
   }
 }

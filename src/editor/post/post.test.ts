@@ -42,7 +42,7 @@ describe('readPost', () => {
     });
 
   it('says that a diagram in another fence is shown as code', () => {
-    const { line, text } = readPost('Try this:\n\n```html\n<ds-hash-ring></ds-hash-ring>\n```\n').remarks[0]!;
+    const { line, text } = readPost('Try this:\n\n```html\n<ds-hash-ring></ds-hash-ring>\n```\n').problems[0]!;
     assert.deepEqual([line, /shown as code/.test(text)], [3, true]);
   });
 
@@ -56,19 +56,19 @@ describe('readPost', () => {
       'const f = (a) => a;',
       '{"a": "b > c"}',
     ]) {
-      const { figures, remarks } = readPost(text);
+      const { figures, problems } = readPost(text);
       assert.equal(figures.length, 0, text);
-      assert.match(remarks[0]!.text, /no diagram/);
+      assert.match(problems[0]!.text, /no diagram/);
     }
   });
 
   it('names a Mermaid type that it cannot play, at its line', () => {
     for (const type of ['stateDiagram-v2', 'classDiagram', 'gantt', 'architecture-beta'])
       for (const text of [`\n${type}\n  A --> B`, `\n${fenced('mermaid', `${type}\n  A --> B`)}`]) {
-        const { figures, remarks } = readPost(text);
+        const { figures, problems } = readPost(text);
         assert.equal(figures.length, 0);
         assert.deepEqual(
-          remarks.map(({ line, text: message }) => [line, message.includes(type)]),
+          problems.map(({ line, text: message }) => [line, message.includes(type)]),
           [[2, true]],
         );
       }
@@ -146,9 +146,9 @@ describe('readPost', () => {
   });
 
   it('states its limits', () => {
-    assert.match(readPost(raft.repeat(101)).remarks[0]!.text, /101 diagrams.* 100/);
+    assert.match(readPost(raft.repeat(101)).problems[0]!.text, /101 diagrams.* 100/);
     assert.equal(readPost(raft.padEnd(maxPostLength)).figures.length, 1);
-    assert.match(readPost(raft.padEnd(maxPostLength + 1)).remarks[0]!.text, /200,001 .* 200,000/);
+    assert.match(readPost(raft.padEnd(maxPostLength + 1)).problems[0]!.text, /200,001 .* 200,000/);
   });
 
   it('reads any mixture of cut texts, with spans inside the text', () => {
@@ -156,8 +156,8 @@ describe('readPost', () => {
       .tuple(fc.constantFrom(...texts), fc.nat(8), fc.nat(120))
       .map(([[text], from, to]) => text.slice(from < 6 ? 0 : from, to));
     const property = fc.property(fc.array(cut, { maxLength: 4 }), (pieces) => {
-      const { text, figures, remarks } = readPost(pieces.join('\n'));
-      for (const remark of remarks) assert.ok(!remark.text.includes('cannot be read'), remark.text);
+      const { text, figures, problems } = readPost(pieces.join('\n'));
+      for (const problem of problems) assert.ok(!problem.text.includes('cannot be read'), problem.text);
       for (const { from, content, to } of figures) {
         const offsets = [0, from, content.from, content.to, to, text.length];
         assert.deepEqual(

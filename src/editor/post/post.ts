@@ -18,7 +18,7 @@ import { fenceAt, placesInFence } from './fence-places.ts';
 import { asFile, maxPostLength } from './file.ts';
 import { placeOf, treeOf } from './place.ts';
 import type { Place } from './place.ts';
-import { remarksOn } from './remarks.ts';
+import { problemsOn } from './problems.ts';
 import type { Fence, Figure, Format, Part, Post } from './types.ts';
 
 export type { Edit, Fence, Figure, Format, Part, Post, Span } from './types.ts';
@@ -128,7 +128,7 @@ function isHalfTyped(element: SourceElement): boolean {
 function read(text: string): Post {
   const format = formatOf(text);
   const { source } = asFile({ text, format });
-  const markup = format === 'html' ? { html: text, fences: [], faults: [] } : readMarkdown(source, 'commonmark');
+  const markup = format === 'html' ? { html: text, fences: [], problems: [] } : readMarkdown(source, 'commonmark');
   const { root, isCut } = treeOf(markup.html);
   const count = root.querySelectorAll('*').filter(isKnown).length;
   if (count > maxFigures) return unread(text, tooMany(count, 'diagrams', maxFigures));
@@ -138,16 +138,16 @@ function read(text: string): Post {
     isCut ||
     figures.some(({ element }) => !element.isClosed) ||
     root.querySelectorAll('*').some(isHalfTyped) ||
-    markup.faults.some(({ ids }) => ids?.includes('fence.unclosed-tag'));
+    markup.problems.some(({ ids }) => ids?.includes('fence.unclosed-tag'));
   const post = { text, format, isIncomplete, figures, fences, root, partOf };
-  return { ...post, html: htmlOf(text, format, source), remarks: remarksOn(post) };
+  return { ...post, html: htmlOf(text, format, source), problems: problemsOn(post) };
 }
 
 const unread = (text: string, why: string): Post => ({
   ...read(''),
   text,
   isIncomplete: true,
-  remarks: [{ line: 1, text: why }],
+  problems: [{ line: 1, text: why }],
 });
 
 /** Never throws. */

@@ -1,5 +1,5 @@
 /** What the editor knows about its text. Every offset and line is one of `Post.text`, also inside a fence. */
-import type { Remark } from '../../document/source/diagnostics.ts';
+import type { SourceProblem } from '../../document/source/diagnostics.ts';
 import type { SourceElement } from '../../document/source/elements.ts';
 import type { Edit, Span } from '../../document/source/figures.ts';
 import type { Pasted } from '../../document/source/pasted.ts';
@@ -65,7 +65,7 @@ export interface Post {
   readonly figures: readonly Figure[];
   readonly fences: readonly Fence[];
   /** What only the editor has to say, such as why nothing is drawn. The checker does not find these. */
-  readonly remarks: readonly Remark[];
+  readonly problems: readonly SourceProblem[];
   /** From `readDraft()`, if other text keeps a diagram from being drawn, or would be read as part of it. */
   readonly pasted?: Pasted;
   readonly root: SourceElement;

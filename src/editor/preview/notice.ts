@@ -22,14 +22,14 @@ export class Notice {
     this.#say('loading', 'Loading the preview…');
   }
 
-  describe({ text, figures, remarks }: Post, leftOut: readonly string[]): void {
+  describe({ text, figures, problems }: Post, leftOut: readonly string[]): void {
     if (text.trim() === '')
       return this.#say(
         'empty',
         'Paste a figure’s HTML or a Mermaid chart, or type a flow such as users > api > database.',
       );
     const list = listed(leftOut.map((each) => excerpt(each)));
-    const why = figures.length === 0 && remarks[0] ? remarks[0].text.replace(/[^.?]$/, '$&.') : '';
+    const why = figures.length === 0 && problems[0] ? problems[0].text.replace(/[^.?]$/, '$&.') : '';
     this.#say('left-out', `${why} ${list && `Left out here, but kept in the text: ${list}.`}`.trim());
   }
 

@@ -120,7 +120,7 @@ export class Preview extends Channel {
     this.#isDue = false;
     this.#startsOver = false;
     this.#mayHold = true;
-    // A text that was not read at all has no HTML, and a remark says why.
+    // A text that was not read at all has no HTML, and a problem says why.
     if (mayHold && post.isIncomplete && post.html !== '' && !this.#shown!.isIncomplete)
       return this.#notice.hold('markup');
     const tags = post.figures.map(({ tag }) => tag);

@@ -12,7 +12,7 @@ const documentStart = /^\s*(?:<!--(?:(?!-->)[^])*-->\s*)*<!doctype[^>]*>(?:\s*<h
 /** @param keepsRoot - The destination keeps the attributes of `<html>` and `<body>`. */
 export function htmlOf(post: Post, keepsRoot = false): Shared {
   const text = plainHtml(post);
-  if (text === '') throw new Error(`${post.remarks[0]?.text ?? 'There is no text to share'}.`);
+  if (text === '') throw new Error(`${post.problems[0]?.text ?? 'There is no text to share'}.`);
   const hasFrontMatter = post.format === 'markdown' && frontMatter.test(post.text);
   const notes = hasFrontMatter ? ['The front matter is left out.'] : [];
   const { lang, dir } = headOf(post);

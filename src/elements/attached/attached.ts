@@ -14,7 +14,7 @@ import { stripSpan } from '../../story/figure/span.ts';
 import type { Span } from '../../story/figure/span.ts';
 import { diagramOf } from '../../story/markup/find-diagram.ts';
 import { Source } from './source.ts';
-import { attachedFault, attachedIds } from '../../story/checks/attached-for.ts';
+import { attachedProblem, attachedIds } from '../../story/checks/attached-for.ts';
 
 addDefaults('en', attachedWords);
 
@@ -141,16 +141,16 @@ export abstract class Attached extends Companion {
   #attach(): void {
     const { links } = this.#linked;
     for (const source of this.#sources) source.release();
-    const mistake = attachedFault(this, String(this.readSetting('for')), links, this.mostSources);
+    const problem = attachedProblem(this, String(this.readSetting('for')), links, this.mostSources);
     const changed = (change: Change): void => {
       this.requestRefresh();
       if (change !== 'words') return;
       this.preferences.forget();
       this.requestUpdate();
     };
-    const isComplete = !mistake && links.every(({ diagram }) => diagram);
+    const isComplete = !problem && links.every(({ diagram }) => diagram);
     this.#sources = isComplete ? links.map(({ id, diagram }) => new Source(id, diagram!, changed)) : [];
-    this.complain('for', mistake);
+    this.complain('for', problem);
     changed('words');
   }
 }

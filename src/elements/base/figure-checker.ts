@@ -17,9 +17,9 @@ export function watchFigureMarkup<Config extends object, State>(
 
   async function check(key: string): Promise<void> {
     await whenIdle(context);
-    const { figureMistakes } = await loadPart(() => import('../../story/checks/figure-markup.ts'));
+    const { figureProblems } = await loadPart(() => import('../../story/checks/figure-markup.ts'));
     const authored = authoredOf(session);
-    const found = await figureMistakes(host, authored, {
+    const found = await figureProblems(host, authored, {
       ...authored.story,
       recipe: session.markup.authored.recipe,
     } as Story);

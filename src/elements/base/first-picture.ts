@@ -67,7 +67,7 @@ function opensAtRest<Config extends object, State>(
 ): boolean {
   const scenario = scenarioOf({ concept: firstPicture, settings });
   const open = openingTime(
-    { concept: firstPicture, settings, children: { actions: [], notes: [], faults: [] } },
+    { concept: firstPicture, settings, children: { actions: [], notes: [], problems: [] } },
     reduced,
   );
   const acted =

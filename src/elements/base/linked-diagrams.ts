@@ -109,9 +109,9 @@ export class LinkedDiagrams implements ReactiveController {
     const members = this.#ids.map((id) => this.#find(id));
     const same =
       members.length === this.links.length &&
-      members.every(({ id, diagram, fault }, at) => {
+      members.every(({ id, diagram, problem }, at) => {
         const before = this.links[at];
-        return before?.id === id && before.diagram === diagram && before.fault === fault;
+        return before?.id === id && before.diagram === diagram && before.problem === problem;
       });
     if (same && !anew) return;
     this.#listenTo(members);
@@ -146,7 +146,7 @@ export class LinkedDiagrams implements ReactiveController {
     if (!found)
       return this.#element.ownerDocument.readyState === 'loading'
         ? { id, diagram: undefined }
-        : { id, diagram: null, fault: 'missing' };
+        : { id, diagram: null, problem: 'missing' };
     // Elements that are inserted together are upgraded in order, so a later one may still be waiting for its turn.
     customElements.upgrade(found);
     if (!isScene(found)) demand(found);
@@ -154,7 +154,7 @@ export class LinkedDiagrams implements ReactiveController {
     if (dormant) return this.#awaitScene(id, found, dormant);
     if (isDiagram(found)) return { id, diagram: found };
     const tag = found.localName;
-    if (!isPending(found) && !found.hasAttribute('data-ds')) return { id, diagram: null, fault: 'no-diagram' };
+    if (!isPending(found) && !found.hasAttribute('data-ds')) return { id, diagram: null, problem: 'no-diagram' };
     if (isPending(found) && !this.#waiting.has(tag)) {
       this.#waiting.add(tag);
       void customElements.whenDefined(tag).then(() => {

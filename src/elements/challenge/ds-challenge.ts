@@ -182,7 +182,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     const grammar = this.#grammar(game.source);
     if (grammar === null) return [];
     const read = readReasons(reasonElements(this), this.#measure(game), grammar, this.#parse.bind(this, game));
-    reportReasons(this.problems, game, read.mistakes);
+    reportReasons(this.problems, game, read.problems);
     return read.reasons;
   }
 

@@ -5,11 +5,11 @@ import { isReadersRun } from '../base/playback/authored.ts';
 import type { Game } from './game.ts';
 
 /** Reports the first mistake in a challenge's reasons. */
-export function reportReasons(problems: Problems, game: Game, [mistake]: readonly Finding[]): void {
+export function reportReasons(problems: Problems, game: Game, [problem]: readonly Finding[]): void {
   // The reader's moves may have removed what a reason names.
   if (isReadersRun(game.source.parts.session)) return;
-  if (!mistake) return problems.clear('reasons');
-  const { element, attribute = '', phrase } = mistake;
+  if (!problem) return problems.clear('reasons');
+  const { element, attribute = '', phrase } = problem;
   const value = excerpt(element.getAttribute(attribute) ?? '');
   const topic = `${attribute} ${value}`;
   problems.report('reasons', { code: 'bad-attribute', topic, recoverable: true, attribute, value, phrase });

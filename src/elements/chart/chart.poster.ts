@@ -2,7 +2,7 @@
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { storyLength } from '../../story/story.ts';
 import type { Poster, PosterRequest } from '../../story/plot/poster.ts';
-import { faultOf } from '../../story/settings/allowed-values.ts';
+import { problemWithValue } from '../../story/settings/allowed-values.ts';
 import { WrittenSettings } from '../../story/settings/settings.ts';
 import { own } from './chart.settings.ts';
 import type { ChartSettings } from './chart.settings.ts';
@@ -22,7 +22,8 @@ export async function readChart({
   const settings = new WrittenSettings(new Map(Object.entries(own)));
   for (const [name, value] of attributes) settings.writeText(name, value);
   const [bad] = settings.bad;
-  if (bad) throw new BadAttribute(bad.attribute, faultOf(bad, settings.specs.get(bad.name)!, String(bad.used)));
+  if (bad)
+    throw new BadAttribute(bad.attribute, problemWithValue(bad, settings.specs.get(bad.name)!, String(bad.used)));
   const ids = (attributes.get('for') ?? '').trim().split(/[\s,]+/);
   const subjects = stories.map(async (story, at) => ({
     id: ids[at] ?? '',

@@ -92,7 +92,7 @@ export interface Chart {
 export const figureHeight = 148;
 
 export const advice = defineMessages(chartMessages);
-export const mistake = (attribute: string, id: keyof typeof chartMessages, values: PhraseValues = {}): BadAttribute =>
+export const problem = (attribute: string, id: keyof typeof chartMessages, values: PhraseValues = {}): BadAttribute =>
   new BadAttribute(attribute, advice(id, values));
 
 export const cellText = (value: number | null | undefined, unit: Unit, { tag }: Translate): string =>

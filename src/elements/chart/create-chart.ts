@@ -2,7 +2,7 @@ import { addDefaults } from '../../story/text/strings.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { parameterWords, strings } from '../../story/languages/en/chart.ts';
 import type { ChartSettings } from './chart.settings.ts';
-import { mistake } from './chart.ts';
+import { problem } from './chart.ts';
 import type { Chart, Subject } from './chart.ts';
 import { SweepChart } from './sweep-chart.ts';
 import { TimeChart } from './time-chart.ts';
@@ -10,7 +10,7 @@ import { TimeChart } from './time-chart.ts';
 addDefaults('en', { ...parameterWords, ...strings });
 
 const unknown = (attribute: string, value: string, choices: readonly string[]) =>
-  mistake(attribute, 'chart.error.not-in-chart', {
+  problem(attribute, 'chart.error.not-in-chart', {
     attribute,
     value,
     choices: choices.filter(Boolean).join(', ') || '–',
@@ -55,11 +55,11 @@ export function createChart(
     isBaseline: baseline !== '' && subject.id === baseline,
   }));
   if (settings.vary.trim() !== '') {
-    if (settings.until !== Infinity) throw mistake('until', 'chart.error.until-in-sweep');
+    if (settings.until !== Infinity) throw problem('until', 'chart.error.until-in-sweep');
     return new SweepChart(subjects, settings, text, previous instanceof SweepChart ? previous : undefined);
   }
   for (const attribute of ['values', 'target', 'time'] as const)
     if (settings[attribute] !== '' && settings[attribute] !== Infinity)
-      throw mistake(attribute, 'chart.error.sweep-only', { attribute });
+      throw problem(attribute, 'chart.error.sweep-only', { attribute });
   return new TimeChart(subjects, settings, names, text, previous instanceof TimeChart ? previous : undefined);
 }

@@ -6,7 +6,7 @@ import { exactText } from '../../story/plot/quantity.ts';
 import type { Parameter } from '../../story/parameter.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import type { ChartSettings } from './chart.settings.ts';
-import { cellText, isSameSize, mistake } from './chart.ts';
+import { cellText, isSameSize, problem } from './chart.ts';
 import type { Chart, ChartPoint, ChartView, Subject } from './chart.ts';
 import { defaultSweepName } from './defaults.ts';
 import { allLines, omissionNote, panelsOf, unitsOf } from './panels.ts';
@@ -32,14 +32,14 @@ function valuesFor(
   present: SettingValue | undefined,
 ): readonly SettingValue[] {
   if (parameter.spec.change === 'view' || /^(seed|scenario)$/.test(parameter.name))
-    throw mistake('vary', 'chart.error.invalid-vary', {
+    throw problem('vary', 'chart.error.invalid-vary', {
       value: parameter.name,
     });
   const values = parseValues(parameter, written);
   for (const value of values) {
     const used = parameter.read(withValue(story, parameter, value).recipe.settings);
     if (used !== value)
-      throw mistake('values', 'chart.error.conflicting-value', { value: String(value), used: String(used) });
+      throw problem('values', 'chart.error.conflicting-value', { value: String(value), used: String(used) });
   }
   if (!unitOf(parameter)) return values;
   const numbers = values.map(Number);
@@ -134,7 +134,7 @@ export class SweepChart implements Chart {
     const drawn = panels.flatMap((panel) => panel.lines);
     const isSteady =
       this.#settings.time === Infinity && sweep.story.recipe.actions.length < subject.story.recipe.actions.length;
-    if (done === total && drawn.length === 0 && isSteady) throw mistake('time', 'chart.error.missing-time');
+    if (done === total && drawn.length === 0 && isSteady) throw problem('time', 'chart.error.missing-time');
     const lines = allLines(panels);
     const named = isLoad ? text('chart.load.axis') : [this.#settings.target, setting].filter(Boolean).join(': ');
     const axisTitle = isChanged ? text('chart.initial', { setting: named }) : named;

@@ -5,7 +5,7 @@ import { withValue } from '../../story/run/parameters.ts';
 import { storyLength } from '../../story/story.ts';
 import type { Story } from '../../story/story.ts';
 import type { Parameter } from '../../story/parameter.ts';
-import { mistake } from './chart.ts';
+import { problem } from './chart.ts';
 import { readColumns } from './recording.ts';
 import type { NamedColumn } from './recording.ts';
 import { Sampler } from './sampler.ts';
@@ -95,7 +95,7 @@ export class Sweep {
       const isTooLong = (): boolean =>
         run.timeline.handled > probeEvents && run.timeline.handled * this.timeMs > mostEvents * run.nowMs;
       const readouts = sampler.readAt(this.timeMs, () => hasTime() && !isTooLong());
-      if (isTooLong()) throw mistake('values', 'chart.error.event-limit', { value: String(value), most: mostEvents });
+      if (isTooLong()) throw problem('values', 'chart.error.event-limit', { value: String(value), most: mostEvents });
       if (!readouts) break;
       const { parameter } = this.plan;
       const isSame = parameter.read(run.settings) === value;

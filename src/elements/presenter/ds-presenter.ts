@@ -15,7 +15,7 @@ import { problemList } from '../base/ui/problem-list.ts';
 import { presenterStyles } from './presenter.styles.ts';
 import { Presentation } from './presentation.ts';
 import type { PresentedDiagram } from './presentation.ts';
-import { listedFault } from '../../story/checks/listed-for.ts';
+import { listedProblem } from '../../story/checks/listed-for.ts';
 import { idsIn } from '../../story/markup/find-diagram.ts';
 import { isDiagramTag } from '../../story/markup/diagram-tag.ts';
 
@@ -68,7 +68,7 @@ export class DsPresenter extends Companion implements SettingProperties<typeof o
   protected readonly slug = 'presenter';
   readonly #linked = new LinkedDiagrams(
     this,
-    () => this.#tellFaults(),
+    () => this.#reportProblems(),
     () => undefined,
   );
   readonly #presentation = new Presentation(
@@ -136,8 +136,8 @@ export class DsPresenter extends Companion implements SettingProperties<typeof o
     }
   }
 
-  #tellFaults(): void {
-    const phrase = listedFault(this.for, this.#linked.links);
+  #reportProblems(): void {
+    const phrase = listedProblem(this.for, this.#linked.links);
     if (!phrase) return this.problems.clear('for');
     const value = excerpt(this.for);
     this.problems.report('for', {

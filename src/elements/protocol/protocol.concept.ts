@@ -26,7 +26,16 @@ import { layers, marks } from './drawing/system.ts';
 import { impliedPicture, picturesOf } from './pictures/index.ts';
 import { isReserved } from './reserved-names.ts';
 import { notationOf } from './protocol.sequence.ts';
-import { events, factsOf, measuresOf, mistakes, readoutsOf, sentence, undecided, verdicts } from './protocol.words.ts';
+import {
+  events,
+  factsOf,
+  measuresOf,
+  problemsIn,
+  readoutsOf,
+  sentence,
+  undecided,
+  verdicts,
+} from './protocol.words.ts';
 import type { StringId } from '../../story/languages/words.ts';
 
 const isAnyRunning = (state: ProtocolState): boolean => presentIn(state).some(isRunning);
@@ -168,7 +177,7 @@ export function protocolConcept(
     expects: guarantees.map(kebabCase),
     verdicts: (moment) => verdicts(protocol, moment),
     undecided: (moment, isEnd) => undecided(protocol, moment, isEnd),
-    mistakes,
+    problems: problemsIn,
     searchSpace: async () => (await import('./protocol.search.ts')).searchSpaceOf(protocol) as SearchSpace,
     strings,
   };

@@ -121,11 +121,11 @@ export function sentence(protocol: Protocol, moment: ProtocolMoment): Sentence {
 
 const message = defineMessages(strings);
 
-export function mistakes({ warnings, failure }: ProtocolState, seed: string) {
+export function problemsIn({ warnings, failure }: ProtocolState, seed: string) {
   const all = [...(warnings ?? []), ...(failure ? [[failure.text, failure] as const] : [])];
-  return all.map(([topic, mistake]) => {
-    const isFatal = mistake === failure;
-    const values = { why: mistake.text, time: mistake.timeUs / 1000, seed };
+  return all.map(([topic, problem]) => {
+    const isFatal = problem === failure;
+    const values = { why: problem.text, time: problem.timeUs / 1000, seed };
     return { topic, isFatal, phrase: message(isFatal ? 'protocol.error.stopped' : 'protocol.error.warning', values) };
   });
 }
@@ -142,7 +142,7 @@ function unjudged({ eventually }: Protocol, state: ProtocolState): readonly stri
   return isSettling(state) ? state.settling.unmet : [];
 }
 
-/** A search that gave up is not listed, because it is among the `mistakes`. */
+/** A search that gave up is not listed, because it is among the problems. */
 export const undecided = (protocol: Protocol, { state, text }: ProtocolMoment, isEnd: boolean): Breach[] =>
   (isEnd ? unjudged(protocol, state) : [])
     .map(kebabCase)

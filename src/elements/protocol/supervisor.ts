@@ -5,7 +5,7 @@ import type { DiagramParts } from '../base/parts.ts';
 import { Run } from '../../story/run/run.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import { strings } from '../../story/languages/en/protocol.ts';
-import { mistakes } from './protocol.words.ts';
+import { problemsIn } from './protocol.words.ts';
 
 type Parts = DiagramParts<ProtocolConfig, ProtocolState>;
 
@@ -16,9 +16,9 @@ const replayUs = 3_600_000_000;
 const replayEvents = 200;
 
 /** Stops the diagram at a failure, and lets it run again after a rewind. Warnings stay, because the code has not changed. */
-function showMistakes({ context: { problems }, session }: Parts): void {
+function showProblems({ context: { problems }, session }: Parts): void {
   const { state } = session;
-  for (const { topic, phrase, isFatal } of mistakes(state, session.run.recipe.seed)) {
+  for (const { topic, phrase, isFatal } of problemsIn(state, session.run.recipe.seed)) {
     const key = isFatal ? 'protocol' : `protocol ${topic}`;
     if (isFatal || !problems.has(key))
       problems.report(key, { code: 'invariant', topic, recoverable: !isFatal, phrase });
@@ -54,7 +54,7 @@ async function checkDeterminism({ context: { host, problems, settings }, session
 export function supervise(parts: Parts, { lateFailureListeners }: Protocol): void {
   const { changes, host } = parts.context;
   changes.listen(() => {
-    if (parts.session.hasRun) showMistakes(parts);
+    if (parts.session.hasRun) showProblems(parts);
   });
   const onLateFailure = (): void => {
     if (parts.session.hasRun && parts.session.state.failure && !parts.session.halted) changes.emit('jump');

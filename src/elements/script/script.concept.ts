@@ -33,7 +33,7 @@ function problemsIn(settings: GivenValues, areHarmless: boolean) {
   const problems: Worded[] = scriptOf(settings).problems.filter((problem) => isHarmless(problem) === areHarmless);
   // Only a fence or a Mermaid file copies the attributes of its `%% ds` line to the tag.
   const line = areHarmless && settings['autoPace'] !== true && lineOfFlag(sourceOf(settings), 'auto-pace');
-  if (line) problems.push({ line, fault: 'pace-in-text', values: {} });
+  if (line) problems.push({ line, code: 'pace-in-text', values: {} });
   return problems.length > 0 ? import('./script.problems.ts').then(({ phraseOf }) => problems.map(phraseOf)) : null;
 }
 

@@ -32,11 +32,11 @@ const maxMessages = 2000;
 const maxLookAhead = 3600;
 
 const advice = defineMessages(sequenceMessages);
-const mistake = (attribute: string, id: keyof typeof sequenceMessages, values: PhraseValues): BadAttribute =>
+const problem = (attribute: string, id: keyof typeof sequenceMessages, values: PhraseValues): BadAttribute =>
   new BadAttribute(attribute, advice(id, values));
 
 export const sendsNoMessages = (slug: string): BadAttribute =>
-  mistake('for', 'sequence.error.no-messages', {
+  problem('for', 'sequence.error.no-messages', {
     tag: `<ds-${slug}>`,
   });
 
@@ -49,7 +49,7 @@ export function checkForScript({ from, until, nodes, direction }: Overrides & { 
     direction: direction === 'right',
   };
   const [attribute] = Object.entries(given).find(([, isGiven]) => isGiven) ?? [];
-  if (attribute) throw mistake(attribute, 'sequence.error.not-for-script', { attribute });
+  if (attribute) throw problem(attribute, 'sequence.error.not-for-script', { attribute });
 }
 
 /** The time that a recording must cover: the author's window, or else the playhead. */
@@ -64,10 +64,10 @@ export const focusOf = ({ from, until }: Overrides, nowMs: number): number =>
 export function endOf({ from, until }: Overrides, endMs: number, durationMs: number, pace: number): number {
   const limit = Number.isFinite(durationMs) ? durationMs : maxLookAhead * pace;
   const start = Number.isFinite(from) ? from : 0;
-  if (until <= start) throw mistake('until', 'sequence.error.invalid-range', { from: start, until });
+  if (until <= start) throw problem('until', 'sequence.error.invalid-range', { from: start, until });
   const tooLate = 'sequence.error.too-late';
-  if (start >= limit) throw mistake('from', tooLate, { attribute: 'from', time: from, limit });
-  if (until > limit && until < Infinity) throw mistake('until', tooLate, { attribute: 'until', time: until, limit });
+  if (start >= limit) throw problem('from', tooLate, { attribute: 'from', time: from, limit });
+  if (until > limit && until < Infinity) throw problem('until', tooLate, { attribute: 'until', time: until, limit });
   return toUs(Math.min(durationMs, Math.max(endMs, Number.isFinite(until) ? until : start + 20 * pace)));
 }
 
@@ -96,7 +96,7 @@ function readNodes(written: string, replay: Replay, skipsUnknown: boolean): read
           .slice(0, maxNodes)
           .map((id) => replay.nameOf(id))
           .join(', ') + (ids.length > maxNodes ? ', …' : '');
-      throw mistake('nodes', 'sequence.error.unknown-node', {
+      throw problem('nodes', 'sequence.error.unknown-node', {
         value: excerpt(written),
         name: excerpt(words[0]!),
         choices,
@@ -104,7 +104,7 @@ function readNodes(written: string, replay: Replay, skipsUnknown: boolean): read
     } else nodes.add(known.get(keyOf(words.splice(0, count)))!);
   }
   if (nodes.size > maxNodes)
-    throw mistake('nodes', 'sequence.error.too-many-nodes', { count: nodes.size, limit: maxNodes });
+    throw problem('nodes', 'sequence.error.too-many-nodes', { count: nodes.size, limit: maxNodes });
   return [...nodes];
 }
 
@@ -120,7 +120,7 @@ export function readOverrides(
   if (fromUs !== undefined && untilUs !== undefined) {
     const excess = replay.recording.messages.filter((message) => overlaps(message, { fromUs, untilUs }))[maxMessages];
     if (excess)
-      throw mistake('until', 'sequence.error.too-many-messages', {
+      throw problem('until', 'sequence.error.too-many-messages', {
         limit: maxMessages,
         time: Math.floor(toMs(excess.fromUs)),
       });

@@ -4,7 +4,7 @@ import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { momentOf } from '../../story/moment.ts';
 import { startRun, storyLength } from '../../story/story.ts';
 import type { Poster, PosterRequest } from '../../story/plot/poster.ts';
-import { faultOf } from '../../story/settings/allowed-values.ts';
+import { problemWithValue } from '../../story/settings/allowed-values.ts';
 import { WrittenSettings } from '../../story/settings/settings.ts';
 import { summaryOf } from './descriptions.ts';
 import { figureHeight, naturalHeight } from './frame.ts';
@@ -20,7 +20,8 @@ function readValues({ attributes }: PosterRequest): SettingsOf<typeof own> {
   const settings = new WrittenSettings(new Map(Object.entries(own)));
   for (const [name, value] of attributes) settings.writeText(name, value);
   const [bad] = settings.bad;
-  if (bad) throw new BadAttribute(bad.attribute, faultOf(bad, settings.specs.get(bad.name)!, String(bad.used)));
+  if (bad)
+    throw new BadAttribute(bad.attribute, problemWithValue(bad, settings.specs.get(bad.name)!, String(bad.used)));
   return settings.values as SettingsOf<typeof own>;
 }
 

@@ -37,7 +37,7 @@ export const isOwnSystem = ({ flow = '', parts = '', scenario }: SettingValues):
 export const isUnread = (values: SettingValues): boolean => readChart === undefined && isDrawn(values);
 
 export interface ParsedSystem extends Configured {
-  readonly slips: Read['slips'];
+  readonly syntaxProblems: Read['problems'];
 }
 
 const childOf = ([kind, fields]: Extract<ChildSpec, readonly [string, object]>): Child => ({
@@ -88,12 +88,12 @@ function parseSystem({ flow, parts, scenario, overrides = '' }: SettingValues): 
   if (written === '' && (parts ?? '') === '')
     return {
       ...overridden(described(systemScenarios.get(named) ?? systemScenarios.get('default')!), String(overrides)),
-      slips: [],
+      syntaxProblems: [],
     };
   if (written === '' && named !== 'none') ({ flow: written, said } = overlaid(named, said));
   const charts = chartsIn(written, said);
   if (isFlowchart(written)) written = '';
-  const { description, slips: found } = readSystem({
+  const { description, problems: found } = readSystem({
     ...((written !== '' || said.length + charts.length === 0) && { flow: written }),
     children: said.flatMap((each) => (each[0] === 'chart' ? [] : [childOf(each)])),
     chart:
@@ -105,13 +105,18 @@ function parseSystem({ flow, parts, scenario, overrides = '' }: SettingValues): 
           ),
   });
   // The HTML parser has already decoded `&#40;` and `&quot;`, so brackets and quotes in a label may have been escaped.
-  const slips = found.filter(({ fault }) => charts[0] === flow || (fault !== 'brackets' && fault !== 'nested-quote'));
+  const syntaxProblems = found.filter(
+    ({ code }) => charts[0] === flow || (code !== 'brackets' && code !== 'nested-quote'),
+  );
   if (charts[1] !== undefined)
     return {
       ...overridden(description, String(overrides)),
-      slips: [...slips, { source: 'flowchart', fault: 'second-flowchart', line: 1, column: 1, piece: '' }],
+      syntaxProblems: [
+        ...syntaxProblems,
+        { source: 'flowchart', code: 'second-flowchart', line: 1, column: 1, piece: '' },
+      ],
     };
-  return { ...overridden(description, String(overrides)), slips };
+  return { ...overridden(description, String(overrides)), syntaxProblems };
 }
 
 /** Cached by settings object, because both configuration and validation need the result. */

@@ -151,7 +151,7 @@ function validate(values: SettingValues, textOf?: (name: string) => string | nul
       ],
     );
   const understood = systemOf(values);
-  const { slips } = understood;
+  const { syntaxProblems } = understood;
   const problems = [
     ...understood.problems,
     ...fleetProblems(understood),
@@ -159,9 +159,9 @@ function validate(values: SettingValues, textOf?: (name: string) => string | nul
     ...defeatedSettings(understood),
   ];
   const isBlank = textOf?.('flow') === '' && values['parts'] === '';
-  const all: typeof slips = isBlank
-    ? [...slips, { source: 'flow', fault: 'empty', line: 1, column: 1, piece: '' }]
-    : slips;
+  const all: typeof syntaxProblems = isBlank
+    ? [...syntaxProblems, { source: 'flow', code: 'empty', line: 1, column: 1, piece: '' }]
+    : syntaxProblems;
   const misdrawn = [...understood.source.nodes.values()].filter(
     ({ body }) => body && !machineNames.some((name) => name === meantBy(body)),
   );

@@ -2,7 +2,7 @@
 import { cures } from '../../models/system/configuration/advice.ts';
 import type { NodeDescription } from '../../models/system/configuration/description.ts';
 import type { Problem } from '../../models/system/configuration/problems.ts';
-import type { SourcedSlip } from '../../models/system/reading/read.ts';
+import type { SourcedSyntaxProblem } from '../../models/system/reading/read.ts';
 import { sentencesOf, wrap } from '../../models/system/reading/sentences.ts';
 import { nearest } from '../../story/checks/nearest.ts';
 import { unknownBody } from '../../story/checks/unknown-bodies.ts';
@@ -11,8 +11,8 @@ import type { Phrase } from '../../story/text/strings.ts';
 /** Maximum number of items to list. */
 const most = 8;
 
-function phraseOf({ place, value, fault, values = {} }: Problem): Phrase {
-  const why = { id: `system.config.${fault}`, template: cures[fault], values };
+function phraseOf({ place, value, code, values = {} }: Problem): Phrase {
+  const why = { id: `system.config.${code}`, template: cures[code], values };
   return value === ''
     ? wrap('system.error.in-child', { piece: place, why })
     : wrap('system.error.at-value', { place, value, why });
@@ -40,8 +40,11 @@ export const bodyPhrases = (parts: readonly NodeDescription[]): readonly Phrase[
   parts.slice(0, most).flatMap(({ name, body = '' }) => unknownBody(`<ds-node name="${name}">`, body));
 
 /** Joins all messages into one phrase of complete sentences. */
-export function phrasesOf(slips: readonly SourcedSlip[], problems: readonly Problem[]): readonly Phrase[] {
-  const all = merged([...sentencesOf(slips, nearest), ...problems.map(phraseOf)]);
+export function phrasesOf(
+  syntaxProblems: readonly SourcedSyntaxProblem[],
+  problems: readonly Problem[],
+): readonly Phrase[] {
+  const all = merged([...sentencesOf(syntaxProblems, nearest), ...problems.map(phraseOf)]);
   if (all.length === 0) return [];
   const more: Phrase = wrap('system.error.more', { count: all.length - most });
   const phrases = all.length > most ? [...all.slice(0, most), more] : all;

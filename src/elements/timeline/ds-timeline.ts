@@ -21,7 +21,7 @@ import { problemList } from '../base/ui/problem-list.ts';
 import { timelineStyles } from './timeline.styles.ts';
 import { EventSentences } from './event-sentences.ts';
 import type { DiagramEvent } from './event-sentences.ts';
-import { listedFault } from '../../story/checks/listed-for.ts';
+import { listedProblem } from '../../story/checks/listed-for.ts';
 import { idsIn } from '../../story/markup/find-diagram.ts';
 
 addDefaults('en', strings);
@@ -119,20 +119,20 @@ export class DsTimeline extends Companion implements SettingProperties<typeof ow
   #meant(): void {
     this.#renames.disconnect();
     for (const diagram of this.#linked.diagrams) this.#renames.observe(diagram, { attributeFilter: ['names'] });
-    this.#tellFaults();
+    this.#reportProblems();
     this.#follows = true;
     this.#lastLook = -Infinity;
     this.#soon();
     this.requestUpdate();
   }
 
-  #tellFaults(): void {
+  #reportProblems(): void {
     const { links } = this.#linked;
-    const phrase = listedFault(this.for, links, advice('timeline.error.no-diagram'));
+    const phrase = listedProblem(this.for, links, advice('timeline.error.no-diagram'));
     if (!phrase) return this.problems.clear('for');
     const value = excerpt(this.for);
     const used = links
-      .filter(({ fault }) => !fault)
+      .filter(({ problem }) => !problem)
       .map(({ id }) => id)
       .join(' ');
     this.problems.report('for', {
@@ -216,7 +216,7 @@ export class DsTimeline extends Companion implements SettingProperties<typeof ow
   }
 
   #filter(text: Translate): TemplateResult {
-    const shown = this.#linked.links.map((member, of) => ({ ...member, of })).filter(({ fault }) => !fault);
+    const shown = this.#linked.links.map((member, of) => ({ ...member, of })).filter(({ problem }) => !problem);
     return html`<div class="filter" part="filter" role="group" aria-label=${text('timeline.show')}>
       ${shown.map(({ id, diagram, of }) => html`<button type="button" class="toggle" aria-pressed=${!this.#hidden.has(id)} @click=${() => this.#toggle(id)}>${badge(of)}<span>${nameOf(id, diagram)}</span></button>`)}
       <button type="button" class="toggle" aria-pressed=${this.milestones} @click=${this.#onMilestones}>

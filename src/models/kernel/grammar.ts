@@ -7,12 +7,25 @@
  * Why a value is invalid: bad syntax, out of range, unknown keyword, too long, reversed order, mixed units, an
  * ambiguous number (`1,250`), curly quotes, or `false` on a boolean attribute.
  */
-export type Fault = 'syntax' | 'range' | 'keyword' | 'length' | 'order' | 'unit' | 'ambiguous' | 'quote' | 'switch';
+export type ProblemCode =
+  | 'syntax'
+  | 'range'
+  | 'keyword'
+  | 'length'
+  | 'order'
+  | 'unit'
+  | 'ambiguous'
+  | 'quote'
+  | 'switch';
+
+/** @deprecated Use `ProblemCode`. */
+export type Fault = ProblemCode;
 
 /** A parse result. If `value` is undefined, use the default. */
 export interface Parsed<Value> {
   readonly value: Value | undefined;
-  readonly fault?: Fault;
+  /** The code of the problem in the text, if there is one. The name of this field is public. */
+  readonly fault?: ProblemCode;
 }
 
 /** Maximum length of a single number or duration. A double has at most 17 significant digits. */
@@ -21,8 +34,8 @@ const numberLength = 64;
 const listLength = 8192;
 export const listItems = 1024;
 
-type Failed = { readonly value: undefined; readonly fault: Fault };
-const failed = (fault: Fault): Failed => ({ value: undefined, fault });
+type Failed = { readonly value: undefined; readonly fault: ProblemCode };
+const failed = (fault: ProblemCode): Failed => ({ value: undefined, fault });
 
 const decimal = /^[+-]?(?:\d+(?:\.\d+)?|\.\d+)$/;
 

@@ -104,7 +104,7 @@ describe('a custom protocol', () => {
   });
 
   let kept: { state: unknown } | undefined;
-  const mistakes: [RegExp, Partial<Definition>][] = [
+  const problems: [RegExp, Partial<Definition>][] = [
     [/onTimer\("tick"\) on n1 threw RangeError/, { onTimer: () => 'x'.repeat(-1) }],
     [/async functions/, { onTimer: async (node) => node.log(await Promise.reject(new Error('late'))) }],
     [/used after its handler returned/, { onTimer: (node) => (kept ??= node).state }],
@@ -133,7 +133,7 @@ describe('a custom protocol', () => {
     [/label\(\) on n1 threw TypeError/, { label: ({ state }) => Object.assign(state, { ticks: 1 }).ticks }],
     [/invariants.safe\(\).* is undefined/, { invariants: { safe: () => undefined as never } }],
   ];
-  for (const [message, changes] of mistakes)
+  for (const [message, changes] of problems)
     it(`stops with ${message}`, () => {
       const run = start(changes);
       run.wait(1000);

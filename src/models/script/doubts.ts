@@ -68,21 +68,21 @@ function readWith(written: readonly Statement[], overruled: ReadonlySet<number>,
       joint !== undefined && last && (last.text.includes(':') || takesLabel.test(keywordOf(last.text)));
     if (message && fitsAsLabel(text, message.first, open.at(-1), known.size === 0)) {
       isMessage = participants.has(message.first);
-      const fault = isMessage ? 'keyword-sender' : 'keyword-label';
-      notes.push({ line, fault, values: { name: excerpt(message.first), keyword } });
+      const code = isMessage ? 'keyword-sender' : 'keyword-label';
+      notes.push({ line, code, values: { name: excerpt(message.first), keyword } });
     } else if (message && takesLabel.test(keyword) && /\s/.test(message.first) && !known.has(message.first)) {
       doubts.push(at);
       isMessage = !overruled.has(at);
       if (isMessage && text.startsWith(keyword))
-        notes.push({ line, fault: 'keyword-sender', values: { name: excerpt(message.first), keyword } });
+        notes.push({ line, code: 'keyword-sender', values: { name: excerpt(message.first), keyword } });
     } else if (!message && keyword && followsText) {
       doubts.push(at);
       if (isProse(text) !== overruled.has(at)) {
         statements[statements.length - 1] = { ...last, text: last.text + joint + text };
-        notes.push({ line, fault: 'semicolon-kept', values });
+        notes.push({ line, code: 'semicolon-kept', values });
         continue;
       }
-      if (keyword !== 'end') notes.push({ line, fault: 'semicolon-splits', values });
+      if (keyword !== 'end') notes.push({ line, code: 'semicolon-splits', values });
     }
     for (const name of isMessage ? [message!.first, message!.second] : namesIn(text)) known.add(name);
     if (!isMessage && (startsBlock(keyword) || keyword === 'box')) open.push(keyword.replace('_over', ''));

@@ -32,7 +32,7 @@ class Names {
   /** The first spelling of each name, by its lower case. */
   readonly #spellings = new Map<string, string>();
 
-  /** The earlier name that a new one may be a slip for. Two names in one note are meant to differ. */
+  /** The earlier name that a new one may be a typo for. Two names in one note are meant to differ. */
   meantBy(name: string, beside: readonly Value[]): string | undefined {
     if (this.#spellings.has(name.toLowerCase())) return undefined;
     const others = [...this.#spellings.values()].filter((each) => !beside.some((value) => value.name === each));
@@ -50,13 +50,13 @@ function withValues(note: Note, names: Names, problems: Problem[]): Note {
   const values: Value[] = [];
   for (const line of note.text.split('\n')) {
     const read = readValue(line, note.from !== note.to);
-    if (read && 'fault' in read) problems.push({ line: note.line, ...read });
+    if (read && 'code' in read) problems.push({ line: note.line, ...read });
     if (read && 'name' in read) values.push(read);
     else captions.push(line);
   }
   const spelled = values.map((value) => {
     const meant = names.meantBy(value.name, values);
-    if (meant) problems.push({ line: note.line, fault: 'similar-value', values: { name: value.name, meant } });
+    if (meant) problems.push({ line: note.line, code: 'similar-value', values: { name: value.name, meant } });
     return { ...value, name: names.spell(value.name) };
   });
   return values.length > 0 ? { ...note, text: captions.join('\n').trim(), values: spelled } : note;
@@ -100,7 +100,7 @@ function neverArriving(script: Script): Problem[] {
         isSameMessage(message, each),
     );
   return [...stuck].flatMap((each) =>
-    mayArrive(each) ? [] : { line: each.line, fault: 'never-arrives', values: { value: excerpt(each.text) } },
+    mayArrive(each) ? [] : { line: each.line, code: 'never-arrives', values: { value: excerpt(each.text) } },
   );
 }
 
@@ -120,7 +120,7 @@ export function withState(script: Script): Script | Problem {
   for (const row of script.rows) {
     rows.push(row.kind === 'message' ? withFate(row) : row.kind === 'note' ? withValues(row, names, problems) : row);
     if (isBeyondLimit(rows.at(-1)!, held))
-      return { line: row.line, fault: 'too-many-values', values: { most: limits.values } };
+      return { line: row.line, code: 'too-many-values', values: { most: limits.values } };
   }
   problems.push(...neverArriving({ ...script, rows }));
   return { ...script, keepsState: true, rows: joinSteps(rows), problems: problems.sort((a, b) => a.line - b.line) };

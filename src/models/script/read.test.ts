@@ -11,7 +11,7 @@ const told = (script: Script): string[] =>
   messagesIn(script).map(
     ({ from, to, text }) => `${script.participants[from]!.key}>${script.participants[to]!.key} ${text}`,
   );
-const faults = ({ problems }: Script): string[] => problems.map(({ line, fault }) => `${line} ${fault}`);
+const problemsOf = ({ problems }: Script): string[] => problems.map(({ line, code }) => `${line} ${code}`);
 
 describe('reading a sequence diagram', () => {
   it('orders participants by first mention, with their aliases, types and boxes', () => {
@@ -65,7 +65,7 @@ describe('reading a sequence diagram', () => {
       'end',
     );
     assert.deepEqual(told(script), ['api-xyz>end-user a: b --> c', 'Link>Note d', 'Option>b ']);
-    assert.deepEqual(faults(script), []);
+    assert.deepEqual(problemsOf(script), []);
   });
 
   const keywords = `participant actor create destroy box activate deactivate note autonumber loop rect opt alt else par
@@ -73,19 +73,19 @@ describe('reading a sequence diagram', () => {
     /\s+/,
   );
   const spellings = keywords.flatMap((word) => [word, word[0]!.toUpperCase() + word.slice(1)]);
-  const mistakes = ({ problems }: Script) => problems.filter((problem) => !isHarmless(problem));
+  const harmfulProblems = ({ problems }: Script) => problems.filter((problem) => !isHarmless(problem));
 
   it('reads a line with an arrow and a colon as a message, whatever its first word', () => {
     for (const word of spellings)
       for (const arrow of ['->>', ' -->> ', '-x', '-)']) {
         const script = read('loop a', 'Desk->>Db: one', `${word} Desk${arrow}Db: two`, 'end');
         assert.deepEqual(
-          [told(script), mistakes(script), script.title],
+          [told(script), harmfulProblems(script), script.title],
           [['Desk>Db one', `${word} Desk>Db two`], [], ''],
           word + arrow,
         );
       }
-    assert.deepEqual(faults(read('loop a', 'A->>B: x', 'else A->>B: y', 'end')), ['4 keyword-sender']);
+    assert.deepEqual(problemsOf(read('loop a', 'A->>B: x', 'else A->>B: y', 'end')), ['4 keyword-sender']);
   });
 
   const dividers = Object.entries({ alt: 'else', par: 'and', par_over: 'and', critical: 'option' });
@@ -96,7 +96,7 @@ describe('reading a sequence diagram', () => {
       const script = read(...labels.flatMap((label, at) => [`${at ? word : block} ${label}`, 'A->>B: x']), 'end');
       const branches = script.rows.filter(({ kind }) => kind === 'branch').map(({ text }) => text);
       assert.deepEqual(
-        [branches, script.participants.length, faults(script)],
+        [branches, script.participants.length, problemsOf(script)],
         [labels, 2, ['4 keyword-label', '6 keyword-label']],
       );
     }
@@ -106,8 +106,8 @@ describe('reading a sequence diagram', () => {
     for (const [block, word] of dividers) {
       const [name, line] = [`${word} desk`, `${word} desk->>B: x`];
       for (const other of [`actor ${name}`, `B->>${name}: y`, `Note over B, ${name}: y`, `activate ${name}`, line]) {
-        assert.ok(faults(read(other, block, line, 'end')).includes('4 keyword-sender'), other);
-        assert.ok(faults(read(block, line, 'end', other)).includes('3 keyword-sender'), other);
+        assert.ok(problemsOf(read(other, block, line, 'end')).includes('4 keyword-sender'), other);
+        assert.ok(problemsOf(read(block, line, 'end', other)).includes('3 keyword-sender'), other);
       }
       assert.deepEqual(told(read(block, 'loop', line, 'end', 'end')), [`${name}>B x`]);
       assert.equal(told(read(block, line.toUpperCase(), 'end')).length, 1);
@@ -118,18 +118,18 @@ describe('reading a sequence diagram', () => {
     const [title, message] = ['title Shop -> Bank: paying', 'A->>B: x'];
     const script = read('autonumber', title, message);
     assert.deepEqual(
-      [script.title, told(script), faults(script)],
+      [script.title, told(script), problemsOf(script)],
       ['Shop -> Bank: paying', ['A>B x'], ['3 keyword-label']],
     );
     for (const lines of [[message, title], [title, 'actor title Shop'], ['title Shop->Bank: paying']]) {
       const other = read(...lines);
-      assert.deepEqual([other.title, other.problems.map(({ fault }) => fault)], ['', ['keyword-sender']]);
+      assert.deepEqual([other.title, other.problems.map(({ code }) => code)], ['', ['keyword-sender']]);
     }
   });
 
   it('takes no hyphen or alias for an arrow', () => {
     const script = read('actor U as Web->Db: all', 'alt non-xml: skip', 'Note over api-xyz: a', 'end');
-    assert.deepEqual([script.rows.map(({ kind }) => kind), faults(script)], [['branch', 'note', 'end'], []]);
+    assert.deepEqual([script.rows.map(({ kind }) => kind), problemsOf(script)], [['branch', 'note', 'end'], []]);
   });
 
   it('keeps the words after a semicolon, whatever the first one is', () => {
@@ -137,7 +137,7 @@ describe('reading a sequence diagram', () => {
       for (const start of ['A->>B:', 'Note over A:']) {
         const script = read('loop', `${start} saved; ${word} is the same`, 'end');
         assert.deepEqual(
-          [script.rows[1]!.text, faults(script)],
+          [script.rows[1]!.text, problemsOf(script)],
           [`saved; ${word} is the same`, ['3 semicolon-kept']],
           word,
         );
@@ -147,7 +147,7 @@ describe('reading a sequence diagram', () => {
   it('notes a statement that a semicolon splits from a text', () => {
     const script = read('A->>B: go; activate B', 'alt a; B->>A: yes; else b; B->>A: no; end');
     assert.deepEqual(told(script), ['A>B go', 'B>A yes', 'B>A no']);
-    assert.deepEqual(faults(script), ['2 semicolon-splits', '3 semicolon-splits']);
+    assert.deepEqual(problemsOf(script), ['2 semicolon-splits', '3 semicolon-splits']);
   });
 
   it('notes a new participant whose name is close to another', () => {
@@ -162,13 +162,13 @@ describe('reading a sequence diagram', () => {
       '4 GW',
     ]);
     assert.deepEqual(['Client', 'Client2', 'Node B', 'Cache'].flatMap(notesOn), []);
-    assert.deepEqual(faults(read('actor app', 'actor App', 'app->>App: x')), []);
+    assert.deepEqual(problemsOf(read('actor app', 'actor App', 'app->>App: x')), []);
   });
 
   it('lets each branch of a choice end the same activation', () => {
     const spans = (...lines: string[]) => {
       const script = read('A->>+B: ask', ...lines);
-      return [...script.activations.map(({ first, last }) => `${first}-${last}`), ...faults(script)];
+      return [...script.activations.map(({ first, last }) => `${first}-${last}`), ...problemsOf(script)];
     };
     const [reply, last] = ['B-->>A: x', 'B-->>-A: x'];
     assert.deepEqual(spans('alt', last, 'else', last, 'else', last, 'end'), ['0-2', '3-4', '5-6']);
@@ -194,7 +194,7 @@ describe('reading a sequence diagram', () => {
       'sequenceDiagram; loop; A->>B: one; end',
       '```mermaid\nsequenceDiagram\nloop\nA->>B: one\nend\n```',
     ])
-      assert.deepEqual([told(readScript(text)), faults(readScript(text))], [clean, []], text);
+      assert.deepEqual([told(readScript(text)), problemsOf(readScript(text))], [clean, []], text);
   });
 
   it('means the same with full-width punctuation', () => {
@@ -230,7 +230,7 @@ describe('reading a sequence diagram', () => {
     assert.deepEqual(told(read('A->>B: x```', 'A->>B: ```json```')), ['A>B x```', 'A>B ```json```']);
     assert.deepEqual(told(read('A->>B: x```')), ['A>B x']);
     const script = read('title 入住；', 'participant A as 甲；', 'loop 每天；', 'A->>B: x', 'end；');
-    assert.deepEqual([script.title, script.rows[0]!.text, faults(script)], ['入住；', '每天；', []]);
+    assert.deepEqual([script.title, script.rows[0]!.text, problemsOf(script)], ['入住；', '每天；', []]);
     assert.match(JSON.stringify(script.participants), /甲；/);
   });
 
@@ -241,7 +241,10 @@ describe('reading a sequence diagram', () => {
 
   it('ends at a closing fence, and says so if text follows', () => {
     const script = read('A->>B: one', '```', '', 'Actor roles are below.', 'A->C: this one is an example');
-    assert.deepEqual([script.participants.length, told(script), faults(script)], [2, ['A>B one'], ['3 after-fence']]);
+    assert.deepEqual(
+      [script.participants.length, told(script), problemsOf(script)],
+      [2, ['A>B one'], ['3 after-fence']],
+    );
   });
 
   it('takes titles from statements and front matter, and reports configuration', () => {
@@ -249,7 +252,7 @@ describe('reading a sequence diagram', () => {
       '---\ntitle: "Pay: now"\nconfig:\n  theme: dark\n---\n%%{init: {\n"a": 1}}%%\nsequenceDiagram\naccTitle: Name\naccDescr {\n one;\n two }\nA->>B: x',
     );
     assert.deepEqual([script.title, script.accessibleName, script.description], ['Pay: now', 'Name', 'one; two']);
-    assert.deepEqual(faults(script), ['3 configuration', '6 configuration']);
+    assert.deepEqual(problemsOf(script), ['3 configuration', '6 configuration']);
     assert.equal(read('title: Old style', 'A->>B: x').title, 'Old style');
   });
 
@@ -285,7 +288,7 @@ describe('reading a sequence diagram', () => {
       { participant: 1, depth: 1, first: 1, last: 2 },
     ]);
     assert.deepEqual(
-      [script.participants[2]!.createdBy, messagesIn(script)[2]!.destroys, faults(script)],
+      [script.participants[2]!.createdBy, messagesIn(script)[2]!.destroys, problemsOf(script)],
       [1, [2], []],
     );
   });
@@ -310,9 +313,9 @@ describe('reading a sequence diagram', () => {
       'link A: Docs @ https://example.com/a->b': 'menu',
       'rect url(#a); end': 'bad-colour',
     };
-    for (const [line, fault] of Object.entries(lines)) {
+    for (const [line, code] of Object.entries(lines)) {
       const script = read('A->>B: one', line, 'B->>A: two');
-      assert.deepEqual([faults(script), told(script)], [[`3 ${fault}`], ['A>B one', 'B>A two']], line);
+      assert.deepEqual([problemsOf(script), told(script)], [[`3 ${code}`], ['A>B one', 'B>A two']], line);
     }
   });
 
@@ -320,7 +323,7 @@ describe('reading a sequence diagram', () => {
     const many = (count: number, line: (at: number) => string): string[] =>
       Array.from({ length: count }, (_, at) => line(at));
     assert.equal(read(...many(limits.rows, (at) => `p${at % limits.participants}->>p0: x`)).rows.length, limits.rows);
-    for (const [script, fault] of [
+    for (const [script, code] of [
       [read(...many(limits.rows + 1, () => 'A->>B: x')), '502 too-many-rows'],
       [read(...many(limits.participants + 1, (at) => `actor p${at}`)), '26 too-many-participants'],
       [read(...many(limits.depth + 1, () => 'opt')), '14 too-deep'],
@@ -330,7 +333,7 @@ describe('reading a sequence diagram', () => {
       [readScript('\nflowchart LR'), '2 no-header'],
       [readScript(' '), '1 empty'],
     ] as const)
-      assert.deepEqual([faults(script), script.rows], [[fault], []]);
+      assert.deepEqual([problemsOf(script), script.rows], [[code], []]);
   });
 
   it('accounts for every line of any text, and can reach every message', () => {
@@ -354,7 +357,7 @@ describe('reading a sequence diagram', () => {
       const script = read(...lines);
       const { rows, participants, problems } = script;
       for (const { line: at } of [...rows, ...problems]) assert.ok(at >= 1 && at <= lines.length + 1);
-      const isRefused = problems.some(({ fault }) => fault === 'too-deep');
+      const isRefused = problems.some(({ code }) => code === 'too-deep');
       if (!isRefused && !/\{/.test(lines.join()))
         for (const [at, each] of lines.entries())
           if (each.startsWith('A->>B: x'))

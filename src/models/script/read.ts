@@ -5,11 +5,12 @@ import type { Bar } from './activations.ts';
 import { hasArrow, isName, splitMessage } from './arrows.ts';
 import type { WrittenMessage } from './arrows.ts';
 import { splitColour } from './colours.ts';
+import { withFormerNames } from '../kernel/former-names.ts';
 import { areAlike, resolveDoubts } from './doubts.ts';
 import type { Reading } from './doubts.ts';
 import { keepsState, stateLine, withState } from './read-state.ts';
 import { isHarmless, limits, participantKinds } from './script.ts';
-import type { BlockKind, Box, Fault, Note, Participant, Problem, Row, Script } from './script.ts';
+import type { BlockKind, Box, ProblemCode, Note, Participant, Problem, Row, Script } from './script.ts';
 import { blockOfBranch, displayText, keywordOf, startsBlock, statementsOf } from './statements.ts';
 
 type Writable<Record> = { -readonly [Key in keyof Record]: Record[Key] };
@@ -34,9 +35,9 @@ const nothing: Script = {
   problems: [],
 };
 
-const refusal = (line: number, fault: Fault, values: Problem['values'] = {}): Script => ({
+const refusal = (line: number, code: ProblemCode, values: Problem['values'] = {}): Script => ({
   ...nothing,
-  problems: [{ line, fault, values }],
+  problems: [{ line, code, values }],
 });
 
 const withoutComment = (text: string): string => text.replace(/(?:%%|(?<!\S)#).*/s, '').trim();
@@ -83,12 +84,12 @@ class Reader {
     return hasHeader ? this.#finish() : refusal(1, 'empty');
   }
 
-  #report(fault: Fault, values: Problem['values'] = {}, line = this.#line): void {
-    this.#problems.push({ line, fault, values });
+  #report(code: ProblemCode, values: Problem['values'] = {}, line = this.#line): void {
+    this.#problems.push({ line, code, values });
   }
 
-  #limit(count: number, most: number, fault: Fault): void {
-    if (count > most) this.#refusal ??= refusal(this.#line, fault, { most });
+  #limit(count: number, most: number, code: ProblemCode): void {
+    if (count > most) this.#refusal ??= refusal(this.#line, code, { most });
   }
 
   #text(written: string, most: number = limits.text): string {
@@ -329,21 +330,21 @@ class Reader {
   }
 }
 
-/** Bounds the work for a text that is full of mistakes. */
+/** Bounds the work for a text that is full of problems. */
 const mostRereadings = 64;
-const mistakesIn = ({ problems }: Script): number => problems.filter((problem) => !isHarmless(problem)).length;
+const problemsIn = ({ problems }: Script): number => problems.filter((problem) => !isHarmless(problem)).length;
 
-/** Takes the other reading of a doubt if that leaves fewer mistakes. */
+/** Takes the other reading of a doubt if that leaves fewer problems. */
 export function readWithoutState(source: string): Script {
   const written = statementsOf(source);
   let overruled = new Set<number>();
   const usual = resolveDoubts(written, overruled);
   let best = new Reader().read(usual);
   for (const doubt of usual.doubts.slice(0, mostRereadings)) {
-    if (mistakesIn(best) === 0) break;
+    if (problemsIn(best) === 0) break;
     const tried = new Set([...overruled, doubt]);
     const script = new Reader().read(resolveDoubts(written, tried));
-    if (script.rows.length > 0 && mistakesIn(script) < mistakesIn(best)) {
+    if (script.rows.length > 0 && problemsIn(script) < problemsIn(best)) {
       best = script;
       overruled = tried;
     }
@@ -358,11 +359,13 @@ const maxCached = 32;
 export function readScript(source: string): Script {
   // The line that stands for the attribute `state` does not count.
   const added = source.endsWith(`\n${stateLine}`) ? stateLine.length + 1 : 0;
-  if (source.length - added > limits.characters) return refusal(1, 'too-long', { most: limits.characters });
+  if (source.length - added > limits.characters)
+    return withFormerNames(refusal(1, 'too-long', { most: limits.characters }));
   if (!cache.has(source)) {
     if (cache.size >= maxCached) cache.delete(cache.keys().next().value!);
     const read = keepsState(source) ? withState(readWithoutState(source)) : readWithoutState(source);
-    cache.set(source, 'fault' in read ? { ...nothing, problems: [read] } : read);
+    const script = 'code' in read ? { ...nothing, problems: [read] } : read;
+    cache.set(source, withFormerNames(script));
   }
   return cache.get(source)!;
 }

@@ -134,7 +134,7 @@ export interface Activation {
   readonly last: number;
 }
 
-export type Fault =
+export type ProblemCode =
   | 'empty'
   | 'no-header'
   | 'no-messages'
@@ -166,10 +166,10 @@ export type Fault =
   | 'shared-value'
   | 'bad-network'
   | 'never-arrives'
-  | (typeof harmlessFaults)[number];
+  | (typeof harmlessCodes)[number];
 
 /** With these, every step still plays, and may be as the author meant it. */
-const harmlessFaults = [
+const harmlessCodes = [
   'menu',
   'configuration',
   'keyword-sender',
@@ -181,11 +181,13 @@ const harmlessFaults = [
   'not-a-name',
 ] as const;
 
-export const isHarmless = ({ fault }: Problem): boolean => harmlessFaults.some((each) => each === fault);
+export const isHarmless = ({ code }: Problem): boolean => harmlessCodes.some((each) => each === code);
 
 export interface Problem {
   readonly line: number;
-  readonly fault: Fault;
+  readonly code: ProblemCode;
+  /** @deprecated Use `code`. */
+  readonly fault?: ProblemCode;
   readonly values: { readonly [name: string]: string | number };
 }
 

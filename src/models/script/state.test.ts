@@ -9,7 +9,7 @@ import type { Message, Note, Script } from './script.ts';
 import { valueText } from './values.ts';
 
 const read = (...lines: string[]): Script => readScript(['sequenceDiagram', '%% ds state', ...lines].join('\n'));
-const faults = ({ problems }: Script): string[] => problems.map(({ line, fault }) => `${line} ${fault}`);
+const problemsOf = ({ problems }: Script): string[] => problems.map(({ line, code }) => `${line} ${code}`);
 const valueOf = (line: string) => assignmentsOf(read(`Note over A: ${line}`))[0]?.value;
 
 /** What is held after each step, from the opening on. */
@@ -43,7 +43,7 @@ describe('state in a script', () => {
       assert.ok(!keepsState(`sequenceDiagram\n${line}\n`), line);
     const plain = readScript('sequenceDiagram\nA->>B: Hi (lost)\nNote over B: x = 1\nNote over B: y=2');
     assert.deepEqual(
-      [plain.rows.map(({ text }) => text), pathOf(plain, {}), faults(plain)],
+      [plain.rows.map(({ text }) => text), pathOf(plain, {}), problemsOf(plain)],
       [['Hi (lost)', 'x = 1', 'y=2'], [0, 1, 2], []],
     );
   });
@@ -134,11 +134,14 @@ describe('state in a script', () => {
         [[], undefined],
       ],
     );
-    assert.deepEqual([script.rows[2]!.text, (script.rows[2] as Message).fate, faults(script)], ['Ping', 'lost', []]);
+    assert.deepEqual(
+      [script.rows[2]!.text, (script.rows[2] as Message).fate, problemsOf(script)],
+      ['Ping', 'lost', []],
+    );
   });
 
   it('reports a line that was meant as state, and keeps it as a caption', () => {
-    for (const [line, fault] of [
+    for (const [line, code] of [
       ['A: price=10', 'unspaced-value'],
       ['A: price =10', 'unspaced-value'],
       [`A: price = ${'9'.repeat(limits.value + 1)}`, 'long-value'],
@@ -153,7 +156,7 @@ describe('state in a script', () => {
       ['A,B: network = slow', 'bad-network'],
     ] as const) {
       const script = read(`Note over ${line}`);
-      assert.deepEqual([faults(script), script.rows[0]!.text], [[`3 ${fault}`], line.replace(/^.*?: /, '')]);
+      assert.deepEqual([problemsOf(script), script.rows[0]!.text], [[`3 ${code}`], line.replace(/^.*?: /, '')]);
     }
     for (const caption of [
       'Now x = 1.',
@@ -164,7 +167,7 @@ describe('state in a script', () => {
       'a => b',
       'It sends the row with id=7',
     ])
-      assert.deepEqual([faults(read(`Note over A: ${caption}`)), valueOf(caption)], [[], undefined], caption);
+      assert.deepEqual([problemsOf(read(`Note over A: ${caption}`)), valueOf(caption)], [[], undefined], caption);
   });
 
   it('notes a name that is nearly an earlier one', () => {
@@ -175,7 +178,7 @@ describe('state in a script', () => {
       ['balance', 'balacne'],
       ['x', 'stauts'],
     ] as const) {
-      assert.deepEqual(faults(after(first, second)), ['4 similar-value'], second);
+      assert.deepEqual(problemsOf(after(first, second)), ['4 similar-value'], second);
       assert.ok(after(first, second).problems.every(isHarmless));
     }
     for (const [first, second] of [
@@ -184,25 +187,27 @@ describe('state in a script', () => {
       ['x', 'y'],
       ['price', 'Price'],
     ] as const)
-      assert.deepEqual(faults(after(first, second)), [], second);
-    assert.deepEqual(faults(read('Note over A: read = 1<br>reads = 2')), []);
+      assert.deepEqual(problemsOf(after(first, second)), [], second);
+    assert.deepEqual(problemsOf(read('Note over A: read = 1<br>reads = 2')), []);
   });
 
   it('reports a delayed message that arrives on no branch', () => {
-    assert.deepEqual(faults(read('A->>B: Set (delayed)', 'B->>A: Set')), ['3 never-arrives']);
-    assert.deepEqual(faults(read('A->>B: Set (delayed)', 'A->>B: Set (delayed)', 'A->>B: Set')), ['4 never-arrives']);
+    assert.deepEqual(problemsOf(read('A->>B: Set (delayed)', 'B->>A: Set')), ['3 never-arrives']);
+    assert.deepEqual(problemsOf(read('A->>B: Set (delayed)', 'A->>B: Set (delayed)', 'A->>B: Set')), [
+      '4 never-arrives',
+    ]);
     const [sent, arrives] = ['A->>B: x (delayed)', 'A->>B: x'] as const;
-    assert.deepEqual(faults(read(sent, 'alt', arrives, 'else', sent, 'end')), ['7 never-arrives']);
-    assert.deepEqual(faults(read(sent, sent, 'alt', arrives, 'else', arrives, 'end')), ['4 never-arrives']);
-    assert.deepEqual(faults(read('alt', 'else', sent, 'end', 'alt', 'else', arrives, 'end')), []);
-    assert.deepEqual(faults(read('alt', 'A->>B: Set (delayed)', 'else', 'A->>B: Set', 'end')), ['4 never-arrives']);
-    assert.deepEqual(faults(read('A->>B: Set (delayed)', 'alt', 'A->>B: Set', 'else', 'B->>A: No', 'end')), []);
+    assert.deepEqual(problemsOf(read(sent, 'alt', arrives, 'else', sent, 'end')), ['7 never-arrives']);
+    assert.deepEqual(problemsOf(read(sent, sent, 'alt', arrives, 'else', arrives, 'end')), ['4 never-arrives']);
+    assert.deepEqual(problemsOf(read('alt', 'else', sent, 'end', 'alt', 'else', arrives, 'end')), []);
+    assert.deepEqual(problemsOf(read('alt', 'A->>B: Set (delayed)', 'else', 'A->>B: Set', 'end')), ['4 never-arrives']);
+    assert.deepEqual(problemsOf(read('A->>B: Set (delayed)', 'alt', 'A->>B: Set', 'else', 'B->>A: No', 'end')), []);
   });
 
   it('refuses a participant with too many names', () => {
     const lines = Array.from({ length: limits.values + 1 }, (_, at) => `Note over A: key${at} = 1`);
-    assert.deepEqual(faults(read(...lines.slice(1), 'Note over A: status = up')), []);
-    assert.deepEqual([faults(read(...lines)), read(...lines).rows], [[`${limits.values + 3} too-many-values`], []]);
+    assert.deepEqual(problemsOf(read(...lines.slice(1), 'Note over A: status = up')), []);
+    assert.deepEqual([problemsOf(read(...lines)), read(...lines).rows], [[`${limits.values + 3} too-many-values`], []]);
   });
 
   it('loses no line of any note, and changes no message', () => {

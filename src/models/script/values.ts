@@ -43,7 +43,7 @@ const wholeNumber = String.raw`[1-9]\d{0,2}(?:[,. ']\d{3}){1,3}|\d{1,12}`;
 const countPattern = new RegExp(`^(${wholeNumber})(?: of (${wholeNumber}))?$`, 'i');
 const numberIn = (digits: string | undefined): number => (digits ? Number(digits.replace(/\D/g, '')) : NaN);
 
-type Mistake = Omit<Problem, 'line'>;
+type ValueProblem = Omit<Problem, 'line'>;
 
 function valueOf(name: string, written: string): Value {
   const base = { name, ...tagged(written) };
@@ -69,21 +69,20 @@ function valueOf(name: string, written: string): Value {
   return { ...base, kind: 'card' };
 }
 
-function mistakeIn(value: Value, line: string, isPair: boolean): Mistake | undefined {
+function problemIn(value: Value, line: string, isPair: boolean): ValueProblem | undefined {
   const values = { value: excerpt(line) };
   const texts = [
     value.tag,
     ...(value.kind === 'list' ? value.items.flatMap(({ text, tag }) => [text, tag]) : [value.text]),
   ];
-  if (value.kind !== 'list' && / = |[,;] ?[\p{L}\d_]+=/u.test(value.text)) return { fault: 'several-values', values };
-  if (/^\[[^\]]*$/.test(value.text)) return { fault: 'unclosed-list', values };
-  if (value.kind === 'network' && (!isPair || !/^(?:cut|ok)$/.test(value.text)))
-    return { fault: 'bad-network', values };
-  if (value.kind !== 'network' && isPair) return { fault: 'shared-value', values };
+  if (value.kind !== 'list' && / = |[,;] ?[\p{L}\d_]+=/u.test(value.text)) return { code: 'several-values', values };
+  if (/^\[[^\]]*$/.test(value.text)) return { code: 'unclosed-list', values };
+  if (value.kind === 'network' && (!isPair || !/^(?:cut|ok)$/.test(value.text))) return { code: 'bad-network', values };
+  if (value.kind !== 'network' && isPair) return { code: 'shared-value', values };
   if ([...value.name].length > limits.valueName)
-    return { fault: 'long-name', values: { ...values, most: limits.valueName } };
+    return { code: 'long-name', values: { ...values, most: limits.valueName } };
   const long = texts.find((text) => [...text].length > limits.value);
-  return long ? { fault: 'long-value', values: { ...values, text: excerpt(long), most: limits.value } } : undefined;
+  return long ? { code: 'long-value', values: { ...values, text: excerpt(long), most: limits.value } } : undefined;
 }
 
 /** Chinese and Japanese keyboards type these signs, with no spaces around them. */
@@ -101,7 +100,7 @@ const withPlainSigns = (line: string): string =>
  *
  * @param isPair - The note is over two participants.
  */
-export function readValue(written: string, isPair: boolean): Value | Mistake | undefined {
+export function readValue(written: string, isPair: boolean): Value | ValueProblem | undefined {
   const line = withPlainSigns(written.normalize());
   // A sentence may mention a value, and `>=` or `==` compares two.
   const parts = /^([^=]*[^=<>! ])( ?)=(?![=>])( ?)(.*)$/.exec(line);
@@ -109,11 +108,11 @@ export function readValue(written: string, isPair: boolean): Value | Mistake | u
   const [, name = '', before, after, rest = ''] = parts;
   const values = { value: excerpt(written) };
   if (name.split(' ').length > limits.nameWords || /: |^[^\p{L}\d_]/u.test(name))
-    return before && after ? { fault: 'not-a-name', values: { ...values, most: limits.nameWords } } : undefined;
+    return before && after ? { code: 'not-a-name', values: { ...values, most: limits.nameWords } } : undefined;
   if (!before || (!after && rest !== ''))
-    return { fault: 'unspaced-value', values: { ...values, meant: excerpt(`${name} = ${rest}`) } };
+    return { code: 'unspaced-value', values: { ...values, meant: excerpt(`${name} = ${rest}`) } };
   const value = valueOf(name, rest);
-  return mistakeIn(value, written, isPair) ?? value;
+  return problemIn(value, written, isPair) ?? value;
 }
 
 /** A value as a line of text, without its name: `[4, 5 (wrong)]` or `10 (stale)`. An empty one is `none`. */

@@ -16,6 +16,8 @@ import { withCounters } from '../kernel/counters.ts';
 import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
+import { withFormerNames } from '../kernel/former-names.ts';
+import type { WithFormerNames } from '../kernel/former-names.ts';
 import { hold } from '../kernel/network.ts';
 import { renewed } from '../kernel/renewed.ts';
 import { act, takeOver } from './actions/actions.ts';
@@ -24,6 +26,9 @@ import { attempt, end, onAnswer, onHedge, onRelay, onRetry } from './requests/at
 import { callOthers, sendOneWay, settle } from './requests/calling.ts';
 import { onArrival, onThought } from './requests/clients.ts';
 import type { SystemConfig } from './config.ts';
+import type { SystemDescription } from './configuration/description.ts';
+import { systemConfig as configure } from './configuration/index.ts';
+import type { Configured } from './configuration/index.ts';
 import { onDeadline } from './requests/deadlines.ts';
 import { autoscale } from './fleet/autoscaler.ts';
 import { onReplicaEvent, supervise } from './fleet/supervisor.ts';
@@ -45,7 +50,9 @@ import { findViolations } from './diagnosis/violations.ts';
 import { sumOf } from './measures/window.ts';
 import type { Timers } from './world.ts';
 
-export { systemConfig } from './configuration/index.ts';
+/** Builds a configuration from a list of parts and links, and lists the problems in that description. */
+export const systemConfig = (description: SystemDescription): WithFormerNames<Configured> =>
+  withFormerNames(configure(description));
 
 const stages: Stages = { callOthers, sendOneWay, attempt, settle, answerEarly, finish };
 

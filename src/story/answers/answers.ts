@@ -35,7 +35,7 @@ export interface Answers extends StepPlace {
   readonly controls: Controls;
   readonly parameterOf: (slider: Slider) => Parameter;
   readonly reasons: readonly Reason[];
-  readonly mistakes: readonly Finding[];
+  readonly problems: readonly Finding[];
 }
 
 const attributes = ['data-ds-when', 'data-ds-after', 'data-ds-answer', 'data-ds-shown'];
@@ -68,7 +68,7 @@ export async function readAnswers(place: StepPlace): Promise<Answers> {
   const elements = answersIn(step);
   const bare = elements.filter((each) => conditionsIn(each.getAttribute('data-ds-when') ?? '').length === 0);
   const measured = await measuredOf(story, startWithIds(story));
-  const { reasons, mistakes } = readReasons(
+  const { reasons, problems } = readReasons(
     elements.filter((each) => !bare.includes(each)),
     measured,
     await grammarOfReasons(story.concept, elements, measured.measures)?.(),
@@ -85,5 +85,5 @@ export async function readAnswers(place: StepPlace): Promise<Answers> {
     [Math.min(place.planned.untilMs, place.endMs) === Infinity ? [step] : [], 'challenge.answer.missing-until'],
   ] as const;
   const own = found.flatMap(([wrong, id]) => wrong.map((element) => ({ element, phrase: advice(id) })));
-  return { ...place, controls, parameterOf, reasons, mistakes: [...mistakes, ...own] };
+  return { ...place, controls, parameterOf, reasons, problems: [...problems, ...own] };
 }

@@ -37,7 +37,7 @@ export function textAcross(value: MarkupElement, results: readonly { readonly me
   const name = written(value, 'name');
   const readings = results.flatMap(({ measured }) => {
     const found = readValue(name, measured);
-    if ('mistake' in found) return [];
+    if ('problem' in found) return [];
     const text = valueText(found.value, found.unit, measured.text, measured.nameOf, name);
     return text === null ? [] : { text, amount: found.value };
   });

@@ -67,10 +67,10 @@ export function standings(goal: readonly Condition[], measured: Measured): reado
     );
   return goal.map(({ test, label }) => {
     const reading = readCondition(test, measured);
-    if ('mistake' in reading)
+    if ('problem' in reading)
       throw new BadAttribute(
         'goal',
-        advice('challenge.error.invalid', { attribute: 'goal', value: excerpt(test), why: reading.mistake }),
+        advice('challenge.error.invalid', { attribute: 'goal', value: excerpt(test), why: reading.problem }),
       );
     const { operator, holds } = reading;
     const [expected = null, actual] = [reading.expected, reading.actual].map((shown) =>

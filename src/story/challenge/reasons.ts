@@ -62,10 +62,10 @@ function readReason(
   const when = conditionsIn(element.getAttribute('data-ds-when') ?? '');
   for (const test of when) {
     const reading = readAny(test, withoutValues(measured), grammar);
-    if ('mistake' in reading)
+    if ('problem' in reading)
       throw new BadAttribute(
         'data-ds-when',
-        advice('challenge.error.invalid', { attribute: 'data-ds-when', value: excerpt(test), why: reading.mistake }),
+        advice('challenge.error.invalid', { attribute: 'data-ds-when', value: excerpt(test), why: reading.problem }),
       );
   }
   const after = element.getAttribute('data-ds-after')?.trim();
@@ -86,9 +86,9 @@ export function readReasons(
   grammar: Grammar | undefined,
   parseAttempt: ParseAttempt,
   attributes: readonly string[] = reasonAttributes,
-): { readonly reasons: readonly Reason[]; readonly mistakes: readonly Finding[] } {
+): { readonly reasons: readonly Reason[]; readonly problems: readonly Finding[] } {
   const reasons: Reason[] = [];
-  const mistakes: Finding[] = [];
+  const problems: Finding[] = [];
   for (const element of elements) {
     try {
       reasons.push(readReason(element, measured, grammar, parseAttempt, attributes));
@@ -96,10 +96,10 @@ export function readReasons(
       if (!(error instanceof BadAttribute)) throw error;
       // A slider reports its own errors.
       if (error.attribute.startsWith('data-ds-'))
-        mistakes.push({ element, attribute: error.attribute, phrase: error.phrase });
+        problems.push({ element, attribute: error.attribute, phrase: error.phrase });
     }
   }
-  return { reasons, mistakes };
+  return { reasons, problems };
 }
 
 /** The first reason that applies to an attempt, given the readouts at its end. */

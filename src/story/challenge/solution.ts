@@ -98,10 +98,10 @@ export function parseAttempt(
   maxMoves: number,
   parameterOf: (slider: Slider) => Parameter,
 ): Attempt {
-  const mistake = (value: string, why: ReturnType<typeof advice>) =>
+  const problem = (value: string, why: ReturnType<typeof advice>) =>
     new BadAttribute(attribute, advice('challenge.error.invalid', { attribute, value, why }));
   const parsed = parseCommands(written);
-  if (!parsed.ok) throw mistake(excerpt(written), message(parsed.reason));
+  if (!parsed.ok) throw problem(excerpt(written), message(parsed.reason));
   // One button's commands may begin with another's.
   const offered = buttons
     .flatMap((button) => moveOf(button) ?? [])
@@ -121,7 +121,7 @@ export function parseAttempt(
         ),
         ...buttons.map(({ command }) => command.replace(/^--/, '')),
       ];
-      throw mistake(
+      throw problem(
         excerpt(commandText(rest[0])),
         advice('challenge.error.not-offered', { choices: valid.join(', ') }),
       );
@@ -129,6 +129,6 @@ export function parseAttempt(
     rest = rest.slice(move?.commands.length ?? 1);
   }
   if (moves.length > maxMoves)
-    throw mistake(excerpt(written), advice('challenge.error.too-many-moves', { count: moves.length, most: maxMoves }));
+    throw problem(excerpt(written), advice('challenge.error.too-many-moves', { count: moves.length, most: maxMoves }));
   return { choices, moves };
 }

@@ -19,7 +19,7 @@ export function attachedIds(written: string, element: MarkupElement): readonly s
   return ids.length > 0 ? ids : [''];
 }
 
-export function attachedFault(
+export function attachedProblem(
   element: MarkupElement,
   written: string,
   links: readonly Link[],
@@ -28,7 +28,7 @@ export function attachedFault(
   const tag = `<${element.localName}>`;
   const value = excerpt(written);
   if (links.length > most) return advice('attached.error.too-many-diagrams', { value, most });
-  const wrong = links.find(({ fault }) => fault);
+  const wrong = links.find(({ problem }) => problem);
   if (!wrong) return null;
   const ids = diagramIds(element).join(', ');
   if (ids === '') return advice('attached.error.no-diagram', { tag });

@@ -5,7 +5,7 @@ import { parseCommands, viewCommands } from '../markup/commands.ts';
 import { rootOf } from '../markup/element.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import { diagramOf, diagramWithId } from '../markup/find-diagram.ts';
-import { viewFault } from '../markup/view-commands.ts';
+import { viewProblem } from '../markup/view-commands.ts';
 import { runInSlices } from '../run/slices.ts';
 import { startRun, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
@@ -45,7 +45,7 @@ function isVacancy({ id = '', values }: Refusal, { target, args }: Action): bool
 }
 
 /** Whether an action that is refused like this is wrong, rather than untimely. */
-export const isMistake = (refusal: Refusal, action: Action): boolean =>
+export const isProblem = (refusal: Refusal, action: Action): boolean =>
   !isVacancy(refusal, action) && (malformed.test(refusal.id ?? '') || /\.no-such-/.test(refusal.id ?? ''));
 
 const invalid = (text: string, why: Phrase): Phrase => message('command.invalid', { value: excerpt(text), why });
@@ -113,7 +113,7 @@ async function neverWorks(
     }
   }
 
-  let mistake: Refusal | undefined;
+  let problem: Refusal | undefined;
   for await (const _ of moments()) {
     const unread = new Set(Object.keys(command.args ?? {}));
     const given = resolved(command);
@@ -122,10 +122,10 @@ async function neverWorks(
     if (result.ok) return unread.size > 0 ? whyUnread(attribute('command', text), command.action, [...unread]) : null;
     // What a script accepts can be read from its text, also on the branches that do not play.
     if (concept.scripted?.accepts(story.recipe.settings, given)) return null;
-    if (concept.scripted || isMistake(result, command)) mistake ??= result;
+    if (concept.scripted || isProblem(result, command)) problem ??= result;
     else if (!isVacancy(result, command)) return null;
   }
-  return mistake ? invalid(text, await explain(mistake, command, story, nodes)) : null;
+  return problem ? invalid(text, await explain(problem, command, story, nodes)) : null;
 }
 
 export const buttonsOf = <Kind extends MarkupElement>(diagram: Kind): Kind[] =>
@@ -161,7 +161,7 @@ function preparations(diagram: MarkupElement, story: Story): Action[] {
  *
  * @param stories - The diagram's story, and then those that its sliders lead to.
  */
-export async function commandFault(
+export async function commandProblem(
   text: string,
   diagram: MarkupElement,
   stories: readonly Story[],
@@ -171,7 +171,7 @@ export async function commandFault(
   if (!parsed.ok) return invalid(text, message(parsed.reason));
   const others = preparations(diagram, stories[0]!);
   for (const command of parsed.commands) {
-    const reason = viewFault(command);
+    const reason = viewProblem(command);
     if (reason) return invalid(text, message(reason));
     if (viewCommands.includes(command.action)) continue;
     const whys: Phrase[] = [];

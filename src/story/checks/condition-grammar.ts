@@ -16,7 +16,7 @@ import { readCondition } from './readout-conditions.ts';
 import type { Grammar } from './readout-conditions.ts';
 
 /** Null if a condition without alternatives is valid. */
-export function conditionMistake(
+export function conditionProblem(
   condition: string,
   concept: Story['concept'],
   conditions: Conditions<unknown>,
@@ -29,7 +29,7 @@ export function conditionMistake(
   const spec = settings.get(name.toLowerCase());
   const reading = readCondition(condition, measured);
   if (entryOf(name, measured.measures) || !name || /[=<>].+=|[=<>]$/.test(condition))
-    return 'mistake' in reading ? reading.mistake : null;
+    return 'problem' in reading ? reading.problem : null;
   if (spec)
     return /^!?=$/.test(operator)
       ? message('command.invalid-value', { name, allowed: allowedOf(spec) })
@@ -45,9 +45,9 @@ export async function loadGrammar(concept: Story['concept']): Promise<Grammar> {
   const conditions = await loadConditions(concept);
   return (condition, measured) => {
     const { moment } = measured;
-    const [mistake] = alternativesIn(condition).flatMap(
-      (each) => conditionMistake(each, concept, conditions, moment, measured) ?? [],
+    const [problem] = alternativesIn(condition).flatMap(
+      (each) => conditionProblem(each, concept, conditions, moment, measured) ?? [],
     );
-    return mistake ? { mistake } : { holds: conditions.test(condition, moment, measured) === true };
+    return problem ? { problem } : { holds: conditions.test(condition, moment, measured) === true };
   };
 }

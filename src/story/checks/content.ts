@@ -45,7 +45,7 @@ export function indentedMarkup(code: string): Phrase | null {
   return tag ? checkMessage('markup.indented-child', { child: `<${tag}>` }) : null;
 }
 
-function faultOf(child: MarkupElement, diagram: MarkupElement): Phrase | null {
+function problemOf(child: MarkupElement, diagram: MarkupElement): Phrase | null {
   const { localName } = child;
   const slot = child.getAttribute('slot');
   const written = `<${localName}>`;
@@ -79,6 +79,6 @@ function faultOf(child: MarkupElement, diagram: MarkupElement): Phrase | null {
 /** Elements that a diagram neither reads nor shows. */
 export const unusedChildren = (diagram: MarkupElement): Finding[] =>
   [...diagram.querySelectorAll('*')].slice(0, 256).flatMap((element) => {
-    const phrase = faultOf(element, diagram);
+    const phrase = problemOf(element, diagram);
     return phrase ? { element, phrase } : [];
   });

@@ -56,7 +56,7 @@ export async function failedClaims<Config extends object, State>(
     const measured = measuredAt(story, run, measures);
     if (attribute === 'data-ds-readout') {
       const found = readValue(expect, measured);
-      if ('mistake' in found) fail(expect, found.mistake);
+      if ('problem' in found) fail(expect, found.problem);
     } else
       for (const { condition, why } of failedConditions(expect, measured, (each) => readAny(each, measured, grammar)))
         fail(condition, why);

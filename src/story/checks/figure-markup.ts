@@ -17,7 +17,7 @@ import { alternativesIn } from '../text/comparisons.ts';
 import { message } from '../text/message.ts';
 import type { Phrase } from '../text/strings.ts';
 import { checkMessage } from './check-message.ts';
-import { conditionMistake } from './condition-grammar.ts';
+import { conditionProblem } from './condition-grammar.ts';
 import { attribute, withMeant } from './did-you-mean.ts';
 import type { Finding } from './finding.ts';
 import { nearest } from './nearest.ts';
@@ -31,7 +31,7 @@ const switchAttributes = ['name', 'target', 'values', 'labels'];
 const mostEvents = 200_000;
 
 /** `loadSwitch` reports a wrong name, target or value. */
-function switchMistakes(diagram: MarkupElement, { children: { question } }: FigureMarkup): Finding[] {
+function switchProblems(diagram: MarkupElement, { children: { question } }: FigureMarkup): Finding[] {
   const [element, ...others] = new Set(timedChildrenOf(diagram).filter(isSwitch).map(writtenAs));
   if (!element || !question) return [];
   const tag = writtenAs(diagram).localName;
@@ -66,7 +66,7 @@ export function missedMessage({ when, missed }: Delay): Phrase {
 }
 
 /** @param written - With targets as the author wrote them. */
-export async function figureMistakes(diagram: MarkupElement, markup: FigureMarkup, written: Story): Promise<Finding[]> {
+export async function figureProblems(diagram: MarkupElement, markup: FigureMarkup, written: Story): Promise<Finding[]> {
   const story = { ...written, recipe: startWithIds(written).recipe };
   const conditions = await loadConditions(story.concept);
   const control = await loadSwitch(markup, written).catch(() => null);
@@ -77,21 +77,21 @@ export async function figureMistakes(diagram: MarkupElement, markup: FigureMarku
     storySpan(placed(markup, settled[0]!.recipe.timing))?.endMs ?? Infinity,
     storyLength(settled[0]!),
   );
-  const found = switchMistakes(diagram, markup);
+  const found = switchProblems(diagram, markup);
 
   /** A readout may be about a node that joins later, or only in another position of the switch. */
   async function check(
     element: MarkupElement,
     name: string,
     value: string,
-    mistakeAt: (moment: Moment<unknown>) => Phrase | null,
+    problemAt: (moment: Moment<unknown>) => Phrase | null,
   ) {
     let why: Phrase | null = null;
     for (const share of value.includes('.') ? [0, 0.25, 0.5, 0.75, 1] : [0])
       for (const run of runs) {
         run.enter(share * endMs);
         await runWhenIdle(run, share * endMs, () => run.timeline.handled < mostEvents);
-        why = mistakeAt(momentOf(story, run));
+        why = problemAt(momentOf(story, run));
         if (!why) return;
       }
     const phrase = checkMessage('markup.invalid', { attribute: attribute(name, value), why: why! });
@@ -101,7 +101,7 @@ export async function figureMistakes(diagram: MarkupElement, markup: FigureMarku
   for (const { name } of (markup.settings.get('readout') && chosenReadouts(markup, story.text)) || [])
     await check(diagram, 'readout', name, (moment) => {
       const value = readValue(name, conditions.measure(moment));
-      return 'mistake' in value ? value.mistake : null;
+      return 'problem' in value ? value.problem : null;
     });
   const elements = timedChildrenOf(diagram).slice(0, 256);
   const parsed = parseEach(elements.map((each) => asChild(each)));
@@ -110,7 +110,7 @@ export async function figureMistakes(diagram: MarkupElement, markup: FigureMarku
       alternativesIn,
     ))
       await check(elements[at]!, 'when', condition, (moment) =>
-        conditionMistake(condition, story.concept, conditions, moment),
+        conditionProblem(condition, story.concept, conditions, moment),
       );
   const moments = [...momentsOf(story.concept).keys()];
   for (const [at, { waits }] of parsed.entries()) {

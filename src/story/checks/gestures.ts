@@ -50,7 +50,7 @@ const suggest = (why: Phrase, other: string | undefined, names: readonly string[
     : withMeant(why, other);
 
 /** Why a control cannot have its gesture on any diagram, or null. */
-export function controlFault(control: MarkupElement): Phrase | null {
+export function controlProblem(control: MarkupElement): Phrase | null {
   const { kind, target } = gestureOf(control);
   const isButton = control.matches('button[command]');
   if (!isButton && !isSlider(control)) return advice('gesture.not-a-control');
@@ -64,7 +64,7 @@ export function controlFault(control: MarkupElement): Phrase | null {
 }
 
 /** Why a picture does not have the gesture's target, or null. */
-function targetFault(gesture: Gesture, picture: Picture, naming: Naming): Phrase | null {
+function targetProblem(gesture: Gesture, picture: Picture, naming: Naming): Phrase | null {
   const { kind, part, target } = gesture;
   const ids = picture.nodes.map(({ id }) => id);
   if (target === '') return kind === 'message' ? null : suggest(advice('gesture.needs-target'), undefined, ids);
@@ -99,14 +99,14 @@ async function neverDrawn<Config extends object, State>(
   const fromMs = step?.timeMs ?? 0;
   const untilMs = step?.untilMs ?? storyLength(story);
   const run = startRun(story);
-  let fault: Phrase | null = null;
+  let problem: Phrase | null = null;
   for (let at = 0; at <= tries; at++) {
     await runWhenIdle(run, fromMs + ((untilMs - fromMs) * at) / tries, () => run.timeline.handled < maxEvents);
     const moment = momentOf(story, run, { settings, step });
-    fault = targetFault(gestureOf(control), pictureOf(concept, moment), namingOf(story, moment));
-    if (!fault) break;
+    problem = targetProblem(gestureOf(control), pictureOf(concept, moment), namingOf(story, moment));
+    if (!problem) break;
   }
-  return fault;
+  return problem;
 }
 
 /**
@@ -114,13 +114,14 @@ async function neverDrawn<Config extends object, State>(
  *
  * @param furtherFault - A check that needs a valid target.
  */
-export async function gestureFault<Config extends object, State>(
+export async function gestureProblem<Config extends object, State>(
   control: MarkupElement,
   story: Story<Config, State>,
   settings: ResolvedSettings,
-  furtherFault?: () => Promise<Phrase | null>,
+  furtherProblem?: () => Promise<Phrase | null>,
 ): Promise<Phrase | null> {
-  const why = controlFault(control) ?? (await neverDrawn(control, story, settings)) ?? (await furtherFault?.()) ?? null;
+  const why =
+    controlProblem(control) ?? (await neverDrawn(control, story, settings)) ?? (await furtherProblem?.()) ?? null;
   return (
     why &&
     advice('gesture.invalid', { attribute: attribute(gestureAttribute, control.getAttribute(gestureAttribute)), why })

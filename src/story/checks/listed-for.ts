@@ -5,10 +5,10 @@ import { joinMessages, message } from '../text/message.ts';
 import type { Phrase } from '../text/strings.ts';
 
 /** @param ifEmpty - The reason to give if the list is empty and must not be. */
-export function listedFault(written: string, links: readonly Link[], ifEmpty?: Phrase): Phrase | null {
-  const faults = links.flatMap(({ id, fault }) =>
-    fault ? message(fault === 'missing' ? 'for.unknown-id' : 'for.not-a-diagram', { id: excerpt(id) }) : [],
+export function listedProblem(written: string, links: readonly Link[], ifEmpty?: Phrase): Phrase | null {
+  const problems = links.flatMap(({ id, problem }) =>
+    problem ? message(problem === 'missing' ? 'for.unknown-id' : 'for.not-a-diagram', { id: excerpt(id) }) : [],
   );
-  if (links.length === 0 && ifEmpty) faults.push(ifEmpty);
-  return faults.length > 0 ? message('for.invalid', { value: excerpt(written), why: joinMessages(faults) }) : null;
+  if (links.length === 0 && ifEmpty) problems.push(ifEmpty);
+  return problems.length > 0 ? message('for.invalid', { value: excerpt(written), why: joinMessages(problems) }) : null;
 }

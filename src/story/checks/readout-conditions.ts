@@ -2,7 +2,7 @@
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { Moment } from '../concept.ts';
 import { alternativesIn, compare, conditionsIn, valueNamed } from '../text/comparisons.ts';
-import type { Measured, Reading, Slip } from '../text/comparisons.ts';
+import type { Measured, Reading, ConditionProblem } from '../text/comparisons.ts';
 import { entryOf, held } from '../text/measures.ts';
 import type { Measures, Unit } from '../text/measures.ts';
 import { message } from '../text/message.ts';
@@ -22,7 +22,7 @@ export interface MeasuredMoment extends Measured {
 export type Grammar = (
   condition: string,
   measured: MeasuredMoment,
-) => { readonly holds: boolean } | { readonly mistake: Phrase };
+) => { readonly holds: boolean } | { readonly problem: Phrase };
 
 export interface FailedCondition {
   readonly condition: string;
@@ -40,10 +40,10 @@ const examples: { readonly [unit in Unit]?: string } = {
   'yes-no': 'true',
 };
 
-function phraseOf(found: Slip): Phrase {
-  if (found.slip === 'invalid-value')
+function phraseOf(found: ConditionProblem): Phrase {
+  if (found.code === 'invalid-value')
     return checkMessage('expect.invalid-value', { name: found.name, example: examples[found.unit] ?? '' });
-  if (found.slip !== 'unknown-readout') return checkMessage(`expect.${found.slip}`);
+  if (found.code !== 'unknown-readout') return checkMessage(`expect.${found.code}`);
   const { name, choices } = found;
   return withMeant(
     checkMessage('expect.unknown-readout', { name: excerpt(name), names: choices.join(', ') }),
@@ -58,13 +58,13 @@ export const withoutValues = <Given extends Measured>(measured: Given): Given =>
 /** The value of a readout, or an error if its name is unknown. */
 export function readValue(name: string, measured: Measured) {
   const found = valueNamed(name, measured);
-  return 'slip' in found ? { mistake: phraseOf(found) } : found;
+  return 'code' in found ? { problem: phraseOf(found) } : found;
 }
 
 /** Evaluates one condition, or returns an error if it is malformed. */
-export function readCondition(condition: string, measured: Measured): Reading | { readonly mistake: Phrase } {
+export function readCondition(condition: string, measured: Measured): Reading | { readonly problem: Phrase } {
   const found = compare(condition, measured);
-  return 'slip' in found ? { mistake: phraseOf(found) } : found;
+  return 'code' in found ? { problem: phraseOf(found) } : found;
 }
 
 /** Whether a condition only compares one readout. A script has no named conditions, so its values may contain “or”. */
@@ -91,7 +91,7 @@ export function failedConditions(
   const conditions = conditionsIn(written);
   return (conditions.length > 0 ? conditions : ['']).flatMap((condition) => {
     const reading = read(condition);
-    if ('mistake' in reading) return { condition, why: reading.mistake };
+    if ('problem' in reading) return { condition, why: reading.problem };
     if (reading.holds) return [];
     if (!('name' in reading)) return { condition, why: checkMessage('markup.ends-without', { condition }) };
     return {

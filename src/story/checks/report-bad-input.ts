@@ -1,5 +1,5 @@
 /** Reports input that a diagram could not use. */
-import { faultOf, type Suggest } from '../settings/allowed-values.ts';
+import { problemWithValue, type Suggest } from '../settings/allowed-values.ts';
 import type { Concept } from '../concept.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { MessageId } from '../text/message.ts';
@@ -22,18 +22,23 @@ interface FailedRun {
 export function reportBadSettings(problems: ProblemSink, settings: Settings, suggestScenario?: Suggest): void {
   const keep = new Set<string>();
   for (const bad of settings.bad) {
-    const { name, attribute, value, fault, used } = bad;
+    const { name, attribute, value, code, used } = bad;
     const key = `attribute ${attribute}`;
     keep.add(key);
     const shown = used === '' || used === Infinity ? message('attribute.none') : excerpt(String(used));
     problems.report(key, {
       code: 'bad-attribute',
-      topic: `${attribute} ${fault}`,
+      topic: `${attribute} ${code}`,
       recoverable: true,
       attribute,
       value,
       used,
-      phrase: faultOf(bad, settings.specs.get(name)!, shown, name === 'scenario' ? suggestScenario : undefined),
+      phrase: problemWithValue(
+        bad,
+        settings.specs.get(name)!,
+        shown,
+        name === 'scenario' ? suggestScenario : undefined,
+      ),
     });
   }
   problems.clearExcept('attribute ', keep);
@@ -95,26 +100,26 @@ export function reportUnusedNames<State>(
   });
 }
 
-/** Maximum faults in one message. */
-const mostFaults = 8;
+/** Maximum problems in one message. */
+const mostProblems = 8;
 
-const joinFaults = (faults: readonly Phrase[]): Phrase =>
-  joinMessages([...new Map(faults.map((each) => [inEnglish(each), each])).values()].slice(0, mostFaults));
+const joinProblems = (problems: readonly Phrase[]): Phrase =>
+  joinMessages([...new Map(problems.map((each) => [inEnglish(each), each])).values()].slice(0, mostProblems));
 
 /** Reports children and reading steps that are invalid, have no effect (`idle`), or have an unknown target (`look`). */
 export function reportBadChildren(
   problems: ProblemSink,
-  faults: readonly Phrase[],
+  phrases: readonly Phrase[],
   key = 'child',
   quiet = false,
 ): void {
-  const [fault] = faults;
-  if (!fault) return problems.clear(key);
+  const [first] = phrases;
+  if (!first) return problems.clear(key);
   problems.report(key, {
     code: 'bad-child',
-    topic: `${key} ${inEnglish(fault)}`,
+    topic: `${key} ${inEnglish(first)}`,
     recoverable: true,
-    phrase: joinFaults(faults),
+    phrase: joinProblems(phrases),
     quiet,
   });
 }
@@ -126,7 +131,7 @@ export function reportBadPictures(
 ): void {
   if (!found[0]) return problems.clear('picture');
   const { attribute, value, used } = found[0];
-  const phrase = joinFaults(found.map((each) => each.phrase));
+  const phrase = joinProblems(found.map((each) => each.phrase));
   problems.report('picture', {
     code: 'bad-attribute',
     topic: inEnglish(phrase),
@@ -153,7 +158,7 @@ export function reportModelError(problems: ProblemSink, error: unknown, run: Fai
   });
 }
 
-export const syncFault = (id: string, reason: MessageId): Phrase =>
+export const syncProblem = (id: string, reason: MessageId): Phrase =>
   message('sync.failed', { attribute: 'sync', value: excerpt(id), why: message(reason) });
 
 /** Reports why `sync` cannot be followed. Null clears the error. */
@@ -167,7 +172,7 @@ export function reportBadSync(problems: ProblemSink, settings: Settings, reason:
     attribute: 'sync',
     value,
     used: '',
-    phrase: syncFault(value, reason),
+    phrase: syncProblem(value, reason),
   });
 }
 
@@ -175,7 +180,7 @@ export function reportBadSync(problems: ProblemSink, settings: Settings, reason:
 export function reportLostSteps(problems: ProblemSink, steps: readonly Finding[]): void {
   if (steps.length === 0) return problems.clear('steps');
   const ids = [...new Set(steps.map(({ element }) => element.getAttribute('data-ds-for') ?? ''))];
-  const phrase = joinFaults(steps.map((step) => step.phrase));
+  const phrase = joinProblems(steps.map((step) => step.phrase));
   problems.report('steps', {
     code: 'bad-attribute',
     topic: `steps ${inEnglish(phrase)}`,

@@ -4,7 +4,7 @@ import type { ReadingPlan, StepRequest } from '../markup/reading-plan.ts';
 import { momentOf } from '../moment.ts';
 import { askedPicture, choosePicture, pictureWords } from '../picture/choose-picture.ts';
 import { runWhenIdle } from '../run/slices.ts';
-import { faultOf } from '../settings/allowed-values.ts';
+import { problemWithValue } from '../settings/allowed-values.ts';
 import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
@@ -33,10 +33,10 @@ interface Markup {
 function unknownPictures(words: readonly string[], { settings, steps }: Markup): UnfitPicture[] {
   const used = String(settings.get('picture'));
   return steps.flatMap(({ picture }, step) => {
-    const fault = picture ? parseKeyword(picture, words).fault : undefined;
-    if (!fault) return [];
+    const code = picture ? parseKeyword(picture, words).fault : undefined;
+    if (!code) return [];
     const bad = { attribute: 'data-ds-picture', value: excerpt(picture!) };
-    const phrase = faultOf({ ...bad, fault }, { kind: 'enum', fallback: used, words, change: 'view' }, used);
+    const phrase = problemWithValue({ ...bad, code }, { kind: 'enum', fallback: used, words, change: 'view' }, used);
     return { ...bad, step, used, phrase };
   });
 }

@@ -55,11 +55,11 @@ import type * as explain from './en/explain.ts';
 import type * as whatIf from './en/what-if.ts';
 import type { IdsIn, Translation } from './language.ts';
 import type { cures } from '../../models/system/configuration/advice.ts';
-import type { faults, wrappers } from '../../models/system/reading/sentences.ts';
+import type { syntaxMessages, wrappers } from '../../models/system/reading/sentences.ts';
 
 type ValidationId =
   | `system.config.${keyof typeof cures}`
-  | `system.syntax.${keyof typeof faults}`
+  | `system.syntax.${keyof typeof syntaxMessages}`
   | keyof typeof wrappers;
 
 /** Base, shell and controls. */

@@ -95,8 +95,8 @@ export function referrersTo(near: Near, id: string): MarkupElement[] {
   );
 }
 
-/** An id in `for`, with a fault if it is not a diagram's. */
+/** An id in `for`, with a problem if it is not a diagram's. */
 export interface Link {
   readonly id: string;
-  readonly fault?: 'missing' | 'no-diagram';
+  readonly problem?: 'missing' | 'no-diagram';
 }

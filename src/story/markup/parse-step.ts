@@ -5,7 +5,7 @@ import type { MessageId } from '../text/message.ts';
 import type { Phrase } from '../text/strings.ts';
 import { parseCommands } from './commands.ts';
 import type { StepReadout, StepRequest } from './reading-plan.ts';
-import { viewFault } from './view-commands.ts';
+import { viewProblem } from './view-commands.ts';
 import { textIn } from './element.ts';
 import type { Child, MarkupElement } from './element.ts';
 
@@ -57,15 +57,15 @@ export const wordsIn = (step: MarkupElement): Required<Pick<WrittenStep, 'textCo
   points: [...step.querySelectorAll(pointSelector)].map(targetOf),
 });
 
-/** Parses a step's attributes. Invalid ones are returned as faults. */
+/** Parses a step's attributes. Invalid ones are returned as problems. */
 export function parseStep(step: WrittenStep): StepRequest {
   const attributes = new Map([...step.attributes].map(({ name, value }) => [name, value]));
-  const faults: Phrase[] = [];
+  const problems: Phrase[] = [];
   const timeOf = (attribute: string): number | null => {
     const value = attributes.get(attribute);
     const { value: time = null, fault } = parseDuration(value ?? '');
     if (value !== undefined && (fault || time === null))
-      faults.push(
+      problems.push(
         message('attribute.invalid', {
           attribute,
           value: excerpt(value),
@@ -79,18 +79,18 @@ export function parseStep(step: WrittenStep): StepRequest {
   const parsed = parseCommands(written ?? '');
   const ignore = (attribute: string, why: MessageId, used: Phrase | string = message('attribute.none')): void => {
     const value = excerpt(attributes.get(attribute)!);
-    faults.push(message('attribute.replaced', { attribute, value, why: message(why), used }));
+    problems.push(message('attribute.replaced', { attribute, value, why: message(why), used }));
   };
   if (written !== undefined && !parsed.ok) ignore('data-ds-do', parsed.reason);
   for (const name of attributes.keys())
     if (name.startsWith('data-ds-') && !known.test(name))
-      faults.push(message('attribute.unknown', { tag: step.localName, attribute: name }));
+      problems.push(message('attribute.unknown', { tag: step.localName, attribute: name }));
   const target = attributes.get('data-ds-target')?.slice(0, 256);
   const commands = (parsed.ok ? parsed.commands : []).map((command) =>
     target && command.target === undefined ? { ...command, target } : command,
   );
   const times = { timeMs: timeOf('data-ds-time'), untilMs: timeOf('data-ds-until') };
-  for (const why of commands.map(viewFault)) if (why) ignore('data-ds-do', why);
+  for (const why of commands.map(viewProblem)) if (why) ignore('data-ds-do', why);
   const named = attributes.get('data-ds-message')?.slice(0, 1024);
   if (times.untilMs !== null && named !== undefined) ignore('data-ds-until', 'step.until-and-message');
   else if ((times.untilMs ?? Infinity) < (times.timeMs ?? 0))
@@ -101,7 +101,7 @@ export function parseStep(step: WrittenStep): StepRequest {
   const hide = attributes.get('data-ds-hide');
   const hidden = parseList(hide ?? '');
   if (hidden.fault)
-    faults.push(
+    problems.push(
       message('attribute.invalid', {
         attribute: 'data-ds-hide',
         value: excerpt(hide ?? ''),
@@ -127,6 +127,6 @@ export function parseStep(step: WrittenStep): StepRequest {
     ...(readout !== undefined && { readout: parseReadout(readout) }),
     ...(step.points?.length && { points: [...new Set(step.points)] }),
     ...(attributes.has('data-ds-still') && { isStill: true }),
-    ...(faults.length > 0 && { faults }),
+    ...(problems.length > 0 && { problems }),
   };
 }

@@ -45,7 +45,7 @@ export interface StepRequest {
   readonly isStill?: boolean;
   readonly text?: string;
   /** Errors in its attributes. */
-  readonly faults?: readonly Phrase[];
+  readonly problems?: readonly Phrase[];
 }
 
 /** A step's place in the run. Times in simulated ms. */

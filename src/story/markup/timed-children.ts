@@ -9,7 +9,7 @@ import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { exactMs, excerpt, parseDuration } from '../../models/kernel/grammar.ts';
 import type { Phrase } from '../text/strings.ts';
 import { message } from '../text/message.ts';
-import { viewFault } from './view-commands.ts';
+import { viewProblem } from './view-commands.ts';
 import type { Child } from './element.ts';
 import type { Wait } from '../../models/kernel/timed.ts';
 import type { Timing } from '../run/timing.ts';
@@ -44,10 +44,10 @@ export interface TimedChildren {
   readonly written?: TimedChildren;
   readonly timing?: Timing;
   /** Errors found while parsing. */
-  readonly faults: readonly Phrase[];
+  readonly problems: readonly Phrase[];
 }
 
-export const noTimedChildren: TimedChildren = { actions: [], notes: [], faults: [] };
+export const noTimedChildren: TimedChildren = { actions: [], notes: [], problems: [] };
 
 const most = 256;
 export const noteLength = 280;
@@ -116,11 +116,11 @@ export function parseTimedChildren(found: readonly Child[], previous = siblingsO
   const waits: Wait[] = [];
   const actions: TimedAction[] = [];
   const notes: Caption[] = [];
-  const faults: Phrase[] = [];
+  const problems: Phrase[] = [];
   const byId = new Map<string, TimedAction[]>();
   let question: Question | undefined;
   let strayed = false;
-  if (found.length > most) faults.push(message('child.too-many'));
+  if (found.length > most) problems.push(message('child.too-many'));
   for (const element of found.slice(0, most)) {
     const attributes = [...element.attributes].slice(0, 64);
     const kind = attributes.find(({ name }) => name === 'data-ds')?.value.toLowerCase();
@@ -133,23 +133,23 @@ export function parseTimedChildren(found: readonly Child[], previous = siblingsO
     const isNote = element.localName === 'ds-note' || kind === 'note';
     const child = `<${element.localName}${kind === undefined ? '' : ` data-ds="${isNote ? 'note' : 'at'}"`}>`;
     if (attributes.some(({ name }) => name === 'data-ds-for')) {
-      faults.push(message('child.also-step', { child }));
+      problems.push(message('child.also-step', { child }));
       continue;
     }
     if (!strayed && attributes.some(({ name }) => name === 'data-ds-strayed')) {
       strayed = true;
-      faults.push(message('child.blank-line', { child }));
+      problems.push(message('child.blank-line', { child }));
     }
     const when = fields.get('when')?.slice(0, 4096).trim();
     // `when="2s"` is a misnamed time.
     const written = fields.get('time') ?? (when && parseDuration(when).value === undefined ? '+0' : '');
     const { value: given, fault } = parseDuration(written, { never: !isNote && Boolean(id) });
     if (fault)
-      faults.push(
+      problems.push(
         message(given === undefined ? 'child.invalid-time' : 'child.negative-time', { child, value: excerpt(written) }),
       );
     if (given === undefined) {
-      reportMisnamed(fields, child, faults);
+      reportMisnamed(fields, child, problems);
       continue;
     }
     const leastMs = when && (previous.ms !== undefined || !isNote) ? turnMs : 0;
@@ -160,8 +160,8 @@ export function parseTimedChildren(found: readonly Child[], previous = siblingsO
     if (when && time < Infinity && (isNote ? isRelative(written, previous) : onlyWaits))
       waits.push({ timeMs: time, when, ...(postpones && { postpones }) });
     const { length } = actions;
-    if (isNote) notes.push(readNote(element, time, previous, fields, child, faults));
-    else if (!onlyWaits) readActions(fields, { timeMs: time, ...(when && { when }) }, child, actions, faults);
+    if (isNote) notes.push(readNote(element, time, previous, fields, child, problems));
+    else if (!onlyWaits) readActions(fields, { timeMs: time, ...(when && { when }) }, child, actions, problems);
     if (id && actions.length > length) byId.set(id.toLowerCase(), actions.slice(length));
   }
   notes.sort((a, b) => a.fromMs - b.fromMs);
@@ -170,7 +170,7 @@ export function parseTimedChildren(found: readonly Child[], previous = siblingsO
   return {
     actions: actions.filter(({ timeMs }) => timeMs < Infinity),
     notes,
-    faults,
+    problems,
     ...(waits.length > 0 && { waits }),
     ...(spare.length > 0 && { spare }),
     ...(question && { question: { ...question, ...(varied && { actions: varied }) } }),
@@ -191,11 +191,11 @@ const misnamed: readonly (readonly [string, RegExp])[] = [
   ['do', /^(?:action|event|command|type)$/],
 ];
 
-function reportMisnamed(fields: ReadonlyMap<string, string>, child: string, faults: Phrase[]): void {
+function reportMisnamed(fields: ReadonlyMap<string, string>, child: string, problems: Phrase[]): void {
   for (const [other, names] of misnamed) {
     const name = fields.has(other) ? undefined : [...fields.keys()].find((each) => names.test(each));
     if (name !== undefined)
-      faults.push(
+      problems.push(
         message('error.did-you-mean', {
           why: message('attribute.unknown', { tag: child.slice(1, -1), attribute: name }),
           other,
@@ -210,7 +210,7 @@ function readNote(
   previous: Siblings,
   fields: ReadonlyMap<string, string>,
   child: string,
-  faults: Phrase[],
+  problems: Phrase[],
 ): Caption {
   const written = fields.get('until');
   const given = parseDuration(written ?? '').value;
@@ -222,7 +222,7 @@ function readNote(
   const expect = fields.get('expect');
   const look = fields.get('look')?.slice(0, 256);
   if (written !== undefined && (until === undefined || until <= fromMs))
-    faults.push(
+    problems.push(
       message('child.invalid-until', {
         child,
         value: excerpt(written),
@@ -233,11 +233,11 @@ function readNote(
   const stillMs = exactMs((/^\s*\+/.test(still ?? '') ? fromMs : 0) + (parseDuration(still ?? '').value ?? NaN));
   const isStillInside = fromMs <= stillMs && stillMs < untilMs;
   if (still !== undefined && !isStillInside)
-    faults.push(message('child.invalid-still', { child, value: excerpt(still) }));
-  if (text === '') faults.push(message('child.empty', { child }));
-  if (letters.length > noteLength) faults.push(message('child.truncated', { child }));
+    problems.push(message('child.invalid-still', { child, value: excerpt(still) }));
+  if (text === '') problems.push(message('child.empty', { child }));
+  if (letters.length > noteLength) problems.push(message('child.truncated', { child }));
   if (strange.length > 0)
-    faults.push(message('child.unknown-argument', { child, action: 'ds-note', names: strange.join(', ') }));
+    problems.push(message('child.unknown-argument', { child, action: 'ds-note', names: strange.join(', ') }));
   return {
     fromMs,
     untilMs,
@@ -254,18 +254,18 @@ function readActions(
   start: Pick<TimedAction, 'timeMs' | 'when'>,
   child: string,
   actions: TimedAction[],
-  faults: Phrase[],
+  problems: Phrase[],
 ): void {
   const parsed = parseCommands(fields.get('do') ?? '');
   if (!parsed.ok) {
-    faults.push(
+    problems.push(
       message('child.invalid-command', {
         child,
         value: excerpt(fields.get('do') ?? ''),
         why: message(parsed.reason),
       }),
     );
-    reportMisnamed(fields, child, faults);
+    reportMisnamed(fields, child, problems);
     return;
   }
   const shared = new Map<string, Plain>();
@@ -274,10 +274,10 @@ function readActions(
   }
   const written = stripInvisible(fields.get('target')?.slice(0, 256) ?? '').trim();
   for (const command of parsed.commands) {
-    const wrong = viewFault(written && command.target === undefined ? { ...command, target: written } : command);
+    const wrong = viewProblem(written && command.target === undefined ? { ...command, target: written } : command);
     if (wrong !== null) {
       const value = excerpt(fields.get('do') ?? '');
-      faults.push(message('child.invalid-command', { child, value, why: message(wrong) }));
+      problems.push(message('child.invalid-command', { child, value, why: message(wrong) }));
       continue;
     }
     const target = command.target ?? (written || undefined);

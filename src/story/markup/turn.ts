@@ -14,12 +14,12 @@ export const isAlternative = (button: MarkupElement): boolean =>
   isOn(button.getAttribute('data-ds-alternative') ?? 'false');
 
 /** `turnMs` is in simulated ms, and absent unless the attribute is valid. */
-export function turnOf(button: MarkupElement): { readonly turnMs?: number; readonly fault?: Phrase } {
+export function turnOf(button: MarkupElement): { readonly turnMs?: number; readonly problem?: Phrase } {
   const written = button.getAttribute(attribute);
   if (written === null) return {};
   const { value, fault } = parseDuration(written);
   if (value !== undefined && !fault) return { turnMs: value };
   const allowed = message('allowed.duration', { range: '' });
   const used = message('attribute.none');
-  return { fault: message('attribute.invalid', { attribute, value: excerpt(written), allowed, used }) };
+  return { problem: message('attribute.invalid', { attribute, value: excerpt(written), allowed, used }) };
 }

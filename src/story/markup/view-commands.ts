@@ -11,7 +11,7 @@ export const timeOf = (value: Plain | undefined): number =>
   typeof value === 'number' ? value : (parseDuration(String(value ?? '')).value ?? NaN);
 
 /** The error in a view command, or null if it is valid. */
-export function viewFault(command: Action): MessageId | null {
+export function viewProblem(command: Action): MessageId | null {
   const value = valueOf(command);
   switch (command.action) {
     case 'seek':

@@ -47,7 +47,7 @@ function diagram(attributes: Record<string, string>, written: readonly Partial<S
   const story = { ...plain, concept, specs, recipe };
   return {
     chosen: choosePicture(concept, momentOf(story, startRun(story), { settings, step: steps[0] })),
-    mistakes: async () =>
+    problems: async () =>
       (await unfitPictures(story, { settings, steps, plan, endMs: 1000 })).map(
         ({ step, phrase }) => `${step}: ${inEnglish(phrase)}`,
       ),
@@ -88,11 +88,11 @@ describe('the choice of a picture', () => {
 describe('the check of pictures', () => {
   it('accepts pictures that fit, and those that the author did not name', async () => {
     for (const attributes of [{ nodes: '3', picture: 'three' }, { scenario: 'told' }, { follow: '' }])
-      assert.deepEqual(await diagram(attributes as never).mistakes(), []);
+      assert.deepEqual(await diagram(attributes as never).problems(), []);
   });
 
   it('names the limit and the substitute, once for all the steps that share the picture', async () => {
-    assert.deepEqual(await diagram({ picture: 'three' }, [{ timeMs: 0 }, { timeMs: 100 }]).mistakes(), [
+    assert.deepEqual(await diagram({ picture: 'three' }, [{ timeMs: 0 }, { timeMs: 100 }]).problems(), [
       '-1: picture="three" can only show up to 3 servers, so “five” is drawn instead. Change the system, or choose another picture',
     ]);
   });
@@ -103,29 +103,29 @@ describe('the check of pictures', () => {
         { timeMs: 0 },
         { timeMs: 600, commands: [{ action: 'add' }], picture },
       ]);
-    assert.match((await grown('three').mistakes()).join(), /^1: data-ds-picture="three" .* so at 600 ms “five”/);
-    assert.deepEqual(await grown('five').mistakes(), []);
+    assert.match((await grown('three').problems()).join(), /^1: data-ds-picture="three" .* so at 600 ms “five”/);
+    assert.deepEqual(await grown('five').problems(), []);
   });
 
   it('blames only the step that names a picture, however many actions it has', async () => {
     const step = { timeMs: 0, untilMs: 900, picture: 'three' };
-    const { mistakes } = diagram({ picture: 'whole' }, [step], [{ timeMs: 500, action: 'add' }] as never);
+    const { problems } = diagram({ picture: 'whole' }, [step], [{ timeMs: 500, action: 'add' }] as never);
     assert.deepEqual(
-      (await mistakes()).map((each) => each.slice(0, 18)),
+      (await problems()).map((each) => each.slice(0, 18)),
       ['0: data-ds-picture'],
     );
   });
 
   it('finds an action after the last step has rested', async () => {
     const step = { timeMs: 0, untilMs: 100 };
-    const { mistakes } = diagram({ nodes: '3', picture: 'three' }, [step], [{ timeMs: 500, action: 'add' }] as never);
-    assert.match((await mistakes()).join(), /^-1: picture="three" .* at 500 ms/);
+    const { problems } = diagram({ nodes: '3', picture: 'three' }, [step], [{ timeMs: 500, action: 'add' }] as never);
+    assert.match((await problems()).join(), /^-1: picture="three" .* at 500 ms/);
   });
 
   it('suggests a name for an unknown picture in a step, which keeps the picture of the diagram', async () => {
-    const { chosen, mistakes } = diagram({ picture: 'five' }, [{ picture: 'thre' }]);
+    const { chosen, problems } = diagram({ picture: 'five' }, [{ picture: 'thre' }]);
     assert.equal(chosen.name, 'five');
-    assert.deepEqual(await mistakes(), [
+    assert.deepEqual(await problems(), [
       '0: data-ds-picture="thre" is not one of auto, whole, five, three; using five. Did you mean data-ds-picture="three"?',
     ]);
   });

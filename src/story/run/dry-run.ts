@@ -101,8 +101,8 @@ export async function dryRun<Config extends object, State>(
     const { action, args = {}, timeMs } = actions[at]!;
     const unread = Object.keys(args).filter((name) => !names.has(name));
     // A misspelled `add` explains a reconnection, so it takes precedence.
-    const isFaulty = found.has(at) && !found.get(at)!.reconnected;
-    if (unread.length > 0 && !isFaulty && timeMs <= run.nowMs && !viewCommands.includes(action))
+    const hasProblem = found.has(at) && !found.get(at)!.reconnected;
+    if (unread.length > 0 && !hasProblem && timeMs <= run.nowMs && !viewCommands.includes(action))
       found.set(at, { at, unread });
   }
   return [...found.values()].sort((a, b) => a.at - b.at);

@@ -17,7 +17,7 @@ import { unsettled } from './timing.ts';
 const mostValues = 24;
 
 const advice = defineMessages(parameterMessages);
-const mistake = (attribute: string, id: keyof typeof parameterMessages, values: PhraseValues): BadAttribute =>
+const problem = (attribute: string, id: keyof typeof parameterMessages, values: PhraseValues): BadAttribute =>
   new BadAttribute(attribute, advice(id, { attribute, ...values }));
 const unknown = (id: keyof typeof parameterMessages, attribute: string, value: string, choices: readonly string[]) =>
   badChoice(advice(id), attribute, value, choices);
@@ -67,7 +67,7 @@ export function findParameter(
   let candidates = [...ownParameters(story), ...targets.flatMap(({ parameters }) => parameters)];
   if (target.trim() !== '') {
     if (!targetsOf)
-      throw mistake('target', 'parameter.error.unexpected-target', {
+      throw problem('target', 'parameter.error.unexpected-target', {
         value: excerpt(target),
       });
     const found = targets.find(({ names }) => names.some((each) => keyOf(each) === keyOf(target)));
@@ -80,7 +80,7 @@ export function findParameter(
     throw unknown('parameter.error.unknown-setting', attribute, name, choices);
   }
   if (!other) return parameter;
-  throw mistake('target', 'parameter.error.missing-target', {
+  throw problem('target', 'parameter.error.missing-target', {
     name: parameter.name,
     choices: namesOf(targets.filter(({ parameters }) => parameters.some(isMeant))).join(', '),
   });
@@ -123,7 +123,7 @@ export function parseValue({ spec }: Parameter, attribute: string, written: stri
   const isSwitch = spec.kind === 'boolean';
   if (value !== undefined) return value;
   const allowed = allowedOf(isSwitch ? { ...spec, kind: 'enum', fallback: 'off', words: ['on', 'off'] } : spec);
-  throw mistake(attribute, 'parameter.error.invalid-value', { value: excerpt(text), allowed });
+  throw problem(attribute, 'parameter.error.invalid-value', { value: excerpt(text), allowed });
 }
 
 function split(text: string, isNumeric: boolean): readonly string[] {
@@ -149,10 +149,10 @@ export function parseValues(parameter: Parameter, written: string, most = mostVa
   const items = itemsIn(parameter, written);
   if (items.length === 0 && spec.kind === 'enum') return wordsOf(spec);
   if (items.length === 0 && spec.kind === 'boolean') return [false, true];
-  if (items.length > most) throw mistake('values', 'parameter.error.too-many-values', { count: items.length, most });
+  if (items.length > most) throw problem('values', 'parameter.error.too-many-values', { count: items.length, most });
   const values = [...new Set(items.map((item) => parseValue(parameter, 'values', item)))];
   if (values.length > 1) return values;
-  throw mistake('values', 'parameter.error.missing-values', {
+  throw problem('values', 'parameter.error.missing-values', {
     name,
     allowed: allowedOf(spec),
   });

@@ -43,8 +43,8 @@ export function allowedOf(spec: SettingSpec): Phrase {
   }
 }
 
-/** Faults that need a specific explanation, beyond the list of allowed values. */
-const causes: { readonly [fault in BadValue['fault']]?: Parameters<typeof message>[0] } = {
+/** Problems that need a specific explanation, beyond the list of allowed values. */
+const causes: { readonly [code in BadValue['code']]?: Parameters<typeof message>[0] } = {
   unit: 'attribute.missing-unit',
   ambiguous: 'attribute.ambiguous-number',
   quote: 'attribute.curly-quotes',
@@ -55,13 +55,13 @@ const causes: { readonly [fault in BadValue['fault']]?: Parameters<typeof messag
 export type Suggest = (value: string, known: readonly string[]) => string | undefined;
 
 /** The message for an invalid value. */
-export function faultOf(
-  { attribute, value, fault }: BadValue,
+export function problemWithValue(
+  { attribute, value, code }: BadValue,
   spec: SettingSpec,
   used: Phrase | string,
   suggest?: Suggest,
 ): Phrase {
-  const cause = causes[fault];
+  const cause = causes[code];
   if (cause) return message('attribute.replaced', { attribute, value, why: message(cause), used });
   const why = message('attribute.invalid', { attribute, value, allowed: allowedOf(spec), used });
   if (spec.kind !== 'enum') return why;

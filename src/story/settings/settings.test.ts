@@ -39,7 +39,7 @@ describe('settings', () => {
     const settings = new WrittenSettings(specs);
     settings.writeText('servers', 'many');
     assert.deepEqual(resolved(settings, { servers: 7 }).bad, [
-      { name: 'servers', attribute: 'servers', value: 'many', fault: 'syntax', used: 7 },
+      { name: 'servers', attribute: 'servers', value: 'many', code: 'syntax', used: 7 },
     ]);
     settings.writeText('servers', '5');
     assert.deepEqual(settings.bad, []);

@@ -1,7 +1,7 @@
 /** The settings that are written on an element. The last write wins, by attribute or property, and is never rewritten. */
 import type { Plain } from '../../models/kernel/model.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
-import type { Fault, Parsed } from '../../models/kernel/grammar.ts';
+import type { ProblemCode, Parsed } from '../../models/kernel/grammar.ts';
 import { attributeOf, coerceSetting, fallbackOf, parseSetting } from '../../models/kernel/settings.ts';
 import type {
   SettingSpec,
@@ -18,7 +18,7 @@ export interface BadValue {
   readonly attribute: string;
   /** As written, truncated to 40 characters. */
   readonly value: string;
-  readonly fault: Fault;
+  readonly code: ProblemCode;
 }
 
 const registry = new WeakMap<object, Map<string, SettingSpec>>();
@@ -145,7 +145,7 @@ export class WrittenSettings implements Settings {
     if (parsed === null || (spec.kind === 'boolean' && parsed.value === false)) this.#written.delete(name);
     else {
       const value = excerpt(text);
-      const bad = parsed.fault ? { attribute: attributeOf(name, spec), value, fault: parsed.fault } : null;
+      const bad = parsed.fault ? { attribute: attributeOf(name, spec), value, code: parsed.fault } : null;
       this.#written.set(name, { value: parsed.value, bad, text: value });
     }
     this.#values = null;

@@ -60,7 +60,7 @@ function evenRange(parameter: Parameter, initial: number, min: number, max: numb
 }
 
 const advice = defineMessages(sliderMessages);
-const mistake = (attribute: string, id: keyof typeof sliderMessages, values = {}): BadAttribute =>
+const problem = (attribute: string, id: keyof typeof sliderMessages, values = {}): BadAttribute =>
   new BadAttribute(attribute, advice(id, values));
 
 /**
@@ -84,8 +84,8 @@ export function rangeOf(
   const givenMax = read('max', finite);
   const max = givenMax ?? limits.max ?? (spec.kind === 'share' ? 1 : 10 * typical);
   const step = read('step', { ...finite, min: 0 });
-  if (min >= max) throw mistake('min', 'slider.error.invalid-range', { min, max });
-  if (step === 0 || (step ?? 0) > max - min) throw mistake('step', 'slider.error.invalid-step', { most: max - min });
+  if (min >= max) throw problem('min', 'slider.error.invalid-range', { min, max });
+  if (step === 0 || (step ?? 0) > max - min) throw problem('step', 'slider.error.invalid-step', { most: max - min });
   if (step !== undefined) return { min, max, step };
   // On a linear track from 1 ms to an hour, every useful value would be in the first pixel.
   const isVast = givenMax === undefined && ((max > 200 && max > 20 * typical) || initial === Infinity);

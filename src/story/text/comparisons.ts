@@ -12,10 +12,10 @@ export interface Measured extends Naming {
 }
 
 /** Why a condition cannot be evaluated. Its message loads only with the checks. */
-export type Slip =
-  | { readonly slip: 'unknown-readout'; readonly name: string; readonly choices: readonly string[] }
-  | { readonly slip: 'invalid-value'; readonly name: string; readonly unit: Unit }
-  | { readonly slip: 'syntax' | 'not-numeric' };
+export type ConditionProblem =
+  | { readonly code: 'unknown-readout'; readonly name: string; readonly choices: readonly string[] }
+  | { readonly code: 'invalid-value'; readonly name: string; readonly unit: Unit }
+  | { readonly code: 'syntax' | 'not-numeric' };
 
 /** Other spellings of operators, including those left by editors that escape an attribute twice. */
 const spellings: readonly (readonly [RegExp, string])[] = [
@@ -74,16 +74,19 @@ function lookUp(
 }
 
 /** The value of a readout, or an error if its name is unknown. */
-export function valueNamed(name: string, measured: Measured): { readonly value: Plain; readonly unit: Unit } | Slip {
+export function valueNamed(
+  name: string,
+  measured: Measured,
+): { readonly value: Plain; readonly unit: Unit } | ConditionProblem {
   const { measures } = measured;
   const entry = entryOf(name, measures);
   if (entry === undefined || measures[entry] === 'text') {
     const value = entry && measures[held]!.read(name, measured.readouts, measured.idOf);
     if (value !== undefined) return { value, unit: 'text' };
-    return { slip: 'unknown-readout', name, choices: readoutNames(measures, measured.readouts, measured.nameOf) };
+    return { code: 'unknown-readout', name, choices: readoutNames(measures, measured.readouts, measured.nameOf) };
   }
   const { value, choices } = lookUp(pathOf(name, entry), measured);
-  return choices ? { slip: 'unknown-readout', name, choices } : { value, unit: measures[entry]! };
+  return choices ? { code: 'unknown-readout', name, choices } : { value, unit: measures[entry]! };
 }
 
 /** A valid condition at one moment. Its values are formatted for readers, and null stands for "none". */
@@ -96,12 +99,12 @@ export interface Reading {
 }
 
 /** Evaluates one condition, or returns an error if it is malformed. Booleans are formatted as `true` and `false`. */
-export function compare(condition: string, measured: Measured): Reading | Slip {
+export function compare(condition: string, measured: Measured): Reading | ConditionProblem {
   const { text, nameOf, idOf } = measured;
   const [, name, operator, written] = conditionPattern.exec(condition)?.map(plain) ?? [];
-  if (!name || !operator || !written) return { slip: 'syntax' };
+  if (!name || !operator || !written) return { code: 'syntax' };
   const found = valueNamed(name, measured);
-  if ('slip' in found) return found;
+  if ('code' in found) return found;
 
   const { value, unit } = found;
   const format = (each: Plain): string | null =>
@@ -109,9 +112,9 @@ export function compare(condition: string, measured: Measured): Reading | Slip {
   const actual = format(value);
   if (unit === 'text') {
     const holds = measured.measures[held]!.compare(value, operator, written);
-    return holds === undefined ? { slip: 'not-numeric' } : { name, operator, expected: written, actual, holds };
+    return holds === undefined ? { code: 'not-numeric' } : { name, operator, expected: written, actual, holds };
   }
-  const badValue = { slip: 'invalid-value', name, unit } as const;
+  const badValue = { code: 'invalid-value', name, unit } as const;
   const isNone = /^(?:none|null)$/i.test(written);
 
   if (!isNone && unit !== 'name' && unit !== 'word' && unit !== 'yes-no') {
@@ -120,7 +123,7 @@ export function compare(condition: string, measured: Measured): Reading | Slip {
     const holds = typeof value === 'number' && compareAmounts(value, operator, amount, format);
     return { name, operator, expected: format(amount), actual, holds };
   }
-  if (operator !== '=' && operator !== '!=') return { slip: 'not-numeric' };
+  if (operator !== '=' && operator !== '!=') return { code: 'not-numeric' };
   const reading = (expected: string | null, equal: boolean): Reading => ({
     name,
     operator,

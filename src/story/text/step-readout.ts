@@ -10,7 +10,7 @@ export function readoutFact({ name, label }: StepReadout, measured: Measured): F
   const { text, nameOf } = measured;
   const found = valueNamed(name, measured);
   const fact = { label: label || name, value: '–' };
-  if ('slip' in found) return fact;
+  if ('code' in found) return fact;
   const { value, unit } = found;
   if (typeof value === 'boolean') return { ...fact, value: text(value ? 'ui.yes' : 'ui.no') };
   const shown = valueText(value, unit, text, nameOf, name);

@@ -26,17 +26,17 @@ describe('real names', () => {
 
   for (const slug of slugs)
     it(`are whole and clear of each other in ${slug} on a phone`, async () => {
-      const faults: string[] = [];
+      const defects: string[] = [];
       for (const variant of await variantsOf(slug)) {
         const names = (await idsOf(await openNamed(slug, variant))).map((id, at) => `${id}=${realName(at)}`);
         const diagram = await openNamed(slug, variant, names.join());
         for await (const { moment } of visit(diagram))
-          faults.push(...misfits(diagram, moment, 358).map((fault) => `${variant}: ${fault}`));
+          defects.push(...misfits(diagram, moment, 358).map((defect) => `${variant}: ${defect}`));
       }
       // A lone ellipsis stands for items. In a system, requests and single replicas would count as nearer neighbours.
       const excused = slug === 'system' ? /astray:/ : /cut: “…”/;
       assert.deepEqual(
-        faults.filter((fault) => !excused.test(fault)),
+        defects.filter((defect) => !excused.test(defect)),
         [],
       );
     });

@@ -6,7 +6,7 @@ import type { Moment } from '../../../src/story/concept.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
-import { faultsOf } from '../legibility/label-defects.ts';
+import { defectsOf } from '../legibility/label-defects.ts';
 import { grownStage, seenAt, stageAt } from '../legibility/moments.ts';
 import { figureNames, open } from './support.ts';
 
@@ -59,7 +59,7 @@ export function misfits({ concept }: Diagram, moment: Moment<unknown>, width: nu
   );
   const alike = shown.filter(({ id, inlay }) => shown.some((other) => other.id !== id && other.inlay === inlay));
   return [
-    ...faultsOf(seenAt(picture, width, '', stage ?? { ...stageAt(width), height: 0.9 * width })).map(
+    ...defectsOf(seenAt(picture, width, '', stage ?? { ...stageAt(width), height: 0.9 * width })).map(
       ({ kind, what }) => `${kind}: ${what}`,
     ),
     ...alike.map(({ id, inlay }) => `alike: ${inlay} (${id})`),

@@ -18,7 +18,7 @@ export const tagOf = (slug: string, name: string, attributes = '', children = ''
 export async function open(markup: string): Promise<Diagram> {
   const page = await readPage('page.html', new FakeMachine({ 'page.html': markup }));
   const [diagram] = page.diagrams.values();
-  if (!diagram) throw new Error(page.faults.map(({ text }) => text).join('\n'));
+  if (!diagram) throw new Error(page.problems.map(({ text }) => text).join('\n'));
   return diagram;
 }
 

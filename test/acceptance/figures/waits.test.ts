@@ -21,8 +21,8 @@ function timesOf({ story }: Diagram, type: string): number[] {
   return events.filter((event) => event.type === type).map(({ timeUs }) => timeUs);
 }
 const textsOf = ({ rehearsal }: Diagram): string[] => rehearsal!.beats.flatMap(({ text }) => text || []);
-const remarksOf = async (diagram: Diagram): Promise<string[]> =>
-  [...diagram.faults, ...(await checkStory(diagram))].map(({ line, text }) => `${line}: ${text}`);
+const problemsOf = async (diagram: Diagram): Promise<string[]> =>
+  [...diagram.problems, ...(await checkStory(diagram))].map(({ line, text }) => `${line}: ${text}`);
 const copyOf = async (diagram: Diagram): Promise<Diagram> =>
   open(await writeSource(diagram, diagram.story, { tag: diagram.figure.element.localName }));
 
@@ -36,7 +36,7 @@ describe('a wait', () => {
       const electedUs = timesOf(diagram, 'raft.leader')[0]!;
       assert.deepEqual(timesOf(diagram, 'fault.crash'), [electedUs]);
       assert.deepEqual(timesOf(diagram, 'fault.recover'), [electedUs + 2e6]);
-      assert.deepEqual(await remarksOf(diagram), []);
+      assert.deepEqual(await problemsOf(diagram), []);
     });
 
   it('opens and ends a figure that has no times, and its copy', async () => {
@@ -46,7 +46,7 @@ describe('a wait', () => {
       assert.deepEqual(playedSpan(diagram), { openMs, endMs });
       assert.equal(diagram.stillMs, endMs);
       assert.deepEqual(textsOf(diagram), ['Leads.', 'Down.', 'Replaced.']);
-      assert.deepEqual(await remarksOf(diagram), []);
+      assert.deepEqual(await problemsOf(diagram), []);
     }
   });
 
@@ -55,7 +55,7 @@ describe('a wait', () => {
       raft(`${failover}<ds-slider target="fault" name="time" values="never 3s">Crash</ds-slider>`),
     );
     assert.deepEqual((await positionsOf(diagram)).map(textsOf), [['Leads.', 'Down.', 'Replaced.'], ['Leads.']]);
-    assert.deepEqual(await remarksOf(diagram), []);
+    assert.deepEqual(await problemsOf(diagram), []);
   });
 
   it('leaves out an action whose event never comes, and says why', async () => {
@@ -63,7 +63,7 @@ describe('a wait', () => {
       raft('\n<ds-at when="elected; term>5" do="crash n1"></ds-at><ds-at time="2s" do="crash n2"></ds-at>', ''),
     );
     assert.deepEqual(timesOf(diagram, 'fault.crash'), [2e6]);
-    assert.match((await remarksOf(diagram)).join('\n'), /^2: .*did not come true .* it ends with term=1\. Change .*$/);
+    assert.match((await problemsOf(diagram)).join('\n'), /^2: .*did not come true .* it ends with term=1\. Change .*$/);
   });
 
   it('is found again for each value and seed of a sweep', async () => {
@@ -94,7 +94,7 @@ describe('a wait', () => {
     const diagram = await open(
       tagOf('network-partition', 'none', '', '<ds-at when="one-primary" postpones="heal"></ds-at>'),
     );
-    assert.match((await remarksOf(diagram)).join('\n'), /^.*postpones="heal".*partition-at, heal-at.*$/);
+    assert.match((await problemsOf(diagram)).join('\n'), /^.*postpones="heal".*partition-at, heal-at.*$/);
   });
 
   it('gets random timeouts from a single value, unless the switch varies it', async () => {
@@ -110,7 +110,7 @@ describe('a wait', () => {
 
   it('reports an unknown condition once', async () => {
     const diagram = await open(raft('<ds-at when="term>5 or electd" do="crash n1"></ds-at>', ''));
-    assert.match((await remarksOf(diagram)).join('\n'), /^.*“electd” is not .*elected.*$/);
+    assert.match((await problemsOf(diagram)).join('\n'), /^.*“electd” is not .*elected.*$/);
   });
 
   it('neither blocks nor moves a built-in figure', async () => {
@@ -166,7 +166,7 @@ describe('with the numbers of real products', () => {
     const [off, on] = (await positionsOf(await open(tagOf('replication', 'blocked-write')))).map(textsOf);
     const distant = await open(tagOf('replication', 'blocked-write', 'latency="2s" failover-after="30s"'));
     assert.deepEqual((await positionsOf(distant)).map(textsOf), [off, on!.filter((text) => !text.includes('blocked'))]);
-    assert.deepEqual(await remarksOf(distant), []);
+    assert.deepEqual(await problemsOf(distant), []);
   });
 
   it('heartbeats calls a crash unnoticed only after several heartbeats were due', async () => {
@@ -217,7 +217,7 @@ describe('with the numbers of real products', () => {
         const tag = await open(tagOf(slug, name, attributes));
         for (const diagram of [tag, await copyOf(tag)]) {
           assert.deepEqual((await positionsOf(diagram)).map(textsOf), usual);
-          assert.deepEqual(await remarksOf(diagram), []);
+          assert.deepEqual(await problemsOf(diagram), []);
         }
       });
 });

@@ -62,7 +62,7 @@ export async function watchFigure(diagram: Diagram, plot?: Plot) {
     faults.push('its picture is replaced');
   if (readouts.length > 2) faults.push('it has more than two readouts');
   for (const { name } of readouts)
-    if ('mistake' in readValue(name, conditions.measure(now()))) faults.push(`${name} is not a readout`);
+    if ('problem' in readValue(name, conditions.measure(now()))) faults.push(`${name} is not a readout`);
   if (plot && (eventAt === 0 || eventAt > 6)) faults.push(`the main event comes at ${eventAt} s`);
   if (plot && consequenceAt > 10) faults.push(`the consequence comes at ${consequenceAt} s`);
   faults.push(...captions.filter((each) => /[{}]|\.note\./.test(each)).map((each) => `"${each}" is unfinished`));

@@ -89,8 +89,8 @@ export async function readDiagram(tag: Tag) {
       actions: [...actions, ...children.actions, ...plan.actions],
     },
   };
-  const mistakes = [...settings.bad, ...children.faults, ...steps.flatMap(({ faults = [] }) => faults)];
-  return { story, settings, startMs, endMs, steps, plan, mistakes, claims: claimsOf(children.notes, steps, plan) };
+  const problems = [...settings.bad, ...children.problems, ...steps.flatMap(({ problems = [] }) => problems)];
+  return { story, settings, startMs, endMs, steps, plan, problems, claims: claimsOf(children.notes, steps, plan) };
 }
 
 /** The diagrams of quizzes and "Show me" buttons, by name. */

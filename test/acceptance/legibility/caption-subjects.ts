@@ -13,7 +13,7 @@ import type { Picture } from '../../../src/scene/picture.ts';
 import type { Frame, Pose } from '../../../src/scene/view.ts';
 import { conceptOf, momentOf, runOf } from '../../golden.ts';
 import { cropped } from './cropped.ts';
-import { faultsOf } from './label-defects.ts';
+import { defectsOf } from './label-defects.ts';
 import { stageAt, widths } from './moments.ts';
 import type { AnyConcept } from './moments.ts';
 import { onlyNodes } from '../../../src/story/text/names.ts';
@@ -82,13 +82,13 @@ export async function* captionsOf(
 }
 
 /** Lists the cropped bodies and label defects in a caption's camera pose. */
-function faultsDuring({ picture, frame, pose, where }: Spoken): readonly string[] {
+function defectsDuring({ picture, frame, pose, where }: Spoken): readonly string[] {
   if (!pose) return [];
   const camera = cameraOf({ picture, frame, pose });
   const layout = layoutLabels(picture, camera, { badgesOnly: layoutAt(frame.width) === 'phone' });
   return [
     ...cropped(picture, camera).map((id) => `${where}: ${id} is cut off`),
-    ...faultsOf({ where, picture, camera, layout }).map(({ kind, what }) => `${where}: ${kind}: ${what}`),
+    ...defectsOf({ where, picture, camera, layout }).map(({ kind, what }) => `${where}: ${kind}: ${what}`),
   ];
 }
 
@@ -100,6 +100,6 @@ export async function allOutOfView(slug: string, thorough = false): Promise<read
   const found: string[] = [];
   for (const [at, scenario] of [...concept.scenarios.keys()].entries())
     for await (const spoken of captionsOf(concept, scenario, thorough ? widths : [widths[at % widths.length]!]))
-      found.push(...faultsDuring(spoken));
+      found.push(...defectsDuring(spoken));
   return found;
 }

@@ -10,7 +10,7 @@ import { layoutAt } from '../../../src/story/picture/breakpoints.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { conceptOf } from '../../golden.ts';
 import { pairs, sample } from '../../sample.ts';
-import { faultsOf } from './label-defects.ts';
+import { defectsOf } from './label-defects.ts';
 import { grownStage, seenAt, widths } from './moments.ts';
 import type { AnyConcept } from './moments.ts';
 import { picturesFor, systemsShown, variantsOf, viewed } from './systems-shown.ts';
@@ -31,7 +31,7 @@ const ellipsis = /cut: “(?:…” \(label\/n\d+\/earlier|.+ …” \(label\/n\
 
 type StageFor = (moment: Moment<unknown>, width: number) => Frame;
 
-function defectsOf(
+function defectsInViews(
   concept: AnyConcept,
   { where, moment }: Shown,
   views: readonly View[],
@@ -46,9 +46,9 @@ function defectsOf(
     if (checked.some((other) => isSame(other, picture))) return [];
     checked.push(picture);
     const seen = seenAt(picture, width, `${where}, ${textOf(view)}`, stage);
-    return faultsOf(seen)
+    return defectsOf(seen)
       .map(({ kind, what }) => `${seen.where}: ${kind}: ${what}`)
-      .filter((fault) => concept.model.slug !== 'protocol' || !ellipsis.test(fault));
+      .filter((defect) => concept.model.slug !== 'protocol' || !ellipsis.test(defect));
   });
 }
 
@@ -59,7 +59,7 @@ function defectsOf(
  */
 export function defectsAt(concept: AnyConcept, shown: Shown, stageFor?: StageFor): readonly string[] {
   const named = picturesFor(concept, shown.moment).flatMap((picture) => viewsOf(concept, picture));
-  return widths.flatMap((width) => defectsOf(concept, shown, [...named, ...implied], width, stageFor));
+  return widths.flatMap((width) => defectsInViews(concept, shown, [...named, ...implied], width, stageFor));
 }
 
 /**
@@ -89,7 +89,7 @@ export async function illegible(slug: string, count = 3): Promise<readonly strin
       await concept.growth?.load(shown.moment);
       for (const width of widths) {
         const views = cases.filter((each) => each.show === show && each.width === width).map(({ view }) => view);
-        found.push(...defectsOf(concept, shown, views, width));
+        found.push(...defectsInViews(concept, shown, views, width));
       }
     }
   }

@@ -1,6 +1,6 @@
 /** Checks every scenario of a concept for legibility defects. */
 import { conceptOf } from '../../golden.ts';
-import { faultsOf } from './label-defects.ts';
+import { defectsOf } from './label-defects.ts';
 import { moments, seenAt } from './moments.ts';
 import type { Sample } from './moments.ts';
 import { allOutOfView } from './caption-subjects.ts';
@@ -19,7 +19,7 @@ export async function look(
     if (only !== undefined && scenario !== only) continue;
     const sample = { scenario, count, seed: seed ?? String(own), ...(names !== undefined && { names }) };
     for (const seen of moments(concept, sample))
-      for (const { kind, what } of faultsOf(seen)) found.push(`${seen.where}: ${kind}: ${what}`);
+      for (const { kind, what } of defectsOf(seen)) found.push(`${seen.where}: ${kind}: ${what}`);
   }
   return found;
 }
@@ -38,7 +38,7 @@ export async function lookSmall(slug: string, count = 1): Promise<readonly strin
   for (const [scenario, { seed = 1 }] of concept.scenarios)
     for (const { picture, where } of moments(concept, { scenario, seed: String(seed), count }, [390]))
       for (const [width, height] of small)
-        for (const { kind, what } of faultsOf(seenAt(picture, width, where, { width, height, inset })))
+        for (const { kind, what } of defectsOf(seenAt(picture, width, where, { width, height, inset })))
           if (kind === 'clipped' || kind === 'nameless') found.push(`${where}: ${kind}: ${what}`);
   return found;
 }
@@ -52,5 +52,5 @@ export async function lookDeep(slug: string, seed: number): Promise<string | nul
     ...(await look(slug, { count: 20, ...(seed > 1 && { seed: String(seed) }) })),
     ...(seed > 1 ? [] : await allOutOfView(slug, true)),
   ];
-  return found.length === 0 ? null : `${found.length} faults, first ${found[0]}`;
+  return found.length === 0 ? null : `${found.length} defects, first ${found[0]}`;
 }

@@ -100,7 +100,7 @@ export function filledShare({ picture, camera, layout }: Seen): number {
 }
 
 /** The steps of a diagram that leave over a third of a desktop's stage empty, or have text smaller than the body text. */
-export async function desktopFaults(tag: Tag): Promise<readonly string[]> {
+export async function desktopDefects(tag: Tag): Promise<readonly string[]> {
   return (await restingPictures(tag))
     .filter(({ isDesktop }) => isDesktop)
     .flatMap((seen) => {

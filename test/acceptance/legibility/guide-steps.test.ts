@@ -12,7 +12,7 @@ import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
 import { attribute, examples, guide, readDiagram, sourceOf, tagsIn, textOf, withClass } from '../guide/page.ts';
 import { cropped } from './cropped.ts';
-import { chapters, desktopFaults, restingPictures, scenes } from './guide-pictures.ts';
+import { chapters, desktopDefects, restingPictures, scenes } from './guide-pictures.ts';
 import { collisionsOf, onSigns } from './label-defects.ts';
 import { seenAt } from './moments.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
@@ -44,8 +44,8 @@ function sceneWith(scene: string, name: string, value: string) {
 describe('the guide', () => {
   for (const [name, tag] of examples)
     it(`meets every expectation of ${name} (${tag.tagName}), and none of its actions is rejected`, async () => {
-      const { story, claims, endMs, mistakes } = await readDiagram(tag);
-      assert.deepEqual(mistakes, []);
+      const { story, claims, endMs, problems } = await readDiagram(tag);
+      assert.deepEqual(problems, []);
       assert.ok(claims.length > 0);
       assert.deepEqual(
         (await failedClaims(claims, story, endMs)).map(({ phrase }) => inEnglish(phrase)),
@@ -168,7 +168,7 @@ describe('the guide', () => {
     });
 
     it(`fills a desktop's stage with ${name}, in text as large as the body text`, async () => {
-      assert.deepEqual(await desktopFaults(tag), []);
+      assert.deepEqual(await desktopDefects(tag), []);
     });
 
     it(`shows the labels that the steps of ${name} refer to`, async () => {

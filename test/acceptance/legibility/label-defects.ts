@@ -8,7 +8,7 @@ import { PRIORITIES } from '../../../src/scene/marks/priority.ts';
 import { ROLES } from '../../../src/scene/roles.ts';
 import type { Seen } from './moments.ts';
 
-export interface Fault {
+export interface LabelDefect {
   readonly kind: 'covered' | 'astray' | 'cut' | 'clipped' | 'nameless' | 'blank' | 'wide' | 'missing';
   readonly what: string;
 }
@@ -32,7 +32,7 @@ function bodies({ picture, camera }: Seen): readonly { readonly of: string; read
   ];
 }
 
-function covered({ layout: { texts } }: Seen): Fault[] {
+function covered({ layout: { texts } }: Seen): LabelDefect[] {
   return texts.flatMap((one, at) =>
     texts
       .slice(at + 1)
@@ -42,9 +42,9 @@ function covered({ layout: { texts } }: Seen): Fault[] {
 }
 
 /** Labels that are closer to another node than to their own. */
-function astray(seen: Seen): Fault[] {
+function astray(seen: Seen): LabelDefect[] {
   const all = bodies(seen);
-  return seen.layout.texts.flatMap((text): Fault[] => {
+  return seen.layout.texts.flatMap((text): LabelDefect[] => {
     // A line shows what a text belongs to.
     if (text.leader || (text.kind !== 'name' && text.kind !== 'plain')) return [];
     const mark = seen.picture.labels.find(({ id }) => text.key === `label/${id}`);
@@ -64,9 +64,9 @@ function astray(seen: Seen): Fault[] {
 }
 
 /** Link labels that are closer to another link than to their own. */
-function offLink({ picture, camera, layout: { texts } }: Seen): Fault[] {
+function offLink({ picture, camera, layout: { texts } }: Seen): LabelDefect[] {
   const ways = waysOf(picture, camera);
-  return picture.labels.flatMap((label): Fault[] => {
+  return picture.labels.flatMap((label): LabelDefect[] => {
     const text = texts.find(({ key }) => key === `label/${label.id}`);
     const own = ways.find(({ id }) => id === label.link);
     const nearer = text && own && ways.find((way) => awayFrom(way, text) < awayFrom(own, text) - 1);
@@ -74,7 +74,7 @@ function offLink({ picture, camera, layout: { texts } }: Seen): Fault[] {
   });
 }
 
-function cut({ layout: { texts }, camera: { frame } }: Seen): Fault[] {
+function cut({ layout: { texts }, camera: { frame } }: Seen): LabelDefect[] {
   const { inset, width, height } = frame;
   return texts
     .filter(
@@ -92,7 +92,7 @@ function cut({ layout: { texts }, camera: { frame } }: Seen): Fault[] {
 const bare = (text: string): string => text.replace(/\s/g, '');
 
 /** Nodes whose name is not shown in full. */
-function nameless({ picture, layout: { texts } }: Seen): Fault[] {
+function nameless({ picture, layout: { texts } }: Seen): LabelDefect[] {
   const written = (id: string, name: string): boolean => {
     const labels = picture.labels.filter(({ node }) => node === id).map((label) => `label/${label.id}`);
     return texts.some((each) => (each.id === id || labels.includes(each.key)) && bare(each.text).includes(bare(name)));
@@ -106,7 +106,7 @@ function nameless({ picture, layout: { texts } }: Seen): Fault[] {
 }
 
 /** Truncated names on a ring. A trailing number, a last segment, an initial or a unique prefix is acceptable there. */
-function clipped({ picture, layout: { texts } }: Seen): Fault[] {
+function clipped({ picture, layout: { texts } }: Seen): LabelDefect[] {
   const names = new Map([
     ...picture.rings.flatMap(({ arcs }) => arcs.map(({ id, letter }): [string, string] => [`arc/${id}`, letter])),
   ]);
@@ -116,18 +116,18 @@ function clipped({ picture, layout: { texts } }: Seen): Fault[] {
     /[-_.:/ ]/.test(name.at(-text.length - 1) ?? '') ||
     [...text].length === 1 ||
     (name.startsWith(text) && [...names.values()].every((other) => other === name || !other.startsWith(text)));
-  return texts.flatMap((text): Fault[] => {
+  return texts.flatMap((text): LabelDefect[] => {
     const name = names.get(text.key);
     return name === undefined || isWhole(text, name) ? [] : [{ kind: 'clipped', what: `${say(text)} of ${name}` }];
   });
 }
 
 /** Tiles whose text is missing while other tiles show theirs, and text that is wider than its tile. */
-function tiles({ picture, camera, layout: { texts } }: Seen): Fault[] {
+function tiles({ picture, camera, layout: { texts } }: Seen): LabelDefect[] {
   const written = new Map(texts.map((text) => [text.key, text]));
   const solids = picture.solids.filter(({ text }) => text !== undefined && text !== '');
   const some = solids.some(({ id }) => written.has(`solid/${id}`));
-  return solids.flatMap((solid): Fault[] => {
+  return solids.flatMap((solid): LabelDefect[] => {
     const text = written.get(`solid/${solid.id}`);
     const box = solidBox(camera, solid);
     // Of overlapping tiles, only one needs to show its text.
@@ -137,13 +137,13 @@ function tiles({ picture, camera, layout: { texts } }: Seen): Fault[] {
   });
 }
 
-const missing = ({ picture, layout: { hidden } }: Seen): Fault[] =>
+const missing = ({ picture, layout: { hidden } }: Seen): LabelDefect[] =>
   picture.labels
     .filter(({ id, priority }) => PRIORITIES[priority] >= PRIORITIES.fact && hidden.includes(id))
     .map(({ id, text }) => ({ kind: 'missing', what: `“${text}” (${id})` }));
 
 /** Labels on a node. Values belong there. */
-function onNodes({ picture, camera, layout: { texts } }: Seen): Fault[] {
+function onNodes({ picture, camera, layout: { texts } }: Seen): LabelDefect[] {
   const nodes = picture.nodes.filter((node) => formOf(node) !== 'none');
   return texts
     .filter(({ kind, tone }) => kind !== 'digit' && !tone.endsWith('ink'))
@@ -155,7 +155,7 @@ function onNodes({ picture, camera, layout: { texts } }: Seen): Fault[] {
 }
 
 /** Labels over the middle of a sign that says how a request went. */
-export function onSigns({ picture, camera, layout: { texts } }: Seen): Fault[] {
+export function onSigns({ picture, camera, layout: { texts } }: Seen): LabelDefect[] {
   return picture.solids
     .filter(({ body }) => /^(?:no-entry|tick|cross)$/.test(body ?? ''))
     .flatMap((sign) => {
@@ -167,9 +167,9 @@ export function onSigns({ picture, camera, layout: { texts } }: Seen): Fault[] {
 }
 
 /** Labels that cover a node or another label, or leave the stage. */
-export const collisionsOf = (seen: Seen): readonly Fault[] => [...onNodes(seen), ...covered(seen), ...cut(seen)];
+export const collisionsOf = (seen: Seen): readonly LabelDefect[] => [...onNodes(seen), ...covered(seen), ...cut(seen)];
 
-export const faultsOf = (seen: Seen): readonly Fault[] => [
+export const defectsOf = (seen: Seen): readonly LabelDefect[] => [
   ...covered(seen),
   ...astray(seen),
   ...offLink(seen),

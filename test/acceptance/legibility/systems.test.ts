@@ -11,7 +11,7 @@ import { chartSize, freeSize } from '../../../src/scene/chart-view.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { momentAt } from '../../../src/elements/system/testing.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
-import { faultsOf } from './label-defects.ts';
+import { defectsOf } from './label-defects.ts';
 import { seenAt, stageAt, widths } from './moments.ts';
 import type { Seen } from './moments.ts';
 import { onlyNodes } from '../../../src/story/text/names.ts';
@@ -73,7 +73,7 @@ describe('custom systems', () => {
     it(`are legible at 390, 760 and 1200 px: ${name}`, () => {
       for (const moment of seen(system))
         assert.deepEqual(
-          faultsOf(moment).map(({ kind, what }) => `${moment.where}: ${kind}: ${what}`),
+          defectsOf(moment).map(({ kind, what }) => `${moment.where}: ${kind}: ${what}`),
           [],
         );
     });
@@ -153,6 +153,6 @@ describe('a chain of calls', () => {
         } as never);
       const rises = (height: number): boolean => drawn(height).links.every(({ from, to }) => from.z - to.z > 1);
       assert.deepEqual([rises(500), rises(stage.height), rises(Infinity)], [false, true, false]);
-      assert.deepEqual(faultsOf(seenAt(drawn(stage.height), stage.width, flow, stage)), []);
+      assert.deepEqual(defectsOf(seenAt(drawn(stage.height), stage.width, flow, stage)), []);
     });
 });

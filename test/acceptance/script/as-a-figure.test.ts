@@ -143,7 +143,7 @@ describe('the opt-in to state', () => {
       [`sequenceDiagram\n%% ds state\n${body.join('\n')}`, 'a.mmd'],
     ] as const) {
       const { concept, at, diagram } = await open(content, path);
-      assert.deepEqual([concept.readouts(at(1600))['n2'], diagram.faults], [{ n: '1', m: '2' }, []], content);
+      assert.deepEqual([concept.readouts(at(1600))['n2'], diagram.problems], [{ n: '1', m: '2' }, []], content);
     }
   });
 

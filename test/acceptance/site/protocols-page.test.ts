@@ -163,8 +163,8 @@ async function play(tag: ProtocolTag, section: string, attribute = '') {
   const machine = new FakeMachine({ 'story.html': section.replace(`<${tag}`, `$& ${attribute}`) });
   const page = await readPage('story.html', machine);
   const diagram = [...page.diagrams.values()][0]!;
-  const remarks = [...page.faults, ...(await checkMarkup(diagram)), ...(await checkStory(diagram))];
-  const problems = remarks.map(({ text }) => text);
+  const found = [...page.problems, ...(await checkMarkup(diagram)), ...(await checkStory(diagram))];
+  const problems = found.map(({ text }) => text);
   const run = startRun(diagram.story);
   advance(run, diagram.endMs);
   const lines = [...run.timeline.events(0, Infinity)].flatMap(({ type, timeUs, node, peer, data }) => {

@@ -15,7 +15,7 @@ import { startWithIds } from '../../../src/story/story.ts';
 import { nodeNames } from '../../../src/story/text/node-names.ts';
 import { noteAt, noteText } from '../../../src/story/text/choose-caption.ts';
 import { translator } from '../../../src/story/text/strings.ts';
-import { faultsOf } from '../legibility/label-defects.ts';
+import { defectsOf } from '../legibility/label-defects.ts';
 import { grownStage, seenAt } from '../legibility/moments.ts';
 import type { AnyConcept } from '../legibility/moments.ts';
 
@@ -48,7 +48,7 @@ export function* illegible(concept: AnyConcept, moment: Moment<unknown>): Genera
     const at = { ...moment, tall: layoutAt(width) === 'phone' };
     const stage = grownStage(concept, at, width);
     const picture = pictureOf(concept, stage ? { ...at, room: freeSize(stage) } : at);
-    for (const { kind, what } of faultsOf(seenAt(picture, width, '', stage))) yield `${width} px: ${kind}: ${what}`;
+    for (const { kind, what } of defectsOf(seenAt(picture, width, '', stage))) yield `${width} px: ${kind}: ${what}`;
   }
 }
 

@@ -22,7 +22,7 @@ describe("a step's readout", () => {
         };
         for (const name of Object.keys(measures).filter((each) => !each.includes('<'))) {
           const found = readValue(name, measured);
-          if ('mistake' in found || typeof found.value !== 'number') continue;
+          if ('problem' in found || typeof found.value !== 'number') continue;
           const { value } = readoutFact({ name, label: '' }, measured);
           assert.deepEqual(failedConditions(`${name}=${value.replaceAll(',', '')}`, measured), []);
         }

@@ -109,7 +109,7 @@ describe('check, for a slider without answers', () => {
     assert.match((await run('check', page)).said, /replication-factor="2", the other settings allow only 1/);
   });
 
-  it('notes a fault of several values once', async () => {
+  it('notes a problem of several values once', async () => {
     const { said } = await run('check', ring('remove s5', 'name="servers" values="2 3 4"'));
     assert.match(said, /^[^\n]*with servers="2", "remove" at 1 ms has no effect[^\n]*$/);
   });

@@ -3,8 +3,8 @@ import type { NamedAttempt, Shortfall } from '../../../story/challenge/attempts.
 import { maxEvents, prove } from '../../../story/challenge/proof.ts';
 import type { Reason } from '../../../story/challenge/reasons.ts';
 import { BadAttribute } from '../../../story/checks/bad-attribute.ts';
-import { asUntried, remarkOf, remarkOn } from '../../source/diagnostics.ts';
-import type { Remark } from '../../source/diagnostics.ts';
+import { asUntried, problemOf, problemOn } from '../../source/diagnostics.ts';
+import type { SourceProblem } from '../../source/diagnostics.ts';
 import type { Diagram } from '../../source/diagram.ts';
 import type { SourceElement } from '../../source/elements.ts';
 import { readChallenge } from './challenge.ts';
@@ -30,7 +30,12 @@ export function shortfallNote(why: NonNullable<Shortfall>, count: number, noun: 
 }
 
 /** What is wrong with a reason, given all outcomes. The absence of something counts only if `isComplete`. */
-function doubtOn(reason: Reason, outcomes: readonly Outcome[], isComplete: boolean, maxMoves: number): string | null {
+function problemWith(
+  reason: Reason,
+  outcomes: readonly Outcome[],
+  isComplete: boolean,
+  maxMoves: number,
+): string | null {
   const shown = outcomes.filter((outcome) => outcome.reason === reason);
   // A reader cannot take a move back, but can still move every slider.
   const winAfter = (lost: Outcome): Outcome | undefined =>
@@ -49,36 +54,36 @@ function doubtOn(reason: Reason, outcomes: readonly Outcome[], isComplete: boole
     : null;
 }
 
-async function notesOn(element: SourceElement, challenge: Challenge): Promise<Remark[]> {
+async function notesOn(element: SourceElement, challenge: Challenge): Promise<SourceProblem[]> {
   if (challenge.reasons.length === 0)
-    return [remarkOn(element, 'has no reasons. Add <p slot="why" data-ds-when="…"> to tell readers why they lost')];
+    return [problemOn(element, 'has no reasons. Add <p slot="why" data-ds-when="…"> to tell readers why they lost')];
   const { outcomes, shortfall } = await outcomesOf(challenge);
-  const notes = shortfall ? [asUntried(remarkOn(element, shortfallNote(shortfall, outcomes.length, 'attempts')))] : [];
+  const notes = shortfall ? [asUntried(problemOn(element, shortfallNote(shortfall, outcomes.length, 'attempts')))] : [];
   const lost = outcomes.filter(({ isWon }) => !isWon);
   const bare = lost.filter(({ reason }) => !reason);
   if (bare.length > 0)
     notes.push(
-      remarkOn(
+      problemOn(
         element,
         `has no reason for ${bare.length} of ${lost.length} lost attempts: ${examplesOf(bare)}. List them with ds-elements attempts`,
       ),
     );
   for (const reason of challenge.reasons) {
-    const doubt = doubtOn(reason, outcomes, !shortfall, challenge.maxMoves);
-    if (doubt) notes.push(remarkOn(reason.element as SourceElement, doubt));
+    const problem = problemWith(reason, outcomes, !shortfall, challenge.maxMoves);
+    if (problem) notes.push(problemOn(reason.element as SourceElement, problem));
   }
   return notes;
 }
 
 /** Rejects with the first error in the challenge's own attributes. */
-export async function checkChallenge(element: SourceElement, diagram: Diagram): Promise<Remark[]> {
+export async function checkChallenge(element: SourceElement, diagram: Diagram): Promise<SourceProblem[]> {
   const challenge = await readChallenge(element, diagram);
-  const { story, goal, rules, solution, mistakes } = challenge;
-  if (mistakes.length > 0) return mistakes.map(remarkOf);
+  const { story, goal, rules, solution, problems } = challenge;
+  if (problems.length > 0) return problems.map(problemOf);
   const [phrase] = await prove(story, goal, rules, solution);
   if (phrase) throw new BadAttribute('goal', phrase);
   try {
-    return (await notesOn(element, challenge)).map((remark) => ({ ...remark, isNote: true }));
+    return (await notesOn(element, challenge)).map((problem) => ({ ...problem, isNote: true }));
   } catch (error) {
     // A slider reports its own errors.
     if (error instanceof BadAttribute && error.attribute !== 'goal') return [];

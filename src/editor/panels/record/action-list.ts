@@ -24,7 +24,7 @@ export function actionList(host: HTMLElement, session: Session, draw: () => void
       host.focus({ preventScroll: true });
     }
     const value = form.shownIn(id, action.attributes.get('time') ?? '');
-    const field = { ...time, name, value, fault: form.faultOf(id), type, set, settle: () => form.settle() };
+    const field = { ...time, name, value, problem: form.problemOf(id), type, set, settle: () => form.settle() };
     return settingField(field, id, 'Delete');
   }
 

@@ -10,7 +10,7 @@ import { hint, showAsWritten, useManifest } from '../tools/ui.ts';
 import { subjectLabel } from './labels.ts';
 import type { Match } from './search.ts';
 import { expected, isAmount, maxSeed, readWish } from './wish.ts';
-import type { Fields, Mistake, OpenWish, Subject } from './wish.ts';
+import type { Fields, FieldProblem, OpenWish, Subject } from './wish.ts';
 
 interface Search {
   readonly figure: number;
@@ -39,7 +39,7 @@ export const seedsPanel: Panel = (host, session) => {
   const loaded = useManifest(draw);
   const fields: Fields & { readonly what: string } = { what: '', is: 'least', value: '1', by: '' };
   let search: Search | undefined;
-  let mistake: Mistake | undefined;
+  let problem: FieldProblem | undefined;
   let status = '';
 
   function subjects(): (Subject & { readonly about: string })[] {
@@ -63,7 +63,7 @@ export const seedsPanel: Panel = (host, session) => {
 
   function discard(message = ''): void {
     search?.cancel?.();
-    search = mistake = undefined;
+    search = problem = undefined;
     stop(message);
   }
 
@@ -87,7 +87,7 @@ export const seedsPanel: Panel = (host, session) => {
     if (search?.cancel) return stop(`Stopped. ${resultOf(search)}`);
     const wish = readWish(subject, fields);
     if ('field' in wish) {
-      mistake = wish;
+      problem = wish;
       host.querySelector<HTMLElement>(`[name=${wish.field}]`)!.focus();
       return stop(wish.message);
     }
@@ -115,12 +115,12 @@ export const seedsPanel: Panel = (host, session) => {
     discard();
   }
 
-  const input = (name: Mistake['field'], placeholder: string) =>
+  const input = (name: FieldProblem['field'], placeholder: string) =>
     html`<input
       name=${name}
       .value=${fields[name]}
       placeholder=${placeholder}
-      aria-invalid=${mistake?.field === name}
+      aria-invalid=${problem?.field === name}
       aria-describedby="seeds-status"
     />`;
 
@@ -184,7 +184,7 @@ export const seedsPanel: Panel = (host, session) => {
           </button>
         </div>
       </form>
-      <p id="seeds-status" role="status" class=${mistake ? 'failed' : ''} .textContent=${status}></p>
+      <p id="seeds-status" role="status" class=${problem ? 'failed' : ''} .textContent=${status}></p>
       ${
         search?.matches.length
           ? html`<div class="row">${search.matches.map(matchButton)}</div>

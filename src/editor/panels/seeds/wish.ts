@@ -20,7 +20,7 @@ export interface Fields {
   readonly by: string;
 }
 
-export interface Mistake {
+export interface FieldProblem {
   readonly field: 'value' | 'by';
   readonly message: string;
 }
@@ -45,15 +45,15 @@ function valueOf(text: string, unit: Unit): Wish['value'] | undefined {
   return /^(?:yes|true|no|false)$/i.test(text) ? String(/^[yt]/i.test(text)) : undefined;
 }
 
-export function readWish({ of, name, unit }: Subject, fields: Fields): OpenWish | Mistake {
-  const mistake = (field: Mistake['field'], wanted: Unit): Mistake => ({
+export function readWish({ of, name, unit }: Subject, fields: Fields): OpenWish | FieldProblem {
+  const problem = (field: FieldProblem['field'], wanted: Unit): FieldProblem => ({
     field,
     message: `“${excerpt(fields[field])}” is not valid. Write ${expected[wanted]}.`,
   });
   const value = valueOf(fields.value.trim(), unit);
-  if (value === undefined) return mistake('value', unit);
+  if (value === undefined) return problem('value', unit);
   const wish = { of, name, value, is: isAmount(unit) ? fields.is : 'is' };
   if (fields.by.trim() === '') return wish;
   const byMs = parseAmount(fields.by, 'ms') ?? 0;
-  return byMs > 0 && byMs < Infinity ? { ...wish, byMs } : mistake('by', 'ms');
+  return byMs > 0 && byMs < Infinity ? { ...wish, byMs } : problem('by', 'ms');
 }

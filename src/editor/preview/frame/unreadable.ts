@@ -15,20 +15,20 @@ setFlowchartParser((text, children) =>
     ? readFlowchart(text, children)
     : {
         description: { nodes: [], links: [] },
-        slips: readChart(text).slips.map((slip) => ({ ...slip, source: 'flowchart' })),
+        problems: readChart(text).problems.map((problem) => ({ ...problem, source: 'flowchart' })),
       },
 );
 
 /** A delayed message is drawn, also before its arrival has been written. */
-const losesLine = (problem: Problem): boolean => !isHarmless(problem) && problem.fault !== 'never-arrives';
+const losesLine = (problem: Problem): boolean => !isHarmless(problem) && problem.code !== 'never-arrives';
 
 function errorsOf(figure: Element): readonly unknown[] {
   const written = (name: string): string => figure.getAttribute(name) ?? figure.getAttribute(`data-ds-${name}`) ?? '';
   if (tagOf(figure) === 'ds-script')
     return readScript(script.read(figure) || written('source')).problems.filter(losesLine);
   if (tagOf(figure) !== 'ds-system') return [];
-  const { slips } = systemOf({ flow: written('flow'), parts: system.read(figure), scenario: 'none' });
-  return slips.filter(({ source }) => source === 'flow' || source === 'flowchart');
+  const { syntaxProblems } = systemOf({ flow: written('flow'), parts: system.read(figure), scenario: 'none' });
+  return syntaxProblems.filter(({ source }) => source === 'flow' || source === 'flowchart');
 }
 
 export const countUnreadable = (figures: readonly Element[]): number => figures.flatMap(errorsOf).length;

@@ -11,10 +11,13 @@ import { define } from '../page/define.ts';
 import { loadPart } from '../page/load-part.ts';
 
 /** A `<ds-value>`, which may not be upgraded yet. */
-type Value = MarkupElement & { textFor?(readouts?: Readouts): string | null; readonly faults?: readonly Phrase[] };
+type Value = MarkupElement & {
+  textFor?(readouts?: Readouts): string | null;
+  readonly problemPhrases?: readonly Phrase[];
+};
 
 /**
- * Reads a diagram's children in order. Never throws: invalid children are skipped and returned as faults.
+ * Reads a diagram's children in order. Never throws: invalid children are skipped and returned as problems.
  *
  * @param readouts - The readouts for values in notes. Defaults to the current ones.
  */
@@ -25,7 +28,7 @@ export function readTimedChildren(host: Element, readouts?: Readouts): TimedChil
   if (values.length === 0) return script;
   // Notes are hidden, so the loader would never load the values inside them.
   loadPart(() => import('../value/value.ts')).catch(() => undefined);
-  return { ...script, faults: [...script.faults, ...values.flatMap(({ faults }) => faults ?? [])] };
+  return { ...script, problems: [...script.problems, ...values.flatMap(({ problemPhrases }) => problemPhrases ?? [])] };
 }
 
 /** Reports a child that is outside any diagram, or moves it back in. */

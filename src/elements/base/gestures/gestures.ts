@@ -1,7 +1,7 @@
 /** Lets the reader operate the page's buttons and sliders from the picture. Loaded only by pages with `data-ds-gesture`. */
 import { cameraOf } from '../../../scene/camera.ts';
 import type { Camera } from '../../../scene/camera.ts';
-import { controlFault, gestureFault } from '../../../story/checks/gestures.ts';
+import { controlProblem, gestureProblem } from '../../../story/checks/gestures.ts';
 import { gestureAttribute, gestureControls, isInOtherStep, isSlider, stepOf } from '../../../story/gestures/gesture.ts';
 import { inEnglish, joinMessages } from '../../../story/text/message.ts';
 import { authoredOf, settledOf } from '../playback/authored.ts';
@@ -67,7 +67,7 @@ export class Gestures<Config extends object, State> {
 
   #use(controls: readonly HTMLElement[]): void {
     this.#controls = controls = controls.filter((control) => control.hasAttribute(gestureAttribute));
-    this.#wellFormed = controls.filter((control) => !controlFault(control));
+    this.#wellFormed = controls.filter((control) => !controlProblem(control));
     const drags = this.#wellFormed.filter(isSlider);
     for (const drag of this.#drags.values()) drag.dispose();
     this.#drags = new Map(
@@ -85,9 +85,9 @@ export class Gestures<Config extends object, State> {
     const { problems } = this.#context;
     await whenIdle(this.#context);
     const { story, settings } = await settledOf(authoredOf(this.#session));
-    const faults = await Promise.all(controls.map((each) => gestureFault(each, story, settings)));
+    const found = await Promise.all(controls.map((each) => gestureProblem(each, story, settings)));
     if (controls !== this.#controls) return;
-    const phrases = faults.filter((fault) => fault !== null);
+    const phrases = found.filter((phrase) => phrase !== null);
     if (phrases.length === 0) return problems.clear('gestures');
     const phrase = joinMessages(phrases);
     problems.report('gestures', {

@@ -74,13 +74,13 @@ export class CommandListener<Config extends object, State> implements ReactiveCo
   /** Reports a failed command if it can never succeed. */
   #check(text: string): void {
     loadPart(() => import('../../../story/checks/buttons.ts'))
-      .then(async ({ commandFault, extremesOf, slidersOf }) => {
+      .then(async ({ commandProblem, extremesOf, slidersOf }) => {
         const { host } = this.#context;
         const varied = slidersOf<Element & { readonly handle?: SliderValues | null }>(host).flatMap(({ handle }) =>
           handle ? extremesOf(handle.values).map((value) => handle.storyFor(value)) : [],
         );
         const own = [authoredOf(this.#session).story, this.#session.story] as unknown as Story[];
-        const phrase = await commandFault(text, host, [...own, ...varied]);
+        const phrase = await commandProblem(text, host, [...own, ...varied]);
         if (phrase && this.#context.host.isConnected)
           this.#context.problems.report('command', {
             code: 'bad-action',

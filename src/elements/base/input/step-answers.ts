@@ -72,8 +72,8 @@ export class StepAnswers<Config extends object, State> {
     this.#foreseen = '';
     this.#byStep.clear();
     for (const answers of all) this.#byStep.set(answers.step as Element, answers);
-    const faults = all.flatMap(({ mistakes }) => mistakes.map(({ phrase }) => phrase));
-    reportBadChildren(problems, faults, 'answers');
+    const phrases = all.flatMap((answers) => answers.problems.map(({ phrase }) => phrase));
+    reportBadChildren(problems, phrases, 'answers');
     // A slider reports its own errors.
     for (const answers of all) this.#labelForPrint(answers).catch(() => undefined);
   }
@@ -81,7 +81,7 @@ export class StepAnswers<Config extends object, State> {
   /** Printing does not wait for runs, so they happen beforehand, unless `ds-elements poster` has written the positions. */
   async #labelForPrint(answers: Answers): Promise<void> {
     const isLabelled = (): boolean => answers.step.querySelector(`[${positionAttribute}]`) !== null;
-    if (isLabelled() || answers.mistakes.length > 0) return;
+    if (isLabelled() || answers.problems.length > 0) return;
     await whenIdle(this.#context);
     const { printedOf } = await loadPart(() => import('../../../story/answers/printed.ts'));
     const played = await positionsOf(answers, true);

@@ -107,8 +107,8 @@ export class StepControls<Config extends object, State> implements Controls {
   }
 
   #reportTurns(buttons: readonly Element[]): void {
-    const faults = buttons.flatMap((button) => turnOf(button).fault ?? []);
-    if (faults.length > 0) reportBadChildren(this.#context.problems, faults, 'turn');
+    const problems = buttons.flatMap((button) => turnOf(button).problem ?? []);
+    if (problems.length > 0) reportBadChildren(this.#context.problems, problems, 'turn');
   }
 
   moveTo(step: Element, asked: boolean): boolean {

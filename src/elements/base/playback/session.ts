@@ -313,17 +313,17 @@ export class Session<Config extends object, State> implements SessionState<Confi
     if (isSame) return;
     const page = host.ownerDocument;
     // The parser may be in the middle of a child.
-    if (page.readyState !== 'loading') reportBadChildren(problems, children.faults);
-    else if (children.faults.length > 0)
-      page.addEventListener('DOMContentLoaded', () => reportBadChildren(problems, readTimedChildren(host).faults));
+    if (page.readyState !== 'loading') reportBadChildren(problems, children.problems);
+    else if (children.problems.length > 0)
+      page.addEventListener('DOMContentLoaded', () => reportBadChildren(problems, readTimedChildren(host).problems));
     changes.emit('words');
   }
 
   /** Sets the reading steps. Their actions become part of the run. */
   useSteps(steps: readonly StepRequest[]): void {
     this.markup.update(undefined, { steps });
-    const faults = steps.flatMap((step) => step.faults ?? []);
-    reportBadChildren(this.#context.problems, faults, 'reading');
+    const problems = steps.flatMap((step) => step.problems ?? []);
+    reportBadChildren(this.#context.problems, problems, 'reading');
     this.#context.changes.emit('words');
     this.#context.changes.emit('view');
   }

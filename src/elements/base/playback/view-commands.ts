@@ -1,7 +1,7 @@
 /** Runs the commands that affect only the view, not the system. */
 import type { Action, ActionResult } from '../../../models/kernel/model.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
-import { timeOf, valueOf, viewFault } from '../../../story/markup/view-commands.ts';
+import { timeOf, valueOf, viewProblem } from '../../../story/markup/view-commands.ts';
 import type { PlayedBy } from '../events.ts';
 import type { Clock } from './clock.ts';
 import type { FigureState } from './figure/figure.contract.ts';
@@ -20,7 +20,7 @@ export function runViewCommand(
 ): ActionResult | null {
   const { action } = command;
   if (!viewCommands.includes(action)) return null;
-  const reason = viewFault(command);
+  const reason = viewProblem(command);
   if (reason !== null) return { ok: false, reason };
   if (action === 'play') clock.play(by);
   else if (action === 'pause') clock.pause(by);

@@ -117,7 +117,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
   }
 
   /** @internal Its problems, which the diagram reports if the value is inside a hidden note. */
-  get faults(): readonly Phrase[] {
+  get problemPhrases(): readonly Phrase[] {
     return this.problems.phrases;
   }
 
@@ -145,7 +145,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
   #meant(): void {
     const diagram = this.#diagram;
     this.#measures = null;
-    this.#complain('for', this.#linked.links[0]?.fault ? missingDiagram(this, this.for) : null);
+    this.#complain('for', this.#linked.links[0]?.problem ? missingDiagram(this, this.for) : null);
     if (!diagram) {
       this.#complain('name', null);
       this.#say(null);

@@ -3,7 +3,7 @@ import type { Floor, PictureBuilder, Role } from '../../../scene/picture.ts';
 import type { Key } from '../system.types.ts';
 
 /** Its label is the string `system.mark.<key>`. */
-export interface Fault {
+export interface FaultLabel {
   readonly key: Key<'mark.'>;
   readonly role: 'fail' | 'warn' | 'muted';
   readonly values?: Readonly<Record<string, number>>;

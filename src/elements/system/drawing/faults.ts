@@ -12,7 +12,7 @@ import { unitsOf, isTroubled } from './bodies.ts';
 import type { Design } from './design.ts';
 import { partAt } from './inputs.ts';
 import type { Road } from './inputs.ts';
-import type { Fault } from './fault-marks.ts';
+import type { FaultLabel } from './fault-marks.ts';
 import { drawSign } from './fault-marks.ts';
 import { absenceFault, drawFleet, loadFault } from './fleet.ts';
 import type { Layout } from './layout.ts';
@@ -24,14 +24,14 @@ import type { Key, SystemMoment } from '../system.types.ts';
 import { isFounded } from '../metrics.ts';
 
 /** The most serious fault of a part. */
-function partFault(recent: TimeWindow, at: number): Fault | undefined {
+function partFault(recent: TimeWindow, at: number): FaultLabel | undefined {
   if (isEmpty(recent.state.config.nodes[at]!)) return { key: 'empty', role: 'muted' };
   const replicas = replicasOf(recent.state, at);
   const affecting = (
     key: Key<'mark.'> & Key<'mark.', '-part'>,
-    role: Fault['role'],
+    role: FaultLabel['role'],
     { length: count }: readonly Replica[],
-  ): Fault | undefined =>
+  ): FaultLabel | undefined =>
     count === 0
       ? undefined
       : { key: count === replicas.length ? key : `${key}-part`, role, values: { count, replicas: replicas.length } };
@@ -58,20 +58,20 @@ function partFault(recent: TimeWindow, at: number): Fault | undefined {
     : undefined;
 }
 
-function backlogFault({ state, nowUs }: TimeWindow, at: number): Fault | undefined {
+function backlogFault({ state, nowUs }: TimeWindow, at: number): FaultLabel | undefined {
   if (laggingConsumer(state, at) === undefined) return undefined;
   return { key: 'backlog', role: 'warn', values: { seconds: rounded(oldestOf(state, at, nowUs) / 1000) } };
 }
 
 /** The label for a link whose sender is giving up on messages. */
-function undeliveredFault(recent: TimeWindow, link: number): Fault | undefined {
+function undeliveredFault(recent: TimeWindow, link: number): FaultLabel | undefined {
   const { config, monitor } = recent.state;
   return recent.link(link, 'undelivered') > 0 && config.links[link]!.kind !== 'telemetry'
     ? { key: 'undelivered', role: 'fail', values: { count: monitor.links[link]!.undelivered } }
     : undefined;
 }
 
-function errorFault({ state }: SystemMoment, { errorRate }: Design, at: number): Fault | undefined {
+function errorFault({ state }: SystemMoment, { errorRate }: Design, at: number): FaultLabel | undefined {
   const { errors } = state.config.nodes[at]!;
   return errors > 0 && errorRate === 'tag'
     ? { key: 'errors', role: 'fail', values: { percent: percent(errors) } }
@@ -79,12 +79,12 @@ function errorFault({ state }: SystemMoment, { errorRate }: Design, at: number):
 }
 
 /** In a storm, what matters is the fault that is not there. */
-export const stormFault = (moment: SystemMoment, road: Road, at: number): Fault | undefined =>
+export const stormFault = (moment: SystemMoment, road: Road, at: number): FaultLabel | undefined =>
   road.late > 0 && road.link.to === at && isKeptFull(moment, road.at)
     ? { key: 'normal-speed', role: 'muted' }
     : undefined;
 
-function linkFault(recent: TimeWindow, link: number): Fault | undefined {
+function linkFault(recent: TimeWindow, link: number): FaultLabel | undefined {
   const { inFlight, loss } = recent.state.config.links[link]!;
   const cut = cutShare(recent.state, link);
   if (cut > 0) return cut === 1 ? { key: 'cut', role: 'fail' } : { key: 'cut-part', role: 'warn' };
@@ -117,7 +117,7 @@ function drawLostWrites({ state, text }: SystemMoment, at: number, layout: Layou
   });
 }
 
-const tagOf = ({ text }: SystemMoment, { cards }: Layout, { key, role, values }: Fault) =>
+const tagOf = ({ text }: SystemMoment, { cards }: Layout, { key, role, values }: FaultLabel) =>
   ({
     text: text(`system.mark.${key}`, values),
     role,
@@ -132,7 +132,7 @@ interface Additions {
   /** A bin replaces the sign and the tag of a part that sheds load. */
   readonly hasBin?: boolean;
   /** The tag of a part that has no other. */
-  readonly otherwise?: (at: number) => Fault | undefined;
+  readonly otherwise?: (at: number) => FaultLabel | undefined;
 }
 
 export function drawPartFaults(

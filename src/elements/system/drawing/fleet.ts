@@ -12,7 +12,7 @@ import { FORESHORTENING } from '../../../scene/chart-view.ts';
 import { block } from '../../../scene/ground/outlines.ts';
 import { onCircle } from '../../../scene/shapes.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
-import type { Fault } from './fault-marks.ts';
+import type { FaultLabel } from './fault-marks.ts';
 import type { Layout } from './layout.ts';
 
 /** Depths are as they appear on screen. */
@@ -163,7 +163,7 @@ export function drawFleet(recent: TimeWindow, at: number, layout: Layout, pictur
 }
 
 /** The label for replicas that are restarting, out of rotation, or down but still in it. */
-export function absenceFault({ state }: Pick<TimeWindow, 'state'>, at: number): Fault | undefined {
+export function absenceFault({ state }: Pick<TimeWindow, 'state'>, at: number): FaultLabel | undefined {
   const replicas = replicasOf(state, at);
   const unnoticed = replicas.filter(isUnnoticed).length;
   if (unnoticed > 0) return { key: 'unnoticed', role: 'fail', values: { count: unnoticed } };
@@ -175,7 +175,7 @@ export function absenceFault({ state }: Pick<TimeWindow, 'state'>, at: number): 
   return { key: absent.every(isReturning) ? 'restarting' : 'unready', role: 'fail', values };
 }
 
-export function loadFault(recent: TimeWindow, at: number): Fault | undefined {
+export function loadFault(recent: TimeWindow, at: number): FaultLabel | undefined {
   if (hotShard(recent, at)) return { key: 'hot-shard', role: 'warn' };
   return (
     contention(recent, at) && { key: 'contention', role: 'warn', values: { factor: rounded(slowdownOf(recent, at)!) } }

@@ -6,7 +6,7 @@ import { sumOf } from '../../../models/system/measures/window.ts';
 import { along, beside, roadside as besideAt } from '../../../scene/kits/road.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import type { Prop } from '../../../scene/bodies/prop.ts';
-import type { Fault } from './fault-marks.ts';
+import type { FaultLabel } from './fault-marks.ts';
 import { drawSign } from './fault-marks.ts';
 import type { Layout } from './layout.ts';
 import type { Finding, TrafficKey } from '../../../models/system/diagnosis/finding.ts';
@@ -23,7 +23,7 @@ function drawStack(
     picture.prop({ id: `${id}-${level}`, ...at, y: level * 0.32, size: 0.7, ...look });
 }
 
-const labelOf = (finding: Finding | undefined): Fault | undefined =>
+const labelOf = (finding: Finding | undefined): FaultLabel | undefined =>
   finding && {
     key: finding.key.replace('traffic.', '') as TrafficKey,
     role: /lost|duplicates/.test(finding.key) ? 'fail' : 'muted',
@@ -36,7 +36,7 @@ export function drawStragglers(
   at: number,
   layout: Layout,
   picture: PictureBuilder,
-): Fault | undefined {
+): FaultLabel | undefined {
   const finding = stragglers(recent, at);
   if (finding === undefined) return undefined;
   const { id, timeUs } = recent.state.config.nodes[at]!;
@@ -54,7 +54,7 @@ export function drawRateLimit(
   at: number,
   layout: Layout,
   picture: PictureBuilder,
-): Fault | undefined {
+): FaultLabel | undefined {
   const { nodes, links } = recent.state.config;
   const { id, limit } = nodes[at]!;
   if (limit === 0) return undefined;
@@ -73,7 +73,7 @@ export function drawPartTraffic(
   layout: Layout,
   hasBin: boolean,
   picture: PictureBuilder,
-): Fault | undefined {
+): FaultLabel | undefined {
   const { traffic, config, monitor } = recent.state;
   if (!traffic) return undefined;
   const { id } = config.nodes[at]!;
@@ -98,7 +98,7 @@ export function drawLinkTraffic(
   link: number,
   layout: Layout,
   picture: PictureBuilder,
-): Fault | undefined {
+): FaultLabel | undefined {
   const { state } = recent;
   if (!state.traffic) return undefined;
   const config = state.config.links[link]!;

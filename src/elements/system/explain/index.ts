@@ -12,8 +12,8 @@ import type { Story } from '../../../story/story.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { crashTable } from './crash-table.ts';
 import type { CrashTable } from './crash-table.ts';
-import { findDoubts } from './warnings.ts';
-import type { Doubt } from './warnings.ts';
+import { findSuspectedProblems } from './warnings.ts';
+import type { SuspectedProblem } from './warnings.ts';
 import { linkGuesses, partGuesses } from './guesses.ts';
 import type { Guess } from './guesses.ts';
 import { rowsOf, verdictOf } from './overview.ts';
@@ -29,7 +29,7 @@ import { isFullyRead } from './unread.ts';
 
 addDefaults('en', strings);
 
-export type { Doubt, DoubtfulGuess, Guess, Question };
+export type { SuspectedProblem, DoubtfulGuess, Guess, Question };
 
 export interface Crash extends StatedCrash {
   /** The effect in the simulated reading, in a few words. Parts with the same effect have the same summary. */
@@ -64,7 +64,7 @@ export interface Explanation extends Assumptions, CrashTable {
   /** The first five questions, in an older form. Prefer `questions`. */
   readonly doubtfulGuesses: readonly DoubtfulGuess[];
   /** Signs of a mistake, which `check` also prints as notes. */
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly SuspectedProblem[];
 }
 
 const topics: readonly Guess['about'][] = ['traffic', 'part', 'link', 'direction', 'routing', 'cache', 'standby'];
@@ -98,9 +98,12 @@ const firstActionMs = ({ recipe }: Story): number =>
   Math.min(...recipe.actions.flatMap(({ action, timeMs }) => (viewCommands.includes(action) ? [] : timeMs)));
 
 /** Lists likely mistakes, in English. Only crashes the databases, so it is quicker than `explain`. */
-export async function doubtsOf(story: Story, options: TrialOptions = {}): Promise<readonly Doubt[]> {
+export async function suspectedProblemsOf(
+  story: Story,
+  options: TrialOptions = {},
+): Promise<readonly SuspectedProblem[]> {
   const subject = { ...subjectOf(story), text: translator('en') };
-  return isFullyRead(subject) ? findDoubts(subject, firstActionMs(story), options) : [];
+  return isFullyRead(subject) ? findSuspectedProblems(subject, firstActionMs(story), options) : [];
 }
 
 /** All texts are in the language of the story. Rejects if the description was not fully read. */
@@ -117,7 +120,7 @@ export async function explain(story: Story, options: ExplainOptions = {}): Promi
   const table = await crashTable(subject, options);
   const crashes = table.crashes.map((crash) => ({ ...stated(crash, subject), summary: summaryOf(crash, subject) }));
   const known = new Map(crashes.map((crash) => [crash.part, crash]));
-  const doubts = await findDoubts(subject, firstActionMs(story), options, known);
+  const doubts = await findSuspectedProblems(subject, firstActionMs(story), options, known);
   const summaries = new Map(crashes.map(({ part, summary }) => [part, summary]));
   return {
     ...assumptions,

@@ -12,8 +12,8 @@ import { questionsOf } from './questions.ts';
 import type { Subject } from './subject.ts';
 
 function read(chart: string): Subject {
-  const { description, slips } = readSystem({ chart: readFlowchart(chart) });
-  return { ...systemConfig(description), slips, seed: '1', text: translator('en'), nameOf: (id) => id };
+  const { description, problems: syntaxProblems } = readSystem({ chart: readFlowchart(chart) });
+  return { ...systemConfig(description), syntaxProblems, seed: '1', text: translator('en'), nameOf: (id) => id };
 }
 
 const questionsIn = (chart: string) => questionsOf(read(chart)).filter(({ isRefinement }) => !isRefinement);
@@ -98,8 +98,11 @@ describe('a tag on a two-way arrow', () => {
     it(`sets a latency and decides nothing, with ${ends}`, () => {
       const text = tagged(`${ends} latency="5ms"`);
       assert.deepEqual([statementsIn(text), questionsIn(text)], [statementsIn(chart), questionsIn(chart)]);
-      const { source, problems, slips } = read(text);
-      assert.deepEqual([source.links.get('api>pay')?.attributes, problems, slips], [{ latency: '5ms' }, [], []]);
+      const { source, problems, syntaxProblems } = read(text);
+      assert.deepEqual(
+        [source.links.get('api>pay')?.attributes, problems, syntaxProblems],
+        [{ latency: '5ms' }, [], []],
+      );
     });
 
   for (const [attributes, link] of [

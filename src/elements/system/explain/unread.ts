@@ -1,9 +1,9 @@
 /** Whether a system is the one that its author described. A verdict on any other system would mislead. */
-import type { Fault } from '../../../models/system/reading/syntax-errors.ts';
+import type { ProblemCode } from '../../../models/system/reading/syntax-problems.ts';
 import type { ParsedSystem } from '../description.ts';
 
 /** Mistakes that the parser repairs, or that lose nothing. Any other leaves some of the text out, or misreads it. */
-const harmless: ReadonlySet<Fault> = new Set([
+const harmless: ReadonlySet<ProblemCode> = new Set([
   'arrow',
   'brackets',
   'case',
@@ -27,6 +27,6 @@ const harmless: ReadonlySet<Fault> = new Set([
   'undescribed',
 ] as const);
 
-export const isFullyRead = ({ slips, problems }: ParsedSystem): boolean =>
-  slips.every(({ fault }) => harmless.has(fault)) &&
-  problems.every(({ fault }) => fault !== 'parts' && fault !== 'links');
+export const isFullyRead = ({ syntaxProblems, problems }: ParsedSystem): boolean =>
+  syntaxProblems.every(({ code }) => harmless.has(code)) &&
+  problems.every(({ code }) => code !== 'parts' && code !== 'links');

@@ -11,7 +11,7 @@ import type { TrialOptions } from './trial.ts';
 import type { Id } from '../system.types.ts';
 import type { KeyIn } from '../../../story/languages/words.ts';
 
-export interface Doubt {
+export interface SuspectedProblem {
   readonly about: 'idle' | 'database' | 'overload';
   /** The ids of the affected parts. */
   readonly parts: readonly string[];
@@ -22,8 +22,8 @@ export interface Doubt {
 const longestMs = 20_000;
 const eventBudget = 200_000;
 
-function doubt(
-  about: Doubt['about'],
+function suspect(
+  about: SuspectedProblem['about'],
   parts: readonly string[],
   { nameOf, text }: Subject,
   key: KeyIn<Id, 'explain.doubt.'> = about,
@@ -81,12 +81,12 @@ const changesNothing = (effects: Effects): boolean =>
   sideEffects.every((key) => effects[key].length === 0);
 
 /** @param known - The effects of each crash by the part's id, if they have been measured. */
-export async function findDoubts(
+export async function findSuspectedProblems(
   subject: Subject,
   firstActionMs: number,
   { signal }: TrialOptions,
   known?: ReadonlyMap<string, Effects>,
-): Promise<readonly Doubt[]> {
+): Promise<readonly SuspectedProblem[]> {
   const { config, seed } = subject;
   const overloaded = await overloadedParts(subject, firstActionMs, signal);
   // A standby is meant to change nothing, and during an overload a crash may well make no difference.
@@ -112,9 +112,9 @@ export async function findDoubts(
   const query = inputs.find(({ kind }) => kind !== 'replication') ?? inputs[0];
   const key = Number.isFinite(firstActionMs) ? 'early-overload' : 'overload';
   return [
-    ...doubt('overload', overloaded, subject, key, { seconds: firstActionMs / 1000 }),
-    ...doubt('idle', linked, subject, 'idle', example(linksOf(linked[0])[0], { kind: 'drawn' })),
-    ...doubt('idle', unlinked, subject, 'unlinked'),
-    ...doubt('database', needless, subject, 'database', example(query, { kind: 'call', always: '' })),
+    ...suspect('overload', overloaded, subject, key, { seconds: firstActionMs / 1000 }),
+    ...suspect('idle', linked, subject, 'idle', example(linksOf(linked[0])[0], { kind: 'drawn' })),
+    ...suspect('idle', unlinked, subject, 'unlinked'),
+    ...suspect('database', needless, subject, 'database', example(query, { kind: 'call', always: '' })),
   ];
 }

@@ -1,7 +1,7 @@
 /** English messages for configuration problems. Each explains the fix or the fallback used. */
-import type { Fault, Problem } from './problems.ts';
+import type { ProblemCode, Problem } from './problems.ts';
 
-/** The message id of each is `system.config.<fault>`. */
+/** The message id of each is `system.config.<code>`. */
 export const cures = {
   parts: 'A system can have at most {most} parts. This one and later ones are ignored.',
   links: 'A system can have at most {most} links. This one and later ones are ignored.',
@@ -24,7 +24,7 @@ export const cures = {
   'not-a-target':
     '{from} has no arrow to {name}, so needs and sometimes are ignored. Draw or turn that arrow, or choose from: {targets}.',
   'listed-twice': '{name} is listed twice, so needs and sometimes are ignored. Keep it in one of them.',
-} as const satisfies Readonly<Record<Fault, string>>;
+} as const satisfies Readonly<Record<ProblemCode, string>>;
 
-export const problemMessage = ({ fault, values = {} }: Problem): string =>
-  cures[fault].replace(/\{(\w+)\}/g, (place, name: string) => String(values[name] ?? place));
+export const problemMessage = ({ code, values = {} }: Problem): string =>
+  cures[code].replace(/\{(\w+)\}/g, (place, name: string) => String(values[name] ?? place));

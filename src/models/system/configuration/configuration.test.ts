@@ -80,7 +80,7 @@ describe('The configuration of a system', () => {
     assert.equal(told(read('a > a')).length, 1);
     const asked = read('users > api > phone', { phone: { kind: 'clients' } });
     assert.deepEqual(
-      asked.problems.map(({ fault }) => fault),
+      asked.problems.map(({ code }) => code),
       ['clients'],
     );
     assert.equal(stepsOf(asked.config, 'api'), '');
@@ -91,7 +91,7 @@ describe('The configuration of a system', () => {
     const { config, problems } = read(names.join(' > '));
     assert.equal(config.nodes.length, 48);
     assert.deepEqual(
-      problems.map(({ place, fault }) => [place, fault]),
+      problems.map(({ place, code }) => [place, code]),
       [['p48', 'parts']],
     );
     const many = read(
@@ -101,7 +101,7 @@ describe('The configuration of a system', () => {
         .join('; ')}`,
     );
     assert.equal(many.config.links.length, 128);
-    assert.ok(many.problems.some(({ fault }) => fault === 'links'));
+    assert.ok(many.problems.some(({ code }) => code === 'links'));
   });
 
   it('reports each mistake with its part, attribute and fallback, and keeps the valid attributes', () => {

@@ -119,13 +119,13 @@ function reportIneffective(
   tell: (problem: Problem) => void,
 ) {
   if (Number(values['users']) > 0 && values['rate'] !== undefined)
-    tell({ place, value: `rate="${String(values['rate'])}"`, fault: 'rate-with-users' });
+    tell({ place, value: `rate="${String(values['rate'])}"`, code: 'rate-with-users' });
   const zone = kind === 'clients' || replicas === 0 ? undefined : zones[replicas];
   if (zone !== undefined)
     tell({
       place,
       value: `zone="${zones.join(' ')}"`,
-      fault: 'zones',
+      code: 'zones',
       values: { zone, count: zones.length },
     });
 }
@@ -134,9 +134,9 @@ function reportIneffective(
 function activeEdges(known: Parts, edges: readonly Edge[], tell: (problem: Problem) => void): Edge[] {
   const cycles = cycleClosingEdges(known.parts.length, edges);
   return edges.filter((edge, at) => {
-    const fault = cycles.has(at) ? 'cycle' : known.kinds[edge.to] === 'clients' ? 'clients' : undefined;
-    if (fault) tell({ place: placeOf(known.parts, edge), value: known.parts[edge.to]!.name, fault });
-    return !fault;
+    const code = cycles.has(at) ? 'cycle' : known.kinds[edge.to] === 'clients' ? 'clients' : undefined;
+    if (code) tell({ place: placeOf(known.parts, edge), value: known.parts[edge.to]!.name, code });
+    return !code;
   });
 }
 
@@ -169,7 +169,7 @@ export function systemConfig(description: SystemDescription): Configured {
   const called = new Set(parts.flatMap(({ calls }) => calls.flat(2).map(({ to }) => keyOf(to))));
   for (const { name, calls, inferred } of parts.length > 1 || known.kinds[0] === 'clients' ? parts : [])
     if (!inferred && calls.length === 0 && !called.has(keyOf(name)))
-      tell({ place: name, value: '', fault: 'unconnected' });
+      tell({ place: name, value: '', code: 'unconnected' });
   const values = parts.map((part, at) =>
     valuesOf(attributesOf(part, known.kinds[at]!), nodeSettings(known.kinds[at]!), part.name, tell),
   );

@@ -57,7 +57,7 @@ function problemsOf(place: string, written: Readonly<Record<string, string>> = {
     // Do not warn about a value that only turns something off.
     if (!other || /^(?:0|never|false)$/.test(text)) return [];
     const value = text === '' ? attribute : `${attribute}="${text.slice(0, 40)}"`;
-    return [{ place, value, fault: 'defeated', values: { attribute, other } }];
+    return [{ place, value, code: 'defeated', values: { attribute, other } }];
   });
 }
 

@@ -31,11 +31,11 @@ export function describedLinks(
     if (isGone && link.inferred && Object.keys(link.attributes).length === 0) continue;
     if (from === undefined || to === undefined) {
       const name = from === undefined ? link.from : link.to;
-      tell({ place, value: name, fault: 'unknown-part', values: { name } });
+      tell({ place, value: name, code: 'unknown-part', values: { name } });
     } else if (isGone) {
       const isReversed = edges.some((edge) => edge.from === to && edge.to === from);
       const values = { from: link.from, to: link.to };
-      tell({ place, value: link.to, fault: isReversed ? 'reversed' : 'uncalled', values });
+      tell({ place, value: link.to, code: isReversed ? 'reversed' : 'uncalled', values });
     } else known.set(`${from} ${to}`, link);
   }
   return known;
@@ -87,15 +87,15 @@ export function makeLink(
     tell({
       place,
       value: `kind="${written.slice(0, 40)}"`,
-      fault: 'value',
+      code: 'value',
       values: { attribute: 'kind', allowed: linkKinds.join(', '), used: kind },
     });
   const value = `direction="${direction?.slice(0, 40)}"`;
   if (direction !== undefined && !described?.inferred)
-    tell({ place, value, fault: 'wrong-kind', values: { attribute: 'direction', kinds: 'flowcharts' } });
+    tell({ place, value, code: 'wrong-kind', values: { attribute: 'direction', kinds: 'flowcharts' } });
   else if (direction !== undefined && !directionOf(direction)) {
     const used = described?.inferred?.isReversed ? 'reverse' : 'forward';
-    tell({ place, value, fault: 'value', values: { attribute: 'direction', allowed: directions.join(', '), used } });
+    tell({ place, value, code: 'value', values: { attribute: 'direction', allowed: directions.join(', '), used } });
   }
   return {
     ...filled(linkSpecs, { latency: Math.max(distance(caller), distance(callee)) }),

@@ -26,7 +26,7 @@ const poolsIn = (list: string): readonly (readonly string[])[] =>
     .map((pool) => (pool.match(/(?:"[^"]*"|[^|])+/g) ?? []).flatMap((name) => name.replace(/"/g, '').trim() || []))
     .filter(({ length }) => length > 0);
 
-/** Resolves both lists to the part's callees, and reports their mistakes. */
+/** Resolves both lists to the part's callees, and reports their problems. */
 function listsOf(part: NodeDescription, caller: Caller, tell: (problem: Problem) => void): readonly Choice[][] {
   const callees = part.calls.flat(2);
   const names = caller.parts.map(({ name }) => name);
@@ -34,11 +34,11 @@ function listsOf(part: NodeDescription, caller: Caller, tell: (problem: Problem)
   const seen = new Set<Callee>();
   return ['needs', 'sometimes'].map((attribute) => {
     const list = part.attributes[attribute] ?? '';
-    const report = (fault: Problem['fault'], values: Attributes): void =>
+    const report = (code: Problem['code'], values: Attributes): void =>
       tell({
         place: part.name,
         value: `${attribute}="${list.slice(0, 40)}"`,
-        fault,
+        code,
         values: { attribute, ...values },
       });
     if (attribute === 'sometimes' && caller.caller === 'queue') report('defeated', { other: 'kind="queue"' });

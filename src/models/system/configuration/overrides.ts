@@ -43,9 +43,9 @@ export function overridden(description: SystemDescription, overrides: string): C
     const [from, to] = places.map((at) => nodes[at]);
     const unknown = ends[places.indexOf(-1)]?.slice(0, 40);
     if (!/^[^=]+\.[a-z][\w-]*\s*(?:=[^=]*)?$/i.test(item))
-      problems.push({ place: 'overrides', value: item.trim().slice(0, 40), fault: 'override' });
+      problems.push({ place: 'overrides', value: item.trim().slice(0, 40), code: 'override' });
     else if (unknown !== undefined)
-      problems.push({ place: 'overrides', value: unknown, fault: 'unknown-part', values: { name: unknown } });
+      problems.push({ place: 'overrides', value: unknown, code: 'unknown-part', values: { name: unknown } });
     else if (!to) {
       nodes[places[0]!] = { ...from!, attributes: changed(from!.attributes, name, value) };
       // As with the `set` action, the new value also replaces the values on the part's links.

@@ -30,7 +30,7 @@ function allOf({ nodes }: SystemDescription, tell: ReportProblem): readonly Node
   const all = [...parts.values()];
   const over = all[mostParts];
   if (over !== undefined)
-    tell({ place: over.name, value: String(all.length), fault: 'parts', values: { most: mostParts } });
+    tell({ place: over.name, value: String(all.length), code: 'parts', values: { most: mostParts } });
   return all.slice(0, mostParts);
 }
 
@@ -46,7 +46,7 @@ function edgesOf(parts: readonly NodeDescription[], tell: ReportProblem): readon
   const all = [...edges.values()];
   const over = all[mostLinks];
   if (over !== undefined)
-    tell({ place: placeOf(parts, over), value: String(all.length), fault: 'links', values: { most: mostLinks } });
+    tell({ place: placeOf(parts, over), value: String(all.length), code: 'links', values: { most: mostLinks } });
   return all.slice(0, mostLinks);
 }
 

@@ -1,6 +1,6 @@
 /** A problem in a description. The rest of the system still runs. The messages are in `advice.ts`. */
 
-export type Fault =
+export type ProblemCode =
   /** Too many parts or links. */
   | 'parts'
   | 'links'
@@ -41,7 +41,7 @@ export interface Problem {
   readonly place: string;
   /** The offending text, as written. */
   readonly value: string;
-  readonly fault: Fault;
+  readonly code: ProblemCode;
   /** Values for the message's placeholders. */
   readonly values?: Readonly<Record<string, string | number>>;
 }

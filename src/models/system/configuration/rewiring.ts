@@ -39,7 +39,7 @@ function withRouting(part: NodeDescription, targets: Targets, tell: ReportProble
   const routing = routings.find((each) => each === keyOf(written));
   if (routing) return { ...part, calls: routed(part.calls, routing, targets) };
   const values = { attribute: 'routing', allowed: routings.join(', '), used: 'calls' };
-  tell({ place: part.name, value: `routing="${written.slice(0, 40)}"`, fault: 'value', values });
+  tell({ place: part.name, value: `routing="${written.slice(0, 40)}"`, code: 'value', values });
   return part;
 }
 
@@ -64,7 +64,7 @@ function primaryOf(parts: readonly NodeDescription[], standby: NodeDescription, 
   if (at >= 0 && parts[at] !== standby) return at;
   const value = `standby-for="${name.slice(0, 40)}"`;
   const values = { attribute: 'standby-for', allowed: 'the name of another part', used: 'none' };
-  tell({ place: standby.name, value, fault: 'value', values });
+  tell({ place: standby.name, value, code: 'value', values });
   return -1;
 }
 

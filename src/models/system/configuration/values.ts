@@ -53,7 +53,7 @@ export function readValue(place: string, attribute: string, text: string, spec: 
     problem: {
       place,
       value: written(attribute, text),
-      fault: 'value',
+      code: 'value',
       values: { attribute, allowed: allowedBy(spec), used },
     },
   };
@@ -91,10 +91,10 @@ function unknownAttributeProblem(place: string, attribute: string, text: string)
   const value = written(attribute, text);
   // Only clients can set this for all their calls. Other parts set it per link.
   if (Object.hasOwn(linkSettings, name))
-    return { place, value, fault: 'misplaced', values: { attribute, tag: `<ds-link from="${place}" to="…">` } };
+    return { place, value, code: 'misplaced', values: { attribute, tag: `<ds-link from="${place}" to="…">` } };
   return kinds === ''
-    ? { place, value, fault: 'unknown-attribute', values: { attribute } }
-    : { place, value, fault: 'wrong-kind', values: { attribute, kinds } };
+    ? { place, value, code: 'unknown-attribute', values: { attribute } }
+    : { place, value, code: 'wrong-kind', values: { attribute, kinds } };
 }
 
 /** Formats a value as attribute text. */

@@ -17,11 +17,11 @@ export function fleetProblems({ config, source }: Configured): readonly Problem[
     const { name: place, kind, needs, minReplicas, maxReplicas, lagUs } = policyOf(node);
     const { attributes = {}, needs: named = [] } = source.nodes.get(node.id) ?? {};
     if (kind === 'clients')
-      return needs.length === 0 ? [] : [{ place, value: named.join(', '), fault: 'clients-never-start' }];
+      return needs.length === 0 ? [] : [{ place, value: named.join(', '), code: 'clients-never-start' }];
     const written = (name: string): string => (attributes[name] ? `${name}="${attributes[name].slice(0, 40)}"` : name);
     const missing = (attribute: string, required: string): Problem[] =>
       attribute in attributes && !(required in attributes)
-        ? [{ place, value: written(attribute), fault: 'missing-attribute', values: { attribute, required } }]
+        ? [{ place, value: written(attribute), code: 'missing-attribute', values: { attribute, required } }]
         : [];
     const isUsed = (attribute: string, required: string): boolean =>
       (required === 'needs' && needs.length > 0) ||
@@ -32,7 +32,7 @@ export function fleetProblems({ config, source }: Configured): readonly Problem[
     );
     if (node.probe === 'liveness') problems.push(...missing('probe', 'restart'));
     const values = { attribute: 'min-replicas', allowed: `1–${maxReplicas} (max-replicas)`, used: maxReplicas };
-    if (minReplicas > maxReplicas) problems.push({ place, value: written('min-replicas'), fault: 'value', values });
+    if (minReplicas > maxReplicas) problems.push({ place, value: written('min-replicas'), code: 'value', values });
     return problems;
   });
 }
@@ -42,11 +42,11 @@ export function linkProblems({ config: { nodes, links } }: Configured): readonly
     const place = `${nodes[from]!.name} > ${nodes[to]!.name}`;
     if (outbox && ['clients', 'queue'].includes(nodes[from]!.kind))
       return [
-        { place, value: 'outbox', fault: 'wrong-kind', values: { attribute: 'outbox', kinds: 'service, database' } },
+        { place, value: 'outbox', code: 'wrong-kind', values: { attribute: 'outbox', kinds: 'service, database' } },
       ];
     const values = { attribute: 'burst', required: 'limit' };
     return burst && limit === undefined
-      ? [{ place, value: `burst="${burst}"`, fault: 'missing-attribute', values }]
+      ? [{ place, value: `burst="${burst}"`, code: 'missing-attribute', values }]
       : [];
   });
 }

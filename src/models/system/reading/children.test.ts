@@ -21,10 +21,12 @@ const calls = (written: Written): readonly string[] =>
       ),
     ].join(' > '),
   );
-const slips = (written: Written): readonly string[] =>
-  readSystem(written).slips.flatMap((slip) => {
-    const meant = meantBy(slip);
-    return slip.fault === 'undescribed' && !meant ? [] : [[slip.source, slip.fault, meant].filter(Boolean).join(' ')];
+const problems = (written: Written): readonly string[] =>
+  readSystem(written).problems.flatMap((problem) => {
+    const meant = meantBy(problem);
+    return problem.code === 'undescribed' && !meant
+      ? []
+      : [[problem.source, problem.code, meant].filter(Boolean).join(' ')];
   });
 
 describe('reading a system from a page', () => {
@@ -47,7 +49,7 @@ describe('reading a system from a page', () => {
       child('div', { 'data-ds': 'node', 'data-ds-name': 'db', 'data-ds-slow-share': '1%', title: 'x' }),
       child('div', { 'data-ds': 'link', 'data-ds-from': 'API', 'data-ds-to': 'db', 'data-ds-fan-out': '9' }),
     ];
-    const { description, slips: wrong } = readSystem({ flow: 'api > db', children: written });
+    const { description, problems: wrong } = readSystem({ flow: 'api > db', children: written });
     assert.deepEqual(wrong, []);
     const [api, db] = description.nodes;
     assert.deepEqual([api?.attributes, api?.zones, api?.label], [{ workers: '4' }, ['a', 'b'], 'The API']);
@@ -57,31 +59,31 @@ describe('reading a system from a page', () => {
 
   it('reports invalid input, with suggestions', () => {
     const flow = 'api > postgres';
-    assert.deepEqual(slips({ flow, children: [node({ name: 'api', worker: '4' })] }), ['node attribute workers']);
-    assert.deepEqual(slips({ flow, children: [node({ name: 'api', kind: 'servise' })] }), ['node kind service']);
-    assert.deepEqual(slips({ flow, children: [node({ name: 'api', kind: 'nginx' })] }), []);
-    assert.deepEqual(slips({ flow, children: [node({ workers: '4' })] }), ['node nameless']);
-    assert.deepEqual(slips({ flow, children: [node({ name: 'api' }), node({ name: 'API' })] }), [
+    assert.deepEqual(problems({ flow, children: [node({ name: 'api', worker: '4' })] }), ['node attribute workers']);
+    assert.deepEqual(problems({ flow, children: [node({ name: 'api', kind: 'servise' })] }), ['node kind service']);
+    assert.deepEqual(problems({ flow, children: [node({ name: 'api', kind: 'nginx' })] }), []);
+    assert.deepEqual(problems({ flow, children: [node({ workers: '4' })] }), ['node nameless']);
+    assert.deepEqual(problems({ flow, children: [node({ name: 'api' }), node({ name: 'API' })] }), [
       'node duplicate-name',
     ]);
-    assert.deepEqual(slips({ flow, children: [link({ from: 'api', to: 'postgras' })] }), [
+    assert.deepEqual(problems({ flow, children: [link({ from: 'api', to: 'postgras' })] }), [
       'link unknown-part postgres',
     ]);
-    assert.deepEqual(slips({ flow, children: [link({ from: 'api' })] }), ['link missing-endpoint']);
+    assert.deepEqual(problems({ flow, children: [link({ from: 'api' })] }), ['link missing-endpoint']);
     const misspelt = [node({ name: 'api', calls: 'postgras' }), node({ name: 'postgres' })];
-    assert.deepEqual(slips({ children: misspelt }), ['calls undescribed postgres']);
+    assert.deepEqual(problems({ children: misspelt }), ['calls undescribed postgres']);
     assert.deepEqual(
-      slips({ children: [node({ name: 'lb', calls: 'server 1, server 2' }), node({ name: 'server 1' })] }),
+      problems({ children: [node({ name: 'lb', calls: 'server 1, server 2' }), node({ name: 'server 1' })] }),
       [],
     );
-    assert.deepEqual(slips({ children: [node({ name: 'api', calls: 'a, , b' })] }), ['calls missing']);
-    assert.deepEqual(slips({ flow, children: [node({ name: 'api', breaker: '4' })] }), ['node misplaced']);
-    assert.deepEqual(slips({ flow, children: [link({ from: 'api', to: 'postgres', workers: '4' })] }), [
+    assert.deepEqual(problems({ children: [node({ name: 'api', calls: 'a, , b' })] }), ['calls missing']);
+    assert.deepEqual(problems({ flow, children: [node({ name: 'api', breaker: '4' })] }), ['node misplaced']);
+    assert.deepEqual(problems({ flow, children: [link({ from: 'api', to: 'postgres', workers: '4' })] }), [
       'link misplaced',
     ]);
-    assert.deepEqual(slips({ children: [node({ name: 'users > api' })] }), ['node path']);
-    assert.deepEqual(slips({ flow: '' }), ['flow empty']);
-    assert.deepEqual(slips({ flow: '', children: [node({ name: 'api' })] }), []);
+    assert.deepEqual(problems({ children: [node({ name: 'users > api' })] }), ['node path']);
+    assert.deepEqual(problems({ flow: '' }), ['flow empty']);
+    assert.deepEqual(problems({ flow: '', children: [node({ name: 'api' })] }), []);
   });
 
   it('merges several children that describe the same link, by name or label', () => {
@@ -93,12 +95,12 @@ describe('reading a system from a page', () => {
         link({ from: 'Shop > postgres', retries: '2' }),
       ],
     };
-    assert.deepEqual(slips(written), []);
+    assert.deepEqual(problems(written), []);
     assert.deepEqual(readSystem(written).description.links, [
       { from: 'api', to: 'postgres', attributes: { timeout: '1s', retries: '2' } },
     ]);
     const twice = [link({ from: 'api', to: 'db', loss: '1%' }), link({ from: 'api', to: 'db', loss: '2%' })];
-    assert.deepEqual(slips({ flow: 'api > db', children: twice }), ['link duplicate-attribute']);
+    assert.deepEqual(problems({ flow: 'api > db', children: twice }), ['link duplicate-attribute']);
   });
 
   it('parses a flowchart, and matches children to it by id or label', () => {
@@ -108,7 +110,7 @@ describe('reading a system from a page', () => {
     );
     const read = { chart, children: [node({ name: 'orders', workers: '5' }), link({ from: 'App 1', to: 'db' })] };
     assert.deepEqual(calls(read), ['u > lb', 'lb > r > a1 90% | a2 10%', 'a1 > db', 'a2 > db', 'r', 'db']);
-    const { description, slips: wrong } = readSystem(read);
+    const { description, problems: wrong } = readSystem(read);
     assert.deepEqual(wrong, []);
     const orders = description.nodes.at(-1);
     assert.deepEqual(orders, {

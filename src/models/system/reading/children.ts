@@ -9,8 +9,8 @@ import { linkSettings, nodeSettings } from '../configuration/settings.ts';
 import { readFlow } from './flow.ts';
 import { isKnownKind, kinds } from './kinds.ts';
 import { keyOf, longestName } from './names.ts';
-import type { ChartRead, Child, Correction, Read, SourcedSlip, Source } from './read.ts';
-import type { Fault, Slip } from './syntax-errors.ts';
+import type { ChartRead, Child, Correction, Read, SourcedSyntaxProblem, Source } from './read.ts';
+import type { MessageValues, ProblemCode, UnknownWord } from './syntax-problems.ts';
 
 export type { Child };
 
@@ -88,7 +88,7 @@ function areDistinct(name: string, other: string, isOtherUsed: boolean): boolean
 }
 
 class Reader {
-  readonly slips: SourcedSlip[] = [];
+  readonly problems: SourcedSyntaxProblem[] = [];
   readonly parts = new Map<string, Part>();
   readonly links: LinkDescription[] = [];
   /** Part keys by label. */
@@ -98,10 +98,10 @@ class Reader {
   /** The line number of the correction being read, or undefined for an element. */
   line: number | undefined;
 
-  slip(source: Source, fault: Fault, piece: string, values?: Slip['values'], unknown?: Slip['unknown']): void {
-    this.slips.push({
+  addProblem(source: Source, code: ProblemCode, piece: string, values?: MessageValues, unknown?: UnknownWord): void {
+    this.problems.push({
       source: this.line === undefined ? source : 'flowchart',
-      fault,
+      code,
       line: this.line ?? 1,
       column: 1,
       piece,
@@ -136,8 +136,8 @@ class Reader {
     for (const [attribute, value] of fields) {
       if (known[source].has(attribute)) own[attribute] = value;
       else if (other.has(attribute) && !/^(?:name|from|to)$/.test(attribute))
-        this.slip(source, 'misplaced', piece, { attribute, tag });
-      else this.slip(source, 'attribute', piece, { attribute }, { word: attribute, among: known[source] });
+        this.addProblem(source, 'misplaced', piece, { attribute, tag });
+      else this.addProblem(source, 'attribute', piece, { attribute }, { word: attribute, among: known[source] });
     }
     return own;
   }
@@ -146,29 +146,29 @@ class Reader {
     const fields = fieldsOf(child);
     const name = (fields.get('name') ?? fields.get('label') ?? fields.get('kind') ?? '').replace(/\s+/g, ' ').trim();
     const piece = `<${child.localName} name="${name}">`;
-    if (name === '') return this.slip('node', 'nameless', `<${child.localName}>`);
+    if (name === '') return this.addProblem('node', 'nameless', `<${child.localName}>`);
     const key = this.keyOf([...name.slice(0, 2 * longestName)].slice(0, longestName).join(''));
     const before = this.parts.get(key);
     const isCorrection = this.line !== undefined;
-    if (before?.isDescribed && !isCorrection) return this.slip('node', 'duplicate-name', piece);
+    if (before?.isDescribed && !isCorrection) return this.addProblem('node', 'duplicate-name', piece);
     // A correction adds a part only if it sets that part's `calls`, or configures the clients that are added anyway.
     if (!before && isCorrection && !fields.has('calls') && !/^clients(?: \d+)?$/.test(key)) {
       const among = [...this.parts.values()].map((part) => part.name);
-      return this.slip('node', 'unknown-node', piece, { name }, { word: name, among });
+      return this.addProblem('node', 'unknown-node', piece, { name }, { word: name, among });
     }
     const { name: _name, label, zone, body, calls, needs, ...attributes } = this.#attributes('node', piece, fields);
     // Beside `sometimes`, `needs` is about requests. On its own, it is about start-up.
     const isAboutRequests = 'sometimes' in attributes;
     if (isAboutRequests) attributes['needs'] = needs ?? '';
-    if (/[<>]/.test(name)) this.slip('node', 'path', piece);
+    if (/[<>]/.test(name)) this.addProblem('node', 'path', piece);
     if (label && !this.#labels.has(keyOf(label))) this.#labels.set(keyOf(label), key);
     const { kind } = attributes;
     if (kind !== undefined && !isKnownKind(kind))
-      this.slip('node', 'kind', piece, { kind, kinds: kinds.join(', ') }, { word: kind, among: kinds });
+      this.addProblem('node', 'kind', piece, { kind, kinds: kinds.join(', ') }, { word: kind, among: kinds });
     const attribute = Object.keys(attributes).find(
       (each) => (before?.attributes[each] ?? attributes[each]) !== attributes[each],
     );
-    if (attribute !== undefined) this.slip('node', 'duplicate-attribute', piece, { attribute });
+    if (attribute !== undefined) this.addProblem('node', 'duplicate-attribute', piece, { attribute });
     this.parts.set(key, {
       ...(before ?? { name, zones: [], calls: [] }),
       ...(calls !== undefined && before?.inferred && { inferred: { ...before.inferred, routing: undefined } }),
@@ -188,8 +188,8 @@ class Reader {
   }
 
   #calls(name: string, calls: string): Calls {
-    const { nodes, slips } = readFlow(calls, name);
-    this.slips.push(...slips.map((slip) => ({ ...slip, source: 'calls' as const, name })));
+    const { nodes, problems } = readFlow(calls, name);
+    this.problems.push(...problems.map((problem) => ({ ...problem, source: 'calls' as const, name })));
     // `calls="b > c"` also describes b's calls.
     this.add(nodes.slice(1).filter((node) => node.calls.length > 0 || 'replicas' in node.attributes));
     return nodes[0]?.calls ?? [];
@@ -214,13 +214,13 @@ class Reader {
     const [from, to] = [first, fields.get('to') ?? second].map((end) => end.trim()) as [string, string];
     const piece = `<${child.localName} from="${from}" to="${to}">`;
     const { from: _from, to: _to, label, ...attributes } = this.#attributes('link', piece, fields);
-    if (from === '' || to === '') return this.slip('link', 'missing-endpoint', `<${child.localName}>`);
+    if (from === '' || to === '') return this.addProblem('link', 'missing-endpoint', `<${child.localName}>`);
     const ends = [from, to].map((name) => this.parts.get(this.keyOf(name))?.name);
     const missing = ends.indexOf(undefined);
     if (missing >= 0) {
       const name = [from, to][missing]!;
       const among = [...this.parts.values()].map((part) => part.name);
-      return this.slip('link', 'unknown-part', piece, { name }, { word: name, among });
+      return this.addProblem('link', 'unknown-part', piece, { name }, { word: name, among });
     }
     // `worker -->|consumes| kafka` is a link from kafka, but can also be referenced in its drawn direction.
     const opposite = this.links.find((known) => known.to === ends[0] && known.from === ends[1])?.inferred;
@@ -232,7 +232,7 @@ class Reader {
     const [attribute] = Object.keys(attributes).filter(
       (name) => Object.hasOwn(before, name) && attributes[name] !== 'startup' && name !== 'direction',
     );
-    if (attribute !== undefined) this.slip('link', 'duplicate-attribute', piece, { attribute });
+    if (attribute !== undefined) this.addProblem('link', 'duplicate-attribute', piece, { attribute });
     const described = {
       ...this.links[at],
       from: ends[0]!,
@@ -264,8 +264,8 @@ class Reader {
     for (const { name, isDescribed, inferred } of this.parts.values()) {
       const among = described.filter((other) => !areDistinct(name, other, isUsed(this.keyOf(other), name)));
       if (isDescribed || inferred || name.length < 5) continue;
-      const slip = {
-        fault: 'undescribed',
+      const problem = {
+        code: 'undescribed',
         line: 1,
         column: 1,
         piece: name,
@@ -273,8 +273,8 @@ class Reader {
         unknown: { word: name, among },
       } as const;
       const caller = [...this.parts.values()].find(({ calls }) => calls.flat(2).some(({ to }) => to === name));
-      this.slips.push(
-        caller?.isDescribed ? { ...slip, source: 'calls', name: caller.name } : { ...slip, source: 'flow' },
+      this.problems.push(
+        caller?.isDescribed ? { ...problem, source: 'calls', name: caller.name } : { ...problem, source: 'flow' },
       );
     }
   }
@@ -303,12 +303,12 @@ export function readSystem({ flow, children = [], chart }: Written): Read {
   if (chart) {
     reader.add(chart.description.nodes);
     reader.links.push(...chart.description.links);
-    reader.slips.push(...chart.slips);
+    reader.problems.push(...chart.problems);
   }
   if (typeof flow === 'string' && (flow.trim() !== '' || (children.length === 0 && !chart))) {
-    const { nodes, slips } = readFlow(flow);
+    const { nodes, problems } = readFlow(flow);
     reader.add(nodes);
-    reader.slips.push(...slips.map((slip) => ({ ...slip, source: 'flow' as const })));
+    reader.problems.push(...problems.map((problem) => ({ ...problem, source: 'flow' as const })));
   }
   const all: readonly (Child & Partial<Correction>)[] = [
     ...(chart?.corrections ?? []),
@@ -324,5 +324,8 @@ export function readSystem({ flow, children = [], chart }: Written): Read {
   reader.linkNeeds();
   reader.complete();
   readAll('link');
-  return { description: { ...chart?.description, nodes: reader.nodes, links: reader.links }, slips: reader.slips };
+  return {
+    description: { ...chart?.description, nodes: reader.nodes, links: reader.links },
+    problems: reader.problems,
+  };
 }

@@ -16,8 +16,8 @@ const written = (flow: string, owner?: string): string =>
     })
     .join(' ');
 
-const slips = (flow: string): readonly string[] =>
-  readFlow(flow).slips.map(({ fault, line, column, piece }) => `${fault} ${line}:${column} ${piece}`);
+const problems = (flow: string): readonly string[] =>
+  readFlow(flow).problems.map(({ code, line, column, piece }) => `${code} ${line}:${column} ${piece}`);
 
 describe('flow', () => {
   it('parses chains of calls', () => {
@@ -35,7 +35,7 @@ describe('flow', () => {
   it('splits the remainder among callees without a share', () => {
     assert.equal(written('a > b 60% | c | d'), 'a(b 60% | c 20% | d 20%) b c d');
     assert.equal(written('a > b 33% | c 33% | d 33%'), 'a(b 33.3% | c 33.3% | d 33.3%) b c d');
-    assert.deepEqual(slips('a > b 33% | c 33% | d 33%'), []);
+    assert.deepEqual(problems('a > b 33% | c 33% | d 33%'), []);
   });
 
   it('ignores case, and accepts spaces, quoted names and line continuations', () => {
@@ -62,27 +62,27 @@ describe('flow', () => {
   });
 
   it('reports the position of each error and parses the rest', () => {
-    assert.deepEqual(slips(' '), ['empty 1:1 ']);
-    assert.deepEqual(slips('a > b >'), ['missing 1:1 a > b >']);
-    assert.deepEqual(slips('a > b;\nc > , d'), ['missing 2:1 c > ,']);
-    assert.deepEqual(slips('a > "b > c'), ['quote 1:5 "b >']);
-    assert.deepEqual(slips('a > b 60% | c 70%'), ['shares 1:5 b 60% | c 70%']);
-    assert.deepEqual(slips('a > b 100% | c'), ['shares 1:5 b 100% | c']);
-    assert.deepEqual(slips('a 50% > b 10%'), ['share 1:1 a 50% >', 'share 1:9 b 10%']);
+    assert.deepEqual(problems(' '), ['empty 1:1 ']);
+    assert.deepEqual(problems('a > b >'), ['missing 1:1 a > b >']);
+    assert.deepEqual(problems('a > b;\nc > , d'), ['missing 2:1 c > ,']);
+    assert.deepEqual(problems('a > "b > c'), ['quote 1:5 "b >']);
+    assert.deepEqual(problems('a > b 60% | c 70%'), ['shares 1:5 b 60% | c 70%']);
+    assert.deepEqual(problems('a > b 100% | c'), ['shares 1:5 b 100% | c']);
+    assert.deepEqual(problems('a 50% > b 10%'), ['share 1:1 a 50% >', 'share 1:9 b 10%']);
     assert.equal(written('a > b;\n > c > , d'), 'a(b) b c(d) d');
     assert.equal(written('a > b 60% | c 90%'), 'a(b 40% | c 60%) b c');
-    assert.equal(readFlow('a > b 60% | c 70%').slips[0]?.values?.['sum'], 130);
-    assert.deepEqual(slips(`a > ${'x'.repeat(80)}`).length, 1);
-    assert.deepEqual(slips('a > (b, c) > d workers=4'), [
+    assert.equal(readFlow('a > b 60% | c 70%').problems[0]?.values?.['sum'], 130);
+    assert.deepEqual(problems(`a > ${'x'.repeat(80)}`).length, 1);
+    assert.deepEqual(problems('a > (b, c) > d workers=4'), [
       'special-characters 1:5 (b,',
       'special-characters 1:9 c) >',
       'special-characters 1:14 d workers=4',
     ]);
-    assert.deepEqual(slips('a > b & c'), ['ampersand 1:5 b & c']);
-    assert.deepEqual(slips('users api postgres'), ['single-part 1:1 users api postgres']);
-    assert.deepEqual(slips('users > api x3; jobs > api x2'), ['replica-count 1:24 api x2']);
-    assert.deepEqual(slips('users > "api x3" > linux3'), []);
-    assert.deepEqual(slips('a > "b & c", Web (EU)'), []);
+    assert.deepEqual(problems('a > b & c'), ['ampersand 1:5 b & c']);
+    assert.deepEqual(problems('users api postgres'), ['single-part 1:1 users api postgres']);
+    assert.deepEqual(problems('users > api x3; jobs > api x2'), ['replica-count 1:24 api x2']);
+    assert.deepEqual(problems('users > "api x3" > linux3'), []);
+    assert.deepEqual(problems('a > "b & c", Web (EU)'), []);
   });
 
   it('parses the calls attribute of a node', () => {

@@ -5,18 +5,18 @@
  */
 import type { Callee, Calls, Choice, NodeDescription, Together } from '../configuration/description.ts';
 import { keyOf, longestName } from './names.ts';
-import type { Fault, Slip } from './syntax-errors.ts';
+import type { MessageValues, ProblemCode, SyntaxProblem } from './syntax-problems.ts';
 
 export interface FlowRead {
   /** In order of first appearance. */
   readonly nodes: readonly NodeDescription[];
-  readonly slips: readonly Slip[];
+  readonly problems: readonly SyntaxProblem[];
 }
 
 /** Limits on the text length and the number of names, well above what can be drawn. */
 const longest = 8192;
 const mostNames = 256;
-const mostSlips = 64;
+const mostReported = 64;
 
 /** Pads a replacement to the length of the original, so that positions are preserved. */
 const filler = '\u2060';
@@ -141,7 +141,7 @@ interface Written {
 /** Consumes pieces one at a time, and closes the groups that each operator ends. */
 class Reader {
   readonly nodes = new Map<string, Written>();
-  readonly slips: Slip[] = [];
+  readonly problems: SyntaxProblem[] = [];
   readonly #text: string;
   readonly #owner: readonly string[];
   #callers: readonly string[];
@@ -158,12 +158,12 @@ class Reader {
     this.#callers = this.#owner;
   }
 
-  #slip(fault: Fault, from: number, to: number, values?: Slip['values']): void {
-    if (this.slips.length === mostSlips) return;
+  #addProblem(code: ProblemCode, from: number, to: number, values?: MessageValues): void {
+    if (this.problems.length === mostReported) return;
     const before = this.#text.slice(0, from).split('\n');
     const piece = tidy(this.#text.slice(from, to));
-    this.slips.push({
-      fault,
+    this.problems.push({
+      code,
       line: before.length,
       column: before.at(-1)!.length + 1,
       piece,
@@ -185,25 +185,25 @@ class Reader {
     let named = namedIn(piece);
     const unclosed = /^["“”„«»]/.exec(named.name);
     if (unclosed && piece.quoted === undefined) {
-      this.#slip('quote', from, to);
+      this.#addProblem('quote', from, to);
       named = { ...named, name: tidy(named.name.slice(1)) };
     }
     const bare = piece.quoted === undefined ? unwrapped(named.name) : named.name;
     if (bare !== named.name) {
-      this.#slip('special-characters', from, to);
+      this.#addProblem('special-characters', from, to);
       named = { ...named, name: bare };
-    } else if (piece.quoted === undefined && / & /.test(bare)) this.#slip('ampersand', from, to);
+    } else if (piece.quoted === undefined && / & /.test(bare)) this.#addProblem('ampersand', from, to);
     const [, counted, replicas] = (piece.quoted === undefined && replicaCount.exec(bare)) || [];
     if (counted) named = { ...named, name: counted };
     const letters = [...named.name.slice(0, 2 * longestName + 1)];
     if (letters.length > longestName) {
-      this.#slip('length', from, to);
+      this.#addProblem('length', from, to);
       named = { ...named, name: letters.slice(0, longestName).join('').trim() };
     }
     const isBlankLine = sign === ';' && !this.#group.length && !this.#together.length && !this.#choice.length;
     if (this.#choice.length === 0) this.#choiceFrom = from;
     if (named.name) this.#choice.push({ ...named, name: this.#nameOf(named.name) });
-    else if (!isBlankLine || this.#callers !== this.#owner) this.#slip('missing', this.#lineFrom, to);
+    else if (!isBlankLine || this.#callers !== this.#owner) this.#addProblem('missing', this.#lineFrom, to);
     if (replicas) this.#count(named.name, replicas, piece);
     if (sign !== '|') this.#closeChoice(to);
     if (sign !== '|' && sign !== '+') this.#closeTogether();
@@ -213,7 +213,7 @@ class Reader {
 
   #count(name: string, replicas: string, { from, to }: Piece): void {
     const node = this.nodes.get(keyOf(name));
-    if (node && (node.attributes['replicas'] ??= replicas) !== replicas) this.#slip('replica-count', from, to);
+    if (node && (node.attributes['replicas'] ??= replicas) !== replicas) this.#addProblem('replica-count', from, to);
   }
 
   #closeChoice(to: number): void {
@@ -222,9 +222,9 @@ class Reader {
     // A share makes no sense on a caller or on a sole callee.
     const isFirst = this.#callers.length === 0;
     if ((isFirst || choice.length === 1) && this.#choice.some(({ share = 1 }) => share !== 1))
-      this.#slip('share', this.#choiceFrom, to);
+      this.#addProblem('share', this.#choiceFrom, to);
     else if (off !== undefined && choice.length > 1)
-      this.#slip('shares', this.#choiceFrom, to, { sum: Math.round(off * 10_000) / 100 });
+      this.#addProblem('shares', this.#choiceFrom, to, { sum: Math.round(off * 10_000) / 100 });
     this.#together.push(choice);
     this.#choice = [];
   }
@@ -268,18 +268,18 @@ export function readFlow(written: string, owner?: string): FlowRead {
   const text = normalizeInput(written.slice(0, longest));
   const reader = new Reader(text, owner);
   for (const piece of piecesOf(text)) reader.read(piece);
-  const slips = [...reader.slips];
-  if (written.length > longest) slips.push({ fault: 'length', line: 1, column: longest + 1, piece: '' });
+  const problems = [...reader.problems];
+  if (written.length > longest) problems.push({ code: 'length', line: 1, column: longest + 1, piece: '' });
   // A lone name is valid, but one such as `users api postgres` or `users: api` is probably missing its arrows.
   const [first] = reader.nodes.values();
   if (owner === undefined && !/[<>]/.test(text) && first && /[\s:]/.test(first.name))
-    slips.push({ fault: 'single-part', line: 1, column: 1, piece: first.name });
-  if (reader.nodes.size === 0) slips.push({ fault: 'empty', line: 1, column: 1, piece: '' });
+    problems.push({ code: 'single-part', line: 1, column: 1, piece: first.name });
+  if (reader.nodes.size === 0) problems.push({ code: 'empty', line: 1, column: 1, piece: '' });
   const nodes = [...reader.nodes.values()].map(({ name, calls, attributes }) => ({
     name,
     calls,
     zones: [],
     attributes,
   }));
-  return { nodes, slips };
+  return { nodes, problems };
 }

@@ -1,11 +1,11 @@
 /** The result of parsing: a description and its syntax errors. */
 import type { SystemDescription } from '../configuration/description.ts';
-import type { Slip } from './syntax-errors.ts';
+import type { SyntaxProblem } from './syntax-problems.ts';
 
 /** Where an error is: in `flow`, in a part's `calls`, in a flowchart, or in a child element. */
 export type Source = 'flow' | 'calls' | 'flowchart' | 'node' | 'link';
 
-export interface SourcedSlip extends Slip {
+export interface SourcedSyntaxProblem extends SyntaxProblem {
   readonly source: Source;
   /** The part whose `calls` has the error. */
   readonly name?: string;
@@ -28,5 +28,5 @@ export interface ChartRead extends Read {
 
 export interface Read {
   readonly description: SystemDescription;
-  readonly slips: readonly SourcedSlip[];
+  readonly problems: readonly SourcedSyntaxProblem[];
 }

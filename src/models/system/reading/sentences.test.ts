@@ -19,8 +19,8 @@ describe('syntax error messages', () => {
       ],
     };
     const chart = readFlowchart('flowchart LR\n\na[Web (EU)] --> end\nsubgraph x\nb@{ shape: cylindr }');
-    const { slips } = readSystem({ flow: 'a > b 60% | c 60%', chart, children: [child] });
-    assert.deepEqual(sentencesOf(slips).map(english), [
+    const { problems } = readSystem({ flow: 'a > b 60% | c 60%', chart, children: [child] });
+    assert.deepEqual(sentencesOf(problems).map(english), [
       'Flowchart, line 3: A label with brackets or slashes needs quotes, such as a["Web (EU)"].',
       'Flowchart, line 3: end is a keyword. Capitalise it to use it as a name.',
       'Flowchart, line 5: Unknown shape cylindr. Did you mean cylinder?',

@@ -1,7 +1,7 @@
 /** Messages for syntax errors: the location, the problem and the fix. Lazy-loaded when there is an error. */
 import { nearest } from '../../kernel/nearest.ts';
-import type { SourcedSlip } from './read.ts';
-import type { Fault, Slip } from './syntax-errors.ts';
+import type { SourcedSyntaxProblem } from './read.ts';
+import type { ProblemCode, SyntaxProblem } from './syntax-problems.ts';
 
 /** A message template with values for its placeholders, which can be nested messages. */
 export interface Sentence {
@@ -10,8 +10,8 @@ export interface Sentence {
   readonly values: Readonly<Record<string, string | number | Sentence>>;
 }
 
-/** The message id of each is `system.syntax.<fault>`. */
-export const faults = {
+/** The message id of each is `system.syntax.<code>`. */
+export const syntaxMessages = {
   empty: 'No parts were found. Describe the calls, such as readers > api > postgres.',
   missing: 'A name is missing next to an operator.',
   quote: 'A quote is not closed.',
@@ -61,7 +61,7 @@ export const faults = {
   'link-style': 'Only {links} links are defined before this line.',
   'after-fence': 'The code fence ends here. Remove this line and the text after it.',
   line: 'This line cannot be parsed. It is ignored.',
-} as const satisfies Readonly<Record<Fault, string>>;
+} as const satisfies Readonly<Record<ProblemCode, string>>;
 
 /** Messages that wrap another message with a location or a suggestion. */
 export const wrappers = {
@@ -89,21 +89,21 @@ const shortened = (text: string): string => {
 type Guess = (word: string, known: readonly string[]) => string | undefined;
 
 /** The suggestion for an unknown word, if any. */
-export const meantBy = ({ unknown }: Slip, guess: Guess = nearest): string | undefined =>
+export const meantBy = ({ unknown }: SyntaxProblem, guess: Guess = nearest): string | undefined =>
   unknown && guess(unknown.word, [...unknown.among]);
 
-function sentenceOf(slip: SourcedSlip, other: string | undefined): Sentence {
-  const { source, fault, line, piece, name = '', values = {} } = slip;
-  const why: Sentence = { id: `system.syntax.${fault}`, template: faults[fault], values };
+function sentenceOf(problem: SourcedSyntaxProblem, other: string | undefined): Sentence {
+  const { source, code, line, piece, name = '', values = {} } = problem;
+  const why: Sentence = { id: `system.syntax.${code}`, template: syntaxMessages[code], values };
   const advice = other === undefined ? why : wrap('system.error.did-you-mean', { why, other });
   const place = source === 'node' || source === 'link' ? 'child' : source;
   return wrap(`system.error.in-${place}`, { line, piece: shortened(piece), name, why: advice });
 }
 
 /** One message per error. An undescribed part is reported only if its name resembles that of a described one. */
-export const sentencesOf = (slips: readonly SourcedSlip[], guess?: Guess): readonly Sentence[] =>
-  slips.flatMap((slip) => {
+export const sentencesOf = (problems: readonly SourcedSyntaxProblem[], guess?: Guess): readonly Sentence[] =>
+  problems.flatMap((problem) => {
     // The custom `guess` applies only to attribute names, because part names have no synonyms.
-    const other = meantBy(slip, slip.fault === 'attribute' ? guess : undefined);
-    return slip.fault === 'undescribed' && other === undefined ? [] : [sentenceOf(slip, other)];
+    const other = meantBy(problem, problem.code === 'attribute' ? guess : undefined);
+    return problem.code === 'undescribed' && other === undefined ? [] : [sentenceOf(problem, other)];
   });

@@ -12,7 +12,7 @@ import { successWithin } from './systems.ts';
 type Attributes = Readonly<Record<string, string>>;
 
 export function configure(text: string, ...children: readonly Attributes[]) {
-  const { description, slips } = readSystem({
+  const { description, problems: syntaxProblems } = readSystem({
     chart: readFlowchart(`flowchart TD\n${text}`, children),
     children: children.map((child) => ({
       localName: 'from' in child ? 'ds-link' : 'ds-node',
@@ -20,7 +20,7 @@ export function configure(text: string, ...children: readonly Attributes[]) {
     })),
   });
   const { config, source, problems } = systemConfig(description);
-  return { config, source, slips, warnings: [...slips, ...problems].map(({ fault }) => fault) };
+  return { config, source, syntaxProblems, warnings: [...syntaxProblems, ...problems].map(({ code }) => code) };
 }
 
 /** Runs a chart for 6 s, with a fault such as `crash api` at 1 s. */

@@ -1,5 +1,5 @@
 /** English strings for `<ds-script>`. */
-import type { Fault } from '../../../models/script/script.ts';
+import type { ProblemCode } from '../../../models/script/script.ts';
 
 export const strings = {
   'script.title': 'Sequence diagram',
@@ -136,4 +136,4 @@ export const problemWords = {
     '"{value}" is delayed, and never arrives. Write the same message again where it arrives, without (delayed), or mark it (lost)',
   'script.error.menu': '{keyword} is not drawn, because participants have no menus. Remove the line',
   'script.error.configuration': '"{value}" configures Mermaid, and has no effect here. Remove it',
-} satisfies Record<`script.error.${Fault | 'at-line' | 'pace-in-text'}`, string>;
+} satisfies Record<`script.error.${ProblemCode | 'at-line' | 'pace-in-text'}`, string>;

@@ -121,8 +121,8 @@ export async function resultsOf(step: Step, row: Row): Promise<Shown[]> {
         idOf,
       };
       const valid = <Found extends object>(found: Found) => {
-        if ('mistake' in found) throw new Error(inEnglish(found.mistake as Parameters<typeof inEnglish>[0]));
-        return found as Exclude<Found, { readonly mistake: unknown }>;
+        if ('problem' in found) throw new Error(inEnglish(found.problem as Parameters<typeof inEnglish>[0]));
+        return found as Exclude<Found, { readonly problem: unknown }>;
       };
       return {
         value,

@@ -12,10 +12,10 @@ async function readoutsAt(
   actions: readonly (readonly [number, string])[],
 ): Promise<Readonly<Record<string, unknown>>> {
   const children = actions.map(([time, commands]) => `<ds-at time="${time}ms" do="${commands}"></ds-at>`);
-  const { story, mistakes } = await readDiagram(
+  const { story, problems } = await readDiagram(
     diagramsIn(parse(`<${tag} id="any" scenario="none">${children.join('')}`))[0]!,
   );
-  assert.deepEqual(mistakes, []);
+  assert.deepEqual(problems, []);
   const run = startWithIds(story);
   run.seek(ms);
   return story.concept.readouts(momentOf(story, run));

@@ -13,8 +13,8 @@ async function after(attributes: string, commands: Readonly<Record<number, strin
     ([ms, command]) => `<ds-at time="${ms}ms" do="${command}"></ds-at>`,
   );
   const markup = `<ds-raft-cluster id="rule" scenario="none" client-rate="0" ${attributes}>${children.join('')}`;
-  const { story, mistakes } = await readDiagram(diagramsIn(parse(markup))[0]!);
-  assert.deepEqual(mistakes, []);
+  const { story, problems } = await readDiagram(diagramsIn(parse(markup))[0]!);
+  assert.deepEqual(problems, []);
   const run = startRun(story);
   run.seek(endMs);
   return readouts(momentOf(story, run) as RaftMoment);

@@ -19,8 +19,8 @@ async function readoutsAt(ms: number, customers: string, database: string, actio
     <ds-node name="db" ${database}></ds-node>
     ${actions}
   </ds-system>`;
-  const { story, mistakes } = await readDiagram(diagramsIn(parse(markup))[0]!);
-  assert.deepEqual(mistakes, []);
+  const { story, problems } = await readDiagram(diagramsIn(parse(markup))[0]!);
+  assert.deepEqual(problems, []);
   const run = startWithIds(story);
   run.seek(ms);
   return systemReadouts(run.timeline.state as SystemState, ms * 1000);

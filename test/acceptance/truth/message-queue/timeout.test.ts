@@ -5,7 +5,7 @@ import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../../src/story/story.ts';
 import { assert } from '../../../assert.ts';
 import { diagramsIn, readDiagram } from '../../guide/page.ts';
-import { faultsOf } from '../../legibility/label-defects.ts';
+import { defectsOf } from '../../legibility/label-defects.ts';
 import { seenAt } from '../../legibility/moments.ts';
 
 async function longJob(attributes: string) {
@@ -18,7 +18,7 @@ async function longJob(attributes: string) {
     run.seek(ms);
     const moment = momentOf(story, run, { tall: true });
     const seen = seenAt(pictureOf(story.concept, moment), 390, attributes);
-    assert.deepEqual(faultsOf(seen), []);
+    assert.deepEqual(defectsOf(seen), []);
     const { heldTwice, lateAcks } = story.concept.readouts(moment);
     const words = seen.layout.texts.map(({ text }) => text).filter((text) => /^(?:0$|Timed|Late)/.test(text));
     return [heldTwice, lateAcks, ...words];

@@ -102,17 +102,17 @@ describe('the status sentence', () => {
 });
 
 it('reports fleet attributes that have no effect', () => {
-  const faults = (parts: Record<string, string>): string =>
+  const problemsOf = (parts: Record<string, string>): string =>
     fleetProblems(systemOf(settingsOf({ parts })))
-      .map(({ fault, values }) => values?.['required'] ?? fault)
+      .map(({ code, values }) => values?.['required'] ?? code)
       .join();
   assert.equal(
-    faults({ api: 'unhealthy-after=2 renew=1s max-replicas=9 skew=2' }),
+    problemsOf({ api: 'unhealthy-after=2 renew=1s max-replicas=9 skew=2' }),
     'health-interval,needs,autoscale,balance',
   );
-  assert.equal(faults({ api: 'autoscale=cpu min-replicas=5 max-replicas=2' }), 'value');
-  assert.equal(faults({ users: 'needs=postgres' }), 'clients-never-start');
-  assert.equal(faults({ api: 'autoscale=off max-replicas=9 needs=postgres renew=1s fail-open=' }), '');
+  assert.equal(problemsOf({ api: 'autoscale=cpu min-replicas=5 max-replicas=2' }), 'value');
+  assert.equal(problemsOf({ users: 'needs=postgres' }), 'clients-never-start');
+  assert.equal(problemsOf({ api: 'autoscale=off max-replicas=9 needs=postgres renew=1s fail-open=' }), '');
 });
 
 it("draws each replica's status, the hot shard and contention", () => {

@@ -47,9 +47,9 @@ const script = (...lines: string[]): string => ['sequenceDiagram', '%% ds state'
 const letters = (text: string): string => text.replace(/\s/g, '');
 
 /** What is illegible, missing or false in any step. */
-function faultsOf(source: string, options: Parameters<typeof play>[1] = {}): string[] {
+function defectsOf(source: string, options: Parameters<typeof play>[1] = {}): string[] {
   const at = play(source, options);
-  const faults = new Set<string>();
+  const defects = new Set<string>();
   const places = new Map<string, string>();
   for (let step = 0; step <= at(0).moment.state.path.length; step++) {
     const { moment, room, picture, camera, texts, said } = at(step);
@@ -58,24 +58,24 @@ function faultsOf(source: string, options: Parameters<typeof play>[1] = {}): str
       path,
     } = moment.state;
     for (const [index, one] of texts.entries()) {
-      if (one.size < 12) faults.add('small text');
+      if (one.size < 12) defects.add('small text');
       if (one.left < 0 || one.right > room.width || one.top < 0 || one.bottom > room.height)
-        faults.add(`${one.id} is cut off`);
+        defects.add(`${one.id} is cut off`);
       for (const other of texts.slice(0, index))
-        if (overlaps(one, other, -0.5)) faults.add(`${one.id} touches ${other.id}`);
+        if (overlaps(one, other, -0.5)) defects.add(`${one.id} touches ${other.id}`);
       for (const node of picture.nodes)
         if (!one.id.startsWith(`${node.id}/`) && overlaps(one, nodeBox(camera, node), -8))
-          faults.add(`${one.id} covers ${node.id}`);
+          defects.add(`${one.id} covers ${node.id}`);
     }
     const row = rows[path[step - 1] ?? -1];
     if (row?.kind !== 'branch' && row?.text && !said('').some((each) => letters(each).includes(letters(row.text))))
-      faults.add(`step ${step} has no text`);
+      defects.add(`step ${step} has no text`);
     const shown = participants.flatMap((_, each) => (said(`n${each + 1}/name`).length > 0 ? each : []));
     if (
       shown.length < participants.length &&
       said('count')[0] !== `${shown.length} / ${participants.length} participants`
     )
-      faults.add('participants are left out silently');
+      defects.add('participants are left out silently');
     for (const { owner, value } of holdingsOf(moment.state)) {
       if (!shown.includes(owner) || /status|role|network/.test(value.kind)) continue;
       const own = said(`n${owner + 1}/:${value.name}/`);
@@ -87,13 +87,13 @@ function faultsOf(source: string, options: Parameters<typeof play>[1] = {}): str
             tiles.every(({ id, text }) => value.items[Number(id.split('/').at(-2))]!.text === text)
           : !value.text || own.includes(value.text);
       if (!isTrue || !own.includes(value.name) || (value.tag && !own.includes(value.tag)))
-        faults.add(`${value.name} is not as written`);
+        defects.add(`${value.name} is not as written`);
     }
     if (shown.length < participants.length) continue;
     for (const { id, x, z } of picture.nodes)
-      if ((places.get(id) ?? places.set(id, `${x} ${z}`).get(id)) !== `${x} ${z}`) faults.add(`${id} moves`);
+      if ((places.get(id) ?? places.set(id, `${x} ${z}`).get(id)) !== `${x} ${z}`) defects.add(`${id} moves`);
   }
-  return [...faults];
+  return [...defects];
 }
 
 function randomScript(seed: number): string {
@@ -165,13 +165,13 @@ describe('the town of a script', () => {
       const source = readFileSync(new URL(name, folder), 'utf8');
       for (const branch of /^\s*alt\b/m.test(source) ? [1, 2] : [0])
         for (const size of [{ width: 328 }, { width: 728 }, { width: 358, height: 340 }])
-          assert.deepEqual(faultsOf(source, { branch, ...size }), [], JSON.stringify({ branch, ...size }));
+          assert.deepEqual(defectsOf(source, { branch, ...size }), [], JSON.stringify({ branch, ...size }));
     });
 
   it('is legible and true in every step of random scripts', () => {
     const found = Array.from({ length: isDeep ? 1000 : 60 }, (_, seed) => {
       const options = { branch: 1 + (seed % 2), width: [328, 358, 728, 1168][(seed >> 1) % 4]! };
-      return faultsOf(randomScript(seed), options).map((fault) => `seed ${seed}: ${fault}`);
+      return defectsOf(randomScript(seed), options).map((defect) => `seed ${seed}: ${defect}`);
     });
     assert.equal(found.flat().join('\n'), '');
   });

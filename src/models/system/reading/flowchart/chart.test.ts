@@ -13,8 +13,8 @@ const links = (text: string): readonly string[] =>
       .join(' ')
       .trim(),
   );
-const slips = (text: string): readonly string[] =>
-  readChart(text).slips.map(({ fault, line, piece }) => `${fault} ${line} ${piece}`);
+const problems = (text: string): readonly string[] =>
+  readChart(text).problems.map(({ code, line, piece }) => `${code} ${line} ${piece}`);
 
 // The expected results were checked against mermaid 11.17.2.
 describe('the flowchart parser', () => {
@@ -62,7 +62,7 @@ describe('the flowchart parser', () => {
     ['a@{\n  label: |\n    Orders\n    EU\n  shape: cyl\n}', 'a(cyl) Orders\nEU'],
   ] as const)
     it(`reads the shape data of ${JSON.stringify(text)}`, () =>
-      assert.deepEqual([nodes(text), slips(`graph\n${text}`)], [[expected], []]));
+      assert.deepEqual([nodes(text), problems(`graph\n${text}`)], [[expected], []]));
 
   it('reads random shape data as YAML', () => {
     const word = fc.constantFrom(
@@ -157,7 +157,7 @@ describe('the flowchart parser', () => {
       '---\ntitle: "Shop"\n---\n%%{init: {"theme": "dark"}}%%\n%% a --> x\nflowchart TD\r\n  classDef c fill:#eee,stroke-dasharray: 4 2\r\n' +
         '  a:::c e1@--> b\n  style a fill:#f9f;stroke:#333\n  linkStyle 0 stroke:red\n  e1@{ animate: true }\n  class a,b c;\n  click a "https://example.org/;" _blank\n  accTitle: A shop',
     );
-    assert.deepEqual(chart.slips, []);
+    assert.deepEqual(chart.problems, []);
     assert.deepEqual([chart.title, chart.direction], ['Shop', 'TB']);
     assert.deepEqual(
       chart.nodes.map(({ id }) => id),
@@ -166,7 +166,7 @@ describe('the flowchart parser', () => {
   });
 
   it('reports the line of each mistake and recovers from it', () => {
-    const near: readonly (readonly [text: string, slip: string, links: string])[] = [
+    const near: readonly (readonly [text: string, problem: string, links: string])[] = [
       ['a[Web (EU)] --> b', 'brackets 2 a[Web (EU)] --> b', 'a b'],
       ['a --> b[(Orders (v2))]', 'brackets 2 b[(Orders (v2))]', 'a b'],
       ['a -->|up (1)| b', 'brackets 2 -->|up (1)| b', 'a b'],
@@ -193,13 +193,13 @@ describe('the flowchart parser', () => {
       ['Subgraph s\na --> b\nend', 'case 2 Subgraph s', 'a b'],
       ['subgraph s\na --> b\nEnd', 'case 4 End', 'a b'],
     ];
-    assert.deepEqual(slips('graph\nsubgraph Shop (EU), new\na\nend\nb --> c -->'), [
+    assert.deepEqual(problems('graph\nsubgraph Shop (EU), new\na\nend\nb --> c -->'), [
       'brackets 2 Shop (EU), new',
       'missing 5 -->',
     ]);
-    for (const [text, slip, link] of near) {
+    for (const [text, problem, link] of near) {
       const chart = readChart(`flowchart LR\n${text}\nc --> d`);
-      assert.deepEqual(slips(`flowchart LR\n${text}\nc --> d`), [slip], text);
+      assert.deepEqual(problems(`flowchart LR\n${text}\nc --> d`), [problem], text);
       assert.deepEqual(
         chart.links.map(({ from, to }) => `${from} ${to}`),
         [link, 'c d'],
@@ -219,7 +219,7 @@ describe('the flowchart parser', () => {
       ],
     );
     assert.deepEqual(
-      chart.slips.map(({ fault, line }) => [fault, line]),
+      chart.problems.map(({ code, line }) => [code, line]),
       [
         ['space-in-name', 2],
         ['comma', 3],
@@ -238,13 +238,13 @@ describe('the flowchart parser', () => {
       'flowchart LR\na & b -.–> c',
     ];
     for (const text of marred) {
-      const { links: arrows, slips: wrong } = readChart(text);
+      const { links: arrows, problems: wrong } = readChart(text);
       assert.deepEqual([arrows.map(({ from, to }) => from + to), wrong], [['ac', 'bc'], []], text);
     }
   });
 
   it('makes no node of leftover backticks or a closing sentence', () => {
-    for (const [rest, slip] of [
+    for (const [rest, problem] of [
       ['```\n\nThanks', 'after-fence 3 ```'],
       ['~~~\nThanks', 'after-fence 3 ~~~'],
       ['Enjoy!', 'line 3 Enjoy!'],
@@ -252,12 +252,12 @@ describe('the flowchart parser', () => {
       ['好的，请看。', 'line 3 好的，请看。'],
     ]) {
       const text = `flowchart LR\na --> b\n${rest}`;
-      assert.deepEqual([readChart(text).nodes.map(({ id }) => id), slips(text)], [['a', 'b'], [slip]]);
+      assert.deepEqual([readChart(text).nodes.map(({ id }) => id), problems(text)], [['a', 'b'], [problem]]);
     }
   });
 
   it('means the same with full-width punctuation', () => {
-    const said = (line: string) => ({ ...readChart(`flowchart LR\n${line}`), source: '', slips: [] });
+    const said = (line: string) => ({ ...readChart(`flowchart LR\n${line}`), source: '', problems: [] });
     for (const [wide, narrow] of [
       ['a（前台：东） --＞ b【库】；', 'a(前台：东) --> b[库];'],
       ['a －－》｜问，答｜ b ＆ c', 'a -->|问，答| b & c'],
@@ -267,9 +267,9 @@ describe('the flowchart parser', () => {
   });
 
   const gist = (lines: string) => {
-    const { nodes, links: arrows, zones, slips: wrong } = readChart(`flowchart LR\n${lines}`);
+    const { nodes, links: arrows, zones, problems: wrong } = readChart(`flowchart LR\n${lines}`);
     const texts = [...zones.map(({ title }) => title), ...[...nodes, ...arrows].map(({ label }) => label)];
-    return [texts.filter(Boolean).join('/'), wrong.map(({ fault }) => fault).join()];
+    return [texts.filter(Boolean).join('/'), wrong.map(({ code }) => code).join()];
   };
 
   it('keeps the full-width punctuation of labels, and reports brackets that it takes for a shape', () => {
@@ -302,16 +302,16 @@ describe('the flowchart parser', () => {
   it('truncates oversized input at a line boundary', () => {
     const chart = readChart(`flowchart LR\n${'a --> b\n'.repeat(6000)}`);
     assert.deepEqual(
-      chart.slips.map(({ fault, line }) => [fault, line]),
+      chart.problems.map(({ code, line }) => [code, line]),
       [['long', 4999]],
     );
   });
 
   it('reports a missing or invalid header', () => {
-    assert.deepEqual(slips('sequenceDiagram\nA->>B: hi'), ['diagram 1 sequenceDiagram']);
-    assert.deepEqual(slips('\nflowcart LR\na --> b'), ['header 2 flowcart LR']);
-    assert.deepEqual(slips('a --> b'), ['header 1 a --> b']);
-    assert.deepEqual(slips('graph lr\na --> b'), ['direction 1 graph lr']);
+    assert.deepEqual(problems('sequenceDiagram\nA->>B: hi'), ['diagram 1 sequenceDiagram']);
+    assert.deepEqual(problems('\nflowcart LR\na --> b'), ['header 2 flowcart LR']);
+    assert.deepEqual(problems('a --> b'), ['header 1 a --> b']);
+    assert.deepEqual(problems('graph lr\na --> b'), ['direction 1 graph lr']);
     assert.equal(readChart('graph lr\na --> b').direction, 'LR');
     for (const text of ['flowcart LR\na --> b', 'a --> b', 'graph LR a --> b'])
       assert.equal(readChart(text).links.length, 1, text);

@@ -3,7 +3,7 @@
  * with its line number, and then repaired or skipped. The rest of the chart is unaffected.
  */
 import { withPlainRules } from '../../../kernel/typography.ts';
-import type { Fault, Slip } from '../syntax-errors.ts';
+import type { MessageValues, ProblemCode, SyntaxProblem, UnknownWord } from '../syntax-problems.ts';
 import { isTwoWay, type Arrow } from './arrow.ts';
 import { withoutEmbedded } from './embedded.ts';
 import { formatOf } from './formats.ts';
@@ -45,15 +45,15 @@ export interface Chart {
   readonly nodes: readonly ChartNode[];
   readonly links: readonly ChartLink[];
   readonly zones: readonly ChartZone[];
-  readonly slips: readonly Slip[];
+  readonly problems: readonly SyntaxProblem[];
 }
 
 /** Generous limits on arrows, error messages and text length. */
 const mostLinks = 2048;
-const mostSlips = 64;
+const mostReported = 64;
 const longest = 40_000;
-/** Text with this many mistakes is not a flowchart. A line that cannot be repaired counts as `leftOut` mistakes. */
-const mostMistakes = 512;
+/** Text with this many problems is not a flowchart. A line that cannot be repaired counts as `leftOut` problems. */
+const mostProblems = 512;
 const leftOut = 8;
 /** Longer lines are not repaired, because that is slow and they are unlikely to be handwritten. */
 const longestLine = 1000;
@@ -134,7 +134,7 @@ interface OpenZone {
 class Reader {
   readonly nodes = new Map<string, ChartNode>();
   readonly links: ChartLink[] = [];
-  readonly slips: Slip[] = [];
+  readonly problems: SyntaxProblem[] = [];
   direction = 'TB';
   readonly #scanner: Scanner;
   readonly #open: OpenZone[] = [];
@@ -143,7 +143,7 @@ class Reader {
   readonly #placed = new Set<string>();
   /** The names of arrows. */
   readonly #names = new Set<string>();
-  #mistakes = 0;
+  #problemCount = 0;
   /** The offset and number of the last line looked up, to avoid recounting. */
   #line = { at: 0, number: 1 };
 
@@ -151,15 +151,15 @@ class Reader {
     this.#scanner = new Scanner(text);
   }
 
-  slip(fault: Fault, at: number, length: number, values?: Slip['values'], unknown?: Slip['unknown']): void {
-    if (this.slips.length === mostSlips) return;
+  addProblem(code: ProblemCode, at: number, length: number, values?: MessageValues, unknown?: UnknownWord): void {
+    if (this.problems.length === mostReported) return;
     const { text } = this.#scanner;
     if (at < this.#line.at) this.#line = { at: 0, number: 1 };
     for (let next = text.indexOf('\n', this.#line.at); next >= 0 && next < at; next = text.indexOf('\n', next + 1))
       this.#line = { at: next + 1, number: this.#line.number + 1 };
     const piece = text.slice(at, at + length).trim();
-    this.slips.push({
-      fault,
+    this.problems.push({
+      code,
       line: this.#line.number,
       column: at - this.#line.at + 1,
       piece,
@@ -170,19 +170,19 @@ class Reader {
 
   read(): void {
     if (!this.#readHeader()) return;
-    while (this.#mistakes < mostMistakes) {
+    while (this.#problemCount < mostProblems) {
       this.#scanner.take(/[\s;]+/y);
       if (this.#scanner.isAtEnd) break;
       const from = this.#scanner.at;
-      if (this.#scanner.is(/```|~~~+[^\S\n]*\n/y)) this.slip('after-fence', from, 3);
-      if (this.slips.at(-1)?.fault === 'after-fence') break;
+      if (this.#scanner.is(/```|~~~+[^\S\n]*\n/y)) this.addProblem('after-fence', from, 3);
+      if (this.problems.at(-1)?.code === 'after-fence') break;
       const prose = this.#scanner.take(sentence)?.[0];
       const statement = prose ? null : readStatement(this.#scanner);
       if (statement) this.#apply(statement, from);
-      else if (prose) this.slip('line', from, prose.length);
+      else if (prose) this.addProblem('line', from, prose.length);
       else this.#repair(from);
     }
-    for (const { at, title } of this.#open) this.slip('subgraph', at, 8, { title });
+    for (const { at, title } of this.#open) this.addProblem('subgraph', at, 8, { title });
     while (this.#open.length > 0) this.#close();
   }
 
@@ -194,7 +194,7 @@ class Reader {
     const line = /[^\n;]*/y;
     const format = formatOf(scanner.text);
     if (format !== undefined) {
-      this.slip('format', from, 0, { format });
+      this.addProblem('format', from, 0, { format });
       return false;
     }
     if (!scanner.take(/(?:flowchart-elk|flowchart|graph)\b/y)) {
@@ -206,10 +206,10 @@ class Reader {
         );
       // Without a header or an arrow, every word would become a node.
       if (!other && !/--|==|[-.–—]>|→/.test(scanner.text)) {
-        this.slip('unknown', from, written.length);
+        this.addProblem('unknown', from, written.length);
         return false;
       }
-      this.slip(other ? 'diagram' : 'header', from, written.length, { found: other?.[0] ?? '' });
+      this.addProblem(other ? 'diagram' : 'header', from, written.length, { found: other?.[0] ?? '' });
       // Treat a first line of one or two words as a misspelt header.
       if (!other && /^\w+(?:[^\S\n]+\w{2})?[^\S\n]*$/.test(written) && scanner.text.includes('--'))
         scanner.at = from + written.length;
@@ -223,7 +223,7 @@ class Reader {
       const rest = scanner.take(/[^\S\n]*(?:[a-z]{2}\b[^\S\n]*(?=\n|;|$))?/iy)![0];
       const meant = signs[rest.trim().toUpperCase()] ?? rest.trim().toUpperCase();
       if (/^(?:LR|RL|TB|BT)$/.test(meant)) this.direction = meant;
-      this.slip('direction', from, scanner.at - from);
+      this.addProblem('direction', from, scanner.at - from);
     }
     return true;
   }
@@ -231,16 +231,16 @@ class Reader {
   #apply(statement: Statement, at: number): void {
     const zone = this.#open.at(-1);
     if (zone && statement.is === 'chain' && this.#isEnd(statement)) {
-      this.slip('case', at, 3);
+      this.addProblem('case', at, 3);
       this.#close();
     } else if (statement.is === 'chain') this.#link(statement, at);
     else if (statement.is === 'subgraph') this.#open.push({ ...statement, members: new Set(), at });
     else if (statement.is === 'end' && zone) this.#close();
-    else if (statement.is === 'end') this.slip('end', at, 3);
+    else if (statement.is === 'end') this.addProblem('end', at, 3);
     else if (statement.is === 'direction' && zone) zone.direction = statement.direction;
     else if (statement.is === 'style') this.#define({ id: statement.id }, at);
     else if (statement.is === 'linkStyle' && statement.numbers.some((number) => number >= this.links.length))
-      this.slip('link-style', at, 9, { links: this.links.length });
+      this.addProblem('link-style', at, 9, { links: this.links.length });
   }
 
   /** `End` is a node name, unless an open subgraph would otherwise be left unclosed. */
@@ -254,7 +254,7 @@ class Reader {
   #define({ id, label, shape, data }: Vertex, at: number): void {
     const named = data?.get('shape');
     if (named && !shapes.has(named))
-      this.slip('shape', at, id.length, { shape: named }, { word: named, among: shapes });
+      this.addProblem('shape', at, id.length, { shape: named }, { word: named, among: shapes });
     const known = this.nodes.get(id);
     this.nodes.set(id, { id, label: label ?? known?.label ?? id, shape: shape ?? known?.shape });
   }
@@ -303,32 +303,32 @@ class Reader {
     this.#open.at(-1)?.members.add(id);
   }
 
-  /** Tries to repair an invalid line, reports the mistake, and continues after it. */
+  /** Tries to repair an invalid line, reports the problem, and continues after it. */
   #repair(from: number): void {
-    this.#mistakes += 1;
+    this.#problemCount += 1;
     const scanner = this.#scanner;
     scanner.at = from;
     // A trailing arrow continues on the next line.
     const written = scanner.take(/(?:[^\n]*(?:[-=.]{2}[>xo]?|&)[^\S\n]*\n\s*)?[^\n]*/y)![0];
     for (const repairs of written.length > longestLine ? [] : repairsFor(written)) {
       let text = written;
-      const slips: [Fault, number][] = [];
-      for (const { fault, repair } of [{ fault: undefined, repair: undefined }, ...repairs]) {
+      const problems: [ProblemCode, number][] = [];
+      for (const { code, repair } of [{ code: undefined, repair: undefined }, ...repairs]) {
         const before = text;
         text = repair?.(text) ?? text;
         if (repair && text === before) continue;
-        if (fault) slips.push([fault, changedAt(before, text)]);
+        if (code) problems.push([code, changedAt(before, text)]);
         const strict = readAll(text, false);
         const statements = strict ?? readAll(text, true);
         if (!statements) continue;
-        for (const [each, at] of slips) this.slip(each, from + at, written.length - at);
-        if (!strict) this.slip('reserved', from, written.length, { word: wordIn(statements) });
+        for (const [each, at] of problems) this.addProblem(each, from + at, written.length - at);
+        if (!strict) this.addProblem('reserved', from, written.length, { word: wordIn(statements) });
         for (const statement of statements) this.#apply(statement, from);
         return;
       }
     }
-    this.#mistakes += leftOut;
-    this.slip('line', from, written.length);
+    this.#problemCount += leftOut;
+    this.addProblem('line', from, written.length);
   }
 }
 
@@ -368,9 +368,9 @@ function wordIn(statements: readonly Statement[]): string {
 export function readChart(written: string): Chart {
   const text = written.length > longest ? written.slice(0, written.lastIndexOf('\n', longest) + 1) : written;
   const reader = new Reader(withoutEmbedded(statementsIn(text)));
-  if (text !== written) reader.slip('long', text.length - 1, 1, { most: longest });
+  if (text !== written) reader.addProblem('long', text.length - 1, 1, { most: longest });
   reader.read();
-  const { direction, links, zones, slips } = reader;
+  const { direction, links, zones, problems } = reader;
   const source = unwrapped(text);
   const plain = withoutEmbedded(source);
   const frontMatter = /^\s*---[^\S\n]*\n([^]*?)\n[^\S\n]*---/.exec(plain)?.[1] ?? '';
@@ -391,6 +391,6 @@ export function readChart(written: string): Chart {
     nodes: [...reader.nodes.values()],
     links,
     zones,
-    slips,
+    problems,
   };
 }

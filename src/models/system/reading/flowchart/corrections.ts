@@ -1,6 +1,6 @@
 /** Reads `<ds-node>` and `<ds-link>` tags from the comments of a flowchart, where Mermaid ignores them. */
 import type { Correction } from '../read.ts';
-import type { Slip } from '../syntax-errors.ts';
+import type { SyntaxProblem } from '../syntax-problems.ts';
 import { Scanner } from './scanner.ts';
 
 const most = 512;
@@ -28,9 +28,12 @@ function tagsIn(text: string, line: number): readonly Correction[] | null {
   return tags;
 }
 
-export function readCorrections(source: string): { corrections: readonly Correction[]; slips: readonly Slip[] } {
+export function readCorrections(source: string): {
+  corrections: readonly Correction[];
+  problems: readonly SyntaxProblem[];
+} {
   const corrections: Correction[] = [];
-  const slips: Slip[] = [];
+  const problems: SyntaxProblem[] = [];
   source.split('\n').forEach((text, at) => {
     const column = comment.exec(text)?.[0].length;
     // Without a bracket or a value, it is prose that mentions a tag.
@@ -38,7 +41,7 @@ export function readCorrections(source: string): { corrections: readonly Correct
     const piece = text.slice(column).trim();
     const tags = tagsIn(piece, at + 1);
     if (tags) corrections.push(...tags);
-    else slips.push({ fault: 'correction', line: at + 1, column: column + 1, piece });
+    else problems.push({ code: 'correction', line: at + 1, column: column + 1, piece });
   });
-  return { corrections: corrections.slice(0, most), slips: slips.slice(0, 64) };
+  return { corrections: corrections.slice(0, most), problems: problems.slice(0, 64) };
 }

@@ -156,8 +156,8 @@ describe('a system inferred from a flowchart', () => {
       Graphviz: 'digraph { a -> b }',
     };
     for (const [format, text] of Object.entries(texts)) {
-      const { description, slips } = readFlowchart(text);
-      assert.deepEqual([description.nodes, slips.map(({ values }) => values)], [[], [{ format }]]);
+      const { description, problems } = readFlowchart(text);
+      assert.deepEqual([description.nodes, problems.map(({ values }) => values)], [[], [{ format }]]);
     }
   });
 

@@ -1,10 +1,10 @@
 /** Common mistakes in flowcharts, each with its repair. They are reported, but the chart is still drawn. */
 import { replaceTypographic } from '../../../kernel/typography.ts';
-import type { Fault } from '../syntax-errors.ts';
+import type { ProblemCode } from '../syntax-problems.ts';
 
 export interface Repair {
   /** Absent for an editor's changes, which the author may be unable to prevent. */
-  readonly fault?: Fault;
+  readonly code?: ProblemCode;
   readonly repair: (text: string) => string;
 }
 
@@ -72,9 +72,9 @@ const anyLabel =
 
 /** Replaces the punctuation of Chinese and Japanese keyboards. */
 const narrowed = (signs: RegExp) => outside((text) => text.replace(signs, narrow), anyLabel);
-const wideTitle: Repair = { fault: 'brackets', repair: (text) => text.replace(/^(subgraph +)([^"[［【]+)$/, '$1"$2"') };
+const wideTitle: Repair = { code: 'brackets', repair: (text) => text.replace(/^(subgraph +)([^"[［【]+)$/, '$1"$2"') };
 /** In `用户（手机）` the brackets may be part of the name, so to read them as a shape is a guess. */
-const wideBrackets: Repair = { fault: 'full-width', repair: narrowed(/[（）［］｛｝｜【】]/g) };
+const wideBrackets: Repair = { code: 'full-width', repair: narrowed(/[（）［］｛｝｜【】]/g) };
 const wideSigns: Repair = { repair: narrowed(/(?![（）［］｛｝｜])[！-～》]/g) };
 
 /** Arrows of other notations, such as sequence diagrams. */
@@ -129,28 +129,28 @@ function joined(text: string): string {
 
 /** Repairs are tried in order, each on the output of the previous ones. */
 const repairs: readonly Repair[] = [
-  { fault: 'comment', repair: (text) => text.replace(/(?:^|[^\S\n]+)%%.*$|^[^\S\n]*(?:\/\/|#[^\S\n]).*$/gm, '') },
+  { code: 'comment', repair: (text) => text.replace(/(?:^|[^\S\n]+)%%.*$|^[^\S\n]*(?:\/\/|#[^\S\n]).*$/gm, '') },
   { repair: (text) => text.replace(/[“„]([^“”„\n]*)[“”]/g, '"$1"') },
   { repair: outside(straightened) },
-  { fault: 'curly', repair: (text) => text.replace(/[“”„«»]/g, '"') },
-  { fault: 'arrow', repair: outside(lengthened) },
+  { code: 'curly', repair: (text) => text.replace(/[“”„«»]/g, '"') },
+  { code: 'arrow', repair: outside(lengthened) },
   {
-    fault: 'quote',
+    code: 'quote',
     repair: (text) =>
       text
         .replace(/([[({])"([^"\n\])}]*)([\])}])/g, '$1"$2"$3')
         .replace(/([[({])([^"\n[\](){}]+)"([\])}])/g, '$1"$2"$3'),
   },
-  { fault: 'nested-quote', repair: innerQuotes },
-  { fault: 'brackets', repair: quoteLabels },
-  { fault: 'unclosed', repair: closed },
+  { code: 'nested-quote', repair: innerQuotes },
+  { code: 'brackets', repair: quoteLabels },
+  { code: 'unclosed', repair: closed },
   {
-    fault: 'colon',
+    code: 'colon',
     repair: (text) => text.replace(/(-->|---|-\.->|==>)\s*([^\s:|]+)\s*:\s*([^\n"|:][^\n"|]*)$/gm, '$1|"$3"| $2'),
   },
   // `flow` syntax, and left-pointing arrows.
   {
-    fault: 'arrow',
+    code: 'arrow',
     repair: outside((text) =>
       text
         .replace(/[^\S\n]<-+>[^\S\n]/g, ' <--> ')
@@ -158,15 +158,15 @@ const repairs: readonly Repair[] = [
         .replace(/[^\S\n]>[^\S\n]/g, ' --> '),
     ),
   },
-  { fault: 'comma', repair: outside((text) => text.replace(/(?<=[\p{L}\d])[^\S\n]*,[^\S\n]*(?=[\p{L}\d])/gu, ' & ')) },
+  { code: 'comma', repair: outside((text) => text.replace(/(?<=[\p{L}\d])[^\S\n]*,[^\S\n]*(?=[\p{L}\d])/gu, ' & ')) },
   {
-    fault: 'case',
+    code: 'case',
     repair: (text) =>
       text.replace(/^([^\S\n]*)(subgraph|end|style|class|click|direction)\b/gim, (all) => all.toLowerCase()),
   },
-  { fault: 'space-in-name', repair: joined },
+  { code: 'space-in-name', repair: joined },
   // A trailing arrow, probably because the author is still typing.
-  { fault: 'missing', repair: (text) => text.replace(/[^\S\n]*(?:-{2,}|={2,}|-\.+-?|:::?)>?\s*$/, '') },
+  { code: 'missing', repair: (text) => text.replace(/[^\S\n]*(?:-{2,}|={2,}|-\.+-?|:::?)>?\s*$/, '') },
 ];
 
 /** Each series starts from the line as written. Full-width signs are more often text than syntax, so they change last. */

@@ -100,12 +100,12 @@ describe('inference from the structure of a flowchart', () => {
   });
 
   it('reads an embedded diagram as one node', () => {
-    const { nodes, links, slips } = readChart(
+    const { nodes, links, problems } = readChart(
       'flowchart LR\n a --> auth\n mermaid auth["Sign-in"] {\n  classDiagram\n  class K {\n   x\n  }\n  K --> L\n }\n auth --> b\n ???[',
     );
     assert.deepEqual(nodes.map(({ label }) => label).slice(0, 3), ['a', 'Sign-in', 'b']);
     assert.equal(links.length, 2);
-    assert.deepEqual([...new Set(slips.map(({ line }) => line))], [11]);
+    assert.deepEqual([...new Set(problems.map(({ line }) => line))], [11]);
   });
 });
 
@@ -141,7 +141,7 @@ describe('corrections in comments', () => {
     assert.deepEqual([config.nodes.map(({ rate }) => rate), warnings], [[7, 0, 0], []]);
   });
 
-  for (const [comment, fault] of [
+  for (const [comment, code] of [
     ['<ds-node name="apo" kind="cache"></ds-node>', 'unknown-node'],
     ['<ds-node name="api" kind="cache></ds-node>', 'correction'],
     ['ds-node name="api" kind="cache"', 'correction'],
@@ -152,8 +152,12 @@ describe('corrections in comments', () => {
   ] as const)
     it(`report the line of ${comment}`, () =>
       assert.deepEqual(
-        configure(`users --> api --> db\n%% ${comment}`).slips.map((slip) => [slip.fault, slip.source, slip.line]),
-        [[fault, 'flowchart', 3]],
+        configure(`users --> api --> db\n%% ${comment}`).syntaxProblems.map((problem) => [
+          problem.code,
+          problem.source,
+          problem.line,
+        ]),
+        [[code, 'flowchart', 3]],
       ));
 
   it('report invalid values', () => {

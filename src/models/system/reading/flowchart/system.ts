@@ -245,7 +245,7 @@ function inferSystem(graph: OrderedGraph, children: readonly Attributes[]): Pick
  */
 export function readFlowchart(text: string, children: readonly Attributes[] = []): ChartRead {
   const chart = readChart(text);
-  const { corrections, slips } = readCorrections(chart.source);
+  const { corrections, problems } = readCorrections(chart.source);
   const stated = [...corrections.map((each) => Object.fromEntries(fieldsOf(each))), ...children];
   const graph = orderedGraphOf(chart, (boxes) => statedIn(stated, boxes));
   const { title, accTitle, accDescr, direction } = chart;
@@ -255,6 +255,6 @@ export function readFlowchart(text: string, children: readonly Attributes[] = []
       chart: { title, accTitle, accDescr, direction, zones: graph.zones },
     },
     corrections,
-    slips: [...chart.slips, ...slips].map((slip) => ({ ...slip, source: 'flowchart' as const })),
+    problems: [...chart.problems, ...problems].map((problem) => ({ ...problem, source: 'flowchart' as const })),
   };
 }

@@ -9,7 +9,7 @@ const one = (slug: string, attributes: string, children = ''): string =>
   `<ds-${slug} ${attributes}>Text.${children}</ds-${slug}>`;
 
 /** Invalid markup, and a pattern for its message. */
-const mistakes: readonly (readonly [string, RegExp])[] = [
+const problems: readonly (readonly [string, RegExp])[] = [
   // Misspellings and invalid values.
   [one('hash-ring', 'server="9"'), /no attribute server="9"\. Did you mean servers\?/],
   [one('hash-ring', 'nodes="9"'), /no attribute nodes="9"\. Did you mean servers\?/],
@@ -197,7 +197,7 @@ const alike: readonly (readonly [string, string])[] = [
 ];
 
 describe('markup checking', () => {
-  for (const [markup, wanted] of mistakes)
+  for (const [markup, wanted] of problems)
     it(`reports the mistake in ${markup.replace(/>(?:Text|Five servers)\..*?(?=<ds-|<\/)/, '>').slice(0, 110)}`, async () => {
       const { errors, messages } = await read(markup);
       const english = (await messages()).join('\n');

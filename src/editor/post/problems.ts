@@ -1,5 +1,5 @@
 /** Explains why a text draws nothing here, or draws more here than it would in a post. */
-import type { Remark } from '../../document/source/diagnostics.ts';
+import type { SourceProblem } from '../../document/source/diagnostics.ts';
 import { lineAt } from '../../document/source/html.ts';
 import { isFlow, isPlayable } from '../../document/source/format.ts';
 import { otherMermaidType } from '../../fences/fence.ts';
@@ -14,19 +14,22 @@ const fenced = 'This fence is shown as code. To draw it, remove the fence and th
 const unsupported = (type: string): string =>
   `Mermaid's ${type} is not supported. Use a flowchart or a sequenceDiagram`;
 
-export function remarksOn(post: Omit<Post, 'html' | 'remarks'>): Remark[] {
+export function problemsOn(post: Omit<Post, 'html' | 'problems'>): SourceProblem[] {
   const { text, format, figures, fences, isIncomplete } = post;
   const live = format === 'description' ? text.replace(/^[ \t]*(?:%%|#|\/\/).*/gm, '') : '';
   const late = /<\/ds-(?:at|note|node|link)>\s*\n[^<\n]*(?:-->|->>| > )/.exec(live);
   if (late) return [{ line: lineAt(live, late.index + late[0].length - 1), text: unread }];
   const isNote = figures.length > 0;
-  const remarks = (format === 'markdown' ? unmarkedFences(text) : []).flatMap(({ info, source }): Remark | [] => {
-    const line = lineAt(text, info.from);
-    const type = otherMermaidType(source);
-    if (fences.some(({ from, to }) => from < info.from && info.to <= to)) return { line, text: unmarked, isNote: true };
-    return type ? { line, text: unsupported(type), ...(isNote && { isNote }) } : [];
-  });
-  if (isNote || isIncomplete || remarks.length > 0 || text.trim() === '') return remarks;
+  const problems = (format === 'markdown' ? unmarkedFences(text) : []).flatMap(
+    ({ info, source }): SourceProblem | [] => {
+      const line = lineAt(text, info.from);
+      const type = otherMermaidType(source);
+      if (fences.some(({ from, to }) => from < info.from && info.to <= to))
+        return { line, text: unmarked, isNote: true };
+      return type ? { line, text: unsupported(type), ...(isNote && { isNote }) } : [];
+    },
+  );
+  if (isNote || isIncomplete || problems.length > 0 || text.trim() === '') return problems;
   const type = otherMermaidType(text);
   if (type) return [{ line: lineAt(text, text.indexOf(type)), text: unsupported(type) }];
   const lines = text.replace(codeBlock, (code) => code.replace(/.+/g, '')).split('\n');

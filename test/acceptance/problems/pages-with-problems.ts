@@ -2,7 +2,7 @@
  * Pages that contain a mistake, each with its expected message ids. Both `ds-elements check` and the browser must
  * report exactly these. The browser test clicks every `<button>`.
  */
-type FaultyPage = readonly [name: string, html: string, ids: string];
+type PageWithProblems = readonly [name: string, html: string, ids: string];
 
 const diagram =
   (slug: string, always: string) =>
@@ -25,7 +25,7 @@ const pinned = ring('', at('id="pin" do="pin s1 at=0.5"'));
 const meant = 'error.did-you-mean';
 
 // prettier-ignore
-export const faultyPages: readonly FaultyPage[] = [
+export const pagesWithProblems: readonly PageWithProblems[] = [
   // Attributes
   ['a misspelled expectation', system('expect="availble"'), 'attribute.invalid allowed.keywords attribute.none'],
   ['a word for a number', raft('nodes="many"'), 'attribute.invalid allowed.integer allowed.range'],

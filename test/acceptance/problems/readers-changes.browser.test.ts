@@ -33,12 +33,12 @@ async function open(markup: string) {
     await one<DsSlider>('ds-slider').handle!.choose(value, false);
   }
   /** A check reports all its findings in one message, so the author's mistake also shows that it has finished. */
-  async function reportsOnly(mistakes: readonly string[], innocent: RegExp): Promise<void> {
+  async function reportsOnly(problems: readonly string[], innocent: RegExp): Promise<void> {
     diagram.pause();
     startChecks();
-    for (const mistake of mistakes) await until(() => errors.some((each) => each.includes(mistake)), mistake);
+    for (const problem of problems) await until(() => errors.some((each) => each.includes(problem)), problem);
     assert.deepEqual(
-      [...errors.filter((each) => innocent.test(each) || !mistakes.some((word) => each.includes(word)))],
+      [...errors.filter((each) => innocent.test(each) || !problems.some((word) => each.includes(word)))],
       [],
     );
   }
@@ -53,7 +53,7 @@ const raft = (children = ''): string => `
   </ds-raft-cluster>
   <button commandfor="d" command="--crash n4" data-ds-gesture="tap n4">Crash</button>
   <button commandfor="d" command="--crash n1" data-ds-gesture="tap badgesture">Crash</button>`;
-const mistakes = ['badhide', 'badtarget', 'badlook', 'badclaim', 'badgesture'];
+const problems = ['badhide', 'badtarget', 'badlook', 'badclaim', 'badgesture'];
 const innocent = /n[45]["”]/;
 const slider = '<ds-slider for="d" name="nodes" values="3 5"></ds-slider>';
 
@@ -75,7 +75,7 @@ describe('the checks of a page that a reader changes during playback', () => {
     const { one, slide, reportsOnly } = await open(slider + raft());
     await slide(3);
     one('button').click();
-    await reportsOnly(mistakes, innocent);
+    await reportsOnly(problems, innocent);
   });
 
   it('ignore a challenge’s attempt', async () => {
@@ -83,7 +83,7 @@ describe('the checks of a page that a reader changes during playback', () => {
       `<ds-challenge for="d" time="2s" goal="term=9">${slider}</ds-challenge>${raft()}`,
     );
     await slide(3);
-    await reportsOnly(mistakes, innocent);
+    await reportsOnly(problems, innocent);
   });
 
   it('ignore the diagram’s switch and its speed menu', async () => {
@@ -95,7 +95,7 @@ describe('the checks of a page that a reader changes during playback', () => {
     figure.switch!.choose(0);
     await until(() => diagram.engine.session.varied, 'the choice');
     diagram.engine.view.setSpeed(8);
-    await reportsOnly(mistakes, innocent);
+    await reportsOnly(problems, innocent);
   });
 
   it('ignore another reader’s permalink', async () => {
@@ -107,7 +107,7 @@ describe('the checks of a page that a reader changes during playback', () => {
       `<script>history.replaceState(null, '', location.href + '${hash}')</script>${raft()}`,
     );
     assert.equal(diagram.engine.session.run.settings['nodes'], 3);
-    await reportsOnly(mistakes, innocent);
+    await reportsOnly(problems, innocent);
   });
 
   it('report a conflict of settings from the page, but not from a slider', async () => {

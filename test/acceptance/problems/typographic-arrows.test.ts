@@ -14,8 +14,8 @@ const editors = {
 const title = '---\ntitle: Shop\n---\n';
 
 function chartOf(text: string) {
-  const { links, slips } = readChart(text);
-  return [links.map((link) => ({ ...link, at: 0 })), slips];
+  const { links, problems } = readChart(text);
+  return [links.map((link) => ({ ...link, at: 0 })), problems];
 }
 
 describe('typographic arrows', () => {

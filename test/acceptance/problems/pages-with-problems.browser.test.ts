@@ -6,7 +6,7 @@ import { FakeMachine } from '../../../src/cli/testing.ts';
 import { demand, distantAttribute } from '../../../src/elements/base/page/distant.ts';
 import { assert } from '../../assert.ts';
 import { until } from '../../until.ts';
-import { faultyPages } from './faulty-pages.ts';
+import { pagesWithProblems } from './pages-with-problems.ts';
 
 const sorted = (ids: Iterable<string>): string => [...new Set(ids)].sort().join(' ');
 
@@ -45,7 +45,7 @@ describe('a faulty page gets the same messages from check and in the browser', (
   before(() => void (console.warn = () => undefined));
   after(() => void (console.warn = warn));
 
-  for (const [name, html, ids] of faultyPages)
+  for (const [name, html, ids] of pagesWithProblems)
     it(name, async () => {
       const expected = ids.split(' ');
       assert.equal(await idsFromCheck(html), sorted(expected), 'from check');

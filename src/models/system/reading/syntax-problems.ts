@@ -1,7 +1,7 @@
-/** Syntax errors in a description. The rest of the system is still drawn. */
+/** Syntax problems in a description. The rest of the system is still drawn. */
 
-/** Error codes. Their messages are lazy-loaded when needed. */
-export type Fault =
+/** The messages for these codes are lazy-loaded when needed. */
+export type ProblemCode =
   /** No names at all. */
   | 'empty'
   /** An operator is missing an operand. */
@@ -88,10 +88,17 @@ export interface Place {
   readonly piece: string;
 }
 
-export interface Slip extends Place {
-  readonly fault: Fault;
-  /** Values for the message's placeholders. */
-  readonly values?: Readonly<Record<string, string | number>>;
-  /** An unknown word and the valid alternatives. The suggestion is computed only when the error is reported. */
-  readonly unknown?: { readonly word: string; readonly among: Iterable<string> };
+/** Values for the placeholders of a message. */
+export type MessageValues = Readonly<Record<string, string | number>>;
+
+/** An unknown word and the valid alternatives. The suggestion is computed only when the problem is reported. */
+export interface UnknownWord {
+  readonly word: string;
+  readonly among: Iterable<string>;
+}
+
+export interface SyntaxProblem extends Place {
+  readonly code: ProblemCode;
+  readonly values?: MessageValues;
+  readonly unknown?: UnknownWord;
 }
