@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { assert } from '../../../test/assert.ts';
 import { findPasted } from '../../document/source/pasted.ts';
-import { readDraft } from './pasted.ts';
+import { readLines } from '../../document/source/pasted/lines.ts';
+import { rules, rulesFor } from '../../document/source/pasted/rules.ts';
+import { draftOf, readDraft } from './pasted.ts';
+import { readPost } from './post.ts';
 
 const fenced = (info: string, content: string, mark = '```'): string => `${mark}${info}\n${content}\n${mark}`;
 const indented = (text: string, lead = '    '): string => text.replace(/^/gm, lead);
@@ -45,6 +48,16 @@ const ofMermaid: typeof inFences = {
   'one closing word': (text) => `${text}\n\nEnjoy!`,
   'an explanation with arrows': (text) => `${text}\n\nHow it works:\n\nGuests --> desk: they ask\n- a --> b`,
 };
+
+describe('the table of rules for a pasted text', () => {
+  for (const [index, { kind, example }] of rules.entries())
+    it(`gives the kind "${kind}" to the marked line of ${JSON.stringify(example)}`, () => {
+      const text = example.replace(/[«»]/g, '');
+      const marked = example.split('\n').findIndex((line) => line.startsWith('«'));
+      const decisive = rulesFor(readLines(text), draftOf(readPost(text)))[marked]!;
+      assert.equal(rules.indexOf(decisive), index, `the rule for ${JSON.stringify(decisive.example)} decides`);
+    });
+});
 
 describe('a pasted answer', () => {
   for (const [forms, diagrams] of [
@@ -190,6 +203,25 @@ describe('a pasted answer', () => {
       }
     for (const lead of ['And the calls: ', 'mermaidCopy code'])
       assert.equal(readDraft(readDraft(`${chart}\n\n${lead}${sequence}`).pasted!.text).figures.length, 2);
+  });
+
+  it('is not split by a header inside a description in braces', () => {
+    const text = 'flowchart LR\n  a --> b\n  accDescr {\n    graph TD\n  }\n  b --> c';
+    assert.equal(readDraft(answer(text)).pasted?.text, `${text}\n`);
+  });
+
+  it('is not seen while the author is in the middle of a tag', () => {
+    const unfinished = `${chart}\n<ds-note time="1s>The desk is busy.`;
+    assert.ok(findPasted(unfinished), 'the caption would pass for an explanation');
+    assert.equal(readDraft(unfinished).pasted, undefined);
+  });
+
+  it('gives a comment between two diagrams to the one that it touches', () => {
+    const [setting, theme] = ['%% ds seed="2"', '%%{init: {}}%%'];
+    assert.equal(
+      readDraft(answer(`${chart}\n${setting}\n\n${theme}\n${sequence}`)).pasted?.text,
+      `${fenced('ds', `${chart}\n${setting}`)}\n\n${fenced('ds', `${theme}\n${sequence}`)}\n`,
+    );
   });
 
   it('gives whatever would play by itself', () => {
