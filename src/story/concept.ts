@@ -3,6 +3,7 @@
  * (playback, controls, keys, errors, painters) is shared and belongs to `DsDiagram`.
  */
 import type { Action as ModelAction, Model, ModelEvent, Plain } from '../models/kernel/model.ts';
+import type { Protocol } from '../models/protocol/definition.ts';
 import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
@@ -291,6 +292,8 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
   /** Loads the panels once, right after the first render. Announcements wait for their strings. */
   readonly panels?: () => Promise<OwnPanels<State, Own>>;
   readonly model: Model<Config, State>;
+  /** Set if the model runs a protocol, whether an author's or a built-in one. */
+  readonly protocol?: Protocol;
   readonly actions: readonly ActionSpec<State, Own['action'] | 'set', Own['id']>[];
   /** In the order of the table in the docs. Emitting an unlisted type is a bug. */
   readonly events: ReadonlyMap<string, EventSpec<State, Own['action'], Own['id']>>;

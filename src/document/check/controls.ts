@@ -20,7 +20,7 @@ import { withScenario } from './answers/steps.ts';
 import { maxAttempts } from '../../story/challenge/attempt.ts';
 import { translator } from '../../story/text/strings.ts';
 import { turnOf } from '../../story/markup/turn.ts';
-import { sliderParameter } from '../../story/run/action-parameter.ts';
+import { sliderParameter } from '../../story/run/slider-parameter.ts';
 import type { Settings } from '../../story/settings/settings.ts';
 import { asUntried, problemOf, problemOn } from '../source/diagnostics.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';

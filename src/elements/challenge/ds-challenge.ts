@@ -12,7 +12,7 @@ import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import type { MeasuredMoment } from '../../story/checks/readout-conditions.ts';
 import { momentOf } from '../../story/moment.ts';
 import type { Parameter } from '../../story/parameter.ts';
-import { sliderParameter } from '../../story/run/action-parameter.ts';
+import { sliderParameter } from '../../story/run/slider-parameter.ts';
 import { own } from '../../story/settings/challenge.settings.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';

@@ -12,7 +12,7 @@ import { isSwitch } from '../../story/markup/children.ts';
 import { diagramOf } from '../../story/markup/find-diagram.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import { hasAnswers } from '../../story/markup/parse-step.ts';
-import { sliderParameter } from '../../story/run/action-parameter.ts';
+import { sliderParameter } from '../../story/run/slider-parameter.ts';
 import { settingText, withValue } from '../../story/run/parameters.ts';
 import { nextTask } from '../../story/run/slices.ts';
 import type { Story } from '../../story/story.ts';

@@ -15,7 +15,7 @@ import { answersIn } from '../markup/parse-step.ts';
 import type { PlannedStep } from '../markup/reading-plan.ts';
 import { isAlternative, turnOf } from '../markup/turn.ts';
 import type { Parameter } from '../parameter.ts';
-import { sliderParameter } from '../run/action-parameter.ts';
+import { sliderParameter } from '../run/slider-parameter.ts';
 import { startWithIds } from '../story.ts';
 import type { Story } from '../story.ts';
 

@@ -9,7 +9,7 @@ import { controlsOf, parseAttempt } from '../../../story/challenge/solution.ts';
 import type { Controls, Slider } from '../../../story/challenge/solution.ts';
 import { BadAttribute } from '../../../story/checks/bad-attribute.ts';
 import type { Parameter } from '../../../story/parameter.ts';
-import { sliderParameter } from '../../../story/run/action-parameter.ts';
+import { sliderParameter } from '../../../story/run/slider-parameter.ts';
 import { own } from '../../../story/settings/challenge.settings.ts';
 import { readSettings } from '../../../story/settings/specs.ts';
 import { startWithIds } from '../../../story/story.ts';

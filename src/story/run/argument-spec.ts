@@ -1,0 +1,66 @@
+/** The values that a slider offers for an argument of an action. docs/charts.md lists these rules for authors. */
+import { parseDuration } from '../../models/kernel/grammar.ts';
+import type { Plain } from '../../models/kernel/model.ts';
+import { coerceSetting } from '../../models/kernel/settings.ts';
+import type { SettingSpec } from '../../models/kernel/settings.ts';
+import type { Concept } from '../concept.ts';
+import { durations } from '../markup/commands.ts';
+import { declaredType, duration, factor, flag, position, quantity, share, text } from './argument-types.ts';
+
+type Written = Plain | undefined;
+
+/** The type that a value has by its own form, such as `true`, `20%`, `200ms`, `3` or `0.5`. */
+function typeOfValue(written: Written): SettingSpec {
+  if (typeof written === 'boolean') return flag;
+  const value = String(written);
+  if (/\d ?%$/.test(value)) return share;
+  if (/^[\d.]+ ?[a-zµ]+$/i.test(value) && !parseDuration(value).fault) return duration;
+  if (!/^-?\d+(?:\.\d+)?$/.test(value)) return text;
+  return quantity(Number.isInteger(Number(value)) ? 'integer' : 'number');
+}
+
+const isBareNumber = ({ kind }: SettingSpec): boolean => kind === 'integer' || kind === 'number';
+
+/** A protocol need not declare its arguments. With one of these names, a bare number then has its usual meaning. */
+function undeclaredType(name: string, written: Written): SettingSpec {
+  const type = typeOfValue(written);
+  if (!isBareNumber(type)) return type;
+  if (durations.has(name)) return duration;
+  if (name === 'factor') return factor;
+  if (name === 'count' || name === 'nth') return { ...type, min: 1 } as SettingSpec;
+  if (Number(written) > 1) return type;
+  if (name === 'share' || name === 'loss') return share;
+  return name === 'at' ? position : type;
+}
+
+/** A protocol may declare less than it means: `by: 100` has no unit, and `count: 3` has no lower limit. */
+function protocolType(declared: SettingSpec | undefined, name: string, written: Written): SettingSpec {
+  const usual = undeclaredType(name, written);
+  if (!declared || declared.kind === 'string') return usual;
+  const hasUnit = usual.kind === 'duration' || (usual.kind === 'share' && declared.kind === 'number');
+  if (!isBareNumber(declared) || !(hasUnit || isBareNumber(usual))) return declared;
+  return { ...usual, ...declared, ...(hasUnit && { kind: usual.kind }) } as SettingSpec;
+}
+
+/** Undefined if the type cannot read the value. */
+function valueAs(type: SettingSpec, written: Written) {
+  const value = coerceSetting(written, { ...type, min: -Infinity } as SettingSpec)?.value;
+  return typeof written === 'string' || typeof value === typeof written ? value : undefined;
+}
+
+/** @param written - The author's value, to which the reader must be able to return. */
+export function argumentSpec(
+  concept: Concept<object, unknown>,
+  action: string,
+  name: string,
+  written: Written,
+): SettingSpec {
+  const declared = declaredType(concept, action, name);
+  const meant = concept.protocol ? protocolType(declared, name, written) : declared;
+  // A payload can be anything, and a model may accept a second form, such as `region=region-2`.
+  const fits = meant && meant.kind !== 'string' && valueAs(meant, written) !== undefined;
+  const spec: SettingSpec = { ...(fits ? meant : typeOfValue(written)), change: 'restart' };
+  const amount = valueAs(spec, written);
+  const { min = 0 } = spec as { readonly min?: number };
+  return typeof amount === 'number' ? ({ ...spec, min: Math.min(min, amount) } as SettingSpec) : spec;
+}
