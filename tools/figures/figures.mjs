@@ -1,6 +1,7 @@
 /**
  * `npm run figures [-- slug…]`: derives the scenarios, English strings and rehearsals from the files in `figures/`, and
- * then the golden runs, the reference and the gallery. `--no-derived` leaves out those three, and `--check` only compares.
+ * then the golden runs, the reference, the gallery and the list of what figures offer. `--no-derived` leaves out those
+ * four, and `--check` only compares.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -122,4 +123,5 @@ if (asked.length === args.length) {
   node(['tools/gallery/gallery.mjs', '--catalogue'], { stdio: 'inherit' });
   node(['--import', './tools/ts-node-hook.mjs', 'tools/test/golden-runs.mjs', ...asked], { stdio: 'inherit' });
   for (const tool of ['docs/manifest', 'gallery/gallery']) node([`tools/${tool}.mjs`], { stdio: 'inherit' });
+  node(['--import', './tools/ts-node-hook.mjs', 'tools/figures/offers.mjs', ...asked], { stdio: 'inherit' });
 }

@@ -101,6 +101,7 @@ export const figures = {
     settings: { names: 's3=B,s4=C', hide: 'direction', vnodes: 2, keys: 16, lookupRate: 0 },
     seed: 1,
     picture: 'tokens',
+    formerNames: { s4: 'D' },
     actions: [
       { timeMs: 0, action: 'remove', target: 's2' },
       { timeMs: 0, action: 'set', args: { name: 'hash', value: 'md5' } },

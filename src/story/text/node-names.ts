@@ -127,10 +127,17 @@ export function nodeNames<State>(
     isKeyId(key)
       ? (byId.get(key) ?? byId.get(key.replace(/^P0$/, 'p0')) ?? figures.byId.get(key) ?? inWords(key, state, key))
       : key;
+  const { formerNames } = scenarios.get(String(settings['scenario']))?.figure ?? {};
+  /** A figure's node also answers to its name in an earlier release, unless `names` gives that name to anything. */
+  const writtenName = (id: string, state: State): string | undefined => {
+    const former = formerNames?.[id];
+    const isFree = former && ![...written, ...byId.values()].map(meantBy).includes(meantBy(former));
+    return isFree ? former : concept.writtenName?.(id, state);
+  };
   const usual = (id: string, state: State, isAlias = false): string => {
     const own = listed(written, id, state);
     const given =
-      (isAlias ? concept.writtenName?.(id, state) : undefined) ??
+      (isAlias ? writtenName(id, state) : undefined) ??
       byId.get(id) ??
       (own ? undefined : figures.byId.get(id)) ??
       concept.givenName?.(state, id, text) ??
@@ -185,7 +192,7 @@ export function nodeNames<State>(
     Object.assign((id: string) => ofNode(id, state), {
       key: (key: string) => ofKey(key, state),
       alias: (id: string) => concept.scripted?.keyOf(settings, id) || usual(id, state, true),
-      written: (id: string) => id.replace(/[^>]+/g, (end) => concept.writtenName?.(end, state) ?? end),
+      written: (id: string) => id.replace(/[^>]+/g, (end) => writtenName(end, state) ?? end),
       former: (id: string) => usual(id, state),
       formerKey: (key: string) => usualKey(key, state),
       stored: (name: string) => storedAs(name, state),
