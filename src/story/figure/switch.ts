@@ -1,9 +1,10 @@
 /** The switch in a diagram's toolbar: a `<ds-slider>` among its children, or else the named figure's or a script's question. */
 import type { Question } from '../../models/kernel/figure.ts';
 import type { StringId } from '../languages/words.ts';
-import type { SwitchOffer } from '../parameter.ts';
+import type { ParameterTargets, SwitchOffer } from '../parameter.ts';
 import { actionParameter } from '../run/action-parameter.ts';
-import { findParameter, parseValues, scaledTo, settingText, withValue } from '../run/parameters.ts';
+import type { SpecOfArgument } from '../run/action-parameter.ts';
+import { findParameter, keyOf, parseValues, scaledTo, settingText, withValue } from '../run/parameters.ts';
 import type { Recipe } from '../run/run.ts';
 import { labelledValues, labelsIn } from '../slider/labels.ts';
 import type { Story } from '../story.ts';
@@ -39,6 +40,12 @@ function switchFor(offer: SwitchOffer): Switch {
   };
 }
 
+/** Most switches vary the time of their action, so their readers do not download the types of arguments. */
+async function loadSpecs(story: Story, targets: ParameterTargets | undefined, name: string): Promise<SpecOfArgument> {
+  const loaded = keyOf(name) === 'time' ? null : await import('../run/argument-spec.ts');
+  return (...argument) => loaded!.argumentSpecs(story, targets)(...argument);
+}
+
 /**
  * @param story - As the markup describes it, with targets as they are written.
  * @throws `BadAttribute`
@@ -54,7 +61,7 @@ export async function loadSwitch(markup: FigureMarkup, story: Story): Promise<Sw
   const own = new Set(actions?.map((action) => JSON.stringify(action)));
   const others = story.recipe.actions.filter((action) => !own.has(JSON.stringify(action)));
   const parameter = actions
-    ? actionParameter(story, targets, { ...question, target }, actions, others)
+    ? actionParameter(story, await loadSpecs(story, targets, name), { ...question, target }, actions, others)
     : findParameter(story, targets, { attribute: 'name', name, target });
   // Neither is a change to this story's run.
   if (!target && /^(speed|scenario)$/.test(parameter.name)) return null;

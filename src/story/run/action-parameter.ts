@@ -5,19 +5,21 @@ import { coerceSetting } from '../../models/kernel/settings.ts';
 import type { SettingSpec, SettingValue } from '../../models/kernel/settings.ts';
 import { badChoice } from '../checks/bad-attribute.ts';
 import { sliderMessages } from '../languages/en/slider.ts';
-import type { Actions, Parameter, ParameterTargets } from '../parameter.ts';
+import type { Actions, Parameter } from '../parameter.ts';
 import { startWithIds, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 import { defineMessages } from '../text/message.ts';
-import { argumentSpec } from './argument-spec.ts';
 import { findActions } from './find-actions.ts';
-import { findParameter, keyOf } from './parameters.ts';
+import { keyOf } from './parameters.ts';
 
 export interface WrittenSlider {
   readonly name: string;
   readonly target: string;
   readonly values?: string;
 }
+
+/** Looks up the type of an action's argument. `written` is the author's value. */
+export type SpecOfArgument = (action: TimedAction, name: string, written: Plain | undefined) => SettingSpec;
 
 const advice = defineMessages(sliderMessages);
 
@@ -58,21 +60,15 @@ function timeSpec(story: Story, { timeMs }: TimedAction, isOptional: boolean): S
   return { ...time, max: Math.max(timeMs, endMs, storyLength(story)) };
 }
 
-/** The argument of `set` has the type of the setting that it changes. Any other has the type that its action declares. */
-function specOf(story: Story, targets: ParameterTargets | undefined, action: TimedAction, name: string): SettingSpec {
-  if (action.action !== 'set') return argumentSpec(story.concept, action.action, name, readVariable(action, name));
-  const setting = findParameter(story, targets, { attribute: 'name', name, target: action.target ?? '' });
-  return { ...setting.spec, change: 'restart' };
-}
-
 /**
+ * @param specOf - It is not called if the slider varies the time.
  * @param actions - Those of the `<ds-at>`.
  * @param rest - The other actions in the markup and the scenario.
  * @throws `BadAttribute`
  */
 export function actionParameter(
   story: Story,
-  targets: ParameterTargets | undefined,
+  specOf: SpecOfArgument,
   slider: WrittenSlider,
   actions: readonly TimedAction[],
   rest: readonly TimedAction[],
@@ -91,8 +87,7 @@ export function actionParameter(
   const others = recipe.actions.filter((action) => !own.includes(action));
 
   const isOptional = name === 'time' && (written === Infinity || /never/i.test(slider.values ?? ''));
-  const spec =
-    name === 'time' ? timeSpec({ ...story, recipe }, first, isOptional) : specOf(story, targets, first, name);
+  const spec = name === 'time' ? timeSpec({ ...story, recipe }, first, isOptional) : specOf(first, name, written);
 
   const valueOf = (action: TimedAction): SettingValue => {
     const value = readVariable(action, name);

@@ -5,7 +5,11 @@ import { coerceSetting } from '../../models/kernel/settings.ts';
 import type { SettingSpec } from '../../models/kernel/settings.ts';
 import type { Concept } from '../concept.ts';
 import { durations } from '../markup/commands.ts';
+import type { ParameterTargets } from '../parameter.ts';
+import type { Story } from '../story.ts';
+import type { SpecOfArgument } from './action-parameter.ts';
 import { declaredType, duration, factor, flag, position, quantity, share, text } from './argument-types.ts';
+import { findParameter } from './parameters.ts';
 
 type Written = Plain | undefined;
 
@@ -49,12 +53,7 @@ function valueAs(type: SettingSpec, written: Written) {
 }
 
 /** @param written - The author's value, to which the reader must be able to return. */
-export function argumentSpec(
-  concept: Concept<object, unknown>,
-  action: string,
-  name: string,
-  written: Written,
-): SettingSpec {
+function declaredSpec(concept: Concept<object, unknown>, action: string, name: string, written: Written): SettingSpec {
   const declared = declaredType(concept, action, name);
   const meant = concept.protocol ? protocolType(declared, name, written) : declared;
   // A payload can be anything, and a model may accept a second form, such as `region=region-2`.
@@ -63,4 +62,13 @@ export function argumentSpec(
   const amount = valueAs(spec, written);
   const { min = 0 } = spec as { readonly min?: number };
   return typeof amount === 'number' ? ({ ...spec, min: Math.min(min, amount) } as SettingSpec) : spec;
+}
+
+/** The argument of `set` has the type of the setting that it changes. Any other has the type that its action declares. */
+export function argumentSpecs(story: Story, targets: ParameterTargets | undefined): SpecOfArgument {
+  return ({ action, target = '' }, name, written) => {
+    if (action !== 'set') return declaredSpec(story.concept, action, name, written);
+    const setting = findParameter(story, targets, { attribute: 'name', name, target });
+    return { ...setting.spec, change: 'restart' };
+  };
 }

@@ -11,6 +11,7 @@ import type { Story } from '../story.ts';
 import { defineMessages } from '../text/message.ts';
 import { actionParameter } from './action-parameter.ts';
 import type { WrittenSlider } from './action-parameter.ts';
+import { argumentSpecs } from './argument-spec.ts';
 import { findParameter, keyOf } from './parameters.ts';
 
 const advice = defineMessages(sliderMessages);
@@ -40,7 +41,8 @@ export function sliderParameter(
   if (child) {
     const siblings = children.filter((each) => each !== child).flatMap(({ actions }) => actions);
     const rest = [...siblings, ...(scenarioFor(story.concept, story.recipe)?.actions ?? [])];
-    return actionParameter(story, targets, { name, target: child.id, values }, child.actions, rest);
+    const slider = { name, target: child.id, values };
+    return actionParameter(story, argumentSpecs(story, targets), slider, child.actions, rest);
   }
   const ids = children.flatMap((each) => each.id || []);
   if (id && !targets) {

@@ -41,7 +41,10 @@ async function argumentsOf(slug: string, concept: AnyConcept): Promise<Map<strin
   const actions = new Set([...documented.keys(), ...concept.actions.map(({ action }) => action)]);
   actions.delete('set');
   return new Map(
-    [...actions].map((action) => [action, [...(documented.get(action) ?? []), ...argumentsRead(concept, action)]]),
+    [...actions].map((action) => [
+      action,
+      [...new Set([...(documented.get(action) ?? []), ...argumentsRead(concept, action)])],
+    ]),
   );
 }
 
