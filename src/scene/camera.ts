@@ -68,7 +68,7 @@ export interface Camera {
 /** The points that must fit in the frame: the plate's rim, with room above and below it. */
 function rim(plate: Plate): Point[] {
   const outline = plateOutline(plate);
-  return [plate.headroom ?? HEADROOM, -FOOTROOM].flatMap((y) => outline.map((at) => ({ ...at, y })));
+  return [plate.headroom ?? HEADROOM, -FOOTROOM].flatMap((y) => outline.map(({ x, z }) => ({ x, y, z })));
 }
 
 interface Box {

@@ -49,7 +49,7 @@ function contentOf(picture: Picture, frame: Frame): Point[] {
     if (paint.form === 'area' && !paint.moves) for (const { x, y = 0, z } of paint.points) points.push({ x, y, z });
   for (const { outer } of rings) for (let i = 0; i < 16; i++) points.push({ ...onCircle(outer + KEYS, i / 16), y: 0 });
   // Ground that runs under the edge or the cards would look as if a part were missing.
-  for (const { outline } of picture.islands) points.push(...outline.map((at) => ({ ...at, y: 0 })));
+  for (const { outline } of picture.islands) for (const { x, z } of outline) points.push({ x, y: 0, z });
   const texts = labels.map(({ at, side }) => ({
     ...at,
     x: at.x + (side === 'right' ? LABEL : side === 'left' ? -LABEL : 0),

@@ -16,10 +16,10 @@ const refusal = ({ text }: CapMoment, reason: unknown): string =>
     ? text('cap-theorem.follow.down')
     : text('follow.refused', { reason: text('cap-theorem.follow.no-quorum') });
 
-function label(message: Message, moment: CapMoment, { cause }: Layout): string | undefined {
+function label(message: Message, moment: CapMoment, layout: Layout): string | undefined {
   const { text } = moment;
   // The callout already says what becomes of it.
-  if (isCut(moment.state.network, message.from, message.to) && cause) return undefined;
+  if (isCut(moment.state.network, message.from, message.to) && layout.cause) return undefined;
   switch (message.kind) {
     case 'client-request':
     case 'forward':

@@ -13,12 +13,12 @@ function label(message: Message, moment: ObservingMoment): string | undefined {
   return message.kind === 'answer' ? statusWords(message.status, moment) : undefined;
 }
 
-function answers(moment: ObservingMoment, { client }: Layout): readonly Answer[] {
+function answers(moment: ObservingMoment, layout: Layout): readonly Answer[] {
   const event = latest(moment, ['obs.span', 'obs.sampled-out'], ({ node }) => node === entry);
   if (event?.type !== 'obs.span') return [];
   const { start, end, status } = event.data;
   const ms = Math.round(Number(end) - Number(start));
-  const node = client ? clientId : entry;
+  const node = layout.client ? clientId : entry;
   return status === 'ok'
     ? [{ node, text: moment.text('follow.ok-in', { ms }), outcome: 'text' }]
     : [{ node, text: moment.text('follow.error'), outcome: 'fail' }];

@@ -37,12 +37,12 @@ const rank = ({ severity }: LogRecord): number => (severity === 'ERROR' ? 0 : se
 export function columnsOf({ finished, stores }: ObservabilityState): readonly Column[] {
   const traces = [...stores.traces.values()];
   return [...finished].reverse().map((each) => ({
-    ...each,
     logs: stores.logs
       .filter(({ request }) => request === each.request)
       .sort((a, b) => rank(a) - rank(b) || a.atUs - b.atUs),
     trace: stores.traces.get(each.traceId) ?? null,
     torn: traces.filter(({ traceId, spans }) => spans[0]?.request === each.request && traceId !== each.traceId),
+    ...each,
   }));
 }
 

@@ -15,8 +15,8 @@ export function block({ x, z }: Floor, width: number, depth = width, turn = 0): 
 /** A convex terrace that keeps `margin` around the points. Its sides face in `sides` evenly spaced directions. */
 export function terrace(points: readonly Floor[], margin: number, sides = 12): Floor[] {
   const lines = circle(1, sides).map((way) => ({
-    ...way,
     reach: margin + Math.max(...points.map(({ x, z }) => x * way.x + z * way.z)),
+    ...way,
   }));
   return lines.map((a, i) => {
     const b = lines[(i + 1) % sides]!;

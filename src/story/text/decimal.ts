@@ -15,6 +15,8 @@ export interface Digits {
 
 /** Null for the rare numbers that are left to `Intl`: huge and tiny ones, and those within rounding error of a tie. */
 function inEnglish(value: number, { most, least = 0, isPercent }: Digits): string | null {
+  // Most numbers are small counts.
+  if (Object.is(value, value >>> 0) && value < 1000 && !least && !isPercent) return String(value);
   const size = Math.abs(value);
   const written = String(size);
   // `Intl` rounds the decimal digits, so 1.005 is a tie, although its binary value is a little smaller.

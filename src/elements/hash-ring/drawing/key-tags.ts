@@ -136,7 +136,9 @@ function placeTags(room: TagRoom & View, tags: readonly (readonly [key: number, 
     const from = middleOf(own);
     let best = undefined as Box | undefined;
     let least = Infinity;
-    for (let y = bounds.bottom - down; y >= bounds.top + down; y -= step)
+    for (let y = bounds.bottom - down; y >= bounds.top + down; y -= step) {
+      // No place in a row costs less than the row's distance.
+      if (gapBetween(boxAround(from.x, y, 0, 2 * down), own) > Math.min(reach, least)) continue;
       for (let x = bounds.left + across; x <= bounds.right - across; x += step) {
         const box = boxAround(x, y, 2 * across, 2 * down);
         const gap = gapBetween(box, own);
@@ -155,6 +157,7 @@ function placeTags(room: TagRoom & View, tags: readonly (readonly [key: number, 
           least = cost;
         }
       }
+    }
     if (!best) return [];
     taken.push(best);
     ties.push(...tieOf(own, best));

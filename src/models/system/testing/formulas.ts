@@ -125,8 +125,7 @@ export function lruHitRatio(keys: number, skew: number, entries: number): number
   const all = shares.reduce((sum, share) => sum + share, 0);
   const filled = (age: number): number => shares.reduce((sum, share) => sum + 1 - exp((-share / all) * age), 0);
   let [low, high] = [0, 1e12];
-  for (let step = 0; step < 200; step += 1) {
-    const middle = (low + high) / 2;
+  for (let middle = high / 2; low < middle && middle < high; middle = (low + high) / 2) {
     if (filled(middle) < entries) low = middle;
     else high = middle;
   }
