@@ -110,12 +110,14 @@ function marksOf(concept: AnyConcept, moment: Moment<unknown>): Picture {
 
 const geometry = ['x', 'y', 'z', 'scale', 'width', 'depth', 'at', 'from', 'to', 'outline', 'points', 'path'];
 
+const placeOf = (mark: object): unknown[] => geometry.map((key) => Reflect.get(mark, key));
+
 /** The plate, and the place and size of every mark. */
-function placesIn({ plate, ...marks }: Picture): ReadonlyMap<string, string> {
-  const places = Object.entries(marks).flatMap(([kind, list]) =>
-    list.map((mark) => [`${kind} ${mark.id}`, JSON.stringify(geometry.map((key) => Reflect.get(mark, key)))] as const),
-  );
-  return new Map([['plate', JSON.stringify(plate)], ...places]);
+function placesIn({ plate, ...marks }: Picture): ReadonlyMap<string, unknown> {
+  const places = new Map<string, unknown>([['plate', plate]]);
+  for (const [kind, list] of Object.entries(marks))
+    for (const mark of list) places.set(`${kind} ${mark.id}`, placeOf(mark));
+  return places;
 }
 
 /** Lists what `hide` adds to a named picture or moves in it, and what `follow` changes besides the labels. */
@@ -138,7 +140,7 @@ export function sideEffectsAt(
       for (const [mark, place] of placesIn(
         marksOf(concept, viewed(moment, { hide: [...namesIn(String(moment.settings['hide'])), hide].join() })),
       ))
-        if (places.get(mark) !== place)
+        if (!isSame(places.get(mark), place))
           found.push(`${where}, picture=${picture}: hide=${hide} ${places.has(mark) ? 'moves' : 'adds'} ${mark}`);
   }
   return found;

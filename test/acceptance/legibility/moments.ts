@@ -41,10 +41,18 @@ export function grownStage({ growth }: AnyConcept, moment: Moment<unknown>, widt
   return size && { ...stage, height: Math.max(stage.height, stage.inset.top + size.height) };
 }
 
+/** Many tests look only at the picture and the camera, so the text is laid out when it is first read. */
 export function seenAt(picture: Picture, width: number, where: string, stage = stageAt(width)): Seen {
   const camera = fitCamera(picture.plate, stage);
-  const layout = layoutLabels(picture, camera, { badgesOnly: layoutAt(width) === 'phone' });
-  return { where: `${where}, ${width} px`, picture, camera, layout };
+  let layout: Layout | undefined;
+  return {
+    where: `${where}, ${width} px`,
+    picture,
+    camera,
+    get layout() {
+      return (layout ??= layoutLabels(picture, camera, { badgesOnly: layoutAt(width) === 'phone' }));
+    },
+  };
 }
 
 export interface Sample {
@@ -56,6 +64,12 @@ export interface Sample {
   readonly names?: string;
   /** Replaces the picture that the scenario names. */
   readonly picture?: string;
+}
+
+function shownMarks(concept: AnyConcept, moment: Moment<unknown>): Picture {
+  const builder = new PictureBuilder();
+  const { omitted } = drawMarks(concept, moment, builder).moment;
+  return without(builder.picture(), omitted!);
 }
 
 /** Samples a scenario at the given widths. */
@@ -72,6 +86,8 @@ export function* moments(
   for (let n = 0; n < count; n += 1) {
     run.seek((end * (n + 0.5)) / count);
     const { state, nowUs } = run.timeline;
+    /** Unless its stage grows, a picture depends only on whether it is on a phone. */
+    const drawn = new Map<boolean, Picture>();
     for (const width of at) {
       const moment: Moment<unknown> = {
         state,
@@ -86,10 +102,9 @@ export function* moments(
       };
       // The protocols of the collection have a taller stage.
       const stage = concept.rules && grownStage(concept, moment, width);
-      const builder = new PictureBuilder();
-      const { omitted } = drawMarks(concept, stage ? { ...moment, room: freeSize(stage) } : moment, builder).moment;
+      if (!stage && !drawn.has(moment.tall)) drawn.set(moment.tall, shownMarks(concept, moment));
       yield seenAt(
-        without(builder.picture(), omitted!),
+        stage ? shownMarks(concept, { ...moment, room: freeSize(stage) }) : drawn.get(moment.tall)!,
         width,
         `${concept.slug} ${scenario}, seed ${seed}, ${Math.round(run.nowMs)} ms`,
         stage,

@@ -26,6 +26,17 @@ interface Variants {
 
 export const variantsOf = ({ slug }: AnyConcept) => import(`./variants/${slug}.ts`) as Promise<Variants>;
 
+/** The runs of one concept's variants. Its tests follow each other, so those of other concepts are not kept. */
+let variantRuns = { slug: '', byVariant: new Map<string, ReturnType<typeof runOf>>() };
+
+const variantRunOf: typeof runOf = (concept, of, written) => {
+  if (variantRuns.slug !== concept.slug) variantRuns = { slug: concept.slug, byVariant: new Map() };
+  const { byVariant } = variantRuns;
+  const key = JSON.stringify([of, written]);
+  if (!byVariant.has(key)) byVariant.set(key, runOf(concept, of, written));
+  return byVariant.get(key)!;
+};
+
 /** Yields `count` moments of each system. They share a run, so each is a function that seeks to its time. */
 export async function* systemsShown(concept: AnyConcept, count: number): AsyncGenerator<readonly (() => Shown)[]> {
   await concept.loadDependencies?.();
@@ -42,7 +53,7 @@ export async function* systemsShown(concept: AnyConcept, count: number): AsyncGe
     const { seed = 1, untilMs = concept.pace * 30 } = concept.scenarios.get(scenario)!;
     const written = Object.entries(attributes).map(([name, value]) => [camelCase(name), String(value)] as const);
     const of = { scenario, seed: String(seed) };
-    const run = written.length > 0 ? runOf(concept, of, Object.fromEntries(written)) : sharedRunOf(concept, of);
+    const run = written.length > 0 ? variantRunOf(concept, of, Object.fromEntries(written)) : sharedRunOf(concept, of);
     yield Array.from({ length: count }, (_, n) => () => {
       run.seek((untilMs * (n + 0.5)) / count);
       const where = [concept.slug, scenario, ...written.map((each) => each.join('=')), `${Math.round(run.nowMs)} ms`];

@@ -45,6 +45,7 @@ function* framesOf(
   more = {},
 ) {
   addStrings('en', concept.strings);
+  const view = { tall: true, usPerViewingMs: 25, name: onlyNodes(), text: translator('en'), selected: null };
   const run = new Timeline({
     model: concept.model,
     config: clusterConfig({ nodes: 3, latency: 30, jitter: 5, clientRate: 0, ...more }),
@@ -65,18 +66,10 @@ function* framesOf(
     }
     if (ms % everyMs > 0) continue;
     const builder = new PictureBuilder();
-    const view = { tall: true, usPerViewingMs: 25, name: onlyNodes(), text: translator('en'), selected: null };
-    drawMarks(concept, { ...view, state, nowUs, settings, last: run.last.bind(run) }, builder);
-    yield {
-      state,
-      nowUs,
-      settings,
-      last: run.last.bind(run),
-      arrived,
-      held,
-      ...builder.picture(),
-      where: `seed ${seed}, ${ms} ms`,
-    };
+    const moment = { state, nowUs, settings, last: run.last.bind(run), ...view };
+    const { layout } = drawMarks(concept, moment, builder);
+    const { nodes, solids, labels } = builder.picture();
+    yield { state, moment, layout, arrived, held, nodes, solids, labels, where: `seed ${seed}, ${ms} ms` };
   }
 }
 
@@ -281,15 +274,12 @@ describe('a picture of a Raft cluster', () => {
     const rivals = [at(1, 'timeout', 'n1'), at(1, 'timeout', 'n2'), at(1, 'crash', 'n3')];
     let refused = 0;
     for (let seed = 1; seed <= 6; seed += 1)
-      for (const { state, last, nowUs, settings, where } of framesOf(seed, rivals, { picture: 'election' }, 10, {
+      for (const { state, moment, layout, where } of framesOf(seed, rivals, { picture: 'election' }, 10, {
         jitter: 25,
       })) {
-        if (nowUs > 140_000) break;
+        if (moment.nowUs > 140_000) break;
         if (![...state.members.values()].some(({ node }) => [...node.volatile.votes.values()].includes(false)))
           continue;
-        const view = { tall: true, usPerViewingMs: 25, name: onlyNodes(), text: translator('en'), selected: null };
-        const moment = { ...view, state, nowUs, last, settings };
-        const { layout } = drawMarks(concept, moment, new PictureBuilder());
         const answers = concept.following!.answers!(moment as never, layout as never);
         assert.equal(answers.filter(({ outcome }) => outcome === 'fail').length, 1, where);
         refused += 1;

@@ -3,9 +3,10 @@
  * pairs a pattern for the English text with a check. An answer without a row fails.
  */
 import type { ModelEvent } from '../../../../src/models/kernel/model.ts';
-import type { Answer, Concept, Moment } from '../../../../src/story/concept.ts';
+import type { Answer, Concept } from '../../../../src/story/concept.ts';
 import { ungrouped } from './tally.ts';
 import { answersOf } from './following.ts';
+import type { View } from './following.ts';
 
 /** Untyped, because the rows cover many models and read only a field or two of each. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
@@ -194,11 +195,11 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
 
 export function untrueAnswer(
   concept: Concept<object, unknown>,
-  moment: Moment<unknown>,
+  view: View,
   arrived: readonly Loose[],
   events: readonly ModelEvent[],
 ): Answer | undefined {
-  return answersOf(concept, moment, events.length).find(({ node, text: shown }) => {
+  return answersOf(concept, view).find(({ node, text: shown }) => {
     // A protocol answers with the node's latest operation.
     if (concept.hasOwnLabels && !rows[concept.slug])
       return !events.some(
@@ -208,6 +209,6 @@ export function untrueAnswer(
     const got: Evidence['got'] = (kind, matches) =>
       arrived.some((message) => message.kind === kind && message.to === node && matches(message));
     const [pattern, isTrue] = rows[concept.slug]?.find(([each]) => each.test(text)) ?? [];
-    return !isTrue?.({ node, state: moment.state, arrived, events, got }, ...pattern!.exec(text)!.slice(1));
+    return !isTrue?.({ node, state: view.moment.state, arrived, events, got }, ...pattern!.exec(text)!.slice(1));
   });
 }

@@ -6,16 +6,22 @@ import { drawMarks } from '../../../../src/story/picture/picture-of.ts';
 
 type AnyConcept = Concept<object, unknown>;
 
-/** The moment and layout of one picture. Drawing is slow, so it happens only if the layout is read. */
-export function viewOf(concept: AnyConcept, given: Moment<unknown>, turn = 0): readonly [Moment<unknown>, never] {
+/** What `following` receives from one picture. */
+export interface View<State = unknown> {
+  readonly moment: Moment<State>;
+  /** Drawing is slow, so it happens only if this is read. */
+  readonly layout: never;
+}
+
+/** `turn` selects the picture, so that a run goes through them all. */
+export function viewOf(concept: AnyConcept, given: Moment<unknown>, turn = 0): View {
   const names = Object.keys(concept.pictures);
-  const moment = { ...given, stepPicture: names[turn % names.length]! };
+  const moment = { stepPicture: names[turn % names.length]!, ...given };
   let layout: object | undefined;
   const get = (_: object, key: string | symbol) =>
     Reflect.get((layout ??= drawMarks(concept, moment, new PictureBuilder()).layout) ?? {}, key);
-  return [choosePicture(concept, moment).moment, new Proxy({}, { get }) as never];
+  return { moment: choosePicture(concept, moment).moment, layout: new Proxy({}, { get }) as never };
 }
 
-/** The answers in one picture. `turn` selects it, so that a run goes through them all. */
-export const answersOf = (concept: AnyConcept, moment: Moment<unknown>, turn = 0): readonly Answer[] =>
-  concept.following?.answers?.(...viewOf(concept, moment, turn)) ?? [];
+export const answersOf = (concept: AnyConcept, { moment, layout }: View): readonly Answer[] =>
+  concept.following?.answers?.(moment, layout) ?? [];

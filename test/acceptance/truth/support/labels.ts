@@ -2,10 +2,10 @@
  * Checks the labels that `follow` puts on messages in flight. Each row has a pattern for the English text, the message
  * kinds that may carry it, and a check of their fields. A label without a row fails.
  */
-import type { Concept, Moment } from '../../../../src/story/concept.ts';
+import type { Concept } from '../../../../src/story/concept.ts';
 import type { Loose } from './answers.ts';
 import { ungrouped } from './tally.ts';
-import { viewOf } from './following.ts';
+import type { View } from './following.ts';
 
 type Row = readonly [pattern: RegExp, kinds: string, isTrue?: (message: Loose, ...groups: string[]) => boolean];
 
@@ -156,23 +156,19 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
 };
 
 /** Returns the first label that does not match its message, with the kind of that message. */
-export function untrueLabel(
-  concept: Concept<object, unknown>,
-  moment: Moment<Loose>,
-  turn: number,
-): string | undefined {
+export function untrueLabel(concept: Concept<object, unknown>, { moment, layout }: View<Loose>): string | undefined {
   const { following } = concept;
-  const view = viewOf(concept, moment, turn);
   for (const { message } of following?.label ? moment.state.network.inFlight.values() : []) {
-    const label = following!.label!(message as never, ...view);
+    const label = following!.label!(message as never, moment, layout);
     // A protocol leaves the label empty where another message of the same broadcast has it.
-    if (concept.hasOwnLabels && !label) continue;
+    if (label === undefined || (concept.hasOwnLabels && !label)) continue;
     const kind = message.kind ?? message.body.type;
+    const text = ungrouped(label);
     const fits = ([pattern, kinds, isTrue]: Row): boolean => {
-      const found = kinds.split(' ').includes(kind) && pattern.exec(ungrouped(label!));
-      return Boolean(found) && (isTrue?.(message, ...(found as string[]).slice(1)) ?? true);
+      const found = pattern.exec(text);
+      return found !== null && kinds.split(' ').includes(kind) && (isTrue?.(message, ...found.slice(1)) ?? true);
     };
-    if (label !== undefined && !rows[concept.slug]?.some(fits)) return `${label} (${kind})`;
+    if (!rows[concept.slug]?.some(fits)) return `${label} (${kind})`;
   }
   return undefined;
 }

@@ -4,7 +4,7 @@ import { drawFault, pick } from '../../../../src/models/kernel/testing.ts';
 import { playScript } from './verify.ts';
 import type { Script } from './oracle.ts';
 import { loadOracle } from './oracles.ts';
-import { answersOf } from './following.ts';
+import { answersOf, viewOf } from './following.ts';
 
 export type Timed = Script['actions'][number];
 
@@ -27,7 +27,7 @@ export async function play<State>(slug: string, script: Script, seed = 1) {
     state: moment.state as State,
     sentence: `${strong} ${rest}`,
     readouts: concept.readouts(moment),
-    answers: answersOf(concept, moment),
+    answers: answersOf(concept, viewOf(concept, moment)),
   };
 }
 

@@ -4,7 +4,7 @@
  */
 import { common } from '../../../../src/story/settings/common-settings.ts';
 import { commonWords } from '../../../../src/story/languages/en/base.ts';
-import type { Concept, Moment } from '../../../../src/story/concept.ts';
+import type { Concept, Fact, Moment } from '../../../../src/story/concept.ts';
 import { coerceSetting } from '../../../../src/models/kernel/settings.ts';
 import { choosePicture } from '../../../../src/story/picture/choose-picture.ts';
 import { showsNode } from '../../../../src/story/picture/layers.ts';
@@ -25,6 +25,7 @@ import { drawAction, writeSettings } from './random-reader.ts';
 import { untrueAnswer } from './answers.ts';
 import { Deliveries } from './deliveries.ts';
 import type { Message } from './deliveries.ts';
+import { viewOf } from './following.ts';
 import { untrueLabel } from './labels.ts';
 import { readoutChecker } from './readouts.ts';
 import type { Sensitivity } from './readouts.ts';
@@ -45,6 +46,12 @@ import type { DisplayNames } from '../../../../src/story/text/names.ts';
 /** A reader does not see the characters that isolate a right-to-left value. */
 const withoutIsolates = (text: Translate<string>): Translate<string> =>
   Object.assign((key: string, values?: PhraseValues) => text(key, values).replace(/[\u2068\u2069]/g, ''), text);
+
+const ungroupedFact = (fact: Fact): Fact => ({
+  ...fact,
+  value: ungrouped(fact.value),
+  ...(fact.note && { note: ungrouped(fact.note) }),
+});
 
 export type AnyConcept = Concept<object, unknown> & { readonly conditions?: Conditions<unknown> };
 export type AnyOracle = Oracle<unknown, unknown>;
@@ -114,7 +121,8 @@ class Verifier {
   /** Newest first. */
   readonly #events: ModelEvent[] = [];
   readonly #arrived: Message[] = [];
-  #english: Translate<string> = translator('en');
+  readonly #english = translator('en');
+  readonly #visible = withoutIsolates(this.#english);
 
   /** `alone` is a scenario to play unmodified, without a reader. */
   constructor(
@@ -364,7 +372,9 @@ class Verifier {
 
   #checkEvent(event: ModelEvent): void {
     const spec = this.#concept.events.get(event.type);
-    spec?.say?.(event, this.#listener(event), this.#ids(this.#listener(event)));
+    if (!spec?.say) return;
+    const text = this.#listener(event);
+    spec.say(event, text, this.#ids(text));
   }
 
   /** Names nodes by their ids, and passes `text` those of a protocol's own texts that the oracle has a claim for. */
@@ -396,11 +406,7 @@ class Verifier {
     this.#concept.sentence(moment);
     this.#concept.subtitle(moment);
     this.#checkCaption(moment);
-    const visible = this.#moment(withoutIsolates(this.#english));
-    const untrue = untrueAnswer(this.#concept, visible, this.#arrived, this.#events);
-    if (untrue) this.#fail(`answer to ${untrue.node}`, untrue.text, false);
-    const label = untrueLabel(this.#concept, visible, this.#events.length);
-    if (label) this.#fail('label in flight', label, false);
+    this.#checkFollowing();
     const seen = this.#seen();
     const told = new Set((this.#concept.verdicts?.(this.#moment(this.#english)) ?? []).map(({ verdict }) => verdict));
     for (const [verdict, isBreached] of Object.entries(this.#oracle.verdicts ?? {})) {
@@ -411,10 +417,17 @@ class Verifier {
       this.#oracle.readouts && this.#untrueReadout(this.#concept.readouts(this.#moment(this.#english)), seen);
     if (readout) this.#fail(readout.entry, readout.said, readout.why);
     for (const fact of this.#concept.facts(this.#moment(this.#english))) {
-      const plain = { ...fact, value: ungrouped(fact.value), ...(fact.note && { note: ungrouped(fact.note) }) };
-      const verdict = this.#oracle.facts?.[fact.label]?.(plain, seen) ?? true;
+      const verdict = this.#oracle.facts?.[fact.label]?.(ungroupedFact(fact), seen) ?? true;
       if (verdict !== true) this.#fail(fact.label, `${fact.value} ${fact.note ?? ''}`, verdict);
     }
+  }
+
+  #checkFollowing(): void {
+    const view = viewOf(this.#concept, this.#moment(this.#visible), this.#events.length);
+    const answer = untrueAnswer(this.#concept, view, this.#arrived, this.#events);
+    if (answer) this.#fail(`answer to ${answer.node}`, answer.text, false);
+    const label = untrueLabel(this.#concept, view);
+    if (label) this.#fail('label in flight', label, false);
   }
 
   #checkCaption(moment: Moment<unknown>): void {

@@ -203,8 +203,8 @@ export class RequestLog {
     this.jobs.set(job.id, logged);
     this.#count(logged, 1);
     if (job.phase === 'working')
-      logged.started ??= { ...this.#now, isShallowProbe: job.internal === 'probe' && part.healthCheck !== 'deep' };
-    else if (logged.started) logged.worked ??= { ...this.#now, part };
+      logged.started ??= { isShallowProbe: job.internal === 'probe' && part.healthCheck !== 'deep', ...this.#now };
+    else if (logged.started) logged.worked ??= { part, ...this.#now };
     if (part.kind !== 'clients') return;
     if (!known) this.requests.set(job.id, { node: job.node, asked: this.#now, calls: [], steps: [] });
     // A new request is at step 0 even if it goes on to skip that step.
@@ -216,7 +216,7 @@ export class RequestLog {
     const { nodes } = this.#state.config;
     this.#count(logged, -1);
     logged.ended = this.#now;
-    if (logged.started) logged.worked ??= { ...this.#now, part: nodes[node]! };
+    if (logged.started) logged.worked ??= { part: nodes[node]!, ...this.#now };
     const request = this.requests.get(id);
     if (request === undefined) return;
     const isDone = ({ link }: { readonly link: number }, step: number): boolean => {
@@ -236,7 +236,8 @@ export class RequestLog {
     const policy = this.#state.config.links[call.link]!;
     const attempt = `${call.by} ${call.link} ${call.rank} ${call.attempt}`;
     const isHedge = call.by > 0 && this.#attempts.has(attempt);
-    const logged = { ...call, to: policy.to, policy, sent: this.#now, isHedge };
+    // In Node 20, an object that starts with a spread gets a shape of its own, which makes every scan of the log slow.
+    const logged = { to: policy.to, policy, sent: this.#now, isHedge, ...call };
     this.#attempts.set(attempt, call.id);
     this.calls.set(call.id, logged);
     this.requests.get(call.by)?.calls.push(logged);
@@ -268,7 +269,7 @@ export class RequestLog {
       calling: 'callee',
       parked: 'callee',
     } as const;
-    call.response = { ...this.#now, status, hit, origin: phase === undefined ? 'door' : origins[phase] };
+    call.response = { status, hit, origin: phase === undefined ? 'door' : origins[phase], ...this.#now };
     this.#responses.push(call);
   }
 }

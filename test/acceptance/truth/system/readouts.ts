@@ -241,8 +241,9 @@ export const readoutTruths: { readonly [name in keyof typeof measures]: (shown: 
     return e.ever(id, ({ idempotent }) => idempotent) || (all === 0 ? null : hits / all);
   },
   'meanWait.<part>'({ value, id }, e) {
+    const at = e.at(id);
     const jobs = [...e.log.jobs.values()].filter(
-      ({ job, started }) => job.node === e.at(id) && isSince(started, e.longUs) && !started!.isShallowProbe,
+      ({ job, started }) => job.node === at && isSince(started, e.longUs) && !started!.isShallowProbe,
     );
     const isStuck =
       e.replicas(id).some(isFrozen) || (e.waiting(id) > 0 && !jobs.some(({ started }) => isSince(started, e.recentUs)));
