@@ -1,42 +1,30 @@
 /** The editor writes most edits into the running diagram. The result must be what a reader of the new text would get. */
-import { parseTree } from '../../src/document/source/elements.ts';
-import { textOfExample } from '../../src/editor/examples/example.ts';
-import { readPost } from '../../src/editor/post/post.ts';
+import type { Diagram } from '../../src/authoring/story-lines.ts';
 import { assert } from '../assert.ts';
 import { emulateMedia } from '../driver.ts';
+import { sample } from '../sample.ts';
 import { frames, until } from '../until.ts';
+import { closeDraftOf, differsOnlyInCaptions, flowchart, gallery, roughDraftOf } from './in-place.ts';
+import type { Figure } from './in-place.ts';
 import { closePreviews, openPreview } from './preview.ts';
 
 type Opened = Awaited<ReturnType<typeof openPreview>>;
 
-const sourceOf = async (path: string): Promise<string> => (await fetch(`/demo/${path}`)).text();
-const readPage = async (path: string) => parseTree(await sourceOf(path), []);
-const names = new Set((await sourceOf('elements.html')).match(/(?<=editor\.html#example=)(?!feature\/)[^"]+/g));
-const posts = await Promise.all(
-  [...names].map(async (name) => ({ name, ...readPost(await textOfExample(name, readPage)) })),
+const figuresWith = (tag: string): Figure[] => gallery.filter((figure) => figure.tag === tag);
+
+/** Scripts and systems have rewrites of their own, and get more turns than the other tags. */
+const sampleSizes: Record<string, number> = { 'ds-script': 4, 'ds-system': 2 };
+
+/** `in-place.test.ts` compares the sessions of all figures. */
+const figures = [...new Set(gallery.map(({ tag }) => tag))].flatMap((tag) =>
+  sample(figuresWith(tag), sampleSizes[tag] ?? 1, tag),
 );
-/** Those with steps or controls get new elements. By tag, so that one element is edited from each figure into the next. */
-const gallery = posts
-  .filter(({ figures: [first, ...others] }) => [...others, ...first!.steps, ...first!.controls].length === 0)
-  .map(({ name, html, figures: [first] }) => ({ name, html, tag: first!.tag }))
-  .sort((a, b) => a.tag.localeCompare(b.tag));
 
-const filler = 'These words take up several more lines than any that the figure has of its own. '.repeat(3);
-
-/** Each makes an earlier draft of a figure, if the figure has such a part. */
-const drafts: readonly ((html: string) => string)[] = [
-  (html) => html.replace(/ names="[^",]*/, '$& of Oslo'),
-  (html) => html.replace(/ label="[^"]*"/, '').replace(/<ds-[\w-]+/, '$& label="A draft"'),
-  (html) =>
-    html.replace(/ (?!time|until)[\w-]+="\d+(?=(?:m?s)?")/, (start) => start.replace(/\d+$/, (n) => `${+n + 1}`)),
-  (html) => html.replace(/<ds-[\w-]+/, '$& seed="77" hide="labels" speed="quick"'),
-  (html) => html.replace(/<ds-note(?:"[^"]*"|[^>])*>/g, `$&${filler}`),
-  (html) => html.replace(/<ds-at [^\n]*/, ''),
-  (html) => html.replace(/<ds-slider\s[^]*?<\/ds-slider>/, ''),
-  (html) => html.replace(/(?:participant|actor) \w+ as [^\n]*/, '$& of Oslo').replace(/ = \d+/, '$&0'),
-  (html) => html.replace(/(?<=<pre>\s*sequenceDiagram[^]*)<\/pre>/, `\nZed->>Zoe: ${filler}</pre>`),
-  (html) => html.replace(/(?<=<pre[^>]*>\s*flowchart[^]*)<\/pre>/, '\nzed --> zoe[Archive]</pre>'),
-];
+/** Another figure that the same element can be edited from, or else the figure itself. */
+function figureBefore(figure: Figure): Figure {
+  const others = figuresWith(figure.tag);
+  return others.includes(figure) ? others.at(others.indexOf(figure) - 1)! : figure;
+}
 
 const boxOf = (element: Element): string => {
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -55,6 +43,13 @@ function stateOf({ one }: Opened) {
   const { notes, duration, playing, offsetHeight } = diagram;
   const shown = [diagram, ...diagram.querySelectorAll('ds-sequence, ds-chart')].flatMap(shownIn);
   return { run: diagram.snapshot(), notes, duration: String(duration), playing, offsetHeight, shown };
+}
+
+async function pressSwitch(diagram: Diagram): Promise<void> {
+  await diagram.updateComplete;
+  const control = diagram.shadowRoot!.querySelector<HTMLElement>('[role=switch]');
+  control?.click();
+  if (control) await until(() => diagram.engine.session.varied, 'the other position of the switch');
 }
 
 describe('an edited gallery figure equals a fresh one', () => {
@@ -84,36 +79,34 @@ describe('an edited gallery figure equals a fresh one', () => {
     assert.equal(JSON.stringify(one), JSON.stringify(other));
   }
 
-  for (const [index, { name, tag, html: written }] of gallery.entries())
-    it(name, async () => {
-      const html = written.replace(`<${tag}`, '$& view="2d" paused');
+  for (const [turn, figure] of [...figures, flowchart].entries())
+    it(figure.name, async () => {
+      const { tag } = figure;
+      const html = await figure.html();
       // `Preview.show()` would wait for a pause in the typing.
       const show = ({ preview }: Opened, text: string, startsOver = false) =>
         preview.call('show', {
-          html: text,
+          html: text.replace(`<${tag}`, '$& view="2d" paused'),
           head: { lang: '', dir: '', title: '' },
           tags: [tag],
           startsOver,
           mayHold: false,
         });
-      const kinds = drafts.filter((draft) => draft(html) !== html);
+      const hasControls = (opened: Opened): boolean =>
+        !!opened.one(tag).shadowRoot?.querySelector('[aria-label^=More]');
 
-      await Promise.all([
-        show(fresh!, html, true),
-        show(
-          edited!,
-          kinds.reduce((text, draft) => draft(text), html),
-        ),
-      ]);
+      const earlier = roughDraftOf(await figureBefore(figure).html());
+      await Promise.all([show(fresh!, html, true), show(edited!, earlier, true)]);
       const diagram = edited!.one(tag);
-      for (const each of [diagram, fresh!.one(tag)])
-        await until(() => !!each.shadowRoot?.querySelector('[aria-label^=More]'), 'the controls');
+      await until(() => hasControls(edited!) && hasControls(fresh!), 'the controls');
+      const draft = closeDraftOf(html, turn);
+      await show(edited!, draft);
+      // The next edit must forget this, unless it changes only the words of captions.
+      if (!differsOnlyInCaptions(draft, html)) await pressSwitch(diagram);
       await edited!.preview.seek(0, (await fresh!.preview.state(0)).time);
       // A new element keeps the room for the sentence that it showed while its captions loaded.
       fresh!.one(tag).engine.session.edition += 1;
       fresh!.one(tag).requestUpdate();
-      // One edit may repair what another left, so each kind is the last for some figures.
-      await show(edited!, kinds[index % kinds.length]!(html));
       await show(edited!, html);
       assert.ok(diagram.isConnected);
       await assertEqual();
@@ -121,7 +114,5 @@ describe('an edited gallery figure equals a fresh one', () => {
       const middleMs = Math.round((diagram.time + Math.min(diagram.duration, diagram.time + 30_000)) / 2);
       await Promise.all([edited!, fresh!].map(({ preview }) => preview.seek(0, middleMs)));
       await assertEqual();
-      // The next figure must forget this.
-      diagram.shadowRoot!.querySelector<HTMLElement>('[role=switch]')?.click();
     });
 });
