@@ -2,9 +2,9 @@
 import { setViewport } from '@web/test-runner-commands';
 import type { DsSlider } from '../../../src/elements/slider/ds-slider.ts';
 import { assert } from '../../assert.ts';
-import { until } from '../support.ts';
-import { leave, visitAfter } from '../visit.ts';
-import type { Visit } from '../visit.ts';
+import { until } from '../../until.ts';
+import { leave } from '../visit.ts';
+import { visitExcerpt } from './excerpt.ts';
 
 const reducedMotion = `{ const real = matchMedia; matchMedia = (query) => real(/reduced-motion/.test(query) ? 'all' : query); }`;
 const tidy = (text: string): string => text.replace(/\s+/g, ' ').trim();
@@ -37,19 +37,14 @@ function namedBy(label: string, title: string, options: readonly string[]): stri
 const guide = new DOMParser().parseFromString(await (await fetch('/demo/index.html')).text(), 'text/html');
 
 describe('a step of the guide with a slider', () => {
-  let visited: Visit;
-  before(async () => {
-    // A slider starts when it comes into view, so the whole frame must fit the window.
-    await setViewport({ width: 500, height: 844 });
-    visited = await visitAfter('/demo/index.html', reducedMotion, { width: 390, height: 844 });
-  });
-  after(async () => {
-    leave();
-    await setViewport({ width: 800, height: 600 });
-  });
+  // A slider starts when it comes into view, so the whole frame must fit the window.
+  before(() => setViewport({ width: 500, height: 844 }));
+  after(() => setViewport({ width: 800, height: 600 }));
+  afterEach(leave);
 
   for (const chapter of guide.querySelectorAll('.chapter:has([data-ds-answer])'))
     it(`opens with its answer, and prints each answer under the options that give it, in #${chapter.id}`, async () => {
+      const visited = await visitExcerpt([chapter.id], { script: reducedMotion, width: 390, height: 844 });
       for (const step of visited.all(`#${chapter.id} [data-ds-for]:has([data-ds-answer]):has(ds-slider)`)) {
         const sliders = [...step.querySelectorAll('ds-slider')];
         const shown = () => step.querySelector('[data-ds-shown]');

@@ -5,8 +5,9 @@ import { assert } from '../../assert.ts';
 import { pairs } from '../../sample.ts';
 import { emulateMedia, tapOrClick } from '../../driver.ts';
 import { frames, until } from '../../until.ts';
-import { leave, visit } from '../visit.ts';
+import { leave } from '../visit.ts';
 import type { Visit } from '../visit.ts';
+import { visitExcerpt } from './excerpt.ts';
 
 const source = new DOMParser().parseFromString(await (await fetch('/demo/index.html')).text(), 'text/html');
 const tagOf = (chapter: string) =>
@@ -79,18 +80,21 @@ async function type(control: HTMLElement, challenge: DsChallenge): Promise<void>
     await sendKeys({ press: isAhead ? 'ArrowRight' : 'ArrowLeft' });
 }
 
-describe("the guide's challenges", () => {
-  let guide: Visit;
+async function open(chapter: string): Promise<Visit> {
+  const guide = await visitExcerpt([chapter], phone);
+  for (const diagram of guide.all('.stage > [id]')) diagram.setAttribute('view', '2d');
+  return guide;
+}
 
+describe("the guide's challenges", () => {
   before(async () => {
     await setViewport(phone);
     await emulateMedia({ reducedMotion: 'reduce' });
-    guide = await visit('/demo/index.html', phone);
-    for (const diagram of guide.all('.stage > [id]')) diagram.setAttribute('view', '2d');
   });
 
+  afterEach(leave);
+
   after(async () => {
-    leave();
     await emulateMedia({ reducedMotion: 'no-preference' });
     await setViewport({ width: 800, height: 600 });
   });
@@ -98,6 +102,7 @@ describe("the guide's challenges", () => {
   const inputs = pairs(chapters, [tap, type], 'inputs');
   for (const chapter of chapters)
     it(`${chapter} (${tagOf(chapter)}): can be won by pointer or keyboard, and a loss shows its reason on the same screen`, async () => {
+      const guide = await open(chapter);
       const challenge = guide.one<DsChallenge>(`#${chapter} ds-challenge`);
       const step = challenge.parentElement!;
       const stage = guide.one(`#${chapter} .stage`);
@@ -151,19 +156,21 @@ describe("the guide's challenges", () => {
     });
 
   it('shows the price of winning the first one beside its goals', async () => {
+    const guide = await open('cap');
     const challenge = guide.one<DsChallenge>('#cap ds-challenge');
     const price = challenge.querySelector('ds-value')!;
     const shows = (count: string) => (): boolean => {
       challenge.parentElement!.scrollIntoView({ behavior: 'instant' });
       return price.shadowRoot?.textContent.trim().endsWith(count) === true;
     };
-    challenge.reset();
     await until(shows('0'), 'no refusal for Tokyo', 3000);
+    await until(() => !!challenge.shadowRoot?.querySelector('.unmet'), 'the challenge', 3000);
     challenge.showSolution();
     await until(shows('1'), 'a refusal for Tokyo', 3000);
   });
 
   it('has one in a fold, which can be won once the fold is open', async () => {
+    const guide = await open('consensus');
     const challenge = guide.one<DsChallenge>('ds-challenge[for=raft-challenge]');
     guide.one('#raft-challenge').setAttribute('view', '2d');
     challenge.closest('details')!.open = true;

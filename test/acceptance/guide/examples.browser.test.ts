@@ -1,14 +1,15 @@
 /** Quizzes and "Show me" buttons play their diagram inside the viewport. */
 import { assert } from '../../assert.ts';
-import { frames, until } from '../support.ts';
+import { frames, until } from '../../until.ts';
 import type { Figure } from '../support.ts';
-import { leave, visit } from '../visit.ts';
+import { leave } from '../visit.ts';
+import { visitExcerpt } from './excerpt.ts';
 
 describe("the guide's examples", () => {
   afterEach(leave);
 
   it('play inside the viewport, and a quiz grades the answer', async function () {
-    const { page, view, one, all } = await visit('/demo/index.html', { width: 390, height: 800 });
+    const { page, view, one, all } = await visitExcerpt(['cap', 'consensus'], { width: 390, height: 800 });
     page.documentElement.style.scrollBehavior = 'auto';
     const playsInView = (selector: string) =>
       until(

@@ -4,8 +4,9 @@ import { islands, nodesOf } from '../../../src/elements/overview/drawing/islands
 import { idOf } from '../../../src/models/overview/topology.ts';
 import { assert } from '../../assert.ts';
 import { until } from '../../until.ts';
-import { leave, visitAfter } from '../visit.ts';
+import { leave } from '../visit.ts';
 import type { Visit } from '../visit.ts';
+import { visitExcerpt } from './excerpt.ts';
 
 const phone = { width: 390, height: 844 };
 const desktop = { width: 1440, height: 900 };
@@ -14,13 +15,13 @@ const withoutScripts = (source: string): string => source.replace(/<script .*?<\
 /** Opens the guide with its scene paused, as reduced motion does. */
 async function open(size: typeof phone): Promise<Visit> {
   const edit = (source: string): string => source.replace('<ds-overview', '<ds-overview paused view="2d"');
-  const visit = await visitAfter('/demo/index.html', '', { ...size, edit });
+  const visit = await visitExcerpt(['overview'], { ...size, edit });
   await until(() => visit.one('.scene').classList.contains('live'), 'the live scene');
   return visit;
 }
 
 async function openStill(size: typeof phone): Promise<Visit> {
-  const visit = await visitAfter('/demo/index.html', '', { ...size, edit: withoutScripts });
+  const visit = await visitExcerpt(['overview'], { ...size, edit: withoutScripts });
   await until(() => visit.all<HTMLLinkElement>('link[rel=stylesheet]').every(({ sheet }) => sheet), 'the styles');
   return visit;
 }
@@ -124,8 +125,8 @@ describe("the guide's first screen, with its <ds-overview>,", () => {
     const loaded = ({ view }: Visit): boolean =>
       view.performance.getEntriesByType('resource').some(({ name }) => name.includes('shop-front'));
     const edit = (source: string): string => source.replace(/^ +shop$/m, '');
-    const record = 'performance.setResourceTimingBufferSize(2000)';
-    const visit = await visitAfter('/demo/index.html', record, { ...desktop, edit });
+    const script = 'performance.setResourceTimingBufferSize(2000)';
+    const visit = await visitExcerpt(['overview'], { ...desktop, script, edit });
     await until(() => visit.one('.scene').classList.contains('live'), 'the live scene');
     assert.equal(loaded(visit), false);
     visit.one<DsOverview>('ds-overview').shop = true;

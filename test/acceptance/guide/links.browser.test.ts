@@ -1,6 +1,6 @@
 /** A link into the guide scrolls to its target, even though the steps above it grow while the page loads. */
 import { assert } from '../../assert.ts';
-import { frames, until } from '../support.ts';
+import { frames, until } from '../../until.ts';
 import { leave, visit } from '../visit.ts';
 import type { Visit } from '../visit.ts';
 

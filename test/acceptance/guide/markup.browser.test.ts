@@ -1,9 +1,10 @@
 /** The guide shows its tags, copies them in a form that works elsewhere, and links to the rest of the site. */
 import { assert } from '../../assert.ts';
-import { until } from '../support.ts';
+import { until } from '../../until.ts';
 import type { Figure } from '../support.ts';
 import { frameOf, leave, visitAfter } from '../visit.ts';
 import type { Visit } from '../visit.ts';
+import { visitExcerpt } from './excerpt.ts';
 
 const withClipboard = (writeText: string): string =>
   `Object.defineProperty(navigator, 'clipboard', { value: { writeText: ${writeText} } })`;
@@ -11,8 +12,9 @@ const recording = withClipboard('async (text) => { window.copied = text; }');
 const script = `<script type="module" src="${location.origin}/cdn/ds-elements.js"></script>`;
 const hashRing = '<ds-hash-ring servers="4" vnodes="8"></ds-hash-ring>';
 
-async function open(before: string, width = 390): Promise<Visit> {
-  const visited = await visitAfter('/demo/index.html', before, { width, height: 844 });
+const phone = { width: 390, height: 844 };
+
+async function withButtons(visited: Visit): Promise<Visit> {
   await until(() => visited.all('.copy').length === visited.all('.markup').length, 'the Copy buttons');
   return visited;
 }
@@ -28,7 +30,7 @@ describe("the guide's markup", () => {
   afterEach(leave);
 
   it('is copied as it is shown, after the script tag, and draws a diagram in an empty page', async () => {
-    const visited = await open(recording);
+    const visited = await withButtons(await visitAfter('/demo/index.html', recording, phone));
     for (const box of visited.all('.whole .markup'))
       assert.equal(await copyFrom(box, visited), `${script}\n${box.querySelector('code')!.textContent}\n`);
     const copied = await copyFrom(visited.one('.hero .markup'), visited);
@@ -47,7 +49,8 @@ describe("the guide's markup", () => {
   });
 
   it('is selected with its script tag if the browser blocks the clipboard', async () => {
-    const { view, one } = await open(withClipboard('() => Promise.reject(new Error("Blocked"))'));
+    const blocked = withClipboard('() => Promise.reject(new Error("Blocked"))');
+    const { view, one } = await withButtons(await visitExcerpt(['hashing'], { ...phone, script: blocked }));
     one('#hashing').classList.add('laid-out');
     one('#hashing .copy button').click();
     await until(() => one('#hashing .copy [role=status]').textContent.includes('blocked'), 'the message');
@@ -61,7 +64,7 @@ describe("the guide's chapter bar", () => {
 
   for (const width of [390, 1024])
     it(`has one link each to the gallery, the editor and the docs at ${width} px`, async () => {
-      const { page, one, all } = await open('', width);
+      const { page, one, all } = await withButtons(await visitExcerpt([], { ...phone, width }));
       one<HTMLDetailsElement>('.bar').open = true;
       one('.chapters').scrollIntoView({ behavior: 'instant' });
       const links = all('.pages a').filter((link) => {

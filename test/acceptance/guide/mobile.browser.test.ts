@@ -6,10 +6,11 @@
 import { parseDuration } from '../../../src/models/kernel/grammar.ts';
 import { assert } from '../../assert.ts';
 import { isDeep } from '../../options.ts';
-import { frames, until } from '../support.ts';
+import { frames, until } from '../../until.ts';
 import type { Figure } from '../support.ts';
-import { leave, visit } from '../visit.ts';
+import { leave } from '../visit.ts';
 import type { Visit } from '../visit.ts';
+import { visitExcerpt } from './excerpt.ts';
 
 const guide = await (await fetch('/demo/index.html')).text();
 const chapters = [...guide.matchAll(/<section class="chapter" id="([^"]+)"/g)].map(([, id]) => id!);
@@ -42,21 +43,24 @@ function seenOf({ page }: Visit, figure: Figure): number {
   return seen.length / points.length;
 }
 
-/** Whether each line of a step's text is currently visible. */
-function linesOf({ page, view }: Visit, step: Element): boolean[] {
+/** The box of each line of a step's text. */
+function linesOf({ page }: Visit, step: Element): DOMRect[] {
   return [...step.querySelectorAll('h3, p:not([slot])')].flatMap((part) => {
     const range = page.createRange();
     range.selectNodeContents(part);
     // Firefox gives the space at the end of a line an empty box.
-    const boxes = [...range.getClientRects()].filter(({ width }) => width > 0);
-    return boxes.map(
-      ({ left, right, top, bottom }) =>
-        top >= 0 &&
-        bottom <= view.innerHeight &&
-        right <= view.innerWidth &&
-        [top + 3, bottom - 3].every((y) => step.contains(page.elementFromPoint(left + 1, y))),
-    );
+    return [...range.getClientRects()].filter(({ width }) => width > 0);
   });
+}
+
+/** Whether a line is inside the viewport and not covered. Hit tests are slow, so ask only where the answer matters. */
+function isVisible({ page, view }: Visit, step: Element, { left, right, top, bottom }: DOMRect): boolean {
+  return (
+    top >= 0 &&
+    bottom <= view.innerHeight &&
+    right <= view.innerWidth &&
+    [top + 3, bottom - 3].every((y) => step.contains(page.elementFromPoint(left + 1, y)))
+  );
 }
 
 /** The icons of the words that point at nodes arrive after the diagram, and change the lines. */
@@ -108,7 +112,7 @@ async function read(visited: Visit, chapter: string, position: number): Promise<
     if (at > last) break;
     const step = steps[at]!;
     const figure = figureOf(step);
-    if (linesOf(visited, step).includes(true)) {
+    if (linesOf(visited, step).some((line) => isVisible(visited, step, line))) {
       if (!readable[at]!.includes(true))
         await until(
           () =>
@@ -119,8 +123,8 @@ async function read(visited: Visit, chapter: string, position: number): Promise<
             figure.currentTime <= timeOf(step, 'until'),
           `${step.id}: its moment`,
         );
-      least[at] = Math.min(least[at]!, seenOf(visited, figure));
-      readable[at] = linesOf(visited, step).map((line, n) => line || readable[at]![n] === true);
+      if (at >= first) least[at] = Math.min(least[at]!, seenOf(visited, figure));
+      readable[at] = linesOf(visited, step).map((line, n) => readable[at]![n] || isVisible(visited, step, line));
     }
     y = view.scrollY;
     for (const by of flick) {
@@ -144,7 +148,7 @@ describe('scrolling the guide on a small screen', () => {
   for (const [turn, [width, height, usual]] of sizes.entries()) {
     for (const chapter of isDeep ? chapters : [usual]) {
       it(`keeps at least 70% of the diagram in view, and every line readable, in ${chapter} at ${width} × ${height}`, async function () {
-        const visited = await visit('/demo/index.html', { width, height });
+        const visited = await visitExcerpt([chapter], { width, height });
         // WebKit hides that it has no GPU, and would draw hundreds of frames in 3D.
         for (const diagram of visited.all('.stage > [id]')) diagram.setAttribute('view', '2d');
         await read(visited, chapter, (turn % 3) / 2);

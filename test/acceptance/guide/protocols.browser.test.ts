@@ -1,6 +1,6 @@
 /** The guide loads each of its protocols only when the reader comes near it. */
 import { assert } from '../../assert.ts';
-import { until } from '../support.ts';
+import { until } from '../../until.ts';
 import { leave, visit } from '../visit.ts';
 
 describe('a protocol in the guide', () => {

@@ -1,15 +1,15 @@
 /** The guide around its steps: its length, its folds and its record of solved challenges. */
 import { assert } from '../../assert.ts';
-import { frames, until } from '../support.ts';
+import { frames, until } from '../../until.ts';
 import { leave, visit, visitAfter } from '../visit.ts';
 import type { Visit } from '../visit.ts';
+import { visitExcerpt } from './excerpt.ts';
 
 const address = '/demo/index.html';
 const phone = { width: 390, height: 844 };
 
-/** Opens the guide with `script` run first, and waits for the guide's own scripts. */
-async function visitWith(script: string): Promise<Visit> {
-  const visited = await visitAfter(address, script, phone);
+/** Waits for the guide's own scripts. */
+async function scripted(visited: Visit): Promise<Visit> {
   await until(() => !visited.one('html').matches('.steps-loading'), 'the scripts');
   return visited;
 }
@@ -82,7 +82,7 @@ describe("a fold at a chapter's end", () => {
   });
 
   it('opens when text inside it is selected, as by a search, but not when its title is', async () => {
-    const visited = await visit(address, phone);
+    const visited = await scripted(await visitExcerpt(['cap', 'consensus'], phone));
     const { page, view, one } = visited;
     page.documentElement.style.scrollBehavior = 'auto';
     view.getSelection()!.selectAllChildren(one('#cap-deeper > summary small'));
@@ -93,7 +93,7 @@ describe("a fold at a chapter's end", () => {
   });
 
   it('opens for the search shortcut in a browser that cannot search folds, without moving the text', async () => {
-    const visited = await visitWith('delete HTMLElement.prototype.onbeforematch');
+    const visited = await scripted(await visitAfter(address, 'delete HTMLElement.prototype.onbeforematch', phone));
     const { page, one, all } = visited;
     page.documentElement.style.overflowAnchor = 'none';
     for (const chapter of all('.chapter')) chapter.classList.add('laid-out');
@@ -118,6 +118,7 @@ describe('a solved challenge', () => {
     forget();
   });
 
+  const open = async (script = '') => scripted(await visitExcerpt(['replication'], { ...phone, script }));
   const solve = ({ one }: Visit, chapter: string) =>
     one(`#${chapter} ds-challenge`).dispatchEvent(new CustomEvent('ds-solve', { bubbles: true }));
   /** What the list of chapters and the row of numbers say about solved chapters. */
@@ -128,14 +129,14 @@ describe('a solved challenge', () => {
   const replication = ['3ReplicationChallenge solved', '3 Replication, challenge solved'];
 
   it('is marked once in both forms of the menu, also in another tab and on the next visit', async () => {
-    const [first, other] = [await visit(address), await visit(address)];
+    const [first, other] = [await open(), await open()];
     assert.deepEqual(marks(first), []);
     solve(first, 'replication');
     solve(first, 'replication');
     assert.deepEqual(marks(first), replication);
     await until(() => marks(other).length > 0, 'the mark in the other tab');
     leave();
-    assert.deepEqual(marks(await visit(address)), replication);
+    assert.deepEqual(marks(await open()), replication);
   });
 
   for (const [storage, script] of [
@@ -144,7 +145,7 @@ describe('a solved challenge', () => {
     ['holds garbage', `for (const id of ['cap', 'replication']) localStorage['ds-guide:solved:' + id] = '{"a":['`],
   ] as const)
     it(`is marked when storage ${storage}`, async () => {
-      const visited = await visitWith(script);
+      const visited = await open(script);
       assert.deepEqual(marks(visited), []);
       solve(visited, 'replication');
       assert.deepEqual(marks(visited), replication);
