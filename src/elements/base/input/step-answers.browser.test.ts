@@ -1,14 +1,17 @@
 import { assert } from '../../../../test/assert.ts';
 import { until } from '../../../../test/until.ts';
+import { reusedPost } from '../../../../test/acceptance/reading/reused-post.ts';
 import { leave, visitAfter } from '../../../../test/acceptance/visit.ts';
+import type { Visit } from '../../../../test/acceptance/visit.ts';
 import type { DsSlider } from '../../slider/ds-slider.ts';
 import type { DsDiagram } from '../diagram.ts';
 import type { DsValue } from '../value/value.ts';
 
 const reducedMotion = `{ const real = matchMedia; matchMedia = (query) => real(/reduced-motion/.test(query) ? 'all' : query); }`;
+/** At a speed that divides a step into whole frames, rounding can end a frame 1 µs before the rest, with the answer shown. */
 const markup = `<style>li { min-height: 70vh }</style>
 <ds-steps>
-<ds-cap-theorem id="store" view="2d" scenario="none" read-rate="0" write-rate="0" choose="cp" speed="8" until="900ms">
+<ds-cap-theorem id="store" view="2d" scenario="none" read-rate="0" write-rate="0" choose="cp" speed="13" until="900ms">
   <ds-at time="100ms" do="cut groups=n1|n2,n3"></ds-at>
   <ds-at time="200ms" do="read n1"></ds-at>
 </ds-cap-theorem><ol>
@@ -29,11 +32,10 @@ const markup = `<style>li { min-height: 70vh }</style>
   </li>
 </ol></ds-steps><div style="height: 100vh"></div>`;
 
-async function open(script: string, edit = (text: string) => text, width = 1280) {
-  const { one, all, page, view } = await visitAfter('/demo/blog-post.html', script, {
-    width,
-    edit: (source) => source.replace(/<body>[^]*/, `<body>${edit(markup)}`),
-  });
+const asWritten = (text: string): string => text;
+
+/** Waits for the first step to rest, and returns what a reader can see and do. */
+async function readerOf({ one, all, page, view }: Visit) {
   const diagram = one<DsDiagram>('#store');
   const notice = () => page.querySelector('[data-ds-notice]')?.shadowRoot;
   const said = () => notice()?.querySelector('[role=status]')?.textContent ?? '';
@@ -55,10 +57,11 @@ for (const [motion, script] of [
   ['with reduced motion', reducedMotion],
 ] as const)
   describe(`the answers of a reading step, ${motion}`, () => {
-    afterEach(leave);
+    const post = reusedPost(script);
+    const open = async (edit = asWritten) => readerOf(await post(edit(markup)));
 
     it('appear at rest in place of the note, are announced, move nothing, and reset', async () => {
-      const { one, view, diagram, notice, said, shown, shows, choose } = await open(script);
+      const { one, view, diagram, notice, said, shown, shows, choose } = await open();
       const place = () => [one('#after').offsetTop, view.scrollY];
       const before = place();
       await shows('error');
@@ -84,7 +87,7 @@ for (const [motion, script] of [
     });
 
     it('follow the presses, give way to the note if none holds, and go with a replay', async () => {
-      const { one, diagram, said, shown, shows } = await open(script);
+      const { one, diagram, said, shown, shows } = await open();
       one('#wait').click();
       await shows('waited');
       for (const id of ['once', 'twice']) {
@@ -102,7 +105,7 @@ for (const [motion, script] of [
 
     it('start from the resting step for an alternative, and keep the slider’s value', async () => {
       const slider = '<ds-slider id="policy" for="store" name="choose" values="cp ap"></ds-slider>';
-      const { one, diagram, shows } = await open(script, (text) =>
+      const { one, diagram, shows } = await open((text) =>
         text.replace(
           '<button id="wait"',
           `${slider}<button id="instead" data-ds-alternative commandfor="store" command="--read n3" data-ds-turn="400ms">Other</button>$&`,
@@ -124,7 +127,7 @@ for (const [motion, script] of [
 
     it('open with the numbers of the resting step, wherever the playhead is, and announce the reader’s', async () => {
       const value = '<ds-value for="store" name="answered">some</ds-value>';
-      const { one, diagram, shown, shows, said, choose } = await open(script, (text) =>
+      const { one, diagram, shown, shows, said, choose } = await open((text) =>
         text
           .replace('choose="cp"', 'choose="ap"')
           .replace(' data-ds-expect="answered=0"', '')
@@ -146,7 +149,7 @@ for (const [motion, script] of [
     });
 
     it('open with another answer once the page has changed the story, and with none after a reader’s action', async () => {
-      const { one, diagram, shows } = await open(script);
+      const { one, diagram, shows } = await open();
       await shows('error');
       diagram.engine.session.actions.obey([{ action: 'heal' }], 'user');
       await shows('');
@@ -159,7 +162,7 @@ for (const [motion, script] of [
     });
 
     it('go when the picture no longer shows them, and when the reader moves on', async () => {
-      const { one, view, diagram, shows, choose } = await open(script);
+      const { one, view, diagram, shows, choose } = await open();
       choose(1);
       await shows('value');
       diagram.seek(150);
@@ -172,22 +175,70 @@ for (const [motion, script] of [
   });
 
 describe('the answers of a reading step', () => {
-  afterEach(leave);
+  const post = reusedPost(reducedMotion);
+  const open = async (edit = asWritten, width?: number) => readerOf(await post(edit(markup), width));
 
   it('are announced for the option that is already selected', async () => {
-    const { said, choose } = await open(reducedMotion);
+    const { said, choose } = await open();
     choose(0);
     await until(() => said() === 'An error.', 'the announcement');
   });
 
   it('replace the response under the picture', async () => {
-    const { one, diagram, shows } = await open(reducedMotion);
+    const { one, diagram, shows } = await open();
     one('#ask').click();
     await shows('once');
     await diagram.updateComplete;
     assert.ok(diagram.engine.session.outcome.text !== '' && !diagram.shadowRoot!.querySelector('[part=outcome]'));
     assert.ok(!diagram.engine.context.announcer.look);
   });
+
+  for (const [tag, width] of [
+    ['ds-steps', 390],
+    ['ds-steps', 1200],
+    ['ds-steps stage', 1200],
+  ] as const)
+    it(`take the height of the longest, in <${tag}> at ${width} px`, async () => {
+      const { one } = await open((text) => text.replace('ds-steps', tag), width);
+      const boxOf = (id: string) => one(id).getBoundingClientRect();
+      const [short, long, next] = [boxOf('#error'), boxOf('#value'), boxOf('#after')];
+      assert.deepEqual([short.top, short.left], [long.top, long.left]);
+      const words = one('#value').ownerDocument.createRange();
+      words.selectNodeContents(one('#value'));
+      assert.ok(long.height < words.getBoundingClientRect().height + 20 && next.top < boxOf('#store').bottom + 500);
+      assert.ok(long.height > short.height && next.top >= long.bottom && next.top < long.bottom + 40);
+    });
+
+  it('appear above the control if the window ends below it', async () => {
+    const { one, view, shows } = await open((text) => text.replace('id="after"', 'style="height: 100vh"'));
+    view.scrollBy(0, one('#buttons').getBoundingClientRect().bottom - view.innerHeight + 2);
+    one('#ask').click();
+    await shows('once');
+    const bottomOf = (id: string) => one(id).getBoundingClientRect().bottom;
+    await until(() => bottomOf('#once') <= one('#buttons').getBoundingClientRect().top, 'a raised answer');
+  });
+
+  it('get their positions for print, which the screen does not show', async () => {
+    const { all } = await open();
+    await until(() => all('[data-ds-position]').length === 5, 'the positions');
+    const labels = all('[data-ds-position]');
+    assert.equal(labels.map((each) => each.textContent).join(''), 'Refuse: Answer: Wait: Ask: Ask → Ask: ');
+    assert.ok(labels.every((each) => each.getClientRects().length === 0));
+  });
+
+  it('report a mistake on the diagram', async () => {
+    const { diagram } = await open((text) => text.replace('answered=2', 'answerd=2'));
+    await until(() => /answerd/.test(diagram.shadowRoot!.querySelector('.error')?.textContent ?? ''), 'the message');
+  });
+});
+
+describe('the answers of a reading step, on a page of their own,', () => {
+  afterEach(leave);
+
+  async function open(script: string, edit = asWritten) {
+    const withSteps = (source: string): string => source.replace(/<body>[^]*/, `<body>${edit(markup)}`);
+    return readerOf(await visitAfter('/demo/blog-post.html', script, { edit: withSteps }));
+  }
 
   it('are at most five seconds of playback away, although the step itself is slower', async () => {
     const { one, diagram, choose } = await open('');
@@ -200,22 +251,6 @@ describe('the answers of a reading step', () => {
     one('#slide a').click();
     await until(() => secondsFor(600) === 600 / pace, 'the usual pace');
   });
-
-  for (const [tag, width] of [
-    ['ds-steps', 390],
-    ['ds-steps', 1200],
-    ['ds-steps stage', 1200],
-  ] as const)
-    it(`take the height of the longest, in <${tag}> at ${width} px`, async () => {
-      const { one } = await open(reducedMotion, (text) => text.replace('ds-steps', tag), width);
-      const boxOf = (id: string) => one(id).getBoundingClientRect();
-      const [short, long, next] = [boxOf('#error'), boxOf('#value'), boxOf('#after')];
-      assert.deepEqual([short.top, short.left], [long.top, long.left]);
-      const words = one('#value').ownerDocument.createRange();
-      words.selectNodeContents(one('#value'));
-      assert.ok(long.height < words.getBoundingClientRect().height + 20 && next.top < boxOf('#store').bottom + 500);
-      assert.ok(long.height > short.height && next.top >= long.bottom && next.top < long.bottom + 40);
-    });
 
   it('have their styles in a shadow root, as do words that point', async () => {
     const { one, view } = await visitAfter('/demo/blog-post.html', reducedMotion, {
@@ -230,25 +265,6 @@ describe('the answers of a reading step', () => {
     root.adoptedStyleSheets = root.adoptedStyleSheets.filter(({ cssRules }) => !/:defined/.test(cssRules[0]!.cssText));
     assert.deepEqual([styleOf('#value').display, styleOf('#value').visibility], ['block', 'hidden']);
     await until(() => styleOf('[data-ds-point]').textDecorationStyle === 'dotted', 'the underline', 600);
-  });
-
-  it('appear above the control if the window ends below it', async () => {
-    const { one, view, shows } = await open(reducedMotion, (text) =>
-      text.replace('id="after"', 'style="height: 100vh"'),
-    );
-    view.scrollBy(0, one('#buttons').getBoundingClientRect().bottom - view.innerHeight + 2);
-    one('#ask').click();
-    await shows('once');
-    const bottomOf = (id: string) => one(id).getBoundingClientRect().bottom;
-    await until(() => bottomOf('#once') <= one('#buttons').getBoundingClientRect().top, 'a raised answer');
-  });
-
-  it('get their positions for print, which the screen does not show', async () => {
-    const { all } = await open(reducedMotion);
-    await until(() => all('[data-ds-position]').length === 5, 'the positions');
-    const labels = all('[data-ds-position]');
-    assert.equal(labels.map((each) => each.textContent).join(''), 'Refuse: Answer: Wait: Ask: Ask → Ask: ');
-    assert.ok(labels.every((each) => each.getClientRects().length === 0));
   });
 
   it('print only the opening answer if a slider has too many values to play', async () => {
@@ -266,10 +282,5 @@ describe('the answers of a reading step', () => {
       all('#slide [data-ds-answer]').map((each) => view.getComputedStyle(each).display),
       ['block', 'none'],
     );
-  });
-
-  it('report a mistake on the diagram', async () => {
-    const { diagram } = await open(reducedMotion, (text) => text.replace('answered=2', 'answerd=2'));
-    await until(() => /answerd/.test(diagram.shadowRoot!.querySelector('.error')?.textContent ?? ''), 'the message');
   });
 });

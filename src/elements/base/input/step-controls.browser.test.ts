@@ -1,12 +1,13 @@
 import { assert } from '../../../../test/assert.ts';
 import { until } from '../../../../test/until.ts';
-import { leave, visitAfter } from '../../../../test/acceptance/visit.ts';
+import { reusedPost } from '../../../../test/acceptance/reading/reused-post.ts';
+import type { Visit } from '../../../../test/acceptance/visit.ts';
 import type { DsSlider } from '../../slider/ds-slider.ts';
 import type { DsDiagram } from '../diagram.ts';
 
 const reducedMotion = `{ const real = matchMedia; matchMedia = (query) => real(/reduced-motion/.test(query) ? 'all' : query); }`;
 const store = (id: string): string => `
-  <ds-cap-theorem id="${id}" view="2d" scenario="none" read-rate="0" write-rate="0" choose="cp" speed="8" until="900ms">
+  <ds-cap-theorem id="${id}" view="2d" scenario="none" read-rate="0" write-rate="0" choose="cp" speed="13" until="900ms">
     <ds-at id="${id}-cut" time="100ms" do="cut groups=n1|n2,n3"></ds-at>
     <ds-at time="200ms" do="read n1"></ds-at>
   </ds-cap-theorem>`;
@@ -26,10 +27,8 @@ const markup = `<style>li { min-height: 70vh }</style>
   <li id="other" data-ds-for="two" data-ds-time="0s" data-ds-until="50ms">Another store.</li>
 </ol></ds-steps><div style="height: 100vh"></div>`;
 
-async function open(script: string, lang = 'en') {
-  const { one, page, view } = await visitAfter('/demo/blog-post.html', script, {
-    edit: (source) => source.replace(/<body>[^]*/, `<body lang="${lang}">${markup}`),
-  });
+/** Waits for the first step to rest, and returns what a reader can see and do. */
+async function readerOf({ one, page, view }: Visit) {
   const diagram = one<DsDiagram>('#one');
   const slider = (id: string) => one<DsSlider>(`#${id}`);
   const notice = () => page.querySelector('[data-ds-notice]')?.shadowRoot;
@@ -55,10 +54,11 @@ for (const [motion, script] of [
   ['with reduced motion', reducedMotion],
 ] as const)
   describe(`a control in a reading step, ${motion}`, () => {
-    afterEach(leave);
+    const post = reusedPost(script);
+    const open = async () => readerOf(await post(markup));
 
     it('makes its step current, says when the text no longer applies without moving it, and resets', async () => {
-      const { one, diagram, notice, said, restsAt, answer, slider } = await open(script);
+      const { one, diagram, notice, said, restsAt, answer, slider } = await open();
       const top = one('#other').offsetTop;
       answer();
       await restsAt(800);
@@ -74,7 +74,7 @@ for (const [motion, script] of [
 
     for (const next of ['start', 'other'])
       it(`restores the author's values when the reader moves on to #${next}`, async () => {
-        const { diagram, slider, said, restsAt, scrollTo, answer, drag } = await open(script);
+        const { diagram, slider, said, restsAt, scrollTo, answer, drag } = await open();
         const { actions } = diagram.engine.session.run.recipe;
         scrollTo('cut');
         await restsAt(800);
@@ -88,7 +88,7 @@ for (const [motion, script] of [
       });
 
     it("removes the notice and the reader's value when the diagram is removed", async () => {
-      const { diagram, notice, said, answer } = await open(script);
+      const { diagram, notice, said, answer } = await open();
       answer();
       await until(() => said() !== '', 'the notice');
       diagram.remove();
@@ -96,7 +96,7 @@ for (const [motion, script] of [
     });
 
     it('runs for a turn after each press, however fast they come', async () => {
-      const { one, diagram, said, restsAt } = await open(script);
+      const { one, diagram, said, restsAt } = await open();
       one('#wait').click();
       one('#wait').click();
       await restsAt(1600);
@@ -110,11 +110,12 @@ for (const [motion, script] of [
     });
   });
 
-describe('a control in a reading step', () => {
-  afterEach(leave);
+describe('a slider with a range in a reading step', () => {
+  const post = reusedPost('');
+  const open = async () => readerOf(await post(markup));
 
   it('shows the result during a drag, and plays the step on release', async () => {
-    const { diagram, drag, restsAt } = await open('');
+    const { diagram, drag, restsAt } = await open();
     drag(700);
     await restsAt(800);
     assert.equal(diagram.readouts['answered'], 1);
@@ -123,7 +124,7 @@ describe('a control in a reading step', () => {
   });
 
   it('replays after the task that moved the thumb, and only with the last value', async () => {
-    const { diagram, drag, restsAt } = await open('');
+    const { diagram, drag, restsAt } = await open();
     let changes = 0;
     diagram.addEventListener('ds-change', () => (changes += 1));
     for (const ms of [400, 700]) drag(ms);
@@ -131,9 +132,14 @@ describe('a control in a reading step', () => {
     await restsAt(800);
     assert.deepEqual([changes, diagram.readouts['answered']], [1, 1]);
   });
+});
+
+describe('a control in a reading step', () => {
+  const post = reusedPost(reducedMotion);
+  const open = async (body = markup) => readerOf(await post(body));
 
   it('saves the changed time of an action in the run, and finds it there again', async () => {
-    const { diagram, slider, drag, restsAt } = await open(reducedMotion);
+    const { diagram, slider, drag, restsAt } = await open();
     drag(650);
     await until(() => diagram.currentTime === 800 && diagram.readouts['answered'] === 1, 'the later cut');
     await restsAt(800);
@@ -148,7 +154,7 @@ describe('a control in a reading step', () => {
   });
 
   it('says that the text does not apply to a saved run with another value, and resets', async () => {
-    const { diagram, slider, notice, said, answer } = await open(reducedMotion);
+    const { diagram, slider, notice, said, answer } = await open();
     answer();
     await until(() => said() !== '', 'the notice');
     const saved = diagram.snapshot();
@@ -162,7 +168,7 @@ describe('a control in a reading step', () => {
   });
 
   it('keeps the value of a slider outside the steps, which may be inserted before its diagram', async () => {
-    const { one, diagram, scrollTo, restsAt } = await open(reducedMotion);
+    const { one, diagram, scrollTo, restsAt } = await open();
     one('body').insertAdjacentHTML(
       'beforeend',
       `<ds-slider id="free" for="one" target="one-cut" name="time"></ds-slider>
@@ -178,7 +184,7 @@ describe('a control in a reading step', () => {
   });
 
   it('returns to the step at the reading line when the reader scrolls on from an earlier control', async () => {
-    const { one, slider, scrollTo, answer } = await open(reducedMotion);
+    const { one, slider, scrollTo, answer } = await open();
     const current = (): string => one('[aria-current=step]').id;
     scrollTo('other');
     await until(() => current() === 'other', 'the last step');
@@ -189,13 +195,13 @@ describe('a control in a reading step', () => {
   });
 
   it('jumps ahead with reduced motion, even without a turn', async () => {
-    const { one, diagram } = await open(reducedMotion);
+    const { one, diagram } = await open();
     one('#crash').click();
     await until(() => diagram.currentTime === 800 + 4 * diagram.pace, 'four seconds of playback');
   });
 
   it('translates its notice', async () => {
-    const { said, answer } = await open(reducedMotion, 'de');
+    const { said, answer } = await open(`<div lang="de">${markup}</div>`);
     answer();
     await until(() => said().startsWith('Der Text'), 'the German notice');
   });
