@@ -13,6 +13,7 @@ import { testsForBrowser } from './tools/test/files.mjs';
 import { options } from './tools/test/options.mjs';
 import { otherHosts } from './tools/test/other-hosts.mjs';
 import { closingReporter } from './tools/test/reporter.mjs';
+import { longestFirst } from './tools/test/times.mjs';
 import { withStyle } from './tools/test/with-style.mjs';
 
 const isWatching = process.argv.includes('--watch');
@@ -27,15 +28,15 @@ const tests = bundledTests();
 export default {
   port: await freePort(),
   rootDir: root,
-  files: testsForBrowser,
+  files: longestFirst(testsForBrowser),
   nodeResolve: { exportConditions: ['production', 'default'] },
   browsers: [engine.launcher],
   concurrency: engine.concurrency,
   browserLogs: false,
   browserStartTimeout: 60_000,
   testsStartTimeout: 60_000,
-  // The longest file takes 7 minutes in Chromium, and more in WebKit or on a busy machine.
-  testsFinishTimeout: options.isDeep ? 3_600_000 : 1_800_000,
+  // A file that comes near ten minutes needs shortening, and not a higher limit.
+  testsFinishTimeout: options.isDeep ? 3_600_000 : 600_000,
   // Only meant to stop a hung test. On a busy machine, the slowest take over a minute.
   testFramework: { config: { ui: 'bdd', timeout: 180_000 } },
   reporters: [

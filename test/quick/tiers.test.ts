@@ -4,7 +4,7 @@ import { assert } from '../assert.ts';
 
 const root = new URL('../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
-const { balanced, recordedSeconds } = await import(new URL('tools/test/balance.mjs', root).href);
+const { balanced, longestFirst, recordedSeconds } = await import(new URL('tools/test/times.mjs', root).href);
 
 const lines = (command: string, ...args: string[]): string[] =>
   execFileSync(command, args, { cwd: root, encoding: 'utf8' }).trim().split('\n');
@@ -28,6 +28,18 @@ describe('the tiers of the tests', () => {
     assert.deepEqual([...quick, ...slow].sort(), all.sort());
   });
 
+  it('keep the golden runs, the translations and a pass through every element and page in the quick one', () => {
+    for (const name of ['golden-models.browser', 'languages', 'elements.browser', 'pages.browser'])
+      assert.ok(quick.includes(`test/quick/${name}.test.ts`), name);
+  });
+
+  it('have a quick Node file in the quick one, and a slow one in the other, wherever the file is', () => {
+    for (const file of ['src/story/markup/change.test.ts', 'test/sample.test.ts'])
+      assert.ok(quick.includes(file), file);
+    for (const file of ['src/editor/code/offer.test.ts', 'test/acceptance/truth/truth.test.ts'])
+      assert.ok(slow.includes(file), file);
+  });
+
   it('both run in the gate, the release and every job that runs one', () => {
     const jobs = ['test', 'publish'].flatMap((name) => read(`.github/workflows/${name}.yml`).split(/^ {2}[\w-]+:$/m));
     const testing = jobs.filter((job) => /run: npm test$/m.test(job));
@@ -39,6 +51,12 @@ describe('the tiers of the tests', () => {
     const files = filesOf('test', '--only', 'hash-ring');
     for (const file of ['test/quick/figures.test.ts', 'test/acceptance/truth/truth.test.ts'])
       assert.ok(files.includes(file), file);
+  });
+});
+
+describe('the browser files', () => {
+  it('start in the order of their times, with the longest first', () => {
+    assert.deepEqual(longestFirst(['new', 'a', 'b', 'c'], { a: 5, b: 50, c: 10 }), ['b', 'c', 'a', 'new']);
   });
 });
 

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
 
-/** Paths relative to the root, with `/` on every platform. The long tests in `test/` come first, so that none runs alone at the end. */
+/** Paths relative to the root, with `/` on every platform. */
 export const tests = ['test', 'src'].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true })
     .filter((name) => name.endsWith('.test.ts'))

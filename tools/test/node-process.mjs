@@ -1,4 +1,5 @@
 /** Runs bundled test files one after the other in this process, with the globals that Mocha gives them in a browser. */
+import { existsSync, readFileSync } from 'node:fs';
 import * as nodeTest from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { options } from './options.mjs';
@@ -28,10 +29,20 @@ globalThis.it = Object.assign(withContext(nodeTest.it), {
   only: withContext(nodeTest.it.only),
 });
 
+/** The CPU time so far. Some tests spend theirs in a child process, for which only Linux can tell. */
+function cpuMs() {
+  const { user, system } = process.cpuUsage();
+  const own = (user + system) / 1000;
+  if (!existsSync('/proc/self/stat')) return own;
+  // The fields `cutime` and `cstime` of proc_pid_stat(5), in hundredths of a second.
+  const [childrenUser, childrenSystem] = readFileSync('/proc/self/stat', 'utf8').split(') ')[1].split(' ').slice(13);
+  return own + 10 * (Number(childrenUser) + Number(childrenSystem));
+}
+
 export async function runFiles(load, files) {
   await load('test/setup.ts');
   for (const file of files) {
-    const started = process.cpuUsage();
+    const startedMs = cpuMs();
     const calls = (collected = []);
     await load(file).catch((error) => calls.push(() => nodeTest.it('loads', () => Promise.reject(error))));
     collected = null;
@@ -41,8 +52,7 @@ export async function runFiles(load, files) {
     // Tests run in order, so this one waits for the suite. It is not counted.
     await new Promise((resolve) => {
       nodeTest.it('end of file', (context) => {
-        const { user, system } = process.cpuUsage(started);
-        context.diagnostic(JSON.stringify({ name: file, ms: (user + system) / 1000 }));
+        context.diagnostic(JSON.stringify({ name: file, ms: cpuMs() - startedMs }));
         resolve();
       });
     });

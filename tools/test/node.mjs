@@ -1,6 +1,6 @@
 /**
  * `npm run test:node`: runs the tests that need no DOM. `-- src/models/kernel` filters them by path, and `-- --record`
- * saves the times by which they are divided among processes.
+ * saves their times.
  */
 import { writeFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
@@ -10,10 +10,10 @@ import { run } from 'node:test';
 import { parseArgs } from 'node:util';
 import { root } from '../paths.mjs';
 import { temporaryFolder } from '../serve/bundler.mjs';
-import { balanced, recordSeconds } from './balance.mjs';
 import { bundlePath, bundleTests } from './bundle.mjs';
 import { testsForNode } from './files.mjs';
 import { countsLine, printSlowest, showProgress } from './summary.mjs';
+import { balanced, recordSeconds } from './times.mjs';
 
 const { values, positionals: asked } = parseArgs({ allowPositionals: true, options: { record: { type: 'boolean' } } });
 const files = testsForNode.filter((file) => asked.length === 0 || asked.some((part) => file.includes(part)));
@@ -105,7 +105,7 @@ for (const file of files.filter((file) => !timings.files.some(({ name }) => name
   counts.failed += 1;
   console.log(`✗ ${file} did not finish`);
 }
-if (values.record) recordSeconds(timings.files, testsForNode);
+if (values.record || process.env.DS_RECORD) recordSeconds(timings.files);
 printSlowest('Slowest tests in Node', timings.tests);
 printSlowest('Slowest files in Node, in CPU time', timings.files);
 console.log(countsLine(counts));

@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { root, toPosix } from '../paths.mjs';
 import { testsForNode } from './files.mjs';
 import { countsLine, printSlowest, showProgress } from './summary.mjs';
+import { recordSeconds } from './times.mjs';
 
 function* testsOf(suite, trail) {
   for (const test of suite.tests) yield { ...test, title: [...trail, test.name].join(' › ') };
@@ -42,6 +43,7 @@ export function closingReporter() {
         if (testsForNode.includes(file) && !process.env.DS_ENGINE)
           console.log(`npm test runs ${file} in Node. If it needs a DOM, name it *.browser.test.ts.`);
       }
+      if (process.env.DS_RECORD) recordSeconds(files);
       printSlowest('Slowest tests in a browser', timings);
       printSlowest('Slowest files in a browser', files);
       console.log(countsLine(counts));

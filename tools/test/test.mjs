@@ -5,6 +5,7 @@
  * - `npm test -- src/scene`: the test files of both tiers whose path contains that
  * - `npm test -- --only raft-cluster`: the tests of one diagram in both tiers, with its part of the shared sweeps
  * - `npm test -- --list`: prints the test files instead of running them
+ * - `npm test -- --record`: also saves the times of the files that ran
  * - `npm test -- --built test/hosts`: serves /cdn/ from the built files
  * - `npm run test:firefox`: every browser test in an installed Firefox; `-- src/scene` selects some
  * - `npm run test:webkit`: the same in WebKitGTK
@@ -20,11 +21,12 @@ import { testsOf } from './element-tests.mjs';
 import { tests, testsBelow, testsForNode } from './files.mjs';
 import { countsLine, notRun } from './summary.mjs';
 import { tiers } from './tiers.mjs';
+import { longestFirst } from './times.mjs';
 
 const flag = { type: 'boolean' };
 const { values: options, positionals: asked } = parseArgs({
   allowPositionals: true,
-  options: { slow: flag, list: flag, built: flag, firefox: flag, webkit: flag, only: { type: 'string' } },
+  options: { slow: flag, list: flag, built: flag, record: flag, firefox: flag, webkit: flag, only: { type: 'string' } },
 });
 const engine = ['firefox', 'webkit'].find((name) => options[name]);
 const parts = engine && asked.length === 0 ? ['.browser.test.ts'] : asked;
@@ -33,18 +35,22 @@ if (only !== undefined && !slugs().includes(only)) {
   console.error(`--only: there is no diagram "${only}". Use one of: ${slugs().join(', ')}.`);
   process.exit(1);
 }
+if (options.record && (only || engine || options.built || process.env.DS_DEEP)) {
+  console.error('--record saves the times of an ordinary run. Leave out --only, --built, DS_DEEP and the engine.');
+  process.exit(1);
+}
 
 const module = (path) => join(root, 'node_modules', path);
 const types = (project) => [module('typescript-7/bin/tsc'), '-p', project, '--noEmit', '--singleThreaded'];
 const inNode = (files) => ['tests in Node', ['tools/test/node.mjs', ...files]];
-const inBrowser = (files) => ['tests in a browser', [module('@web/test-runner/dist/bin.js'), ...files]];
+const inBrowser = (files) => ['tests in a browser', [module('@web/test-runner/dist/bin.js'), ...longestFirst(files)]];
 /** The longest come first, so that no core is idle at the end. */
 const staticChecks = [
-  ['browser compatibility', ['tools/check/browsers.mjs']],
   ['docs', ['tools/check/docs.mjs']],
-  ['lint', [module('oxlint/bin/oxlint')]],
-  ['format', [module('oxfmt/bin/oxfmt'), '--check']],
   ['types', types('test/tsconfig.json')],
+  ['lint', [module('oxlint/bin/oxlint')]],
+  ['browser compatibility', ['tools/check/browsers.mjs']],
+  ['format', [module('oxfmt/bin/oxfmt'), '--check']],
   ['types of the models, without the DOM', types('src/models/tsconfig.json')],
   ['types of the story, without the DOM', types('src/story/tsconfig.json')],
   ['types of the demo', types('demo/tsconfig.json')],
@@ -57,6 +63,7 @@ const env = {
   GOGC: '400',
   ...process.env,
   ...(options.built && { DS_BUILT: '1' }),
+  ...(options.record && { DS_RECORD: '1' }),
   ...(only && { DS_ONLY: only }),
   ...(engine && { DS_ENGINE: engine }),
 };
@@ -136,6 +143,6 @@ const duration = `${Math.floor(process.uptime() / 60)} min ${Math.floor(process.
 console.log(`In ${duration}: ${countsLine(counts)}`);
 if (tier === 'quick')
   console.log(
-    `Left out: ${tiers.slow.length} slow test files, which check every diagram's sentences and pictures, and whole pages in detail. To run them: npm run test:slow`,
+    `Left out: ${tiers.slow.length} slow test files, which check the elements in a browser, every diagram's sentences and pictures, and whole pages in detail. To run them: npm run test:slow`,
   );
 process.exitCode = counts.failed === 0 ? 0 : 1;

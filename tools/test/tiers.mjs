@@ -1,8 +1,11 @@
 /** The two tiers of the tests. Together they run every test file once. */
-import { tests } from './files.mjs';
+import { tests, testsForNode } from './files.mjs';
+import { recordedSeconds } from './times.mjs';
 
-/** The tests beside the source, and one pass over the whole product, with the golden runs. */
-const isQuick = (file) => /^(?:src|test\/quick)\//.test(file);
+const seconds = recordedSeconds();
+
+/** One pass over the whole product, and the Node files that are too quick to have a recorded time. */
+const isQuick = (file) => file.startsWith('test/quick/') || (testsForNode.includes(file) && !(file in seconds));
 
 export const tiers = {
   /** `npm test` */

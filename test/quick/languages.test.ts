@@ -1,8 +1,8 @@
-import { assert } from './assert.ts';
-import { importers } from '../src/loader/elements.ts';
-import { languages } from '../src/story/languages/index.ts';
-import type { Strings } from '../src/story/text/strings.ts';
-import { englishTables } from './english-tables.ts';
+import { assert } from '../assert.ts';
+import { importers } from '../../src/loader/elements.ts';
+import { languages } from '../../src/story/languages/index.ts';
+import type { Strings } from '../../src/story/text/strings.ts';
+import { englishTables } from '../english-tables.ts';
 
 /** Languages whose tables are not finished yet. */
 const unfinished: readonly string[] = [];
