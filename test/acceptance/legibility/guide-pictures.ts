@@ -30,6 +30,7 @@ const bodyText = 17;
 const trailListHeight = 46;
 
 export const chapters = withClass(guide, 'chapter');
+const allSteps = tagsIn(guide).filter((tag) => attribute(tag, 'data-ds-for'));
 const wholeSystems = withClass(guide, 'whole').flatMap(diagramsIn);
 /** The diagrams of the steps and the folds, by id. */
 export const scenes = chapters
@@ -70,7 +71,7 @@ export async function picturesOf({ story, steps, settings }: Shown, at: number, 
 
 async function drawRestingPictures(tag: Tag) {
   const diagram = await readDiagram(tag);
-  const steps = tagsIn(guide).filter((step) => attribute(step, 'data-ds-for') === attribute(tag, 'id'));
+  const steps = allSteps.filter((step) => attribute(step, 'data-ds-for') === attribute(tag, 'id'));
   const run = startWithIds(diagram.story);
   const pictures = [];
   for (const [at, step] of steps.entries()) {
