@@ -72,6 +72,9 @@ export const htmlAttributes: ReadonlySet<string> = new Set([
 /** Fields that are accepted with or without the `data-ds-` prefix, on either form of child. */
 const shared = /^(?:time|until|still|do|target|look|expect|when|postpones|groups|factor)$/;
 
+/** Set on a child that was moved back into its diagram. The author did not write it, so it is not a field. */
+const strayedMark = 'data-ds-strayed';
+
 /** Reads one child's fields, from plain or `data-ds-` attributes. */
 function fieldsOf(
   attributes: readonly { readonly name: string; readonly value: string }[],
@@ -80,6 +83,7 @@ function fieldsOf(
   const fields = new Map<string, string>();
   const others = new Map<string, string>();
   for (const { name, value } of attributes) {
+    if (name === strayedMark) continue;
     const [, prefix = '', plain = ''] = /^(data-(?:ds-)?)?([^:,]*)/.exec(name)!;
     if (prefixed ? prefix === 'data-ds-' : !prefix && !htmlAttributes.has(name) && !name.startsWith('aria-'))
       fields.set(camelCase(plain), value);
@@ -136,7 +140,7 @@ export function parseTimedChildren(found: readonly Child[], previous = siblingsO
       problems.push(message('child.also-step', { child }));
       continue;
     }
-    if (!strayed && attributes.some(({ name }) => name === 'data-ds-strayed')) {
+    if (!strayed && attributes.some(({ name }) => name === strayedMark)) {
       strayed = true;
       problems.push(message('child.blank-line', { child }));
     }
