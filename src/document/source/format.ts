@@ -7,8 +7,8 @@ export const fenceLine = /^[ \t\xa0>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?(?:`{3,}|~{3,}
 export const flowArrow = /&gt;|[>→⇒⟶➔➜＞]/g;
 const flowchartHeader = /^(?:flowchart(?:-elk|-v2)?|graph)(?:\s+(?:TB|TD|BT|LR|RL)\b|(?:\s+\S{1,2})?\s*(?:;|%%|$))/i;
 const postStart = /^\s*(?:<(?![^>]*mermaid)|#+ |.+\r?\n(?:===|---+\r?\n(?!title:|config:)))/;
-/** Their content is not the page's own text. */
-const verbatim = /<!--[^]*?(?:-->|$)|^[ \t]*<(pre|script|style|textarea)[\s>][^]*?(?:<\/\1>|(?![^]))/gim;
+/** Their content is not the page's own text. A comment that nothing ends takes only its own line. */
+const verbatim = /<!--(?:(?:(?!<!--)[^])*?-->|.*)|^[ \t]*<(pre|script|style|textarea)[\s>][^]*?(?:<\/\1>|(?![^]))/gim;
 
 const withNewlines = (text: string): string => text.replace(/\r\n?/g, '\n');
 const firstStatement = (text: string): string => /\S.*/.exec(statementsOf(withNewlines(text)))?.[0] ?? '';
