@@ -40,6 +40,19 @@ describe('reading a sequence diagram', () => {
     assert.deepEqual(problems, []);
   });
 
+  it('shows a participant’s key with single spaces, also in place of an empty alias', () => {
+    const { participants } = read('actor A as <br>', 'A->>Web  shop: hi');
+    assert.deepEqual([participants[0]!.name, participants[1]!.name], ['A', 'Web shop']);
+  });
+
+  it('destroys the sender of a message as well as its receiver', () => {
+    assert.deepEqual(messagesIn(read('destroy A', 'destroy B', 'A->>B: bye'))[0]!.destroys, [0, 1]);
+  });
+
+  it('goes on counting while the numbers are off', () => {
+    assert.equal(messagesIn(read('autonumber off', 'A->>B: a', 'autonumber', 'A->>B: b'))[1]!.number, 2);
+  });
+
   it('reads every arrow, solid and dashed', () => {
     const arrows = { '->': 'none', '->>': 'filled', '-x': 'cross', '-)': 'open', '<<->>': 'filled' };
     const halves = { '-|\\': 'filled-top', '-|/': 'filled-bottom', '-\\\\': 'open-top', '-//': 'open-bottom' };
@@ -54,6 +67,33 @@ describe('reading a sequence diagram', () => {
         );
       }
     assert.deepEqual(messagesIn(read('A()->>()B: x'))[0]!.circles, [0, 1]);
+  });
+
+  it('gives a central connection and a reversed arrow to the right end', () => {
+    const messages = messagesIn(read('A () ->> B: x', 'A->>()B: x', 'A ->> B: x', 'A/|-B: x'));
+    assert.deepEqual(
+      messages.map(({ from, to, circles }) => `${from}>${to} ${circles}`),
+      ['0>1 0', '0>1 1', '0>1 ', '1>0 '],
+    );
+  });
+
+  it('reads the side of a note, and the outermost participants that it covers', () => {
+    const { rows, participants } = read('A->>B: x', 'Note LEFT of B: x', 'Note over C , A: x');
+    const notes = rows.flatMap((row) => (row.kind === 'note' ? `${row.side} ${row.from}-${row.to}` : []));
+    assert.deepEqual([notes, participants[2]!.key], [['left 1-1', 'over 0-2'], 'C']);
+  });
+
+  it('gives a rect only its colour, and none if that is transparent', () => {
+    const { rows } = read('rect rgb (1, 2, 3) %% blue', 'rect transparent', 'A->>B: x', 'end', 'end');
+    assert.deepEqual([rows[0]!.text, rows[1]!.text], ['rgb(1, 2, 3)', '']);
+  });
+
+  it('closes the blocks that the text leaves open', () => {
+    const { rows } = read('opt', 'loop', 'A->>B: x');
+    assert.deepEqual(
+      rows.flatMap((row) => (row.kind === 'end' ? `${row.block.kind} ${row.block.end}` : [])),
+      ['loop 3', 'opt 4'],
+    );
   });
 
   it('tells names from arrows and keywords', () => {
@@ -177,6 +217,33 @@ describe('reading a sequence diagram', () => {
     assert.deepEqual(spans('break', last, 'end', last), ['0-2', '3-4']);
     assert.deepEqual(spans('par', last, 'and', last, 'end'), ['0-2', '6 not-active']);
     assert.deepEqual(spans('alt', last, 'else', last, 'end', last), ['0-2', '3-4', '8 not-active']);
+  });
+
+  it('keeps the activations of each participant and each depth apart', () => {
+    const bars = (...lines: string[]): string[] => {
+      const script = read('A->>+B: ask', ...lines);
+      const spans = script.activations.map(
+        ({ participant, depth, first, last }) => `${script.participants[participant]!.key}${depth} ${first}-${last}`,
+      );
+      return [...spans, ...problemsOf(script)];
+    };
+    const reply = 'B-->>-A: x';
+    assert.deepEqual(bars('B->>+A: back', reply, 'A->>B: x'), ['B0 0-2', 'A0 1-3']);
+    assert.deepEqual(bars('activate A', 'alt', reply, 'else', reply, 'end'), ['B0 0-2', 'A0 0-5', 'B0 3-4']);
+    assert.deepEqual(bars('activate B', 'alt', reply, 'else', reply, 'end'), ['B0 0-5', 'B1 0-2', 'B1 3-4']);
+    assert.deepEqual(bars('alt', 'A->>B: x', 'else', reply, 'end'), ['B0 0-4']);
+    assert.deepEqual(bars('activate Z'), ['B0 0-0', '3 unknown-participant']);
+    assert.deepEqual(read('actor A', 'activate A').activations, []);
+  });
+
+  it('forgets an activation that one branch has ended, unless a later branch ends it too', () => {
+    const after = (...lines: string[]) => read('A->>+B: ask', 'alt', 'B-->>-A: x', 'else', ...lines);
+    const spans = ({ activations }: Script) => activations.map(({ depth, first, last }) => `${depth} ${first}-${last}`);
+    assert.deepEqual(problemsOf(after('end', 'deactivate B')), ['7 not-active']);
+    assert.deepEqual(spans(after('else', 'B-->>-A: x', 'end')), ['0 0-2', '0 4-5']);
+    assert.deepEqual(spans(after('loop', 'end', 'B-->>-A: x', 'end')), ['0 0-2', '0 3-6']);
+    assert.deepEqual(spans(after('A->>+B: again', 'B-->>-A: x', 'end')), ['0 0-2', '0 4-5']);
+    assert.deepEqual(spans(read('A->>+B: ask', 'break', 'B-->>-A: x', 'end', 'A->>B: x')), ['0 0-2']);
   });
 
   it('decodes line breaks and entity codes, and keeps all other text', () => {

@@ -3,7 +3,7 @@ import { assert } from '../../../test/assert.ts';
 import { assignmentsOf, delaysAt, holdingsAfter } from './holdings.ts';
 import { pathOf } from './path.ts';
 import { readScript } from './read.ts';
-import { keepsState } from './read-state.ts';
+import { keepsState, withStateLine } from './read-state.ts';
 import { isHarmless, limits } from './script.ts';
 import type { Message, Note, Script } from './script.ts';
 import { valueText } from './values.ts';
@@ -48,6 +48,11 @@ describe('state in a script', () => {
     );
   });
 
+  it('adds the line that opts in once, and not to an empty text', () => {
+    const opted = 'sequenceDiagram\n%% ds state';
+    assert.deepEqual(['sequenceDiagram', opted, ' \n'].map(withStateLine), [opted, opted, ' \n']);
+  });
+
   it('reads each kind of value', () => {
     for (const [line, expected] of [
       ['price = 10', { kind: 'card', text: '10', tag: '', mood: undefined }],
@@ -74,6 +79,13 @@ describe('state in a script', () => {
       ['role = Follower', { kind: 'role', text: 'Follower' }],
       ['instances = 50', { kind: 'instances', count: 50 }],
       ['instances = many', { kind: 'card' }],
+      ['instances = 3 of 0', { kind: 'card' }],
+      ['role = down', { kind: 'role', mood: undefined }],
+      ['role = LEADER (stale)', { text: 'leader', mood: 'bad' }],
+      ['price = 10 (pending)', { mood: 'pending' }],
+      ['price = 10 (committed)', { mood: 'good' }],
+      ['log = [a = 1, b = 2]', { kind: 'list' }],
+      ['队列＝【甲，乙】', { kind: 'list', text: '[甲,乙]' }],
     ] as const) {
       const value = valueOf(line)!;
       assert.deepEqual(
@@ -102,6 +114,11 @@ describe('state in a script', () => {
     );
     assert.deepEqual(story(script), ['A.x=1', 'A.x=1', 'A.x=1 B.x=1', 'A.x=none B.x=2']);
     assert.equal(script.rows[4]!.text, 'B counts');
+  });
+
+  it('keeps an empty note as a step, and leaves no blank line above a caption', () => {
+    const script = read('A->>B: Go', 'Note over A:', 'Note over A: x = 1<br><br>Done');
+    assert.deepEqual([pathOf(script, {}), script.rows[2]!.text], [[0, 1, 2], 'Done']);
   });
 
   it('follows the branch, and keeps a note at the edge of a block as a step', () => {
@@ -166,6 +183,8 @@ describe('state in a script', () => {
       'x != y',
       'a => b',
       'It sends the row with id=7',
+      'It sends the row with id =7',
+      'It sends the row with id= 7',
     ])
       assert.deepEqual([problemsOf(read(`Note over A: ${caption}`)), valueOf(caption)], [[], undefined], caption);
   });
@@ -175,6 +194,7 @@ describe('state in a script', () => {
     for (const [first, second] of [
       ['price', 'prize'],
       ['tokens', 'token'],
+      ['key', 'keys'],
       ['balance', 'balacne'],
       ['x', 'stauts'],
     ] as const) {
@@ -184,6 +204,8 @@ describe('state in a script', () => {
     for (const [first, second] of [
       ['row A', 'row B'],
       ['key1', 'key2'],
+      ['key', 'key2'],
+      ['id', 'ids'],
       ['x', 'y'],
       ['price', 'Price'],
     ] as const)
@@ -202,6 +224,23 @@ describe('state in a script', () => {
     assert.deepEqual(problemsOf(read('alt', 'else', sent, 'end', 'alt', 'else', arrives, 'end')), []);
     assert.deepEqual(problemsOf(read('alt', 'A->>B: Set (delayed)', 'else', 'A->>B: Set', 'end')), ['4 never-arrives']);
     assert.deepEqual(problemsOf(read('A->>B: Set (delayed)', 'alt', 'A->>B: Set', 'else', 'B->>A: No', 'end')), []);
+  });
+
+  it('lets a delayed message arrive only later, and on a branch that can play with its own', () => {
+    const [sent, arrives] = ['A->>B: x (delayed)', 'A->>B: x'] as const;
+    const inSecondBranch = (...lines: string[]): string[] => ['alt', 'else', ...lines, 'end'];
+    for (const [lines, problems] of [
+      [[...inSecondBranch(arrives), ...inSecondBranch(sent)], ['9 never-arrives']],
+      [
+        [...inSecondBranch(sent), ...inSecondBranch(sent)],
+        ['5 never-arrives', '9 never-arrives'],
+      ],
+      [inSecondBranch(sent, sent, arrives), ['6 never-arrives']],
+      [inSecondBranch(sent, arrives), []],
+      [inSecondBranch(...inSecondBranch(sent), ...inSecondBranch(arrives)), []],
+      [['par', ...inSecondBranch(sent), 'and', ...inSecondBranch(arrives), 'end'], []],
+    ] as const)
+      assert.deepEqual(problemsOf(read(...lines)), problems, lines.join('; '));
   });
 
   it('refuses a participant with too many names', () => {
