@@ -18,6 +18,7 @@ const outline = (attributes: Record<string, string> = {}, more: Partial<WrittenM
 };
 
 const crash = { ...noTimedChildren, actions: [{ timeMs: 100, action: 'crash', target: 'n1' }] };
+const healing = [{ timeMs: 100, untilMs: null, commands: [{ action: 'heal' }] }];
 const caption = { ...noTimedChildren, notes: [{ fromMs: 0, untilMs: 100, text: 'Hello' }] };
 
 describe('An outline', () => {
@@ -39,6 +40,12 @@ describe('An outline', () => {
     assert.equal(outline({ nodes: '3' }, {}, before), before);
     assert.equal(outline({ nodes: '3' }, { children: crash }, before).settings, before.settings);
     assert.notEqual(outline({ nodes: '3', latency: 'slow' }, {}, before).settings, before.settings);
+  });
+
+  it('takes new children or new steps, even if its settings stay the same', () => {
+    const before = outline();
+    assert.equal(outline({}, { children: crash }, before).children, crash);
+    assert.equal(outline({}, { steps: healing }, before).steps, healing);
   });
 
   it('takes a new teller, even if its settings stay the same', () => {
@@ -87,6 +94,16 @@ describe('A change of markup', () => {
   it('restarts once for a new seed, and keeps the playhead for new actions', () => {
     assert.deepEqual(change(outline({ seed: '2' }, { children: crash }), 'seed'), opening);
     assert.deepEqual(change(outline({}, { children: crash })), { kind: 'restart', at: 'playhead' });
+  });
+
+  it('only redraws for a view setting in a figure, or in a run that has not begun', () => {
+    const figure = { scenario: 'split-brain' };
+    assert.deepEqual(change(outline({ ...figure, label: 'Hello' }), 'label', {}, outline(figure)), { kind: 'redraw' });
+    assert.deepEqual(change(outline({ label: 'Hello' }), 'label', { begun: false }), { kind: 'redraw' });
+  });
+
+  it('keeps the playhead for a new action in a reading step', () => {
+    assert.deepEqual(change(outline({}, { steps: healing })), { kind: 'restart', at: 'playhead' });
   });
 
   it('keeps the playhead for a new wait, although the actions stay the same', () => {

@@ -64,21 +64,52 @@ describe('the command grammar', () => {
     });
   });
 
-  it('rejects malformed input', () => {
-    for (const text of [
-      '',
-      ' ; ',
-      '123',
-      'crash a b',
-      'write "open',
-      'crash __proto__=1',
-      '<script>',
-      'x'.repeat(5000),
-      'crash;'.repeat(33),
-    ]) {
-      const parsed = parseCommands(text);
-      assert.equal(parsed.ok, false, text.slice(0, 40));
-    }
+  it('reads the short form of set, which has exactly one argument', () => {
+    for (const [text, args] of [
+      ['set client-rate=5', { name: 'clientRate', value: 5 }],
+      ['set loss=1 latency=2', { loss: 1, latency: 2 }],
+    ] as const)
+      assert.deepEqual(parseCommands(text), { ok: true, commands: [{ action: 'set', args }] });
+  });
+
+  it('reads booleans and negative durations, and keeps any other argument as text', () => {
+    const args = { add: true, warm: false, by: -2000, for: 'ever', mode: 'a=b' };
+    assert.deepEqual(parseCommands('SKEW: add=true warm=false by=-2s for=ever mode=a=b'), {
+      ok: true,
+      commands: [{ action: 'skew', args }],
+    });
+  });
+
+  it('takes a quoted or leading = for part of a target, and accepts German and empty quotes', () => {
+    for (const [written, target] of Object.entries({
+      '"a=b"': 'a=b',
+      '=a=b': '=a=b',
+      '„a b“': 'a b',
+      '“”': '',
+      '"a“b"': 'a“b',
+    }))
+      assert.deepEqual(parseCommands(`crash ${written}`), { ok: true, commands: [{ action: 'crash', target }] });
+  });
+
+  it('accepts 32 commands and 4,096 characters', () => {
+    assert.deepEqual([parseCommands('crash;'.repeat(32)).ok, parseCommands('crash'.padEnd(4096)).ok], [true, true]);
+  });
+
+  it('says why it rejects malformed input', () => {
+    for (const [text, reason] of [
+      ['', 'missing-action'],
+      [' ; ', 'missing-action'],
+      ['123', 'invalid-action'],
+      ['<script>', 'invalid-action'],
+      ['crash a b', 'multiple-targets'],
+      ['slow api x3', 'unnamed-value'],
+      ['slow 3 api', 'unnamed-value'],
+      ['write "open', 'unclosed-quote'],
+      ['crash __proto__=1', 'invalid-argument'],
+      ['crash'.padEnd(4097), 'too-long'],
+      ['crash;'.repeat(33), 'too-many'],
+    ] as const)
+      assert.deepEqual(parseCommands(text), { ok: false, reason: `command.${reason}` }, text.slice(0, 40));
   });
 
   it('parses an argument named `constructor` without changing the prototype', () => {

@@ -3,7 +3,7 @@ import { findFigures } from '../../document/source/figures.ts';
 import { children as script } from '../../elements/script/children.ts';
 import { chartIn, otherDescription } from '../../elements/system/chart-text.ts';
 import { isPlaceholder } from '../answers/values.ts';
-import { textIn } from './element.ts';
+import { textData, textIn } from './element.ts';
 import { answersIn, answerText } from './parse-step.ts';
 
 const page = `
@@ -50,6 +50,11 @@ describe('emoji', () => {
       assert.equal(answerText(answersIn(step!.element)[0]!), 'It is ✅.');
       assert.equal(isPlaceholder(root.querySelector('ds-value')!), false);
     });
+
+  it('are the only elements with text data, and a missing sibling has none', () => {
+    const paragraph = findFigures('<p>A<img alt="B"></p>').root.querySelector('p')!;
+    assert.deepEqual([...paragraph.childNodes, null].map(textData), ['A', undefined, undefined]);
+  });
 
   it('are the only images that count as text', () => {
     const { root } = findFigures('<p>A<img class="ds-poster" alt="A still"><!-- no --><img class="emoji">B</p>');

@@ -68,6 +68,22 @@ describe('the reading plan', () => {
     assert.equal(planReading([last], () => 25, 0).steps[0]?.untilMs, 600);
   });
 
+  it('lets steps with the same time play until a later one', () => {
+    const { steps } = plan('200', '200', '500');
+    assert.deepEqual([steps[0]!.untilMs, steps[1]!.untilMs], [499.999, 499.999]);
+  });
+
+  it('gives an untimed step its four seconds even without a command, or if the next time leaves no room', () => {
+    assert.deepEqual(moments('200', ''), [200, 300]);
+    assert.deepEqual(moments('200', 'crash', '200'), [200, 300, 200]);
+    assert.deepEqual(moments('0', '900', '200', 'crash'), [0, 900, 200, 300]);
+  });
+
+  it('lets a step with an expectation play on to the next step, even if it pauses', () => {
+    const paused = { timeMs: 0, untilMs: null, commands: [{ action: 'pause' }], expect: 'term=1' };
+    assert.equal(planReading([paused, ...steps('500')], () => 25, 0).steps[0]?.untilMs, 499.999);
+  });
+
   it('allows steps to go back in time', () => {
     assert.deepEqual(
       plan('500', 'crash', '0').steps.map(({ atMs, untilMs }) => [atMs, untilMs]),
