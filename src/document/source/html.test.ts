@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { assert } from '../../../test/assert.ts';
-import { HtmlProblem, lineAt, tagsOf } from './html.ts';
+import { decodeReferences, HtmlProblem, lineAt, tagsOf } from './html.ts';
 
 const names = (html: string): string =>
   tagsOf(html)
@@ -60,6 +60,10 @@ describe('tagsOf', () => {
       x: '&"ééé&nope;&eacute;',
       y: '<',
     });
+  });
+
+  it('resolves character references in a text, whose < starts no tag', () => {
+    assert.deepEqual(['<b>&eacute;&nope;', 'a\r\nb'].map(decodeReferences), ['<b>é&nope;', 'a\r\nb']);
   });
 
   it('keeps the first of two attributes with the same name', () => {

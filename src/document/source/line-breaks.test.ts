@@ -17,6 +17,20 @@ describe('line breaks', () => {
     assert.deepEqual([withLineBreaks(text), withLineBreaks(broken)], [broken, broken]);
   });
 
+  it('start beyond 80 columns, counting the indentation, and only for several attributes', () => {
+    const isBroken = (tag: string): boolean => withLineBreaks(`<div>\n  ${tag}</div>\n</div>`).split('\n').length > 3;
+    const tagOf = (length: number, start = '<div id="a" title="'): string => `${start.padEnd(length - 2, 'x')}">`;
+    assert.deepEqual([tagOf(78), tagOf(79), tagOf(90, '<div title="')].map(isBroken), [false, true, false]);
+  });
+
+  it('may split a tag around a block if it is indented, or is a <div>', () => {
+    for (const text of [
+      `<div ${long}>\n<p>Text</p>\n</div>`,
+      `<div>\n  <ds-system ${long}>\n<pre>a</pre>\n</ds-system>\n</div>`,
+    ])
+      assert.match(withLineBreaks(text), /\n +paused>/);
+  });
+
   it('stay out of short tags, sentences, code, Mermaid and a tag that Markdown needs whole', () => {
     for (const text of [
       '<ds-gossip nodes="3" paused>A rumour.</ds-gossip>',

@@ -1,6 +1,10 @@
 import { assert } from '../../../test/assert.ts';
 import { runCommand } from '../../cli/main.ts';
 import { FakeMachine } from '../../cli/testing.ts';
+import type { Dialect } from './commonmark.ts';
+import type { SourceProblem } from './diagnostics.ts';
+import { findFigures } from './figures.ts';
+import { readMarkdown } from './markdown.ts';
 import { readPage } from './page.ts';
 
 async function check(path: string, ...lines: string[]): Promise<string> {
@@ -167,5 +171,105 @@ describe('reading steps in Markdown', () => {
       /^3: <ds-at> became a code block/,
     );
     assert.equal(await check('a.md', ring, '', at), '');
+  });
+});
+
+describe('the HTML of a Markdown file', () => {
+  const read = (lines: readonly string[], dialect: Dialect = 'commonmark') => readMarkdown(lines.join('\n'), dialect);
+  const linesOf = (problems: readonly SourceProblem[] = []): string[] =>
+    problems.map(({ line, text }) => `${line}: ${text}`);
+  const gossip = '<ds-gossip></ds-gossip>';
+
+  it('keeps every offset, with spaces for code and quote marks', () => {
+    const lines = ['> <p>', '> > </p>', '', '<div>', '> `<b>`', '</div>', '', 'A `<b>` <i>c</i>', '', '    <b>', ''];
+    assert.deepEqual(read(lines).html.split('\n'), [
+      '  <p>',
+      '  > </p>',
+      '',
+      '<div>',
+      '> `<b>`',
+      '</div>',
+      '',
+      'A ` b>` <i>c</i>',
+      '',
+      '       ',
+      '',
+    ]);
+  });
+
+  it('has expressions and indented tags only in MDX', () => {
+    const lines = ['<ds-gossip nodes={3}></ds-gossip>', '', `    ${gossip}`];
+    const nodesIn = (dialect: Dialect) =>
+      findFigures(read(lines, dialect).html).figures.map(({ attributes }) => attributes.get('nodes'));
+    assert.deepEqual([nodesIn('mdx'), nodesIn('commonmark')], [['3', undefined], ['{3}']]);
+  });
+
+  it('keeps the elements of a fence on their lines, and what follows it too', () => {
+    const fence = [
+      '```ds',
+      '<ds-system>',
+      '<pre>',
+      '',
+      'flowchart LR',
+      'a --> b</pre>',
+      '<ds-note time="1s">A</ds-note>',
+      '</ds-system>',
+      '```',
+    ];
+    const { root } = findFigures(read(['Text', '', ...fence, '', gossip]).html);
+    assert.deepEqual(
+      root.querySelectorAll('ds-system,pre,ds-note,ds-gossip').map(({ line }) => line),
+      [4, 7, 9, 13],
+    );
+  });
+
+  it('keeps the line of a child that a fence moves into its diagram', () => {
+    const fence = [
+      '```ds',
+      'a > b',
+      '<p data-ds-for="a">Step</p>',
+      '<ds-note time="1s">A</ds-note>',
+      '<p data-ds-for="a">Step</p>',
+      '```',
+    ];
+    const { root } = findFigures(read(fence).html);
+    assert.deepEqual(
+      root
+        .querySelectorAll('p,ds-note')
+        .map(({ localName, line }) => `${line} ${localName}`)
+        .sort(),
+      ['3 p', '4 ds-note', '5 p'],
+    );
+  });
+
+  it('reports a fence that is not closed, and Markdown inside one at its line', () => {
+    assert.deepEqual(linesOf(read(['Text', '', '~~~ds', 'a > b']).problems), [
+      '3: This code fence is not closed. End it with ~~~',
+    ]);
+    assert.ok(
+      !linesOf(read(['```ds']).problems)
+        .join()
+        .includes('not closed'),
+    );
+    const { warnings } = read(['Text', '', '```ds', gossip, '<p data-ds-for="a">**Bold**</p>', '```']);
+    assert.match(linesOf(warnings).join('\n'), /^5: \*\*Bold\*\* will be printed[^\n]*$/);
+  });
+
+  it('advises moving a fence’s attributes to the tag, if it holds one', () => {
+    assert.match(linesOf(read(['```ds paused', ` ${gossip}`, '```']).caveats).join(), /^1: .*Move it to the tag$/);
+  });
+
+  it('reports a diagram that its paragraph leaves open, but not a child', () => {
+    const problemsIn = (tag: string) => linesOf(read([`Text <${tag}>`, '', `</${tag}>`]).problems).join();
+    assert.match(problemsIn('ds-gossip'), /^1: <ds-gossip> is not closed in its paragraph/);
+    assert.equal(problemsIn('ds-note'), '');
+  });
+
+  it('reports an indented child only inside a diagram, even after another child', () => {
+    const problemsIn = (...before: string[]) => read([...before, '', '    <ds-at time="1s"></ds-at>']).problems.length;
+    assert.deepEqual(
+      [problemsIn('<ds-gossip>', '<ds-note></ds-note>'), problemsIn('<ds-steps>'), problemsIn('<ds-card>')],
+      [1, 0, 0],
+    );
   });
 });

@@ -4,7 +4,9 @@ import { descendants, parseDocument, textOf } from '../article/tree.ts';
 import { runCommand } from '../../cli/main.ts';
 import { FakeMachine } from '../../cli/testing.ts';
 import { elementNames } from './html-names.ts';
-import { markStrayTags } from './stray-tags.ts';
+import type { Dialect } from './commonmark.ts';
+import { lessThan } from './html.ts';
+import { markStrayTags, strayTagsInHtml } from './stray-tags.ts';
 
 const fence = '```ds\nsequenceDiagram\nA->>B: Ask\nB-->>A: Answer\n```\n';
 const ending = `\n\nThe end, with \`</script>\` and \`-->\`.\n\n${fence}\n<!-- A comment -->\n`;
@@ -154,5 +156,145 @@ describe('text that looks like HTML', () => {
     assert.match(await check('a.html', '<p>One\n<p>A <title> tag'), /^1\na\.html:2: <title> is not closed/);
     assert.match(await check('a.html', '<p>One\n<!-- two'), /^1\na\.html:2: <!-- has no -->/);
     assert.match(await check('a.html', '<!doctype html><title>A</title>\n<p>Set<Key>'), /^0\na\.html:2: note: <Key>/);
+  });
+});
+
+describe('telling a stray tag from HTML', () => {
+  /** In each text, ‹ stands for a < that must be shown as text. */
+  function assertStrays(texts: readonly string[], dialect: Dialect = 'commonmark'): void {
+    for (const marked of texts)
+      assert.equal(markStrayTags(marked.replaceAll('‹', '<'), dialect).text.replaceAll(lessThan, '‹'), marked);
+  }
+
+  it('knows that an HTML block has no code spans, and that a browser reads even a sloppy tag there', () => {
+    assertStrays([
+      '<div>`‹Key>` and Map‹K, V> and ‹a href="x>\n</div>',
+      '<div class="a"> is `‹Key>`</div>',
+      '<div>\n</div> then `‹Key>`',
+      '<script>\n\n</script> then `‹Key>`',
+      '<pre>\n\n    List‹Key>\n\n</pre>',
+      '<!-- a --> `<Key>`',
+      'Map<K, V> and `<Key>`\n\n    List<Key>',
+      '<b>Bold</b> `<Key>`',
+      '‹Key>\n`<Key>`',
+      '<my-box>\n`‹Key>`\n</my-box>',
+      '<p title="<Key>"></p>',
+    ]);
+  });
+
+  it('takes a leading tag for the subject of its sentence, unless something closes it', () => {
+    assertStrays([
+      '‹div> is a block',
+      '<div> is closed </div> here',
+      '<div>\nText',
+      '<div class="a"> has attributes',
+      '‹div> is a block.\n\nIt ends with ‹/section> or </div> later.',
+      '‹section> is a block.\n\nIt ends with ‹/section> later.',
+      '<section> starts here\n\nand ends <b>here</b></section>',
+      '‹section> is a block\n\n‹section/>\n\n`</section>`',
+      '<ul>\n\n<li> is an item\n\n‹section> is a block\n\n</ul>',
+      '<section> starts here\n\n```\ncode\n```\n</section>',
+      '```\ncode\n```\n\n<section> starts here\n\n</section>\n\n```\ncode\n```',
+    ]);
+  });
+
+  it('takes a script or a drawing in a sentence for its subject, unless it is visible or part of an embed', () => {
+    assertStrays([
+      'Use ‹script>go()‹/script>',
+      '‹style> and ‹/style> go around it',
+      '<script>go()</script> Words',
+      'See <iframe src="a"></iframe> here',
+      'See ‹iframe>‹/iframe> or ‹script src="a">‹/script> here',
+      'See <svg><g/></svg> here',
+      'Between ‹svg> and ‹/svg> it draws',
+      'A <span>link</span> ‹style>p {}‹/style> here',
+      '‹title>A‹/title>',
+      '‹plaintext>A‹/plaintext>',
+      '‹script>\n\n`</script>`',
+      '‹script>\n\nText\n\n<script>go()</script>',
+      '<script>write("<script>")</script>',
+    ]);
+  });
+
+  it('ends a comment with its paragraph, or with the HTML block around it', () => {
+    assertStrays([
+      'A ‹!-- b\n\nc -->',
+      'A ‹!-- b\n# c -->',
+      '<div><!-- a\n# b --></div>',
+      '<div>‹!-- a\n\nb --></div>',
+    ]);
+  });
+
+  it('pairs an end tag with a start tag in an earlier paragraph only if that one is clearly HTML', () => {
+    assertStrays([
+      'A <b class="a">bold\n\ntext</b> here',
+      'A ‹b> tag\n\nand ‹/b> too',
+      '</section>',
+      'Text </p>',
+      '<span></span> </b>',
+    ]);
+  });
+
+  it('shows an element that would hide the words of a sentence', () => {
+    assertStrays([
+      'Put ‹details>it‹/details> here',
+      '‹video>it‹/video> plays',
+      'Play <video src="a">it</video> here',
+      'Play <video><source src="a"></video> here',
+      '<video>it</video>',
+      'Add ‹meta charset="utf-8"> and ‹img> and <br>',
+      '<div><meta charset="utf-8"></div>',
+    ]);
+  });
+
+  it('leaves the components and expressions of MDX alone, even when indented', () => {
+    assertStrays(
+      [
+        '<Tab />',
+        '<Tab a="b">',
+        'A <Tab>b</Tab>',
+        '<Tab>\n\n```\n</Tab>\n```',
+        '<div>\n<a {"b>\n</div>',
+        '    List‹Order>',
+      ],
+      'mdx',
+    );
+    assertStrays(['A ‹Tab /> or ‹Tab>b‹/Tab>']);
+  });
+
+  it('gives one note for each element, with its line and its reason', () => {
+    const lines = [
+      '‹Key>a‹/Key>',
+      'A ‹/b>',
+      'A ‹b> tag',
+      'A ‹img>',
+      'A ‹video>b‹/video>',
+      '<div>‹a href="b',
+      'A ‹!-- b',
+    ];
+    const { notes } = markStrayTags(lines.join('\n\n').replaceAll('‹', '<'), 'commonmark');
+    assert.deepEqual(
+      notes.map(({ line, text, isNote }) => isNote && `${line} ${text.replace(/, so preview.*/, '')}`),
+      [
+        '1 <Key> is not an HTML element',
+        '3 </b> closes nothing',
+        '5 <b> is not closed',
+        '7 <img> would be hidden',
+        '9 <video> would be hidden',
+        '11 <a lacks a > or a quote',
+        '13 <!-- has no --> that ends it',
+      ],
+    );
+  });
+
+  it('reports in an HTML file only what hides text', () => {
+    const html = '<title>A</title><b><my-icon></Key><video></video><script>"<Key>"</script>\nMap<K, V>\n<video>';
+    assert.deepEqual(
+      strayTagsInHtml(html).map(({ line, text, isNote }) => [line, text.replace(/, so .*/, ''), isNote]),
+      [
+        [2, '<K, V> is not an HTML element', true],
+        [3, '<video> is not closed', undefined],
+      ],
+    );
   });
 });
