@@ -4,7 +4,7 @@ import { assert } from '../assert.ts';
 import { emulateMedia } from '../driver.ts';
 import { sample } from '../sample.ts';
 import { frames, until } from '../until.ts';
-import { closeDraftOf, differsOnlyInCaptions, flowchart, gallery, roughDraftOf } from './in-place.ts';
+import { closeDraftOf, differsOnlyInCaptions, gallery, plainMermaid, roughDraftOf } from './in-place.ts';
 import type { Figure } from './in-place.ts';
 import { closePreviews, openPreview } from './preview.ts';
 
@@ -79,7 +79,7 @@ describe('an edited gallery figure equals a fresh one', () => {
     assert.equal(JSON.stringify(one), JSON.stringify(other));
   }
 
-  for (const [turn, figure] of [...figures, flowchart].entries())
+  for (const [turn, figure] of [...figures, ...plainMermaid].entries())
     it(figure.name, async () => {
       const { tag } = figure;
       const html = await figure.html();

@@ -2,12 +2,12 @@
 import { assert } from '../assert.ts';
 import { BareDiagram, useIdleObservers } from '../base/bare-diagram.ts';
 import { conceptOf } from '../golden.ts';
-import { closeDraftOf, flowchart, gallery } from './in-place.ts';
+import { closeDraftOf, gallery, plainMermaid } from './in-place.ts';
 
 describe('The session of an edited gallery figure', () => {
   useIdleObservers();
 
-  for (const [turn, figure] of [...gallery, flowchart].entries())
+  for (const [turn, figure] of [...gallery, ...plainMermaid].entries())
     it(`equals that of a fresh ${figure.name}`, async () => {
       const html = await figure.html();
       const concept = await conceptOf(figure.tag.slice('ds-'.length));

@@ -16,11 +16,7 @@ export const gallery: readonly Figure[] = builtInFigures.map((figure) => ({
   html: async () => readPost(await textOfExample(fullName(figure))).html,
 }));
 
-/** No built-in figure is written in this form. */
-export const flowchart: Figure = {
-  name: 'system/flowchart',
-  tag: 'ds-system',
-  html: async () => `<ds-system>
+const flowchart = `<ds-system>
   <pre>
 flowchart LR
   users[Customers] --> lb{{HAProxy}}
@@ -30,8 +26,29 @@ flowchart LR
   end
   </pre>
   <ds-node name="db" workers="5"></ds-node>
-</ds-system>`,
-};
+</ds-system>`;
+
+const sequence = `<ds-script time="2.6s" paused>
+  <pre>
+sequenceDiagram
+  title Buying a mug
+  actor Customer
+  Customer->>+Shop: Order a mug
+  Shop->>Bank: Charge the card
+  alt accepted
+    Bank-->>Shop: Receipt
+  else declined
+    Bank--xShop: Refusal
+  end
+  Shop-->>-Customer: Result</pre>
+  <ds-sequence></ds-sequence>
+</ds-script>`;
+
+/** No built-in figure is a flowchart, or a sequence diagram without state. */
+export const plainMermaid: readonly Figure[] = [
+  { name: 'system/flowchart', tag: 'ds-system', html: async () => flowchart },
+  { name: 'script/without-state', tag: 'ds-script', html: async () => sequence },
+];
 
 const filler = 'These words take up several more lines than any that the figure has of its own. '.repeat(3);
 
