@@ -77,24 +77,25 @@ async function openSwitch(diagram: Diagram): Promise<{ control?: Switch; problem
   }
 }
 
-/** The one that the diagram opens on comes first. */
-async function positionsOf(diagram: Diagram, control: Switch | undefined): Promise<Position[]> {
+/** The one that the diagram opens on comes first. The others are settled, but have its rehearsal until `rehearsed`. */
+async function settledPositions(diagram: Diagram, control: Switch | undefined): Promise<Position[]> {
   if (!control) return [{ ...diagram, prefix: '' }];
-  const conditions = await loadConditions(diagram.concept);
   const positions: Position[] = [];
   for (const at of control.values.keys()) {
     const prefix = `with "${control.label}" ${control.labels ? `at ${control.labels[at]}` : ['off', 'on'][at]}, `;
     const story = control.vary(diagram.story, at);
     if (story === diagram.story) positions.unshift({ ...diagram, prefix });
-    else {
-      const varied = await withWaits(diagram, story);
-      positions.push({
-        ...varied,
-        prefix,
-        rehearsal: diagram.rehearsal && (await rehearse(varied, varied.story, conditions)),
-      });
-    }
+    else positions.push({ ...(await withWaits(diagram, story)), prefix });
   }
+  return positions;
+}
+
+/** Gives each of the other positions a rehearsal of its own. */
+async function rehearsed([opening, ...others]: readonly Position[]): Promise<Position[]> {
+  const conditions = await loadConditions(opening!.concept);
+  const positions = [opening!];
+  for (const other of others)
+    positions.push({ ...other, rehearsal: other.rehearsal && (await rehearse(other, other.story, conditions)) });
   return positions;
 }
 
@@ -223,13 +224,16 @@ async function checkLosses(diagram: Diagram, positions: readonly Position[]): Pr
   const { figure, concept, settings, story, children } = diagram;
   const plain = await openTag(concept, figure.element.localName, story.recipe.scenario);
   const hasSameSwitch = positions.length > 1 && !children.question;
-  const usual = await positionsOf(plain, hasSameSwitch ? (await openSwitch(plain)).control : undefined);
+  const control = hasSameSwitch ? (await openSwitch(plain)).control : undefined;
+  const usual = await rehearsed(await settledPositions(plain, control));
   const lost = new Map(usual.flatMap(({ rehearsal }) => rehearsal!.beats.map(({ caption, text }) => [caption, text])));
   // An author's caption replaces one on purpose.
   const uncaptioned = { ...diagram, children: { ...placedChildren(children), notes: [] } };
-  for (const each of positions)
-    for (const { caption } of (await rehearse(uncaptioned, each.story, await loadConditions(concept))).beats)
-      lost.delete(caption);
+  const conditions = await loadConditions(concept);
+  for (const each of positions) {
+    const { beats } = children.notes.length > 0 ? await rehearse(uncaptioned, each.story, conditions) : each.rehearsal!;
+    for (const { caption } of beats) lost.delete(caption);
+  }
   const texts = [...new Set(lost.values())].map((text) => `"${text}"`);
   const subject = texts.length > 1 ? 'these captions no longer hold, and are' : 'this caption no longer holds, and is';
   const cure = `To edit the story, run: ds-elements new ${concept.slug}/${story.recipe.scenario}`;
@@ -248,20 +252,29 @@ async function checkLosses(diagram: Diagram, positions: readonly Position[]): Pr
   return found;
 }
 
-export async function checkFigure(diagram: Diagram): Promise<SourceProblem[]> {
-  const { figure, concept, children, settings, rehearsal } = diagram;
+/** @param positions - Settling them plays the story, so they are passed on if they are known. */
+async function checkOwnMarkup(diagram: Diagram, positions?: readonly Position[]): Promise<SourceProblem[]> {
+  const { figure, children, settings } = diagram;
   const hasMarkup =
     children.question || hasWaits(children) || settings.get('readout') || children.notes.some(({ when }) => when);
-  const found = hasMarkup ? (await figureProblems(figure.element, diagram, asWritten(diagram))).map(problemOf) : [];
+  if (!hasMarkup) return [];
+  const stories = positions?.map(({ story }) => story);
+  return (await figureProblems(figure.element, diagram, asWritten(diagram), stories)).map(problemOf);
+}
+
+export async function checkFigure(diagram: Diagram): Promise<SourceProblem[]> {
+  const { figure, concept, children, settings, rehearsal } = diagram;
   const isEdited =
     figure.children.length > 0 ||
     ['seed', 'sync', 'autoPace', ...Object.keys(concept.settings)].some((name) => settings.textOf(name) !== null);
-  if (diagram.isRecorded || !isEdited || !(rehearsal || children.question)) return found;
+  if (diagram.isRecorded || !isEdited || !(rehearsal || children.question)) return checkOwnMarkup(diagram);
   const { control, problem } = await openSwitch(diagram);
-  if (problem) found.push(problem);
+  const settled = await settledPositions(diagram, control);
+  // A switch that is left out still has positions, in which a wait may end.
+  const found = problem ? [...(await checkOwnMarkup(diagram)), problem] : await checkOwnMarkup(diagram, settled);
   // Anything else might only follow from such a mistake.
   if (found.some(({ isNote }) => !isNote)) return found;
-  const positions = await positionsOf(diagram, control);
+  const positions = await rehearsed(settled);
   found.push(...checkWaits(positions), ...(await checkRefusals(diagram, positions)));
   // A script's last step is its ending.
   if (rehearsal && !concept.scripted) found.push(...checkEndings(diagram, positions), ...checkLastAction(diagram));

@@ -65,13 +65,21 @@ export function missedMessage({ when, missed }: Delay): Phrase {
   return checkMessage('markup.never-comes', { attribute: attribute('when', when), from, until, why });
 }
 
-/** @param written - With targets as the author wrote them. */
-export async function figureProblems(diagram: MarkupElement, markup: FigureMarkup, written: Story): Promise<Finding[]> {
+/**
+ * @param written - With targets as the author wrote them.
+ * @param known - The settled story in each position of the switch, opening one first, if the caller has them.
+ */
+export async function figureProblems(
+  diagram: MarkupElement,
+  markup: FigureMarkup,
+  written: Story,
+  known?: readonly Story[],
+): Promise<Finding[]> {
   const story = { ...written, recipe: startWithIds(written).recipe };
   const conditions = await loadConditions(story.concept);
   const control = await loadSwitch(markup, written).catch(() => null);
   const stories = [story, ...(control?.values.map((_, at) => control.vary(story, at)) ?? [])];
-  const settled = await Promise.all([...new Set(stories)].map((each) => settle(each)));
+  const settled = known ?? (await Promise.all([...new Set(stories)].map((each) => settle(each))));
   const runs = settled.map(startRun);
   const endMs = Math.min(
     storySpan(placed(markup, settled[0]!.recipe.timing))?.endMs ?? Infinity,

@@ -49,7 +49,7 @@ export async function loadConditions<Config extends object, State>(
     },
   });
 
-  function test(condition: string, moment: Moment<State>, measured = measure(moment)): boolean | undefined {
+  function test(condition: string, moment: Moment<State>, measured?: Measured): boolean | undefined {
     const alternatives = alternativesIn(condition);
     if (alternatives.length > 1) {
       const results = alternatives.map((each) => test(each, moment, measured));
@@ -58,9 +58,9 @@ export async function loadConditions<Config extends object, State>(
     const guard = named.get(condition.toLowerCase());
     if (guard) return guard(moment);
     const [, attribute = '', not, written = ''] = /^([\w-]+) ?(!?)= ?(.+)$/.exec(condition) ?? [];
-    const setting = !entryOf(attribute, measures) && settings.get(attribute.toLowerCase());
-    if (!setting) {
-      const reading = compare(condition, measured);
+    const setting = settings.get(attribute.toLowerCase());
+    if (!setting || entryOf(attribute, measures)) {
+      const reading = compare(condition, measured ?? measure(moment));
       return 'holds' in reading ? reading.holds : undefined;
     }
     const [name, spec] = setting;
