@@ -1,6 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { runCommand } from '../../../src/cli/main.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
+import { findFigures } from '../../../src/document/source/figures.ts';
+import { readMarkdown } from '../../../src/document/source/markdown.ts';
+import { strayTagsInHtml } from '../../../src/document/source/stray-tags.ts';
 import { readPost } from '../../../src/editor/post/post.ts';
 import { asMarkdownPost } from '../../../src/editor/share/markdown.ts';
 import type { Entry } from '../../../src/story/catalogue/entry.ts';
@@ -16,7 +19,9 @@ const load = (path: string) => import(new URL(path, root).href);
 const { readTopics } = await load('tools/gallery/figures.mjs');
 const { cardsOf } = await load('tools/gallery/cards.mjs');
 const { targetsOf } = await load('tools/docs/render-page.mjs');
-const { execFileSync } = await import('node:child_process' as string);
+const { pageFiles } = await load('tools/gallery/page-files.mjs');
+// This one is bundled with the tests, so it uses the models that they have already compiled.
+const { drawStills } = await import('../../../tools/gallery/stills.js' as string);
 
 const read = (path: string) => readFile(new URL(path, root), 'utf8');
 const page = await read('demo/elements.html');
@@ -56,9 +61,12 @@ describe('the gallery, demo/elements.html', () => {
     assert.ok(html.includes(` id="${topic.figures[0].tag}-old-name"`));
   });
 
-  it('has an up-to-date catalogue, cards and stills', () => {
-    const command = ['tools/gallery/gallery.mjs', '--check'];
-    execFileSync(process.execPath, command, { cwd: root, stdio: 'pipe' });
+  // test/quick/scripts.test.ts compares the catalogue.
+  it('has up-to-date cards, stills and features', async () => {
+    const stale: string[] = [];
+    for (const [path, text] of await pageFiles(readTopics(), drawStills))
+      if (text !== (await read(path).catch(() => null))) stale.push(path);
+    assert.deepEqual(stale, [], 'run npm run gallery');
   });
 
   it('has every bare tag, and keeps its published anchors', () => {
@@ -70,14 +78,25 @@ describe('the gallery, demo/elements.html', () => {
     for (const id of ids) assert.equal(page.split(` id="${id}"`).length, 2, id);
   });
 
-  for (const [file, copy] of [
-    ['tags.html', String],
-    ['fences.md', (markup: string) => asMarkdownPost(readPost(markup), 'https://example.org/demo/').text],
-  ] as const)
-    it(`passes ds-elements check with every figure in ${file}`, async () => {
-      const machine = new FakeMachine({ [file]: figures.map(({ markup }) => copy(markup)).join('\n\n') });
-      assert.equal(await runCommand(['check', file], machine), 0, machine.complaints.join('\n'));
-    });
+  const asFence = ({ markup }: Figure): string => asMarkdownPost(readPost(markup), 'https://example.org/demo/').text;
+
+  it('passes ds-elements check with every figure in a fence', async () => {
+    const machine = new FakeMachine({ 'post.md': figures.map(asFence).join('\n\n') });
+    assert.equal(await runCommand(['check', 'post.md'], machine), 0, machine.complaints.join('\n'));
+  });
+
+  it('has the same tags in a page as in those fences', () => {
+    const tagsIn = (html: string) => {
+      const found = findFigures(html);
+      assert.deepEqual(found.problems, []);
+      return found.figures.map(({ slug, attributes, element }) => [slug, [...attributes], element.textContent]);
+    };
+    const html = figures.map(({ markup }) => markup).join('\n\n');
+    const tags = tagsIn(html);
+    assert.equal(tags.length, figures.length);
+    assert.deepEqual(strayTagsInHtml(html), []);
+    assert.deepEqual(tagsIn(readMarkdown(figures.map(asFence).join('\n\n'), 'commonmark').html), tags);
+  });
 
   it('has a card for each recipe of the cookbook', async () => {
     assert.deepEqual(
