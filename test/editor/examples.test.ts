@@ -4,6 +4,7 @@ import { checkPage } from '../../src/document/check/page.ts';
 import { importProtocols } from '../../src/cli/imports.ts';
 import type { Diagram } from '../../src/document/source/diagram.ts';
 import { SourceElement } from '../../src/document/source/elements.ts';
+import { builtInFigures, fullName } from '../../src/document/source/figure-source.ts';
 import { findFigures } from '../../src/document/source/figures.ts';
 import { readPage } from '../../src/document/source/page.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
@@ -82,8 +83,13 @@ async function behaviourOf(diagram: Diagram, timeMs: number, isBrief: boolean) {
 /** Systems take minutes in all. Outside this sample, only their markup and their first seconds are tested. */
 const playedInFull = sample([...names], 40, 'examples');
 
+/** The editor opens a built-in figure as its source, and acceptance/figures/source.test.ts checks and plays all of those. */
+const figureNames = builtInFigures.filter(({ script }) => !script).map(fullName);
+const openedFigures = sample(figureNames, 10, 'figures');
+const opened = [...names].filter((name) => !figureNames.includes(name) || openedFigures.includes(name));
+
 describe('"Edit this figure"', () => {
-  for (const name of names)
+  for (const name of opened)
     it(`opens ${name}`, async () => {
       const { source, path } = asFile(readPost(await textOf(name)));
       const page = await read(source, path);
@@ -96,13 +102,16 @@ describe('"Edit this figure"', () => {
       const shown = await originalsOf(name);
       assert.equal(copies.length, shown?.length ?? 1);
       for (const [at, original] of (shown ?? []).entries()) {
-        const timeMs = [
+        const copy = copies[at]!;
+        const endMs = [
           original.plan.steps[0]?.restMs,
           playedSpan(original)?.endMs,
           original.endMs,
           original.stillMs + 1000,
         ].find(Number.isFinite)!;
-        assert.deepEqual(await behaviourOf(copies[at]!, timeMs, isBrief), await behaviourOf(original, timeMs, isBrief));
+        // A run depends only on its recipe, so two equal ones need not be played.
+        const timeMs = JSON.stringify(copy.story.recipe) === JSON.stringify(original.story.recipe) ? 0 : endMs;
+        assert.deepEqual(await behaviourOf(copy, timeMs, isBrief), await behaviourOf(original, timeMs, isBrief));
       }
     });
 

@@ -4,6 +4,7 @@ import { checkPage } from '../../src/document/check/page.ts';
 import { builtInFigures, fullName } from '../../src/document/source/figure-source.ts';
 import { parseTree } from '../../src/document/source/elements.ts';
 import { readPage } from '../../src/document/source/page.ts';
+import type { Page } from '../../src/document/source/page.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
 import { pageOf } from '../../src/editor/check/read.ts';
 import { starters } from '../../src/editor/drafts/starters.ts';
@@ -23,6 +24,7 @@ import { crashChoiceOf } from '../../src/editor/shell/crash-choice.ts';
 import { escapeText, quoted } from '../../src/scene/escape.ts';
 import { sourceOf } from '../acceptance/guide/page.ts';
 import { assert } from '../assert.ts';
+import { isDeep } from '../options.ts';
 import { sample } from '../sample.ts';
 
 const site = 'https://example.org/ds/demo/editor.html#x';
@@ -33,11 +35,18 @@ const guide = parseTree(await sourceOf('index.html'), []);
 const shared = (form: Form, text: string, page = site) => form(readPost(text), page);
 const notesOf = (form: Form, text: string, page = site): string => shared(form, text, page).notes.join('\n');
 
+/** Finds the problems of a page. `checkMarkup` plays no story, except in a deep run. */
+type Check = (page: Page) => Promise<readonly unknown[]>;
+
+const readOnly: Check = async (page) => page.problems;
+const checkAll: Check = async (page) => (await checkPage(page)).problems;
+const checkMarkup: Check = (page) => checkAll(isDeep ? page : { ...page, diagrams: new Map() });
+
 /** A run depends only on its recipe. */
-async function read({ path, source }: { path: string; source: string }, isChecked: boolean) {
+async function read({ path, source }: { path: string; source: string }, check: Check) {
   const machine = new FakeMachine({ [path]: source });
   const page = await readPage(path, machine);
-  assert.deepEqual(isChecked ? (await checkPage(page)).problems : page.problems, [], source);
+  assert.deepEqual(await check(page), [], source);
   assert.ok(page.diagrams.size > 0, source);
   return {
     diagrams: [...page.diagrams.values()].map(({ story, children, plan, endMs, problems }) => [
@@ -49,16 +58,22 @@ async function read({ path, source }: { path: string; source: string }, isChecke
     ]),
     controls: page.root
       .querySelectorAll('ds-slider,ds-value,ds-chart,ds-challenge,button,[data-ds-answer]')
-      .map(({ textContent }) => textContent.replace(/\s+/g, ' ')),
+      .map(({ textContent, attributes }) => ({
+        text: textContent.replace(/\s+/g, ' '),
+        attributes: Object.fromEntries(attributes.map(({ name, value }) => [name, value])),
+      })),
   };
 }
 
-async function assertTravels(text: string, isChecked = true): Promise<void> {
+async function assertTravels(text: string, check = checkAll): Promise<void> {
   const post = readPost(text);
-  const original = await read(asFile(post), false);
+  const original = await read(asFile(post), readOnly);
   for (const form of [asHtml, asMarkdownPost, asStandIns]) {
-    const [path, source] = [form === asMarkdownPost ? 'post.md' : 'post.html', form(post, site).text];
-    assert.deepEqual(await read({ path, source }, isChecked), original, source);
+    const path = form === asMarkdownPost ? 'post.md' : 'post.html';
+    const source = form(post, site).text;
+    // The stories and their controls are equal, so it is enough to play them in the form that rewrites the most.
+    const isRepeated = check === checkAll && form !== asStandIns;
+    assert.deepEqual(await read({ path, source }, isRepeated ? checkMarkup : check), original, source);
   }
   assert.ok(asHtml(post, site).text.endsWith(asWordPress(post, site).text));
   assert.ok(!/<\/?ds-/.test(asStandIns(post, site).text));
@@ -87,7 +102,11 @@ describe('a post’s language', () => {
 describe('every form keeps', () => {
   const steps = guide.querySelectorAll('li[data-ds-for]').map(({ id }) => `guide/${id}`);
   for (const name of [builtInFigures.map(fullName), steps].flatMap((names) => sample(names, 8, 'shared figures')))
-    it(name, async () => assertTravels(await textOfExample(name, () => Promise.resolve(guide))));
+    it(name, async () => {
+      const text = await textOfExample(name, () => Promise.resolve(guide));
+      // The built-in systems have thousands of requests. Smaller ones are played below.
+      await assertTravels(text, text.includes('<ds-system') ? checkMarkup : checkAll);
+    });
 
   for (const [name, text] of Object.entries({
     'a flow with an action': 'users > api > db\n<ds-at time="1s" do="crash db"></ds-at>',
@@ -113,8 +132,8 @@ describe('every form keeps', () => {
     await fc.assert(
       fc.asyncProperty(words, fc.constantFrom('', '<h2>Ring</h2>\n\n'), async (each, before) => {
         const tag = `<ds-hash-ring label=${quoted(each)}>\n\n<ds-note time="1s">A${escapeText(each)}</ds-note></ds-hash-ring>`;
-        await assertTravels(before + tag, false);
-        await assertTravels(`${before}~~~ds\n${tag}\n~~~`, false);
+        await assertTravels(before + tag, readOnly);
+        await assertTravels(`${before}~~~ds\n${tag}\n~~~`, readOnly);
       }),
       { seed: 1, numRuns: 40 },
     );
@@ -141,7 +160,7 @@ describe('a flowchart’s choice of traffic only', () => {
       assert.deepEqual([choiceIn(text), choiceIn(calm), chosen(calm, null)], ['intro', 'none', text]);
       const [diagram] = (await pageOf(calm)).page.diagrams.values();
       assert.deepEqual([diagram!.story.recipe.scenario, diagram!.story.recipe.actions], ['none', []]);
-      await assertTravels(calm, false);
+      await assertTravels(calm, readOnly);
     });
 
   it('is a comment for Mermaid', () => assert.equal(chosen(chart, 'none'), `${chart}\n  %% ds scenario="none"`));
