@@ -1,6 +1,6 @@
 import { figureCaptions } from '../../src/story/figure/captions.ts';
 import { plotOf } from '../acceptance/figures/plot.ts';
-import { figureNames, open, positionsOf, tagOf } from '../acceptance/figures/support.ts';
+import { figureNames, positionsOf, sharedFigure } from '../acceptance/figures/support.ts';
 import { watchFigure } from '../acceptance/figures/watch-figure.ts';
 import { assert } from '../assert.ts';
 import { slugs } from '../golden.ts';
@@ -12,7 +12,7 @@ describe('the figure', () => {
     for (const name of names)
       it(`${slug} ${name} tells its story to an ending of its own in each position of its switch`, async () => {
         const plot = await plotOf(slug, name);
-        const positions = await positionsOf(await open(tagOf(slug, name)));
+        const positions = await positionsOf(await sharedFigure(slug, name));
         const watched = [await watchFigure(positions[0]!, plot), await watchFigure(positions[1]!)];
         for (const { faults, log } of watched) assert.ok(faults.length === 0, [...faults, ...log].join('\n'));
         assert.ok(watched[0]!.ending !== watched[1]!.ending, 'the endings differ');

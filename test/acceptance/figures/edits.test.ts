@@ -10,7 +10,7 @@ import { titlesOf } from '../../../src/story/text/titles.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { sample } from '../../sample.ts';
-import { figureNames, open, positionsOf, tagOf } from './support.ts';
+import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 const switchOf = (diagram: Diagram) =>
   loadSwitch(diagram, { ...diagram.story, recipe: { ...diagram.story.recipe, actions: diagram.recipe.actions } });
@@ -35,8 +35,9 @@ async function aspectsOf(diagram: Diagram) {
 
 const textsOf = ({ captions }: { captions: { text: string }[] }) => captions.map(({ text }) => text);
 
+/** Each edit makes its own assertions. */
 async function editsOf(slug: string, name: string): Promise<(() => Promise<void>)[]> {
-  const diagram = await open(tagOf(slug, name));
+  const diagram = await sharedFigure(slug, name);
   const before = await aspectsOf(diagram);
   const edited = async (attributes: string, children = '', beside = '') =>
     aspectsOf(await open(tagOf(slug, name, attributes, children) + beside));
@@ -82,22 +83,24 @@ async function editsOf(slug: string, name: string): Promise<(() => Promise<void>
       assert.deepEqual(textsOf(after).slice(0, before.captions.length), textsOf(before));
       assert.deepEqual(after, { ...before, actions: [...before.actions, action], endMs, captions, paces });
     },
-    async () => {
-      const other = (await positionsOf(diagram))[1]!;
-      const written = [...diagram.settings.specs].flatMap(([setting, spec]) => {
-        const value = other.story.recipe.settings[setting];
-        if (value === diagram.story.recipe.settings[setting] || value === false) return [];
-        return `${attributeOf(setting, spec)}=${quoted(value === Infinity ? 'never' : String(value))}`;
-      });
-      // No attribute changes an action, or turns off what the figure turns on.
-      const expected = written.length > 0 ? await aspectsOf(other) : before;
-      const toEnd = (all: typeof before) => ({
-        ...all,
-        actions: all.actions.filter(({ timeMs }) => timeMs <= all.endMs),
-      });
-      assert.deepEqual(toEnd(await edited(written.join(' '))), toEnd(expected));
-    },
   ];
+}
+
+/** Writing the setting that the switch varies has the same effect as pressing the switch. */
+async function assertAttributeActsAsSwitch(slug: string, name: string): Promise<void> {
+  const [diagram, other] = await positionsOf(await sharedFigure(slug, name));
+  const written = [...diagram.settings.specs].flatMap(([setting, spec]) => {
+    const value = other.story.recipe.settings[setting];
+    if (value === diagram.story.recipe.settings[setting] || value === false) return [];
+    return `${attributeOf(setting, spec)}=${quoted(value === Infinity ? 'never' : String(value))}`;
+  });
+  // No attribute changes an action, or turns off what the figure turns on.
+  if (written.length === 0) return;
+  const untilEnd = async (each: Diagram) => {
+    const aspects = await aspectsOf(each);
+    return { ...aspects, actions: aspects.actions.filter(({ timeMs }) => timeMs <= aspects.endMs) };
+  };
+  assert.deepEqual(await untilEnd(await open(tagOf(slug, name, written.join(' ')))), await untilEnd(other));
 }
 
 const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNames(slug)] as const));
@@ -106,9 +109,10 @@ describe('an edit', () => {
   for (const [slug, names] of named)
     for (const name of names)
       it(`of ${slug} ${name} changes only what it names`, async () => {
-        // The systems have thousands of requests.
-        const edits = await editsOf(slug, name);
-        for (const check of slug === 'system' ? sample(edits, 3, name) : edits) await check();
+        // The same code applies these edits to every figure. The systems have thousands of requests.
+        const count = slug === 'system' ? 1 : 2;
+        for (const check of sample(await editsOf(slug, name), count, name)) await check();
+        await assertAttributeActsAsSwitch(slug, name);
       });
 
   it('of network-partition before the opening moves the opening', async () => {

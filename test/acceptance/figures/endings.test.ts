@@ -11,7 +11,7 @@ import type { Shape } from '../../../src/story/plot/shapes.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
-import { figureNames, open, positionsOf, tagOf } from './support.ts';
+import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 /** Of a strip on a screen of 360 px. */
 const stripWidth = 296;
@@ -42,7 +42,7 @@ describe('the endings', () => {
   for (const [slug, names] of named)
     for (const name of names)
       it(`of ${slug} ${name} differ in the picture, and cut no word of their strip`, async () => {
-        const [first, second] = (await positionsOf(await open(tagOf(slug, name)))) as [Diagram, Diagram];
+        const [first, second] = await positionsOf(await sharedFigure(slug, name));
         assert.ok((await pictureAtEnd(first)) !== (await pictureAtEnd(second)), 'they have the same picture');
         if (!namedFigure(first)!.strip) return;
         const words = [...(await stripWords(first)), ...(await stripWords(second))];
@@ -57,13 +57,13 @@ describe('the chart in the still of a system figure', () => {
   it('keeps what came before a later time', async () => {
     const [late, usual] = [
       await open(tagOf('system', 'load-shedding', 'time="7s"')),
-      await open(tagOf('system', 'load-shedding')),
+      await sharedFigure('system', 'load-shedding'),
     ];
     assert.deepEqual(await stripWords(late), await stripWords(usual));
   });
 
   it('ends with the story', async () => {
-    const diagram = await open(tagOf('system', 'load-shedding'));
+    const diagram = await sharedFigure('system', 'load-shedding');
     const ticks = (await stripWords(diagram)).filter((word) => /^\d+\ss$/.test(word)).map(parseFloat);
     assert.ok(ticks.length > 0 && ticks.every((seconds) => seconds * 1000 <= diagram.span!.endMs), ticks.join());
   });

@@ -4,7 +4,7 @@ import { slugs } from '../../golden.ts';
 import { sample } from '../../sample.ts';
 import { loadOracle } from '../truth/support/oracles.ts';
 import { verifyFigure } from '../truth/support/verify.ts';
-import { figureNames, open, positionsOf, tagOf } from './support.ts';
+import { figureNames, positionsOf, sharedFigure } from './support.ts';
 
 const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNames(slug)] as const));
 
@@ -13,7 +13,7 @@ describe('the figure', () => {
     for (const name of names) {
       it(`${slug} ${name} is true in each position, and after early, late and double presses`, async () => {
         const { concept, oracle } = await loadOracle(slug);
-        const positions = await positionsOf(await open(tagOf(slug, name)));
+        const positions = await positionsOf(await sharedFigure(slug, name));
         const span = playedSpan(positions[0]!)!;
         const untruths = positions.flatMap(({ story }, at) =>
           // A late press comes after the whole story has been checked.

@@ -6,11 +6,11 @@ import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { protocolSlugs } from '../../golden.ts';
-import { figureNames, open, tagOf } from './support.ts';
+import { figureNames, sharedFigure } from './support.ts';
 
 /** A figure's ending, and the same moment after the reader's action. */
 async function around(slug: string, name: string, action: Action) {
-  const diagram = await open(tagOf(slug, name));
+  const diagram = await sharedFigure(slug, name);
   const { concept, story, settings } = diagram;
   const run = startRun(story);
   const look = async () => {

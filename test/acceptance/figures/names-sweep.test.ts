@@ -13,7 +13,7 @@ import { titlesOf } from '../../../src/story/text/titles.ts';
 import { ShownNames } from '../../../src/story/wording/shown-names.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
-import { figureNames, open, tagOf } from './support.ts';
+import { figureNames, open, sharedFigure, tagOf } from './support.ts';
 import { inEnglish } from '../../../src/story/text/message.ts';
 
 const readable =
@@ -25,13 +25,13 @@ function textsIn(value: unknown, key = 'text'): string[] {
   return Object.entries(value).flatMap(([name, each]) => textsIn(each, Array.isArray(value) ? key : name));
 }
 
-async function read(diagram: Diagram) {
+/** @param shown - Collects the names that the diagram lists. */
+async function read(diagram: Diagram, shown?: ShownNames<object, unknown>) {
   const { concept, story, settings, rehearsal } = diagram;
   const { text } = story;
   const panels = { ...concept, ...(await concept.panels?.()) };
   const { inspect, strings } = { ...panels, ...(await panels.inspector?.()) };
   addDefaults('en', strings);
-  const shown = new ShownNames(story);
   const run = startRun(story);
   const all: unknown[] = [titlesOf(concept, settings, text).heading, questionOf(diagram, text)!.label];
   const facts = [];
@@ -43,7 +43,7 @@ async function read(diagram: Diagram) {
     await runInSlices(run, beat.lastMs, () => true);
     const moment = momentOf(story, run, { settings });
     await concept.growth?.load(moment);
-    shown.add(moment, panels);
+    shown?.add(moment, panels);
     const picture = pictureOf(concept, moment);
     facts.push([
       run.timeline.hash(),
@@ -66,7 +66,7 @@ async function read(diagram: Diagram) {
       }),
     );
   }
-  return { shown, facts, texts: [...new Set(textsIn(all))] };
+  return { facts, texts: [...new Set(textsIn(all))] };
 }
 
 /** The shop's words. Wherever one is visible, it must be on the list. */
@@ -80,25 +80,27 @@ describe('with every listed name replaced', () => {
     it(`the figures of ${slug} show no old name, and keep their runs`, async () => {
       const left = new Set<string>();
       for (const name of await figureNames(slug)) {
-        const plain = await open(tagOf(slug, name));
-        const before = await read(plain);
-        const { nodes, words } = before.shown;
+        const plain = await sharedFigure(slug, name);
+        const shown = new ShownNames(plain.story);
+        const before = await read(plain, shown);
+        const { nodes, words } = shown;
         const old = [...new Set([...nodes.values(), ...words])];
         for (const word of before.texts.flatMap((text) => text.replace(prose, '').match(examples) ?? []))
-          if (!before.shown.has(word)) left.add(`not listed: ${word} in ${name}`);
+          if (!shown.has(word)) left.add(`not listed: ${word} in ${name}`);
         // In capitals, `cache` is the word as well as the node with that id.
         const items = old.map((word, at) => `${isId(word) ? word : word.toUpperCase()}=Z${at}zz`);
         const renamed = await open(tagOf(slug, name, `names="${items.join()}"`));
         for (const { phrase } of await unknownNames(renamed.story, renamed.settings, [])) left.add(inEnglish(phrase));
         const after = await read(renamed);
         if (JSON.stringify(after.facts) !== JSON.stringify(before.facts)) left.add(`another run or picture: ${name}`);
+        const texts = after.texts.map((text) => ({ text, withoutProse: text.replace(prose, '') }));
         for (const word of old.filter((each) => each !== 'a')) {
           const pattern = word.replace(/[^\w ]/g, '\\$&').replace(/y$/, '(?:y|ie)');
           const isOld = new RegExp(
             `(?<![\\w’/])${pattern}${word.length > 2 ? 's?' : ''}(?!\\w)`,
             word.length > 2 ? 'i' : '',
           );
-          for (const text of after.texts) if (isOld.test(text.replace(prose, ''))) left.add(text.replace(/\d+/g, '1'));
+          for (const { text, withoutProse } of texts) if (isOld.test(withoutProse)) left.add(text.replace(/\d+/g, '1'));
         }
       }
       assert.ok(left.size === 0, [...left].slice(0, 30).join('\n'));

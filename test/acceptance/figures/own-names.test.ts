@@ -28,7 +28,7 @@ describe('real names', () => {
     it(`are whole and clear of each other in ${slug} on a phone`, async () => {
       const defects: string[] = [];
       for (const variant of await variantsOf(slug)) {
-        const names = (await idsOf(await openNamed(slug, variant))).map((id, at) => `${id}=${realName(at)}`);
+        const names = (await idsOf(slug, variant)).map((id, at) => `${id}=${realName(at)}`);
         const diagram = await openNamed(slug, variant, names.join());
         for await (const { moment } of visit(diagram))
           defects.push(...misfits(diagram, moment, 358).map((defect) => `${variant}: ${defect}`));
@@ -91,7 +91,7 @@ describe('a name that says what its node is', () => {
         const doubled: string[] = [];
         const variants = await variantsOf(slug);
         for (const variant of sample(variants, 1, `${slug} ${language}`)) {
-          const ids = await idsOf(await openNamed(slug, variant));
+          const ids = await idsOf(slug, variant);
           const named = (name: (at: number) => string) =>
             textsOf(slug, `${variant} lang="${language}"`, ids.map((id, at) => `${id}=${name(at)}`).join());
           // Only a word that stands beside some name can be doubled.

@@ -8,7 +8,7 @@ import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { defectsOf } from '../legibility/label-defects.ts';
 import { grownStage, seenAt, stageAt } from '../legibility/moments.ts';
-import { figureNames, open } from './support.ts';
+import { figureNames, open, sharedFigure } from './support.ts';
 
 /** The attributes of the bare tag, of its whole picture, and of each figure. */
 export const variantsOf = async (slug: string): Promise<string[]> => [
@@ -30,7 +30,7 @@ export async function* visit({ concept, story, settings, rehearsal }: Diagram) {
   }
 }
 
-export async function idsOf(diagram: Diagram): Promise<string[]> {
+async function idsIn(diagram: Diagram): Promise<string[]> {
   const ids: string[] = [];
   for await (const { moment } of visit(diagram))
     ids.push(...pictureOf(diagram.concept, moment).nodes.map(({ id }) => id), ...diagram.concept.nodes(moment.state));
@@ -39,6 +39,18 @@ export async function idsOf(diagram: Diagram): Promise<string[]> {
 
 export const openNamed = (slug: string, attributes: string, names = ''): Promise<Diagram> =>
   open(`<ds-${slug} ${attributes} ${names && `names="${names}"`}></ds-${slug}>`);
+
+const knownIds = new Map<string, string[]>();
+
+/** The ids of all nodes that a variant ever has or draws. */
+export async function idsOf(slug: string, variant: string): Promise<string[]> {
+  const key = `${slug} ${variant}`;
+  if (!knownIds.has(key)) {
+    const name = /^scenario="(.+)"$/.exec(variant)?.[1];
+    knownIds.set(key, await idsIn(await (name ? sharedFigure(slug, name) : openNamed(slug, variant))));
+  }
+  return knownIds.get(key)!;
+}
 
 const hosts = ['WAREHOUSE', 'SALES', 'FINANCE', 'HQ', 'BILLING', 'SUPPORT'];
 

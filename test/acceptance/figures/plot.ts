@@ -1,14 +1,20 @@
 /** What a figure must show in its first ten seconds, from the notes that its file marks with `data-plot`. */
 import { readFile } from 'node:fs/promises';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
+import { findFigures } from '../../../src/document/source/figures.ts';
 import { loadConditions } from '../../../src/story/figure/conditions.ts';
 import { parseEach } from '../../../src/story/markup/timed-children.ts';
 import { conceptOf } from '../../golden.ts';
 import type { Plot, Stories } from '../ten-seconds/watch.ts';
-import { open } from './support.ts';
+import { sharedFigure } from './support.ts';
 
-/** The oracle checks every caption that is shown, so a caption on screen proves that its event has happened. */
-export async function markedPlot({ concept, figure, rehearsal }: Diagram): Promise<Plot> {
+/**
+ * The oracle checks every caption that is shown, so a caption on screen proves that its event has happened.
+ *
+ * @param figure - The markup that has the marks. For a built-in figure, that is its file.
+ */
+export async function markedPlot(diagram: Diagram, figure = diagram.figure): Promise<Plot> {
+  const { concept, rehearsal } = diagram;
   const conditions = await loadConditions(concept);
   const marks = figure.children.map(({ element }) => element.getAttribute('data-plot'));
   const marked = (mark: string) => {
@@ -34,7 +40,8 @@ export async function plotOf(slug: string, name: string): Promise<Plot> {
   // A scenario may share the file of another.
   const file = (await conceptOf(slug)).scenarios.get(name)!.figure!.id.split('.').at(-1);
   const source = await readFile(new URL(`../../../figures/${slug}/${file}.html`, import.meta.url), 'utf8');
-  if (source.includes('data-plot=')) return markedPlot(await open(source));
+  const marked = async () => markedPlot(await sharedFigure(slug, name), findFigures(source).figures[0]!);
+  if (source.includes('data-plot=')) return marked();
   const { stories } = (await import(`../ten-seconds/plots/${slug}.ts`)) as { stories: Stories };
-  return stories.figures?.[name] ?? markedPlot(await open(source));
+  return stories.figures?.[name] ?? marked();
 }

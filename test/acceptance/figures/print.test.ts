@@ -5,13 +5,13 @@ import { momentOf } from '../../../src/story/moment.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
-import { figureNames, open, tagOf } from './support.ts';
+import { figureNames, open, sharedFigure, tagOf } from './support.ts';
 
 describe('the printed table', () => {
   for (const slug of slugs)
     it(`of ${slug} has no raw data`, async () => {
       for (const name of (await figureNames(slug)).slice(0, 1)) {
-        const { concept, story, stillMs } = await open(tagOf(slug, name));
+        const { concept, story, stillMs } = await sharedFigure(slug, name);
         const run = startRun(story);
         run.seek(stillMs);
         const { rows, rawFrom } = ((await concept.panels?.()) ?? concept).table!(momentOf(story, run));

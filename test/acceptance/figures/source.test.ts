@@ -18,7 +18,8 @@ import { readoutFact } from '../../../src/story/text/step-readout.ts';
 import { titlesOf } from '../../../src/story/text/titles.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
-import { open, positionsOf, tagOf } from './support.ts';
+import { isDeep } from '../../options.ts';
+import { open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 /** A `<ds-note>` reads a no-break space as an ordinary one. */
 const spaced = (text = ''): string => text.replace(/\s/g, ' ');
@@ -30,7 +31,7 @@ async function seen(diagram: Diagram, times: readonly number[]) {
   const { captions } = (await concept.panels?.()) ?? concept;
   const run = startRun(story);
   const frames = [];
-  for (const ms of times) {
+  for (const [index, ms] of times.entries()) {
     run.seek(ms);
     // An introduction's paces are written with four digits.
     const pace = rehearsal ? run.pace : Number(run.pace.toPrecision(4));
@@ -47,6 +48,8 @@ async function seen(diagram: Diagram, times: readonly number[]) {
       : note
         ? { ...note, text: noteText(note, moment) }
         : own.at(-1);
+    // A caption is seen as it begins and as it ends, so the wide and the tall picture can take turns.
+    const layouts = isDeep || !rehearsal ? [false, true] : [index % 2 === 0];
     frames.push(
       JSON.stringify({
         pace,
@@ -54,7 +57,7 @@ async function seen(diagram: Diagram, times: readonly number[]) {
         caption: [spaced(caption?.text), caption?.look],
         facts: chosenReadouts(diagram, story.text)?.map((each) => readoutFact(each, conditions.measure(moment))),
         readouts: concept.readouts(moment),
-        pictures: [false, true].map((tall) => pictureOf(concept, { ...moment, tall })),
+        pictures: layouts.map((tall) => pictureOf(concept, { ...moment, tall })),
         hash: run.timeline.hash(),
       }),
     );
@@ -65,14 +68,16 @@ async function seen(diagram: Diagram, times: readonly number[]) {
 async function assertLooksAlike(copy: Diagram, tag: Diagram, times: readonly number[]): Promise<void> {
   const [actual, expected] = [await seen(copy, times), await seen(tag, times)];
   for (const [index, frame] of expected.entries()) {
+    if (frame === actual[index]) continue;
     const at = frame.split('').findIndex((letter, place) => letter !== actual[index]![place]);
     const around = (text: string): string => text.slice(Math.max(0, at - 80), at + 120);
-    assert.ok(at < 0, `at ${times[index]} ms\nsource: ${around(actual[index]!)}\n   tag: ${around(frame)}`);
+    assert.fail(`at ${times[index]} ms\nsource: ${around(actual[index]!)}\n   tag: ${around(frame)}`);
   }
 }
 
-async function assertSameFigure(source: string, markup: string): Promise<void> {
-  const [copies, tags] = [await positionsOf(await open(source)), await positionsOf(await open(markup))];
+async function assertSameFigure(copy: Diagram, original: Diagram): Promise<void> {
+  const copies = await positionsOf(copy);
+  const tags = await positionsOf(original);
   for (const [at, tag] of tags.entries()) {
     const outline = (each: Diagram) => [
       playedSpan(each),
@@ -90,10 +95,14 @@ async function assertSameFigure(source: string, markup: string): Promise<void> {
   }
 }
 
-async function assertPassesCheck(source: string): Promise<void> {
+/** Opens a source in a fence, and asserts that it passes check without a note. */
+async function openChecked(source: string): Promise<Diagram> {
   const machine = new FakeMachine({ 'post.md': `\`\`\`ds\n${source}\n\`\`\`\n` });
-  const { problems, notes } = await checkPage(await readPage('post.md', machine));
+  const page = await readPage('post.md', machine);
+  const { problems, notes } = await checkPage(page);
   assert.equal([...problems, ...notes].map(({ text }) => text).join('\n'), '');
+  const [diagram] = page.diagrams.values();
+  return diagram!;
 }
 
 const figures = builtInFigures.filter(({ slug }) => slugs.includes(slug));
@@ -105,9 +114,11 @@ describe('the source of', () => {
       const source = await sourceOf(figure);
       assert.match(source, /^<ds-[a-z-]+ scenario="none" .*>\n {2}[^<\n]+\n/);
       assert.ok(!source.includes(' data-'));
-      if (scenario) await assertSameFigure(source, tagOf(slug, scenario));
+      await assertSurvivesLineBreaks(source);
+      const copy = await openChecked(withLineBreaks(source));
+      if (scenario) await assertSameFigure(copy, await sharedFigure(slug, scenario));
       else {
-        const [copy, tag] = [await open(source), await open(`<ds-${slug}></ds-${slug}>`)];
+        const tag = await open(`<ds-${slug}></ds-${slug}>`);
         const { openMs, endMs } = playedSpan(tag)!;
         assert.deepEqual([copy.settings.get('time'), copy.endMs], [openMs, Math.floor(endMs)]);
         const times = startRun(tag.story).scenario!.notes!.map(
@@ -115,23 +126,20 @@ describe('the source of', () => {
         );
         await assertLooksAlike(copy, tag, [openMs, ...times, copy.endMs]);
       }
-      await assertPassesCheck(withLineBreaks(source));
-      await assertSurvivesLineBreaks(source);
     });
 
   for (const slug of slugs) {
     const scenario = figures.find((each) => each.slug === slug && each.scenario)?.scenario;
     if (scenario)
       it(`${slug}/${scenario} has the page’s language, and the author’s names and caption`, async () => {
-        const plain = await open(tagOf(slug, scenario));
+        const plain = await sharedFigure(slug, scenario);
         const [id] = plain.concept.nodes(startRun(plain.story).timeline.state);
         const note = `<ds-note time="${playedSpan(plain)!.openMs}ms">Mein Satz.</ds-note>`;
         const inGerman = (markup: string): string => `<div lang="de">${markup}</div>`;
-        const markup = inGerman(tagOf(slug, scenario, `names="${id}=Köln"`, note));
-        const tag = await open(markup);
+        const tag = await open(inGerman(tagOf(slug, scenario, `names="${id}=Köln"`, note)));
         const source = await writeSource(tag, tag.story, { tag: `ds-${slug}` });
         assert.equal(source.split('\n')[1]!.trim(), tag.rehearsal!.beats.at(-1)!.text);
-        await assertSameFigure(inGerman(source), markup);
+        await assertSameFigure(await open(inGerman(source)), tag);
       });
   }
 });

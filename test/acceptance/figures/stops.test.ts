@@ -11,7 +11,7 @@ import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { withStandIns } from './own-figure.ts';
-import { figureNames, open, positionsOf, tagOf } from './support.ts';
+import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 const stopsOf = (diagram: Diagram): number[] => diagram.rehearsal!.stopsIn(playedSpan(diagram)!);
 
@@ -59,7 +59,7 @@ describe('the stops', () => {
     for (const name of names)
       it(`of ${slug} ${name} each have their caption and a picture of their own`, async () => {
         const repeats = [];
-        for (const each of await positionsOf(await open(tagOf(slug, name)))) repeats.push(...(await repeatsIn(each)));
+        for (const each of await positionsOf(await sharedFigure(slug, name))) repeats.push(...(await repeatsIn(each)));
         assert.deepEqual(
           repeats.filter((id) => !unchanged.includes(id)),
           [],
@@ -67,7 +67,7 @@ describe('the stops', () => {
       });
 
   it('of a checkout cover the part that plays', async () => {
-    const whole = stopsOf(await open(tagOf('checkout', 'saga')));
+    const whole = stopsOf(await sharedFigure('checkout', 'saga'));
     assert.deepEqual(stopsOf(await open(tagOf('checkout', 'saga', 'until="700ms"'))), whole.slice(0, 1));
     assert.deepEqual(stopsOf(await open(tagOf('checkout', 'saga', 'time="550ms"'))), [550, ...whole.slice(1)]);
   });

@@ -6,7 +6,7 @@ import { rehearse } from '../../../src/story/figure/rehearse.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
-import { figureNames, open, positionsOf, tagOf } from './support.ts';
+import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 /** Asserts that a page finds what a rehearsal does. Returns whether it did so without testing a caption. */
 async function isStored(diagram: Diagram): Promise<boolean> {
@@ -19,16 +19,25 @@ async function isStored(diagram: Diagram): Promise<boolean> {
   return tests === 0;
 }
 
+/** As `isStored`, but it stops at the first test of a caption, and so compares nothing. */
+async function needsRun(diagram: Diagram): Promise<boolean> {
+  const conditions = await loadConditions(diagram.concept);
+  let hasTested = false;
+  const hold = (): boolean => (hasTested = true);
+  await rehearse(diagram, diagram.story, { ...conditions, hold }, () => !hasTested, rehearsals);
+  return hasTested;
+}
+
 const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNames(slug)] as const));
 
 describe('the stored rehearsal', () => {
   for (const [slug, names] of named)
     for (const name of names)
       it(`of ${slug} ${name} is what a run finds, also with other words, and not with the switch pressed`, async () => {
-        const [built, switched] = await positionsOf(await open(tagOf(slug, name)));
-        assert.ok(await isStored(built!), 'run npm run figures');
-        assert.ok(!(await isStored(switched!)));
-        const own = built!.concept.nodes(startRun(built!.story).timeline.state).map((_, at) => `Lange Straße ${at}`);
+        const [built, switched] = await positionsOf(await sharedFigure(slug, name));
+        assert.ok(await isStored(built), 'run npm run figures');
+        assert.ok(await needsRun(switched));
+        const own = built.concept.nodes(startRun(built.story).timeline.state).map((_, at) => `Lange Straße ${at}`);
         await isStored(await open(tagOf(slug, name, `lang="de" names="${own}, server=Rechner, x=Tassen"`)));
       });
 

@@ -22,8 +22,24 @@ export async function open(markup: string): Promise<Diagram> {
   return diagram;
 }
 
+const sharedFigures = new Map<string, Promise<Diagram>>();
+
+/** A built-in figure without any edit. Many tests look at each, so a process settles and rehearses it only once. */
+export function sharedFigure(slug: string, name: string): Promise<Diagram> {
+  const markup = tagOf(slug, name);
+  if (!sharedFigures.has(markup)) sharedFigures.set(markup, open(markup));
+  return sharedFigures.get(markup)!;
+}
+
+const switched = new WeakMap<Diagram, Promise<Diagram>>();
+
 /** The diagram in each position, starting with the one that it opens on. */
-export async function positionsOf(diagram: Diagram): Promise<Diagram[]> {
+export async function positionsOf(diagram: Diagram): Promise<[Diagram, Diagram]> {
+  if (!switched.has(diagram)) switched.set(diagram, otherPositionOf(diagram));
+  return [diagram, await switched.get(diagram)!];
+}
+
+async function otherPositionOf(diagram: Diagram): Promise<Diagram> {
   const { story, recipe } = diagram;
   const control = (await loadSwitch(diagram, {
     ...story,
@@ -35,5 +51,5 @@ export async function positionsOf(diagram: Diagram): Promise<Diagram[]> {
   const other = varied.story;
   if (control.positionIn(other.recipe) !== 1 - opening) throw new Error('The switch does not stay in position.');
   const rehearsal = await rehearse(diagram, other, await loadConditions(diagram.concept));
-  return [diagram, { ...varied, rehearsal, story: { ...other, recipe: { ...other.recipe, paces: rehearsal.paces } } }];
+  return { ...varied, rehearsal, story: { ...other, recipe: { ...other.recipe, paces: rehearsal.paces } } };
 }

@@ -7,7 +7,7 @@ import { choosePicture } from '../../../src/story/picture/choose-picture.ts';
 import { Run } from '../../../src/story/run/run.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf } from '../../golden.ts';
-import { open, tagOf } from './support.ts';
+import { open, sharedFigure, tagOf } from './support.ts';
 
 async function seenAt(ms: number, ...tag: Parameters<typeof tagOf>) {
   const { concept, story, settings, rehearsal } = await open(tagOf(...tag));
@@ -70,7 +70,7 @@ describe('Variants of a figure', () => {
     it(`${name} is a figure with ${switched}, and has the same ending with ${slower}`, async () => {
       for (const attributes of ['', switched]) assert.ok(isFigure(await open(tagOf(slug, name, attributes))));
       const diagram = await open(tagOf(slug, name, slower));
-      const usual = await open(tagOf(slug, name));
+      const usual = await sharedFigure(slug, name);
       assert.ok(playedSpan(diagram)!.endMs > playedSpan(usual)!.endMs);
       assert.equal(diagram.rehearsal!.beats.at(-1)!.text, usual.rehearsal!.beats.at(-1)!.text);
     });

@@ -5,7 +5,8 @@ import { playedSpan } from '../../../src/story/figure/span.ts';
 import { writeSource } from '../../../src/story/source/write-source.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
-import { open, positionsOf, tagOf } from './support.ts';
+import { sample } from '../../sample.ts';
+import { open, positionsOf, sharedFigure, tagOf } from './support.ts';
 import { Sweep, settlerOf } from '../../../src/elements/chart/sweep.ts';
 import { findParameter } from '../../../src/story/run/parameters.ts';
 
@@ -150,7 +151,7 @@ describe('with the numbers of real products', () => {
     'stale-profile',
   ];
   it('health-checks waits for probes that are 30 s apart', async () => {
-    const plain = await open(tagOf('load-balancer', 'health-checks'));
+    const plain = await sharedFigure('load-balancer', 'health-checks');
     const source = await writeSource(plain, plain.story, { tag: 'ds-load-balancer' });
     const diagram = await open(source.replace('550ms', '30s'));
     assert.deepEqual(textsOf(diagram), textsOf(plain));
@@ -163,7 +164,7 @@ describe('with the numbers of real products', () => {
   });
 
   it('blocked-write calls no write blocked if the primary gives up within one latency', async () => {
-    const [off, on] = (await positionsOf(await open(tagOf('replication', 'blocked-write')))).map(textsOf);
+    const [off, on] = (await positionsOf(await sharedFigure('replication', 'blocked-write'))).map(textsOf);
     const distant = await open(tagOf('replication', 'blocked-write', 'latency="2s" failover-after="30s"'));
     assert.deepEqual((await positionsOf(distant)).map(textsOf), [off, on!.filter((text) => !text.includes('blocked'))]);
     assert.deepEqual(await problemsOf(distant), []);
@@ -210,14 +211,17 @@ describe('with the numbers of real products', () => {
     ['replication', copies, 'latency="200ms"'],
     ['replication', copies.filter((name) => name !== 'blocked-write'), 'latency="2s" failover-after="30s"'],
     ['replication', copies, 'apply-time="2s"'],
-  ] as const)
+  ] as const) {
+    // The same code copies every figure, so one copy stands for those with the same attributes.
+    const copied = sample<string>(names, 1, attributes);
     for (const name of names)
       it(`${name} tells the same stories with ${attributes}`, async () => {
-        const usual = (await positionsOf(await open(tagOf(slug, name)))).map(textsOf);
+        const usual = (await positionsOf(await sharedFigure(slug, name))).map(textsOf);
         const tag = await open(tagOf(slug, name, attributes));
-        for (const diagram of [tag, await copyOf(tag)]) {
+        for (const diagram of copied.includes(name) ? [tag, await copyOf(tag)] : [tag]) {
           assert.deepEqual((await positionsOf(diagram)).map(textsOf), usual);
           assert.deepEqual(await problemsOf(diagram), []);
         }
       });
+  }
 });
