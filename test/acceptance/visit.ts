@@ -1,6 +1,6 @@
 /** Opens demo pages in iframes. */
 import { assert } from '../assert.ts';
-import { until } from '../until.ts';
+import { frames, until } from '../until.ts';
 
 /** A page in an iframe, with query helpers. */
 export interface Visit {
@@ -43,9 +43,11 @@ function visitOf(frame: HTMLIFrameElement): Visit {
   };
 }
 
+let manifest: Promise<unknown> | undefined;
+
 /** The server generates the manifest on the first request, which can take longer than the editor waits for it. */
 async function prepare(address: string): Promise<void> {
-  if (address.includes('editor.html')) await (await fetch('/custom-elements.json')).text();
+  if (address.includes('editor.html')) await (manifest ??= fetch('/custom-elements.json', { method: 'HEAD' }));
 }
 
 /** Opens a demo URL and waits for it to load. */
@@ -61,6 +63,20 @@ export async function visit(address: string, { width = 1280, height = 800, isIns
   return visitOf(frame);
 }
 
+/** Writes a page into a new frame, and waits until all of its scripts have run. */
+export async function visitWritten(html: string, { width = 1280, height = 800 } = {}): Promise<Visit> {
+  const made = visitOf(document.body.appendChild(frameOf(width, height)));
+  const { page } = made;
+  let haveScriptsRun = false;
+  page.open();
+  // Chromium calls a written document complete as soon as it is closed, while its modules are still on their way.
+  page.addEventListener('DOMContentLoaded', () => (haveScriptsRun = true));
+  page.write(html);
+  page.close();
+  await until(() => haveScriptsRun && page.readyState === 'complete', 'the page');
+  return made;
+}
+
 /** Opens a page with `script` injected before its own scripts, after optionally editing its source. */
 export async function visitAfter(
   address: string,
@@ -69,12 +85,14 @@ export async function visitAfter(
 ): Promise<Visit> {
   await prepare(address);
   const source = await (await fetch(address)).text();
-  const frame = frameOf(width, height);
-  document.body.append(frame);
-  const made = visitOf(frame);
-  made.page.open();
-  made.page.write(edit(source).replace(/<head>/i, `<head><base href="${address}"><script>${script}</script>`));
-  made.page.close();
-  await until(() => made.page.readyState === 'complete', 'the page');
-  return made;
+  const html = edit(source).replace(/<head>/i, `<head><base href="${address}"><script>${script}</script>`);
+  return visitWritten(html, { width, height });
+}
+
+/** Gives a page another size, and waits until it has responded to that. */
+export async function resize({ frame, view }: Visit, { width = 1280, height = 800 } = {}): Promise<void> {
+  if (view.innerWidth === width && view.innerHeight === height) return;
+  Object.assign(frame.style, { width: `${width}px`, height: `${height}px` });
+  await until(() => view.innerWidth === width && view.innerHeight === height, 'the new size');
+  await frames();
 }

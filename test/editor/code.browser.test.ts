@@ -36,8 +36,6 @@ describe('the editor’s text', function () {
 
   before(async () => {
     await emulateMedia({ reducedMotion: 'reduce' });
-    // The server generates it on the first request.
-    await (await fetch('/custom-elements.json')).text();
     editor = await openEditor('<p>Text</p>', { width: 780, height: 580 });
   });
   after(async () => {

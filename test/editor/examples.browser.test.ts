@@ -9,7 +9,7 @@ const withoutDiagrams = (source: string): string =>
 
 async function openGuide(width: number) {
   const guide = await visitAfter('/demo/index.html', '', { width, height: 800, edit: withoutDiagrams });
-  await until(() => guide.page.readyState === 'complete' && guide.all('.edit').length > 0, 'the links');
+  await until(() => guide.all('.edit').length > 0, 'the links');
   for (const chapter of guide.all('.chapter')) chapter.classList.add('laid-out');
   return guide;
 }

@@ -4,8 +4,6 @@ import { until } from '../until.ts';
 import { openEditor } from './page.ts';
 
 export async function openTools() {
-  // The server generates the manifest on the first request, which can take longer than a test waits.
-  await (await fetch('/custom-elements.json')).text();
   const editor = await openEditor('', { isInspected: true });
   const { session, one, all, tab } = editor;
   const inPreview = (selector: string) => session.preview.frame.contentDocument!.querySelectorAll<Diagram>(selector);

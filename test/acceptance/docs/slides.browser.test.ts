@@ -1,7 +1,8 @@
 /** Runs the slides recipe from the docs against a stub of reveal.js. */
 import type { DsDiagram } from '../../../src/elements/base/diagram.ts';
 import { assert } from '../../assert.ts';
-import { until } from '../support.ts';
+import { until } from '../../until.ts';
+import { leave, visitWritten } from '../visit.ts';
 
 /** Like reveal.js, steps through slides and fragments in document order, marks them as visible and emits events. */
 const standIn = `window.Reveal = {
@@ -32,9 +33,7 @@ interface Reveal {
 }
 
 describe('the slides recipe', () => {
-  let frame: HTMLIFrameElement;
-
-  afterEach(() => frame.remove());
+  afterEach(leave);
 
   it("steps through a diagram's notes with the slides, forwards and backwards", async function () {
     const text = await (await fetch('/docs/presenting.md')).text();
@@ -50,22 +49,16 @@ describe('the slides recipe', () => {
       .replace(/<script src="https:[^"]*"><\/script>/, () => `<script>${standIn}</script>`)
       .replace('src="ds-elements.js"', 'src="/cdn/ds-elements.js"');
     assert.ok(!local.includes('https:'));
-    frame = document.createElement('iframe');
-    frame.style.cssText = 'position:fixed;inset:0 auto auto 0;border:0;width:1000px;height:760px';
-    document.body.append(frame);
-    const inner = frame.contentDocument!;
-    inner.open();
-    inner.write(local.replace('<head>', '<head><base href="/docs/">'));
-    inner.close();
-    const view = frame.contentWindow as unknown as Window & {
+    const html = local.replace('<head>', '<head><base href="/docs/">');
+    const visited = await visitWritten(html, { width: 1000, height: 760 });
+    const view = visited.view as unknown as Window & {
       readonly Reveal: Reveal;
       readonly customElements: CustomElementRegistry;
     };
-    await until(() => inner.readyState === 'complete', 'the page');
-    const raft = inner.querySelector<DsDiagram>('#raft')!;
+    const raft = visited.one<DsDiagram>('#raft');
     await until(() => view.customElements.get('ds-raft-cluster') !== undefined, 'the element');
     assert.equal(view.Reveal.config.maxScale, 1);
-    assert.equal(inner.querySelectorAll('.fragment').length, 2);
+    assert.equal(visited.all('.fragment').length, 2);
     assert.equal(raft.playing, false, 'on a slide that is not shown');
     const seeks: number[] = [];
     raft.addEventListener('ds-seek', () => seeks.push(raft.currentTime));
