@@ -4,6 +4,7 @@ import { entries } from '../../../src/story/catalogue/entries.ts';
 import { assert } from '../../assert.ts';
 import { pageViolations } from '../../axe.ts';
 import { emulateMedia, needs, tapOrClick } from '../../driver.ts';
+import { sample } from '../../sample.ts';
 import { until } from '../../until.ts';
 import { leave, visit } from '../visit.ts';
 import type { Visit } from '../visit.ts';
@@ -30,23 +31,54 @@ async function tap({ one }: Visit, selector: string): Promise<void> {
   await tapOrClick({ x: x + width / 2, y: y + height / 2 });
 }
 
+/** Gives every card the same still, because a browser takes long to draw so many pictures. They all have one size. */
+function useOneStill({ all }: Visit): void {
+  const stills = all<HTMLImageElement>('picture img');
+  const { src } = stills[0]!;
+  for (const darkStill of all('picture source')) darkStill.remove();
+  for (const still of stills) still.src = src;
+}
+
+/** Other tests draw the figures, which would take minutes here. The loader fetches no code for a tag that is defined. */
+function useEmptyDiagrams({ view }: Visit): void {
+  const { customElements, HTMLElement } = view as typeof window;
+  const tags = entries.flatMap(({ tag, scenario, script }) => ((scenario ?? script) ? tag : []));
+  for (const tag of new Set([...tags, 'ds-sequence'])) customElements.define(tag, class extends HTMLElement {});
+}
+
+async function goTo({ view }: Visit, fragment: string): Promise<void> {
+  const arrived = new Promise((resolve) => view.addEventListener('hashchange', resolve, { once: true }));
+  view.location.hash = fragment;
+  await arrived;
+}
+
+const entryOf = (id: string) => entries.find((entry) => entry.id === id)!;
+const isPlayable = (id: string): boolean => Boolean(entryOf(id).scenario ?? entryOf(id).script);
+const isCardInSight = (gallery: Visit, id: string): boolean =>
+  isInSight(gallery, `#${id} h3 a`) && isInSight(gallery, `#${id} img`);
+
+/** Checks that the viewer has opened with the figure of this card. */
+async function expectViewer({ one, page }: Visit, id: string, diagramId = ''): Promise<void> {
+  const { title, tag, scenario } = entryOf(id);
+  await until(() => one<HTMLDialogElement>('#viewer').open, `the viewer of ${id}`);
+  await until(() => one('#viewer').contains(page.activeElement), `the focus in the viewer of ${id}`);
+  const live = one('#live > *');
+  assert.deepEqual(
+    [one('#viewer-title').textContent, live.localName, live.getAttribute('scenario'), live.id],
+    [title, tag, scenario ?? null, diagramId],
+  );
+}
+
 /** Checks where a link to this card has led, and closes the viewer if the card has one. */
 async function arriveAt(gallery: Visit, id: string, diagramId = ''): Promise<void> {
-  const { one } = gallery;
-  const { title, tag, scenario, script } = entries.find((entry) => entry.id === id)!;
-  if (scenario ?? script) {
-    await until(() => one<HTMLDialogElement>('#viewer').open, `the viewer of ${id}`);
-    await until(() => one('#viewer').contains(gallery.page.activeElement), `the focus in the viewer of ${id}`);
-    const live = one('#live > *');
-    assert.deepEqual(
-      [one('#viewer-title').textContent, live.localName, live.getAttribute('scenario'), live.id],
-      [title, tag, scenario ?? null, diagramId],
-    );
-    one('#close').click();
+  if (isPlayable(id)) {
+    await expectViewer(gallery, id, diagramId);
+    const live = gallery.one('#live > *');
+    gallery.one('#close').click();
     await until(() => !live.isConnected, 'the end of the diagram');
   }
   await focusOn(gallery, `#${id} h3 a`);
-  assert.ok(isInSight(gallery, `#${id} h3 a`) && isInSight(gallery, `#${id} img`), `${id} is in sight`);
+  assert.ok(isCardInSight(gallery, id), `${id} is in sight`);
 }
 
 describe('the opening view of the gallery', () => {
@@ -87,6 +119,7 @@ describe('the opening view of the gallery', () => {
   it('prints every card', async function () {
     await needs(this, 'print media');
     const gallery = await visit(address);
+    useOneStill(gallery);
     try {
       await emulateMedia({ media: 'print' });
       assert.deepEqual(
@@ -172,26 +205,37 @@ describe('a link into the gallery', () => {
   // Each topic gets a page of its own, because browsers limit how often a page may change its URL.
   for (const section of source.querySelectorAll('#sections > section')) {
     const { id: topicId, textContent: name } = section.querySelector('h2')!;
-    it(`reaches ${name}, and each of its cards by every anchor and permalink`, async () => {
+    const anchors = [...section.querySelectorAll('.card, .former')].map((anchor) => ({
+      id: anchor.id,
+      cardId: anchor.closest('.card')!.id,
+    }));
+    const formerAnchors = anchors.filter(({ id, cardId }) => id !== cardId);
+
+    it(`reaches ${name} and each of its cards by every anchor, and opens permalinks`, async () => {
       const gallery = await visit(`${address}#${topicId}`, phone);
-      const { location } = gallery.view;
       assert.deepEqual(cardsShown(gallery), cardsOf(name));
       assert.ok(isInSight(gallery, `#${topicId}`));
-      // Other tests draw the figures, which would take minutes here. A diagram that is hidden does not load.
-      gallery.one('#live').hidden = true;
-      for (const still of gallery.all('img')) still.style.visibility = 'hidden';
-      for (const card of section.querySelectorAll('.card'))
-        for (const { id } of [card, ...card.querySelectorAll('.former')]) {
-          location.hash = 'main-title';
-          await focusOn(gallery, '#main-title');
-          location.hash = id;
-          await arriveAt(gallery, card.id);
-          if (!card.querySelector('code, pre')) continue;
-          // gallery.browser.test.ts checks that a real run is restored.
-          location.hash = `ds-${id}=`;
-          await arriveAt(gallery, card.id, id);
-          assert.equal(location.hash, `#${topicId}`);
-        }
+      useOneStill(gallery);
+      useEmptyDiagrams(gallery);
+
+      // Opening and closing the viewer restyles the whole page, so it stays open from one anchor to the next.
+      for (const { id, cardId } of anchors) {
+        await goTo(gallery, id);
+        await (isPlayable(cardId) ? expectViewer(gallery, cardId) : focusOn(gallery, `#${cardId} h3 a`));
+        assert.ok(isCardInSight(gallery, cardId), `${id} is in sight`);
+      }
+
+      for (const { id, cardId } of new Set([...sample(anchors, 1, name), ...sample(formerAnchors, 1, name)])) {
+        await goTo(gallery, 'main-title');
+        await focusOn(gallery, '#main-title');
+        await goTo(gallery, id);
+        await arriveAt(gallery, cardId);
+        if (!isPlayable(cardId)) continue;
+        // gallery.browser.test.ts checks that a real run is restored.
+        await goTo(gallery, `ds-${id}=`);
+        await arriveAt(gallery, cardId, id);
+        assert.equal(gallery.view.location.hash, `#${topicId}`);
+      }
     });
   }
 
