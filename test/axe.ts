@@ -9,6 +9,9 @@ interface Axe {
 
 const colorRules = ['color-contrast', 'link-in-text-block'];
 
+/** Skips selectors, the details of passing elements, and copies of the style sheets, which no enabled rule reads. */
+const withoutExtras = { resultTypes: ['violations'], selectors: false, preload: { assets: ['media'] } };
+
 /** One instance per document, because axe can audit only the document that loaded it. */
 const loading = new WeakMap<Document, Promise<Axe>>();
 
@@ -24,8 +27,7 @@ function load(page: Document): Promise<Axe> {
 
 async function audit(page: Document, root: Element | Document, options: object): Promise<string[]> {
   const axe = await (loading.get(page) ?? loading.set(page, load(page)).get(page)!);
-  // Skip selectors and the details of passing elements, which are expensive.
-  const { violations } = await axe.run(root, { resultTypes: ['violations'], selectors: false, ...options });
+  const { violations } = await axe.run(root, { ...withoutExtras, ...options });
   return violations.map(
     ({ id, nodes }) =>
       `${id}: ${nodes.map((node) => `${node.html.slice(0, 160)} (${node.failureSummary ?? ''})`).join(' | ')}`,

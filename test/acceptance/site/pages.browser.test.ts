@@ -7,7 +7,8 @@ import { violations } from '../../axe.ts';
 import { docsPages } from '../docs/docs-site.ts';
 import { isDeep } from '../../options.ts';
 import { frames, until } from '../../until.ts';
-import { leave, visitAfter } from '../visit.ts';
+import { leave, resize, visitAfter } from '../visit.ts';
+import type { Visit } from '../visit.ts';
 
 declare global {
   interface Window {
@@ -24,8 +25,7 @@ addEventListener('securitypolicyviolation', (event) => heard.push('policy: ' + e
 
 const diagrams = [...playedSlugs.map((slug) => `ds-${slug}`), 'logical-clocks'].join();
 
-const wide = ['index', 'blog-post', 'elements', 'side-by-side', 'outages', 'docs/authors-guide'];
-const narrow = [
+const pages = [
   'index',
   'blog-post',
   'elements',
@@ -34,6 +34,13 @@ const narrow = [
   'protocols',
   ...docsPages.map((name) => `docs/${name}`),
 ];
+const wide = ['index', 'blog-post', 'elements', 'side-by-side', 'outages', 'docs/authors-guide'];
+
+/** Every page opens at the first of its widths, and then its window grows. */
+function widthsOf(page: string): readonly number[] {
+  if (isDeep && page === 'index') return [360, 640, 1280];
+  return wide.includes(page) ? [360, 1280] : [360];
+}
 
 /** The docs share a template, and other tests run their examples, so only these load the library. */
 const liveDocs = ['docs/authors-guide', 'docs/reading-steps', 'docs/ds-hash-ring'];
@@ -46,87 +53,86 @@ function auditOf(page: string): 'all' | 'markup' | null {
   return audited.includes(page) ? 'markup' : null;
 }
 
-for (const [width, pages] of [
-  [1280, wide],
-  [640, isDeep ? ['index'] : []],
-  [360, narrow],
-] as const) {
-  for (const page of pages) {
-    it(`the ${page} page at ${width} px logs nothing, renders its first diagram if it is live, and does not scroll horizontally`, async function () {
-      const address = `/demo/${page}.html`;
-      const html = await (await fetch(address)).text();
-      const isStatic = page.startsWith('docs/') && !isDeep && !liveDocs.includes(page);
-      const source = isStatic ? html.replace('<script type="module" src="/cdn/ds-elements.js"></script>', '') : html;
-      const frame = document.createElement('iframe');
-      frame.style.cssText = `position:fixed;inset:0 auto auto 0;border:0;width:${width}px;height:800px`;
-      document.body.append(frame);
-      try {
-        const inner = frame.contentDocument;
-        assert.ok(inner);
-        inner.open();
-        inner.write(source.replace(/<head>/i, `<head><base href="${address}"><script>${recorder}</script>`));
-        inner.close();
-        const view = frame.contentWindow!;
-        // A written document can be complete before its styles arrive.
-        const sheets = () => [...inner.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')];
-        await until(() => inner.readyState === 'complete' && sheets().every(({ sheet }) => sheet), 'the page');
-        const figures = () => [...inner.querySelectorAll<HTMLElement>(diagrams)];
-        if (!isStatic && /<ds-|class="live"/.test(source)) {
-          await until(() => figures().length > 0, 'diagrams');
-          const first = figures()[0]!;
-          // Content above may still be growing.
-          await until(() => {
-            first.scrollIntoView({ behavior: 'instant' });
-            return (first.shadowRoot?.querySelector('.canvas > *') ?? null) !== null;
-          }, 'the first diagram');
-        }
-        await frames(isStatic ? 1 : 10);
-        const { scrollWidth, clientWidth } = inner.documentElement;
-        assert.ok(scrollWidth <= clientWidth, `${scrollWidth} px in ${clientWidth}`);
-        assert.equal(view.heard?.join('\n'), '');
-        if (page.startsWith('docs/')) {
-          view.scrollTo({ top: 0, behavior: 'instant' });
-          const ids = [...inner.querySelectorAll('[id]')].map(({ id }) => id);
-          assert.deepEqual(
-            ids.filter((id, at) => ids.indexOf(id) !== at),
-            [],
-            'ids that are there twice',
-          );
-          const audit = auditOf(page);
-          if (audit) assert.equal((await violations(inner.body, audit)).join('\n'), '');
-        }
-      } finally {
-        frame.remove();
-      }
-    });
-  }
+const withoutLibrary = (source: string): string =>
+  source.replace('<script type="module" src="/cdn/ds-elements.js"></script>', '');
+
+function assertFits({ documentElement: { scrollWidth, clientWidth } }: Document): void {
+  assert.ok(scrollWidth <= clientWidth, `${scrollWidth} px in ${clientWidth}`);
+}
+
+async function showFirstDiagram({ all, one }: Visit): Promise<void> {
+  await until(() => all(diagrams).length > 0, 'diagrams');
+  const first = one(diagrams);
+  // Content above may still be growing.
+  await until(() => {
+    first.scrollIntoView({ behavior: 'instant' });
+    return Boolean(first.shadowRoot?.querySelector('.canvas > *'));
+  }, 'the first diagram');
+}
+
+async function checkDocsPage({ all, page, view }: Visit, audit: 'all' | 'markup' | null): Promise<void> {
+  view.scrollTo({ top: 0, behavior: 'instant' });
+  const ids = all('[id]').map(({ id }) => id);
+  assert.deepEqual(
+    ids.filter((id, at) => ids.indexOf(id) !== at),
+    [],
+    'ids that are there twice',
+  );
+  if (audit) assert.equal((await violations(page.body, audit)).join('\n'), '');
+}
+
+afterEach(leave);
+
+for (const name of pages) {
+  const widths = widthsOf(name);
+  const isDocs = name.startsWith('docs/');
+  const isStatic = isDocs && !isDeep && !liveDocs.includes(name);
+
+  it(`the ${name} page at ${widths.join(' and ')} px logs nothing, renders its first diagram if it is live, and does not scroll horizontally`, async () => {
+    let isLive = false;
+    function edit(source: string): string {
+      isLive = !isStatic && /<ds-|class="live"/.test(source);
+      return isStatic ? withoutLibrary(source) : source;
+    }
+    const visited = await visitAfter(`/demo/${name}.html`, recorder, { width: 360, edit });
+    await until(() => visited.all<HTMLLinkElement>('link[rel=stylesheet]').every(({ sheet }) => sheet), 'the styles');
+    for (const width of widths) {
+      await resize(visited, { width });
+      if (isLive) await showFirstDiagram(visited);
+      await frames(isStatic ? 1 : 10);
+      assertFits(visited.page);
+      assert.equal(visited.view.heard?.join('\n'), '');
+      if (isDocs) await checkDocsPage(visited, auditOf(name));
+    }
+  });
 }
 
 describe('a page with a preview', () => {
-  afterEach(leave);
-
-  for (const width of [1280, 360])
-    for (const name of ['editor', 'view'])
-      it(`${name} at ${width} px logs nothing, renders its diagram, and does not scroll horizontally`, async () => {
-        const address = `/demo/${name}.html#${encodeLink('<ds-hash-ring view="2d" paused>A ring.</ds-hash-ring>')}`;
-        // This runs before the page's policy applies. A written document starts with the URL of the test.
-        const script = `${recorder}
+  for (const name of ['editor', 'view'])
+    it(`${name} at 360 and 1280 px logs nothing, renders its diagram, and does not scroll horizontally`, async () => {
+      const address = `/demo/${name}.html#${encodeLink('<ds-hash-ring view="2d" paused>A ring.</ds-hash-ring>')}`;
+      // This runs before the page's policy applies. A written document starts with the URL of the test.
+      const script = `${recorder}
 history.replaceState(null, '', '${address}');
 document.querySelector('base').remove();
 frameElement.toggleAttribute('data-inspect');`;
-        // In a written document, Firefox matches nothing with 'self'.
-        const edit = (source: string) => source.replaceAll("'self'", origin);
-        const { page, view, one } = await visitAfter(address, script, { width, edit });
-        const preview = () => page.querySelector('iframe')?.contentDocument;
+      // In a written document, Firefox matches nothing with 'self'.
+      const edit = (source: string) => source.replaceAll("'self'", origin);
+      const visited = await visitAfter(address, script, { width: 360, edit });
+      const { page, view, one } = visited;
+      const preview = () => page.querySelector('iframe')?.contentDocument;
+      for (const width of [360, 1280]) {
+        await resize(visited, { width });
         await until(
           () => !!preview()?.querySelector('ds-hash-ring')?.shadowRoot?.querySelector('.canvas > *'),
           'the diagram',
         );
         if (name === 'editor') await until(() => one('#status').textContent.includes('No problems'), 'the check');
-        for (const { scrollWidth, clientWidth } of [page.documentElement, preview()!.documentElement])
-          assert.ok(scrollWidth <= clientWidth, `${scrollWidth} px in ${clientWidth}`);
+        assertFits(page);
+        assertFits(preview()!);
         assert.equal(view.heard?.join('\n'), '');
-      });
+      }
+    });
 });
 
 it("the guide's navigation bar shows the current chapter, and closes when another is chosen", async function () {
