@@ -41,6 +41,13 @@ const renderUntil = (holds: () => unknown, what: string) =>
 const playToEnding = (figure: DsTold) =>
   playUntil(() => !figure.playing && part(figure, '.play')!.ariaLabel === 'Replay', 'the ending');
 
+/** For tests of what comes at the ending or after it. Each frame on the way there would be drawn. */
+async function skipToEnding(figure: DsTold): Promise<void> {
+  await playUntil(() => figure.currentTime > spanOf(figure).openMs, 'the start');
+  await figure.seek(spanOf(figure).endMs - 1);
+  await playToEnding(figure);
+}
+
 async function show(markup: string): Promise<DsTold> {
   const figure = put(markup, 358).querySelector<DsTold>('ds-told')!;
   await renderUntil(() => part(figure, '.more-button') && figure.notes.length > 0, 'its captions');
@@ -80,14 +87,14 @@ describe('a network-partition figure', () => {
   }))
     it(`lets ${what} go past its end`, async () => {
       const figure = await show(tag());
-      await playToEnding(figure);
+      await skipToEnding(figure);
       change(figure);
       await playUntil(() => figure.currentTime > spanOf(figure).endMs, 'a later time');
     });
 
   it('plays again when the page changes a setting after the end', async () => {
     const figure = await show(tag());
-    await playToEnding(figure);
+    await skipToEnding(figure);
     figure.setAttribute('seed', '2');
     await renderUntil(() => figure.playing && figure.currentTime === spanOf(figure).openMs, 'the new run');
   });
@@ -106,7 +113,7 @@ describe('a network-partition figure', () => {
     const usual = figure.notes.at(-1)!.text;
     part(figure, '[role=switch]')!.click();
     await renderUntil(() => part(figure, '[aria-checked=true]'), 'the other position');
-    await playToEnding(figure);
+    await skipToEnding(figure);
     const [saved, ending] = [figure.snapshot(), captionOf(figure)];
     assert.ok(ending && ending !== usual);
     assert.equal(saved.config['policy'], 'quorum');
@@ -138,14 +145,14 @@ describe('a network-partition figure', () => {
     assert.ok(figure.snapshot().actions.every(({ by }) => by !== 'scenario'));
     assert.equal(captionOf(figure), undefined);
     part(figure, '[aria-label=Replay]')!.click();
-    await playToEnding(figure);
+    await skipToEnding(figure);
     assert.deepEqual(figure.snapshot().actions, actions);
   });
 
   it('keeps its own captions beside the one that it follows', async () => {
     const leader = await show(tag('id="a"') + tag('sync="a" policy="quorum" loading="eager"'));
     const follower = leader.nextElementSibling as DsTold;
-    await playToEnding(leader);
+    await skipToEnding(leader);
     await playUntil(() => captionOf(follower) && captionOf(follower) === follower.notes.at(-1)?.text, 'both endings');
     assert.ok(captionOf(follower) !== captionOf(leader));
   });
