@@ -4,13 +4,13 @@ import { manifestOf } from '../../src/editor/manifest.ts';
 import { assert } from '../assert.ts';
 import { pageViolations } from '../axe.ts';
 import { until } from '../until.ts';
-import { closeEditors, openEditor } from './page.ts';
+import { closeEditors, sharedEditor } from './page.ts';
 
 const lesson = `<ds-gossip id="g" scenario="none" names="n1=Oslo" until="1s" view="2d" paused>Oslo knows.</ds-gossip>
 <p data-ds-for="g" data-ds-time="0">Now <b data-ds-point="n1">Oslo</b> tells.</p>`;
 
 async function openPanel(name: string, text: string) {
-  const editor = await openEditor(text, { width: 390 });
+  const editor = await sharedEditor(text, { width: 390 });
   const panel = editor.tab(name);
   const named = (selector: string, words: string) =>
     [...panel.querySelectorAll<HTMLLabelElement>(selector)].find(
@@ -41,7 +41,7 @@ describe("the editor's forms", function () {
   this.timeout(240_000);
   // The server builds these on the first request.
   before(() => Promise.all(['/custom-elements.json', '/demo/editor/tools-worker.js'].map((url) => fetch(url))));
-  afterEach(closeEditors);
+  after(closeEditors);
 
   it('writes only the result of a composition, as one step', async () => {
     const { session, focus, one } = await openPanel('Words', lesson);
@@ -76,7 +76,7 @@ describe("the editor's forms", function () {
 
   it('writes a flowchart’s choice of traffic only by keyboard, and undoes it in one step', async () => {
     const pasted = 'flowchart LR\n  users --> api\n  %% ds view="2d"';
-    const { session, page, one, all } = await openEditor(pasted, { width: 390 });
+    const { session, page, one, all } = await sharedEditor(pasted, { width: 390 });
     const options = all('#crash-choice input') as HTMLInputElement[];
     assert.deepEqual([...(await pageViolations(page, one('#crash-choice')))], []);
     options[0]!.focus();
@@ -154,6 +154,9 @@ describe("the editor's forms", function () {
     panel.querySelector<HTMLElement>('[type=search]')!.focus();
     await sendKeys({ type: 'loop' });
     assert.ok(labels().includes('loop') && !labels().includes('weights'));
+    panel.querySelector<HTMLInputElement>('[type=search]')!.select();
+    await sendKeys({ press: 'Backspace' });
+    assert.ok(labels().includes('weights'));
   });
 
   it('lists the switch’s setting first, folds those that are not in the text, and updates the switch', async () => {
@@ -215,7 +218,7 @@ describe("the editor's forms", function () {
   it('goes to the field of a name or a node that is double-clicked', async () => {
     const text =
       '<ds-raft-cluster scenario="none" names="Oslo, Lima, Kyiv" nodes="3" view="2d" paused></ds-raft-cluster>';
-    const { session, page, one } = await openEditor(text, { isInspected: true });
+    const { session, page, one } = await sharedEditor(text, { isInspected: true });
     const all = (selector: string) => [
       ...(session.preview.frame.contentDocument
         ?.querySelector('ds-raft-cluster')

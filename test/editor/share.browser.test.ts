@@ -6,17 +6,24 @@ import type { Session } from '../../src/editor/session.ts';
 import { frameOf } from '../acceptance/visit.ts';
 import { assert } from '../assert.ts';
 import { until } from '../until.ts';
-import { closeEditors, openEditor } from './page.ts';
+import { closeEditors, sharedEditor } from './page.ts';
 
 const ring = `<ds-hash-ring label="Zürich" view="2d" scenario="none" paused>
   A ring.
   <ds-note time="2s">Later.</ds-note>
 </ds-hash-ring>`;
 
-async function openMenu(text: string, remembered = '') {
-  const editor = await openEditor(text, { width: 390, height: 600 });
+/** An editor whose menu opens on this choice. A page holds on to its last choice, so another one needs a new page. */
+async function editorWith(choice: string, text: string, options: Parameters<typeof sharedEditor>[1]) {
+  if (localStorage.getItem('ds-share') !== choice) closeEditors();
+  const editor = await sharedEditor(text, options);
   // Other test files share this storage.
-  localStorage.setItem('ds-share', remembered);
+  localStorage.setItem('ds-share', choice);
+  return editor;
+}
+
+async function openMenu(text: string, remembered = '') {
+  const editor = await editorWith(remembered, text, { width: 390, height: 600 });
   editor.one('#share').focus();
   editor.one('#share').click();
   return {
@@ -31,8 +38,8 @@ async function openMenu(text: string, remembered = '') {
 }
 
 describe('the Share menu', () => {
-  afterEach(closeEditors);
-  afterEach(() => localStorage.removeItem('ds-share'));
+  after(closeEditors);
+  after(() => localStorage.removeItem('ds-share'));
 
   it('remembers the destination and its format', async () => {
     const { all, field, choose } = await openMenu(ring, 'Edit link');
@@ -43,6 +50,16 @@ describe('the Share menu', () => {
     assert.match(field().value, /editor\.html#v1=/);
     choose('Markdown site');
     assert.equal(localStorage.getItem('ds-share'), 'Markdown');
+  });
+
+  it('warns of problems and of what the preview left out', async () => {
+    const { one, field } = await openMenu(
+      `${ring.replace('paused', 'paused servers="x"')}<p onclick="go()">A</p><script>go()</script>`,
+    );
+    const notes = () => one('#share-notes').textContent;
+    for (const part of [/left out:[^.]*script/, /left out:[^.]*(?:onclick|handler)/]) assert.match(notes(), part);
+    assert.ok(field().value.endsWith('<script>go()</script>'));
+    await until(() => /1 problem\. Line 1:.*servers/.test(notes()), 'the problem');
   });
 
   it('copies by keyboard, and selects the text if the clipboard is blocked', async () => {
@@ -61,16 +78,6 @@ describe('the Share menu', () => {
     await until(() => !page.querySelector('.share') && page.activeElement === one('#share'), 'the focus on Share');
   });
 
-  it('warns of problems and of what the preview left out', async () => {
-    const { one, field } = await openMenu(
-      `${ring.replace('paused', 'paused servers="x"')}<p onclick="go()">A</p><script>go()</script>`,
-    );
-    const notes = () => one('#share-notes').textContent;
-    for (const part of [/left out:[^.]*script/, /left out:[^.]*(?:onclick|handler)/]) assert.match(notes(), part);
-    assert.ok(field().value.endsWith('<script>go()</script>'));
-    await until(() => /1 problem\. Line 1:.*servers/.test(notes()), 'the problem');
-  });
-
   it('exports the moment shown', async () => {
     const { session, page, one, choose } = await openMenu(ring);
     await session.preview.seek(0, 2500);
@@ -83,9 +90,56 @@ describe('the Share menu', () => {
     assert.match(await (await fetch(one<HTMLAnchorElement>('.share a').href)).text(), /Later\./);
   });
 
+  it('exports all steps of a script, unless the author has paused it at one', async () => {
+    const script = 'sequenceDiagram\n  A->>B: One\n  B->>A: Two\n  A->>B: Three';
+    const { session, page, one, all, choose } = await openMenu(script, 'SVG');
+    async function shown(): Promise<string[]> {
+      await until(() => !!page.querySelector<HTMLImageElement>('.share img')?.naturalWidth, 'the picture');
+      const svg = await (await fetch(one<HTMLAnchorElement>('.share a').href)).text();
+      const moment = all('.share :checked').at(-1)!.parentElement!.textContent.trim();
+      return [moment, ...['One', 'Two', 'Three'].filter((text) => svg.includes(`>${text}</text>`))];
+    }
+    async function reopenAt(ms: number): Promise<void> {
+      one<HTMLDialogElement>('.share').close();
+      await until(() => !page.querySelector('.share'), 'the menu to close');
+      await session.preview.seek(0, ms);
+      localStorage.setItem('ds-share', 'SVG');
+      one('#share').click();
+      await until(() => !!page.querySelector('.share'), 'the menu');
+    }
+    assert.deepEqual(await shown(), ['All steps', 'One', 'Two', 'Three']);
+    await reopenAt(2500);
+    assert.deepEqual(await shown(), ['Step shown', 'Two']);
+    choose('All steps');
+    assert.deepEqual(await shown(), ['All steps', 'One', 'Two', 'Three']);
+    // The cursor, and not the author, holds it at this moment.
+    session.view.dispatch({ selection: { anchor: script.indexOf('Two') } });
+    await reopenAt(scriptMomentAt(session.post, session.figure!, script.indexOf('Two'))!);
+    assert.equal((await shown())[0], 'All steps');
+  });
+
+  it('stops drawing when the menu closes', async () => {
+    const { view, one, choose } = await openMenu(ring);
+    let running = 0;
+    Reflect.set(
+      view,
+      'Worker',
+      class {
+        postMessage = ({ name }: { name?: string }) => (running += Number(name === 'drawPicture'));
+        terminate = () => (running = 0);
+      },
+    );
+    choose('Picture');
+    await until(() => running === 1, 'the worker');
+    one<HTMLDialogElement>('.share').close();
+    await until(() => running === 0, 'the worker to stop');
+    // This page cannot start a real worker any more.
+    closeEditors();
+  });
+
   /** The SVG of the moment shown, after a change to the live diagram. */
   async function sharedAfter(text: string, change: (diagram: Diagram) => unknown) {
-    const { session, page, one, all } = await openEditor(text, { isInspected: true });
+    const { session, page, one, all } = await editorWith('SVG', text, { isInspected: true });
     await session.preview.seek(0, 1000);
     const diagram = session.preview.frame.contentDocument!.querySelector<Diagram>('#a')!;
     await change(diagram);
@@ -140,51 +194,6 @@ describe('the Share menu', () => {
       (diagram) => diagram.restore(diagram.snapshot()),
     );
     assert.equal(chosen, 'SVG');
-  });
-
-  it('stops drawing when the menu closes', async () => {
-    const { view, one, choose } = await openMenu(ring);
-    let running = 0;
-    Reflect.set(
-      view,
-      'Worker',
-      class {
-        postMessage = ({ name }: { name?: string }) => (running += Number(name === 'drawPicture'));
-        terminate = () => (running = 0);
-      },
-    );
-    choose('Picture');
-    await until(() => running === 1, 'the worker');
-    one<HTMLDialogElement>('.share').close();
-    await until(() => running === 0, 'the worker to stop');
-  });
-
-  it('exports all steps of a script, unless the author has paused it at one', async () => {
-    const script = 'sequenceDiagram\n  A->>B: One\n  B->>A: Two\n  A->>B: Three';
-    const { session, page, one, all, choose } = await openMenu(script, 'SVG');
-    async function shown(): Promise<string[]> {
-      await until(() => !!page.querySelector<HTMLImageElement>('.share img')?.naturalWidth, 'the picture');
-      const svg = await (await fetch(one<HTMLAnchorElement>('.share a').href)).text();
-      const moment = all('.share :checked').at(-1)!.parentElement!.textContent.trim();
-      return [moment, ...['One', 'Two', 'Three'].filter((text) => svg.includes(`>${text}</text>`))];
-    }
-    async function reopenAt(ms: number): Promise<void> {
-      one<HTMLDialogElement>('.share').close();
-      await until(() => !page.querySelector('.share'), 'the menu to close');
-      await session.preview.seek(0, ms);
-      localStorage.setItem('ds-share', 'SVG');
-      one('#share').click();
-      await until(() => !!page.querySelector('.share'), 'the menu');
-    }
-    assert.deepEqual(await shown(), ['All steps', 'One', 'Two', 'Three']);
-    await reopenAt(2500);
-    assert.deepEqual(await shown(), ['Step shown', 'Two']);
-    choose('All steps');
-    assert.deepEqual(await shown(), ['All steps', 'One', 'Two', 'Three']);
-    // The cursor, and not the author, holds it at this moment.
-    session.view.dispatch({ selection: { anchor: script.indexOf('Two') } });
-    await reopenAt(scriptMomentAt(session.post, session.figure!, script.indexOf('Two'))!);
-    assert.equal((await shown())[0], 'All steps');
   });
 });
 

@@ -4,7 +4,7 @@ import type { Session } from '../../src/editor/session.ts';
 import { assert } from '../assert.ts';
 import { pageViolations } from '../axe.ts';
 import { until } from '../until.ts';
-import { closeEditors, openEditor } from './page.ts';
+import { closeEditors, openEditor, sharedEditor } from './page.ts';
 import type { Editor } from './page.ts';
 
 const ring = '<ds-hash-ring servers="3" view="2d" paused>A ring.</ds-hash-ring>\n';
@@ -12,7 +12,9 @@ const prepend = ({ session }: Editor, text: string) => session.apply([{ from: 0,
 const shows = ({ view }: Editor, text: string) =>
   until(() => (Reflect.get(view, 'session') as Session | undefined)?.post.text === text, `the text "${text}"`);
 
-describe('the editor’s drafts', () => {
+after(closeEditors);
+
+describe('the drafts of an editor that has just started', () => {
   afterEach(closeEditors);
 
   it('survive a reload', async () => {
@@ -26,8 +28,19 @@ describe('the editor’s drafts', () => {
     await shows(editor, `<p>Reloaded</p>${ring}`);
   });
 
+  it('say so when a link is truncated, and when the text cannot be saved', async () => {
+    const editor = await openEditor({ fragment: encodeLink(ring).slice(0, -12) });
+    assert.match(editor.one('#alert').textContent, /link/);
+    const blocked = { configurable: true, value: null };
+    Object.defineProperty(editor.view, 'localStorage', blocked);
+    prepend(editor, 'a');
+    assert.match(editor.one('#alert').textContent, /not saved/);
+  });
+});
+
+describe('the editor’s drafts', () => {
   it('survive opening a link and editing its text, and a deletion can be taken back', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     prepend(editor, '<p>Mine</p>');
     editor.view.location.hash = encodeLink('<p>Theirs</p>');
     await shows(editor, '<p>Theirs</p>');
@@ -40,7 +53,7 @@ describe('the editor’s drafts', () => {
   });
 
   it('survive the address of the starter', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     prepend(editor, '<p>Kept</p>');
     editor.view.location.hash = 'new=script';
     await until(() => editor.session.figure?.tag === 'ds-script', 'the starter');
@@ -51,7 +64,7 @@ describe('the editor’s drafts', () => {
   });
 
   it('survive pasting over the whole text, and can be deleted', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     prepend(editor, '<p>Earlier</p>');
     editor.session.apply([{ from: 0, to: editor.session.post.text.length, text: '<p>Pasted</p>' }]);
     const isKept = () => Object.values(localStorage).some((value) => value.includes('<p>Earlier'));
@@ -61,20 +74,9 @@ describe('the editor’s drafts', () => {
     editor.one<HTMLDialogElement>('#open-dialog').close();
     await until(() => !isKept(), 'the deletion');
   });
-
-  it('say so when a link is truncated, and when the text cannot be saved', async () => {
-    const editor = await openEditor({ fragment: encodeLink(ring).slice(0, -12) });
-    assert.match(editor.one('#alert').textContent, /link/);
-    const blocked = { configurable: true, value: null };
-    Object.defineProperty(editor.view, 'localStorage', blocked);
-    prepend(editor, 'a');
-    assert.match(editor.one('#alert').textContent, /not saved/);
-  });
 });
 
 describe('pasting into the editor', () => {
-  afterEach(closeEditors);
-
   function paste({ session, view }: Editor, text: string, from = 0, to = session.post.text.length): void {
     session.view.dispatch({ selection: { anchor: from, head: to } });
     const event = new (view as typeof window).Event('paste', { bubbles: true, cancelable: true });
@@ -82,7 +84,7 @@ describe('pasting into the editor', () => {
   }
 
   it('keeps the diagram of an answer, and after Undo offers to remove the rest', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     const answer = `Here it is:\n\n~~~html\n${ring}~~~`;
     paste(editor, answer);
     await shows(editor, ring);
@@ -95,7 +97,7 @@ describe('pasting into the editor', () => {
   });
 
   it('starts a figure from the beginning if it replaces another', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     const { preview } = editor.session;
     await preview.seek(0, 5000);
     paste(editor, '<ds-hash-ring\npaused names="Oslo, Lima" vnodes="2">Two cities share the keys.</ds-hash-ring>');
@@ -103,7 +105,7 @@ describe('pasting into the editor', () => {
   });
 
   it('leaves a whole post as it is, and adds a link to it', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     const [post, link] = [`# Rings\n\n~~~html\n${ring}~~~\n\n`, `https://example.org/view.html#${encodeLink(ring)}`];
     paste(editor, post);
     await until(() => !!editor.page.querySelector('#pasted button'), 'the offer');
@@ -113,7 +115,7 @@ describe('pasting into the editor', () => {
   });
 
   it('opens a link, unless it is damaged or goes into a line of the post', async () => {
-    const editor = await openEditor('<a href="">A link</a>');
+    const editor = await sharedEditor('<a href="">A link</a>');
     const link = `https://example.org/view.html%23${encodeLink(ring)}`;
     paste(editor, link, 9, 9);
     assert.equal(editor.session.post.text, `<a href="${link}">A link</a>`);
@@ -127,10 +129,8 @@ describe('pasting into the editor', () => {
 });
 
 describe('the editor’s page', () => {
-  afterEach(closeEditors);
-
   it('switches tabs and undoes a panel’s edit by keyboard', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     editor.one('#tab-text').focus();
     await sendKeys({ press: 'ArrowRight' });
     await until(() => editor.page.activeElement?.id === 'tab-words', 'the next tab');
@@ -145,7 +145,7 @@ describe('the editor’s page', () => {
   });
 
   it('fits its tabs and the number of problems on a phone, with the other tools in a menu', async () => {
-    const { one, all, page, session } = await openEditor(ring.replace(' ', ' sed="1" '), { width: 360 });
+    const { one, all, page, session } = await sharedEditor(ring.replace(' ', ' sed="1" '), { width: 360 });
     const names = (): string =>
       all('[role=tab]')
         .map(({ textContent }) => textContent.replace(/\s/g, ''))
@@ -168,7 +168,7 @@ describe('the editor’s page', () => {
   for (const width of [360, 1200])
     it(`folds a figure’s settings only on a phone, until they are needed: ${width} px`, async () => {
       const text = '<ds-hash-ring\n servers="3"\n vnodes="2"\n seed="1"\n view="2d"\n paused>\nA ring.</ds-hash-ring>';
-      const { session, one, all } = await openEditor(text, { width });
+      const { session, one, all } = await sharedEditor(text, { width });
       const isShown = (): boolean => one('.cm-content').textContent.includes('vnodes');
       assert.deepEqual([isShown(), session.post.text], [width > 360, text]);
       all('.cm-fold')[0]?.click();
@@ -179,7 +179,7 @@ describe('the editor’s page', () => {
     });
 
   it('offers to paste Mermaid, or a script, before any tag', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     editor.one('#open').click();
     assert.match(
       editor.one('#open-dialog h3 + .row').textContent,
@@ -189,13 +189,13 @@ describe('the editor’s page', () => {
 
   it('selects the figure of the step at the cursor', async () => {
     const text = `${ring}${ring.replace(' ', ' id="b" ')}<p data-ds-for="b" data-ds-time="1s">A step.</p>`;
-    const { session } = await openEditor(text);
+    const { session } = await sharedEditor(text);
     session.reveal(text.indexOf('A step'));
     assert.equal(session.selected, 1);
   });
 
   it('keeps the preview in view on a phone, at the end of a long text', async () => {
-    const editor = await openEditor(ring + '<p>More</p>\n'.repeat(100), { width: 360, height: 560 });
+    const editor = await sharedEditor(ring + '<p>More</p>\n'.repeat(100), { width: 360, height: 560 });
     editor.session.reveal(Infinity);
     await until(() => editor.one('.cm-scroller').scrollTop > 1000, 'the last line');
     const { top, bottom } = editor.one('#preview').getBoundingClientRect();
@@ -204,7 +204,7 @@ describe('the editor’s page', () => {
   });
 
   it('gives the preview the whole window, until the problems are asked for', async () => {
-    const editor = await openEditor(ring, { width: 360, height: 700 });
+    const editor = await sharedEditor(ring, { width: 360, height: 700 });
     editor.one('#enlarge').click();
     assert.ok(editor.one('#preview').offsetHeight > 500);
     editor.one('#status').click();
@@ -213,7 +213,7 @@ describe('the editor’s page', () => {
   });
 
   it('lists a draft once and by its heading, after a paste over it was undone', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     prepend(editor, '<h2>Keys</h2>');
     editor.session.apply([{ from: 0, to: editor.session.post.text.length, text: 'a > b' }]);
     editor.one('#undo').click();
@@ -222,7 +222,7 @@ describe('the editor’s page', () => {
   });
 
   it('names a draft by its title, and never by its settings', async () => {
-    const editor = await openEditor(ring);
+    const editor = await sharedEditor(ring);
     for (const head of ['title: "Checkout"', 'config:\n  look: neo']) {
       editor.session.apply([{ from: 0, to: editor.session.post.text.length, text: `---\n${head}\n---\ngraph LR\n` }]);
       editor.one('#open').click();
@@ -236,7 +236,7 @@ describe('the editor’s page', () => {
     ['dark', 390],
   ] as const)
     it(`passes axe with each tab and dialog, ${theme} at ${width} px`, async () => {
-      const editor = await openEditor(
+      const editor = await sharedEditor(
         '<ds-system flow="guests > desk > rooms" view="2d" paused sed="1">A hotel.</ds-system>',
         { width },
       );

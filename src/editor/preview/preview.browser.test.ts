@@ -15,14 +15,29 @@ const steps = (
 </div>\n`;
 const chart = '<ds-system view="2d" paused><pre>flowchart LR\nusers --> api[Orders]\napi --> db</pre></ds-system>';
 
+let shared: Awaited<ReturnType<typeof openPreview>> | undefined;
+
+/** Starts a text in the preview that the previous test used, because a new one has to load the library again. */
+async function sharedPreview(text: string, { width = 700, height = 450 } = {}) {
+  if (shared) {
+    await shared.show('');
+    Object.assign(shared.preview.frame.style, { width: `${width}px`, height: `${height}px` });
+    await Promise.all([shared.show(text), shared.preview.reset()]);
+    await shared.preview.state(0);
+  }
+  shared ??= await openPreview(text, { width, height });
+  const { show } = shared;
+  return { ...shared, edit: (from: string, to: string) => show((text = text.replace(from, to))) };
+}
+
 describe('the preview', () => {
-  afterEach(() => {
+  after(() => {
     closePreviews();
     closeEditors();
   });
 
   it('keeps the moment, the scroll position and other figures, and always shows a picture', async () => {
-    const { preview, page, one, edit } = await openPreview(ring('a') + ring('b'));
+    const { preview, page, one, edit } = await sharedPreview(ring('a') + ring('b'));
     await preview.reveal(1);
     await preview.seek(1, 4000);
     const [first, top] = [one('#a'), one('#b').getBoundingClientRect().top];
@@ -42,7 +57,7 @@ describe('the preview', () => {
   });
 
   it('writes an edit into the running diagram, unless steps or controls depend on that', async () => {
-    const { preview, one, edit } = await openPreview(ring('a'));
+    const { preview, one, edit } = await sharedPreview(ring('a'));
     const diagram = one('#a');
     await preview.seek(0, 4000);
     await edit('servers="4"', 'servers="5"');
@@ -57,7 +72,7 @@ describe('the preview', () => {
   });
 
   it('shows a mistake that an edit makes, until another one mends it', async () => {
-    const { one, edit } = await openPreview(ring('a'));
+    const { one, edit } = await sharedPreview(ring('a'));
     const problem = () => one('#a').shadowRoot?.querySelector('[part~=error]')?.textContent.trim() ?? '';
     for (const [good, bad, word] of [
       ['servers="4"', 'servers="four"', 'four'],
@@ -73,7 +88,7 @@ describe('the preview', () => {
 
   it('shows a figure and its caption in a small frame, and again when the frame grows', async () => {
     const text = '<ds-replication scenario="read-repair" view="2d" paused></ds-replication>';
-    const { preview, one } = await openPreview(text, { width: 390, height: 340 });
+    const { preview, one } = await sharedPreview(text, { width: 390, height: 340 });
     const heightOf = (part: string) => one('ds-replication').shadowRoot!.querySelector(part)?.clientHeight ?? 0;
     await until(() => heightOf('.compact .told') > 0 && heightOf('.stage') > 150, 'the compact figure');
     preview.frame.style.height = '700px';
@@ -81,7 +96,7 @@ describe('the preview', () => {
   });
 
   it('equals a fresh page after edits, whatever was tried in the picture', async () => {
-    const { preview, one, edit } = await openPreview('<ds-hash-ring id="a" view="2d" paused></ds-hash-ring>');
+    const { preview, one, edit } = await sharedPreview('<ds-hash-ring id="a" view="2d" paused></ds-hash-ring>');
     async function run() {
       await preview.seek(0, 4000);
       return [one('#a').snapshot(), one('#a').picture];
@@ -105,7 +120,7 @@ describe('the preview', () => {
     ['scenes', `<ds-steps><figure>${ring('a')}${ring('b')}</figure>${steps('a')}${steps('b')}</ds-steps>`, 1],
   ] as const)
     it(`stays at a step of ${name} while it is edited`, async () => {
-      const { preview, show, one } = await openPreview(text);
+      const { preview, show, one } = await sharedPreview(text);
       await preview.call('showStep', figure, 1);
       assert.equal((await preview.state(figure)).time, 5000);
       await show(text.replace('"b" data-ds-time="4s" data-ds-until="5s"', '"b" data-ds-time="4s" data-ds-until="6s"'));
@@ -114,7 +129,7 @@ describe('the preview', () => {
     });
 
   it('shows only the last of the texts that arrive together', async () => {
-    const { preview, page, show, one } = await openPreview(ring('a'));
+    const { preview, page, show, one } = await sharedPreview(ring('a'));
     let added = 0;
     new MutationObserver((records) => (added += records.filter(({ addedNodes }) => addedNodes.length).length)).observe(
       page.querySelector('main')!,
@@ -126,7 +141,7 @@ describe('the preview', () => {
   });
 
   it('keeps the last good picture of half-typed text, and says so', async () => {
-    const { host, preview, show, one, notice } = await openPreview(chart);
+    const { host, preview, show, one, notice } = await sharedPreview(chart);
     const good = one('ds-system');
     for (const text of [
       chart.slice(0, -5),
@@ -146,7 +161,7 @@ describe('the preview', () => {
   });
 
   it('keeps no picture of a text that was replaced or emptied', async () => {
-    const { show, one, notice } = await openPreview(ring('a'));
+    const { show, one, notice } = await sharedPreview(ring('a'));
     await show(chart.replace('Orders]', 'Ord'));
     assert.ok(one('ds-system'));
     await show('');
@@ -156,7 +171,7 @@ describe('the preview', () => {
 
   it('fits picture and caption on a phone, and offers no export that would fail', async () => {
     const standIn = '<div data-ds="hash-ring" data-ds-view="2d" data-ds-scenario="none" data-ds-paused></div>';
-    const { one } = await openPreview(standIn, { width: 390, height: 260 });
+    const { one } = await sharedPreview(standIn, { width: 390, height: 260 });
     const root = one('ds-hash-ring').shadowRoot!;
     const box = (selector: string) => root.querySelector(selector)!.getBoundingClientRect();
     assert.ok(box('.stage').height > 150 && box('.line').height > 20 && box('.line').bottom <= 260);
@@ -168,7 +183,7 @@ describe('the preview', () => {
   });
 
   it('says once on a phone that a script is not a simulation', async () => {
-    const { one } = await openPreview('sequenceDiagram\n  A->>B: Hello', { width: 390, height: 260 });
+    const { one } = await sharedPreview('sequenceDiagram\n  A->>B: Hello', { width: 390, height: 260 });
     const [stage, line] = ['.stage', '.base > .line'].map((part) => one('ds-script').shadowRoot!.querySelector(part)!);
     await until(() => getComputedStyle(stage!, '::after').content !== 'none', 'the label on the picture');
     assert.match((line as HTMLElement).innerText, /^\s*Step\W*\d of 1(?![^]*simulation)/);
