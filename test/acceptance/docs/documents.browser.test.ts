@@ -260,11 +260,15 @@ const sidesOf = (readouts: Read): readonly { readonly refused: number }[] =>
   readouts['sides'] as readonly { readonly refused: number }[];
 const shareMoved = (readouts: Read): number => (readouts['lastMove'] as { readonly share: number }).share;
 
-async function sourceOf(page: string): Promise<string> {
-  return /from docs\/(\S+\.md)/.exec(await textOf(addressOf(`../demo/docs/${page}.html`)))![1]!;
+/** The Markdown file of a page. The page names it too, but the server takes long to deliver them all. */
+function sourceOf(page: string): string {
+  if (page === 'index') return 'README.md';
+  if (page === 'decisions') return 'decisions/README.md';
+  if (page === 'elements' || page.startsWith('ds-')) return `reference/${page}.md`;
+  return `${page.replace(/^decisions-/, 'decisions/')}.md`;
 }
 
-for (const file of ['../README.md', ...(await Promise.all(docsPages.map(sourceOf)))]) {
+for (const file of ['../README.md', ...docsPages.map(sourceOf)]) {
   const examples = (await examplesOf(file)).filter(needsBrowser);
   if (examples.length === 0) continue;
 
