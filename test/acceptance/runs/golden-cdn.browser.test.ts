@@ -1,8 +1,9 @@
 /** The files in `/cdn/` give the golden runs. With `--built`, this shows that minifying them has changed no run. */
 import { assert } from '../../assert.ts';
 import { goldenRuns, slugs } from '../../golden.ts';
-import { isBuilt } from '../../options.ts';
-import { isRepresentative } from '../support.ts';
+import type { GoldenRun } from '../../golden.ts';
+import { isBuilt, isDeep } from '../../options.ts';
+import { sample } from '../../sample.ts';
 import type { Figure } from '../support.ts';
 import { frameOf, leave } from '../visit.ts';
 
@@ -10,6 +11,19 @@ const scripts = {
   'the loader': '<script type="module" src="/cdn/ds-elements.js"></script>',
   ...(isBuilt && { 'the single file': '<script src="/cdn/ds-elements.all.js"></script>' }),
 };
+
+/**
+ * golden-models checks the sources in every run and at every time. So for the sources, it is enough that each element
+ * plays its run with actions to the end, and starts some of the others in the same way.
+ */
+async function runsToPlay(slug: string): Promise<readonly GoldenRun[]> {
+  const runs = await goldenRuns(slug);
+  if (isBuilt || isDeep) return runs;
+  const withActions = runs.filter(({ acts }) => acts.length > 0);
+  const others = runs.filter((run) => !withActions.includes(run));
+  const starts = sample(others, 3, slug).map((run) => ({ ...run, times: run.times.slice(0, 2) }));
+  return [...withActions, ...starts];
+}
 
 for (const [name, script] of Object.entries(scripts))
   describe(`with ${name}`, () => {
@@ -22,16 +36,14 @@ for (const [name, script] of Object.entries(scripts))
     after(leave);
 
     for (const slug of slugs)
-      it(`<ds-${slug}> matches the golden run in every scenario`, async () => {
+      it(`<ds-${slug}> matches its golden runs`, async () => {
         const tag = `ds-${slug}`;
-        for (const { scenario, seed, acts, times, hashes } of await goldenRuns(slug)) {
+        for (const { scenario, seed, acts, times, hashes } of await runsToPlay(slug)) {
           page.body.innerHTML = `<${tag} paused loading="eager" view="2d" scenario="${scenario}" seed="${seed}"></${tag}>`;
           await page.defaultView!.customElements.whenDefined(tag);
           const figure = page.querySelector<Figure>(tag)!;
           const left = [...acts];
-          // golden-models checks the sources at every time. The first two show that the element starts the same run.
-          const checked = isBuilt || acts.length > 0 || isRepresentative(tag) ? times : times.slice(0, 2);
-          for (const [at, time] of checked.entries()) {
+          for (const [at, time] of times.entries()) {
             while (left[0] && left[0].timeMs <= time) {
               const { timeMs, action, target, args } = left.shift()!;
               await figure.seek(timeMs);
