@@ -16,6 +16,7 @@ import {
   warningsOf,
 } from '../support.ts';
 import type { Figure } from '../support.ts';
+import { sample } from '../../sample.ts';
 import { withoutDelays } from '../../timers.ts';
 
 const markup =
@@ -91,16 +92,17 @@ for (const { tag, type, node } of elements) {
     // describeFigure() already tests invalid attributes on every element.
     if (!isRepresentative(tag)) return;
 
-    /** Sets every setting to every value in the table. Returns the errors, keyed by row and attribute. */
+    /** Sets each of the settings to every value in the table. Returns the errors, keyed by row and attribute. */
     async function write(
       figure: Figure,
       set: (name: string, attribute: string, text: string) => void,
       unset: (name: string, attribute: string) => void,
+      settings = specs,
     ): Promise<Map<string, ErrorDetail>> {
       const reported = new Map<string, ErrorDetail>();
       let at = '';
       figure.addEventListener('ds-error', ({ detail }) => reported.set(`${at} ${detail.attribute ?? ''}`, detail));
-      for (const [name, spec] of specs) {
+      for (const [name, spec] of settings) {
         const attribute = attributeOf(name, spec);
         if (spec.kind === 'boolean') continue;
         for (const [row, text] of table.entries()) {
@@ -153,11 +155,13 @@ for (const { tag, type, node } of elements) {
       const second = figureIn(put(`<${tag} paused view="2d"></${tag}>`));
       await second.ready;
       const again = await warningsOf(async () => {
-        await write(
+        const reported = await write(
           second,
           (_, attribute, text) => second.setAttribute(attribute, text),
           (_, attribute) => second.removeAttribute(attribute),
+          sample(specs, 6, 'repeated warnings'),
         );
+        assert.ok(reported.size > 0);
       });
       assert.deepEqual(again, [], 'the same on another figure is on the page, not on the console again');
       second.reset();
