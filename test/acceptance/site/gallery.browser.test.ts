@@ -251,13 +251,16 @@ describe('the gallery', () => {
     // Without scripts, a browser loads every still at once. They all have one size, so the first stands for the others.
     const html = await (await fetch(address)).text();
     const stills = /stills\/gallery\/[\w-]+\.svg/g;
-    frame.srcdoc = html.replace('<head>', `<head><base href="${address}">`).replace(stills, html.match(stills)![0]);
+    frame.srcdoc = html
+      .replace('<head>', `<head><base href="${origin}${address}">`)
+      .replace(stills, html.match(stills)![0]);
     document.body.append(frame);
     await new Promise((resolve) => frame.addEventListener('load', resolve));
     const page = frame.contentDocument!;
     for (const link of page.querySelectorAll<HTMLAnchorElement>('#all a[href^="#"]'))
       assert.ok(link.offsetHeight > 0 && page.getElementById(link.hash.slice(1))!.offsetHeight > 0, link.hash);
     for (const { id, offsetHeight } of page.querySelectorAll<HTMLElement>('.card')) assert.ok(offsetHeight > 0, id);
+    assert.equal(page.querySelector<HTMLElement>('.search')!.offsetHeight, 0);
     const card = page.getElementById('ds-overview')!;
     assert.ok(card.querySelector('img')!.height > 0);
     assert.match(card.innerText, /<ds-overview scenario="intro-regions"> \w.+ <\/ds-overview>/);
