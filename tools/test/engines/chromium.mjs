@@ -53,8 +53,9 @@ export async function engine({ isWatching }) {
       // One window per page, because animation frames and observers never fire in a hidden tab.
       createPage: async ({ browser }) => (await browser.createBrowserContext()).newPage(),
     }),
-    // Tests often wait for frames and timers, so even two cores keep up with four pages.
-    concurrency: Math.max(4, Math.ceil(availableParallelism() * 0.75)),
+    // Tests often wait for frames and timers, so even two cores keep up with three pages. Each further page costs CPU time,
+    // because its process compiles the same code again.
+    concurrency: Math.max(3, Math.ceil(availableParallelism() * 0.75)),
     lacks: [],
     commands: {
       // Sent together. Waiting for a busy page to acknowledge the start would turn the tap into a long press.
