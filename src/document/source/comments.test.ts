@@ -22,6 +22,7 @@ describe('the comments of a post', () => {
     assertComments([
       '«{# a #}»\n```\n{# b #}\n```\n«{# c #}»\n\n    {# d #}\n\n«{# e #}»',
       '«{# a `b` {% comment %} #}» `{# c #}` \\{# d #} \\\\«{# e #}»',
+      'A \\` sign «{# a #}» and ` again',
       'A ` sign\n\n«{# a #}» and ` again',
       '<img alt="<!-- a -->" title="b"> «<!-- c -->»',
       '{% raw %}{# a #}{% endraw %} «{# b #}»',

@@ -18,6 +18,10 @@ describe('a dialect of Markdown', () => {
     assert.equal(toCommonMark(`\`\`\`\`{note}\n${inside}\n\`\`\`\`\` \nMore`, 'commonmark'), `\n${inside}\n\nMore`);
   });
 
+  it('ends a fence only at a marker that is at least as long', () => {
+    assert.equal(toCommonMark('::::{mermaid}\n:::\n:::::', 'commonmark'), '~~~~{mermaid}\n:::\n~~~~~');
+  });
+
   it('has a deeply indented fence moved to the margin only in MDX', () => {
     const fence = (indent: string): string => ['```', '  a', '```'].map((line) => indent + line).join('\n');
     assert.equal(toCommonMark(`${fence('    ')}\n    b`, 'mdx'), `${fence('')}\n    b`);

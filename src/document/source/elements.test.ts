@@ -117,7 +117,8 @@ describe('the line of an attribute', () => {
   });
 
   it('is where it was typed, if a fence has moved its element down', () => {
-    const note = elementIn(`\n\n\n<ds-note time="1s" ${linesUp}="2">`);
-    assert.deepEqual([note.line, note.lineOf('time'), note.getAttributeNames()], [2, 2, ['time']]);
+    const note = elementIn(`\n\n\n<ds-note time="1s" id="a" ${linesUp}="2"></ds-note>`);
+    assert.equal(note.place.location!.endLine, 2);
+    assert.deepEqual([note.line, note.lineOf('time'), note.getAttributeNames()], [2, 2, ['time', 'id']]);
   });
 });

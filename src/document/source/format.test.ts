@@ -32,6 +32,7 @@ describe('the format of a typed text', () => {
       '<p>Text</p>\n```ds\na > b\n```',
       '---\ntitle: A\n---\n<p>Text</p>',
       'stateDiagram\na --> b',
+      'classDiagram\nList <|-- Stack\n<b>Text</b>',
       'Text\n\n<b>bold</b>',
       'Use `this` <b>now</b>',
       '<p>Text</p>\n\n## Heading',

@@ -23,6 +23,14 @@ describe('line breaks', () => {
     assert.deepEqual([tagOf(78), tagOf(79), tagOf(90, '<div title="')].map(isBroken), [false, true, false]);
   });
 
+  it('are added once to a stand-in, although its element has the same tag', () => {
+    const lines = withLineBreaks(`<div data-ds="gossip" ${long}></div>`).split('\n');
+    assert.deepEqual(
+      lines.map((line) => /[\w-]+/.exec(line)![0]),
+      ['div', 'data-ds', 'label', 'paused'],
+    );
+  });
+
   it('may split a tag around a block if it is indented, or is a <div>', () => {
     for (const text of [
       `<div ${long}>\n<p>Text</p>\n</div>`,

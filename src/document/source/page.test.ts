@@ -5,6 +5,7 @@ import { startRun } from '../../story/story.ts';
 import { assertReachable } from './advance.ts';
 import { customDiagrams, noDiagrams } from './custom-diagrams.ts';
 import type { SourceProblem } from './diagnostics.ts';
+import { withWaits } from './diagram.ts';
 import { isPageFile, oneLine, readPage } from './page.ts';
 import { readValue } from './values.ts';
 
@@ -97,6 +98,11 @@ describe('reading a page', () => {
     );
   });
 
+  it('reports an invalid setting at the line of its attribute', async () => {
+    const { prepared } = await read('a.html', ring('\nservers="many"'));
+    assert.match(linesOf(prepared[0]!.problems).join('\n'), /^2: <ds-hash-ring> servers="many" is not [^\n]*$/);
+  });
+
   it('prints no control character of a page', () => {
     assert.equal(oneLine('a\r\n\u001bb'), 'a b');
   });
@@ -121,6 +127,20 @@ describe('a diagram that follows another', () => {
       [diagrams.size, problems.map(({ line, ids }) => `${line} ${ids!.at(-1)}`)],
       [0, ['2 sync.unknown-diagram', '3 sync.cycle']],
     );
+  });
+});
+
+describe('a story that waits', () => {
+  const notes = '<ds-note time="0">Three</ds-note><ds-note time="+0" when="servers=4">Four</ds-note>';
+
+  it('has its captions and its still where the wait ends in a variant of its run', async () => {
+    const { diagrams } = await read('a.html', ring('servers="3" auto-pace', notes));
+    const diagram = [...diagrams.values()][0]!;
+    const { story } = diagram;
+    const actions = [{ timeMs: 300, action: 'add', by: 'script' as const }];
+    const varied = await withWaits(diagram, { ...story, recipe: { ...diagram.recipe, actions } });
+    assert.ok(diagram.children.notes[1]!.fromMs < 300);
+    assert.ok(varied.children.notes[1]!.fromMs >= 300 && varied.stillMs >= 300);
   });
 });
 
