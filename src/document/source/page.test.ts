@@ -131,10 +131,11 @@ describe('a diagram that follows another', () => {
 });
 
 describe('a story that waits', () => {
+  const add = '<ds-at time="0" do="add"></ds-at>';
   const notes = '<ds-note time="0">Three</ds-note><ds-note time="+0" when="servers=4">Four</ds-note>';
 
   it('has its captions and its still where the wait ends in a variant of its run', async () => {
-    const { diagrams } = await read('a.html', ring('servers="3" auto-pace', notes));
+    const { diagrams } = await read('a.html', ring('servers="3" auto-pace', add + notes));
     const diagram = [...diagrams.values()][0]!;
     const { story } = diagram;
     const actions = [{ timeMs: 300, action: 'add', by: 'script' as const }];

@@ -18,7 +18,7 @@ describe('a line that can be read in two ways', () => {
   });
 
   it('is a message after a semicolon, even if its sender is a keyword', () => {
-    assert.equal(readingOf('A->>B: x; Link->>B: y'), 'message message');
+    assert.equal(readingOf('A->>B: x; Link ->> B: y'), 'message message');
   });
 
   it('takes the other reading in each place where that removes a problem', () => {
