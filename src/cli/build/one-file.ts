@@ -23,9 +23,12 @@ function base64(bytes: Uint8Array): string {
   return btoa(text);
 }
 
-/** Smaller than base64, and compresses better. A URL loses line breaks and tabs, and HTML ends a script at its tags. */
+/**
+ * Smaller than base64, and compresses better. A URL loses line breaks and tabs, and HTML ends a script at its tags.
+ * Chromium takes many times as long to load the page if the slashes are not escaped too.
+ */
 const moduleDataUrl = (code: string, url: string): string =>
-  `data:text/javascript;charset=utf-8,${`${code}\n//# sourceURL=${url}`.replace(/[%#\0-\x1f]|<(?=!--|\/?script)/gi, encodeURIComponent)}`;
+  `data:text/javascript;charset=utf-8,${`${code}\n//# sourceURL=${url}`.replace(/[%#/\0-\x1f]|<(?=!--|\/?script)/gi, encodeURIComponent)}`;
 
 export class OneFile implements Target {
   readonly isOneFile = true;
