@@ -40,9 +40,17 @@ function switchFor(offer: SwitchOffer): Switch {
   };
 }
 
+/** Runs an `import()`. A page passes one that tries again if the request is lost. */
+type Load = <Module>(importer: () => Promise<Module>) => Promise<Module>;
+
 /** Most switches vary the time of their action, so their readers do not download the types of arguments. */
-async function loadSpecs(story: Story, targets: ParameterTargets | undefined, name: string): Promise<SpecOfArgument> {
-  const loaded = keyOf(name) === 'time' ? null : await import('../run/argument-spec.ts');
+async function loadSpecs(
+  story: Story,
+  targets: ParameterTargets | undefined,
+  name: string,
+  load: Load,
+): Promise<SpecOfArgument> {
+  const loaded = keyOf(name) === 'time' ? null : await load(() => import('../run/argument-spec.ts'));
   return (...argument) => loaded!.argumentSpecs(story, targets)(...argument);
 }
 
@@ -50,7 +58,11 @@ async function loadSpecs(story: Story, targets: ParameterTargets | undefined, na
  * @param story - As the markup describes it, with targets as they are written.
  * @throws `BadAttribute`
  */
-export async function loadSwitch(markup: FigureMarkup, story: Story): Promise<Switch | null> {
+export async function loadSwitch(
+  markup: FigureMarkup,
+  story: Story,
+  load: Load = (importer) => importer(),
+): Promise<Switch | null> {
   const question = questionOf(markup, story.text);
   if (!question) {
     const offer = story.concept.scripted?.switchOf(markup.settings.values, story.text);
@@ -61,7 +73,7 @@ export async function loadSwitch(markup: FigureMarkup, story: Story): Promise<Sw
   const own = new Set(actions?.map((action) => JSON.stringify(action)));
   const others = story.recipe.actions.filter((action) => !own.has(JSON.stringify(action)));
   const parameter = actions
-    ? actionParameter(story, await loadSpecs(story, targets, name), { ...question, target }, actions, others)
+    ? actionParameter(story, await loadSpecs(story, targets, name, load), { ...question, target }, actions, others)
     : findParameter(story, targets, { attribute: 'name', name, target });
   // Neither is a change to this story's run.
   if (!target && /^(speed|scenario)$/.test(parameter.name)) return null;

@@ -21,7 +21,7 @@ async function load({ problems }: DiagramContext, session: FigureSession): Promi
       targets && loadPart(targets),
     ]);
     reportMissingControls(problems, 'figure', null);
-    return await loadSwitch(session, { ...session.story, recipe: session.recipe });
+    return await loadSwitch(session, { ...session.story, recipe: session.recipe }, loadPart);
   } catch (error) {
     const { phrase } = error as Partial<BadAttribute>;
     if (!phrase) reportMissingControls(problems, 'figure', error);
