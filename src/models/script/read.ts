@@ -6,6 +6,7 @@ import { hasArrow, isName, splitMessage } from './arrows.ts';
 import type { WrittenMessage } from './arrows.ts';
 import { splitColour } from './colours.ts';
 import { withFormerNames } from '../kernel/former-names.ts';
+import type { WithFormerNames } from '../kernel/former-names.ts';
 import { areAlike, resolveDoubts } from './doubts.ts';
 import type { Reading } from './doubts.ts';
 import { keepsState, stateLine, withState } from './read-state.ts';
@@ -352,11 +353,11 @@ export function readWithoutState(source: string): Script {
   return best;
 }
 
-const cache = new Map<string, Script>();
+const cache = new Map<string, WithFormerNames<Script>>();
 const maxCached = 32;
 
 /** Never throws. Beyond a limit, the script is empty and has one problem. The same text gives the same object. */
-export function readScript(source: string): Script {
+export function readScript(source: string): WithFormerNames<Script> {
   // The line that stands for the attribute `state` does not count.
   const added = source.endsWith(`\n${stateLine}`) ? stateLine.length + 1 : 0;
   if (source.length - added > limits.characters)

@@ -186,8 +186,6 @@ export const isHarmless = ({ code }: Problem): boolean => harmlessCodes.some((ea
 export interface Problem {
   readonly line: number;
   readonly code: ProblemCode;
-  /** @deprecated Use `code`. */
-  readonly fault?: ProblemCode;
   readonly values: { readonly [name: string]: string | number };
 }
 
