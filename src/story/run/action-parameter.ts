@@ -62,7 +62,7 @@ function timeSpec(story: Story, { timeMs }: TimedAction, isOptional: boolean): S
 
 /**
  * @param specOf - It is not called if the slider varies the time.
- * @param actions - Those of the `<ds-at>`.
+ * @param targeted - The actions of the `<ds-at>` that the slider names.
  * @param rest - The other actions in the markup and the scenario.
  * @throws `BadAttribute`
  */
@@ -70,21 +70,21 @@ export function actionParameter(
   story: Story,
   specOf: SpecOfArgument,
   slider: WrittenSlider,
-  actions: readonly TimedAction[],
+  targeted: readonly TimedAction[],
   rest: readonly TimedAction[],
 ): Parameter {
-  const name = actions.flatMap(variablesIn).find((each) => keyOf(each) === keyOf(slider.name));
+  const name = targeted.flatMap(variablesIn).find((each) => keyOf(each) === keyOf(slider.name));
   if (name === undefined)
-    throw badChoice(advice('slider.error.unknown-argument'), 'name', slider.name, variablesOf(actions));
+    throw badChoice(advice('slider.error.unknown-argument'), 'name', slider.name, variablesOf(targeted));
 
   // A run has ids where the markup may have names.
-  const { recipe } = startWithIds({ ...story, recipe: { ...story.recipe, actions: [...actions, ...rest] } });
-  const candidates = recipe.actions.slice(0, actions.length).filter((action) => variablesIn(action).includes(name));
-  const first = candidates[0]!;
+  const { recipe } = startWithIds({ ...story, recipe: { ...story.recipe, actions: [...targeted, ...rest] } });
+  const withVariable = recipe.actions.slice(0, targeted.length).filter((action) => variablesIn(action).includes(name));
+  const first = withVariable[0]!;
   const written = readVariable(first, name);
   // The commands that start with the same value move together.
-  const own = candidates.filter((action) => readVariable(action, name) === written);
-  const others = recipe.actions.filter((action) => !own.includes(action));
+  const moving = withVariable.filter((action) => readVariable(action, name) === written);
+  const fixed = recipe.actions.filter((action) => !moving.includes(action));
 
   const isOptional = name === 'time' && (written === Infinity || /never/i.test(slider.values ?? ''));
   const spec = name === 'time' ? timeSpec({ ...story, recipe }, first, isOptional) : specOf(first, name, written);
@@ -96,7 +96,7 @@ export function actionParameter(
   const withValue = <Action extends TimedAction>(action: Action, value: SettingValue): Action =>
     writeVariable(action, name, inFormOf(written, value, spec));
   const firstIn = (run: Actions): TimedAction =>
-    run[findActions(run, own, others)[0]!] ?? (isOptional ? withValue(first, Infinity) : first);
+    run[findActions(run, moving, fixed)[0]!] ?? (isOptional ? withValue(first, Infinity) : first);
 
   return {
     name: slider.name.trim(),
@@ -107,9 +107,9 @@ export function actionParameter(
       timeIn: (run) => firstIn(run).timeMs,
       read: (run) => valueOf(firstIn(run)),
       write(run, value) {
-        const found = findActions(run, own, others);
+        const found = findActions(run, moving, fixed);
         const kept = run.map((action, at) => (found.includes(at) ? withValue(action, value) : action));
-        const added = own.filter((_, at) => found[at] === -1).map((action) => withValue(action, value));
+        const added = moving.filter((_, at) => found[at] === -1).map((action) => withValue(action, value));
         return [...kept, ...added].filter(({ timeMs }) => timeMs < Infinity);
       },
     },

@@ -37,13 +37,19 @@ function undeclaredType(name: string, written: Written): SettingSpec {
   return name === 'at' ? position : type;
 }
 
-/** A protocol may declare less than it means: `by: 100` has no unit, and `count: 3` has no lower limit. */
+/**
+ * A protocol can declare an argument by its default alone, but `count: 3` has no lower limit, and `by: 100` has no unit.
+ * The argument then gets what it would have without a declaration, and the limits that are declared still apply.
+ */
 function protocolType(declared: SettingSpec | undefined, name: string, written: Written): SettingSpec {
-  const usual = undeclaredType(name, written);
-  if (!declared || declared.kind === 'string') return usual;
-  const hasUnit = usual.kind === 'duration' || (usual.kind === 'share' && declared.kind === 'number');
-  if (!isBareNumber(declared) || !(hasUnit || isBareNumber(usual))) return declared;
-  return { ...usual, ...declared, ...(hasUnit && { kind: usual.kind }) } as SettingSpec;
+  const undeclared = undeclaredType(name, written);
+  if (!declared || declared.kind === 'string') return undeclared;
+  if (!isBareNumber(declared)) return declared;
+  const withLimits = { ...undeclared, ...declared } as SettingSpec;
+  if (isBareNumber(undeclared)) return withLimits;
+  // A whole number cannot be a share.
+  const hasUnit = undeclared.kind === 'duration' || (undeclared.kind === 'share' && declared.kind === 'number');
+  return hasUnit ? ({ ...withLimits, kind: undeclared.kind } as SettingSpec) : declared;
 }
 
 /** Undefined if the type cannot read the value. */
@@ -55,10 +61,10 @@ function valueAs(type: SettingSpec, written: Written) {
 /** @param written - The author's value, to which the reader must be able to return. */
 function declaredSpec(concept: Concept<object, unknown>, action: string, name: string, written: Written): SettingSpec {
   const declared = declaredType(concept, action, name);
-  const meant = concept.protocol ? protocolType(declared, name, written) : declared;
+  const type = concept.protocol ? protocolType(declared, name, written) : declared;
   // A payload can be anything, and a model may accept a second form, such as `region=region-2`.
-  const fits = meant && meant.kind !== 'string' && valueAs(meant, written) !== undefined;
-  const spec: SettingSpec = { ...(fits ? meant : typeOfValue(written)), change: 'restart' };
+  const readsValue = type && type.kind !== 'string' && valueAs(type, written) !== undefined;
+  const spec: SettingSpec = { ...(readsValue ? type : typeOfValue(written)), change: 'restart' };
   const amount = valueAs(spec, written);
   const { min = 0 } = spec as { readonly min?: number };
   return typeof amount === 'number' ? ({ ...spec, min: Math.min(min, amount) } as SettingSpec) : spec;

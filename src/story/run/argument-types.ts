@@ -55,7 +55,8 @@ export const modelTypes: { readonly [slug: string]: ActionTypes } = {
     write: { ...entry, to: text },
   },
   'hash-ring': {
-    add: { name: text, weight: quantity('number', 0.01), at: position },
+    // A slider on a whole weight has whole steps. A written fraction does not fit this type, and so gets decimals.
+    add: { name: text, weight: count, at: position },
     'add-key': { key: text, at: position },
     lookup: { key: text },
     pin: { at: position },
