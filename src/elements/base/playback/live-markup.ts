@@ -162,11 +162,7 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     const { begun, nowMs } = session.run;
     const { destinationMs } = playhead;
     session.restart();
-    if (change.at === 'playhead') {
-      playhead.announceNewActions(destinationMs);
-      void playhead.go(destinationMs);
-      return playhead.emitSeek(0);
-    }
+    if (change.at === 'playhead') return playhead.returnWithNewActions(destinationMs);
     const toMs = session.leader?.playhead.destinationMs ?? (this.#isOpen ? this.#restartMs : undefined);
     if (toMs !== undefined) void playhead.go(toMs);
     if (this.#isOpen) this.#recentRestart.note();

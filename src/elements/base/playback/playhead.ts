@@ -99,11 +99,14 @@ export class Playhead {
   }
 
   /**
-   * Makes the diagrams that follow this one read its actions again. Call it after a restart, before the playhead leaves
-   * time 0: the new run's branch has the old one's id, so followers can only tell it by a `ds-seek` that ends at 0.
+   * After a restart with other actions, returns to `timeMs` and makes the diagrams that follow this one read its actions
+   * again. The new run's branch has the old one's id, so they can only tell it by a `ds-seek` that ends at 0. The page
+   * therefore gets two events: one back to the start, and one from there to `timeMs`.
    */
-  announceNewActions(from: number): void {
-    this.emitSeek(from);
+  returnWithNewActions(timeMs: number): void {
+    this.emitSeek(timeMs);
+    void this.go(timeMs);
+    this.emitSeek(0);
   }
 
   emitEnd(): void {

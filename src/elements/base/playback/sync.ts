@@ -204,7 +204,7 @@ export class Sync implements ReactiveController {
     if (!leader) return;
     const { playhead, run, seed } = leader.#session;
     let other = false;
-    // A seek to 0 may come from `Playhead.announceNewActions`.
+    // A seek to 0 may come from `Playhead.returnWithNewActions`.
     if (run.branch !== this.#branch || seed !== this.#seed || playhead.destinationMs === 0) {
       const before = JSON.stringify([this.#seed, this.#done]);
       this.#remember(leader);
