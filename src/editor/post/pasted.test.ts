@@ -224,6 +224,14 @@ describe('a pasted answer', () => {
     );
   });
 
+  it('gives front matter to the diagram below it, even across a blank line', () => {
+    const titled = `---\ntitle: Booking\n---\n\n${sequence}`;
+    assert.equal(
+      readDraft(answer(`${chart}\n\n${titled}`)).pasted?.text,
+      `${fenced('ds', chart)}\n\n${fenced('ds', titled)}\n`,
+    );
+  });
+
   it('gives whatever would play by itself', () => {
     const headers = ['graph', 'Flowchart LR', 'flowchart-v2 LR', 'graph td', 'flowchart\tLR'];
     for (const text of [

@@ -13,6 +13,7 @@ export function draftOf({ text, format, figures, fences, isIncomplete }: Post): 
   const around = text.slice(0, fences[0]?.from ?? 0) + text.slice(fences.at(-1)?.to ?? Infinity);
   return {
     figureCount: figures.length,
+    // Without a closing line, a fence ends where its content does.
     hasMarkedEnd: figures.some(({ fence }) => !fence || fence.content.to < fence.to),
     hasOurMarkup: /<ds-|data-ds/.test(text) || unmarkedFences(text).length !== figures.length,
     hasWordsAround: /\p{L}/u.test(around),

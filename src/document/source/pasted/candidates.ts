@@ -5,7 +5,14 @@
 import { readInfo } from '../../../fences/info.ts';
 import { isDiagramTag } from '../../../story/markup/diagram-tag.ts';
 import { fenceLine, isFlow, isPlayable } from '../format.ts';
-import { bare, headerIn, isClearHeader, looksLikeCommandOrSketch, looksLikeStatement } from './looks.ts';
+import {
+  bare,
+  headerIn,
+  isClearHeader,
+  looksLikeCommandOrSketch,
+  looksLikeSetting,
+  looksLikeStatement,
+} from './looks.ts';
 
 /** A stretch of lines that starts with a diagram, and may go on with prose. */
 export interface Candidate {
@@ -24,14 +31,18 @@ export interface Candidate {
   readonly attributes: string;
 }
 
+interface Fence {
+  /** What follows its opening backticks, such as `mermaid`. */
+  readonly info: string;
+  readonly end: 'closing line' | 'another fence' | 'end of text';
+}
+
 /** The lines between two fence lines. */
 interface Section {
   readonly start: number;
   readonly lines: readonly string[];
-  /** What follows the backticks of the fence that it is in. Undefined outside fences. */
-  readonly opening: string | undefined;
-  /** What follows the backticks of the fence line below it. Undefined at the end of the text. */
-  readonly closing: string | undefined;
+  /** The fence that it is in. */
+  readonly fence: Fence | undefined;
 }
 
 export const hasDiagramTag = (text: string): boolean =>
@@ -47,20 +58,28 @@ export function dedented(lines: readonly string[], headerAt = 0): string[] {
   return lines.map((line) => (line.startsWith(lead) ? line.slice(lead.length) : line.replace(/^[\s>]+$/, '')));
 }
 
+/** What follows the backticks of a fence line. */
+const infoOf = (line = ''): string => fenceLine.exec(line)?.[1]!.trim() ?? '';
+
+function endAt(line: string | undefined): Fence['end'] {
+  if (line === undefined) return 'end of text';
+  return infoOf(line) === '' ? 'closing line' : 'another fence';
+}
+
 function sectionsOf(lines: readonly string[]): Section[] {
-  const infoAt = (at: number): string | undefined => fenceLine.exec(lines[at] ?? '')?.[1]!.trim();
-  const fences = [...lines.keys()].filter((at) => infoAt(at) !== undefined);
+  const fenceLines = [...lines.keys()].filter((at) => fenceLine.test(lines[at]!));
   const sections: Section[] = [];
   let start = 0;
   // A text without a pair of fence lines may have been copied from inside a fence.
-  let opening = fences.length < 2 ? '' : undefined;
-  for (const end of [...fences, lines.length]) {
-    const closing = infoAt(end);
-    sections.push({ start, lines: lines.slice(start, end), opening, closing });
-    // A fence line without a language closes the fence that is open, unless it is the first.
-    const closes = closing === '' && opening !== undefined && end !== fences[0];
-    opening = closes ? undefined : closing;
-    start = end + 1;
+  let isInFence = fenceLines.length < 2;
+  for (const next of [...fenceLines, lines.length]) {
+    const fence: Fence | undefined = isInFence
+      ? { info: infoOf(lines[start - 1]), end: endAt(lines[next]) }
+      : undefined;
+    sections.push({ start, lines: lines.slice(start, next), fence });
+    // The first fence line always opens a fence, even if it has also closed one.
+    isInFence = fence?.end !== 'closing line' || next === fenceLines[0];
+    start = next + 1;
   }
   return sections;
 }
@@ -69,6 +88,7 @@ function sectionsOf(lines: readonly string[]): Section[] {
 const anyHeadersIn = (lines: readonly string[]): number[] =>
   [...lines.keys()].filter((at) => headerIn(bare(lines[at])) && !lines[at - 1]?.endsWith('{'));
 
+/** Those that cannot be anything but a header. */
 function clearHeadersIn(lines: readonly string[]): number[] {
   return anyHeadersIn(lines).filter((at, index) => {
     const line = bare(lines[at]);
@@ -80,41 +100,45 @@ function clearHeadersIn(lines: readonly string[]): number[] {
 }
 
 /** At the start of a fence, any header that plays will do. */
-function headersOf({ lines, opening }: Section): number[] {
+function headersOf({ lines, fence }: Section): number[] {
   const clear = clearHeadersIn(lines);
-  if (clear.length > 0 || opening === undefined) return clear;
+  if (clear.length > 0 || !fence) return clear;
   return isPlayable(dedented(lines).join('\n')) ? anyHeadersIn(lines).slice(0, 1) : [];
 }
 
 /**
- * The first line of the comments and front matter above a header. Between two diagrams, those above a blank line belong
- * to the earlier one.
+ * The first line of the comments and front matter above a header. Between two diagrams, a comment above a blank line
+ * belongs to the earlier one.
  */
 function startAbove(lines: readonly string[], header: number, isFirst: boolean): number {
   let start = header;
+  let takesComments = true;
   for (let at = header - 1; at >= 0; at--) {
     const line = bare(lines[at]);
-    const mayBeSetting = line === '' ? isFirst : /^(?:%%|---$|\w+:|["'{}])/.test(line);
-    if (!mayBeSetting) break;
+    if (line === '') takesComments = isFirst;
+    else if (!looksLikeSetting(line)) break;
     const opensFrontMatter = line === '---' && /^(?:title|config):/.test(bare(lines[at + 1]));
-    if (line.startsWith('%%') || opensFrontMatter) start = at;
+    if (opensFrontMatter || (takesComments && line.startsWith('%%'))) start = at;
   }
   return start;
 }
 
-function holdsFlow({ lines, opening, closing }: Section): boolean {
-  const isInPlainFence = opening !== undefined && /^(?:|te?xt|plain\w*)$/.test(opening) && !closing;
+/** The languages that a chat assistant gives to text that has none. */
+const plainLanguages = /^(?:|te?xt|plain\w*)$/;
+
+function holdsFlow({ lines, fence }: Section): boolean {
+  const isInPlainFence = fence !== undefined && plainLanguages.test(fence.info) && fence.end !== 'another fence';
   const first = bare(lines[0]);
   return isInPlainFence && isFlow(first) && !looksLikeCommandOrSketch(first);
 }
 
-/** Steps, buttons and charts can have a fence of their own, and name their diagram with `for`. */
+/** Steps, buttons and charts can have a fence of their own. They name their diagram in `data-ds-for`, `commandfor` or `for`. */
 const refersToDiagram = (text: string): boolean => /(?:data-ds-|command|<ds-[^<>]* )for=/.test(text);
 
 function candidatesIn(section: Section, mayHoldFlow: boolean): Candidate[] {
-  const { lines, opening, closing } = section;
-  const info = readInfo(opening ?? '');
-  const isClosed = opening !== undefined && closing === '';
+  const { lines, fence } = section;
+  const info = readInfo(fence?.info ?? '');
+  const isClosed = fence?.end === 'closing line';
   const headers = headersOf(section);
   const firstTag = lines.findIndex((line) => /^<(?!!--)/.test(bare(line)));
   const stretch = (from: number, to = lines.length) => ({

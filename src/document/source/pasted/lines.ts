@@ -16,7 +16,7 @@ export interface Line {
   /** The diagram that it may belong to. */
   readonly candidate?: Candidate;
   /** Whether it is a Mermaid header, or a comment or front matter above one. */
-  readonly isHead?: boolean;
+  readonly isHeaderOrAbove?: boolean;
   /** Whether it is between the first and the last of its diagram's tags. */
   readonly isInTags?: boolean;
   /** What is known about a line below a Mermaid header, unless a fence shows where the diagram ends. */
@@ -25,7 +25,7 @@ export interface Line {
 
 export interface MermaidLine {
   /** Whether the parser accepts it. */
-  readonly isRead: boolean;
+  readonly isParsed: boolean;
   /** Whether a blank line or a tag is above it. */
   readonly isApart: boolean;
   readonly isInSequence: boolean;
@@ -57,7 +57,7 @@ function readMermaid(statements: readonly string[]): MermaidLine[] {
   const isInSequence = isSequenceDiagram(statements[0]!);
   const isInList = looksLikeListItem(statements.slice(1).find(Boolean) ?? '');
   return statements.map((_, at) => ({
-    isRead: !rejected.has(at + 1),
+    isParsed: !rejected.has(at + 1),
     isApart: !statements[at - 1],
     isInSequence,
     isInList,
@@ -77,7 +77,7 @@ function linesOf(candidate: Candidate): Line[] {
     written,
     text: texts[at]!,
     candidate,
-    isHead: language === 'mermaid' && at <= headerAt,
+    isHeaderOrAbove: language === 'mermaid' && at <= headerAt,
     isInTags: isInTags(at),
     mermaid: mermaid[at - headerAt],
   }));
@@ -85,11 +85,11 @@ function linesOf(candidate: Candidate): Line[] {
 
 /** A header with nothing to draw is only mentioned, even if a sentence below it has an arrow. */
 function isDiagram(lines: readonly Line[]): boolean {
-  return lines.some(({ text, candidate, isHead, mermaid }) => {
+  return lines.some(({ text, candidate, isHeaderOrAbove, mermaid }) => {
     if (candidate!.language !== 'mermaid') return text !== '';
     // Front matter has dashes too.
-    if (isHead && !headerIn(bare(text))) return false;
-    const isSentence = mermaid && looksLikeProse(text) && !(mermaid.isRead && looksLikeStatement(text));
+    if (isHeaderOrAbove && !headerIn(bare(text))) return false;
+    const isSentence = mermaid && looksLikeProse(text) && !(mermaid.isParsed && looksLikeStatement(text));
     return looksDrawn(text) && !isSentence;
   });
 }

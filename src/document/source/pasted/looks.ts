@@ -59,6 +59,13 @@ export const looksDrawn = anyOf(
 /** `cat a.txt > b.txt` or `[Client] --> [API]`. In a plain fence, these would otherwise pass for a flow. */
 export const looksLikeCommandOrSketch = anyOf(/\w\.\w|\s-\w/, /^\[/);
 
+/** Whether the line can stand above a header. */
+export const looksLikeSetting = anyOf(
+  /^%%/, // A comment or a directive
+  /^["'{}]/, // The rest of a directive that has several lines
+  /^(?:---$|\w+:)/, // Front matter
+);
+
 /** What a copy can leave in front of a header, on the same line. */
 const leads = [
   /^[^\s>][^>]{0,200}?(?:code|:) ?(?=flow|graph|seq)/i, // "Here it is: ", or a chat's "Copy code"

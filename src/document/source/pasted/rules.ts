@@ -113,7 +113,7 @@ export const rules: readonly Rule[] = [
   {
     kind: 'header',
     example: '«Here it is: graph TD»\na --> b',
-    applies: ({ isHead }) => isHead,
+    applies: ({ isHeaderOrAbove }) => isHeaderOrAbove,
   },
   {
     kind: 'tag',
@@ -133,9 +133,9 @@ export const rules: readonly Rule[] = [
   {
     kind: 'statement',
     example: 'Here it is.\ngraph TD\n«a --> b»',
-    applies: inMermaid((text, { isRead, isInList }) => {
+    applies: inMermaid((text, { isParsed, isInList }) => {
       const explains = looksLikeHeading(text) || (looksLikeListItem(text) && !isInList);
-      return isRead && looksLikeStatement(text) && !explains;
+      return isParsed && looksLikeStatement(text) && !explains;
     }),
   },
 
@@ -158,7 +158,7 @@ export const rules: readonly Rule[] = [
     kind: 'statement',
     example: 'graph TD\na --> b\n«Web app (EU)»',
     applies: inMermaid((text, line, { followsDiagram }) => {
-      const signs = [!line.isRead, line.isApart, looksLikeName(text)].filter(Boolean);
+      const signs = [!line.isParsed, line.isApart, looksLikeName(text)].filter(Boolean);
       return followsDiagram && !looksLikeHeading(text) && !isSentence(text, line) && signs.length < 2;
     }),
   },
@@ -167,7 +167,7 @@ export const rules: readonly Rule[] = [
   {
     kind: 'doubtful',
     example: 'graph TD\na --> b\n«Explanation»\nIt is simple.',
-    applies: inMermaid((_, { isRead }) => isRead),
+    applies: inMermaid((_, { isParsed }) => isParsed),
   },
   {
     // It reads like a sentence, but comes where the next message would.
