@@ -83,8 +83,9 @@ async function checkDocsPage({ all, page, view }: Visit, audit: 'all' | 'markup'
 
 afterEach(leave);
 
-for (const name of pages) {
-  const widths = widthsOf(name);
+for (const [at, name] of pages.entries()) {
+  // Every other page starts wide, because a diagram can also fail only at its start.
+  const widths = at % 2 === 0 ? widthsOf(name) : [...widthsOf(name)].reverse();
   const isDocs = name.startsWith('docs/');
   const isStatic = isDocs && !isDeep && !liveDocs.includes(name);
 
@@ -94,7 +95,7 @@ for (const name of pages) {
       isLive = !isStatic && /<ds-|class="live"/.test(source);
       return isStatic ? withoutLibrary(source) : source;
     }
-    const visited = await visitAfter(`/demo/${name}.html`, recorder, { width: 360, edit });
+    const visited = await visitAfter(`/demo/${name}.html`, recorder, { width: widths[0]!, edit });
     await until(() => visited.all<HTMLLinkElement>('link[rel=stylesheet]').every(({ sheet }) => sheet), 'the styles');
     for (const width of widths) {
       await resize(visited, { width });
