@@ -43,7 +43,8 @@ function momentsOf(diagram: Diagram, lineOf: LineOf): LineMoment[] {
 function spelledOut(name: string, measured: Measured): readonly string[] {
   if (!name.includes('.<')) return [name];
   if (measured.measures[name] === 'text') return measured.measures[held]!.names(measured.readouts, measured.nameOf);
-  const found = valueNamed(name, measured);
+  // The parts are ids and placeholders, and a search for a node of that name is slow.
+  const found = valueNamed(name, { ...measured, idOf: (part) => part });
   const choices = 'choices' in found ? found.choices : [];
   const open = (each: string): number => each.split('.<').length;
   return choices.filter((each) => open(each) < open(name)).flatMap((each) => spelledOut(each, measured));
