@@ -49,7 +49,7 @@ describe('the tiers of the tests', () => {
 
   it('both have their part in the tests of one diagram', () => {
     const files = filesOf('test', '--only', 'hash-ring');
-    for (const file of ['test/quick/figures.test.ts', 'test/acceptance/truth/truth.test.ts'])
+    for (const file of ['test/acceptance/figures/stories.test.ts', 'test/acceptance/truth/truth.test.ts'])
       assert.ok(files.includes(file), file);
   });
 });

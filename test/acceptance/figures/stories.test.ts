@@ -1,9 +1,9 @@
-import { figureCaptions } from '../../src/story/figure/captions.ts';
-import { plotOf } from '../acceptance/figures/plot.ts';
-import { figureNames, positionsOf, sharedFigure } from '../acceptance/figures/support.ts';
-import { watchFigure } from '../acceptance/figures/watch-figure.ts';
-import { assert } from '../assert.ts';
-import { slugs } from '../golden.ts';
+import { figureCaptions } from '../../../src/story/figure/captions.ts';
+import { plotOf } from './plot.ts';
+import { figureNames, positionsOf, sharedFigure } from './support.ts';
+import { watchFigure } from './watch-figure.ts';
+import { assert } from '../../assert.ts';
+import { slugs } from '../../golden.ts';
 
 const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNames(slug)] as const));
 
