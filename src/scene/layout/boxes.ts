@@ -5,14 +5,9 @@ import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../no
 import { ROLES } from '../roles.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
 import { onCircle, RING } from '../shapes.ts';
+import type { Box } from './nearness.ts';
 
-/** In CSS px from the top left of the stage. */
-export interface Box {
-  readonly left: number;
-  readonly top: number;
-  readonly right: number;
-  readonly bottom: number;
-}
+export { gapBetween, type Box } from './nearness.ts';
 
 /** A body's bounding box, and the node it belongs to. */
 export interface Body extends Box {
@@ -23,13 +18,6 @@ export interface Body extends Box {
 
 export function overlaps(a: Box, b: Box, gap = 0): boolean {
   return a.left < b.right + gap && b.left < a.right + gap && a.top < b.bottom + gap && b.top < a.bottom + gap;
-}
-
-/** The distance between two boxes in px; 0 if they touch or overlap. */
-export function gapBetween(a: Box, b: Box): number {
-  const across = Math.max(0, a.left - b.right, b.left - a.right);
-  const down = Math.max(0, a.top - b.bottom, b.top - a.bottom);
-  return across === 0 ? down : down === 0 ? across : Math.hypot(across, down);
 }
 
 export function boxAround(x: number, y: number, width: number, height: number): Box {

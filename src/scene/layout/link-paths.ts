@@ -29,22 +29,7 @@ export const waysOf = (picture: Picture, camera: Camera): readonly Way[] =>
     to: camera.project({ y: 0, ...to }),
   }));
 
-/** Whether a link passes through a box. Clips it against the sides, then against the top and bottom. */
-export function crosses({ from, to }: Way, { left, right, top, bottom }: Box): boolean {
-  let first = 0;
-  let last = 1;
-  for (const [start, length, low, high] of [
-    [from.x, to.x - from.x, left, right],
-    [from.y, to.y - from.y, top, bottom],
-  ] as const) {
-    if (length === 0 && (start < low || start > high)) return false;
-    if (length === 0) continue;
-    const [enter, leave] = length > 0 ? [low, high] : [high, low];
-    first = Math.max(first, (enter - start) / length);
-    last = Math.min(last, (leave - start) / length);
-  }
-  return first < last;
-}
+export { crosses } from './nearness.ts';
 
 /** The distance in px from the centre of a box to a link. */
 export function awayFrom({ from, to }: Way, { left, right, top, bottom }: Box): number {
