@@ -94,13 +94,14 @@ export async function compile(slug, { path, source, scenario, title }) {
       stillMs: parseDuration(attributes.get('data-still') ?? '').value ?? values.until,
       readouts: readouts.map(({ name }) => name),
       readoutIds,
-      captions: notes.map(({ fromMs, untilMs, stillMs, key, when, look }) => ({
+      captions: notes.map(({ fromMs, untilMs, stillMs, key, when, look, mark }) => ({
         fromMs,
         ...(untilMs < Infinity && { untilMs }),
         stillMs,
         text: `${slug}.note.${key}`,
         when,
         ...(look && { look }),
+        mark: mark && `${id}.mark-${key}`,
       })),
       ...(paces.length > 0 && {
         pacing: paces.map(({ timeMs, target }) => ({ fromMs: timeMs, pace: Number(target) })),
@@ -112,6 +113,7 @@ export async function compile(slug, { path, source, scenario, title }) {
     captions: [
       [`${id}.question`, label],
       ...readouts.map((each, at) => [`${id}.readout-${readoutIds?.[at] ?? at + 1}`, each.label]),
+      ...notes.filter(({ mark }) => mark).map(({ key, mark }) => [`${id}.mark-${key}`, mark]),
       ...notes.map(({ key, text }) => [`${slug}.note.${key}`, text]),
     ],
   };

@@ -35,7 +35,7 @@ describe('the strip of a figure', () => {
 
   it('covers the span of the figure', async () => {
     const { diagram } = await open(figure);
-    const { readouts, ...span } = enclosingOf(diagram)!;
+    const { readouts, marks: _marks, ...span } = enclosingOf(diagram)!;
     assert.deepEqual([span, readouts.length > 0], [diagram.span, true]);
     assert.match(JSON.stringify(await drawStrip(diagram, 640, span.endMs)), /Prepare/i);
   });

@@ -17,7 +17,8 @@ export const drawers = {
 /** What a chart or sequence diagram inside the diagram needs to know, if that is a figure that ends. */
 export function enclosingOf(diagram: Diagram): Enclosing | undefined {
   const span = stripSpan(diagram, diagram.span);
-  return span && { ...span, readouts: chosenReadouts(diagram, diagram.story.text) ?? [] };
+  const readouts = chosenReadouts(diagram, diagram.story.text) ?? [];
+  return span && { ...span, readouts, marks: diagram.rehearsal?.marksIn(span) ?? [] };
 }
 
 /** Draws `own`, or else the built-in strip. Null if it is hidden or replaced. The error if an edit has defeated it. */

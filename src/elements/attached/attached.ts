@@ -11,7 +11,8 @@ import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Phrase, Wording } from '../../story/text/strings.ts';
 import { stripSpan } from '../../story/figure/span.ts';
-import type { Span } from '../../story/figure/span.ts';
+import { chosenReadouts } from '../../story/figure/readouts.ts';
+import type { Enclosing } from '../../story/plot/poster.ts';
 import { diagramOf } from '../../story/markup/find-diagram.ts';
 import { Source } from './source.ts';
 import { attachedProblem, attachedIds } from '../../story/checks/attached-for.ts';
@@ -43,11 +44,15 @@ export abstract class Attached extends Companion {
   }
 
   /** The story of the enclosing diagram, if that is a figure that ends. Known before the diagram is ready. */
-  protected get figureSpan(): Span | undefined {
+  protected get figureSpan(): Enclosing | undefined {
     const [source, other] = this.#sources;
     if (!source || other || source.element !== diagramOf<Element>(this)) return undefined;
     const { session } = source.parts;
-    return stripSpan(session, session.figure.span);
+    const span = stripSpan(session, session.figure.span);
+    if (!span) return undefined;
+    // What the rehearsal found is only true for as long as the run follows the story.
+    const marks = session.figure.rehearsal?.marksIn({ ...span, endMs: Math.min(span.endMs, source.departureMs) });
+    return { ...span, readouts: chosenReadouts(session, this.text) ?? [], marks: marks ?? [] };
   }
 
   protected override get wording(): Wording | undefined {

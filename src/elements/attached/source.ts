@@ -80,6 +80,14 @@ export class Source {
     return this.parts.session.playhead.destinationMs;
   }
 
+  /** When a reader or a script first did something that is not part of the story, or Infinity. */
+  get departureMs(): number {
+    const { concept, run } = this.parts.session;
+    // The branches that a reader picks in a script are part of its story.
+    const first = concept.scripted ? undefined : run.timeline.commands.find(({ by }) => by !== 'scenario');
+    return (first?.timeUs ?? Infinity) / 1000;
+  }
+
   /** End of the time axis. Doubles when the run passes it, so that the axis does not move every frame. */
   get endMs(): number {
     const { playhead, run, figure } = this.parts.session;

@@ -6,7 +6,6 @@ import { TimeView } from '../attached/time-view.ts';
 import type { Source } from '../attached/source.ts';
 import type { Scene, Size } from '../attached/time-view.ts';
 import type { Table } from '../../story/concept.ts';
-import { chosenReadouts } from '../../story/figure/readouts.ts';
 import { define } from '../base/page/define.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
@@ -166,8 +165,7 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
     const subjects = found.length === sources.length ? found : [];
     // Some action names are lazy-loaded with a diagram's panels.
     const panels = sources.map(({ parts }) => parts.session.descriptions.panels.table);
-    const span = this.figureSpan;
-    const figure = span && sources[0] && { ...span, readouts: chosenReadouts(sources[0].parts.session, text) ?? [] };
+    const figure = this.figureSpan;
     const inputs = [text, JSON.stringify(figure), ...panels, ...subjects.flatMap((subject) => Object.values(subject))];
     if (inputs.length !== this.#inputs.length || inputs.some((input, at) => input !== this.#inputs[at])) {
       this.#inputs = inputs;

@@ -183,6 +183,9 @@ export const rankOf = ({ action, fromMs, untilMs, isViolation }: Mark): number =
           ? 2
           : 1;
 
+/** A caption's mark comes after the reader's actions and before the faults. */
+export const captionRank = -0.5;
+
 const policyText = ({ name, value }: NonNullable<Action['args']>, text: Translate): string | undefined =>
   /^(0|none|)$/.test(String(value)) ? undefined : textIfAny(text, `chart.mark.on-${name}`);
 

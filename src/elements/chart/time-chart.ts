@@ -6,7 +6,7 @@ import type { ChartSettings } from './chart.settings.ts';
 import { cellText, figureHeight, isSameSize } from './chart.ts';
 import type { Chart, ChartPoint, ChartView, Subject } from './chart.ts';
 import { defaultNames } from './defaults.ts';
-import { markTexts, rankOf } from './marks.ts';
+import { captionRank, markTexts, rankOf } from './marks.ts';
 import { allLines, omissionNote, panelsOf, unitsOf } from './panels.ts';
 import type { Line } from './panels.ts';
 import { parseNames } from './readout-names.ts';
@@ -113,12 +113,20 @@ export class TimeChart implements Chart {
         const key = JSON.stringify(mark);
         found.set(key, { mark, isNamed: Boolean(name), runs: (found.get(key)?.runs ?? new Set()).add(subject) });
       }
-    return [...found.values()].map(({ mark, isNamed, runs }) => {
+    const actions = [...found.values()].map(({ mark, isNamed, runs }) => {
       const labels = [...runs].map(({ label }) => label).join(this.#text.comma);
       return isNamed || runs.size === this.#tracks.length
         ? mark
         : { ...mark, texts: mark.texts.map((text) => `${text} (${labels})`) };
     });
+    const told = (this.#tracks[0]!.subject.figure?.marks ?? [])
+      .filter(({ timeMs }) => timeMs <= this.#endMs)
+      .map(({ timeMs, text }) => ({ fromMs: timeMs, untilMs: timeMs, rank: captionRank, texts: [text] }));
+    // A caption's words replace those of an action at the same time, which keeps its band.
+    const rest = actions.filter(({ fromMs, rank }) => rank < 0 || told.every((mark) => mark.fromMs !== fromMs));
+    for (const mark of told)
+      mark.untilMs = actions.find(({ fromMs, rank }) => rank === 0 && fromMs === mark.fromMs)?.untilMs ?? mark.untilMs;
+    return [...rest, ...told].sort((a, b) => a.fromMs - b.fromMs);
   }
 
   /** The earlier line, from the point where it diverges. */

@@ -48,6 +48,7 @@ export interface Figure {
     readonly text: string;
     readonly when: string;
     readonly look?: string;
+    readonly mark?: string;
   }[];
   /** From its `pace` commands. */
   readonly pacing?: readonly Pace[];

@@ -42,6 +42,9 @@ export function captionIndex<State>(
   return lastShown(captions, moment, (each) => !(isTaken && each.builtIn) && holds(each), first);
 }
 
+/** Clients have ids and names, but are not among the nodes. */
+export const isNameable = (id: string, nodes: readonly string[]): boolean => nodes.includes(id) || /^c\d$/.test(id);
+
 /** In the reader's language, with the name of each node in place of `{id}`. Other braces stay. */
 export function captionText(
   { text, builtIn }: Caption,
@@ -53,7 +56,6 @@ export function captionText(
   if (key) return moment.text(key as StringId, new Proxy({}, { get: (_, id: string) => moment.name(id) }));
   const names = new Proxy({}, { get: (_, id: string) => nodes.includes(id) && moment.name(id) });
   return undoubled(text, names, (noun) => noun).replace(/\{([\w-]+)\}/g, (written, id: string) =>
-    // Clients have ids and names, but are not among the nodes.
-    nodes.includes(id) || /^c\d$/.test(id) ? moment.name(id) : written,
+    isNameable(id, nodes) ? moment.name(id) : written,
   );
 }

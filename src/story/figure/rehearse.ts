@@ -9,6 +9,8 @@ import { startRun, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 import { captionIndex, captionText, figureCaptions } from './captions.ts';
 import type { Conditions } from './conditions.ts';
+import { eventMs, markOf } from './marks.ts';
+import type { StripMark } from './marks.ts';
 import { readingSeconds } from './reading-time.ts';
 import { namedFigure, placed, storySpan } from './span.ts';
 import { hasAutoPace } from '../settings/resolved-settings.ts';
@@ -26,6 +28,7 @@ export interface Beat extends Stretch {
   readonly text: string;
   /** The captions before this index do not come back. */
   readonly first: number;
+  readonly mark?: StripMark | undefined;
 }
 
 export interface Rehearsal<State = unknown> {
@@ -38,6 +41,8 @@ export interface Rehearsal<State = unknown> {
   readonly isComplete: boolean;
   /** Where stepping stops under each caption in this part of the story. */
   stopsIn(span: Span): number[];
+  /** The marks of the captions that have appeared by the end of this span, in order of time. */
+  marksIn(span: Span): StripMark[];
   captionAt(moment: Moment<State>): Caption | null;
   /** The texts of the captions from `openMs` up to this moment, in order. */
   captionsUntil(moment: Moment<State>, openMs: number): string[];
@@ -132,7 +137,9 @@ export async function rehearse<Config extends object, State>(
   const add = (stretch: Stretch, moment: Moment<State>): void => {
     const caption = captions[stretch.caption];
     const first = caption?.untilMs === Infinity ? stretch.caption : (beats.at(-1)?.first ?? 0);
-    beats.push({ ...stretch, text: told(caption, moment)?.text ?? '', first });
+    const { markMs } = stretch;
+    const mark = markMs === undefined ? markMs : markOf(caption!, markMs, moment, story.concept.nodes(moment.state));
+    beats.push({ ...stretch, text: told(caption, moment)?.text ?? '', first, ...(mark && { mark }) });
   };
   const stored = namedFigure(markup) && storedBeats(store, given, story);
   for (const stretch of stored ?? []) add(stretch, momentOf(story, run));
@@ -144,14 +151,24 @@ export async function rehearse<Config extends object, State>(
   const latency = story.specs.get('latency');
   // In a network much faster than usual, a whole round trip fits between two samples.
   const isFast = latency && Number(story.recipe.settings['latency']) < Number(fallbackOf(latency)) / 4;
+  // An event may come before the opening.
+  const tested = [0];
+  let probe: typeof run | undefined;
+  async function holdsAt(condition: string, ms: number) {
+    (probe ??= startRun(story)).enter(ms);
+    return (await runInSlices(probe, ms, isWanted)) && conditions.test(condition, momentOf(story, probe));
+  }
   for (const ms of stored ? [] : isStretched || isFast || scripted ? withEvents(times, run) : times) {
     isComplete = await runInSlices(run, ms, () => isWanted() && run.timeline.handled < mostEvents);
     if (!isComplete) break;
     const moment = momentOf(story, run);
     const before = beats.at(-1);
     const at = captionIndex(captions, conditions, moment, before?.first);
+    tested.push(ms);
+    const isMarked = captions[at]?.mark && beats.every(({ caption }) => caption !== at);
+    const event = isMarked && { markMs: await eventMs(captions[at]!, tested, holdsAt) };
     if (at === before?.caption) beats[beats.length - 1] = { ...before, lastMs: ms };
-    else add({ fromMs: ms, lastMs: ms, caption: at, stillMs: ms }, moment);
+    else add({ fromMs: ms, lastMs: ms, caption: at, stillMs: ms, ...event }, moment);
     (seen[beats.length - 1] ??= []).push(sightingAt(moment));
   }
   for (const [at, sightings] of seen.entries()) {
@@ -175,6 +192,10 @@ export async function rehearse<Config extends object, State>(
       scripted?.pacesOf(story.recipe.settings, story.recipe.actions, stretchesOf(beats)) ??
       pacesOf(beats, written, markup, story.concept.pace),
     stopsIn: (span) => stopsOf(beats, span),
+    marksIn: (span) =>
+      beats
+        .flatMap(({ fromMs, mark }) => (mark && span.openMs <= mark.timeMs && fromMs <= span.endMs ? mark : []))
+        .sort((a, b) => a.timeMs - b.timeMs),
     captionAt,
     captionsUntil(moment, fromMs) {
       const past = beats.filter((beat) => fromMs <= beat.lastMs && beat.fromMs <= moment.nowUs / 1000);

@@ -17,6 +17,8 @@ export interface Stretch {
   readonly caption: number;
   /** The moment that stands for it when nothing moves. */
   readonly stillMs: number;
+  /** The time of its caption's event, if the caption has a `mark`. */
+  readonly markMs?: number;
 }
 
 type Told = Pick<Story, 'recipe'> & { readonly concept: Pick<Story['concept'], 'slug' | 'settings'> };
@@ -39,14 +41,14 @@ function fingerprint(given: FigureMarkup, { concept, recipe }: Told, hasNames: b
 
 /** One entry. A line of the store has those of an element, with spaces between them. */
 export const storeBeats = (markup: FigureMarkup, story: Told, beats: readonly Stretch[], hasNames: boolean): string =>
-  `${fingerprint(markup, story, hasNames)}=${beats.map(({ fromMs, lastMs, caption, stillMs }) => [fromMs, lastMs, caption, stillMs]).join(';')}`;
+  `${fingerprint(markup, story, hasNames)}=${beats.map(({ fromMs, lastMs, caption, stillMs, markMs }) => [fromMs, lastMs, caption, stillMs].concat(markMs ?? [])).join(';')}`;
 
 export function storedBeats(store: readonly string[], markup: FigureMarkup, story: Told): Stretch[] | undefined {
   const keys = [false, true].map((hasNames) => fingerprint(markup, story, hasNames));
   const entries = store.flatMap((line) => line.split(' ')).map((entry) => entry.split('='));
   const [, beats] = entries.find(([key]) => keys.includes(key!)) ?? [];
   return beats?.split(';').map((beat) => {
-    const [fromMs = 0, lastMs = 0, caption = -1, stillMs = 0] = beat.split(',').map(Number);
-    return { fromMs, lastMs, caption, stillMs };
+    const [fromMs = 0, lastMs = 0, caption = -1, stillMs = 0, markMs] = beat.split(',').map(Number);
+    return { fromMs, lastMs, caption, stillMs, ...(markMs !== undefined && { markMs }) };
   });
 }

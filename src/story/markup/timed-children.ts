@@ -29,6 +29,8 @@ export interface Caption {
   readonly expect?: string;
   /** It is shown only while these conditions hold. */
   readonly when?: string;
+  /** A few words for its event, which a figure shows on its chart or sequence diagram. */
+  readonly mark?: string | undefined;
 }
 
 export interface TimedChildren {
@@ -70,7 +72,7 @@ export const htmlAttributes: ReadonlySet<string> = new Set([
 ]);
 
 /** Fields that are accepted with or without the `data-ds-` prefix, on either form of child. */
-const shared = /^(?:time|until|still|do|target|look|expect|when|postpones|groups|factor)$/;
+const shared = /^(?:time|until|still|do|target|look|expect|when|mark|postpones|groups|factor)$/;
 
 /** Set on a child that was moved back into its diagram. The author did not write it, so it is not a field. */
 const strayedMark = 'data-ds-strayed';
@@ -221,10 +223,11 @@ function readNote(
   const until = given && isRelative(written!, previous) ? exactMs(fromMs + given) : given;
   const text = (element.textContent ?? '').slice(0, 4096).replace(/\s+/g, ' ').trim();
   const letters = [...text];
-  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|still|look|expect|when)$/.test(name));
+  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|still|look|expect|when|mark)$/.test(name));
   const when = fields.get('when')?.slice(0, 4096);
   const expect = fields.get('expect');
   const look = fields.get('look')?.slice(0, 256);
+  const mark = fields.get('mark')?.slice(0, 256).replace(/\s+/g, ' ').trim();
   if (written !== undefined && (until === undefined || until <= fromMs))
     problems.push(
       message('child.invalid-until', {
@@ -250,6 +253,7 @@ function readNote(
     ...(look !== undefined && { look }),
     ...(expect !== undefined && { expect }),
     ...(when !== undefined && { when }),
+    ...(mark && { mark }),
   };
 }
 

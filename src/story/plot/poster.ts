@@ -1,4 +1,5 @@
 /** A chart or sequence diagram as a still picture. */
+import type { StripMark } from '../figure/marks.ts';
 import type { Span } from '../figure/span.ts';
 import type { StepReadout } from '../markup/reading-plan.ts';
 import type { Translate } from '../text/strings.ts';
@@ -8,6 +9,7 @@ import type { Story } from '../story.ts';
 /** The figure that a chart or sequence diagram is inside. Its story has an end. */
 export interface Enclosing extends Span {
   readonly readouts: readonly StepReadout[];
+  readonly marks: readonly StripMark[];
 }
 
 export interface PosterRequest {

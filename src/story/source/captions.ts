@@ -1,5 +1,5 @@
 /** Built-in captions, as an author would write them. */
-import { figureCaptions } from '../figure/captions.ts';
+import { figureCaptions, isNameable } from '../figure/captions.ts';
 import type { FigureMarkup, Span } from '../figure/span.ts';
 import type { Moment } from '../concept.ts';
 import type { StringId } from '../languages/words.ts';
@@ -18,6 +18,8 @@ export function figureNotes(
   lasting: readonly string[],
 ): Caption[] {
   const captions = figureCaptions(markup);
+  const spelled = (key: string): string =>
+    text(key as StringId).replace(/\{([\w-]+)\}/g, (all, id: string) => (isNameable(id, lasting) ? all : name(id)));
   return captions.map(({ look, ...caption }) => {
     const note = { ...caption, ...(look && { look }) };
     if (!note.builtIn) return note;
@@ -25,9 +27,8 @@ export function figureNotes(
     return {
       ...note,
       fromMs: Math.max(note.fromMs, openMs, ...covering.map(({ untilMs }) => untilMs)),
-      text: text(note.text as StringId).replace(/\{([\w-]+)\}/g, (written, id: string) =>
-        lasting.includes(id) || /^c\d$/.test(id) ? written : name(id),
-      ),
+      text: spelled(note.text),
+      mark: note.mark && spelled(note.mark),
     };
   });
 }

@@ -1,6 +1,6 @@
 /** A diagram's figure as the playback sees it. */
 import type { Span } from '../../../../story/figure/span.ts';
-import type { Beat } from '../../../../story/figure/rehearse.ts';
+import type { Beat, Rehearsal } from '../../../../story/figure/rehearse.ts';
 import type { Caption } from '../../../../story/markup/timed-children.ts';
 import type { Recipe } from '../../../../story/run/run.ts';
 
@@ -22,6 +22,8 @@ export interface FigureState {
   readonly yields: boolean;
   /** Whether `caption` applies. If the figure's code fails to load, the author's plain captions do. */
   readonly hasCaptions: boolean;
+  /** Not set until the story has been rehearsed. */
+  readonly rehearsal: Pick<Rehearsal, 'marksIn'> | null | undefined;
   /** Empty until the story has been rehearsed. */
   readonly beats: readonly Beat[];
   /** For each caption, the time that shows it when nothing moves. */

@@ -121,12 +121,12 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     return this.span ? this.isPreparing || !this.#isInView : this.isPreparing && hasWaits(this.#session.children);
   }
 
-  get #rehearsal() {
+  get rehearsal() {
     return this.isPreparing ? null : this.#prepared?.rehearsal;
   }
 
   get beats() {
-    return this.#rehearsal?.beats ?? [];
+    return this.rehearsal?.beats ?? [];
   }
 
   get stops(): readonly number[] {
@@ -137,7 +137,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const times =
       concept.scripted?.restsOf(run.settings, run.actions, this.beats) ??
       (this.isFigure
-        ? (this.#rehearsal?.stopsIn(span) ?? [])
+        ? (this.rehearsal?.stopsIn(span) ?? [])
         : (scenario?.notes ?? []).map(({ fromMs }) => Math.floor(fromMs * 1000 - 1) / 1000));
     return [...new Set([...times, span.endMs])]
       .filter((ms) => span.openMs <= ms && ms <= span.endMs && ms < Infinity)
@@ -149,7 +149,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const session = this.#session;
     return session.touched && this.yields
       ? null
-      : (session.guard(() => this.#rehearsal?.captionAt(session.moment)) ?? null);
+      : (session.guard(() => this.rehearsal?.captionAt(session.moment)) ?? null);
   }
 
   /** A value in a caption is only known for the present moment. */
@@ -157,7 +157,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const { span } = this;
     const session = this.#session;
     if (!this.isFigure || !span || this.#hasValues || (session.touched && !session.concept.scripted)) return [];
-    return session.guard(() => this.#rehearsal?.captionsUntil(session.moment, span.openMs)) ?? [];
+    return session.guard(() => this.rehearsal?.captionsUntil(session.moment, span.openMs)) ?? [];
   }
 
   get #hasValues(): boolean {
@@ -225,7 +225,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const isRetry = last?.isDone && !last.result && run?.timeline !== this.#inputs[1];
     this.#inputs = inputs;
     if (!key) this.#preparation = undefined;
-    else if (key === last?.key && language.text === last.text && !isRetry) run.usePaces(this.#rehearsal?.paces);
+    else if (key === last?.key && language.text === last.text && !isRetry) run.usePaces(this.rehearsal?.paces);
     else this.#prepare(key, language.text);
     this.onWaiting();
   }
@@ -249,13 +249,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
       this.#runKey(recipe),
       storySpan(this.#session),
       children.question,
-      children.notes.map(({ fromMs, untilMs, stillMs, when, text }) => [
-        fromMs,
-        untilMs,
-        stillMs,
-        when,
-        hasValues || text,
-      ]),
+      children.notes.map((note) => ({ ...note, text: hasValues || note.text })),
     ]);
   }
 
