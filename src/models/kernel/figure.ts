@@ -83,3 +83,25 @@ export function figureScenario(figure: Figure) {
   const { trail: _ofEnding, ...settings } = figure.settings;
   return { settings, seed, ...(picture && { picture }), actions, stillMs, figure };
 }
+
+type Optional<Whole, Key extends keyof Whole> = Omit<Whole, Key> & Partial<Pick<Whole, Key>>;
+
+/** A figure without the values that `figureScenarios` supplies. */
+interface StoredFigure extends Optional<Omit<Figure, 'id' | 'question'>, 'seed' | 'stillMs' | 'readouts'> {
+  readonly question: Optional<Figure['question'], 'name' | 'position'>;
+  /** The flow, parts and links of a `<ds-system>`. */
+  readonly system?: object;
+}
+
+/** The scenarios of an element's figures. `tools/figures/figures.mjs` leaves out each value that has its default. */
+export const figureScenarios = <Stored extends { readonly [name: string]: StoredFigure }>(
+  slug: string,
+  stored: Stored,
+) =>
+  Object.fromEntries(
+    Object.entries(stored).map(([name, { system, ...own }]) => {
+      const question = { name: 'time', position: 0, ...own.question };
+      const figure = { id: `${slug}.figure.${name}`, seed: 1, stillMs: own.endMs, readouts: [], ...own, question };
+      return [name, { ...system, ...figureScenario(figure) }];
+    }),
+  ) as { [Name in keyof Stored]: Stored[Name]['system'] & ReturnType<typeof figureScenario> };
