@@ -1,7 +1,7 @@
 /** Mistakes in a diagram that must not compile. The type check fails if one of them does. Nothing here runs. */
 import type { concept } from '../src/elements/load-balancer/load-balancer.concept.ts';
 import type { BalancingMoment } from '../src/elements/load-balancer/load-balancer.types.ts';
-import { notesOf, scenarioMap } from '../src/models/kernel/scenario.ts';
+import { notesOf, scenariosByName } from '../src/models/kernel/scenario.ts';
 import type { Moment } from '../src/story/concept.ts';
 import { setting } from '../src/story/settings/settings.ts';
 import type { HasSettings, SettingProperties } from '../src/story/settings/settings.ts';
@@ -20,7 +20,7 @@ export function strings({ text }: BalancingMoment, shared: Moment<unknown>): voi
 }
 
 const captioned = <Name extends string>(name: Name) =>
-  scenarioMap([['default', { actions: [], stillMs: 0, notes: [notesOf('load-balancer')(0, 1, name)] }]]);
+  scenariosByName({ default: { actions: [], stillMs: 0, notes: [notesOf('load-balancer')(0, 1, name)] } });
 
 export const scenarios: Own['scenarios'][] = [
   captioned('failing'),

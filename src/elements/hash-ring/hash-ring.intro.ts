@@ -35,8 +35,8 @@ const introWith = (key: string, settings?: SettingValues) => ({
   fit: (values: SettingValues) => ({ picture: pictureFor(values), ...(values['servers'] === 0 && { actions: [] }) }),
 });
 
-export const intros = [
+export const intros = {
   // Few enough tokens and keys to follow each one. With one token each, this hash spaces the first servers evenly.
-  ['intro', introWith('order:470', { vnodes: 1, keys: 12, hash: 'fnv1a' })],
-  ['intro-full', introWith('user:123')],
-] as const;
+  intro: introWith('order:470', { vnodes: 1, keys: 12, hash: 'fnv1a' }),
+  'intro-full': introWith('user:123'),
+} as const;

@@ -126,6 +126,11 @@ export const defaultsOf = ({ settings, seed, picture }: Partial<Scenario> = {}):
 });
 
 /** Scenarios by name. The type keeps the ids of their notes, so that the compiler can check them against the strings. */
+export const scenariosByName = <const Named extends { readonly [name: string]: Scenario }>(
+  named: Named,
+): ReadonlyMap<string, Scenario<NoteIdOf<Named[keyof Named]>>> => new Map(Object.entries(named)) as never;
+
+/** The same for a list of entries. The package exports it. */
 export const scenarioMap = <const Entries extends readonly (readonly [string, Scenario])[]>(
   entries: Entries,
 ): ReadonlyMap<string, Scenario<NoteIdOf<Entries[number][1]>>> => new Map(entries) as never;

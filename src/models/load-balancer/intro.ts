@@ -42,7 +42,7 @@ function introWith(cast: GivenSettings) {
   return { settings: own, picture: 'rotation', ...failover(own), fit: failover };
 }
 
-export const intros = [
-  ['intro', introWith({ backends: 3, clients: 1 })],
-  ['intro-full', introWith({})],
-] as const;
+export const intros = {
+  intro: introWith({ backends: 3, clients: 1 }),
+  'intro-full': introWith({}),
+} as const;

@@ -46,7 +46,7 @@ describe('Load balancer scenarios', () => {
         'canary',
         'all-down',
         'cold-start',
-        ...intros.map(([name]) => name),
+        ...Object.keys(intros),
         ...Object.keys(figures),
         'none',
       ],

@@ -58,7 +58,7 @@ function incident(given: GivenSettings) {
 const calm = { errorRate: 0, requestRate: 12 };
 const introWith = (settings: GivenSettings) => ({ settings, picture: 'signals', ...incident(settings), fit: incident });
 
-export const intros = [
-  ['intro', introWith({ ...calm, services: 'shop,payment,database' })],
-  ['intro-full', introWith(calm)],
-] as const;
+export const intros = {
+  intro: introWith({ ...calm, services: 'shop,payment,database' }),
+  'intro-full': introWith(calm),
+} as const;

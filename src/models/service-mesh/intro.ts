@@ -49,7 +49,7 @@ function introWith(settings: GivenSettings) {
   return { settings, seed: 3, actions, stillMs, picture, fit: outage };
 }
 
-export const intros = [
-  ['intro', introWith({ ...two, names: 'h2=stock A,h3=stock B', requestRate: 16, latency: 60 })],
-  ['intro-full', introWith({ requestRate: 30 })],
-] as const;
+export const intros = {
+  intro: introWith({ ...two, names: 'h2=stock A,h3=stock B', requestRate: 16, latency: 60 }),
+  'intro-full': introWith({ requestRate: 30 }),
+} as const;
