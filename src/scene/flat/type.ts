@@ -56,15 +56,16 @@ export function textPrimitives(
   const words: Word[] = [];
   const of = (token: string): string => colour(colours, token);
   const { key, leader, ground, badge, size, badgeSize = size, weight } = item;
+  const isPlaque = item.kind === 'callout' || item.isPadded;
   if (leader) {
     const x = rounded(leader.to.x);
     const y = rounded(leader.to.y);
     const d = `M${rounded(leader.from.x)} ${rounded(leader.from.y)}L${x} ${y}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0`;
-    paths.push({ key: `${key}/leader`, d, fill: of(ground ?? 'text'), stroke: of(ground ?? 'text'), width: 1.5 });
+    const tone = of((isPlaque && ground) || 'text');
+    paths.push({ key: `${key}/leader`, d, fill: tone, stroke: tone, width: 1.5 });
   }
   if (ground) {
-    const [pad, radius] =
-      leader || item.isPadded ? [0, Math.round(size / 2)] : item.kind === 'disc' ? [0, 0.75 * size] : [3, 3];
+    const [pad, radius] = isPlaque ? [0, Math.round(size / 2)] : item.kind === 'disc' ? [0, 0.75 * size] : [3, 3];
     paths.push({
       key: `${key}/ground`,
       d: plaque(item.left - pad, item.top, item.right + pad, item.bottom, radius),
@@ -81,7 +82,7 @@ export function textPrimitives(
       size,
       ...(hasRim(item) && { rim: of('inlay') }),
       // In a font that is wider than estimated, a callout's light text would vanish where it leaves its box.
-      ...((leader || item.isPadded) && ground && { rim: of(ground) }),
+      ...(isPlaque && ground && { rim: of(ground) }),
     };
     const chip = badge && at === lines.length - 1 ? badgeWidth(badge, badgeSize) : 0;
     // Widths are estimates, so parts that share a line are anchored where they meet.

@@ -5,6 +5,7 @@ import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../no
 import { ROLES } from '../roles.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
 import { onCircle, RING } from '../shapes.ts';
+import { whileStanding } from '../standing.ts';
 import type { Box } from './nearness.ts';
 
 export { gapBetween, type Box } from './nearness.ts';
@@ -13,7 +14,7 @@ export { gapBetween, type Box } from './nearness.ts';
 export interface Body extends Box {
   readonly node?: string | undefined;
   /** A solid's id. */
-  readonly id?: string;
+  readonly id?: string | undefined;
 }
 
 export function overlaps(a: Box, b: Box, gap = 0): boolean {
@@ -22,6 +23,10 @@ export function overlaps(a: Box, b: Box, gap = 0): boolean {
 
 export function boxAround(x: number, y: number, width: number, height: number): Box {
   return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
+}
+
+export function grown({ left, right, top, bottom }: Box, across: number, down = across): Box {
+  return { left: left - across, right: right + across, top: top - down, bottom: bottom + down };
 }
 
 /** Whether a point is on the stage and not covered by the heading or cards. */
@@ -56,8 +61,14 @@ function slab(place: Floor, halfWidth: number, halfDepth: number, low: number, h
 
 export { nodeHeight };
 
+/** Computes something about a mark once for each camera. Most marks stand while a diagram plays, and so does the camera. */
+export function whileSeen<Mark extends object, Value>(compute: (camera: Camera, mark: Mark) => Value): typeof compute {
+  const seenBy = whileStanding((camera: Camera) => whileStanding((mark: Mark) => compute(camera, mark)));
+  return (camera, mark) => seenBy(camera)(mark);
+}
+
 /** The bounding box of a node's body and everything on it. It leaves out the corners, which few bodies fill. */
-export function nodeBox(camera: Camera, node: NodeMark): Box {
+export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
   // A ball has no back edge or front corner that reaches further.
   const depth = (['orb', 'ball'].includes(formOf(node)) ? 0.3 : 0.8) * nodeHalfDepth(node);
   return bounds(camera, [
@@ -66,7 +77,7 @@ export function nodeBox(camera: Camera, node: NodeMark): Box {
     // The sign of a state stands further forward than the body.
     { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.72 * (node.scale ?? 1)) : depth), y: 0 },
   ]);
-}
+});
 
 /** A solid's bounding box. */
 export function solidBox(camera: Camera, solid: SolidMark): Box {
@@ -96,17 +107,24 @@ export function cardBoxes({ plate, paints }: Picture, camera: Camera): Body[] {
   });
 }
 
+const bodyIn = ({ left, right, top, bottom }: Box, node?: string, id?: string): Body => ({
+  left,
+  right,
+  top,
+  bottom,
+  node,
+  id,
+});
+const nodeBody = (camera: Camera, node: NodeMark): Body =>
+  bodyIn(nodeBox(camera, node), formOf(node) === 'none' ? undefined : node.id);
+const solidBody = whileSeen((camera, solid: SolidMark) => bodyIn(solidBox(camera, solid), solid.node, solid.id));
+
 /** The boxes that labels must not cover. */
 export function obstacles(picture: Picture, camera: Camera): Body[] {
-  const boxes: Body[] = [];
-  for (const node of picture.nodes) {
-    const owner = formOf(node) === 'none' ? {} : { node: node.id };
-    boxes.push({ ...nodeBox(camera, node), ...owner });
-  }
+  const boxes = picture.nodes.map((node) => nodeBody(camera, node));
   // Anything below the floor is behind the labels anyway.
   for (const solid of picture.solids)
-    if (solid.finish !== 'outline' && (solid.y ?? 0) >= 0 && !solid.moves)
-      boxes.push(Object.assign(solidBox(camera, solid), { node: solid.node, id: solid.id }));
+    if (solid.finish !== 'outline' && (solid.y ?? 0) >= 0 && !solid.moves) boxes.push(solidBody(camera, solid));
   for (const trace of picture.traces) {
     const { rings, radius } = trace;
     for (const turn of rings === 'both'

@@ -6,7 +6,8 @@ import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Frame } from '../view.ts';
 import { gapBetween, nodeBox, obstacles, overlaps, solidBox } from './boxes.ts';
 import { layoutLabels, type LaidText } from './labels.ts';
-import { awayFrom, waysOf } from './link-paths.ts';
+import { contoursOf } from './contours.ts';
+import { gapTo } from './nearness.ts';
 import { inTwoLines, signAmong, signOf } from './names.ts';
 import { fitted, textWidth } from './widths.ts';
 
@@ -333,7 +334,7 @@ describe('label layout', () => {
     assert.deepEqual(sizesAt(1456, 972), [25, 22, 22]);
   });
 
-  it('makes the most important strong label a callout above all bodies, with a line to its cause', () => {
+  it('makes the most important strong label a callout just above its cause, with a line to it', () => {
     const { at, bodies } = laidOut(WIDE, (picture) => {
       picture.node({ ...B2, z: 1 });
       picture.node({ ...B2, id: 'far', x: 3, z: -1 });
@@ -342,7 +343,7 @@ describe('label layout', () => {
     });
     const { kind, bottom, leader } = at('label/first');
     assert.deepEqual([kind, at('label/second').kind], ['callout', 'plain']);
-    assert.ok(bodies.every(({ top }) => bottom < top));
+    assert.closeTo(bodies[0]!.top - bottom, 12, 1);
     assert.deepEqual(leader?.to, { x: leader?.from.x, y: bodies[0]!.top });
   });
 
@@ -412,19 +413,19 @@ describe('label layout', () => {
     const pill = texts.find(({ key }) => key === 'node/n1')!;
     const [own, other] = picture.nodes.map((each) => gapBetween(pill, nodeBox(camera, each)));
     assert.ok(own! <= other! + 1, `${own} px to its own, ${other} px to the other`);
-    const ways = waysOf(picture, camera);
+    const ways = contoursOf(picture, camera).filter(({ kind }) => kind === 'road');
     const shares = texts.filter(({ key }) => key.endsWith('/share'));
     assert.equal(shares.length, 3);
     for (const share of shares) {
-      const nearest = [...ways].sort((a, b) => awayFrom(a, share) - awayFrom(b, share))[0]!;
-      assert.equal(`label/${nearest.id}/share`, share.key);
+      const nearest = [...ways].sort((a, b) => gapTo(share, a) - gapTo(share, b))[0]!;
+      assert.equal(`label/${nearest.of}/share`, share.key);
     }
   });
 
   it('keeps a label on its side for 600 ms, then lets it move', () => {
     const scene = (blocked: boolean): Picture => {
       const builder = new PictureBuilder();
-      builder.label({ ...verdict('hint', 0), strong: false, side: 'above' });
+      builder.label({ ...verdict('hint', 0, 'note'), strong: false, side: 'above' });
       if (blocked) builder.solid({ id: 'box', shape: 'block', role: 'idle', x: 0, z: -0.6, width: 0.5, height: 0.5 });
       return builder.picture();
     };

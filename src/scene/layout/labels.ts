@@ -1,6 +1,6 @@
 /**
  * Lays out all text in a picture: values on objects, names, labels and callouts. Those that can move are placed greedily
- * by priority next to their subjects, on the stage and clear of bodies and each other. Both the HTML layer and the SVG
+ * by priority next to their subjects, on the stage and clear of bodies, lines and each other. Both the HTML layer and the SVG
  * use the result.
  */
 import type { Camera } from '../camera.ts';
@@ -8,15 +8,17 @@ import { PRIORITIES } from '../marks/priority.ts';
 import type { Picture } from '../picture.ts';
 import { boxAround, cardBoxes, gapBetween, isInView, obstacles, overlaps, overRing } from './boxes.ts';
 import type { Box } from './boxes.ts';
-import { leaderOf, placeAbove, placeAnywhere } from './callout.ts';
+import { clamp } from '../clamp.ts';
+import { leaderOf } from './leader.ts';
+import { contoursOf } from './contours.ts';
+import { isOwn, isStruck, type Ground } from './costs.ts';
 import { fixedTexts } from './fixed.ts';
-import { crosses, waysOf } from './link-paths.ts';
-import { clamp, measure } from './measure.ts';
-import type { Measured, Wish } from './measure.ts';
+import { measure } from './measure.ts';
+import type { Measured, Said, Wish } from './measure.ts';
 import { briefAmong, growthOf, isLong, namesIn, sizesDown, SMALLEST } from './names.ts';
-import { findPlace, isOwn, type Ground, type Place, type Side } from './sides.ts';
+import { findPlace, keepPlace, placeAnywhere, type Place, type Side, type Stand } from './sides.ts';
 import { laid, type LaidText } from './text.ts';
-import { labelWishes, narrowed, nodeWishes, packetWishes } from './wishes.ts';
+import { labelWishes, messageBoxes, narrowed, nodeWishes, packetWishes } from './wishes.ts';
 
 export interface LayoutOptions {
   /** For phones: captions get only the room that is left over, unless the picture is cropped. */
@@ -25,14 +27,15 @@ export interface LayoutOptions {
   readonly previous?: LabelMemory;
   /** The viewing time in ms, for the memory. */
   readonly nowMs?: number;
-  /** Whether a label that no longer fits on its side waits before switching sides. Defaults to true. */
+  /** Whether the picture moves, so that a label that no longer fits waits before switching sides. Defaults to true if
+   * there is a previous layout. */
   readonly waits?: boolean;
 }
 
 export type { LaidText };
 
-/** Each label's side, and when it moved there. */
-export type LabelMemory = ReadonlyMap<string, { readonly side: Side; readonly sinceMs: number }>;
+/** Where each label stands, and when it moved there. */
+export type LabelMemory = ReadonlyMap<string, Stand & { readonly sinceMs: number }>;
 
 export interface Layout {
   readonly texts: readonly LaidText[];
@@ -43,6 +46,10 @@ export interface Layout {
 
 /** How long a label stays on a side before it may switch, in ms of viewing time. */
 const HOLD_MS = 600;
+/** How much worse a label's place may get before it moves. During play, only a new line through it is reason enough. */
+const TOLERANCE = { moving: 65, still: 20 };
+/** The cost of other line breaks than the preferred ones. */
+const OTHER_FORM = 14;
 /** More lines to names would be a tangle. */
 const MOST_LINES = 4;
 /** In px. Longer lines would be a tangle too. */
@@ -53,78 +60,115 @@ function standing({ around }: Wish, { width, height }: Measured, stage: Box): Pl
   if (!overlaps(around, stage)) return null;
   const x = clamp((around.left + around.right) / 2, stage.left + width / 2, stage.right - width / 2);
   const y = clamp((around.top + around.bottom) / 2, stage.top + height / 2, stage.bottom - height / 2);
-  return { side: 'centre', box: boxAround(Math.round(x), Math.round(y), width, height) };
+  const box = boxAround(Math.round(x), Math.round(y), width, height);
+  return { side: 'centre', across: 0, down: 0, faults: 0, cost: 0, box };
 }
 
 type Search = ((size: Measured) => Place | null) | false | undefined;
 
-/** The ways to look for a place, in rounds. A label gives up its growth before it goes on to the next round. */
-function searchesFor(wish: Wish, ground: Ground, last?: Side, held = false, own?: Side): Search[][] {
-  if (wish.sure) return [[(size) => standing(wish, size, ground.stage)]];
-  const near: Search[] = [
-    // A name stays where it is if any form of its caption fits there.
-    own && ((size) => findPlace(wish, size, ground, own, true)),
-    // Beside its node, a wide name would reach the next one, so every form first tries below and above.
-    ...(wish.isWide && wish.side === 'below' && !own ? (['below', 'above'] as const) : []).map(
-      (side) => (size: Measured) => findPlace(wish, size, ground, side, true),
-    ),
-    !(own && wish.fixed) &&
-      ((size) =>
-        (wish.look.kind === 'callout' && placeAbove(wish, size, ground)) || findPlace(wish, size, ground, last, held)),
-  ];
-  const astray: Search = wish.needed && ((size) => findPlace({ ...wish, node: undefined }, size, ground, last, false));
-  // A callout has its line, so it may stand anywhere.
-  return wish.look.kind === 'callout'
-    ? [[...near, astray, (size) => placeAnywhere(wish, size, ground)]]
-    : [near, [astray]];
+/** What a label's search starts from. */
+interface Past {
+  /** Where it stood in the previous layout. */
+  readonly last: Stand | undefined;
+  /** It is too soon for it to move again. */
+  readonly isHeld: boolean;
+  /** The side of the text that it would replace. */
+  readonly own: Side | undefined;
 }
 
-/** Finds a place for the first of a wish's texts that fits. `own` is the side of the text that it would replace. */
-function fulfil(wish: Wish, ground: Ground, last?: Side, held = false, own?: Side): [Measured, Place] | null {
+const within = (faults: number, place: Place | null): Place | null => (place && place.faults <= faults ? place : null);
+
+/** The ways to look for a place, in rounds. A label gives up its growth before it goes on to the next round. */
+function searchesFor(wish: Wish, ground: Ground, { last, isHeld, own }: Past): Search[][] {
+  if (wish.sure) return [[(size) => standing(wish, size, ground.stage)]];
+  const tolerance = isHeld ? Infinity : ground.isMoving ? TOLERANCE.moving : TOLERANCE.still;
+  const kept = (seeker: Wish, size: Measured, side?: Side): Place | null =>
+    last && (side ?? last.side) === last.side ? keepPlace(seeker, size, ground, last, tolerance) : null;
+  const astray = { ...wish, isAstray: true };
+  // A callout has its line, so it may stand anywhere.
+  if (wish.hasLine) return [[(size) => kept(astray, size) ?? placeAnywhere(astray, size, ground)]];
+  const waits = isHeld && !wish.needed;
+  const offLines = (size: Measured, side?: Side) => within(TOLERANCE.moving, findPlace(wish, size, ground, side));
+  const on = (side: Side) => (size: Measured) => kept(wish, size, side) ?? findPlace(wish, size, ground, side);
+  const atHome: Search = (size) => within(last!.faults, findPlace(wish, size, ground, wish.side));
+  const near: Search[] = [
+    // A name that made way for a passing body returns to its own side.
+    wish.under && !own && !isHeld && last && last.side !== wish.side && atHome,
+    // A name stays where it is if any form of its caption fits there, and lies on no line.
+    own && ((size) => kept(wish, size, own) ?? offLines(size, own)),
+    // Beside its node, a wide name would reach the next one, so every form first tries below and above.
+    ...(wish.isWide && wish.side === 'below' && !own ? [on('below'), on('above')] : []),
+    !(own && wish.fixed) &&
+      ((size) => kept(wish, size) ?? (own ? offLines(size) : waits ? null : findPlace(wish, size, ground))),
+    own && on(own),
+  ];
+  return [near, [wish.needed && ((size) => kept(astray, size) ?? findPlace(astray, size, ground))]];
+}
+
+/** What a text says, wherever its lines break. */
+const wordsOf = ({ text, caption, badge, size }: Said): string => `${text}${caption}${badge}${size}`.replace(/\s/g, '');
+
+/** Finds a place for the first of a wish's texts that fits. Its lines break differently if that avoids a fault. */
+function fulfil(wish: Wish, ground: Ground, past: Past): [Measured, Place] | null {
   const { stage, growth } = ground;
   const { look, says } = wish;
   // Texts that state their sizes have made their own choice.
   const sizes = sizesDown(look.size, look.size - (says[0]?.size ? 0 : growth));
   const measured: Measured[][] = [];
-  for (const searches of searchesFor(wish, ground, last, held, own))
+  const cheapest = (search: Exclude<Search, false | undefined>, size: number) => {
+    let best = null as [Measured, Place] | null;
+    let words: string | undefined;
+    for (const [at, said] of says.entries()) {
+      if (words && wordsOf(said) !== words) continue;
+      const box = ((measured[size] ??= [])[at] ??= measure(wish, said, size, stage.right - stage.left, growth));
+      const place = box.width > 0 && search(box);
+      if (!place || place.cost + OTHER_FORM >= (best?.[1].cost ?? Infinity)) continue;
+      best = [box, place];
+      if (place.cost <= OTHER_FORM) break;
+      words = wordsOf(said);
+    }
+    return best;
+  };
+  for (const searches of searchesFor(wish, ground, past))
     for (const size of sizes)
-      for (const search of searches)
-        for (const [at, said] of search ? says.entries() : []) {
-          const box = ((measured[size] ??= [])[at] ??= measure(wish, said, size, stage.right - stage.left, growth));
-          const place = search && box.width > 0 && search(box);
-          if (place) return [box, place];
-        }
+      for (const search of searches) {
+        const found = search && cheapest(search, size);
+        if (found) return found;
+      }
   return null;
 }
 
+/** A text that could not avoid a line or an edge gets a background. */
+const backed = ({ look }: Wish, size: Measured, box: Box, ground: Ground): LaidText =>
+  laid(!look.ground && isStruck(box, ground) ? { ...look, ground: 'pill' } : look, size, box);
+
 /** Places labels one by one, the most important first. */
-function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0, waits = true }: LayoutOptions): Layout {
+function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0 }: LayoutOptions): Layout {
   const placed = new Map<string, LaidText>();
-  const memory = new Map<string, { side: Side; sinceMs: number }>();
+  const memory = new Map<string, Stand & { sinceMs: number }>();
   const lines: Box[] = [];
   const replaced = new Map<Wish, LaidText | undefined>();
   const lost = new Set<string | undefined>();
   for (const wish of wishes) {
-    const { key, kind } = wish.look;
+    const { key } = wish.look;
     const last = previous?.get(key);
-    const held = waits && !wish.needed && last !== undefined && nowMs - last.sinceMs < HOLD_MS;
+    const isHeld = open.isMoving && last !== undefined && nowMs - last.sinceMs < HOLD_MS;
     const own = placed.has(key) ? memory.get(key)?.side : undefined;
     const texts = [...open.texts, ...lines, ...open.cards.filter(({ node }) => node !== wish.node)];
     for (const text of placed.values()) if (text.key !== key) texts.push(text);
-    const found = !lost.has(wish.group) && fulfil(wish, { ...open, texts }, last?.side, held, own);
+    const found = !lost.has(wish.group) && fulfil(wish, { ...open, texts }, { last, isHeld, own });
     if (!found) {
       if (last && !own) memory.set(key, last);
       if (wish.group) lost.add(wish.group);
       continue;
     }
-    const [size, { side, box }] = found;
-    const leader = kind === 'callout' && leaderOf(box, wish.around);
-    // A line through plain text would strike it out.
-    const isCrossed = kind === 'plain' && key.startsWith('label/') && open.ways.some((way) => crosses(way, box));
-    const text = laid(isCrossed ? { ...wish.look, ground: 'pill' } : wish.look, size, box);
+    const [size, { side, across, down, faults, box }] = found;
+    const isAstray = wish.needed && !wish.sure && !overlaps(box, wish.around) && !isOwn(box, wish, open);
+    const leader = (wish.hasLine || isAstray) && leaderOf(box, wish.around);
+    const text = backed(wish, size, box, open);
     if (wish.group) replaced.set(wish, placed.get(key));
     placed.set(key, leader ? { ...text, leader } : text);
-    memory.set(key, last?.side === side ? last : { side, sinceMs: nowMs });
+    memory.set(key, { side, across, down, faults, sinceMs: last?.side === side ? last.sinceMs : nowMs });
     if (!leader) continue;
     const { from, to } = leader;
     lines.push(boxAround((from.x + to.x) / 2, (from.y + to.y) / 2, Math.abs(from.x - to.x), Math.abs(from.y - to.y)));
@@ -164,12 +208,15 @@ function withLines(layout: Layout, lost: readonly Wish[], ground: Ground): Layou
       .filter(({ size = SMALLEST }) => size === SMALLEST)
       .flatMap((said) => {
         const size = measure(wish, { caption, badge, ...said }, SMALLEST, stage.right - stage.left, growth);
-        const box = placeAnywhere(wish, size, { ...ground, texts: others })?.box;
+        const box = placeAnywhere({ ...wish, isAstray: true, hasLine: true }, size, { ...ground, texts: others })?.box;
         return box ? { size, box, away: gapBetween(box, wish.around) } : [];
       })
       .sort((a, b) => a.away - b.away);
     if (!nearest || nearest.away > LONGEST_LINE) continue;
-    texts = [...others, { ...laid(wish.look, nearest.size, nearest.box), leader: leaderOf(nearest.box, wish.around) }];
+    texts = [
+      ...others,
+      { ...backed(wish, nearest.size, nearest.box, ground), leader: leaderOf(nearest.box, wish.around) },
+    ];
     hidden = hidden.filter((id) => id !== wish.look.id);
   }
   return { ...layout, texts, hidden };
@@ -204,9 +251,11 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     bodies,
     cards: cardBoxes(picture, camera),
     texts: fixedTexts(picture, camera),
-    ways: waysOf(picture, camera),
+    contours: wishes.length > 0 ? contoursOf(picture, camera) : [],
+    messages: messageBoxes(picture, camera),
+    isMoving: options.waits ?? options.previous !== undefined,
     growth: growthOf(camera),
-    dear: (box: Box) => overRing(picture, camera, box),
+    isOnRing: (box: Box) => overRing(picture, camera, box),
   };
   const wide = placeFairly(wishes, ground, options);
   const names = namesIn(picture);

@@ -1,4 +1,5 @@
 /** Measures a label and its parts. */
+import { clamp } from '../clamp.ts';
 import { SMALLEST } from './names.ts';
 import type { Seeker } from './sides.ts';
 import { LINE_HEIGHT, type LaidText } from './text.ts';
@@ -22,12 +23,10 @@ export interface Wish extends Seeker {
   readonly priority: number;
   readonly group?: string | undefined;
   readonly sure?: boolean | undefined;
-  /** It takes any free side rather than be dropped, even one that is closer to another node. */
+  /** If it has no place beside its subject, it stands further away with a line, rather than be dropped. */
   readonly needed?: boolean | undefined;
   /** A name that is much wider than its node. */
   readonly isWide?: boolean;
-  /** It tries the sky first. */
-  readonly soars?: boolean;
 }
 
 export interface Measured extends Said {
@@ -81,8 +80,4 @@ export function measure({ look }: Wish, said: Said, usual: number, most: number,
   const width = Math.max(...lines.map((line) => line.width)) + pad * CALLOUT.across;
   const height = (lines.length * LINE_HEIGHT - 0.1) * size + pad * CALLOUT.down;
   return { text, caption, badge, badgeSize, size, width, height: badge ? Math.max(height + 2, badgeSize + 5) : height };
-}
-
-export function clamp(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(most, value));
 }

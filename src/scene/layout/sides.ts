@@ -1,8 +1,8 @@
 /** Finds a position for a label next to its subject. */
 import type { Size } from '../chart-view.ts';
-import { boxAround, gapBetween, overlaps } from './boxes.ts';
-import type { Body, Box } from './boxes.ts';
-import { awayFrom, crosses, type Way } from './link-paths.ts';
+import { boxAround, gapBetween, grown, type Box } from './boxes.ts';
+import { near } from './contours.ts';
+import { costOf, isFree, type Ground, type Subject } from './costs.ts';
 
 type Row = 'above' | 'below';
 /** `far` is fully to the side; otherwise it overlaps the subject's width by half. */
@@ -26,49 +26,54 @@ function rows(first: Row, last: Row): readonly Side[] {
 }
 
 /** A label to be placed. */
-export interface Seeker {
+export interface Seeker extends Subject {
   readonly side: keyof typeof SIDES;
-  /** The box to place it next to. */
-  readonly around: Box;
-  /** The anchor itself, if `around` also includes a body and so has empty corners. */
-  readonly spot?: Box;
   /** What it hangs from on the sides below, if that is not `around`. */
   readonly under?: Box;
-  /** Its distance from the subject in px, if not the usual one. */
-  readonly gap?: number;
-  /** The node or link that it describes. */
-  readonly node?: string | undefined;
-  readonly link?: string | undefined;
-  /** It goes exactly at its anchor, or at the side of the text that it replaces, or is dropped. */
+  /** It goes at its anchor, or at the side of the text that it replaces, or is dropped. */
   readonly fixed?: boolean;
 }
 
-export interface Place {
+/** Where a label stands in relation to its subject, which stays the same while they move. */
+export interface Stand {
   readonly side: Side;
-  readonly box: Box;
+  /** Its shift from the usual place on that side, in px. */
+  readonly across: number;
+  readonly down: number;
+  /** The cost of its faults. */
+  readonly faults: number;
 }
 
-/** The space that is already occupied. */
-export interface Ground {
-  readonly stage: Box;
-  readonly bodies: readonly Body[];
-  readonly cards: readonly Body[];
-  readonly texts: readonly Box[];
-  readonly ways: readonly Way[];
-  /** The px that text gains on this stage. */
-  readonly growth: number;
-  /** Whether a position should be avoided if possible. */
-  readonly dear: (box: Box) => boolean;
+export interface Place extends Stand {
+  readonly box: Box;
+  /** The cost of its faults, and of its distance from the preferred place. */
+  readonly cost: number;
 }
 
 /** The gap between a label and its subject, in px. */
 const OFF = 3;
-/** How many px closer another node or link may be before the label seems to belong to it. */
-const AMBIGUITY_PX = 1;
+const SHORTEST_LINE = 12;
+/** The cost of a place that is on none of the subject's sides. */
+const DETOUR = 50;
 
-function boxOn(side: Side, { around, under = around, gap = OFF }: Seeker, { width, height }: Size, stage: Box): Box {
+/** Steps away from the subject and along it, with their cost, cheapest first. */
+const shiftsOf = (aways: readonly number[], alongs: readonly number[]) =>
+  aways
+    .flatMap((away) => alongs.map((along) => ({ away, along, cost: 2 * Math.abs(away) + 2.5 * Math.abs(along) })))
+    .sort((a, b) => a.cost - b.cost);
+
+const SHIFTS = {
+  label: shiftsOf([0, -1, 1, -2, 2, 3], [0, -2, 2, -4, 4]),
+  /** A name can step over the lip of the ground that its node stands on. */
+  name: shiftsOf([0, 1, 2, 3, 4, 5, 6, 7], [0, -2, 2, -4, 4]),
+  centre: shiftsOf([0, -1, 1, -2, 2, -3, 3], [0, -2, 2, -4, 4, -7, 7]),
+  /** A callout has a line to its subject, so it can go further. */
+  callout: shiftsOf([0, -1, 2, 4, 6, 9, 12, 16, 21], [0, -3, 3, -7, 7]),
+};
+
+function boxOn(side: Side, { around, under = around, hasLine }: Seeker, { width, height }: Size, stage: Box): Box {
   const { left, right, top, bottom } = side.startsWith('below') ? under : around;
-  const off = side === 'centre' ? 0 : gap;
+  const off = side === 'centre' ? 0 : hasLine ? SHORTEST_LINE : OFF;
   const x = (left + right) / 2;
   const y = (top + bottom) / 2;
   const reach = (right - left) / 2 + (off && off + 2) + width / 2;
@@ -85,62 +90,76 @@ function boxOn(side: Side, { around, under = around, gap = OFF }: Seeker, { widt
   return boxAround(Math.round(slides ? inside : x + across), Math.round(down), width, height);
 }
 
-/** Whether a label in this box is clearly associated with its own subject. */
-export function isOwn(box: Box, { around, spot = around, node, link }: Seeker, { bodies, ways }: Ground): boolean {
-  if (link !== undefined) {
-    const own = ways.find(({ id }) => id === link);
-    const away = own ? awayFrom(own, box) : 0;
-    return ways.every((way) => way === own || awayFrom(way, box) >= away - AMBIGUITY_PX);
-  }
-  if (node === undefined) return true;
-  let own = gapBetween(box, spot);
-  let other = Infinity;
-  for (const body of bodies) {
-    if (body.node === undefined) continue;
-    if (body.node === node) own = Math.min(own, gapBetween(box, body));
-    else other = Math.min(other, gapBetween(box, body));
-  }
-  return other >= own - AMBIGUITY_PX;
+function shifted({ left, right, top, bottom }: Box, across: number, down: number): Box {
+  return { left: left + across, right: right + across, top: top + down, bottom: bottom + down };
 }
 
-/** Whether a box is on the stage and covers nothing. Texts keep a gap, or two would read as one. */
-export const isFree = (box: Box, { stage, bodies, texts }: Ground): boolean =>
-  box.left >= stage.left &&
-  box.right <= stage.right &&
-  box.top >= stage.top &&
-  box.bottom <= stage.bottom &&
-  !texts.some((other) => overlaps(box, other, 4) && box.top < other.bottom + 1 && other.top < box.bottom + 1) &&
-  !bodies.some((other) => overlaps(box, other, 1));
+/** The place that a label had, if it is still allowed and its faults cost at most `tolerance` more than they did. */
+export function keepPlace(seeker: Seeker, size: Size, ground: Ground, last: Stand, tolerance: number): Place | null {
+  const { side, across, down } = last;
+  const box = shifted(boxOn(side, seeker, size, ground.stage), across, down);
+  const faults = costOf(box, seeker, ground);
+  return faults < last.faults + tolerance ? { side, across, down, faults: last.faults, box, cost: 0 } : null;
+}
 
-/** Finds the first free side, trying the previous one first. If `held`, it is too soon to switch sides. */
-export function findPlace(
-  seeker: Seeker,
-  size: Size,
-  ground: Ground,
-  last: Side | undefined,
-  held: boolean,
-): Place | null {
-  const { stage, ways, dear } = ground;
-  const at = (side: Side): Place | null => {
-    const box = boxOn(side, seeker, size, stage);
-    if (isFree(box, ground) && isOwn(box, seeker, ground)) return { side, box };
-    // A name that would hang closer to a neighbour moves up to its own body.
-    const { under, around } = seeker;
-    return side === 'below' && under && under !== around
-      ? findPlace({ ...seeker, under: around }, size, ground, side, true)
-      : null;
-  };
-  // A name that made way for a passing body returns to its own side.
-  const kept = last && ((seeker.under && !held && at(seeker.side)) || at(last));
-  if (kept || held) return kept ?? null;
-  let second: Place | null = null;
-  for (const side of seeker.fixed ? (['centre'] as const) : SIDES[seeker.side]) {
-    const found = at(side);
-    // Off its preferred side, a label that overlaps a link would be mistaken for that link's label.
-    const onLink = found && side !== seeker.side && ways.some((way) => crosses(way, found.box));
-    // A name stays under its body even where that is dear. Beside it, it could be read as a neighbour's.
-    if (found && !onLink && ((seeker.under && side === 'below') || !dear(found.box))) return found;
-    second ??= found;
+/** The cheapest place on one side, if any costs less than `limit`. The side itself costs `base`. */
+function placeOn(side: Side, seeker: Seeker, size: Size, ground: Ground, base: number, limit: number): Place | null {
+  const usual = boxOn(side, seeker, size, ground.stage);
+  // A place that is taken well within its edges is not worth searching.
+  if (!seeker.hasLine && !isFree(grown(usual, -size.width / 4, -size.height / 3), ground)) return null;
+  const step = 4 + ground.growth / 2;
+  const isBeside = side === 'left' || side === 'right';
+  const outwards = side === 'left' || side.startsWith('above') ? -step : step;
+  const kind =
+    side === 'centre' ? side : seeker.hasLine ? 'callout' : seeker.under && side === 'below' ? 'name' : 'label';
+  let best = null as Place | null;
+  for (const { away, along, cost } of SHIFTS[kind]) {
+    if (base + cost >= (best?.cost ?? limit)) break;
+    const across = Math.round(isBeside ? away * outwards : along * step);
+    const down = Math.round(isBeside ? along * step : away * outwards);
+    const box = shifted(usual, across, down);
+    const faults = costOf(box, seeker, ground);
+    const total = base + cost + faults;
+    if (total < (best?.cost ?? limit)) best = { side, across, down, faults, box, cost: total };
   }
-  return second;
+  return best;
+}
+
+/** The cheapest place on any side, or on the given one. */
+export function findPlace(seeker: Seeker, size: Size, whole: Ground, only?: Side): Place | null {
+  const { around, under = around } = seeker;
+  const reach = grown(under, size.width + 100, size.height + 100 + under.bottom - around.top);
+  const ground = { ...whole, contours: near(whole.contours, reach) };
+  let best = null as Place | null;
+  for (const [at, side] of (only ? [only] : seeker.fixed ? (['centre'] as const) : SIDES[seeker.side]).entries()) {
+    // Readers expect names below and callouts above, and a corner points at little.
+    const base = at && at + (seeker.under || seeker.hasLine ? 34 : 10) + (side.includes('far') ? 10 : 0);
+    const limit = best?.cost ?? Infinity;
+    if (base < limit) best = placeOn(side, seeker, size, ground, base, limit) ?? best;
+    if (side !== 'below' || under === around) continue;
+    // A name that would hang closer to a neighbour moves up to its own body.
+    const close = placeOn(side, { ...seeker, under: around }, size, ground, base + 16, best?.cost ?? Infinity);
+    const usual = boxOn(side, seeker, size, ground.stage);
+    if (close) best = { ...close, across: close.box.left - usual.left, down: close.box.top - usual.top };
+  }
+  return best;
+}
+
+/** The cheapest place on the whole stage, for a label that has a line to its subject. */
+export function placeAnywhere(seeker: Seeker, size: Size, ground: Ground): Place | null {
+  const { stage } = ground;
+  const usual = boxOn('above', seeker, size, stage);
+  let best = findPlace(seeker, size, ground);
+  if (best && best.cost < DETOUR) return best;
+  for (let y = stage.top + size.height / 2; y < stage.bottom; y += 8)
+    for (let x = stage.left + size.width / 2 + 2; x < stage.right; x += 16) {
+      const box = boxAround(Math.round(x), Math.round(y), size.width, size.height);
+      const away = gapBetween(box, seeker.around);
+      if (away < 8 || DETOUR + away >= (best?.cost ?? Infinity)) continue;
+      const faults = costOf(box, seeker, ground);
+      const cost = DETOUR + away + faults;
+      if (cost < (best?.cost ?? Infinity))
+        best = { side: 'above', across: box.left - usual.left, down: box.top - usual.top, faults, box, cost };
+    }
+  return best;
 }

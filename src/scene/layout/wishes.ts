@@ -1,9 +1,8 @@
 /** Decides what each node, packet and label wants to say, how it looks, and how much it matters. */
 import type { Camera } from '../camera.ts';
-import { LIP } from '../ground/face.ts';
 import { PRIORITIES } from '../marks/priority.ts';
-import { packetPoint } from '../packet-path.ts';
-import type { LabelMark, NodeMark, Picture } from '../picture.ts';
+import { packetSolids } from '../packet-styles.ts';
+import type { LabelMark, NodeMark, PacketMark, Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { boxAround, gapBetween, nodeBox, overlaps, solidBox, type Body, type Box } from './boxes.ts';
 import { isThere } from './text.ts';
@@ -54,29 +53,6 @@ function underOf(camera: Camera, node: NodeMark, body: Box, bodies: readonly Bod
   return under;
 }
 
-/** Moves a name that would lie across the ground's front edge down onto the cliff, if the stage has room there. */
-function offRim({ islands }: Picture, camera: Camera, { x }: NodeMark, under: Box): Box {
-  const line = 1.2 * nameSize(camera) + 2;
-  const cuts = islands.map(({ outline, drop = 1 }) => ({
-    isSlab: drop < 0.5,
-    crossings: outline.flatMap((to, at) => {
-      const from = outline.at(at - 1)!;
-      return from.x < x === to.x < x ? [] : from.z + ((to.z - from.z) * (x - from.x)) / (to.x - from.x);
-    }),
-  }));
-  for (const { crossings } of cuts) {
-    const z = Math.max(...crossings);
-    // An edge inside other ground is not drawn.
-    if (cuts.some((other) => !other.isSlab && other.crossings.filter((each) => each > z).length % 2 === 1)) continue;
-    const rim = camera.project({ x, y: 0, z }).y;
-    const cliff = camera.project({ x, y: -LIP, z }).y;
-    const isAcross = rim < under.bottom + line - 4 && cliff > under.bottom;
-    if (crossings.length > 0 && isAcross && cliff + line + 4 < camera.frame.height - camera.frame.inset.bottom)
-      return { ...under, bottom: cliff };
-  }
-  return under;
-}
-
 /** On one line, such a name would reach under its neighbours. */
 const isSprawling = (text: string, camera: Camera): boolean =>
   textWidth(text, nameSize(camera), 650) > 0.36 * camera.frame.width;
@@ -109,8 +85,7 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
     const name = labels.some((label) => label.node === id && isName(label)) ? '' : inlay || node.caption;
     const caption = !inlay || isSaid(inlay, node.caption) ? '' : node.caption;
     const around = nodeBox(camera, node);
-    const own = underOf(camera, node, around, bodies);
-    const under = picture.plate.crop ? offRim(picture, camera, node, own) : own;
+    const under = underOf(camera, node, around, bodies);
     const look = {
       key: `node/${id}`,
       id,
@@ -172,6 +147,16 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
 export const labelledPackets = ({ packets }: Picture, { frame }: Camera): Picture['packets'] =>
   packets.filter(({ label, followed }) => label && (followed || frame.width >= PACKET_LABELS_FROM));
 
+const packetBox = (camera: Camera, packet: PacketMark): Box => solidBox(camera, packetSolids(packet, camera)[0]!);
+
+/** The boxes of the messages that stand out. A stream of small ones follows a line, which labels avoid anyway. */
+export const messageBoxes = ({ packets, solids }: Picture, camera: Camera): Body[] => [
+  ...packets
+    .filter(({ plain, label }) => label || !plain)
+    .map((packet) => Object.assign(packetBox(camera, packet), { id: packet.label ?? '' })),
+  ...solids.filter(({ moves, text }) => moves && text).map((solid) => solidBox(camera, solid)),
+];
+
 export function packetWishes(picture: Picture, camera: Camera): Wish[] {
   const wishes: Wish[] = [];
   const kinds = new Set<string>();
@@ -180,15 +165,13 @@ export function packetWishes(picture: Picture, camera: Camera): Wish[] {
     const kind = followed === 'each' ? id : `${packet.shape}/${role}`;
     if (!label || kinds.has(kind) || (packet.lost ?? 0) > 0.9) continue;
     kinds.add(kind);
-    const { x, y } = camera.project(packetPoint(packet));
-    const side = Math.max(18, (packet.shape === 'key' ? 0.8 : 0.5) * camera.scale);
     wishes.push({
       look: { key: `packet/${id}`, id, kind: 'plain', role, size: labelSize(camera), weight: 500, tone: 'text' },
       says: [{ text: label }, ...(brief ? [{ text: brief }] : [])],
       priority: PRIORITIES[followed ? 'followedMessage' : 'message'],
+      message: label,
       side: packet.labelSide ?? 'right',
-      // A body stands on its point, so a label above it needs more room.
-      around: boxAround(x, y, side, packet.labelSide === 'above' ? 2.7 * side : side),
+      around: packetBox(camera, packet),
     });
   }
   return wishes;
@@ -237,7 +220,7 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
     const size = label.small ? smallSize(camera) : named || strong ? nameSize(camera) : labelSize(camera);
     const tone = ground !== 'pill' || strong ? ROLES[role].text : 'text';
     const look = { key: `label/${id}`, id, role, size, weight: strong || named ? 650 : 500 };
-    const broken = strong ? [{ text: inTwoLines(text), badge }] : [];
+    const broken = strong ? wrapped(text).map((lines) => ({ text: lines, badge })) : [];
     const narrower = named ? wrapped(text) : aroundName(text, names);
     const isWide = textWidth(text, size, look.weight) > 0.8 * camera.frame.width;
     // A form that would be truncated gives way to a narrower one.
@@ -257,8 +240,9 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
           : { ...look, kind: named ? 'name' : 'plain', tone },
       node: label.node,
       link: label.link,
+      owner: id.split('/')[0],
       says: [
-        ...(strong && isWide ? [] : [{ text, badge }]),
+        ...(broken.length > 0 && isWide ? [] : [{ text, badge }]),
         ...broken,
         ...(badge || brief ? [{ text: brief ?? text }] : []),
         ...narrower.map((lines) => ({ text: lines })),
@@ -266,11 +250,10 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
       priority: named ? PRIORITIES.name : PRIORITIES[label.priority],
       side: isCallout ? 'above' : side,
       ...aroundLabel(picture, camera, label),
-      // In a chart, a long line would look like a link, and end beside another part.
-      ...(isCallout && { gap: 12, soars: picture.plate.scale === undefined }),
+      hasLine: isCallout,
       fixed: ground !== 'pill' && side === 'centre',
       sure: label.sure,
-      needed: strong || named,
+      needed: strong || named || PRIORITIES[label.priority] >= PRIORITIES.fact,
       group: label.group,
     };
   });

@@ -41,8 +41,6 @@ export interface LinePaint extends PaintBase {
   readonly dash?: 'dash' | 'dots';
   /** Adds an arrowhead at the end. */
   readonly arrow?: boolean;
-  /** Labels keep off it if they can, as they do with links. */
-  readonly avoided?: boolean;
   /** The link that clicking this line selects. */
   readonly link?: string;
 }

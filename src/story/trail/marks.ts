@@ -42,7 +42,7 @@ function linesOf(id: string, step: Step, spots: readonly Spot[], router: Router)
   const line = (part: string, along: readonly Spot[], weight: number, look: Partial<LinePaint> = {}): LinePaint => {
     const points = along.map((spot) => router.pointAt(spot));
     const width = router.lengthOf(weight * unit);
-    return { id: `${id}/${part}`, form: 'line', points, width, tone, over: true, moves: true, avoided: true, ...look };
+    return { id: `${id}/${part}`, form: 'line', points, width, tone, over: true, moves: true, ...look };
   };
   if (step.kind === 'arrived') return [line('way', spots, 0.125, { arrow: true })];
   if (step.kind === 'unsent')

@@ -1,36 +1,11 @@
 /** Finds label defects in a picture: text that overlaps, is next to the wrong body, is truncated or is missing. */
 import { formOf } from '../../../src/scene/node-body.ts';
-import { boxAround, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
-import type { Box } from '../../../src/scene/layout/boxes.ts';
+import { nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
-import { awayFrom, waysOf } from '../../../src/scene/layout/link-paths.ts';
 import { PRIORITIES } from '../../../src/scene/marks/priority.ts';
 import { ROLES } from '../../../src/scene/roles.ts';
+import { astray, say, struck, type LabelDefect } from './misreadings.ts';
 import type { Seen } from './moments.ts';
-
-export interface LabelDefect {
-  readonly kind: 'covered' | 'astray' | 'cut' | 'clipped' | 'nameless' | 'blank' | 'wide' | 'missing';
-  readonly what: string;
-}
-
-const say = ({ key, text, caption, badge }: LaidText): string =>
-  `“${[text, caption?.trim(), badge].filter(Boolean).join(' ')}” (${key})`;
-
-/** The distance between two boxes in px, or 0 if they touch. */
-const gap = (a: Box, b: Box): number =>
-  Math.hypot(Math.max(0, a.left - b.right, b.left - a.right), Math.max(0, a.top - b.bottom, b.top - a.bottom));
-
-/** The bounding boxes that a label could appear to refer to, each with its node. */
-function bodies({ picture, camera }: Seen): readonly { readonly of: string; readonly box: Box }[] {
-  return [
-    ...picture.nodes
-      .filter((node) => formOf(node) !== 'none')
-      .map((node) => ({ of: node.id, box: nodeBox(camera, node) })),
-    ...picture.solids.flatMap((solid) =>
-      solid.node === undefined || solid.finish === 'outline' ? [] : [{ of: solid.node, box: solidBox(camera, solid) }],
-    ),
-  ];
-}
 
 function covered({ layout: { texts } }: Seen): LabelDefect[] {
   return texts.flatMap((one, at) =>
@@ -39,39 +14,6 @@ function covered({ layout: { texts } }: Seen): LabelDefect[] {
       .filter((other) => overlaps(one, other, -1))
       .map((other) => ({ kind: 'covered' as const, what: `${say(one)} and ${say(other)}` })),
   );
-}
-
-/** Labels that are closer to another node than to their own. */
-function astray(seen: Seen): LabelDefect[] {
-  const all = bodies(seen);
-  return seen.layout.texts.flatMap((text): LabelDefect[] => {
-    // A line shows what a text belongs to.
-    if (text.leader || (text.kind !== 'name' && text.kind !== 'plain')) return [];
-    const mark = seen.picture.labels.find(({ id }) => text.key === `label/${id}`);
-    const of = mark ? mark.node : text.key.startsWith('node/') ? text.id : undefined;
-    if (of === undefined) return [];
-    const { x, y } = seen.camera.project(mark?.at ?? { x: 0, y: 0, z: Infinity });
-    const beside = mark ? gap(text, boxAround(x, y, 18, 18)) : Infinity;
-    const own = Math.min(beside, ...all.filter((body) => body.of === of).map(({ box }) => gap(text, box)));
-    const other = all
-      .filter((body) => body.of !== of)
-      .map((body) => ({ of: body.of, away: gap(text, body.box) }))
-      .sort((a, b) => a.away - b.away)[0];
-    return other && other.away < own - 1
-      ? [{ kind: 'astray', what: `${say(text)} of ${of} is ${Math.round(own - other.away)} px nearer to ${other.of}` }]
-      : [];
-  });
-}
-
-/** Link labels that are closer to another link than to their own. */
-function offLink({ picture, camera, layout: { texts } }: Seen): LabelDefect[] {
-  const ways = waysOf(picture, camera);
-  return picture.labels.flatMap((label): LabelDefect[] => {
-    const text = texts.find(({ key }) => key === `label/${label.id}`);
-    const own = ways.find(({ id }) => id === label.link);
-    const nearer = text && own && ways.find((way) => awayFrom(way, text) < awayFrom(own, text) - 1);
-    return nearer ? [{ kind: 'astray', what: `${say(text)} of ${own.id} is nearer to ${nearer.id}` }] : [];
-  });
 }
 
 function cut({ layout: { texts }, camera: { frame } }: Seen): LabelDefect[] {
@@ -172,7 +114,7 @@ export const collisionsOf = (seen: Seen): readonly LabelDefect[] => [...onNodes(
 export const defectsOf = (seen: Seen): readonly LabelDefect[] => [
   ...covered(seen),
   ...astray(seen),
-  ...offLink(seen),
+  ...struck(seen),
   ...cut(seen),
   ...clipped(seen),
   ...nameless(seen),

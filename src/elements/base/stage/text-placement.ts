@@ -185,7 +185,7 @@ export class TextPlacement {
     const kept = isRecent && carriedAlong(last, anchors, camera, look.unit);
     if (kept) return kept;
     this.layouts += 1;
-    const texts = this.#layOut(worded, view, look, nowMs);
+    const texts = this.#layOut(look.moving ? worded : picture, view, look, nowMs);
     const indices = new Map(anchors.map(({ key }, at) => [key, at]));
     // A value on top of a node is not among the picture's solids.
     const holders = texts.map(({ key, id }) => indices.get(key) ?? indices.get(`node/${id}`) ?? -1);

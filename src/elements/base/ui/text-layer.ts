@@ -115,7 +115,7 @@ export class TextLayer implements Labels {
   }
 
   /** The line from a callout to its cause is drawn below all text. */
-  #showLine(kept: LabelElement, { leader, ground = 'text' }: PlacedText): void {
+  #showLine(kept: LabelElement, { leader, kind, ground }: PlacedText): void {
     if (!leader) {
       kept.line?.remove();
       kept.line = null;
@@ -129,7 +129,7 @@ export class TextLayer implements Labels {
     const { from, to } = leader;
     const across = to.x - from.x;
     const down = to.y - from.y;
-    const ruled = `color: var(--_${ground}); width: ${Math.hypot(across, down).toFixed(1)}px; transform: translate(${from.x.toFixed(1)}px, ${from.y.toFixed(1)}px) rotate(${Math.atan2(down, across).toFixed(4)}rad)`;
+    const ruled = `color: var(--_${kind === 'callout' ? ground : 'text'}); width: ${Math.hypot(across, down).toFixed(1)}px; transform: translate(${from.x.toFixed(1)}px, ${from.y.toFixed(1)}px) rotate(${Math.atan2(down, across).toFixed(4)}rad)`;
     if (ruled !== kept.ruled) kept.line.style.cssText = kept.ruled = ruled;
   }
 }

@@ -5,7 +5,7 @@
 import { fitCamera } from '../../../scene/camera.ts';
 import { boxAround, gapBetween, overlaps } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
-import { clamp } from '../../../scene/layout/measure.ts';
+import { clamp } from '../../../scene/clamp.ts';
 import { signAmong, SMALLEST, smallSize } from '../../../scene/layout/names.ts';
 import { LINE_HEIGHT } from '../../../scene/layout/text.ts';
 import { textWidth } from '../../../scene/layout/widths.ts';

@@ -18,7 +18,7 @@ export function drawWatermark(
   const copies = layout.rows.filter(({ partition }) => partition === lane.partition);
   const top = { x: tileX(layout, at - 0.5), y: height * layout.size, z: copies[0]!.z - 0.2 };
   const points = [top, { x: top.x, z: copies.at(-1)!.z + DECK * layout.size }];
-  picture.paint({ form: 'line', id: `${lane.id}/watermark`, tone: 'text', width, over: true, avoided: true, points });
+  picture.paint({ form: 'line', id: `${lane.id}/watermark`, tone: 'text', width, over: true, points });
   return top;
 }
 

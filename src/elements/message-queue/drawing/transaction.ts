@@ -78,7 +78,7 @@ export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]):
     { ...back, x: to },
     { ...back, x: from },
   ];
-  const line = { form: 'line', tone: 'text', width: 0.08, over: true, closed: true, avoided: true } as const;
+  const line = { form: 'line', tone: 'text', width: 0.08, over: true, closed: true } as const;
   picture.paint({ ...line, id: 'transaction/outline', points });
   picture.label({
     ...fact('text', 'below'),

@@ -3,7 +3,8 @@ import { colors } from '../../../models/protocol/types.ts';
 import type { Untyped } from '../../../models/protocol/types.ts';
 import { fitCamera } from '../../../scene/camera.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
-import { crosses, waysOf } from '../../../scene/layout/link-paths.ts';
+import { contoursOf } from '../../../scene/layout/contours.ts';
+import { crosses } from '../../../scene/layout/nearness.ts';
 import { nodeRadius } from '../../../scene/node-body.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { momentOf } from '../../../story/moment.ts';
@@ -203,9 +204,9 @@ describe('the picture of a protocol', () => {
       for (const width of [358, 728]) {
         const { picture, camera, laid } = view({ ...definition, layout }, { nodes }, width);
         assert.equal(picture.links.length, (nodes * (nodes - 1)) / 2);
-        for (const way of waysOf(picture, camera))
-          for (const name of laid.filter(({ text }) => way.id.split('-').includes(text.toLowerCase())))
-            assert.ok(!crosses(way, name), `${way.id} crosses ${name.text} in a ${layout} at ${width} px`);
+        for (const way of contoursOf(picture, camera))
+          for (const name of laid.filter(({ text }) => way.of.split('-').includes(text.toLowerCase())))
+            assert.ok(!crosses(way, name), `${way.of} crosses ${name.text} in a ${layout} at ${width} px`);
       }
   });
 

@@ -1,7 +1,7 @@
 /** Measures a participant's card once, for everything that it will show: its body, name, values and own work. In px. */
 import { memoized } from '../../../../models/kernel/memoized.ts';
 import type { Size } from '../../../../scene/chart-view.ts';
-import { clamp } from '../../../../scene/layout/measure.ts';
+import { clamp } from '../../../../scene/clamp.ts';
 import type { Spot } from '../../script.types.ts';
 import { areTogether } from '../links.ts';
 import type { Link } from '../links.ts';

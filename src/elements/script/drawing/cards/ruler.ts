@@ -2,7 +2,7 @@
 import { numbersOn, scaleOf } from '../../../../models/script/scale.ts';
 import type { Size } from '../../../../scene/chart-view.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
-import { clamp } from '../../../../scene/layout/measure.ts';
+import { clamp } from '../../../../scene/clamp.ts';
 import type { Spot } from '../../script.types.ts';
 import { boxAt, most, plus, stack, total } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';

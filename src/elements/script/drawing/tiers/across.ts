@@ -1,6 +1,6 @@
 /** Tiers from left to right. Each message has a line of its own under its text, and later ones stand lower. */
 import { scaleOf } from '../../../../models/script/scale.ts';
-import { clamp } from '../../../../scene/layout/measure.ts';
+import { clamp } from '../../../../scene/clamp.ts';
 import type { Spot } from '../../script.types.ts';
 import { cardsOf } from '../cards/card.ts';
 import type { Card, Sizes } from '../cards/card.ts';

@@ -1,5 +1,5 @@
 /** Places the texts in the channel between two tiers that run downward. In px, from the channel's top. */
-import { clamp } from '../../../../scene/layout/measure.ts';
+import { clamp } from '../../../../scene/clamp.ts';
 import type { Spot } from '../../script.types.ts';
 import type { Sizes } from '../cards/card.ts';
 import { areTogether } from '../links.ts';

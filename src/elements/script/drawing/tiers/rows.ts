@@ -1,5 +1,5 @@
 /** The width and the form of each card when the tiers run downward. */
-import { clamp } from '../../../../scene/layout/measure.ts';
+import { clamp } from '../../../../scene/clamp.ts';
 import { cardsOf } from '../cards/card.ts';
 import type { Card, Sizes } from '../cards/card.ts';
 import type { Link } from '../links.ts';

@@ -1,0 +1,131 @@
+/** Judges a place for a label: whether it is free, what it seems to name there, and what passes through it. */
+import { gapBetween, grown, overlaps, type Body, type Box } from './boxes.ts';
+import { isPartOf, passingThrough, type Contour } from './contours.ts';
+import { leaderOf } from './leader.ts';
+import { crosses, gapTo, isNearest } from './nearness.ts';
+
+/** What a label describes. */
+export interface Subject {
+  /** The box to place it next to. */
+  readonly around: Box;
+  /** The anchor itself, if `around` also includes a body and so has empty corners. */
+  readonly spot?: Box;
+  readonly node?: string | undefined;
+  readonly link?: string | undefined;
+  /** A label without a node or link describes what is at its anchor, or the node that its id begins with. */
+  readonly owner?: string | undefined;
+  /** The words on a message. Any message with the same words will do as their subject. */
+  readonly message?: string;
+  /** A line leads from the label to its subject. */
+  readonly hasLine?: boolean;
+  /** It has no place beside its subject, so it may stand nearer to another. */
+  readonly isAstray?: boolean;
+}
+
+/** The space that is already occupied. */
+export interface Ground {
+  readonly stage: Box;
+  readonly bodies: readonly Body[];
+  readonly cards: readonly Body[];
+  readonly texts: readonly Box[];
+  readonly contours: readonly Contour[];
+  /** The messages in flight, with their words as the id, and the other things that travel. */
+  readonly messages: readonly Body[];
+  /** In a moving picture, a message will soon have passed, so only the labels of other messages make way for it. */
+  readonly isMoving: boolean;
+  /** The px that text gains on this stage. */
+  readonly growth: number;
+  /** Whether a box lies on the band of a ring. */
+  readonly isOnRing: (box: Box) => boolean;
+}
+
+/** What each fault of a place costs. For comparison, a step away from the subject costs 2, and another side 10 or more. */
+const COSTS = { way: 70, line: 70, edge: 24, road: 12, message: 40, crowded: 9, doubtful: 40, astray: 30 };
+/** A label that is this many px from a thing does not stand beside it, and readers follow its line instead. */
+const APART = 14;
+/** The least gap between texts on one line, in px. Any closer, and two would read as one. */
+const WORD_GAP = 7;
+
+/** Whether a box is on the stage and covers nothing. */
+export function isFree(box: Box, { stage, bodies, texts }: Ground): boolean {
+  if (box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom)
+    return false;
+  const room = grown(box, WORD_GAP, 1);
+  return !texts.some((other) => overlaps(room, other)) && !bodies.some((other) => overlaps(box, other, 1));
+}
+
+/** The distances from a label to its subject, and to the nearest other thing that it could name. */
+function distancesOf(box: Box, { around, spot = around, node, link, owner, message }: Subject, ground: Ground) {
+  let own = gapBetween(box, spot);
+  let rival = Infinity;
+  const meet = (other: Box, isSubject: boolean): void => {
+    // The bounding box of a contour is quicker to measure, and never further away.
+    if (gapBetween(box, other) >= (isSubject ? own : rival)) return;
+    if (isSubject) own = Math.min(own, gapTo(box, other));
+    else rival = Math.min(rival, gapTo(box, other));
+  };
+  if (message) {
+    for (const each of ground.messages) if (each.id !== undefined) meet(each, each.id === message);
+  } else if (link) {
+    for (const each of ground.contours)
+      if (each.kind === 'way' || each.kind === 'road') meet(each, isPartOf(each, link));
+  } else
+    for (const body of ground.bodies)
+      if (body.node) meet(body, body.node === (node ?? owner) || (!node && overlaps(body, spot, 4)));
+  return { own, rival };
+}
+
+/** Whether a label in this box is nearer to its subject than to anything else that it could name. */
+export function isOwn(box: Box, subject: Subject, ground: Ground): boolean {
+  const { own, rival } = distancesOf(box, subject, ground);
+  return isNearest(own, rival);
+}
+
+/** Letters do not reach the top and bottom of their line. */
+const inkOf = (box: Box): Box => grown(box, 0, -2);
+
+/** Whether a line or an edge would strike out a text. */
+export const isStruck = (box: Box, { contours }: Ground): boolean =>
+  passingThrough(contours, inkOf(box)).some(({ kind }) => kind !== 'road');
+
+/** The cost of the lines and edges under a label. One that is centred on a line is meant to lie on it. */
+function crossingCost(box: Box, { around, hasLine }: Subject, { contours }: Ground): number {
+  const crossed = passingThrough(contours, inkOf(box));
+  if (crossed.length === 0) return 0;
+  const own =
+    around.left === around.right && passingThrough(crossed, grown(around, 1)).find(({ kind }) => kind !== 'edge');
+  const costs = new Map<string, number>();
+  for (const contour of crossed) {
+    // An edge does not disturb a text that has a background anyway.
+    const isHarmless = contour.kind === 'edge' ? own || hasLine : own && isPartOf(contour, own.of);
+    if (!isHarmless) costs.set(contour.of, COSTS[contour.kind]);
+  }
+  let sum = 0;
+  for (const cost of costs.values()) sum += cost;
+  return sum;
+}
+
+/** A label's own line must not strike out another text, or seem to end at another body. */
+function leaderCost(box: Box, { around }: Subject, { texts, bodies }: Ground): number {
+  const line = leaderOf(box, around);
+  const strikes = texts.some((text) => crosses(line, grown(text, 2, -1)));
+  const passes = bodies.some((body) => crosses(line, grown(body, -3)) && !overlaps(body, around));
+  return (strikes ? 3 * COSTS.line : 0) + (passes ? COSTS.edge : 0);
+}
+
+/** How bad a place is: 0 if it has no fault, and Infinity if the label must not stand there. */
+export function costOf(box: Box, subject: Subject, ground: Ground): number {
+  if (!isFree(box, ground)) return Infinity;
+  const { own, rival } = distancesOf(box, subject, ground);
+  if (!isNearest(own, rival) && !subject.isAstray) return Infinity;
+  let cost = crossingCost(box, subject, ground) + (isNearest(own, rival) ? 0 : COSTS.astray * (rival < APART ? 5 : 1));
+  // Doubt begins where the rival is about twice as far away as the subject.
+  cost += Math.max(0, 1 - rival / (2 * own + 8)) * COSTS.doubtful;
+  const room = grown(box, 2 * WORD_GAP, 4);
+  if (subject.around.left < subject.around.right && ground.texts.some((text) => overlaps(room, text)))
+    cost += COSTS.crowded;
+  if ((subject.message || !ground.isMoving) && ground.messages.some((each) => overlaps(box, each)))
+    cost += subject.message ? Infinity : COSTS.message;
+  if (subject.hasLine) cost += leaderCost(box, subject, ground);
+  return cost + (ground.isOnRing(box) ? COSTS[subject.hasLine ? 'line' : 'edge'] : 0);
+}

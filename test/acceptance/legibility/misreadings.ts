@@ -1,0 +1,132 @@
+/** Finds labels that a reader would match with the wrong thing, and those that lines, edges or messages run into. */
+import { boxAround, grown, nodeBox, overlaps, solidBox, type Box } from '../../../src/scene/layout/boxes.ts';
+import { contoursOf, isPartOf, passingThrough } from '../../../src/scene/layout/contours.ts';
+import type { LaidText } from '../../../src/scene/layout/labels.ts';
+import { crosses, gapTo } from '../../../src/scene/layout/nearness.ts';
+import { messageBoxes } from '../../../src/scene/layout/wishes.ts';
+import { formOf } from '../../../src/scene/node-body.ts';
+import type { Seen } from './moments.ts';
+
+export interface LabelDefect {
+  readonly kind: string;
+  readonly what: string;
+}
+
+export const say = ({ key, text, caption, badge }: LaidText): string =>
+  `“${[text, caption?.trim(), badge].filter(Boolean).join(' ')}” (${key})`;
+
+/** The texts that the layout places. Values stand on their objects, and blocks where their picture reserved room. */
+const labelsOf = ({ layout }: Seen): LaidText[] =>
+  layout.texts.filter(({ kind }) => ['name', 'plain', 'callout', 'disc'].includes(kind));
+
+const markOf = ({ picture }: Seen, { key }: LaidText) => picture.labels.find(({ id }) => key === `label/${id}`);
+
+function anchorOf(seen: Seen, text: LaidText, size: number): Box | undefined {
+  const mark = markOf(seen, text);
+  const at = mark && seen.camera.project(mark.at);
+  return at && boxAround(at.x, at.y, size, size);
+}
+
+/** Everything that a text could appear to name, and whether it does. */
+function candidatesFor(seen: Seen, text: LaidText): { of: string; shape: Box; isOwn: boolean }[] {
+  const { picture, camera } = seen;
+  if (text.key.startsWith('packet/')) {
+    const { label } = picture.packets.find(({ id }) => id === text.id)!;
+    return messageBoxes(picture, camera)
+      .filter(({ id }) => id !== undefined)
+      .map((shape) => ({ of: 'another message', shape, isOwn: shape.id === label }));
+  }
+  const mark = markOf(seen, text);
+  const anchor = anchorOf(seen, text, 18);
+  const own = anchor ? [{ of: text.id, shape: anchor, isOwn: true }] : [];
+  if (mark?.link) {
+    const ways = contoursOf(picture, camera).filter(({ kind }) => kind === 'way' || kind === 'road');
+    return [...own, ...ways.map((shape) => ({ of: shape.of, shape, isOwn: isPartOf(shape, mark.link) }))];
+  }
+  const node = mark ? mark.node : text.id;
+  const bodies = [
+    ...picture.nodes
+      .filter((each) => formOf(each) !== 'none' || each.id === node)
+      .map((each) => ({ of: each.id, shape: nodeBox(camera, each) })),
+    ...picture.solids
+      .filter((solid) => solid.node !== undefined && solid.finish !== 'outline')
+      .map((solid) => ({ of: solid.node!, shape: solidBox(camera, solid) })),
+  ];
+  return [
+    ...own,
+    ...bodies.map((body) => ({
+      ...body,
+      isOwn: node ? body.of === node : text.id.startsWith(`${body.of}/`) || overlaps(body.shape, anchor!, 4),
+    })),
+  ];
+}
+
+/**
+ * Labels that are nearer to something else than to their subject.
+ *
+ * @param allowsLines - In a crowded picture, a label may stand elsewhere if a line leads to its subject.
+ */
+export function astray(seen: Seen, allowsLines = true): LabelDefect[] {
+  return labelsOf(seen).flatMap((text) => {
+    if (text.leader && allowsLines) return [];
+    const [nearest] = candidatesFor(seen, text)
+      .map((each) => ({ ...each, away: gapTo(text, each.shape) }))
+      .sort((a, b) => a.away - b.away || Number(b.isOwn) - Number(a.isOwn));
+    // A callout in the open sky stands beside nothing, so readers follow its line.
+    return nearest!.isOwn || (text.leader && nearest!.away >= 14)
+      ? []
+      : { kind: 'astray', what: `${say(text)} is nearer to ${nearest!.of}` };
+  });
+}
+
+const through = ({ picture, camera }: Seen, box: Box) =>
+  passingThrough(contoursOf(picture, camera), box).filter(({ kind }) => kind !== 'road');
+
+/** Labels without a background that a line or an edge passes through. */
+export const struck = (seen: Seen): LabelDefect[] =>
+  labelsOf(seen).flatMap((text) => {
+    const [line] = text.ground ? [] : through(seen, grown(text, 0, -2));
+    return line ? { kind: 'struck', what: `${line.of} passes through ${say(text)}` } : [];
+  });
+
+/** Labels that lie on another's arrow or link, which they hide and seem to describe. */
+export const onArrows = (seen: Seen): LabelDefect[] =>
+  labelsOf(seen).flatMap((text) => {
+    // The label of a message travels along the links.
+    if (text.key.startsWith('packet/')) return [];
+    const mark = markOf(seen, text);
+    const own = mark?.side === 'centre' ? through(seen, anchorOf(seen, text, 2)!).map(({ of }) => of) : [];
+    const way = through(seen, grown(text, -2)).find(
+      (each) => each.kind === 'way' && !own.includes(each.of) && !isPartOf(each, mark?.link),
+    );
+    return way ? { kind: 'on an arrow', what: `${say(text)} lies on ${way.of}` } : [];
+  });
+
+/** Labels over the middle of a message. */
+export const onMessages = (seen: Seen): LabelDefect[] =>
+  labelsOf(seen)
+    .filter((text) =>
+      messageBoxes(seen.picture, seen.camera).some((box) => overlaps(text, box, (box.left - box.right) / 3)),
+    )
+    .map((text) => ({ kind: 'on a message', what: say(text) }));
+
+/** Labels that read as one, and those that another's line strikes out. */
+export const entangled = (seen: Seen): LabelDefect[] =>
+  labelsOf(seen).flatMap((text, at, all) =>
+    all
+      .filter(
+        (other, index) =>
+          (index > at && overlaps(grown(text, 6, -2), other)) ||
+          (index !== at && text.leader && crosses(text.leader, grown(other, -2))),
+      )
+      .map((other) => ({ kind: 'entangled', what: `${say(text)} and ${say(other)}` })),
+  );
+
+/** The standard for our own figures and steps, which have room for every label beside its subject. */
+export const misreadingsOf = (seen: Seen): LabelDefect[] => [
+  ...astray(seen, false),
+  ...struck(seen),
+  ...onArrows(seen),
+  ...onMessages(seen),
+  ...entangled(seen),
+];
