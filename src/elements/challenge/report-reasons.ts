@@ -12,5 +12,5 @@ export function reportReasons(problems: Problems, game: Game, [problem]: readonl
   const { element, attribute = '', phrase } = problem;
   const value = excerpt(element.getAttribute(attribute) ?? '');
   const topic = `${attribute} ${value}`;
-  problems.report('reasons', { code: 'bad-attribute', topic, recoverable: true, attribute, value, phrase });
+  problems.report('reasons', { code: 'bad-attribute', topic, attribute, value, phrase });
 }

@@ -4,7 +4,6 @@ import { LinkedDiagrams } from '../base/linked-diagrams.ts';
 import { Companion } from '../base/companion.ts';
 import { define } from '../base/page/define.ts';
 import { diagramWithId } from '../base/page/find-diagram.ts';
-import { excerpt } from '../../models/kernel/grammar.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
 import { addDefaults } from '../../story/text/strings.ts';
@@ -15,7 +14,7 @@ import { problemList } from '../base/ui/problem-list.ts';
 import { presenterStyles } from './presenter.styles.ts';
 import { Presentation } from './presentation.ts';
 import type { PresentedDiagram } from './presentation.ts';
-import { listedProblem } from '../../story/checks/listed-for.ts';
+import { listedProblem, reportListed } from '../../story/checks/listed-for.ts';
 import { idsIn } from '../../story/markup/find-diagram.ts';
 import { isDiagramTag } from '../../story/markup/diagram-tag.ts';
 
@@ -66,9 +65,9 @@ export class DsPresenter extends Companion implements SettingProperties<typeof o
   @setting(own) theme!: string;
 
   protected readonly slug = 'presenter';
-  readonly #linked = new LinkedDiagrams(
+  readonly #linked: LinkedDiagrams = new LinkedDiagrams(
     this,
-    () => this.#reportProblems(),
+    () => reportListed(this.problems, this.for, listedProblem(this.for, this.#linked.links)),
     () => undefined,
   );
   readonly #presentation = new Presentation(
@@ -103,7 +102,6 @@ export class DsPresenter extends Companion implements SettingProperties<typeof o
       this.problems.report('nothing', {
         code: 'bad-attribute',
         topic: 'nothing',
-        recoverable: true,
         phrase: advice('presenter.error.no-notes'),
       });
     return begun;
@@ -134,21 +132,6 @@ export class DsPresenter extends Companion implements SettingProperties<typeof o
       this.#linked.stop();
       this.problems.clear('for');
     }
-  }
-
-  #reportProblems(): void {
-    const phrase = listedProblem(this.for, this.#linked.links);
-    if (!phrase) return this.problems.clear('for');
-    const value = excerpt(this.for);
-    this.problems.report('for', {
-      code: 'bad-attribute',
-      topic: `for ${value}`,
-      recoverable: true,
-      attribute: 'for',
-      value,
-      used: '',
-      phrase,
-    });
   }
 
   #diagrams(): readonly PresentedDiagram[] {

@@ -48,7 +48,7 @@ async function checkDeterminism({ context: { host, problems, settings }, session
   await new Promise((resolve) => setTimeout(resolve, 20));
   if (replay() === first) return;
   const phrase = message('protocol.error.not-deterministic');
-  problems.report('determinism', { code: 'invariant', topic: 'determinism', recoverable: true, phrase });
+  problems.report('determinism', { code: 'invariant', topic: 'determinism', phrase });
 }
 
 export function supervise(parts: Parts, { lateFailureListeners }: Protocol): void {

@@ -6,7 +6,6 @@ import { Companion } from '../base/companion.ts';
 import { define } from '../base/page/define.ts';
 import { Visibility } from '../base/page/visibility.ts';
 import type { ModelEventDetail } from '../base/events.ts';
-import { excerpt } from '../../models/kernel/grammar.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
 import { addDefaults } from '../../story/text/strings.ts';
@@ -21,7 +20,7 @@ import { problemList } from '../base/ui/problem-list.ts';
 import { timelineStyles } from './timeline.styles.ts';
 import { EventSentences } from './event-sentences.ts';
 import type { DiagramEvent } from './event-sentences.ts';
-import { listedProblem } from '../../story/checks/listed-for.ts';
+import { listedProblem, reportListed } from '../../story/checks/listed-for.ts';
 import { idsIn } from '../../story/markup/find-diagram.ts';
 
 addDefaults('en', strings);
@@ -129,21 +128,11 @@ export class DsTimeline extends Companion implements SettingProperties<typeof ow
   #reportProblems(): void {
     const { links } = this.#linked;
     const phrase = listedProblem(this.for, links, advice('timeline.error.no-diagram'));
-    if (!phrase) return this.problems.clear('for');
-    const value = excerpt(this.for);
     const used = links
       .filter(({ problem }) => !problem)
       .map(({ id }) => id)
       .join(' ');
-    this.problems.report('for', {
-      code: 'bad-attribute',
-      topic: `for ${value}`,
-      recoverable: true,
-      attribute: 'for',
-      value,
-      used,
-      phrase,
-    });
+    reportListed(this.problems, this.for, phrase, used);
   }
 
   // ---- updating the list

@@ -81,7 +81,6 @@ export function reportUnknownAttributes(
     problems.report(`strange ${name}`, {
       code: 'bad-attribute',
       topic: `strange ${name}`,
-      recoverable: true,
       attribute: name,
       value: excerpt(value),
       used: '',

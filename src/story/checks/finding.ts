@@ -26,7 +26,8 @@ export interface Problem {
   readonly phrase: Phrase;
   /** The console gets one warning per tag and topic, such as `servers range`. */
   readonly topic: string;
-  readonly recoverable: boolean;
+  /** Defaults to true. */
+  readonly recoverable?: boolean;
   /** Readers are unaffected, so only the console and the event report it. */
   readonly quiet?: boolean;
   readonly attribute?: string;

@@ -29,7 +29,6 @@ export function reportBadSettings(problems: ProblemSink, settings: Settings, sug
     problems.report(key, {
       code: 'bad-attribute',
       topic: `${attribute} ${code}`,
-      recoverable: true,
       attribute,
       value,
       used,
@@ -53,7 +52,6 @@ export function reportConflicts(problems: ProblemSink, settings: ResolvedSetting
     problems.report(`together ${name}`, {
       code: 'bad-attribute',
       topic: `${attribute} together`,
-      recoverable: true,
       attribute,
       value,
       used,
@@ -87,7 +85,6 @@ export function reportUnusedNames<State>(
   problems.report('names', {
     code: 'bad-attribute',
     topic: 'names unused',
-    recoverable: true,
     attribute: 'names',
     value: excerpt(settings.textOf('names') ?? ''),
     used,
@@ -118,7 +115,6 @@ export function reportBadChildren(
   problems.report(key, {
     code: 'bad-child',
     topic: `${key} ${inEnglish(first)}`,
-    recoverable: true,
     phrase: joinProblems(phrases),
     quiet,
   });
@@ -135,7 +131,6 @@ export function reportBadPictures(
   problems.report('picture', {
     code: 'bad-attribute',
     topic: inEnglish(phrase),
-    recoverable: true,
     attribute,
     value,
     used,
@@ -168,7 +163,6 @@ export function reportBadSync(problems: ProblemSink, settings: Settings, reason:
   problems.report('sync', {
     code: 'bad-attribute',
     topic: 'sync',
-    recoverable: true,
     attribute: 'sync',
     value,
     used: '',
@@ -184,7 +178,6 @@ export function reportLostSteps(problems: ProblemSink, steps: readonly Finding[]
   problems.report('steps', {
     code: 'bad-attribute',
     topic: `steps ${inEnglish(phrase)}`,
-    recoverable: true,
     attribute: 'data-ds-for',
     value: excerpt(ids.join(' ')),
     used: '',
@@ -202,7 +195,6 @@ export function reportMissingView(
   problems.report('view', {
     code: 'no-webgl',
     topic: 'view webgl',
-    recoverable: true,
     phrase: message('error.no-webgl', { why: { template: reason } }),
   });
 }
@@ -217,7 +209,6 @@ export function reportMissingControls(
   problems.report(key, {
     code: 'load',
     topic: 'controls',
-    recoverable: true,
     phrase: message('error.load-controls', { why: errorMessage(error) }),
   });
 }
@@ -232,7 +223,6 @@ export function reportMissingLanguage(
   problems.report('language', {
     code: 'load',
     topic: 'language',
-    recoverable: true,
     phrase: message('error.load-language', {
       value: excerpt(language),
       why: errorMessage(error),

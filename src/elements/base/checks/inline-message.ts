@@ -19,7 +19,7 @@ export function reportInline(
   };
   const problems = new Problems(element, say);
   show(said);
-  problems.report(topic, { code: 'bad-child', topic, recoverable: true, phrase });
+  problems.report(topic, { code: 'bad-child', topic, phrase });
   loadPart(() => import('../../../story/languages/index.ts'))
     .then(({ fetchWords }) => fetchWords(language, '', loadPart))
     .then(say, () => undefined);

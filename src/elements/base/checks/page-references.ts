@@ -29,7 +29,6 @@ export function reportDuplicateId(diagram: Element, problems: Problems): void {
     problems.report('id', {
       code: 'bad-attribute',
       topic: `id ${value}`,
-      recoverable: true,
       attribute: 'id',
       value,
       phrase,

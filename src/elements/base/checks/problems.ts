@@ -40,7 +40,7 @@ export class Problems implements ProblemSink {
 
   /** True while an unrecoverable problem is active. */
   get fatal(): boolean {
-    return [...this.#shown.values()].some((problem) => !problem.recoverable);
+    return [...this.#shown.values()].some((problem) => problem.recoverable === false);
   }
 
   /** Sets the problem for `key`, logs it and fires `ds-error`. Does nothing if the message is unchanged. */
@@ -58,7 +58,7 @@ export class Problems implements ProblemSink {
       if (consoleErrorCodes.includes(problem.code)) console.error(line);
       else console.warn(line);
     }
-    fire(this.#host, 'ds-error', { ...detail, message, messageIds: idsOf(phrase) });
+    fire(this.#host, 'ds-error', { recoverable: true, ...detail, message, messageIds: idsOf(phrase) });
   }
 
   clear(key: string): void {

@@ -93,7 +93,6 @@ export class Gestures<Config extends object, State> {
     problems.report('gestures', {
       code: 'bad-attribute',
       topic: inEnglish(phrase),
-      recoverable: true,
       attribute: gestureAttribute,
       phrase,
     });

@@ -85,7 +85,6 @@ export class CommandListener<Config extends object, State> implements ReactiveCo
           this.#context.problems.report('command', {
             code: 'bad-action',
             topic: `command ${text}`,
-            recoverable: true,
             phrase,
           });
       })

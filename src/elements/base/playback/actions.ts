@@ -110,7 +110,6 @@ export class Actions<Config extends object, State> {
     const phrase = message('child.no-effect', { child: `act("${action}")`, why: result.reason });
     this.#context.problems.report('deferred action', {
       code: 'bad-action',
-      recoverable: true,
       topic: 'deferred action',
       phrase,
     });

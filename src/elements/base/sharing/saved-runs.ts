@@ -48,7 +48,6 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
       this.#context.problems.report('address', {
         code: 'bad-source',
         topic: 'address',
-        recoverable: true,
         phrase: message('saved-run.invalid-link', {
           why: errorMessage(error),
         }),
@@ -87,7 +86,6 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
         this.#context.problems.report('source', {
           code: 'bad-source',
           topic: `src ${value}`,
-          recoverable: true,
           attribute: 'src',
           value,
           phrase: message('saved-run.load-failed', {
@@ -147,7 +145,6 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     this.#context.problems.report('replay', {
       code: 'bad-source',
       topic: 'replay',
-      recoverable: true,
       phrase: message(
         !otherRules
           ? 'saved-run.incomplete'
@@ -167,7 +164,6 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
       problems.report('version', {
         code: 'bad-source',
         topic: `version ${excerpt(saved)}`,
-        recoverable: true,
         value: excerpt(saved),
         used: version,
         phrase: message('saved-run.other-version', {

@@ -168,7 +168,6 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
       this.problems.report(about, {
         code: about === 'end' ? 'bad-child' : 'bad-attribute',
         topic: `${about} ${value}`,
-        recoverable: true,
         ...(about !== 'end' && { attribute: about, value }),
         phrase,
       });
@@ -217,7 +216,6 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
           this.problems.report('text', {
             code: 'bad-child',
             topic: `text ${name}`,
-            recoverable: true,
             quiet: true,
             phrase,
           });
