@@ -1,8 +1,9 @@
 /** Actions available to readers and scenarios. */
 import type { ActionCall, ModelContext } from '../kernel/context.ts';
+import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import { restartVerdict } from '../kernel/history-live.ts';
-import type { Action, ActionResult } from '../kernel/model.ts';
+import type { ActionResult } from '../kernel/model.ts';
 import { cutter, messageActions } from '../kernel/network-actions.ts';
 import { hasCuts } from '../kernel/network-state.ts';
 import { done } from '../kernel/refusal.ts';
@@ -22,7 +23,8 @@ import type { Version } from './version.ts';
 import { hasSeen } from './version.ts';
 import type { World } from './world.ts';
 
-type Call = ActionCall<ModelContext<CapState, World, Rules>>;
+type Context = ModelContext<CapState, World, Rules>;
+type Call = ActionCall<Context>;
 
 type Verb = (call: Call) => ActionResult;
 
@@ -230,16 +232,10 @@ const actions = [
   ['choose', choose],
   ['quorum', quorum],
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
 export type CapTheoremAction = (typeof actions)[number][0];
 
-export function act(state: CapState, action: Action, world: World, rules: Rules): ActionResult {
-  const verb = verbs.get(action.action);
-  return verb === undefined
-    ? refused('cap-theorem.error.unknown-action', { action: action.action })
-    : verb({ state, target: action.target, args: action.args ?? {}, world, rules });
-}
+export const act = byAction<Context>(actions, (action) => refused('cap-theorem.error.unknown-action', { action }));
 
 export function onPlan(
   state: CapState,

@@ -43,8 +43,8 @@ export function capTheorem(rules: Rules = capRules): Model<CapConfig, CapState> 
       handle({ state, world, rules }, event);
       emitVerdict(state, world);
     },
-    act: (state, action, world) => act(state, action, world, rules),
-    configure: (state, config, changed, world) => configure(state, config, changed, world),
+    act: (state, action, world) => act({ state, world, rules }, action),
+    configure,
     copy: copyState,
     hashed: (state) => ({
       ...state,

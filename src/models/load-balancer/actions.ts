@@ -1,10 +1,11 @@
 /** Actions available to readers and scenarios, and live settings. */
 import type { ActionCall } from '../kernel/context.ts';
+import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
-import type { Action, ActionResult } from '../kernel/model.ts';
+import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
-import { randomTarget } from '../kernel/targets.ts';
+import { randomTarget, targeting } from '../kernel/targets.ts';
 import { resume, stop, serveQueue } from './backends.ts';
 import { expireOverdueRequests, stopBalancer } from './balancing.ts';
 import { issue, startArrivals } from './clients.ts';
@@ -65,17 +66,9 @@ function backendFor({ state, world, target }: Call): Backend | undefined {
   }
 }
 
-const absent = ({ target }: Call): ActionResult =>
-  target === undefined
-    ? refused('load-balancer.error.backend-required')
-    : refused('refusal.no-such-target', { target });
-
-function onBackend(verb: (backend: Backend, call: Call) => ActionResult): Verb {
-  return (call) => {
-    const backend = backendFor(call);
-    return backend === undefined ? absent(call) : verb(backend, call);
-  };
-}
+const onBackend = targeting(backendFor, refused('load-balancer.error.backend-required'), (target) =>
+  refused('refusal.no-such-target', { target }),
+);
 
 /** An action with separate handlers for backends and balancers. */
 function onNode(
@@ -232,16 +225,10 @@ const actions = [
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => nodesOf(state).includes(id)),
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
 export type LoadBalancerAction = (typeof actions)[number][0];
 
-export function act(context: Context, { action, target, args }: Action): ActionResult {
-  const verb = verbs.get(action);
-  return verb === undefined
-    ? refused('load-balancer.error.unknown-action', { action })
-    : verb({ ...context, target, args: args ?? {} });
-}
+export const act = byAction<Context>(actions, (action) => refused('load-balancer.error.unknown-action', { action }));
 
 /** Applies a live setting, given its setting name or its config key. */
 export function configure(context: Context, config: LoadBalancerConfig, changed: string): void {

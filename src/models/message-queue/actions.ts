@@ -1,7 +1,8 @@
 /** Actions available to readers and scenarios. */
 import type { ActionCall } from '../kernel/context.ts';
+import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
-import type { Action, ActionResult } from '../kernel/model.ts';
+import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomTarget, targeting } from '../kernel/targets.ts';
@@ -265,13 +266,10 @@ const actions = [
   ['set-delivery', setDelivery],
   ['elect-unclean', electUncleanly],
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
 export type MessageQueueAction = (typeof actions)[number][0];
 
-export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
-  return verbs.get(action)?.({ ...context, target, args }) ?? refused('message-queue.error.unknown-action', { action });
-}
+export const act = byAction<Context>(actions, (action) => refused('message-queue.error.unknown-action', { action }));
 
 /** Applies a live setting. The topology is fixed until the run restarts. */
 export function configure(context: Context, config: QueueConfig, changed: string): void {

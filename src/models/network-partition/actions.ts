@@ -1,8 +1,9 @@
 /** Actions available to readers and scenarios. */
 import type { ActionCall } from '../kernel/context.ts';
+import { byAction } from '../kernel/context.ts';
 import type { Fault } from '../kernel/faults.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
-import type { Action, ActionResult } from '../kernel/model.ts';
+import type { ActionResult } from '../kernel/model.ts';
 import { messageActions, withAdd } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { directions } from '../kernel/network.ts';
@@ -303,15 +304,12 @@ const actions = [
   ['fence', onNode(fenceNode)],
   ['acquire', onNode(acquire)],
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
 export type NetworkPartitionAction = (typeof actions)[number][0];
 
-export function act(context: Context, action: Action): ActionResult {
-  const verb = verbs.get(action.action);
-  if (verb === undefined) return refused('network-partition.error.unknown-action', { action: action.action });
-  return verb({ ...context, target: action.target, args: action.args ?? {} });
-}
+export const act = byAction<Context>(actions, (action) =>
+  refused('network-partition.error.unknown-action', { action }),
+);
 
 /** Applies a live setting, given its property name. */
 export function configure(context: Context, changed: string, before: PartitionState['config']): void {

@@ -1,7 +1,8 @@
 /** Actions available to readers and scenarios, and live settings. */
 import type { ActionCall } from '../kernel/context.ts';
+import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
-import type { Action, ActionResult } from '../kernel/model.ts';
+import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomTarget, targeting } from '../kernel/targets.ts';
@@ -151,16 +152,10 @@ const actions = [
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => id === collectorId || state.services.has(id)),
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
 export type ObservabilityAction = (typeof actions)[number][0];
 
-export function act(context: Context, { action, target, args }: Action): ActionResult {
-  const verb = verbs.get(action);
-  return verb === undefined
-    ? refused('observability.error.unknown-action', { action })
-    : verb({ ...context, target, args: args ?? {} });
-}
+export const act = byAction<Context>(actions, (action) => refused('observability.error.unknown-action', { action }));
 
 /** Applies a live setting, given its setting name or its config key. */
 export function configure(context: Context, config: ObservabilityConfig, changed: string): void {

@@ -1,5 +1,6 @@
 /** Actions available to readers and scenarios, and live settings. */
-import type { Action, ActionResult } from '../kernel/model.ts';
+import { byAction } from '../kernel/context.ts';
+import type { ActionResult } from '../kernel/model.ts';
 import { requestCertificate, expire } from './certificates.ts';
 import { publish } from './control.ts';
 import { healCut, messageActions } from '../kernel/network-actions.ts';
@@ -95,16 +96,10 @@ const actions = [
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => state.hosts.has(id) || state.proxies.has(id) || id === 'p1'),
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
 export type ServiceMeshAction = (typeof actions)[number][0];
 
-export function act(context: Context, { action, target, args }: Action): ActionResult {
-  const verb = verbs.get(action);
-  return verb === undefined
-    ? refused('service-mesh.error.unknown-action', { action })
-    : verb({ ...context, target, args: args ?? {} });
-}
+export const act = byAction<Context>(actions, (action) => refused('service-mesh.error.unknown-action', { action }));
 
 /** Deploys hosts for any version that is new in the split. */
 function deploy(context: Context): void {

@@ -1,7 +1,8 @@
 /** The actions available to readers and scenarios, and live settings. */
 import type { ActionCall } from '../kernel/context.ts';
+import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
-import type { Action, ActionResult } from '../kernel/model.ts';
+import type { ActionResult } from '../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomTarget, targeting } from '../kernel/targets.ts';
@@ -126,16 +127,12 @@ const actions = [
   ['vote-no', onParticipant(voteNo)],
   ['resolve', (call) => onParticipant(decideByOperator)({ ...call, target: call.target ?? 'in-doubt' })],
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
 export type TwoPhaseCommitAction = (typeof actions)[number][0];
 
-export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
-  return (
-    verbs.get(action)?.({ ...context, target, args }) ??
-    refused('two-phase-commit.error.unknown-action', { action: action.slice(0, 40) })
-  );
-}
+export const act = byAction<Context>(actions, (action) =>
+  refused('two-phase-commit.error.unknown-action', { action: action.slice(0, 40) }),
+);
 
 /** Applies a changed live setting. The participants and coordinators are fixed at the start. */
 export function configure(context: Context, config: Context['state']['config']): void {

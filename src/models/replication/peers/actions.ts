@@ -1,7 +1,8 @@
 /** Actions available to readers and scenarios in the multi-leader and leaderless modes. */
 import type { ActionCall } from '../../kernel/context.ts';
+import { byAction } from '../../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../../kernel/faults.ts';
-import type { Action, ActionResult } from '../../kernel/model.ts';
+import type { ActionResult } from '../../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../../kernel/network-actions.ts';
 import { done } from '../../kernel/refusal.ts';
 import { randomTarget, targeting } from '../../kernel/targets.ts';
@@ -136,14 +137,10 @@ const actions = [
   ...messageActions<Call>(200, (id, { state }) => state.peers.has(id)),
   ['skew', onPeer(skew)],
 ] as const satisfies readonly (readonly [string, Verb])[];
-const verbs = new Map<string, Verb>(actions);
 
-export function actOnPeers(context: PeerContext, { action, target, args = {} }: Action): ActionResult {
-  const verb = verbs.get(action);
-  return verb === undefined
-    ? refused('replication.error.unknown-action', { action: action.slice(0, 40) })
-    : verb({ ...context, target, args });
-}
+export const actOnPeers = byAction<PeerContext>(actions, (action) =>
+  refused('replication.error.unknown-action', { action: action.slice(0, 40) }),
+);
 
 /** Applies live settings. The number of servers is fixed for the whole run. */
 export function configurePeers(context: PeerContext, config: PeerConfig): void {
