@@ -94,7 +94,6 @@ export class FakeViewModel implements ViewModel {
     outcome: '',
     hasHint: false,
   };
-  readonly tag = 'ds-fake';
   readonly text = translator('en');
   readonly language = 'en';
   readonly nodeIds: readonly string[] = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -36,7 +36,6 @@ interface ViewModelParts<Config extends object, State> {
 }
 
 export class DiagramViewModel<Config extends object, State> implements ViewModel, ReactiveController {
-  readonly tag: string;
   readonly lesson: Lesson<Config, State>;
   readonly story: StoryControls<Config, State>;
   readonly #context: DiagramContext;
@@ -56,7 +55,6 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     this.#ticks = new ScrubberTicks(session);
     this.lesson = new Lesson(context, session);
     this.story = new StoryControls(context, session);
-    this.tag = context.host.localName;
   }
 
   /** Invalidates the moment cached for the last render. */

@@ -5,9 +5,9 @@
  */
 import type { ActionResult, ActionArguments, ModelEvent } from '../../models/kernel/model.ts';
 import type { Branch } from '../../models/kernel/timeline.contract.ts';
-import type { ArcMark, Role } from '../../scene/picture.ts';
+import type { Role } from '../../scene/picture.ts';
 import type { ActionSpec, Verb } from '../../story/action-spec.ts';
-import type { Card, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
+import type { Card, Concept, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 
@@ -89,7 +89,6 @@ export interface StoryView {
 export interface ViewModel {
   readonly story: StoryView;
   readonly lesson: LessonView;
-  readonly tag: string;
   readonly text: Translate;
   /** Effective BCP 47 language, for `Intl`. */
   readonly language: string;
@@ -190,15 +189,7 @@ export interface ViewModel {
   readonly narrated: boolean;
   /** The page's caption for the whole diagram. */
   readonly figureCaption: string;
-  readonly legend: readonly {
-    readonly role: Role;
-    readonly shape?: string;
-    readonly pattern?: ArcMark['pattern'];
-    readonly line?: 'solid' | 'dash' | 'dots' | 'double';
-    readonly label: string;
-    /** The picture names it too, so the full-window stage omits the entry. */
-    readonly labelled?: boolean;
-  }[];
+  readonly legend: ReturnType<Concept<object, unknown>['legend']>;
   /** The legend stays above the picture on phones. */
   readonly keepsLegend: boolean;
   readonly rules: readonly string[];

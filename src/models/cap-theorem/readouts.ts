@@ -3,6 +3,7 @@ import { hasCuts } from '../kernel/network-state.ts';
 import type { Operation } from '../kernel/operation.ts';
 import type { World } from '../kernel/model.ts';
 import { clockText, compareClocks } from '../kernel/vector-clock.ts';
+import type { Call } from './messages.ts';
 import type { CapState } from './state.ts';
 import type { Corner } from './config.ts';
 import { overlapOf } from './journal.ts';
@@ -126,13 +127,8 @@ export function copiesOf(state: CapState): readonly CopyView[] {
 }
 
 /** A request in progress on a node. */
-export interface ProgressView {
-  readonly request: number;
-  readonly client: string;
+export interface ProgressView extends Omit<Call, 'only'> {
   readonly node: string;
-  readonly op: 'read' | 'write';
-  readonly key: string;
-  readonly value: string | null;
   readonly phase: 'read' | 'write' | 'forward';
   /** Nodes that answered in this phase, the coordinator included. */
   readonly answered: readonly string[];

@@ -1,6 +1,7 @@
 /** Run statistics. Only totals, fixed-size windows and two bits for each request are kept. */
 import { addBit, hasBit } from '../kernel/bit-set.ts';
 import type { BitSet } from '../kernel/bit-set.ts';
+import type { Call } from './messages.ts';
 
 /** Counts finished requests whose node stayed alive throughout. */
 export interface Tally {
@@ -35,13 +36,8 @@ export interface Stats {
   verdict: { readonly consistent: boolean; readonly available: boolean };
 }
 
-export interface Unanswered {
-  readonly request: number;
-  readonly client: string;
+export interface Unanswered extends Omit<Call, 'only'> {
   readonly node: string;
-  readonly op: 'read' | 'write';
-  readonly key: string;
-  readonly value: string | null;
   readonly reason: string;
 }
 

@@ -2,7 +2,7 @@
  * The state of a simulated site, as plain data: clients, balancers, backends, network and bookkeeping for the
  * invariants.
  */
-import type { NetworkState } from '../kernel/network-state.ts';
+import type { Addressed, NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
 import type { NetworkSettings } from '../kernel/network.ts';
 import type { OptionalConfig } from '../kernel/optional-config.ts';
@@ -176,30 +176,21 @@ export interface Pending {
 }
 
 /** A network message. Immutable. */
-export type Message =
+export type Message = Addressed & Content;
+
+type Content =
   | {
       readonly kind: 'request';
-      readonly from: string;
-      readonly to: string;
       readonly id: string;
       readonly path: string;
       readonly long: boolean;
       readonly address: string;
       readonly cookie: string | null;
     }
-  | {
-      readonly kind: 'forward';
-      readonly from: string;
-      readonly to: string;
-      readonly id: string;
-      readonly path: string;
-      readonly long: boolean;
-    }
+  | { readonly kind: 'forward'; readonly id: string; readonly path: string; readonly long: boolean }
   /** Status 0 means refused or reset. `final` means that the request's outcome was already recorded. */
   | {
       readonly kind: 'answer';
-      readonly from: string;
-      readonly to: string;
       readonly id: string;
       readonly status: number;
       /** Whether the connection was refused, so that the backend never saw the request. */
@@ -207,22 +198,14 @@ export type Message =
     }
   | {
       readonly kind: 'reply';
-      readonly from: string;
-      readonly to: string;
       readonly id: string;
       readonly status: number;
       readonly cookie: string | null;
       readonly backend: string | null;
       readonly final: boolean;
     }
-  | { readonly kind: 'probe'; readonly from: string; readonly to: string; readonly id: string; readonly path: string }
-  | {
-      readonly kind: 'probe-answer';
-      readonly from: string;
-      readonly to: string;
-      readonly id: string;
-      readonly ok: boolean;
-    };
+  | { readonly kind: 'probe'; readonly id: string; readonly path: string }
+  | { readonly kind: 'probe-answer'; readonly id: string; readonly ok: boolean };
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
 const initialCounters = {};

@@ -44,11 +44,7 @@ export interface PnCounter {
 }
 
 /** The last-write-wins order: timestamp, then actor, then the actor's counter. */
-export interface Stamp {
-  readonly timestampUs: number;
-  readonly actor: string;
-  readonly counter: number;
-}
+export type Stamp = Pick<Operation, 'timestampUs' | 'actor' | 'counter'>;
 
 export interface LwwRegister {
   readonly type: 'lww-register';

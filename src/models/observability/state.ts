@@ -1,5 +1,5 @@
 /** The state of an observed system, as plain data: services, their telemetry, the collector and the stores. */
-import type { NetworkState } from '../kernel/network-state.ts';
+import type { Addressed, NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
 import type { NetworkSettings } from '../kernel/network.ts';
 import type { OptionalConfig } from '../kernel/optional-config.ts';
@@ -209,11 +209,11 @@ export interface Alert {
 }
 
 /** A network message. Immutable. */
-export type Message =
+export type Message = Addressed & Content;
+
+type Content =
   | {
       readonly kind: 'call';
-      readonly from: string;
-      readonly to: string;
       readonly id: string;
       readonly request: number;
       readonly traceparent: string | null;
@@ -222,21 +222,13 @@ export type Message =
   /** Status 0 means that the connection was refused or reset. */
   | {
       readonly kind: 'answer';
-      readonly from: string;
-      readonly to: string;
       readonly id: string;
       readonly parent: string;
       readonly status: number;
       readonly request: number;
     }
-  | { readonly kind: 'export'; readonly from: string; readonly to: string; readonly batch: Batch }
-  | {
-      readonly kind: 'export-answer';
-      readonly from: string;
-      readonly to: string;
-      readonly batch: string;
-      readonly ok: boolean;
-    };
+  | { readonly kind: 'export'; readonly batch: Batch }
+  | { readonly kind: 'export-answer'; readonly batch: string; readonly ok: boolean };
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
 const initialCounters = { tracesKept: 0, sampledOutByTail: 0 };

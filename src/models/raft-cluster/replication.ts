@@ -14,7 +14,6 @@ import {
   truncate,
 } from './log.ts';
 import { adoptMembership, syncProgress, phaseOf, revertMembership } from './membership.ts';
-import type { Membership } from './membership-state.ts';
 import type { AppendEntries, AppendRefusal, AppendReply, InstallSnapshot } from './messages.ts';
 import type { Progress, RaftNode } from './node.ts';
 import type { Outbox } from './outbox.ts';
@@ -22,11 +21,7 @@ import type { Rules } from './rules.ts';
 import { apply, applyOne, digestOf } from './state-machine.ts';
 
 /** The payload of a new entry. */
-export interface NewEntry {
-  readonly command: string;
-  readonly request?: number;
-  readonly membership?: Membership;
-}
+export type NewEntry = Pick<LogEntry, 'command' | 'request' | 'membership'>;
 
 /** Appends an entry to the leader's log, and sends it to the followers that are not being probed. */
 export function appendEntry(node: RaftNode, made: NewEntry, rules: Rules, out: Outbox): number {

@@ -2,15 +2,7 @@
  * A run of a concept's model, built from settings, seed, scenario and timed children, and driven by the timeline. Times
  * here are simulated ms; the kernel uses µs.
  */
-import type {
-  Action,
-  ActedBy,
-  ActionArguments,
-  ActionResult,
-  Command,
-  ModelEvent,
-  Plain,
-} from '../../models/kernel/model.ts';
+import type { ActedBy, Action, ActionResult, Command, ModelEvent, Plain } from '../../models/kernel/model.ts';
 import { parseSeed } from '../../models/kernel/fnv.ts';
 import type { Branch, TimelineContract } from '../../models/kernel/timeline.contract.ts';
 import { Timeline } from '../../models/kernel/timeline.ts';
@@ -49,11 +41,8 @@ export interface Recipe {
 }
 
 /** A view command that runs when the clock passes its time. */
-export interface Cue {
+export interface Cue extends Action {
   readonly timeMs: number;
-  readonly action: string;
-  readonly target?: string;
-  readonly args?: ActionArguments;
 }
 
 /** How far a step searches for an event, in ms of playback. */

@@ -12,18 +12,14 @@ import { FullScreen } from './full-screen.ts';
 import type { ItemKind } from './item-navigator.ts';
 import { LateSheets } from './lazy-sheets.ts';
 import { SeekProgress } from './seek-progress.ts';
-import type { Open } from './sheets.ts';
+import type { Open, SheetRequests } from './sheets.ts';
 import { controlStyles } from './styles.ts';
 import { Transport } from './transport.ts';
 
 addDefaults('en', controlWords);
 
 /** What the controls need from the shell. */
-export interface ShellRequests {
-  openTable(): void;
-  /** Returns focus to the node that had it. */
-  returnFocus(): void;
-}
+export type ShellRequests = Pick<SheetRequests, 'openTable' | 'returnFocus'>;
 
 /** Keys that cycle through items of a kind. Upper case cycles backwards. */
 const KINDS: { readonly [key: string]: ItemKind } = { m: 'message', e: 'entry', l: 'link' };
