@@ -2,18 +2,18 @@
 import type { Message } from '../../models/raft-cluster/cluster.ts';
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import type { Inspection } from '../../story/concept.ts';
+import type { Field } from '../../story/text/format.ts';
 import { kindOf } from './message-sentence.ts';
 import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
 import type { Key, RaftMoment } from './raft-cluster.types.ts';
 
 type Words = Pick<RaftMoment, 'text' | 'name' | 'nowUs'>;
-type Fields = { readonly label: string; readonly value: string }[];
 
 /** Lists a message's fields, and whether it will arrive or be lost. */
 export function inspectMessage(envelope: Envelope<Message>, words: Words): Inspection<RaftClusterAction> {
   const { message, dueUs, reason } = envelope;
   const { text, name, nowUs } = words;
-  const field = (key: Key<'field.'>, value: string): Fields[number] => ({
+  const field = (key: Key<'field.'>, value: string): Field => ({
     label: text(`raft-cluster.field.${key}`),
     value,
   });
@@ -26,7 +26,7 @@ export function inspectMessage(envelope: Envelope<Message>, words: Words): Inspe
       ...('term' in message
         ? [{ label: text('raft-cluster.term'), value: text('{term}', { term: message.term }) }]
         : []),
-      ...contentOf(message, words),
+      ...contentOf(message, words, field),
       reason === null
         ? field('arrives', text('raft-cluster.value.ms', { ms }))
         : field('lost', text(`raft-cluster.lost.${reason}`)),
@@ -35,15 +35,11 @@ export function inspectMessage(envelope: Envelope<Message>, words: Words): Inspe
   };
 }
 
-function contentOf(message: Message, { text }: Words): Fields {
-  const field = (key: Key<'field.'>, value: string): Fields[number] => ({
-    label: text(`raft-cluster.field.${key}`),
-    value,
-  });
+function contentOf(message: Message, { text }: Words, field: (key: Key<'field.'>, value: string) => Field): Field[] {
   const entry = (index: number, term: number): string =>
     index === 0 ? text('raft-cluster.value.none') : text('raft-cluster.value.entry', { index, term });
   const yesNo = (is: boolean): string => text(is ? 'raft-cluster.value.yes' : 'raft-cluster.value.no');
-  const why = (reason: Key<'reason.'> | null): Fields =>
+  const why = (reason: Key<'reason.'> | null): Field[] =>
     reason === null ? [] : [field('reason', text(`raft-cluster.reason.${reason}`))];
   switch (message.kind) {
     case 'request-vote':

@@ -1,4 +1,5 @@
 import { pow } from '../kernel/exact-math.ts';
+import { memoized } from '../kernel/memoized.ts';
 import type { RandomStream } from '../kernel/model.ts';
 import { hash32 } from './hashes.ts';
 import type { HashName } from './hashes.ts';
@@ -60,11 +61,9 @@ export function drawKey(keys: KeySet, random: RandomStream): number {
   return high < 0 ? -1 : low;
 }
 
-const ranks = new WeakMap<KeySet, ReadonlyMap<string, number>>();
+const ranksOf = memoized(({ names }: KeySet) => new Map(names.map((name, rank) => [name, rank])));
 
 /** A key's index, or −1 if it is unknown. */
 export function rankOf(keys: KeySet, name: string): number {
-  const known = ranks.get(keys) ?? new Map(keys.names.map((each, rank) => [each, rank]));
-  ranks.set(keys, known);
-  return known.get(name) ?? -1;
+  return ranksOf(keys).get(name) ?? -1;
 }

@@ -4,6 +4,7 @@
  * An entry matches if it has every word of the query, or if the query contains one of its names. Sharing a word is not
  * enough, because "snapshot isolation" is not about snapshots, and no result is better than a wrong one.
  */
+import { memoized } from '../../models/kernel/memoized.ts';
 import { distance } from '../../models/kernel/nearest.ts';
 import type { Entry } from './entry.ts';
 import { clausesOf, isKeyword, stemOf, wordsOf } from './words.ts';
@@ -56,27 +57,22 @@ function phraseOf(words: readonly string[]): Phrase {
   return { words, text: words.join(''), stems, stemText: stems.join('') };
 }
 
-const indexes = new WeakMap<Searchable, Index>();
-
-function indexOf(entry: Searchable): Index {
-  if (!indexes.has(entry)) {
-    const { title, terms, scenario = '', summary, topic, tag, kind } = entry;
-    const texts = [title, ...terms, scenario];
-    // A figure of just this idea goes before an introduction or a longer story with the same name.
-    const share = kind === 'introduction' ? 0.9 : scenario || kind === 'script' ? 1 : 0.6;
-    const names = texts.map((text, at) => {
-      const phrase = phraseOf(wordsOf(text).filter(isKeyword));
-      const capitalized = wordsOf(text.match(/\S*[A-Z]\S+/g)?.join(' ') ?? '');
-      const isProper =
-        capitalized.includes(phrase.text) && phrase.text.length > 1 && !(at === 0 && kind === 'introduction');
-      // Short words have other meanings: compare "sync" and "token" with "sharding" and "failover".
-      const isMainTerm = at === 1 && phrase.text.length > 6;
-      return { ...phrase, weight: share / (1 + at / 4), isDistinct: phrase.words.length > 1 || isProper || isMainTerm };
-    });
-    indexes.set(entry, { names, words: wordsOf([...texts, summary, topic, tag, kind].join(' ')) });
-  }
-  return indexes.get(entry)!;
-}
+const indexOf = memoized((entry: Searchable): Index => {
+  const { title, terms, scenario = '', summary, topic, tag, kind } = entry;
+  const texts = [title, ...terms, scenario];
+  // A figure of just this idea goes before an introduction or a longer story with the same name.
+  const share = kind === 'introduction' ? 0.9 : scenario || kind === 'script' ? 1 : 0.6;
+  const names = texts.map((text, at) => {
+    const phrase = phraseOf(wordsOf(text).filter(isKeyword));
+    const capitalized = wordsOf(text.match(/\S*[A-Z]\S+/g)?.join(' ') ?? '');
+    const isProper =
+      capitalized.includes(phrase.text) && phrase.text.length > 1 && !(at === 0 && kind === 'introduction');
+    // Short words have other meanings: compare "sync" and "token" with "sharding" and "failover".
+    const isMainTerm = at === 1 && phrase.text.length > 6;
+    return { ...phrase, weight: share / (1 + at / 4), isDistinct: phrase.words.length > 1 || isProper || isMainTerm };
+  });
+  return { names, words: wordsOf([...texts, summary, topic, tag, kind].join(' ')) };
+});
 
 /** Corrects a typo. Short words and first letters stay, or "locking" would become "blocking". */
 function corrected(word: string, known: readonly string[]): string {

@@ -1,4 +1,4 @@
-/** Locale-aware formatting of numbers and times. */
+/** Locale-aware formatting of numbers, times and the fields of inspectors. */
 import { formatDecimal } from './decimal.ts';
 import type { Translate } from './strings.ts';
 

@@ -1,4 +1,4 @@
-/** Tiers from left to right. Each message has a line of its own under its text, and later ones stand lower. */
+/** Tiers from left to right. Each message has a line under its text, and may reuse a place that has become free. */
 import { scaleOf } from '../../../../models/script/scale.ts';
 import { clamp } from '../../../../scene/clamp.ts';
 import type { Spot } from '../../script.types.ts';

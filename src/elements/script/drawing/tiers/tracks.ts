@@ -1,4 +1,5 @@
 /** The x of each vertical track when the tiers run downward. Channel n is the space above tier n. */
+import { groupBy } from '../../../../models/kernel/group-by.ts';
 import { areTogether, haveSameEnds } from '../links.ts';
 import type { Link } from '../links.ts';
 import { stack } from '../packing.ts';
@@ -20,11 +21,7 @@ export interface Gutter {
 /** More lines would take too much width from the cards. */
 const mostLevels = 3;
 
-export function tracksOf(links: readonly Link[]): Link[][] {
-  const tracks = new Map<string, Link[]>();
-  for (const link of links) if (!tracks.get(link.track)?.push(link)) tracks.set(link.track, [link]);
-  return [...tracks.values()];
-}
+export const tracksOf = (links: readonly Link[]): Link[][] => [...groupBy(links, ({ track }) => track).values()];
 
 const meet = (some: readonly Link[], others: readonly Link[]): boolean =>
   some.some((one) => others.some((other) => areTogether(one, other)));
