@@ -56,20 +56,23 @@ function sideTitle(title: string): readonly [string, string] {
 const weightOf = ({ lines }: Panel, at: number): number =>
   at === 0 || lines.length > 3 ? 2.15 : lines.length > 1 ? 1.4 : 1;
 
-/** @param footer - Height of what is drawn under the last panel. */
+/**
+ * @param footer - Height of what is drawn under the last panel.
+ * @param figure - In a figure, the extra room for labels above the panels and beside them.
+ */
 export function frameOf(
   panels: readonly Panel[],
   scales: readonly Scale[],
   size: Size,
   footer: number,
   text: Translate,
-  isInFigure = false,
+  figure?: Pick<Box, 'top' | 'right'>,
 ): Frame {
   const { width, height, isStrip } = size;
   // A figure's lines have the names of its readouts, which a title would contradict.
-  const isBeside = isStrip && !isInFigure && width >= 860;
+  const isBeside = isStrip && !figure && width >= 860;
   const isAbove = !isStrip && height - footer >= 90 * panels.length;
-  const top = isAbove ? 54 : 22;
+  const top = (isAbove ? 54 : 22) + (figure?.top ?? 0);
   const gap = isAbove ? 44 : 16;
   const ticks = scales.map(({ ticks: values, max }, at) =>
     values.map((value) => [value, tickText(value, panels[at]!.unit, max, text.tag)] as const),
@@ -82,7 +85,7 @@ export function frameOf(
       8 +
       (isBeside ? Math.max(...titleWidths) + 12 : 0),
   );
-  const right = Math.max(left + 1, width - 1);
+  const right = Math.max(left + 1, width - (figure?.right ?? 1));
   const weights = panels.map(weightOf);
   const room = Math.max(panels.length, height - footer - top - gap * (panels.length - 1));
   const perWeight = room / weights.reduce((sum, weight) => sum + weight);

@@ -2,7 +2,7 @@
 import type { Box } from '../../scene/layout/boxes.ts';
 import { overlaps } from '../../scene/layout/boxes.ts';
 import { fitted, textWidth } from '../../scene/layout/widths.ts';
-import { colour, group, label, shape } from '../../story/plot/shapes.ts';
+import { colour, group, label, line, shape } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
 import { extentsOf } from './paths.ts';
 import type { Curve, Point } from './paths.ts';
@@ -71,7 +71,10 @@ export class LabelPlacer {
     );
     const halo = { stroke: colour('page'), 'stroke-width': 4, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
     const style = { size, anchor, token, weight: value ? 500 : 400 };
-    return [group([label(x, y + size * 0.36, spans, style)], crossings > 0 ? halo : {})];
+    // A value that had to leave its point would be read against the wrong height, or as that of another line.
+    const isAstray = value && key && Math.abs(y - at[1]) > size;
+    const leader = isAstray ? [line(...at, x + Math.sign(at[0] - x), y, token, { 'stroke-dasharray': '2 2' })] : [];
+    return [...leader, group([label(x, y + size * 0.36, spans, style)], crossings > 0 ? halo : {})];
   }
 
   #bestPlace(

@@ -138,6 +138,8 @@ function panelOf(
     if (isLimit || all[subject]!.subject.isBaseline) return 'idle';
     if (isComparison) return hues[subject]!;
     const meant = nodeHues.get(column.names.join()) ?? hueOf(column.entry);
+    // In the small chart of a figure, the teal of responses is too close to the blue of requests.
+    if (meant === 'follower' && all[subject]!.subject.figure && free.has('ok')) return 'ok';
     if (found.length === 1 && unit === 'ms' && !meant) return 'text';
     return pictureHue(column, all[subject]!) ?? (meant && free.has(meant) ? meant : ([...free][0] ?? 'slate'));
   };

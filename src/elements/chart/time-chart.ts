@@ -6,6 +6,7 @@ import type { ChartSettings } from './chart.settings.ts';
 import { cellText, figureHeight, isSameSize } from './chart.ts';
 import type { Chart, ChartPoint, ChartView, Subject } from './chart.ts';
 import { defaultNames } from './defaults.ts';
+import type { NamedMark } from './mark-labels.ts';
 import { captionRank, markTexts, rankOf } from './marks.ts';
 import { allLines, omissionNote, panelsOf, unitsOf } from './panels.ts';
 import type { Line } from './panels.ts';
@@ -13,7 +14,6 @@ import { parseNames } from './readout-names.ts';
 import type { ReadoutName } from './readout-names.ts';
 import { Recording } from './recording.ts';
 import { TimeDrawing } from './time-drawing.ts';
-import type { NamedMark } from './time-drawing.ts';
 
 interface Track {
   readonly subject: Subject;

@@ -9,25 +9,19 @@ import { formatTime } from '../../story/text/format.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { numberOf } from '../../story/text/value-text.ts';
 import type { ChartPoint, Playhead } from './chart.ts';
+import { endLabels, marginFor } from './end-labels.ts';
 import { frameOf, scaleFor } from './frame.ts';
 import type { Frame, PlacedPanel } from './frame.ts';
-import { afterValue, LabelPlacer, LabelRow, spare } from './labels.ts';
+import { afterValue, LabelPlacer } from './labels.ts';
 import type { LabelMemory } from './labels.ts';
+import { markRowHeight, placeMarkLabels } from './mark-labels.ts';
+import type { MarkLabel, NamedMark } from './mark-labels.ts';
 import { peakOf } from './panels.ts';
 import type { Line, Panel } from './panels.ts';
 import { clipped, curveOf, dot, filled, stroked } from './paths.ts';
 import type { Curve } from './paths.ts';
 import { readEntry } from './readout-names.ts';
 import type { Readouts } from './sampler.ts';
-
-export interface NamedMark {
-  readonly fromMs: number;
-  readonly untilMs: number;
-  readonly rank: number;
-  readonly isViolation?: true | undefined;
-  /** Longest first. */
-  readonly texts: readonly string[];
-}
 
 export interface TimeData {
   readonly panels: readonly Panel[];
@@ -54,17 +48,13 @@ export class TimeDrawing {
   readonly #axes: Shape;
   readonly #backdrop: Shape;
   readonly #lines: readonly Shape[];
-  readonly #markLabels: readonly {
-    readonly x: number;
-    readonly text: string;
-    readonly fromMs: number;
-    readonly isViolation: true | undefined;
-  }[];
+  readonly #markLabels: readonly MarkLabel[];
+  readonly #hasMargin: boolean;
   readonly #memory: LabelMemory = new Map();
   #last: { readonly key: string; readonly scene: Scene } | undefined;
 
   constructor(data: TimeData, size: Size) {
-    const { panels, ghosts, text } = data;
+    const { panels, ghosts, isInFigure, text } = data;
     const scales = panels.map(({ lines, unit }) => {
       const measured = lines.filter(({ style }) => style !== 'limit');
       const peak = peakOf(measured.flatMap((each) => [...each.points, ...(ghosts.get(each) ?? [])]));
@@ -72,14 +62,29 @@ export class TimeDrawing {
       const withLimit = peakOf(lines.flatMap(({ points }) => points));
       const scale = scaleFor(withLimit > peak && withLimit < 3 * peak ? withLimit : peak, unit);
       // A figure often ends on its peak, whose label needs room above it.
-      return data.isInFigure ? { ...scale, max: Math.max(scale.max, 1.22 * peak) } : scale;
+      return isInFigure ? { ...scale, max: Math.max(scale.max, 1.22 * peak) } : scale;
     });
     this.size = size;
+    const names = panels.flatMap(({ lines }) =>
+      lines.flatMap((each) => (each.style === 'limit' ? [] : each.fullLabel)),
+    );
     // Among several lines, a figure's earlier ones would be taken for the present. They only set the scale.
-    this.#data =
-      data.isInFigure && panels.some(({ lines }) => lines.length > 1) ? { ...data, ghosts: new Map() } : data;
-    this.#frame = frameOf(panels, scales, size, data.isInFigure ? 42 : size.isStrip ? 46 : 56, text, data.isInFigure);
-    this.#axisY = this.#frame.bottom + (data.isInFigure ? 16 : size.isStrip ? 18 : 20);
+    this.#data = isInFigure && names.length > 1 ? { ...data, ghosts: new Map() } : data;
+    this.#hasMargin = isInFigure && panels.length === 1 && [1, 2].includes(names.length);
+    const right = this.#hasMargin ? marginFor([...names, text('chart.previous')].slice(0, 2), size.width) : 1;
+    const frameBelow = (top: number): Frame =>
+      frameOf(
+        panels,
+        scales,
+        size,
+        isInFigure ? 42 : size.isStrip ? 46 : 56,
+        text,
+        isInFigure ? { top, right } : undefined,
+      );
+    this.#frame = frameBelow(0);
+    this.#markLabels = placeMarkLabels(data.marks, (ms) => this.#x(ms), size.width, isInFigure ? 2 : 1);
+    if (this.#markLabels.some(({ bottom }) => bottom < -markRowHeight)) this.#frame = frameBelow(markRowHeight);
+    this.#axisY = this.#frame.bottom + (isInFigure ? 16 : size.isStrip ? 18 : 20);
     for (const panel of this.#frame.panels)
       for (const each of panel.lines) {
         this.#curves.set(each, this.#curveOf(panel, each, each.points));
@@ -89,7 +94,6 @@ export class TimeDrawing {
     this.#axes = group([...this.#frame.shapes, ...this.#drawAxis()]);
     this.#backdrop = group(this.#frame.panels.flatMap((panel) => this.#drawBackdrop(panel)));
     this.#lines = this.#frame.panels.flatMap((panel) => this.#drawLines(panel));
-    this.#markLabels = this.#placeMarkLabels();
   }
 
   #x(timeMs: number): number {
@@ -123,30 +127,14 @@ export class TimeDrawing {
     return [group(bands, { fill: colour('link'), opacity: 0.15, class: 'bands' }), ...hairlines];
   }
 
-  /** Uses the long labels unless the short ones let more marks be labelled. */
-  #placeMarkLabels() {
-    const marks = [...this.#data.marks].sort((a, b) => a.rank - b.rank);
-    const [long, short] = [0, -1].map((first) => {
-      const row = new LabelRow(this.size.width);
-      const named = new Set<string | undefined>();
-      return marks.flatMap(({ fromMs, untilMs, texts, isViolation }) => {
-        if (named.has(texts[0])) return [];
-        for (const text of texts.slice(first)) {
-          const width = textWidth(text, 13 * spare, 500);
-          const start = this.#x(fromMs);
-          const length = this.#x(untilMs) - start;
-          // If its start is taken, a label may stand anywhere above its band.
-          const x =
-            row.reserve(start + Math.min(length, width) / 2, width, width / 2) ??
-            (length > width ? row.reserve(start + length / 2, width, (length - width) / 2) : null);
-          if (x === null) continue;
-          named.add(texts[0]);
-          return { x, text, fromMs, isViolation };
-        }
-        return [];
-      });
-    });
-    return short!.length > long!.length ? short! : long!;
+  #drawMarkLabel({ mark, text, x, left, right, bottom }: MarkLabel, timeMs: number): Shape {
+    const { top } = this.#frame;
+    const token = mark.fromMs > timeMs ? 'muted' : mark.isViolation ? 'fail-text' : 'text';
+    // The font may be narrower than the estimate, so the end of the label that is at the stem stays fixed.
+    const anchor = x - left < 8 ? 'start' : right - x < 8 ? 'end' : 'middle';
+    const at = { start: left, middle: (left + right) / 2, end: right }[anchor];
+    const stem = line(x, top + bottom - (left < x && x < right ? 0 : 12), x, top, 'muted');
+    return group([stem, label(at, top + bottom - 3, text, { weight: 500, anchor, token })], { class: 'mark' });
   }
 
   /** The shapes that look the same on both sides of the playhead. */
@@ -179,35 +167,20 @@ export class TimeDrawing {
     const { left, right } = this.#frame;
     const y = this.#axisY;
     const [unit, unitMs] = timeUnit(endMs);
-    const count = Math.max(1, Math.min(8, Math.floor((right - left) / 46)));
-    const ticks = multiples(startMs / unitMs, endMs / unitMs, roundStep((endMs - startMs) / unitMs / count));
+    let ticks: number[] = [];
+    // A single time gives no scale. Five steps always have two.
+    for (const count of [Math.max(1, Math.min(8, Math.floor((right - left) / (this.#hasMargin ? 38 : 46)))), 5])
+      if (ticks.length < 2)
+        ticks = multiples(startMs / unitMs, endMs / unitMs, roundStep((endMs - startMs) / unitMs / count));
     return [
       line(left, y, right, y, 'grid', { 'stroke-width': 3, 'stroke-linecap': 'round' }),
       ...ticks.flatMap((tick, at) => {
         const x = this.#x(tick * unitMs);
         const words = plainNumber(tick, text.tag) + (at === ticks.length - 1 ? `\u202f${unit}` : '');
-        const centre = Math.min(x, this.size.width - textWidth(words, 12) / 2);
+        const centre = Math.min(x, right + 1 - textWidth(words, 12) / 2);
         return [line(x, y, x, y + 6, 'link'), label(centre, y + 24, words, { anchor: 'middle' })];
       }),
     ];
-  }
-
-  /** A figure has no note that could explain the faint line. Its name goes where it is furthest from the present one. */
-  #nameGhost(panel: PlacedPanel, placer: LabelPlacer, horizonMs: number): Shape[] {
-    const { ghosts, text } = this.#data;
-    const spots = panel.lines
-      .flatMap((each) =>
-        (ghosts.get(each) ?? [])
-          .filter(({ x, y }, at) => at % 8 === 4 && y !== null && Number(x) <= horizonMs)
-          .map(({ x, y }) => ({ x: Number(x), y: y!, gap: Math.abs(y! - (valueAt(each, Number(x), undefined) ?? 0)) })),
-      )
-      .sort((a, b) => b.gap - a.gap);
-    for (const [index, { x, y }] of [...spots, ...spots.slice(0, 1)].entries()) {
-      const at = [this.#x(x), panel.y(y)] as const;
-      const shapes = placer.place({ at, after: text('chart.previous'), offset: 4, isOptional: index < spots.length });
-      if (shapes.length > 0) return shapes;
-    }
-    return [];
   }
 
   #drawValues(
@@ -216,7 +189,7 @@ export class TimeDrawing {
     readouts: readonly (Readouts | undefined)[],
     horizonMs: number,
   ): Shape[] {
-    const { text, bottleneck, isInFigure } = this.#data;
+    const { text, bottleneck, endMs, isInFigure } = this.#data;
     const { left, right, hasTitles } = this.#frame;
     const { top, bottom, lines, unit } = panel;
     const x = this.#x(timeMs);
@@ -227,25 +200,27 @@ export class TimeDrawing {
     // In a figure, a value must read as in the readout above it.
     const show = (value: number): string =>
       (isInFigure ? numberOf : measuredText)(value, unit, text.tag) + (unit === 'per-second' && !hasTitles ? '/s' : '');
-    const shapes = lines
+    const values = lines
       .filter(({ style }) => style !== 'limit')
       .map((each) => ({ each, value: valueAt(each, timeMs, readouts[each.subject]) }))
       .sort((a, b) => (a.value ?? Infinity) - (b.value ?? Infinity))
-      .flatMap(({ each, value }) => {
+      .map(({ each, value }) => {
         const at = [x, Math.max(top, panel.y(value ?? each.points.find(({ y }) => y !== null)!.y!))] as const;
         let name = hasTitles || (each.label && lines.length > 2 && each !== lines[0]) ? each.label : each.fullLabel;
         if (isWide && name === text('chart.readout.offered')) name = text('chart.offered');
         const size = isWide && lines.length < 4 ? 14 : lines.length < 4 ? 13 : 12;
-        const request = {
-          at,
-          value: value === null ? '–' : show(isInFigure ? value : rounded(each, value)),
-          after: afterValue(name),
-          token: each.ink,
-          size,
-        };
-        return [...(value === null ? [] : [dot(at, each.stroke)]), ...placer.place({ ...request, key: each })];
+        const shown = value === null ? '–' : show(isInFigure ? value : rounded(each, value));
+        const dots = value === null ? [] : [dot(at, each.stroke)];
+        return { at, y: at[1], value: shown, name, after: afterValue(name), token: each.ink, size, key: each, dots };
       });
-    if (isInFigure) shapes.push(...this.#nameGhost(panel, placer, horizonMs));
+    const isInMargin = this.#hasMargin && timeMs === endMs;
+    const shapes = values.flatMap((each) => [...each.dots, ...(isInMargin ? [] : placer.place(each))]);
+    // A figure has no note that could explain the faint line.
+    const ghostEnd = this.#hasMargin && horizonMs >= endMs && this.#ghosts.get(values[0]!.key)!.at(-1)?.at(-1);
+    const ghost = ghostEnd ? [{ y: ghostEnd[1], name: text('chart.previous'), token: 'muted' }] : [];
+    const ends = [...(isInMargin ? values : []), ...ghost];
+    const ceiling = this.#markLabels.some((mark) => mark.right > right) ? top - 4 : 0;
+    shapes.push(...endLabels(ends, right, ceiling, this.size.width));
     for (const each of lines) {
       const known = each.points.filter(({ x: ms, y }) => y !== null && Number(ms) <= horizonMs);
       const last = known.at(-1);
@@ -295,19 +270,12 @@ export class TimeDrawing {
       group(hidesFuture ? [] : this.#lines, { opacity: futureOpacity }),
       clipped(0, 0, x, height, this.#lines),
       ...this.#markLabels
-        .filter(({ fromMs }) => fromMs <= horizonMs)
-        .map((mark) =>
-          label(mark.x, top - 8, mark.text, {
-            size: 13,
-            weight: 500,
-            anchor: 'middle',
-            token: mark.fromMs > timeMs ? 'muted' : mark.isViolation ? 'fail-text' : 'text',
-          }),
-        ),
+        .filter(({ mark }) => mark.fromMs <= horizonMs)
+        .map((each) => this.#drawMarkLabel(each, timeMs)),
       line(left, y, x, y, 'muted', { 'stroke-width': 3, 'stroke-linecap': 'round' }),
       // At a figure's ending, the playhead would look like one more mark.
       group(isInFigure && timeMs === endMs ? [] : stretches),
-      thumb(x, y, formatTime(timeMs, text.tag, endMs), width),
+      thumb(x, y, formatTime(timeMs, text.tag, endMs), right + 1),
       ...panels.map((panel) => group(this.#drawValues(panel, timeMs, current, horizonMs))),
     ];
     const axis = {

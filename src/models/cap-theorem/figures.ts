@@ -38,7 +38,6 @@ export const figures = figureScenarios('cap-theorem', {
       { fromMs: 680, text: 'cap-theorem.note.outage', when: 'down' },
       { fromMs: 1000, text: 'cap-theorem.note.restarted', when: 'restarted' },
     ],
-    strip: { slug: 'chart', attributes: { name: 'failed' }, height: 148 },
     question: {
       values: 'never 1s',
       target: 'restart',

@@ -131,15 +131,25 @@ export const figures = figureScenarios('load-balancer', {
       { timeMs: 4000, action: 'set', args: { name: 'healthInterval', value: '550ms' } },
     ],
     waits: [{ timeMs: 6330, when: 'probed-out or unchecked' }],
-    openMs: 2800,
+    openMs: 200,
     endMs: 10000,
     stillMs: 6330,
     readouts: ['healthy', 'errors'],
     captions: [
-      { fromMs: 2800, text: 'load-balancer.note.unnoticed', when: 'unnoticed' },
-      { fromMs: 4000, text: 'load-balancer.note.probing', when: 'probing' },
+      { fromMs: 200, stillMs: 2900, text: 'load-balancer.note.unnoticed', when: 'unnoticed' },
+      {
+        fromMs: 4000,
+        text: 'load-balancer.note.probing',
+        when: 'probing',
+        mark: 'load-balancer.figure.health-checks.mark-probing',
+      },
       { fromMs: 5500, text: 'load-balancer.note.unchecked', when: 'unnoticed; unchecked; errors>0' },
-      { fromMs: 6330, text: 'load-balancer.note.probed-out', when: 'probed-out; errors>0' },
+      {
+        fromMs: 6330,
+        text: 'load-balancer.note.probed-out',
+        when: 'probed-out; errors>0',
+        mark: 'load-balancer.figure.health-checks.mark-probed-out',
+      },
     ],
     strip: { slug: 'chart', attributes: { name: 'errors' }, height: 148 },
     question: {
@@ -171,7 +181,12 @@ export const figures = figureScenarios('load-balancer', {
     readouts: ['backends', 'totalQueued'],
     captions: [
       { fromMs: 2200, text: 'load-balancer.note.too-few', when: 'too-few' },
-      { fromMs: 3000, text: 'load-balancer.note.one-more', when: 'one-more' },
+      {
+        fromMs: 3000,
+        text: 'load-balancer.note.one-more',
+        when: 'one-more',
+        mark: 'load-balancer.figure.horizontal-scaling.mark-one-more',
+      },
       { fromMs: 3100, text: 'load-balancer.note.overloaded', when: 'too-few; overloaded' },
       { fromMs: 5000, text: 'load-balancer.note.scaled-out', when: 'one-more; scaled-out; backends=3; totalQueued<=2' },
     ],

@@ -29,7 +29,12 @@ export const figures = figureScenarios('message-queue', {
     readouts: ['ready', 'processed'],
     captions: [
       { fromMs: 1900, stillMs: 3000, text: 'message-queue.note.waiting', when: 'waiting' },
-      { fromMs: 4000, text: 'message-queue.note.drains', when: 'drains' },
+      {
+        fromMs: 4000,
+        text: 'message-queue.note.drains',
+        when: 'drains',
+        mark: 'message-queue.figure.backlog.mark-drains',
+      },
       { fromMs: 7400, text: 'message-queue.note.drained', when: 'drains; drained' },
       { fromMs: 4000, text: 'message-queue.note.backlog-left', when: 'waiting; ready>0; losses=0' },
     ],
@@ -120,7 +125,12 @@ export const figures = figureScenarios('message-queue', {
       { fromMs: 3000, stillMs: 5300, text: 'message-queue.note.offset', when: 'offset' },
       { fromMs: 5500, text: 'message-queue.note.outpaced', when: 'outpaced' },
       { fromMs: 9000, text: 'message-queue.note.lag-grows', when: 'lag' },
-      { fromMs: 9000, text: 'message-queue.note.faster', when: 'faster' },
+      {
+        fromMs: 9000,
+        text: 'message-queue.note.faster',
+        when: 'faster',
+        mark: 'message-queue.figure.consumer-lag.mark-faster',
+      },
       { fromMs: 14000, text: 'message-queue.note.caught-up', when: 'faster; caught-up' },
     ],
     strip: { slug: 'chart', attributes: { name: 'groups.0.lag' }, height: 148 },
@@ -159,7 +169,12 @@ export const figures = figureScenarios('message-queue', {
     captions: [
       { fromMs: 6000, text: 'message-queue.note.reading', when: 'reading' },
       { fromMs: 8000, text: 'message-queue.note.unread', when: 'consumer-down' },
-      { fromMs: 13600, text: 'message-queue.note.rebalanced', when: 'taken-over' },
+      {
+        fromMs: 13600,
+        text: 'message-queue.note.rebalanced',
+        when: 'taken-over',
+        mark: 'message-queue.figure.consumer-failover.mark-rebalanced',
+      },
       { fromMs: 13600, text: 'message-queue.note.unnoticed', when: 'consumer-down; unnoticed; session-timeout=30min' },
     ],
     pacing: [{ fromMs: 8000, pace: 1400 }],

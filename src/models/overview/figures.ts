@@ -17,7 +17,12 @@ export const figures = figureScenarios('overview', {
       { fromMs: 3500, text: 'overview.note.open', when: 'open' },
       { fromMs: 7000, text: 'overview.note.closed', when: 'closed' },
       { fromMs: 9000, text: 'overview.note.outage', when: 'closed' },
-      { fromMs: 9000, text: 'overview.note.reopened', when: 'open; customersTurnedAway>0' },
+      {
+        fromMs: 9000,
+        text: 'overview.note.reopened',
+        when: 'open; customersTurnedAway>0',
+        mark: 'overview.figure.single-point-of-failure.mark-reopened',
+      },
     ],
     strip: { slug: 'chart', attributes: { name: 'customersTurnedAway' }, height: 148 },
     question: {

@@ -35,7 +35,12 @@ export const figures = figureScenarios('service-mesh', {
     captions: [
       { fromMs: 100, stillMs: 660, text: 'service-mesh.note.one-retried', when: 'host-retried' },
       { fromMs: 700, stillMs: 1450, text: 'service-mesh.note.counts-errors', when: 'host-retried' },
-      { fromMs: 700, text: 'service-mesh.note.kept-out', when: 'kept-out' },
+      {
+        fromMs: 700,
+        text: 'service-mesh.note.kept-out',
+        when: 'kept-out',
+        mark: 'service-mesh.figure.outlier-detection.mark-kept-out',
+      },
       { fromMs: 2300, text: 'service-mesh.note.kept-in', when: 'host-retried; kept-in' },
     ],
     strip: { slug: 'chart', attributes: { name: 'retries' }, height: 148 },

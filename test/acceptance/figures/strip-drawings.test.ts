@@ -88,7 +88,7 @@ describe('a chart in a figure', () => {
     const { drawing } = await drawPoster(requestFor(diagram, { name: 'offered' }));
     const words = textsIn(drawing.shapes);
     assert.equal(drawing.height, 148);
-    assert.match(words.join(), /\d\/s Demand/);
+    assert.match(words.join(), /\d\/s,Demand/);
     assert.ok(words.includes('5') && !words.includes('4'), words.join());
   });
 

@@ -315,6 +315,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.figure.health-checks.question': 'Die Backends prüfen',
   'load-balancer.figure.health-checks.readout-1': 'In Rotation',
   'load-balancer.figure.health-checks.readout-2': 'Fehlgeschlagen',
+  'load-balancer.figure.health-checks.mark-probing': 'Prüfung beginnt',
+  'load-balancer.figure.health-checks.mark-probed-out': 'Herausgenommen',
   'load-balancer.note.unnoticed': '{b2} ist abgestürzt, doch der Balancer hat es nicht bemerkt.',
   'load-balancer.note.probing': 'Jetzt prüft er jedes Backend. Genug Fehler in Folge nehmen es heraus.',
   'load-balancer.note.unchecked':
@@ -324,6 +326,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.figure.horizontal-scaling.question': 'Ein Backend hinzufügen',
   'load-balancer.figure.horizontal-scaling.readout-1': 'Backends',
   'load-balancer.figure.horizontal-scaling.readout-2': 'Wartend',
+  'load-balancer.figure.horizontal-scaling.mark-one-more': '{b3} kommt hinzu',
   'load-balancer.note.too-few': 'Zwei Backends kommen nicht nach. An beiden warten Anfragen.',
   'load-balancer.note.one-more': '{b3} kommt hinzu und übernimmt einen Teil der Last.',
   'load-balancer.note.overloaded':

@@ -407,6 +407,7 @@ export const strings: MessageQueueWords = {
   'message-queue.figure.backlog.question': 'Consumer neu starten',
   'message-queue.figure.backlog.readout-1': 'Wartend',
   'message-queue.figure.backlog.readout-2': 'Verarbeitet',
+  'message-queue.figure.backlog.mark-drains': 'Neustart',
   'message-queue.note.drains': '{g1-1} ist zurück und arbeitet die Queue ab.',
   'message-queue.note.drained':
     'Die Queue hielt die Nachrichten, solange ihr Consumer ausfiel. Alle wurden verarbeitet: spät, aber ohne Verlust.',
@@ -430,6 +431,7 @@ export const strings: MessageQueueWords = {
     'Ein Consumer, der am Ende beginnt, muss nichts aufholen, überspringt aber die vorhandenen Records.',
   'message-queue.figure.consumer-lag.question': 'Schneller verarbeiten',
   'message-queue.figure.consumer-lag.readout-1': 'Rückstand',
+  'message-queue.figure.consumer-lag.mark-faster': 'Consumer wird schneller',
   'message-queue.note.outpaced': 'Records kommen schneller an, als sie verarbeitet werden.',
   'message-queue.note.lag-grows':
     'Der Consumer ist langsamer als der Producer, also wächst sein Lag. Nichts ist verloren, aber jeder Record wartet länger.',
@@ -442,6 +444,7 @@ export const strings: MessageQueueWords = {
     'Die Consumer einer Gruppe teilen sich die Partitionen und arbeiten parallel. Die Reihenfolge gilt nur je Partition.',
   'message-queue.figure.consumer-failover.question': 'Timeout verlängern',
   'message-queue.figure.consumer-failover.readout-1': 'Rückstand',
+  'message-queue.figure.consumer-failover.mark-rebalanced': 'Neu verteilt',
   'message-queue.note.unread': '{g1-1} ist abgestürzt. Ungelesene Records bleiben im Log.',
   'message-queue.note.rebalanced':
     'Die Gruppe gab die Partition des abgestürzten Consumers einem anderen. Er macht am committeten Offset weiter.',

@@ -132,6 +132,7 @@ export const strings: OverviewWords = {
   'overview.say.failed': 'Anfrage {message} scheitert: Kein Besitzer ihres Schlüssels hat geantwortet.',
   'overview.figure.single-point-of-failure.question': 'Laden schnell neu starten',
   'overview.figure.single-point-of-failure.readout-1': 'Nicht bedient',
+  'overview.figure.single-point-of-failure.mark-reopened': 'Neustart',
   'overview.note.outage':
     'Eine einzelne Maschine ist ein Single Point of Failure: Solange sie ausfällt, wird kein Kunde bedient.',
   'overview.note.reopened':

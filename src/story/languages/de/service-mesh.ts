@@ -326,6 +326,7 @@ export const strings: ServiceMeshWords = {
     'Die Proxys verschlüsseln nun jeden Aufruf, nach einem TLS-Handshake. Der Code der Dienste blieb unverändert.',
   'service-mesh.figure.outlier-detection.question': 'Defekte Hosts ausschließen',
   'service-mesh.figure.outlier-detection.readout-1': 'Wiederholungen',
+  'service-mesh.figure.outlier-detection.mark-kept-out': '{h2} ausgeschlossen',
   'service-mesh.note.one-retried': 'Ein Host antwortet mit Fehlern, also versucht der Proxy den anderen.',
   'service-mesh.note.counts-errors':
     'Bei jedem Aufruf zählt der Proxy, wie viele Fehler ein Host in Folge geliefert hat.',

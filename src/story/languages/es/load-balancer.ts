@@ -309,6 +309,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.figure.health-checks.question': 'Sondear los backends',
   'load-balancer.figure.health-checks.readout-1': 'En rotación',
   'load-balancer.figure.health-checks.readout-2': 'Fallidas',
+  'load-balancer.figure.health-checks.mark-probing': 'Sondeo activado',
+  'load-balancer.figure.health-checks.mark-probed-out': 'Retirado',
   'load-balancer.note.unnoticed': '{b2} ha caído, pero el balanceador no lo ha notado.',
   'load-balancer.note.probing': 'Ahora sondea cada backend. Suficientes fallos seguidos lo retiran.',
   'load-balancer.note.unchecked':
@@ -318,6 +320,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.figure.horizontal-scaling.question': 'Añadir un backend',
   'load-balancer.figure.horizontal-scaling.readout-1': 'Backends',
   'load-balancer.figure.horizontal-scaling.readout-2': 'En espera',
+  'load-balancer.figure.horizontal-scaling.mark-one-more': '{b3} se une',
   'load-balancer.note.too-few': 'Dos backends no dan abasto: hay peticiones en espera en ambos.',
   'load-balancer.note.one-more': '{b3} se une y asume parte de la carga.',
   'load-balancer.note.overloaded':

@@ -399,6 +399,7 @@ export const strings: MessageQueueWords = {
   'message-queue.figure.backlog.question': 'Reiniciar el consumidor',
   'message-queue.figure.backlog.readout-1': 'En espera',
   'message-queue.figure.backlog.readout-2': 'Procesados',
+  'message-queue.figure.backlog.mark-drains': 'Reinicio',
   'message-queue.note.drains': '{g1-1} ha vuelto y va vaciando la cola.',
   'message-queue.note.drained':
     'La cola guardó los mensajes mientras su consumidor estaba caído. Todos se procesaron: tarde, pero sin pérdidas.',
@@ -422,6 +423,7 @@ export const strings: MessageQueueWords = {
     'Un consumidor que empieza por el final no tiene nada pendiente, pero se salta los registros que ya había.',
   'message-queue.figure.consumer-lag.question': 'Procesar más rápido',
   'message-queue.figure.consumer-lag.readout-1': 'Retraso',
+  'message-queue.figure.consumer-lag.mark-faster': 'El consumidor acelera',
   'message-queue.note.outpaced': 'Los registros llegan más rápido de lo que se procesan.',
   'message-queue.note.lag-grows':
     'El consumidor es más lento que el productor y su retraso crece. Nada se pierde, pero cada registro espera más.',
@@ -434,6 +436,7 @@ export const strings: MessageQueueWords = {
     'Los consumidores de un grupo se reparten las particiones y trabajan en paralelo. Solo hay orden dentro de cada una.',
   'message-queue.figure.consumer-failover.question': 'Alargar el plazo',
   'message-queue.figure.consumer-failover.readout-1': 'Retraso',
+  'message-queue.figure.consumer-failover.mark-rebalanced': 'Reequilibrado',
   'message-queue.note.unread': '{g1-1} ha caído. Los registros sin leer siguen en el log.',
   'message-queue.note.rebalanced':
     'El grupo dio la partición del consumidor caído a otro, que sigue desde el offset confirmado.',

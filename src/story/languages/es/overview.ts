@@ -131,6 +131,7 @@ export const strings: OverviewWords = {
   'overview.say.failed': 'La petición {message} falla: ningún propietario de su clave ha respondido.',
   'overview.figure.single-point-of-failure.question': 'Reiniciar pronto la tienda',
   'overview.figure.single-point-of-failure.readout-1': 'Sin atender',
+  'overview.figure.single-point-of-failure.mark-reopened': 'Reinicio',
   'overview.note.outage':
     'Una sola máquina es un punto único de fallo: mientras está caída, no se atiende a ningún cliente.',
   'overview.note.reopened':

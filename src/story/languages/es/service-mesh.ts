@@ -323,6 +323,7 @@ export const strings: ServiceMeshWords = {
     'Los proxies cifran ahora cada llamada, tras un saludo TLS. El código de los servicios no cambió.',
   'service-mesh.figure.outlier-detection.question': 'Expulsar hosts averiados',
   'service-mesh.figure.outlier-detection.readout-1': 'Reintentos',
+  'service-mesh.figure.outlier-detection.mark-kept-out': '{h2} expulsado',
   'service-mesh.note.one-retried': 'Un host responde con errores, así que el proxy reintenta en el otro.',
   'service-mesh.note.counts-errors': 'Con cada llamada, el proxy cuenta los errores seguidos de cada host.',
   'service-mesh.note.kept-out':

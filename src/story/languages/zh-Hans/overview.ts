@@ -125,6 +125,7 @@ export const strings: OverviewWords = {
   'overview.say.failed': '请求 {message} 失败：其键的所有者都没有应答。',
   'overview.figure.single-point-of-failure.question': '快速重启商店',
   'overview.figure.single-point-of-failure.readout-1': '未获服务',
+  'overview.figure.single-point-of-failure.mark-reopened': '重启',
   'overview.note.outage': '一台机器就是单点故障：它宕机期间，没有顾客能得到服务。',
   'overview.note.reopened': '快速重启能缩短停机，却无法避免停机。那需要第二台机器。',
   'overview.figure.fault-tolerance.question': '保留三个副本',

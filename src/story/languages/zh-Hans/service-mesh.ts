@@ -286,6 +286,7 @@ export const strings: ServiceMeshWords = {
   'service-mesh.note.encrypted': '代理在 TLS 握手后加密每次调用，服务的代码无需改动。',
   'service-mesh.figure.outlier-detection.question': '剔除故障主机',
   'service-mesh.figure.outlier-detection.readout-1': '重试次数',
+  'service-mesh.figure.outlier-detection.mark-kept-out': '{h2} 被剔除',
   'service-mesh.note.one-retried': '一台主机返回错误，代理便在另一台上重试。',
   'service-mesh.note.counts-errors': '每次调用，代理都会统计主机连续返回了多少次错误。',
   'service-mesh.note.kept-out': '连续错误过多后，代理将故障主机剔除一段时间，另一台承担全部负载。',

@@ -35,6 +35,8 @@ export const captions = {
   'load-balancer.figure.health-checks.question': 'Probe the backends',
   'load-balancer.figure.health-checks.readout-1': 'In rotation',
   'load-balancer.figure.health-checks.readout-2': 'Failed requests',
+  'load-balancer.figure.health-checks.mark-probing': 'Probes start',
+  'load-balancer.figure.health-checks.mark-probed-out': 'Out of rotation',
   'load-balancer.note.unnoticed': '{b2} has crashed, but the balancer has not noticed.',
   'load-balancer.note.probing': 'Now it probes each backend. Enough failures in a row take one out.',
   'load-balancer.note.unchecked':
@@ -44,6 +46,7 @@ export const captions = {
   'load-balancer.figure.horizontal-scaling.question': 'Add a backend',
   'load-balancer.figure.horizontal-scaling.readout-1': 'Backends',
   'load-balancer.figure.horizontal-scaling.readout-2': 'Waiting',
+  'load-balancer.figure.horizontal-scaling.mark-one-more': '{b3} joins',
   'load-balancer.note.too-few': 'Two backends cannot keep up, so requests wait at both.',
   'load-balancer.note.one-more': '{b3} joins and takes part of the load.',
   'load-balancer.note.overloaded':

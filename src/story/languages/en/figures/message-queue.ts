@@ -19,6 +19,7 @@ export const captions = {
   'message-queue.figure.backlog.question': 'Restart the consumer',
   'message-queue.figure.backlog.readout-1': 'Waiting',
   'message-queue.figure.backlog.readout-2': 'Processed',
+  'message-queue.figure.backlog.mark-drains': 'Restart',
   'message-queue.note.drains': '{g1-1} is back, and works through the queue.',
   'message-queue.note.drained':
     'The queue kept the messages while their consumer was down. All were processed: late, but not lost.',
@@ -42,6 +43,7 @@ export const captions = {
     'A consumer that starts at the end has nothing to catch up on, but it skips the records already in the log.',
   'message-queue.figure.consumer-lag.question': 'Process faster',
   'message-queue.figure.consumer-lag.readout-1': 'Lag',
+  'message-queue.figure.consumer-lag.mark-faster': 'Consumer speeds up',
   'message-queue.note.outpaced': 'Records arrive faster than they are processed.',
   'message-queue.note.lag-grows':
     'The consumer is slower than the producer, so its lag grows. Nothing is lost, but each record waits longer.',
@@ -54,6 +56,7 @@ export const captions = {
     'The consumers of a group split the partitions and work in parallel. Records stay in order only within a partition.',
   'message-queue.figure.consumer-failover.question': 'Use a longer timeout',
   'message-queue.figure.consumer-failover.readout-1': 'Lag',
+  'message-queue.figure.consumer-failover.mark-rebalanced': 'Rebalanced',
   'message-queue.note.unread': '{g1-1} has crashed. Unread records stay in the log.',
   'message-queue.note.rebalanced':
     'The group gave the crashed consumer’s partition to another member, which resumes at the committed offset.',

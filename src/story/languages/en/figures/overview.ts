@@ -7,6 +7,7 @@ export const titles = {
 export const captions = {
   'overview.figure.single-point-of-failure.question': 'Restart the shop quickly',
   'overview.figure.single-point-of-failure.readout-1': 'Not served',
+  'overview.figure.single-point-of-failure.mark-reopened': 'Restart',
   'overview.note.outage': 'One machine is a single point of failure: while it is down, no customer is served.',
   'overview.note.reopened': 'A quick restart shortens an outage, but cannot prevent it. That takes a second machine.',
   'overview.figure.fault-tolerance.question': 'Keep three replicas',

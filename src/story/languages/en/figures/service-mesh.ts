@@ -17,6 +17,7 @@ export const captions = {
     'The proxies now encrypt each call, after a TLS handshake. The code of the services did not change.',
   'service-mesh.figure.outlier-detection.question': 'Eject failing hosts',
   'service-mesh.figure.outlier-detection.readout-1': 'Retries',
+  'service-mesh.figure.outlier-detection.mark-kept-out': '{h2} ejected',
   'service-mesh.note.one-retried': 'One host answers with errors, so the proxy retries on the other one.',
   'service-mesh.note.counts-errors': 'With each call, the proxy counts how many errors in a row a host has returned.',
   'service-mesh.note.kept-out':
