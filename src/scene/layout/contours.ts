@@ -4,6 +4,7 @@ import { carve } from '../ground/carve.ts';
 import { chasmsOf } from '../ground/chasm.ts';
 import { LIP, raised } from '../ground/face.ts';
 import { linesOf } from '../ground/roads.ts';
+import { isSame } from '../is-same.ts';
 import type { PaintPoint } from '../marks/paint.ts';
 import type { LinkMark, PaintMark, Picture } from '../picture.ts';
 import { arcPoints, LINK } from '../shapes.ts';
@@ -61,13 +62,22 @@ const ofLink = whileSeen((camera, link: LinkMark): Contour[] => [
   ...linesOf(link, []).flatMap(({ points, width }) => along(camera, points, link.id, 'way', width)),
 ]);
 
+let last: { readonly ground: unknown; readonly rims: PaintPoint[][] } | undefined;
+
 /** The edges of the ground. Those that face the reader have a lip, whose lower edge counts too. */
+function carveRims(islands: Picture['islands'], walls: Picture['walls']): PaintPoint[][] {
+  // The frames of a clip or a check have equal ground, although its marks are new objects.
+  if (last && isSame(last.ground, [islands, walls])) return last.rims;
+  const { shores } = carve([...islands, ...chasmsOf(walls).map((outline) => ({ outline, cuts: true }))]);
+  const rims = shores.flatMap(({ from, to }) =>
+    (from.x < to.x ? [0, -LIP] : [0]).map((y) => [raised(from, y), raised(to, y)]),
+  );
+  last = { ground: [islands, walls], rims };
+  return rims;
+}
+
 const rimsOf = whileStanding((islands: Picture['islands']) =>
-  whileStanding((walls: Picture['walls']) =>
-    carve([...islands, ...chasmsOf(walls).map((outline) => ({ outline, cuts: true }))]).shores.flatMap(({ from, to }) =>
-      (from.x < to.x ? [0, -LIP] : [0]).map((y) => [raised(from, y), raised(to, y)]),
-    ),
-  ),
+  whileStanding((walls: Picture['walls']) => carveRims(islands, walls)),
 );
 
 const ofRims = whileSeen((camera, rims: PaintPoint[][]) => rims.flatMap((rim) => along(camera, rim, 'ground', 'edge')));

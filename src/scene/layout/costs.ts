@@ -31,6 +31,8 @@ export interface Ground {
   readonly contours: readonly Contour[];
   /** The messages in flight, with their words as the id, and the other things that travel. */
   readonly messages: readonly Body[];
+  /** The room around the anchors of needed labels. A callout leaves it to them, since it can stand further away. */
+  readonly claims: readonly Box[];
   /** In a moving picture, a message will soon have passed, so only the labels of other messages make way for it. */
   readonly isMoving: boolean;
   /** The px that text gains on this stage. */
@@ -40,17 +42,17 @@ export interface Ground {
 }
 
 /** What each fault of a place costs. For comparison, a step away from the subject costs 2, and another side 10 or more. */
-const COSTS = { way: 70, line: 70, edge: 24, road: 12, message: 40, crowded: 9, doubtful: 40, astray: 30 };
+const COSTS = { way: 70, line: 70, edge: 24, road: 12, message: 40, claim: 50, crowded: 9, doubtful: 40, astray: 30 };
 /** A label that is this many px from a thing does not stand beside it, and readers follow its line instead. */
 const APART = 14;
-/** The least gap between texts on one line, in px. Any closer, and two would read as one. */
-const WORD_GAP = 7;
+/** The gap between texts on one line, in px, so that two do not read as one. The least is a needed label's last resort. */
+const WORD_GAP = { least: 4, usual: 7, ample: 14 };
 
 /** Whether a box is on the stage and covers nothing. */
-export function isFree(box: Box, { stage, bodies, texts }: Ground): boolean {
+export function isFree(box: Box, { stage, bodies, texts }: Ground, gap = 0): boolean {
   if (box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom)
     return false;
-  const room = grown(box, WORD_GAP, 1);
+  const room = grown(box, gap, 1);
   return !texts.some((other) => overlaps(room, other)) && !bodies.some((other) => overlaps(box, other, 1));
 }
 
@@ -71,7 +73,8 @@ function distancesOf(box: Box, { around, spot = around, node, link, owner, messa
       if (each.kind === 'way' || each.kind === 'road') meet(each, isPartOf(each, link));
   } else
     for (const body of ground.bodies)
-      if (body.node) meet(body, body.node === (node ?? owner) || (!node && overlaps(body, spot, 4)));
+      if (body.node)
+        meet(body, body.node === (node ?? owner) || (!node && overlaps(body, spot, 4 + 4 * ground.growth)));
   return { own, rival };
 }
 
@@ -105,23 +108,24 @@ function crossingCost(box: Box, { around, hasLine }: Subject, { contours }: Grou
   return sum;
 }
 
-/** A label's own line must not strike out another text, or seem to end at another body. */
-function leaderCost(box: Box, { around }: Subject, { texts, bodies }: Ground): number {
+/** A callout's line must not strike out another text or seem to end at another body, and its box displaces no label. */
+function leaderCost(box: Box, { around }: Subject, { texts, bodies, claims }: Ground): number {
   const line = leaderOf(box, around);
   const strikes = texts.some((text) => crosses(line, grown(text, 2, -1)));
   const passes = bodies.some((body) => crosses(line, grown(body, -3)) && !overlaps(body, around));
-  return (strikes ? 3 * COSTS.line : 0) + (passes ? COSTS.edge : 0);
+  const displaces = claims.some((claim) => overlaps(box, claim));
+  return (strikes ? 3 * COSTS.line : 0) + (passes ? COSTS.edge : 0) + (displaces ? COSTS.claim : 0);
 }
 
 /** How bad a place is: 0 if it has no fault, and Infinity if the label must not stand there. */
 export function costOf(box: Box, subject: Subject, ground: Ground): number {
-  if (!isFree(box, ground)) return Infinity;
+  if (!isFree(box, ground, subject.isAstray && !subject.hasLine ? WORD_GAP.least : WORD_GAP.usual)) return Infinity;
   const { own, rival } = distancesOf(box, subject, ground);
   if (!isNearest(own, rival) && !subject.isAstray) return Infinity;
   let cost = crossingCost(box, subject, ground) + (isNearest(own, rival) ? 0 : COSTS.astray * (rival < APART ? 5 : 1));
   // Doubt begins where the rival is about twice as far away as the subject.
   cost += Math.max(0, 1 - rival / (2 * own + 8)) * COSTS.doubtful;
-  const room = grown(box, 2 * WORD_GAP, 4);
+  const room = grown(box, WORD_GAP.ample, 4);
   if (subject.around.left < subject.around.right && ground.texts.some((text) => overlaps(room, text)))
     cost += COSTS.crowded;
   if ((subject.message || !ground.isMoving) && ground.messages.some((each) => overlaps(box, each)))

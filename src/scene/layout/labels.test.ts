@@ -343,7 +343,8 @@ describe('label layout', () => {
     });
     const { kind, bottom, leader } = at('label/first');
     assert.deepEqual([kind, at('label/second').kind], ['callout', 'plain']);
-    assert.closeTo(bodies[0]!.top - bottom, 12, 1);
+    assert.ok(bottom < bodies[0]!.top);
+    assert.ok(gapBetween(at('label/first'), bodies[0]!) < gapBetween(at('label/first'), bodies[1]!));
     assert.deepEqual(leader?.to, { x: leader?.from.x, y: bodies[0]!.top });
   });
 

@@ -6,7 +6,7 @@
 import type { Camera } from '../camera.ts';
 import { PRIORITIES } from '../marks/priority.ts';
 import type { Picture } from '../picture.ts';
-import { boxAround, cardBoxes, gapBetween, isInView, obstacles, overlaps, overRing } from './boxes.ts';
+import { boxAround, cardBoxes, gapBetween, grown, isInView, obstacles, overlaps, overRing } from './boxes.ts';
 import type { Box } from './boxes.ts';
 import { clamp } from '../clamp.ts';
 import { leaderOf } from './leader.ts';
@@ -252,6 +252,9 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     cards: cardBoxes(picture, camera),
     texts: fixedTexts(picture, camera),
     contours: wishes.length > 0 ? contoursOf(picture, camera) : [],
+    claims: wishes
+      .filter(({ needed, hasLine, sure, look }) => needed && !hasLine && !sure && look.kind !== 'name')
+      .map(({ around, spot = around, look }) => grown(spot, 1.5 * look.size, look.size)),
     messages: messageBoxes(picture, camera),
     isMoving: options.waits ?? options.previous !== undefined,
     growth: growthOf(camera),

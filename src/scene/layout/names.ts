@@ -85,7 +85,7 @@ export function briefAmong(name: string, names: readonly string[], most: number)
 export const isName = ({ id, node }: LabelMark): boolean => id === `${node}/name`;
 
 /** Where a line may end between words. */
-const IN_PHRASE = /(?<=.[ -])(?=.)/gu;
+const IN_PHRASE = /(?<=.[ -])(?=[^…])/gu;
 /** Where a line may end inside a word. A dot before a digit is part of a number. */
 const IN_WORD = /(?<=.[_-])(?=.)|(?<=.\.)(?=\p{L})/gu;
 

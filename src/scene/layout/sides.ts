@@ -52,7 +52,8 @@ export interface Place extends Stand {
 
 /** The gap between a label and its subject, in px. */
 const OFF = 3;
-const SHORTEST_LINE = 12;
+/** The usual length of a callout's line on a phone, in px. */
+const LINE = 16;
 /** The cost of a place that is on none of the subject's sides. */
 const DETOUR = 50;
 
@@ -68,12 +69,17 @@ const SHIFTS = {
   name: shiftsOf([0, 1, 2, 3, 4, 5, 6, 7], [0, -2, 2, -4, 4]),
   centre: shiftsOf([0, -1, 1, -2, 2, -3, 3], [0, -2, 2, -4, 4, -7, 7]),
   /** A callout has a line to its subject, so it can go further. */
-  callout: shiftsOf([0, -1, 2, 4, 6, 9, 12, 16, 21], [0, -3, 3, -7, 7]),
+  callout: shiftsOf([0, -1, -2, 2, 4, 6, 9, 12, 16, 21], [0, -3, 3, -7, 7]),
 };
 
-function boxOn(side: Side, { around, under = around, hasLine }: Seeker, { width, height }: Size, stage: Box): Box {
+function boxOn(
+  side: Side,
+  { around, under = around, hasLine }: Seeker,
+  { width, height }: Size,
+  { stage, growth }: Ground,
+): Box {
   const { left, right, top, bottom } = side.startsWith('below') ? under : around;
-  const off = side === 'centre' ? 0 : hasLine ? SHORTEST_LINE : OFF;
+  const off = side === 'centre' ? 0 : hasLine ? LINE + 7 * growth : OFF + growth;
   const x = (left + right) / 2;
   const y = (top + bottom) / 2;
   const reach = (right - left) / 2 + (off && off + 2) + width / 2;
@@ -97,14 +103,14 @@ function shifted({ left, right, top, bottom }: Box, across: number, down: number
 /** The place that a label had, if it is still allowed and its faults cost at most `tolerance` more than they did. */
 export function keepPlace(seeker: Seeker, size: Size, ground: Ground, last: Stand, tolerance: number): Place | null {
   const { side, across, down } = last;
-  const box = shifted(boxOn(side, seeker, size, ground.stage), across, down);
+  const box = shifted(boxOn(side, seeker, size, ground), across, down);
   const faults = costOf(box, seeker, ground);
   return faults < last.faults + tolerance ? { side, across, down, faults: last.faults, box, cost: 0 } : null;
 }
 
 /** The cheapest place on one side, if any costs less than `limit`. The side itself costs `base`. */
 function placeOn(side: Side, seeker: Seeker, size: Size, ground: Ground, base: number, limit: number): Place | null {
-  const usual = boxOn(side, seeker, size, ground.stage);
+  const usual = boxOn(side, seeker, size, ground);
   // A place that is taken well within its edges is not worth searching.
   if (!seeker.hasLine && !isFree(grown(usual, -size.width / 4, -size.height / 3), ground)) return null;
   const step = 4 + ground.growth / 2;
@@ -139,7 +145,7 @@ export function findPlace(seeker: Seeker, size: Size, whole: Ground, only?: Side
     if (side !== 'below' || under === around) continue;
     // A name that would hang closer to a neighbour moves up to its own body.
     const close = placeOn(side, { ...seeker, under: around }, size, ground, base + 16, best?.cost ?? Infinity);
-    const usual = boxOn(side, seeker, size, ground.stage);
+    const usual = boxOn(side, seeker, size, ground);
     if (close) best = { ...close, across: close.box.left - usual.left, down: close.box.top - usual.top };
   }
   return best;
@@ -148,7 +154,7 @@ export function findPlace(seeker: Seeker, size: Size, whole: Ground, only?: Side
 /** The cheapest place on the whole stage, for a label that has a line to its subject. */
 export function placeAnywhere(seeker: Seeker, size: Size, ground: Ground): Place | null {
   const { stage } = ground;
-  const usual = boxOn('above', seeker, size, stage);
+  const usual = boxOn('above', seeker, size, ground);
   let best = findPlace(seeker, size, ground);
   if (best && best.cost < DETOUR) return best;
   for (let y = stage.top + size.height / 2; y < stage.bottom; y += 8)

@@ -220,7 +220,9 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
     const size = label.small ? smallSize(camera) : named || strong ? nameSize(camera) : labelSize(camera);
     const tone = ground !== 'pill' || strong ? ROLES[role].text : 'text';
     const look = { key: `label/${id}`, id, role, size, weight: strong || named ? 650 : 500 };
-    const broken = strong ? wrapped(text).map((lines) => ({ text: lines, badge })) : [];
+    // A short number stays on one line with its unit.
+    const breaks = !strong ? [] : isLong(text) || /\d/.test(text) ? wrapped(text) : [inTwoLines(text)];
+    const broken = breaks.map((lines) => ({ text: lines, badge }));
     const narrower = named ? wrapped(text) : aroundName(text, names);
     const isWide = textWidth(text, size, look.weight) > 0.8 * camera.frame.width;
     // A form that would be truncated gives way to a narrower one.

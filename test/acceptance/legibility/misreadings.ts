@@ -2,9 +2,11 @@
 import { boxAround, grown, nodeBox, overlaps, solidBox, type Box } from '../../../src/scene/layout/boxes.ts';
 import { contoursOf, isPartOf, passingThrough } from '../../../src/scene/layout/contours.ts';
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
+import { growthOf } from '../../../src/scene/layout/names.ts';
 import { crosses, gapTo } from '../../../src/scene/layout/nearness.ts';
 import { messageBoxes } from '../../../src/scene/layout/wishes.ts';
 import { formOf } from '../../../src/scene/node-body.ts';
+import { whileStanding } from '../../../src/scene/standing.ts';
 import type { Seen } from './moments.ts';
 
 export interface LabelDefect {
@@ -27,6 +29,15 @@ function anchorOf(seen: Seen, text: LaidText, size: number): Box | undefined {
   return at && boxAround(at.x, at.y, size, size);
 }
 
+const contoursIn = whileStanding(({ picture, camera }: Seen) => contoursOf(picture, camera));
+
+const bodiesIn = whileStanding(({ picture, camera }: Seen) => [
+  ...picture.nodes.map((node) => ({ of: node.id, shape: nodeBox(camera, node), isVisible: formOf(node) !== 'none' })),
+  ...picture.solids
+    .filter((solid) => solid.node !== undefined && solid.finish !== 'outline')
+    .map((solid) => ({ of: solid.node!, shape: solidBox(camera, solid), isVisible: true })),
+]);
+
 /** Everything that a text could appear to name, and whether it does. */
 function candidatesFor(seen: Seen, text: LaidText): { of: string; shape: Box; isOwn: boolean }[] {
   const { picture, camera } = seen;
@@ -40,23 +51,19 @@ function candidatesFor(seen: Seen, text: LaidText): { of: string; shape: Box; is
   const anchor = anchorOf(seen, text, 18);
   const own = anchor ? [{ of: text.id, shape: anchor, isOwn: true }] : [];
   if (mark?.link) {
-    const ways = contoursOf(picture, camera).filter(({ kind }) => kind === 'way' || kind === 'road');
+    const ways = contoursIn(seen).filter(({ kind }) => kind === 'way' || kind === 'road');
     return [...own, ...ways.map((shape) => ({ of: shape.of, shape, isOwn: isPartOf(shape, mark.link) }))];
   }
   const node = mark ? mark.node : text.id;
-  const bodies = [
-    ...picture.nodes
-      .filter((each) => formOf(each) !== 'none' || each.id === node)
-      .map((each) => ({ of: each.id, shape: nodeBox(camera, each) })),
-    ...picture.solids
-      .filter((solid) => solid.node !== undefined && solid.finish !== 'outline')
-      .map((solid) => ({ of: solid.node!, shape: solidBox(camera, solid) })),
-  ];
+  const bodies = bodiesIn(seen).filter(({ of, isVisible }) => isVisible || of === node);
   return [
     ...own,
     ...bodies.map((body) => ({
-      ...body,
-      isOwn: node ? body.of === node : text.id.startsWith(`${body.of}/`) || overlaps(body.shape, anchor!, 4),
+      of: body.of,
+      shape: body.shape,
+      isOwn: node
+        ? body.of === node
+        : text.id.startsWith(`${body.of}/`) || overlaps(body.shape, anchor!, 4 + 4 * growthOf(camera)),
     })),
   ];
 }
@@ -70,7 +77,7 @@ export function astray(seen: Seen, allowsLines = true): LabelDefect[] {
   return labelsOf(seen).flatMap((text) => {
     if (text.leader && allowsLines) return [];
     const [nearest] = candidatesFor(seen, text)
-      .map((each) => ({ ...each, away: gapTo(text, each.shape) }))
+      .map(({ of, isOwn, shape }) => ({ of, isOwn, away: gapTo(text, shape) }))
       .sort((a, b) => a.away - b.away || Number(b.isOwn) - Number(a.isOwn));
     // A callout in the open sky stands beside nothing, so readers follow its line.
     return nearest!.isOwn || (text.leader && nearest!.away >= 14)
@@ -79,8 +86,7 @@ export function astray(seen: Seen, allowsLines = true): LabelDefect[] {
   });
 }
 
-const through = ({ picture, camera }: Seen, box: Box) =>
-  passingThrough(contoursOf(picture, camera), box).filter(({ kind }) => kind !== 'road');
+const through = (seen: Seen, box: Box) => passingThrough(contoursIn(seen), box).filter(({ kind }) => kind !== 'road');
 
 /** Labels without a background that a line or an edge passes through. */
 export const struck = (seen: Seen): LabelDefect[] =>
@@ -97,7 +103,7 @@ export const onArrows = (seen: Seen): LabelDefect[] =>
     const mark = markOf(seen, text);
     const own = mark?.side === 'centre' ? through(seen, anchorOf(seen, text, 2)!).map(({ of }) => of) : [];
     const way = through(seen, grown(text, -2)).find(
-      (each) => each.kind === 'way' && !own.includes(each.of) && !isPartOf(each, mark?.link),
+      (each) => each.kind === 'way' && !own.includes(each.of) && !isPartOf(each, mark?.link ?? text.id),
     );
     return way ? { kind: 'on an arrow', what: `${say(text)} lies on ${way.of}` } : [];
   });
