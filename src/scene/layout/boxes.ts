@@ -85,20 +85,6 @@ export function solidBox(camera: Camera, solid: SolidMark): Box {
   return bounds(camera, slab(solid, solid.width / 2, solidDepth(solid) / 2, y, solidTop(solid)));
 }
 
-/** Whether a box overlaps the band of a ring, which labels should avoid. */
-export function overRing(picture: Picture, camera: Camera, box: Box): boolean {
-  for (const ring of picture.rings) {
-    for (const x of [box.left, (box.left + box.right) / 2, box.right]) {
-      for (const y of [box.top, box.bottom]) {
-        const place = camera.unproject(x, y, ring.height);
-        const radius = place ? Math.hypot(place.x, place.z) : Infinity;
-        if (radius >= ring.inner && radius <= ring.outer) return true;
-      }
-    }
-  }
-  return false;
-}
-
 /** In a chart, a node stands on a card. Only its own labels may cover that. */
 export function cardBoxes({ plate, paints }: Picture, camera: Camera): Body[] {
   return (plate.scale ? paints : []).flatMap((paint) => {

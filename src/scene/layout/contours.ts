@@ -62,6 +62,17 @@ const ofLink = whileSeen((camera, link: LinkMark): Contour[] => [
   ...linesOf(link, []).flatMap(({ points, width }) => along(camera, points, link.id, 'way', width)),
 ]);
 
+const ofRing = whileSeen((camera, { id, inner, outer, height }: Picture['rings'][number]) =>
+  [inner, (inner + outer) / 2, outer].flatMap((radius) =>
+    along(
+      camera,
+      arcPoints(radius, 0, 1, 32).map((at) => raised(at, height)),
+      id,
+      'line',
+    ),
+  ),
+);
+
 let last: { readonly ground: unknown; readonly rims: PaintPoint[][] } | undefined;
 
 /** The edges of the ground. Those that face the reader have a lip, whose lower edge counts too. */
@@ -82,9 +93,10 @@ const rimsOf = whileStanding((islands: Picture['islands']) =>
 
 const ofRims = whileSeen((camera, rims: PaintPoint[][]) => rims.flatMap((rim) => along(camera, rim, 'ground', 'edge')));
 
-export const contoursOf = ({ islands, walls, links, paints }: Picture, camera: Camera): Contour[] =>
+export const contoursOf = ({ islands, walls, links, rings, paints }: Picture, camera: Camera): Contour[] =>
   ofRims(camera, rimsOf(islands)(walls)).concat(
     ...links.map((link) => ofLink(camera, link)),
+    ...rings.map((ring) => ofRing(camera, ring)),
     ...paints.map((paint) => ofPaint(camera, paint)),
   );
 

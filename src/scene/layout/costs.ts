@@ -37,8 +37,6 @@ export interface Ground {
   readonly isMoving: boolean;
   /** The px that text gains on this stage. */
   readonly growth: number;
-  /** Whether a box lies on the band of a ring. */
-  readonly isOnRing: (box: Box) => boolean;
 }
 
 /** What each fault of a place costs. For comparison, a step away from the subject costs 2, and another side 10 or more. */
@@ -131,5 +129,5 @@ export function costOf(box: Box, subject: Subject, ground: Ground): number {
   if ((subject.message || !ground.isMoving) && ground.messages.some((each) => overlaps(box, each)))
     cost += subject.message ? Infinity : COSTS.message;
   if (subject.hasLine) cost += leaderCost(box, subject, ground);
-  return cost + (ground.isOnRing(box) ? COSTS[subject.hasLine ? 'line' : 'edge'] : 0);
+  return cost;
 }

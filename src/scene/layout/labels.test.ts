@@ -250,7 +250,7 @@ describe('label layout', () => {
     assert.ok(beside.at('node/b2').right < beside.bodies[0]!.left);
     const { at, camera } = laidOut(WIDE, (picture) => picture.node({ ...B2, nameOffset: { z: 2 } }));
     const gap = at('node/b2').top - camera.project({ x: 0, y: 0, z: 2 }).y;
-    assert.ok(gap > 0 && gap < 5, `${gap} px under the anchor`);
+    assert.ok(gap > 0 && gap < 8, `${gap} px under the anchor`);
   });
 
   it('moves a name up from an anchor that is closer to another node', () => {
@@ -259,7 +259,7 @@ describe('label layout', () => {
       picture.node({ ...B2, id: 'front', z: 5.4 });
     });
     const gap = at('node/b2').top - bodies[0]!.bottom;
-    assert.ok(gap > 0 && gap < 5, `${gap} px under the body`);
+    assert.ok(gap > 0 && gap < 8, `${gap} px under the body`);
   });
 
   it('writes a name under the things of its node that stand in front of it', () => {

@@ -6,7 +6,7 @@
 import type { Camera } from '../camera.ts';
 import { PRIORITIES } from '../marks/priority.ts';
 import type { Picture } from '../picture.ts';
-import { boxAround, cardBoxes, gapBetween, grown, isInView, obstacles, overlaps, overRing } from './boxes.ts';
+import { boxAround, cardBoxes, gapBetween, grown, isInView, obstacles, overlaps } from './boxes.ts';
 import type { Box } from './boxes.ts';
 import { clamp } from '../clamp.ts';
 import { leaderOf } from './leader.ts';
@@ -46,8 +46,8 @@ export interface Layout {
 
 /** How long a label stays on a side before it may switch, in ms of viewing time. */
 const HOLD_MS = 600;
-/** How much worse a label's place may get before it moves. During play, only a new line through it is reason enough. */
-const TOLERANCE = { moving: 65, still: 20 };
+/** How much worse a label's place may get before it moves. A new line through it is reason enough, but an edge is not. */
+const TOLERANCE = 65;
 /** The cost of other line breaks than the preferred ones. */
 const OTHER_FORM = 14;
 /** More lines to names would be a tangle. */
@@ -81,14 +81,14 @@ const within = (faults: number, place: Place | null): Place | null => (place && 
 /** The ways to look for a place, in rounds. A label gives up its growth before it goes on to the next round. */
 function searchesFor(wish: Wish, ground: Ground, { last, isHeld, own }: Past): Search[][] {
   if (wish.sure) return [[(size) => standing(wish, size, ground.stage)]];
-  const tolerance = isHeld ? Infinity : ground.isMoving ? TOLERANCE.moving : TOLERANCE.still;
+  const tolerance = isHeld ? Infinity : TOLERANCE;
   const kept = (seeker: Wish, size: Measured, side?: Side): Place | null =>
     last && (side ?? last.side) === last.side ? keepPlace(seeker, size, ground, last, tolerance) : null;
   const astray = { ...wish, isAstray: true };
   // A callout has its line, so it may stand anywhere.
   if (wish.hasLine) return [[(size) => kept(astray, size) ?? placeAnywhere(astray, size, ground)]];
   const waits = isHeld && !wish.needed;
-  const offLines = (size: Measured, side?: Side) => within(TOLERANCE.moving, findPlace(wish, size, ground, side));
+  const offLines = (size: Measured, side?: Side) => within(TOLERANCE, findPlace(wish, size, ground, side));
   const on = (side: Side) => (size: Measured) => kept(wish, size, side) ?? findPlace(wish, size, ground, side);
   const atHome: Search = (size) => within(last!.faults, findPlace(wish, size, ground, wish.side));
   const near: Search[] = [
@@ -246,6 +246,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     .filter((wish) => !isAway(wish))
     // Labels that cannot move come first, so that the others avoid them.
     .sort((a, b) => Number(b.sure ?? 0) - Number(a.sure ?? 0) || b.priority - a.priority);
+  const isMoving = options.waits ?? options.previous !== undefined;
   const ground: Ground = {
     stage,
     bodies,
@@ -255,10 +256,9 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     claims: wishes
       .filter(({ needed, hasLine, sure, look }) => needed && !hasLine && !sure && look.kind !== 'name')
       .map(({ around, spot = around, look }) => grown(spot, 1.5 * look.size, look.size)),
-    messages: messageBoxes(picture, camera),
-    isMoving: options.waits ?? options.previous !== undefined,
+    messages: messageBoxes(isMoving ? { ...picture, solids: [] } : picture, camera),
+    isMoving,
     growth: growthOf(camera),
-    isOnRing: (box: Box) => overRing(picture, camera, box),
   };
   const wide = placeFairly(wishes, ground, options);
   const names = namesIn(picture);

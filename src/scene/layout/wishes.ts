@@ -154,7 +154,7 @@ export const messageBoxes = ({ packets, solids }: Picture, camera: Camera): Body
   ...packets
     .filter(({ plain, label }) => label || !plain)
     .map((packet) => Object.assign(packetBox(camera, packet), { id: packet.label ?? '' })),
-  ...solids.filter(({ moves, text }) => moves && text).map((solid) => solidBox(camera, solid)),
+  ...solids.filter(({ moves, body }) => moves && body).map((solid) => solidBox(camera, solid)),
 ];
 
 export function packetWishes(picture: Picture, camera: Camera): Wish[] {
@@ -209,6 +209,12 @@ function calloutOf(labels: readonly LabelMark[]): LabelMark | undefined {
   return first?.priority === second?.priority ? undefined : first;
 }
 
+/** Only a long sentence takes three lines, and a short number stays on one line with its unit. */
+function breaksOf(text: string): string[] {
+  if (text.length > 2 * SHORT_CAPTION) return wrapped(text);
+  return isLong(text) || !/\d/.test(text) ? [inTwoLines(text)] : [];
+}
+
 export function labelWishes(picture: Picture, camera: Camera): Wish[] {
   const labels = picture.labels.filter(({ block }) => !block);
   const names = namesIn(picture);
@@ -220,9 +226,7 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
     const size = label.small ? smallSize(camera) : named || strong ? nameSize(camera) : labelSize(camera);
     const tone = ground !== 'pill' || strong ? ROLES[role].text : 'text';
     const look = { key: `label/${id}`, id, role, size, weight: strong || named ? 650 : 500 };
-    // A short number stays on one line with its unit.
-    const breaks = !strong ? [] : isLong(text) || /\d/.test(text) ? wrapped(text) : [inTwoLines(text)];
-    const broken = breaks.map((lines) => ({ text: lines, badge }));
+    const broken = (strong ? breaksOf(text) : []).map((lines) => ({ text: lines, badge }));
     const narrower = named ? wrapped(text) : aroundName(text, names);
     const isWide = textWidth(text, size, look.weight) > 0.8 * camera.frame.width;
     // A form that would be truncated gives way to a narrower one.

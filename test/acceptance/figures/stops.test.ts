@@ -10,12 +10,14 @@ import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
+import { figurePictures, stages } from '../legibility/figure-pictures.ts';
+import { misreadingsOf } from '../legibility/misreadings.ts';
 import { withStandIns } from './own-figure.ts';
 import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 const stopsOf = (diagram: Diagram): number[] => diagram.rehearsal!.stopsIn(playedSpan(diagram)!);
 
-/** Asserts that each stop has its caption. Returns the captions that have the picture of the one before. */
+/** Asserts that each stop has its caption and clear labels. Returns the captions that have the picture of the one before. */
 async function repeatsIn(diagram: Diagram): Promise<string[]> {
   const { concept, story, settings, rehearsal } = diagram;
   const conditions = await loadConditions(concept);
@@ -30,6 +32,12 @@ async function repeatsIn(diagram: Diagram): Promise<string[]> {
     assert.ok(conditions.hold(figureCaptions(diagram)[caption]!.when, moment), text);
     assert.equal(rehearsal!.captionAt(moment)?.text, text);
     await concept.growth?.load(moment);
+    // The ending is checked on every screen, and the other stops take turns.
+    const screens = at === beats.length - 1 ? stages : [stages[(at + 1) % stages.length]!];
+    const misread = figurePictures(diagram, run, screens).flatMap((seen) =>
+      misreadingsOf(seen).map(({ kind, what }) => `${seen.where}: ${kind}: ${what}`),
+    );
+    assert.deepEqual(misread, []);
     pictures.push(JSON.stringify(pictureOf(concept, moment), (key, value) => (key === 'spoken' ? '' : value)));
   }
   return beats.flatMap(({ caption }, at) =>
@@ -57,7 +65,7 @@ const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNam
 describe('the stops', () => {
   for (const [slug, names] of named)
     for (const name of names)
-      it(`of ${slug} ${name} each have their caption and a picture of their own`, async () => {
+      it(`of ${slug} ${name} each have their caption, clear labels and a picture of their own`, async () => {
         const repeats = [];
         for (const each of await positionsOf(await sharedFigure(slug, name))) repeats.push(...(await repeatsIn(each)));
         assert.deepEqual(

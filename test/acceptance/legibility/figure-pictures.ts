@@ -12,15 +12,15 @@ import { seenAt, type Seen } from './moments.ts';
  * The stage in a post on each screen, in px. On a short screen, a strip and a long caption lower it, and a picture
  * that chooses its own height loses up to `yields` px.
  */
-const stages = [
+export const stages = [
   { screen: '390 × 844', width: 356, height: 356, yields: 0 },
   { screen: '390 × 664', width: 356, height: 318, yields: 130 },
   { screen: '760 × 900', width: 726, height: 454, yields: 0 },
 ];
 
-export function figurePictures(diagram: Diagram, run: StoryRun): Seen[] {
+export function figurePictures(diagram: Diagram, run: StoryRun, screens = stages): Seen[] {
   const { concept, story, settings } = diagram;
-  return stages.map(({ screen, width, height, yields }) => {
+  return screens.map(({ screen, width, height, yields }) => {
     const moment = momentOf(story, run, { settings, tall: layoutAt(width) === 'phone' });
     const inset = insetsAt(width);
     const wanted = inset.top + (concept.growth?.size(moment, width)?.height ?? 0);

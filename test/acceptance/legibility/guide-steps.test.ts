@@ -14,6 +14,7 @@ import { attribute, examples, guide, readDiagram, sourceOf, tagsIn, textOf, with
 import { cropped } from './cropped.ts';
 import { chapters, desktopDefects, restingPictures, scenes } from './guide-pictures.ts';
 import { collisionsOf, onSigns } from './label-defects.ts';
+import { misreadingsOf } from './misreadings.ts';
 import { seenAt } from './moments.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { momentOf } from '../../../src/story/moment.ts';
@@ -153,7 +154,9 @@ describe('the guide', () => {
 
     it(`keeps each label of ${name} on the stage, and off the nodes and the other labels`, async () => {
       const defects = (await restingPictures(tag)).flatMap((seen) =>
-        [...collisionsOf(seen), ...onSigns(seen)].map(({ kind, what }) => `${seen.id}, ${seen.where}: ${kind} ${what}`),
+        [...collisionsOf(seen), ...onSigns(seen), ...misreadingsOf(seen)].map(
+          ({ kind, what }) => `${seen.id}, ${seen.where}: ${kind} ${what}`,
+        ),
       );
       assert.deepEqual(defects, []);
     });

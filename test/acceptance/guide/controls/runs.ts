@@ -32,19 +32,23 @@ export type Shown = Result & { show(readout: string): string };
 
 const page = await readPage('index.html', new FakeMachine({ 'index.html': await sourceOf('index.html') }));
 
+const stepsWithControls = (areInChallenge: boolean): readonly Step[] =>
+  [...page.diagrams.values()].flatMap((diagram) =>
+    diagram.figure.steps.flatMap(({ element }, at) => {
+      const find = (selector: string) =>
+        element.querySelectorAll(selector).filter((each) => Boolean(each.closest('ds-challenge')) === areInChallenge);
+      const [sliders, buttons] = [find('ds-slider'), find('button[command]')];
+      const chapter = element.closest('.chapter')?.id ?? '';
+      const { restMs } = diagram.plan.steps[at]!;
+      const hasAnswers = find('[data-ds-answer]').length > 0;
+      if (sliders.length + buttons.length === 0) return [];
+      return { id: element.id, chapter, diagram, restMs, hasAnswers, sliders, buttons };
+    }),
+  );
+
 /** The steps that have a control outside a challenge. */
-export const steps: readonly Step[] = [...page.diagrams.values()].flatMap((diagram) =>
-  diagram.figure.steps.flatMap(({ element }, at) => {
-    const find = (selector: string) =>
-      element.querySelectorAll(selector).filter((each) => !each.closest('ds-challenge'));
-    const [sliders, buttons] = [find('ds-slider'), find('button[command]')];
-    const chapter = element.closest('.chapter')?.id ?? '';
-    const { restMs } = diagram.plan.steps[at]!;
-    const hasAnswers = find('[data-ds-answer]').length > 0;
-    if (sliders.length + buttons.length === 0) return [];
-    return { id: element.id, chapter, diagram, restMs, hasAnswers, sliders, buttons };
-  }),
-);
+export const steps = stepsWithControls(false);
+export const challenges = stepsWithControls(true);
 
 const written = (element: SourceElement, name: string): string => element.getAttribute(name) ?? '';
 const tidy = (text: string): string => text.replace(/\s+/g, ' ').trim().replace(/^--/, '');
