@@ -1,4 +1,5 @@
 /** The guide's pictures stay legible at each value of a slider, and after any one or two presses. */
+import { parseDuration } from '../../../src/models/kernel/grammar.ts';
 import { assert } from '../../assert.ts';
 import type { Row } from '../guide/controls/claims.ts';
 import { challenges, resultsOf, steps, type Step } from '../guide/controls/runs.ts';
@@ -7,11 +8,13 @@ import { picturesOf, scenes } from './guide-pictures.ts';
 import { collisionsOf, onSigns } from './label-defects.ts';
 import { misreadingsOf } from './misreadings.ts';
 
-function movesIn({ buttons, sliders }: Step) {
+function movesIn({ buttons, sliders, restMs }: Step) {
   const commands = buttons.map((button) => button.getAttribute('command')!);
   const names = sliders.map((each) => `${each.getAttribute('target') ?? ''}.${each.getAttribute('name')}`);
-  // In a challenge, each move is followed by a turn.
-  const wait = [...buttons, ...sliders][0]!.closest('ds-challenge')?.getAttribute('turn');
+  // After a move, a challenge runs for a turn, or until its time.
+  const challenge = [...buttons, ...sliders][0]!.closest('ds-challenge');
+  const time = challenge?.getAttribute('time');
+  const wait = time ? `${Math.max(0, parseDuration(time).value! - restMs)}ms` : challenge?.getAttribute('turn');
   const presses = wait
     ? commands.map((command) => [{ do: command, wait }])
     : commands.flatMap((first) => [[first], ...commands.map((second) => [first, second])]);
