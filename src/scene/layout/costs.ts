@@ -40,7 +40,18 @@ export interface Ground {
 }
 
 /** What each fault of a place costs. For comparison, a step away from the subject costs 2, and another side 10 or more. */
-const COSTS = { way: 70, line: 70, edge: 24, road: 12, message: 40, claim: 50, crowded: 9, doubtful: 40, astray: 30 };
+const COSTS = {
+  way: 70,
+  line: 70,
+  edge: 24,
+  road: 12,
+  beside: 12,
+  message: 40,
+  claim: 50,
+  crowded: 9,
+  doubtful: 40,
+  astray: 30,
+};
 /** A label that is this many px from a thing does not stand beside it, and readers follow its line instead. */
 const APART = 14;
 /** The gap between texts on one line, in px, so that two do not read as one. The least is a needed label's last resort. */
@@ -90,12 +101,15 @@ export const isStruck = (box: Box, { contours }: Ground): boolean =>
   passingThrough(contours, inkOf(box)).some(({ kind }) => kind !== 'road');
 
 /** The cost of the lines and edges under a label. One that is centred on a line is meant to lie on it. */
-function crossingCost(box: Box, { around, hasLine }: Subject, { contours }: Ground): number {
-  const crossed = passingThrough(contours, inkOf(box));
-  if (crossed.length === 0) return 0;
+function crossingCost(box: Box, { around, link, hasLine }: Subject, { contours }: Ground): number {
+  const close = passingThrough(contours, grown(box, 10, 3));
+  if (close.length === 0) return 0;
+  const crossed = passingThrough(close, inkOf(box));
   const own =
     around.left === around.right && passingThrough(crossed, grown(around, 1)).find(({ kind }) => kind !== 'edge');
   const costs = new Map<string, number>();
+  // Right beside another's arrow, it could be taken for that arrow's label.
+  for (const each of close) if (each.kind === 'way' && !own && !isPartOf(each, link)) costs.set(each.of, COSTS.beside);
   for (const contour of crossed) {
     // An edge does not disturb a text that has a background anyway.
     const isHarmless = contour.kind === 'edge' ? own || hasLine : own && isPartOf(contour, own.of);
@@ -112,7 +126,9 @@ function leaderCost(box: Box, { around }: Subject, { texts, bodies, claims }: Gr
   const strikes = texts.some((text) => crosses(line, grown(text, 2, -1)));
   const passes = bodies.some((body) => crosses(line, grown(body, -3)) && !overlaps(body, around));
   const displaces = claims.some((claim) => overlaps(box, claim));
-  return (strikes ? 3 * COSTS.line : 0) + (passes ? COSTS.edge : 0) + (displaces ? COSTS.claim : 0);
+  // A callout that hangs by a corner reaches over other things.
+  const aside = Math.abs((box.left + box.right) / 2 - line.to.x);
+  return aside / 3 + (strikes ? 3 * COSTS.line : 0) + (passes ? COSTS.edge : 0) + (displaces ? COSTS.claim : 0);
 }
 
 /** How bad a place is: 0 if it has no fault, and Infinity if the label must not stand there. */
