@@ -18,6 +18,7 @@ const metrics: { readonly [Entry in keyof typeof measures]?: Metric | null } = {
   requestsPerSecond: 'rate',
   asked: 'rate',
   'calls.<link>': 'calls',
+  'peakCalls.<link>': 'calls',
   'tokensLeft.<link>': 'calls',
   'hitShare.<part>': 'calls',
   'replicas.<part>': null,

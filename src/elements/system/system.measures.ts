@@ -43,6 +43,8 @@ export const measures = unitsOf<typeof readouts>()({
   'utilisation.<part>': 'share',
   /** Requests queued at a part. */
   'waiting.<part>': 'count',
+  /** Reads queued at a part behind a cache, whose key is already in that queue. */
+  'duplicateFetches.<part>': 'count',
   /** Messages in a queue that are not yet acknowledged by all their consumers. */
   'backlog.<queue>': 'count',
   /** Age of the oldest of those messages, or 0 if there is none. */
@@ -78,6 +80,8 @@ export const measures = unitsOf<typeof readouts>()({
   'hotShard.<part>': 'share',
   /** Calls on a link such as `api>postgres`, over the last 2 s. */
   'calls.<link>': 'per-second',
+  /** Calls on a link in this tenth of a second or the previous one, whichever has more. It shows short bursts. */
+  'peakCalls.<link>': 'count',
   /** Calls on a link that await a response. */
   'inFlight.<link>': 'count',
   /** Whole tokens in the bucket of a link with a `limit`. */

@@ -1,5 +1,5 @@
 /** The system's main text: facts, readouts and verdicts. */
-import { percent, rounded } from '../../models/system/diagnosis/causes.ts';
+import { percent } from '../../models/system/diagnosis/causes.ts';
 import { capacityOf } from '../../models/system/measures/capacity.ts';
 import { undelivered, worstBacklog } from '../../models/system/diagnosis/messages.ts';
 import { backlogOf, oldestOf, queuesOf } from '../../models/system/measures/backlog.ts';
@@ -16,6 +16,9 @@ import type { SystemMoment } from './system.types.ts';
 import { awaitedParts } from '../../models/system/measures/demand.ts';
 import { sampleWindow } from '../../models/system/measures/overdue.ts';
 import { isOverloaded } from '../../models/system/measures/rates.ts';
+import { duplicateFetches } from '../../models/system/measures/duplicate-fetches.ts';
+import { peakCalls } from '../../models/system/measures/monitor.ts';
+import { shownNumber } from '../../story/text/value-text.ts';
 import { isFounded } from './metrics.ts';
 import { analysisAt, crashedParts, doubtfulPart } from './outage.ts';
 
@@ -33,7 +36,7 @@ export const percentOf = (share: number | null, { text }: Text): string =>
   share === null ? '–' : text('system.percent', { percent: percent(share) });
 
 export const rateOf = (rate: number | null, { text }: Text): string =>
-  rate === null ? '–' : text('system.per-second', { rate: rounded(rate) });
+  rate === null ? '–' : text('system.per-second', { rate: shownNumber(rate) });
 
 /** Every client request can succeed while messages are still lost. */
 function messageFacts({ state, nowUs, text }: SystemMoment): readonly Fact[] {
@@ -94,8 +97,8 @@ export function facts(moment: SystemMoment): readonly Fact[] {
 export function readouts({ state, nowUs }: Pick<SystemMoment, 'state' | 'nowUs'>) {
   const recent = new TimeWindow(state, nowUs);
   const parts = state.nodes.map((_, at) => partReadouts(state, at, nowUs, recent));
-  const byPart = (of: (read: PartReadouts) => number | null) =>
-    Object.fromEntries(state.config.nodes.map(({ id }, at) => [id, of(parts[at]!)]));
+  const byPart = (of: (read: PartReadouts, at: number) => number | null) =>
+    Object.fromEntries(state.config.nodes.map(({ id }, at) => [id, of(parts[at]!, at)]));
   const fleets = state.config.nodes.flatMap(({ id, kind }, at) =>
     kind === 'clients' ? [] : { id, ...fleetReadouts(recent, at) },
   );
@@ -117,6 +120,7 @@ export function readouts({ state, nowUs }: Pick<SystemMoment, 'state' | 'nowUs'>
     waitingAll: waiting,
     utilisation: byPart((read) => read.utilisation),
     waiting: byPart((read) => read.waiting),
+    duplicateFetches: byPart((_, at) => duplicateFetches(state, at)),
     backlog: byQueue((at) => backlogOf(state, at)),
     oldest: byQueue((at) => oldestOf(state, at, nowUs)),
     undelivered: byLink((at) => state.monitor.links[at]!.undelivered),
@@ -133,6 +137,7 @@ export function readouts({ state, nowUs }: Pick<SystemMoment, 'state' | 'nowUs'>
     slowdown: byFleet('slowdown'),
     hotShard: byFleet('hotShard'),
     calls: byLink((at) => linkReadouts(state, at, nowUs).calls),
+    peakCalls: byLink((at) => peakCalls(state.monitor.links[at]!, nowUs)),
     inFlight: byLink((at) => state.links[at]!.open),
     tokensLeft: byLink((at) => (state.config.links[at]!.limit ? Math.floor(tokensLeft(state, at, nowUs)) : null)),
   };

@@ -39,13 +39,14 @@ export interface Measured extends Said {
 export const badgeWidth = (badge: string, badgeSize: number): number =>
   badgeTextWidth(badge, badgeSize) + 2 * BADGE.pad;
 
-/** The lines of a label, with the widths of their parts in px. The caption and the badge are on the last line. */
+/** The lines of a label, with the widths of their parts in px. The caption follows the text, and the badge is last. */
 export function linesOf(said: Said & Pick<LaidText, 'size' | 'badgeSize' | 'weight'>) {
   const { text, caption = '', badge, size, badgeSize = size, weight } = said;
-  const lines = (caption.startsWith('\n') ? `${text}\n` : text).split('\n');
+  const captions = caption.split('\n');
+  const lines = (text + '\n'.repeat(captions.length - 1)).split('\n');
   return lines.map((words, at) => {
     const isLast = at === lines.length - 1;
-    const soft = isLast ? caption.replace('\n', '') : '';
+    const soft = captions.at(at - lines.length) ?? '';
     const own = textWidth(words, size, weight);
     const both = own + textWidth(soft, size, CAPTION_WEIGHT);
     return {

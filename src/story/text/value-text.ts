@@ -29,6 +29,10 @@ export function numberOf(value: number, unit: Unit, tag: string): string {
   return formatDecimal(value, tag, { most: unit === 'count' ? 0 : threeDigits(value) });
 }
 
+/** The number that a readout shows, for a label that must agree with it. A share becomes a percentage. */
+export const shownNumber = (value: number, unit: 'share' | 'per-second' = 'per-second'): number =>
+  Number(numberOf(value, unit, 'en').replace(/[,%]/g, ''));
+
 /** Authors write a script's keywords in English, on a page in any language. A card's words are their own. */
 function heldText(value: string, readout: string, text: Translate): string {
   const [, count, limit] = /^([\d,.' ]+) of ([\d,.' ]+)$/i.exec(value) ?? [];

@@ -10,6 +10,7 @@ import { Run } from '../../../src/story/run/run.ts';
 import { readoutFact } from '../../../src/story/text/step-readout.ts';
 import { framesPerSecond, illegible, tooBrief } from '../ten-seconds/watch.ts';
 import type { Plot } from '../ten-seconds/watch.ts';
+import { disagreements } from '../truth/system/agreement.ts';
 
 const longestSeconds = 25;
 
@@ -51,6 +52,7 @@ export async function watchFigure(diagram: Diagram, plot?: Plot) {
     if (text !== captions.at(-1) || isEnd) {
       const facts = readouts.map((each) => Object.values(readoutFact(each, conditions.measure(moment))).join(' '));
       log.push(`${seconds} s, ${run.nowMs} ms [${facts.join(', ')}] ${text}`);
+      if (concept.slug === 'system') faults.push(...disagreements(moment as never));
       if (!text) faults.push(`there is no caption at ${run.nowMs} ms`);
     }
     captions.push(text);

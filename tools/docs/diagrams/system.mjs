@@ -36,7 +36,7 @@ export const pictures = {
   },
   calls: {
     description:
-      'Who calls whom. A busy link is one arrow, as wide as its rate and red for the share that fails, and a quiet one shows each call and response. A part with `workers` and `time` shows the busy ones, in gold while they wait for a slow or frozen part.',
+      'Who calls whom. A busy link is one arrow, as wide as its rate and red for the share that fails, and a quiet one shows each call and response. A part with `workers` and `time` shows the busy ones, in gold while they wait for a slow or frozen part. Its numbers are those of the readouts. On a phone, it leaves out replica counts, hit rates, and the numbers of branches and of mostly idle parts.',
     markup: `<ds-system picture="calls" flow="users &gt; api &gt; db" time="5s">
   <ds-node name="db" replicas="1" errors="30%"></ds-node>
 </ds-system>`,

@@ -7,6 +7,7 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import type { SystemMoment } from '../system.types.ts';
 import { durationOf } from '../system.words.ts';
 import type { Layout } from './layout.ts';
+import { note } from './note.ts';
 
 /** The traced requests, oldest first. */
 export const requestsOf = (state: SystemState): readonly Trace[] => [...tracesOf(state)].sort((a, b) => a.id - b.id);
@@ -21,13 +22,7 @@ export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, pi
     { x: half + 0.3, z },
   ];
   picture.paint({ form: 'line', id: 'attempts/axis', tone: 'text', width: 0.03, arrow: true, points: axis });
-  picture.label({
-    ...words,
-    id: 'attempts/axis',
-    at: { x: -0.52 * half, y: 0, z: z + 0.4 },
-    side: 'below',
-    text: text('system.attempts-axis'),
-  });
+  picture.label(note('attempts/axis', { x: -0.52 * half, y: 0, z: z + 0.4 }, text('system.attempts-axis'), words));
   const request = requestsOf(state).at(-1);
   if (!request) return;
   const { askedUs, endedUs } = request;
@@ -42,13 +37,7 @@ export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, pi
     const id = 'attempts/mended';
     const points = [mended, half].map((x) => ({ x, z: z + 0.35 }));
     picture.paint({ form: 'line', id, tone: 'ok', width: 0.14, points });
-    picture.label({
-      ...words,
-      id,
-      at: { x: (mended + half) / 2, y: 0, z: z + 0.4 },
-      side: 'below',
-      text: text('system.errors-end'),
-    });
+    picture.label(note(id, { x: (mended + half) / 2, y: 0, z: z + 0.4 }, text('system.errors-end'), words));
   }
   spans.forEach((span, at) => {
     const id = `attempts/${span.call}`;

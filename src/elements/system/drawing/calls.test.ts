@@ -1,4 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
+import { apart } from '../../../scene/kits/road.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import '../graph/index.ts';
 import { concept } from '../system.concept.ts';
@@ -17,10 +18,10 @@ function drawn(seconds: number, setup: Setup, name = 'calls') {
     moment,
     paints,
     label: (id: string) => picture.labels.find((label) => label.id === id)?.text,
-    /** The depth of one side of a level arrow. */
+    /** The breadth of one side of an arrow, at its tail. */
     breadth(id: string): number {
-      const zs = picture.paints.flatMap((paint) => (paint.id === id && paint.form === 'area' ? paint.points : []));
-      return zs.length > 0 ? Math.max(...zs.map(({ z }) => z)) - Math.min(...zs.map(({ z }) => z)) : 0;
+      const corners = picture.paints.flatMap((paint) => (paint.id === id && paint.form === 'area' ? paint.points : []));
+      return corners.length > 0 ? apart(corners[0]!, corners.at(-1)!) : 0;
     },
   };
 }
@@ -32,11 +33,34 @@ describe('the calls picture', () => {
     assert.deepEqual(packets, []);
     const { calls } = readouts(moment);
     const [few, many] = ['shoppers>checkout', 'checkout>stripe'].map((link) => {
-      assert.closeTo(parseFloat(label(`road/${link}/count`)!), calls[link]!, 5);
+      assert.closeTo(parseFloat(label(`road/${link}/count`)!), calls[link]!, 0.5);
       return { good: breadth(`road/${link}/good`), bad: breadth(`road/${link}/bad`) };
     });
     assert.ok(many!.good + many!.bad > 2 * (few!.good + few!.bad));
     assert.closeTo(many!.bad / (many!.good + many!.bad), 1 - 30 / calls['checkout>stripe']!, 0.1);
+  });
+
+  it('keeps only the labels that matter on a phone', () => {
+    const { nodes, labels } = drawn(4, { scenario: 'breaker' });
+    assert.deepEqual(
+      nodes.map(({ inlay }) => inlay),
+      ['users', 'web', 'catalog', 'advice'],
+    );
+    assert.deepEqual(
+      nodes.flatMap(({ id, caption }) => (caption ? id : [])),
+      ['web'],
+    );
+    assert.deepEqual(
+      labels.map(({ link }) => link),
+      ['users>web'],
+    );
+  });
+
+  it('shows the duplicate queries of a stampede, or the misses that shared a fetch', () => {
+    assert.equal(drawn(12, { scenario: 'cold-cache' }).label('postgres/waiting'), '77 duplicates');
+    const { label, moment } = drawn(8, { scenario: 'cold-cache', parts: { redis: 'coalesce=' } });
+    assert.equal(label('redis/fault'), '205 misses shared a fetch');
+    assert.equal(readouts(moment).duplicateFetches['postgres'], 0);
   });
 
   it('follows single calls in a quiet system', () => {
@@ -53,7 +77,7 @@ describe('the calls picture', () => {
     const { open } = moment.state.links[2]!;
     assert.ok(open > 0);
     assert.deepEqual(['warn-body', 'client', 'lane'].map(count), [open, busy - open, 16 - busy]);
-    assert.equal(nodes[1]!.caption, `${busy} of 16 busy`);
+    assert.equal(nodes[1]!.caption, `${open} workers\nstuck`);
   });
 
   it('does not count removed workers as busy', () => {
@@ -63,7 +87,7 @@ describe('the calls picture', () => {
     ]) {
       const { nodes, moment } = drawn(15.001, { scenario: 'slow-dependency', actions: [change] });
       assert.equal(moment.state.nodes[1]!.busy, 16);
-      assert.equal(nodes[1]!.caption, '8 of 8 busy');
+      assert.equal(nodes[1]!.caption, '8 workers\nstuck');
       assert.match(nodes[1]!.spoken!, /^8 of 8 /);
     }
   });

@@ -5,7 +5,7 @@ import type { Key } from '../system.types.ts';
 /** Its label is the string `system.mark.<key>`. */
 export interface FaultLabel {
   readonly key: Key<'mark.'>;
-  readonly role: 'fail' | 'warn' | 'muted';
+  readonly role: 'fail' | 'warn' | 'muted' | 'ok';
   readonly values?: Readonly<Record<string, number>>;
 }
 

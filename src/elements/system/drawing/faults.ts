@@ -19,6 +19,7 @@ import type { Layout } from './layout.ts';
 import { faultAt } from './links.ts';
 import { isKeptFull } from './retries.ts';
 import { drawLinkTraffic, drawPartTraffic, drawRateLimit, drawStragglers } from './policies.ts';
+import { note } from './note.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { Key, SystemMoment } from '../system.types.ts';
 import { isFounded } from '../metrics.ts';
@@ -78,6 +79,14 @@ function errorFault({ state }: SystemMoment, { errorRate }: Design, at: number):
     : undefined;
 }
 
+/** The queries that a cache has saved by coalescing leave no other trace. */
+function sharingFault(moment: SystemMoment, { hasFlows }: Design, at: number): FaultLabel | undefined {
+  const count = moment.state.monitor.parts[at]!.shared;
+  return count > 0 && hasFlows && isFounded(moment, 'calls', at)
+    ? { key: 'shared', role: 'ok', values: { count } }
+    : undefined;
+}
+
 /** In a storm, what matters is the fault that is not there. */
 export const stormFault = (moment: SystemMoment, road: Road, at: number): FaultLabel | undefined =>
   road.late > 0 && road.link.to === at && isKeptFull(moment, road.at)
@@ -90,9 +99,8 @@ function linkFault(recent: TimeWindow, link: number): FaultLabel | undefined {
   if (cut > 0) return cut === 1 ? { key: 'cut', role: 'fail' } : { key: 'cut-part', role: 'warn' };
   if (outageOn(recent, link)?.key === 'open') {
     const { trial } = recent.state.links[link]!.circuit;
-    return trial !== null && recent.state.calls.has(trial)
-      ? { key: 'half-open', role: 'warn' }
-      : { key: 'open', role: 'fail' };
+    if (trial === null) return { key: 'open', role: 'fail' };
+    return recent.state.calls.has(trial) ? { key: 'half-open', role: 'warn' } : { key: 'reopened', role: 'fail' };
   }
   if (inFlight > 0 && recent.link(link, 'capped') > 0)
     return { key: 'capped', role: 'fail', values: { limit: inFlight } };
@@ -105,16 +113,8 @@ function drawLostWrites({ state, text }: SystemMoment, at: number, layout: Layou
   if (!state.traffic || count === 0) return;
   const { id } = state.config.nodes[at]!;
   const { x, z, form } = layout.places[at]!;
-  picture.label({
-    id: `${id}/lost`,
-    node: id,
-    at: { x: x + form.width / 2, y: 0.5, z },
-    text: text('system.mark.lost', { count }),
-    role: 'fail',
-    priority: 'fact',
-    side: 'right',
-    ground: 'rim',
-  });
+  const look = { node: id, role: 'fail', priority: 'fact', side: 'right' } as const;
+  picture.label(note(`${id}/lost`, { x: x + form.width / 2, y: 0.5, z }, text('system.mark.lost', { count }), look));
 }
 
 const tagOf = ({ text }: SystemMoment, { cards }: Layout, { key, role, values }: FaultLabel) =>
@@ -152,7 +152,8 @@ export function drawPartFaults(
       partFault(recent, at) ??
       loadFault(recent, at) ??
       [backlogFault(recent, at), policy, stragglers, errorFault(moment, layout, at), limit].find(Boolean) ??
-      otherwise?.(at);
+      otherwise?.(at) ??
+      sharingFault(moment, layout, at);
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !shows(moment, 'faults')) return;
     const units = unitsOf(moment, layout, partAt(moment, layout, at));
@@ -180,18 +181,8 @@ export function drawPartFaults(
 export function drawQuestionMark({ id, link, points }: Road, picture: PictureBuilder): void {
   // It would cover the arrow's own text. The dashes and the legend say the same.
   if (link.label !== '') return;
-  picture.label({
-    id: `${id}/uncertain`,
-    link: link.id,
-    at: { ...along(points, faultAt), y: 0 },
-    text: '?',
-    role: 'warn',
-    priority: 'note',
-    side: 'centre',
-    ground: 'pill',
-    strong: true,
-    sure: true,
-  });
+  const look = { link: link.id, role: 'warn', side: 'centre', ground: 'pill', strong: true, sure: true } as const;
+  picture.label(note(`${id}/uncertain`, { ...along(points, faultAt), y: 0 }, '?', look));
 }
 
 export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: PictureBuilder): void {
@@ -216,7 +207,7 @@ export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: Pi
       points.sort((a, b) => a.z - b.z);
       picture.wall({ id: `${id}/fault`, state: 'open', gap: layout.cards ? 0.26 : 0.6, points });
     }
-    const isBarred = fault.key === 'open' || fault.key === 'capped' || fault.key === 'throttled';
+    const isBarred = ['open', 'reopened', 'capped', 'throttled'].includes(fault.key);
     if (isBarred || (fault !== policy && fault.key !== 'half-open'))
       drawSign(`${id}/fault/sign`, isBarred ? 'no-entry' : 'cross', fault.role, at, picture);
     // A fault of the network is a cause, so it outranks what it does to a part.
@@ -227,6 +218,7 @@ export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: Pi
           !isFounded(moment, 'outcome', to) && { text: moment.text('system.plain.mark.hedged', fault.values) }),
         ...(fault !== policy && { priority: 'cause' }),
         id: `${id}/fault`,
+        link: id,
         at: { ...at, y: 0.1 },
       });
   });

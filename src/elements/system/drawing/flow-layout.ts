@@ -7,7 +7,7 @@ import { FORESHORTENING } from '../../../scene/chart-view.ts';
 import { causeway } from '../../../scene/ground/outlines.ts';
 import { along } from '../../../scene/kits/road.ts';
 import { placeInColumns, ranksOf } from '../../../scene/layout/columns.ts';
-import { formOf, hasHeap } from './footprints.ts';
+import { formOf, hasHeap, zoneDepth } from './footprints.ts';
 import type { Form } from './footprints.ts';
 import { MARGIN, roadWidth, terraceOf } from './ground.ts';
 import type { Layout, Place } from './layout.contract.ts';
@@ -31,11 +31,13 @@ function formFor(node: NodeConfig, hasRoom: boolean): Form {
   const bodies = hasRoom ? Math.min(8, node.replicas || 1) : 1;
   const rows = bodies > 4 || (bodies > 1 && node.zones.length === 2) ? 2 : 1;
   const columns = Math.ceil(bodies / rows);
+  const zones = zoneDepth(node, bodies);
+  const pitch = STAND.depth + 0.8 * zones;
   const feet = Array.from({ length: bodies }, (_, at) => ({
     x: ((at % columns) + (1 - columns) / 2) * STAND.width,
-    z: one.feet[0]!.z - 0.25 + (Math.floor(at / columns) + (1 - rows) / 2) * STAND.depth,
+    z: one.feet[0]!.z - 0.25 - zones / 2 + (Math.floor(at / columns) + (1 - rows) / 2) * pitch,
   }));
-  const depth = one.depth + 0.5 + (rows - 1) * STAND.depth;
+  const depth = one.depth + 0.5 + zones + (rows - 1) * pitch;
   return { ...one, width: Math.max(1.8, columns * STAND.width), depth, size: bodies > 1 ? 0.9 : one.size, feet };
 }
 
@@ -61,10 +63,13 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean, slop
   if (!forms || last < 1 || nodes.some((node) => nameWidth(node) > 140)) return undefined;
   const grid = placed(forms, ROAD + Math.min(isChain && last > 1 ? 0.3 : 1.4, spare(forms) / last));
   if (grid.depth > 2.1 * ROW) return undefined;
+  const isOneRow = isChain && forms.every(({ depth }) => depth < STAND.depth);
   const places = grid.places.map((spot, at): Place => {
     const form = forms[at]!;
     const { x } = spot;
-    const z = (spot.z - (isChain ? slope * x : 0)) / FORESHORTENING;
+    // The road to a fork rises too, which takes its numbers out of the row of names.
+    const isEntry = last > 1 && ranks.every((rank, other) => (rank === 0) === (other === at));
+    const z = (spot.z - (isOneRow ? slope * x : isEntry && isTall && !isChain ? -5.6 * slope : 0)) / FORESHORTENING;
     // The roads of a fork arrive from behind, so there a pile is on the far side.
     const isBeyond = ranks[at] === last && links.some(({ from, to }) => to === at && grid.places[from]!.z < spot.z);
     const heap = isBeyond
@@ -96,9 +101,9 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean, slop
       shape: 'rectangle',
       width: reach('left', 'right'),
       // The name of a part in front needs room too.
-      depth: reach('back', 'front') + (isChain && forms.every(({ depth }) => depth < STAND.depth) ? 0.6 : 1.6),
+      depth: reach('back', 'front') + (isOneRow ? 0.6 : 1.6),
       radius: 0.9,
-      headroom: isChain ? 1.9 : 0.7,
+      headroom: isOneRow ? 1.9 + slope : isChain ? 1.5 : 0.7,
       elevation: 32,
       level: true,
       // Cropping would follow the piles as they come and go.

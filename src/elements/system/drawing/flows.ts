@@ -1,17 +1,20 @@
 /** Draws the calls on a busy link as one arrow. Its width is their rate, and its red side the share that fails. */
-import { percent } from '../../../models/system/diagnosis/causes.ts';
+import { clientReadouts } from '../../../models/system/measures/headline.ts';
 import { linkReadouts } from '../../../models/system/measures/rates.ts';
-import type { SystemState } from '../../../models/system/state.ts';
+import { TimeWindow } from '../../../models/system/measures/window.ts';
 import { along, beside, lengthOf, roadside, upTo } from '../../../scene/kits/road.ts';
+import { inTwoLines } from '../../../scene/layout/names.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
+import { shownNumber } from '../../../story/text/value-text.ts';
 import { isFounded } from '../metrics.ts';
 import type { SystemMoment } from '../system.types.ts';
 import type { Design } from './design.ts';
 import type { Road } from './inputs.ts';
 import { linesOf } from './links.ts';
-import { drawPaving } from './roads.ts';
+import { drawPaving, quiet, usualRate } from './roads.ts';
+import { note } from './note.ts';
 
 /** The width of the thinnest arrow. */
 const THIN = 0.06;
@@ -19,16 +22,8 @@ const THIN = 0.06;
 const BROAD = 0.95;
 /** The length of an arrowhead. */
 const HEAD = 0.5;
-/** The most requests per second that are easier to follow one by one. */
-const quiet = 5;
 /** Playback time for a call to travel one unit, in ms. */
 const unitMs = 600;
-
-/** Two significant digits, because the rest change constantly. */
-const steady = (rate: number): number => Math.round(Number(rate.toPrecision(2)));
-
-/** The requests per second that the clients send without a surge. */
-const usualRate = ({ config }: SystemState): number => config.nodes.reduce((sum, { rate }) => sum + rate, 0);
 
 /** Whether a road is drawn as a flow. A line with a pattern keeps it, since that shows its kind. */
 export function isFlow(moment: SystemMoment, { hasFlows }: Design, { link, read, isCut, isUncertain }: Road): boolean {
@@ -36,20 +31,29 @@ export function isFlow(moment: SystemMoment, { hasFlows }: Design, { link, read,
   return usualRate(moment.state) > quiet || read.calls > 3 * quiet;
 }
 
+/** Whether each call on a road is the whole of a client's request. */
+const isOnlyAttempt = ({ state: { config } }: SystemMoment, { link }: Road): boolean =>
+  config.nodes[link.from]!.kind === 'clients' &&
+  link.retries + link.fanOut === 1 &&
+  config.links.every((other) => other === link || other.from !== link.from);
+
 export function drawFlow(moment: SystemMoment, design: Design, road: Road, picture: PictureBuilder): void {
   const { state, nowUs, usPerViewingMs } = moment;
   const { id, link, read, points } = road;
   // Its rates still count the calls from before the breaker opened.
   const calls = read.isOpen ? 0 : read.calls;
   const errors = read.refusals + read.failures + read.held;
-  const failing = errors / (errors + read.answers || 1);
+  // The readouts also count overdue requests against success, so a road that has the same requests takes their number.
+  const requests =
+    errors > 0 && isOnlyAttempt(moment, road) ? clientReadouts(new TimeWindow(state, nowUs), [link.from]) : null;
+  const success = requests?.success ?? 1 - errors / (errors + read.answers || 1);
   // A scale that only followed the busiest link would draw a storm as wide as a calm day.
   const scale = Math.max(5 * usualRate(state), ...state.links.map((_, at) => linkReadouts(state, at, nowUs).calls));
   const width = THIN + Math.round((40 * (BROAD - THIN) * calls) / (scale || 1)) / 40;
   drawPaving(design, road, 0, picture);
   const length = lengthOf(points);
   const shaft = upTo(points, 1 - Math.min(0.5, HEAD / length));
-  const red = Math.round(10 * failing) / 10;
+  const red = Math.round(10 * (1 - success)) / 10;
   for (const [name, tone, from, to] of [
     ['good', 'client', 0, 1 - red],
     ['bad', 'fail', 1 - red, 1],
@@ -74,7 +78,8 @@ export function drawFlow(moment: SystemMoment, design: Design, road: Road, pictu
     const body = cargoOf(moment, 'request') ?? 'envelope';
     picture.prop({ id: `${id}/calls-0`, body, role: 'client', x, z: z + 0.2, size: 0.45, shadow: false, moves: true });
   }
-  if (shows(moment, 'rates')) drawNumbers(moment, design, road, { calls, failing, width }, picture);
+  if (shows(moment, 'rates'))
+    drawNumbers(moment, design, road, { calls, success, overdue: requests?.overdue ?? 0, width }, picture);
 }
 
 /** The rate is above a road and the errors are below it. In a fork or from top to bottom, both are on its outer side. */
@@ -82,35 +87,37 @@ function drawNumbers(
   moment: SystemMoment,
   { isDown }: Design,
   { id, link, read, points }: Road,
-  { calls, failing, width }: Readonly<Record<'calls' | 'failing' | 'width', number>>,
+  { calls, success, overdue, width }: Readonly<Record<'calls' | 'success' | 'overdue' | 'width', number>>,
   picture: PictureBuilder,
 ): void {
   const { state, text } = moment;
   const start = points[0]!;
   const end = points.at(-1)!;
-  const isStacked = isDown || state.config.links.some((other) => other.from === link.from && other !== link);
+  const isFork = state.config.links.some((other) => other.from === link.from && other !== link);
+  // On a phone, the branches behind a service leave the room to the tags of their faults.
+  if (moment.tall && isFork && !isDown && state.config.nodes[link.from]!.kind !== 'clients') return;
+  const isLevel = start.z === end.z;
+  // Under a short level road, the names leave no room.
+  const isStacked = isDown || isFork || (moment.tall && isLevel && lengthOf(points) < 3 && link.retries === 0);
   const outside = (isDown ? end.x < start.x : end.z > start.z) ? 1 : -1;
   const hasOutcome = isFounded(moment, 'outcome', link.from);
+  const percent = Number((100 - shownNumber(success, 'share')).toFixed(4));
   const lines = Object.entries({
-    count: calls >= 1 && isFounded(moment, 'calls', link.from) && text('system.per-second', { rate: steady(calls) }),
-    errors: hasOutcome && failing >= 0.01 && text('system.fail-share', { percent: percent(failing) }),
+    count:
+      calls >= 1 && isFounded(moment, 'calls', link.from) && text('system.per-second', { rate: shownNumber(calls) }),
+    errors: hasOutcome && percent >= 1 && text(overdue > 0 ? 'system.stall-share' : 'system.fail-share', { percent }),
     // From left to right, retries have an arc.
-    again: hasOutcome && isDown && read.retries >= 1 && text('system.retrying', { rate: steady(read.retries) }),
+    again: hasOutcome && isDown && read.retries >= 1 && text('system.retrying', { rate: shownNumber(read.retries) }),
   }).filter((line): line is [string, string] => line[1] !== false);
   lines.forEach(([name, words], row) => {
     const hand = isStacked ? outside : name === 'count' ? -1 : 1;
     const side = isDown ? (hand > 0 ? 'left' : 'right') : hand > 0 ? 'below' : 'above';
-    const spot = roadside(points, isStacked ? 0.55 : 0.4, hand * (width / 2 + 0.1));
-    picture.label({
-      id: `${id}/${name}`,
-      at: { ...spot, y: isStacked ? (side === 'above' ? 0.68 : -0.68) * row : 0 },
-      text: words,
-      role: name === 'errors' ? 'fail' : 'text',
-      priority: 'detail',
-      side,
-      ground: 'rim',
-      strong: true,
-      small: name !== 'count',
-    });
+    const share = isDown || isFork ? 0.55 : isLevel ? 0.45 : hand > 0 ? 0.3 : 0.6;
+    const spot = roadside(points, share, hand * (width / 2 + (isDown ? 0.1 : 0.2)));
+    const at = { ...spot, y: isStacked ? (side === 'above' ? 0.68 : -0.68) * row : 0 };
+    const look = { link: link.id, priority: 'detail', side, strong: true, small: name !== 'count' } as const;
+    // On a phone, it has to fit between two names.
+    const lined = moment.tall && side === 'below' && !isLevel ? inTwoLines(words) : words;
+    picture.label(note(`${id}/${name}`, at, lined, { ...look, role: name === 'errors' ? 'fail' : 'text' }));
   });
 }

@@ -24,6 +24,10 @@ export const isCrowd = (count: number): boolean => count > crowd;
 /** The space that a body of size 1 may fill. `rise` is how far it reaches above its footprint on screen. */
 export const BODY = { width: 1.25, depth: 1.05, height: 1.45, rise: 0.84 } as const;
 export const SLOTS_DEPTH = 0.7;
+/** The depth that a zone's name takes inside its frame. */
+export const ZONE_NAME = 1.3;
+export const zoneDepth = ({ zones }: NodeConfig, bodies: number): number =>
+  bodies > 1 && zones.length > 1 ? ZONE_NAME : 0;
 const BENCH = 1.5;
 
 /** Whether requests or messages pile up beside a part. */
@@ -76,7 +80,8 @@ export function formOf(node: NodeConfig, count: number, lineup: Lineup): Form {
   const deep = 3.6 * size;
   const panel = panelDepth(node);
   const width = (columns + (rows - 1) * 0.3) * across;
-  const depth = BODY.depth * size + (rows - 1) * deep + (hasWorkers ? SLOTS_DEPTH : 0) + panel;
+  const depth =
+    BODY.depth * size + (rows - 1) * deep + (hasWorkers ? SLOTS_DEPTH : 0) + zoneDepth(node, bodies) + panel;
   const feet = Array.from({ length: bodies }, (_, at) => {
     const row = Math.floor(at / columns);
     return {

@@ -6,12 +6,12 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import type { SystemMoment } from '../system.types.ts';
 import type { Road } from './inputs.ts';
 import type { Layout } from './layout.ts';
+import { note } from './note.ts';
 
 /** The most tokens that are drawn singly. */
 const TOKENS = 10;
 /** The most calls that are drawn singly. */
 const CALLS = 9;
-const words = { role: 'text', priority: 'note', ground: 'rim', strong: true } as const;
 
 export function drawBucket(moment: SystemMoment, layout: Layout, { at, link }: Road, picture: PictureBuilder): void {
   if (!link.limit) return;
@@ -42,7 +42,7 @@ export function drawBucket(moment: SystemMoment, layout: Layout, { at, link }: R
       });
   });
   const text = moment.text('system.tokens', { count: Math.floor(left), size: Math.floor(size) });
-  picture.label({ ...words, id, at: { ...spot, y: -0.15 }, text, side: 'below', small: !isRoomy });
+  picture.label(note(id, { ...spot, y: -0.15 }, text, { strong: true, small: !isRoomy }));
 }
 
 export function drawFanOut({ text }: SystemMoment, { cards }: Layout, road: Road, picture: PictureBuilder): void {
@@ -60,16 +60,8 @@ export function drawFanOut({ text }: SystemMoment, { cards }: Layout, road: Road
       points: [from, roadside(points, 0.97, (n - (count - 1) / 2) * (cards ? 0.11 : 0.18))],
     }),
   );
-  picture.label({
-    ...words,
-    id: `${id}/fan`,
-    text: text('system.times', { count: link.fanOut }),
-    // Between the cards of a chart, it would hide the whole fan.
-    at: { ...(cards ? roadside(points, 0.5, -0.6) : along(points, 0.4)), y: 0 },
-    role: 'client',
-    ground: 'disc',
-    side: 'centre',
-    sure: true,
-    small: true,
-  });
+  // Between the cards of a chart, it would hide the whole fan.
+  const at = { ...(cards ? roadside(points, 0.5, -0.6) : along(points, 0.4)), y: 0 };
+  const look = { role: 'client', ground: 'disc', side: 'centre', strong: true, sure: true, small: true } as const;
+  picture.label(note(`${id}/fan`, at, text('system.times', { count: link.fanOut }), look));
 }

@@ -120,6 +120,7 @@ export function drawLink(
   if (link.label !== '' && isLeftOut && (isShown || layout.cards))
     picture.label({
       id: `${id}/label`,
+      link: link.id,
       at: { ...along(points, 0.5), y: 0 },
       text: isShown ? link.label.replace(/\n/g, ' ') : '…',
       role: 'text',

@@ -115,7 +115,7 @@ describe('a part that is down', () => {
   it('has attempts bounce off it, and the road counts them', () => {
     const { solids, label } = crashed('latency=20ms');
     assert.ok(solids('/calls-').length > 1 && solids('/bounce-').length > 1);
-    assert.equal(label('/count'), '1,500 /s');
+    assert.equal(label('/count'), '1,470/s');
   });
 
   it('has none after it recovers, or behind a cut', () => {
@@ -131,7 +131,7 @@ describe('a pile that has gone', () => {
 
   it('leaves its outline for ten seconds, and a bin with what was shed', () => {
     const { state, label } = drawn('overload', 16, shedding);
-    assert.equal(label('/cleared'), undefined);
+    assert.equal(label('/cleared'), 'About 300\nwaited here');
     assert.equal(label('/bin'), `${state.monitor.parts[1]!.shed} shed so far`);
     const calm = { parts: { ...parts, users: 'rate=140 timeout=1s retries=0' }, actions };
     assert.deepEqual(

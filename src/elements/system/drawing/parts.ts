@@ -1,6 +1,7 @@
 /** Draws a system's parts: a body for each replica, workers as slots that fill, and waiting requests as a pile. */
 import { isEmpty } from '../../../models/system/config.ts';
 import { heap } from '../../../scene/kits/heap.ts';
+import { inTwoLines } from '../../../scene/layout/names.ts';
 import { nodeSolids } from '../../../scene/node-body.ts';
 import type { Floor, NodeMark, PictureBuilder } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
@@ -9,12 +10,13 @@ import { includes, shows } from '../../../story/picture/layers.ts';
 import { unitsOf, roleOfKind } from './bodies.ts';
 import type { Unit } from './bodies.ts';
 import type { Design } from './design.ts';
-import { BODY, isPile, SLOTS_DEPTH } from './footprints.ts';
+import { BODY, isPile, SLOTS_DEPTH, ZONE_NAME } from './footprints.ts';
 import { terraceOf } from './ground.ts';
 import { partAt } from './inputs.ts';
 import type { Part, Requests } from './inputs.ts';
 import type { Place } from './layout.ts';
-import { drawWorkers } from './workers.ts';
+import { busyOf, drawWorkers, workersCaption } from './workers.ts';
+import { note } from './note.ts';
 import type { SystemMoment } from '../system.types.ts';
 import { isFounded } from '../metrics.ts';
 import { guessedKind } from '../said.ts';
@@ -23,17 +25,17 @@ import { keyName } from '../../../story/text/node-names.ts';
 /** With more bodies, detailed ones would exceed a scene's budget of 30,000 triangles. */
 const mostInDetail = 24;
 
+/** A system that runs across a phone has room only for the labels that matter. */
+const isTerse = ({ tall }: SystemMoment, { hasClearRoads }: Design) => tall && hasClearRoads;
+
 /** The live value beside a part's name. */
-function badgeOf(moment: SystemMoment, { at, config, read }: Part): string {
+function badgeOf(moment: SystemMoment, design: Design, { at, config, read }: Part): string {
   const { text } = moment;
-  if (read.hitShare !== null && isFounded(moment, 'calls', at))
+  if (design.omitsBadges) return '';
+  if (read.hitShare !== null && !isTerse(moment, design) && isFounded(moment, 'calls', at))
     return text('system.hits', { percent: Math.round(read.hitShare * 100) });
   return config.kind === 'queue' && read.inside > 1 ? text('system.inside', { count: read.inside }) : '';
 }
-
-/** Workers that were removed still finish their requests, but are not among those that the part has. */
-const busyOf = ({ config, node }: Part): number =>
-  node.replicas.reduce((sum, { busy, isLeaving }) => sum + (isLeaving ? 0 : Math.min(busy, config.workers)), 0);
 
 function spokenOf(moment: SystemMoment, part: Part): string {
   const at = part.at;
@@ -44,8 +46,8 @@ function spokenOf(moment: SystemMoment, part: Part): string {
 }
 
 /** A count of workers that the author did not choose would say nothing about their system. */
-const hasCount = (moment: SystemMoment, { countsWorkers }: Design, { at, place }: Part): boolean =>
-  countsWorkers === true && place.form.slots > 0 && shows(moment, 'workers') && isFounded(moment, 'load', at);
+const hasCount = (moment: SystemMoment, { countsWorkers, places }: Design, at: number): boolean =>
+  countsWorkers === true && places[at]!.form.slots > 0 && shows(moment, 'workers') && isFounded(moment, 'load', at);
 
 function captionOf(moment: SystemMoment, design: Design, part: Part): string {
   const { text } = moment;
@@ -54,10 +56,13 @@ function captionOf(moment: SystemMoment, design: Design, part: Part): string {
   const { slots, bench } = place.form;
   const hasErrors = errors > 0 && design.errorRate === 'caption' && shows(moment, 'faults');
   const hasBench = design.countsSlots && bench && !tickets?.isNumbered && shows(moment, 'workers');
-  const isCounted = hasCount(moment, design, part) && !design.cards && read.workers > 0;
+  const isCounted = hasCount(moment, design, part.at) && !design.cards && read.workers > 0;
+  const first = design.places.findIndex((_, at) => hasCount(moment, design, at));
+  const count = isCounted ? workersCaption(moment, part, first === part.at) : '';
   return [
     hasErrors && text('system.mark.errors', { percent: Number((100 * errors).toPrecision(3)) }),
-    isCounted && text('system.busy-workers', { busy: busyOf(part), workers: read.workers }),
+    // Between two roads, a phone has no room for a long line.
+    moment.tall && config.steps.length > 0 && count.length > 13 ? inTwoLines(count) : count,
     hasBench && !isCounted && slots > 1 && slots === replicas * workers && text('system.slots', { count: slots }),
   ]
     .filter(Boolean)
@@ -108,16 +113,17 @@ function drawPart(moment: SystemMoment, layout: Design, part: Part, picture: Pic
   const role = marks.every((mark) => mark.role === marks[0]!.role) ? marks[0]!.role : roleOfKind(config);
   const whole = { x: place.x, z: place.z, body: 'none', scale: form.width / 1.25 / ROLES[role].size } as const;
   const own = marks.length === 1 && !isEmpty(config) ? marks[0]! : whole;
-  const badge = layout.omitsBadges ? '' : badgeOf(moment, part);
+  const badge = badgeOf(moment, layout, part);
+  const isCounted = config.replicas > marks.length && !layout.cards && !isTerse(moment, layout);
   const word = wordOf(moment, part, role);
   picture.node({
     ...own,
     id,
     role,
     // The count is part of the name, because a caption is dropped if space is tight.
-    inlay: name(id) + (config.replicas > marks.length && !layout.cards ? `\u00a0×\u00a0${config.replicas}` : ''),
+    inlay: name(id) + (isCounted ? `\u00a0×\u00a0${config.replicas}` : ''),
     caption: captionOf(moment, layout, part),
-    ...(hasCount(moment, layout, part) && layout.hasClearRoads && { needsCaption: true }),
+    ...(hasCount(moment, layout, part.at) && layout.hasClearRoads && { needsCaption: true }),
     ...namePlace(moment, layout, part, own),
     spoken: spokenOf(moment, part),
     ...(word && { word }),
@@ -153,7 +159,7 @@ function drawPart(moment: SystemMoment, layout: Design, part: Part, picture: Pic
 }
 
 function drawLoad(moment: SystemMoment, layout: Design, part: Part, units: readonly Unit[], picture: PictureBuilder) {
-  if (hasCount(moment, layout, part)) drawWorkers(moment.state, part, units, picture);
+  if (hasCount(moment, layout, part.at)) drawWorkers(moment.state, part, units, picture);
   if (layout.isCrowded && shows(moment, 'workers')) drawBusy(part, picture);
   if (part.config.kind !== 'clients' && !part.tickets?.isLine) drawWaiting(moment, layout, part, picture);
 }
@@ -185,21 +191,12 @@ function drawZones(
     const id = `${config.id}/zone-${n}`;
     const left = x - half;
     const right = run.at(-1)!.x + half;
-    const front = z + half + SLOTS_DEPTH + 0.25;
+    const front = z + half + SLOTS_DEPTH + 0.25 + ZONE_NAME;
     const edge = run.every(({ role }) => role === 'crashed') ? 'fail' : 'link';
     picture.paint({ form: 'area', id, tone: 'lane', edge, points: terraceOf(left, right, z - half - 0.1, front, 0.1) });
-    picture.label({
-      id,
-      node: config.id,
-      at: { x: (left + right) / 2, y: 0, z: front + 0.3 },
-      text: keyName(name, replicas[0]?.zone ?? ''),
-      role: 'text',
-      priority: 'detail',
-      side: 'centre',
-      sure: true,
-      ground: 'rim',
-      small: true,
-    });
+    const at = { x: (left + right) / 2, y: 0, z: front - 0.45 * ZONE_NAME };
+    const look = { node: config.id, priority: 'detail', side: 'centre', sure: true, small: true } as const;
+    picture.label(note(id, at, keyName(name, replicas[0]?.zone ?? ''), look));
   });
 }
 
@@ -287,12 +284,10 @@ function drawWaiting(moment: SystemMoment, layout: Design, part: Part, picture: 
   });
   if (!isPile(waiting) || (isQueue && !layout.isCrowded)) return;
   const count = isQueue ? read.inside : waiting;
-  // Where no retries fly, the label leaves the room above the body to a tag.
-  const isLast = layout.hasClearRoads && place.heap.side < 0 && config.steps.length === 0;
   picture.label({
     id,
     node: config.id,
-    at: isLast ? { ...top, x: top.x - 0.9 } : top,
+    at: top,
     text: cause ?? moment.text(isQueue ? 'system.inside' : 'system.waiting', { count }),
     ...(layout.pile.isBrief && { brief: String(count) }),
     role: 'text',

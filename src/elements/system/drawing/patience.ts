@@ -6,6 +6,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import type { Road } from './inputs.ts';
 import type { Layout } from './layout.ts';
 import { drawStairs } from './platform.ts';
+import { note } from './note.ts';
 import type { SystemMoment } from '../system.types.ts';
 
 /** The share of its timeout that is left to the call that has waited longest. */
@@ -49,15 +50,8 @@ export function drawPatience(moment: SystemMoment, layout: Layout, road: Road, p
       size: 0.82,
       ...(body === 'person' && { amount: (at + 2) / 8 }),
     });
-  picture.label({
-    id: `${id}/left`,
-    at: { x: steps[1]!.x + 0.5, y: -0.35, z: steps[2]!.z },
-    // With retries, the clients decide when to stop.
-    text: text(timedOut === 0 && retries === 0 ? 'system.turned-away' : 'system.gave-up'),
-    role: 'text',
-    priority: 'note',
-    side: 'below',
-    ground: 'plain',
-    strong: true,
-  });
+  const spot = { x: steps[1]!.x + 0.5, y: -0.35, z: steps[2]!.z };
+  // With retries, the clients decide when to stop.
+  const words = text(timedOut === 0 && retries === 0 ? 'system.turned-away' : 'system.gave-up');
+  picture.label(note(`${id}/left`, spot, words, { ground: 'plain', strong: true }));
 }

@@ -61,7 +61,8 @@ export function drawRateLimit(
   const incoming = [...links.keys()].filter((link) => links[link]!.to === at);
   if (recent.part(at, 'limited') === sumOf(incoming, (link) => recent.link(link, 'throttled')))
     return { key: 'rate-limit', role: 'muted', values: { limit } };
-  for (const link of incoming)
+  // On a broad red arrow, a sign would be lost.
+  for (const link of layout.hasClearRoads ? [] : incoming)
     drawSign(`${id}/limit-${link}`, 'no-entry', 'fail', along(layout.roads[link]!, 0.65), picture);
   return { key: 'rate-limit', role: 'fail', values: { limit } };
 }

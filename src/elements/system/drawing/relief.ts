@@ -5,12 +5,14 @@ import { defineBody } from '../../../scene/bodies/body.ts';
 import { at, disc, drum, lying, sin, times } from '../../../scene/bodies/parts.ts';
 import { terrace } from '../../../scene/ground/outlines.ts';
 import { along, roadside } from '../../../scene/kits/road.ts';
+import { inTwoLines } from '../../../scene/layout/names.ts';
 import type { Floor, PictureBuilder, Point } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import type { Road } from './inputs.ts';
 import type { Layout } from './layout.ts';
 import { hasRetries } from './retries.ts';
+import { note } from './note.ts';
 import type { SystemMoment } from '../system.types.ts';
 
 const bin = defineBody('shed-bin', () => [
@@ -62,6 +64,7 @@ export function drawRelief(
       z,
     }));
     const top = points[6]!;
+    const words = text('system.cleared', { count: Number(peak.toPrecision(1)) });
     picture.paint({ form: 'line', id: `${id}/cleared`, tone: 'link', width: 0.06, dash: 'dash', points });
     // If most of the pile was shed, an arrow shows where it went.
     if (hasBin(moment) && new TimeWindow(state, nowUs).long.part(to, 'shed') > peak / 2) {
@@ -80,16 +83,10 @@ export function drawRelief(
         arrow: true,
         points: way,
       });
-    } else
-      picture.label({
-        id: `${id}/cleared`,
-        at: top,
-        text: text('system.cleared', { count: Number(peak.toPrecision(1)) }),
-        role: 'text',
-        priority: 'note',
-        side: 'above',
-        ground: 'plain',
-      });
+    }
+    // Beside a bin, the label leaves the room on its left to that arrow.
+    const aside = { at: { ...top, y: top.y + 0.55 }, text: inTwoLines(words), side: 'right' } as const;
+    picture.label(note(`${id}/cleared`, top, words, { ground: 'plain', ...(hasBin(moment) && aside) }));
   }
   if (!hasBin(moment)) return;
   const road = layout.roads[0]!;
@@ -109,17 +106,10 @@ export function drawRelief(
       shadow: false,
     }),
   );
-  picture.label({
-    id: `${id}/bin`,
-    // Retries fly in front of the bin.
-    at: hasRetries(read) ? { x: spot.x + 0.6, y: 2.2, z: spot.z } : { x: spot.x - 0.9, y: 2, z: spot.z },
-    text: text('system.thrown-away', { count: state.monitor.parts[to]!.shed }),
-    role: 'fail',
-    priority: 'fact',
-    side: 'above',
-    ground: 'rim',
-    strong: true,
-  });
+  // Retries fly in front of the bin.
+  const over = hasRetries(read) ? { x: spot.x + 0.6, y: 2.2, z: spot.z } : { x: spot.x - 0.9, y: 1.7, z: spot.z };
+  const total = text('system.thrown-away', { count: state.monitor.parts[to]!.shed });
+  picture.label(note(`${id}/bin`, over, total, { role: 'fail', priority: 'fact', strong: true }));
   if (new TimeWindow(state, nowUs, 500_000).part(to, 'shed') === 0) return;
   const fall = (share: number): Point => ({
     x: x + (spot.x - x) * share,

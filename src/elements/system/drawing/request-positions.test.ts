@@ -69,7 +69,7 @@ describe('requests at a circuit breaker', () => {
     assert.deepEqual(marks, [
       ['Breaker open', true],
       ['Breaker half-open', false],
-      ['Breaker open', true],
+      ['Breaker open after trial', true],
     ]);
   });
 });

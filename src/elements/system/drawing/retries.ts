@@ -1,4 +1,5 @@
 /** Draws what keeps a retry storm going: retries that fly over the road, and responses that nobody waits for. */
+import { duplicateFetches } from '../../../models/system/measures/duplicate-fetches.ts';
 import type { LinkReadouts } from '../../../models/system/measures/rates.ts';
 import { TimeWindow } from '../../../models/system/measures/window.ts';
 import { defineBody } from '../../../scene/bodies/body.ts';
@@ -9,10 +10,12 @@ import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
 import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
+import { shownNumber } from '../../../story/text/value-text.ts';
 import { isPile } from './footprints.ts';
 import type { Design } from './design.ts';
 import type { Road } from './inputs.ts';
 import { faultAt } from './links.ts';
+import { note } from './note.ts';
 import type { SystemMoment } from '../system.types.ts';
 import { isFounded } from '../metrics.ts';
 
@@ -45,11 +48,14 @@ export function isKeptFull({ state, nowUs }: SystemMoment, link: number): boolea
   return isSteady && arrived - recent.traffic(link, 'retries') < 0.9 * served;
 }
 
-/** The sentence that replaces the count on each part's pile, if retries are the reason for that pile. */
+/** The sentence that replaces the count on each part's pile, if retries or duplicates are the reason for that pile. */
 export function pileCauses(moment: SystemMoment, { pile }: Design): readonly (string | undefined)[] {
   const causes: string[] = [];
   if (pile.isExplained && shows(moment, 'cause'))
     moment.state.config.links.forEach(({ to }, link) => {
+      const count =
+        moment.state.nodes[to]!.isOver && isFounded(moment, 'rate', to) && duplicateFetches(moment.state, to);
+      if (count && count > 10) causes[to] = moment.text('system.duplicate-fetches', { count });
       if (isKeptFull(moment, link)) causes[to] = moment.text('system.kept-full');
     });
   return causes;
@@ -78,16 +84,8 @@ export function drawLateWay(
   outline.splice(shaft.length, 0, head[0]!, tip, head[3]!);
   picture.island({ id: `${id}/late`, outline, tone: 'grid', drop: 0.1 });
   picture.prop({ ...way.at(-1)!, id: `${id}/nobody`, body: nobody, role: 'fail', size: 0.98, shadow: false });
-  picture.label({
-    id: `${id}/nobody`,
-    at: { ...along(way, 0.68), y },
-    text: moment.text('system.late'),
-    role: 'text',
-    priority: 'note',
-    side: 'below',
-    ground: 'plain',
-    strong: true,
-  });
+  const spot = { ...along(way, 0.68), y };
+  picture.label(note(`${id}/nobody`, spot, moment.text('system.late'), { ground: 'plain', strong: true }));
 }
 
 /** The arc over a road. From left to right, it ends on the pile, if there is one. */
@@ -98,7 +96,9 @@ function arcOver({ state }: SystemMoment, design: Design, { at, link, isCut }: R
   const isFull = isFlat && !design.hasClearRoads && isPile(state.nodes[link.to]!.waiting);
   const end = isCut ? faultAt : isFull ? 1 - (0.64 * width) / lengthOf(road) : 1;
   const path = isFlat ? road : beside(road, road.at(-1)!.x < road[0]!.x ? 0.15 : -0.15);
-  const { from, rise } = design.arc;
+  const { rise } = design.arc;
+  // Over a road that rises, the rate needs more room under the arc.
+  const from = design.arc.from + (design.hasClearRoads && road[0]!.z > road[1]!.z ? 1 : 0);
   const to = isFull ? 0.74 * width : design.arc.to;
   const pointAt = (share: number): Point => ({
     ...along(path, share * end),
@@ -111,17 +111,21 @@ function arcOver({ state }: SystemMoment, design: Design, { at, link, isCut }: R
   return { pointAt, labelAt, length: lengthOf(road) * end, isFlat };
 }
 
+/** A budget explains why there are few retries or none. */
+const showsBudget = ({ hasClearRoads }: Design, { link }: Road) => hasClearRoads && link.retries > 0 && link.budget < 1;
+
 export function drawRetries(moment: SystemMoment, design: Design, road: Road, picture: PictureBuilder): void {
   const { nowUs, usPerViewingMs, text } = moment;
-  const { read } = road;
-  if (!hasRetries(read)) return;
+  const { read, link } = road;
+  const hasBudget = showsBudget(design, road);
+  if (!hasRetries(read) && !hasBudget) return;
   const id = `${road.id}/again`;
   const { pointAt, labelAt, length, isFlat } = arcOver(moment, design, road);
   const points = times(13, (step) => pointAt(step / 12));
   picture.paint({ form: 'line', id, tone: 'link', width: 0.07, dash: 'dots', arrow: isFlat, points });
   const { role, isNamed } = design.retries;
   const swarm = road.isMostlyRetries ? design.retries.swarm : undefined;
-  const count = swarm ?? Math.ceil(Math.min(3, (4 * read.retries) / read.calls, length));
+  const count = swarm ?? Math.ceil(Math.min(3, (4 * read.retries) / Math.max(1, read.calls), length));
   const size = isFlat && !design.hasClearRoads ? 0.7 : 0.5;
   const body = cargoOf(moment, 'request') ?? 'envelope';
   for (let n = 0; n < count; n += 1) {
@@ -132,17 +136,12 @@ export function drawRetries(moment: SystemMoment, design: Design, road: Road, pi
     picture.prop({ id: `${id}-${n}`, body, role, x, y, z, size, roll: 0.8 * (share - 0.6), moves: true });
   }
   const hasRate = shows(moment, 'rates') && isFounded(moment, 'outcome', road.link.from);
-  if (isNamed || (isFlat && hasRate))
-    picture.label({
-      id,
-      at: swarm || design.hasClearRoads ? { ...labelAt, x: design.roads[road.at]![0]!.x - (swarm ? 0.6 : 0) } : labelAt,
-      text: hasRate ? text('system.retrying', { rate: Number(read.retries.toPrecision(2)) }) : text('system.retries'),
-      role: 'text',
-      priority: 'detail',
-      side: 'above',
-      ground: 'rim',
-      strong: !hasRate,
-    });
+  if (!isNamed && !(isFlat && hasRate)) return;
+  const words = hasBudget
+    ? text('system.retry-budget', { percent: shownNumber(link.budget, 'share') })
+    : text(hasRate ? 'system.retrying' : 'system.retries', { rate: shownNumber(read.retries) });
+  const at = swarm || design.hasClearRoads ? { ...labelAt, x: road.points[0]!.x - (swarm ? 0.6 : 0) } : labelAt;
+  picture.label(note(id, at, words, { link: id, priority: 'detail', strong: hasBudget || !hasRate }));
 }
 
 /** An arrow from the pile back to the caller closes the loop that the retries begin. */

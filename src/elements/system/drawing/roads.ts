@@ -13,6 +13,12 @@ import { drawLink, isHiddenStandbyLink } from './links.ts';
 
 /** Calls per second for the widest road, unless another link has more. */
 const broad = 120;
+/** The most requests per second that are easier to follow one by one. */
+export const quiet = 5;
+
+/** The requests per second that the clients send without a surge. */
+export const usualRate = ({ config }: SystemMoment['state']): number =>
+  config.nodes.reduce((sum, { rate }) => sum + rate, 0);
 
 /** The responses per second that a link's callee completes after its only caller has timed out. */
 function lateRate({ state, nowUs }: SystemMoment, at: number, read: LinkReadouts): number {

@@ -6,6 +6,7 @@ import type { SystemMoment } from '../system.types.ts';
 import type { Design } from './design.ts';
 import type { Road } from './inputs.ts';
 import { faultAt } from './links.ts';
+import { note } from './note.ts';
 
 /** Playback time to cross a road, in ms: a base time, plus a time per unit of length. */
 const crossing = { least: 500, unit: 420 } as const;
@@ -161,5 +162,5 @@ function drawAnswerArrow({ text }: SystemMoment, road: Road, points: readonly Fl
   const id = `${road.id}/back`;
   picture.paint({ form: 'line', id, tone: 'text', width: 0.04, arrow: true, points });
   const at = { ...along(points, 0.4), y: -0.1 };
-  picture.label({ id, at, text: text('system.answers'), role: 'text', priority: 'hint', side: 'below', ground: 'rim' });
+  picture.label(note(id, at, text('system.answers'), { link: id, priority: 'hint' }));
 }

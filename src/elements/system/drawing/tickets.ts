@@ -17,6 +17,7 @@ import type { Layout } from './layout.ts';
 import type { Road, Tickets } from './inputs.ts';
 import { slotOf } from './parts.ts';
 import { drawWayBack } from './streams.ts';
+import { note } from './note.ts';
 import type { SystemMoment } from '../system.types.ts';
 
 /** The most requests per second of playback that can be followed. */
@@ -63,23 +64,9 @@ function drawWaveCause({ state, nowUs, text }: SystemMoment, back: readonly Floo
   const watch = along(back, 0.86);
   drawWayBack(id, way, true, picture);
   picture.prop({ ...watch, id: `road/${id}/wait`, body: 'stopwatch', role: 'client', amount: 1, size: 1 });
-  const words = { priority: 'note', ground: 'rim', strong: true } as const;
-  picture.label({
-    ...words,
-    id: `road/${id}/before`,
-    at: { ...along(way, 0.45), y: 0 },
-    text: text('system.turned-away'),
-    role: 'fail',
-    side: 'above',
-  });
-  picture.label({
-    ...words,
-    id: `road/${id}/wait`,
-    at: { ...watch, x: watch.x + 0.6, y: -0.25 },
-    text: text('system.same-wait'),
-    role: 'text',
-    side: 'below',
-  });
+  const look = { link: `road/${id}/back`, role: 'fail', side: 'above', strong: true } as const;
+  picture.label(note(`road/${id}/before`, { ...along(way, 0.45), y: 0 }, text('system.turned-away'), look));
+  picture.label(labelOf(`road/${id}/wait`, watch, 0, text('system.same-wait')));
 }
 
 /** It keeps its id all the way, so that it slides from one place to the next. A slot has room for two digits. */
@@ -92,16 +79,8 @@ const ticketOf = (moment: SystemMoment, { id }: Road, { isNumbered }: Tickets, c
     ...(isNumbered && shows(moment, 'numbers') && { text: String(((call / 2 - 1) % 99) + 1) }),
   }) as const;
 
-const labelOf = (id: string, { x, z }: Floor, y: number, text: string, role: 'text' | 'fail' = 'text'): LabelMark => ({
-  id,
-  at: { x, y, z },
-  text,
-  role,
-  priority: 'note',
-  side: y > 0 ? 'above' : 'below',
-  ground: 'rim',
-  strong: true,
-});
+const labelOf = (id: string, { x, z }: Floor, y: number, text: string, role: 'text' | 'fail' = 'text'): LabelMark =>
+  note(id, { x, y, z }, text, { role, strong: true });
 
 /** The lanes of calls and of responses. */
 const lanesOf = ({ roads }: Layout) => ({

@@ -3,6 +3,7 @@ import type { LinkReadouts } from '../../../models/system/measures/rates.ts';
 import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
+import { shownNumber } from '../../../story/text/value-text.ts';
 import type { SystemMoment } from '../system.types.ts';
 import { bounceRate, drawBounces } from './bounces.ts';
 import type { Design } from './design.ts';
@@ -10,6 +11,7 @@ import { isPile } from './footprints.ts';
 import type { Requests, Road } from './inputs.ts';
 import type { Layout } from './layout.ts';
 import { drawCalls, drawResponses, drawStreams } from './streams.ts';
+import { note } from './note.ts';
 import { isFounded } from '../metrics.ts';
 
 /** Maximum calls per second at which each is drawn individually. */
@@ -87,15 +89,8 @@ function drawCount(
   const isInRow = places.some(({ z }, other) => other !== from && Math.abs(z - places[from]!.z) < 1);
   const isLeft = isDown && isSteep ? road[0]!.x > 0 !== isInRow : across < 0;
   const aside = isBelow || isSteep ? 0.6 : 0.45;
-  picture.label({
-    id: `road/${id}/count`,
-    link: id,
-    at: { ...roadside(road, share, isLeft || isBelow ? aside : -aside), y: 0 },
-    // Two significant digits, because the rest change constantly.
-    text: text('system.per-second', { rate: Number(calls.toPrecision(2)) }),
-    role: 'muted',
-    priority: 'hint',
-    side: isBelow ? 'below' : !isDown ? 'above' : isLeft ? 'left' : 'right',
-    ground: 'rim',
-  });
+  const spot = { ...roadside(road, share, isLeft || isBelow ? aside : -aside), y: 0 };
+  const side = isBelow ? 'below' : !isDown ? 'above' : isLeft ? 'left' : 'right';
+  const words = text('system.per-second', { rate: shownNumber(calls) });
+  picture.label(note(`road/${id}/count`, spot, words, { link: id, role: 'muted', priority: 'hint', side }));
 }

@@ -15,7 +15,7 @@ const looks: Looks = {
     lanes: { size: 0.58, apart: 1, aside: 0.25, edge: 0.4, sign: { size: 1.4, gap: 1.5 } },
     wayBack: 0.5,
     nameGap: 0.3,
-    arc: { from: 1.5, to: 1.5, rise: 0.9 },
+    arc: { from: 1.5, to: 1.7, rise: 0.9 },
     retries: { role: 'client', isNamed: true },
   },
   down: {
@@ -32,8 +32,11 @@ const looks: Looks = {
 };
 
 /** A single row would leave most of a nearly square stage empty. */
-const slopeIn = ({ room, tall }: SystemMoment): number =>
-  !tall && room && room.height > 0.7 * room.width && room.height < Infinity ? 0.55 : 0;
+function slopeIn({ room, tall }: SystemMoment): number {
+  const shape = room ? room.height / room.width : Infinity;
+  if (tall) return shape > 0.65 ? 0.45 : 0;
+  return shape > 0.7 && shape < Infinity ? 0.55 : 0;
+}
 
 export const calls: SystemPicture = {
   omits: ['traced', 'tickets', 'patience', 'relief'],

@@ -45,6 +45,7 @@ export function lookUp(context: Context, job: Job): void {
   meter[isOld ? 'hits' : 'misses'] += 1;
   if (coalesce && isFetched && canWait(state.config, job)) {
     cache.fetches.set(fetchId(job.replica, key), { ...under, waiting: [...under.waiting, job.id] });
+    state.monitor.parts[job.node]!.shared += 1;
     state.jobs.set(job.id, { ...job, phase: 'parked' });
     return;
   }

@@ -16,6 +16,8 @@ const partCounters = {
   responses: 0,
   /** Lookups that a cache could not serve from its entries or from a fetch in progress. */
   fetches: 0,
+  /** Misses that waited for the fetch of another request. */
+  shared: 0,
   /** The service time of started requests, excluding calls, in µs. */
   workUs: noTime,
   /** Failures caused by `errors`, as opposed to those propagated from a callee. */
@@ -61,10 +63,25 @@ const linkCounters = {
   undelivered: 0,
   /** Calls rejected by the link's rate limit. They also count as `limited` at the callee. */
   throttled: 0,
+  // The latest tenth of a second that had a call, its calls, and those of the tenth before it.
+  tenth: 0,
+  inTenth: 0,
+  inTenthBefore: 0,
 };
 
 export type PartCounters = typeof partCounters;
 export type LinkCounters = typeof linkCounters;
+
+export function countCall(link: LinkCounters, nowUs: number): void {
+  const tenth = Math.floor(nowUs / 100_000);
+  if (tenth > link.tenth) link.inTenthBefore = tenth === link.tenth + 1 ? link.inTenth : 0;
+  link.inTenth = tenth > link.tenth ? 1 : link.inTenth + 1;
+  link.tenth = tenth;
+}
+
+/** The calls in this tenth of a second or in the previous one, whichever has more. */
+export const peakCalls = ({ tenth, inTenth, inTenthBefore }: LinkCounters, nowUs: number): number =>
+  [Math.max(inTenth, inTenthBefore), inTenth][Math.floor(nowUs / 100_000) - tenth] ?? 0;
 
 export interface Counters {
   readonly parts: readonly PartCounters[];

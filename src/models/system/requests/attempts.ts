@@ -1,4 +1,5 @@
 /** The attempts of one call: replica selection, timeouts, circuit breaking and retries. */
+import { countCall } from '../measures/monitor.ts';
 import { allowedRetries } from '../../kernel/choosing.ts';
 import { send } from '../../kernel/network.ts';
 import { admits, makeCircuit, observe, pass } from './circuit.ts';
@@ -106,6 +107,7 @@ function dispatch(context: Context, call: Call): void {
   openCall(state, call);
   if (call.traced > 0) sent(state.traces, call);
   traffic.calls += 1;
+  countCall(state.monitor.links[call.link]!, world.nowUs);
   if (call.attempt > 1) traffic.retries += 1;
   const from = replicaId(state, config.from, call.from);
   const to = replicaId(state, config.to, call.replica);

@@ -121,6 +121,8 @@ export const strings: Translation<typeof english> = {
   'chart.readout.hedged': 'doppelt gesendete Aufrufe',
   'chart.readout.throttled': 'gedrosselt',
   'chart.readout.tokensLeft': 'übrige Tokens',
+  'chart.readout.peakCalls': 'Aufrufe in 0,1 s',
+  'chart.readout.duplicateFetches': 'doppelte Abfragen',
   'chart.readout.shed': 'verworfen',
   'chart.readout.cancelled': 'abgebrochen',
   'chart.readout.outbox': 'in der Outbox',

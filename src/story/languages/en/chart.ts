@@ -118,6 +118,8 @@ export const strings = {
   'chart.readout.hedged': 'hedged calls',
   'chart.readout.throttled': 'rate-limited',
   'chart.readout.tokensLeft': 'tokens left',
+  'chart.readout.peakCalls': 'calls in 0.1 s',
+  'chart.readout.duplicateFetches': 'duplicate fetches',
   'chart.readout.shed': 'shed',
   'chart.readout.cancelled': 'cancelled',
   'chart.readout.outbox': 'in the outbox',

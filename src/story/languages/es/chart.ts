@@ -121,6 +121,8 @@ export const strings: Translation<typeof english> = {
   'chart.readout.hedged': 'llamadas de cobertura',
   'chart.readout.throttled': 'limitadas',
   'chart.readout.tokensLeft': 'tokens restantes',
+  'chart.readout.peakCalls': 'llamadas en 0,1 s',
+  'chart.readout.duplicateFetches': 'consultas duplicadas',
   'chart.readout.shed': 'descartadas',
   'chart.readout.cancelled': 'canceladas',
   'chart.readout.outbox': 'en el outbox',

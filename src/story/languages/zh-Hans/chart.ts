@@ -121,6 +121,8 @@ export const strings: Translation<typeof english> = {
   'chart.readout.hedged': '对冲调用',
   'chart.readout.throttled': '被限流',
   'chart.readout.tokensLeft': '剩余令牌',
+  'chart.readout.peakCalls': '0.1 秒内的调用',
+  'chart.readout.duplicateFetches': '重复查询',
   'chart.readout.shed': '已丢弃',
   'chart.readout.cancelled': '已取消',
   'chart.readout.outbox': '发件箱中',

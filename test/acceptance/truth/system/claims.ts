@@ -446,6 +446,14 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'mark.cut': isAllCut,
   'mark.cut-part': isPartlyCut,
   'mark.open': (values, e) => isOpen(values, e) && !isOnTrial(values, e),
+  'mark.reopened': ({ from = '', name = '' }, e) =>
+    isOpen({ from, name }, e) &&
+    !isOnTrial({ from, name }, e) &&
+    // A trial whose connection is refused leaves no call in the log.
+    Math.max(e.callsTo(name, from).at(-1)?.sentUs ?? 0, e.log.refusedUs[e.at(name)]!) >=
+      e.last('system.open', from, name)!.timeUs,
+  'mark.shared': ({ name, count }, e) =>
+    [...e.log.jobs.values()].filter(({ job, wasParked }) => wasParked && job.node === e.at(name)).length === count,
   'mark.half-open': (values, e) => isOpen(values, e) && isOnTrial(values, e),
   'mark.capped': hasCap,
   'mark.loss': isLossy,

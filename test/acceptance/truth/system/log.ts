@@ -38,6 +38,7 @@ export interface LoggedJob {
   /** The part's settings as of the job's last update. */
   part: NodeConfig;
   started?: Stamp & { readonly isShallowProbe: boolean };
+  wasParked?: true;
   /** When it stopped working, and the settings at that time. */
   worked?: Stamp & { readonly part: NodeConfig };
   ended?: Stamp;
@@ -187,9 +188,11 @@ export class RequestLog {
     };
   }
 
-  #count({ job, part }: LoggedJob, change: 1 | -1): void {
+  #count(logged: LoggedJob, change: 1 | -1): void {
+    const { job, part } = logged;
     const working = this.#working[job.node]!;
     if (hasWorker(job, part)) this.#busy[job.node]! += change;
+    if (job.phase === 'parked') logged.wasParked = true;
     if (job.phase === 'waiting') this.#waiting[job.node]! += change;
     if (job.phase === 'working') working[job.replica] = (working[job.replica] ?? 0) + change;
   }

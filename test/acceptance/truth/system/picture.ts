@@ -6,10 +6,10 @@ import { part } from '../support/oracle.ts';
 import type { Claim } from './claims.ts';
 import { sentenceClaims } from './claims.ts';
 import type { Evidence } from './evidence.ts';
-import { isAbout, isSince, second } from './evidence.ts';
+import { isAbout, isFrozen, isSince, second } from './evidence.ts';
 import { evidenceOf } from './ledger.ts';
 import type { Says } from './ledger.ts';
-import { tokensOn } from './readouts.ts';
+import { hasDuplicates, isUnsuccessful, tokensOn } from './readouts.ts';
 
 const retriesTo = (name: unknown, e: Evidence): number =>
   e.callsTo(name).filter(({ attempt, sent }) => attempt > 1 && isSince(sent, e.recentUs)).length;
@@ -21,13 +21,33 @@ const travelTogether =
     return calls.some(({ sentUs }) => calls.filter((call) => call.sentUs === sentUs).length === count);
   };
 
+const isBusy: Claim = ({ name, percent }, e) => isAbout(percent, 100 * (e.mean(name, 'busy', e.recentUs) ?? 0));
+
 const claims: Readonly<Record<string, Claim>> = {
   ...Object.fromEntries(Object.entries(sentenceClaims).filter(([key]) => key.startsWith('mark.'))),
   waiting: ({ name, count }, e) => e.waiting(name) === count,
   slots: ({ name, count }, e) => e.replicas(name).length * e.part(name).workers === count,
   // Clients have no workers, so every part with such a caption is the callee of some link.
   'busy-workers': (values, e) => claims['spoken']!({ ...values, waiting: e.waiting(values['name']) }, e),
+  'workers-share': isBusy,
+  'busy-share': isBusy,
+  'blocked-workers'({ name, count }, e) {
+    const isSlow = (to: number): boolean =>
+      e.state.nodes[to]!.replicas.every((each) => each.slow > 1 || isFrozen(each));
+    const open = e.calls.filter(({ ended, to, policy }) => !ended && (policy.kind ?? 'call') === 'call' && isSlow(to));
+    const stuck = e.jobs(name, ({ id, internal }) => !internal && open.some(({ by }) => by === id)).length;
+    // Workers that were removed do not count.
+    const { workers, replicas } = e.part(name);
+    return e.ever(name, (old) => old.workers > workers || old.replicas > replicas)
+      ? Number(count) <= stuck
+      : count === stuck;
+  },
+  'duplicate-fetches': ({ name, count }, e) => hasDuplicates(name, count, e),
+  'retry-budget': ({ from, name, percent }, e) =>
+    e.state.config.links.some(({ id, budget }) => id === `${from}>${name}` && isAbout(percent, 100 * budget)),
+  'stall-share': ({ from, percent }, e) => isUnsuccessful(from, Number(percent), true, e),
   'fail-share'({ from, name, percent }, e) {
+    if (isUnsuccessful(from, Number(percent), false, e)) return true;
     const id = `${from}>${name}`;
     const ended = e.calls.filter(({ policy, ended }) => policy.id === id && isSince(ended, e.recentUs));
     const count = (is: (result: unknown) => boolean): number => ended.filter(({ result }) => is(result)).length;

@@ -1,5 +1,6 @@
 /** For every readout of a system, the expected value or bounds according to the raw log. */
 import type { measures } from '../../../../src/elements/system/system.measures.ts';
+import { keyOf } from '../../../../src/models/system/caches/zipf.ts';
 import { oldestIn } from './claims.ts';
 import type { Evidence } from './evidence.ts';
 import { isFrozen, isInRotation, isSince, second, sum } from './evidence.ts';
@@ -38,6 +39,37 @@ export function tokensOn(id: string, e: Evidence): readonly [number, number] {
   const fromUs = e.nowUs - ((size + 1) * second) / limit;
   const taken = onLink(id, e).filter(({ arrived }) => arrived && arrived.atUs >= fromUs).length;
   return [e.log.changedUs > 0 ? 0 : size - taken, size];
+}
+
+/** Whether so many of a part's queued reads repeat a key of a cache in front of it. Null says that it has none. */
+export function hasDuplicates(name: unknown, count: unknown, e: Evidence): boolean {
+  const { nodes, links } = e.state.config;
+  const callers = links.flatMap(({ from, to }) => (to === e.at(name) ? from : []));
+  const beside = links.flatMap(({ from, to, isBeside }) => (isBeside && callers.includes(from) ? to : []));
+  const caches = [...callers, ...beside].map((at) => nodes[at]!).filter(({ kind }) => kind === 'cache');
+  if (caches.length === 0 || e.part(name).kind === 'cache') return count === null;
+  const reads = e.jobs(name, ({ phase, writes, internal }) => phase === 'waiting' && !writes && !internal);
+  return caches.some(
+    ({ keys, skew }) =>
+      reads.map(({ rank }) => keyOf(rank, keys, skew)).filter((key, at, all) => all.indexOf(key) < at).length === count,
+  );
+}
+
+/** Whether a percentage of a group's requests can have failed or, if they count, become overdue. */
+export function isUnsuccessful(name: unknown, percent: number, countsOverdue: boolean, e: Evidence): boolean {
+  const groups = [e.at(name)];
+  const late = countsOverdue ? lateAges(e, groups).length : 0;
+  return (
+    (late > 0 || !countsOverdue) &&
+    e.windows.some((fromUs) => {
+      const ended = endedSince(fromUs, e, groups);
+      const good = 100 * ended.filter(({ isAnswered }) => isAnswered).length;
+      return holds(100 - percent, [
+        good / (ended.length + late) - 0.5,
+        good / (ended.length + Math.min(1, late)) + 0.5,
+      ]);
+    })
+  );
 }
 
 const everOnLinks = (e: Evidence, is: Parameters<Evidence['state']['config']['links']['some']>[0]): boolean =>
@@ -297,6 +329,11 @@ export const readoutTruths: { readonly [name in keyof typeof measures]: (shown: 
   },
   'calls.<link>': ({ id }, e) =>
     perSecond(onLink(id, e).filter(({ sent }) => isSince(sent, e.recentUs)).length, e.recentUs, e),
+  'peakCalls.<link>'({ id }, e) {
+    const ages = onLink(id, e).map(({ sentUs }) => Math.floor(e.nowUs / 100_000) - Math.floor(sentUs / 100_000));
+    return Math.max(...[0, 1].map((tenths) => ages.filter((age) => age === tenths).length));
+  },
+  'duplicateFetches.<part>': ({ id, value }, e) => hasDuplicates(id, value, e),
   'inFlight.<link>': ({ id }, e) => onLink(id, e).filter(({ ended }) => !ended).length,
   'tokensLeft.<link>': ({ id }, e) =>
     e.state.config.links.find((link) => link.id === id)!.limit ? tokensOn(id, e) : null,
