@@ -8,7 +8,7 @@ import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
 import { following } from '../protocol/protocol.following.ts';
-import { redrawn, withMembers } from '../protocol/redrawn.ts';
+import { redrawn, withMembers, withMessages } from '../protocol/redrawn.ts';
 
 type Version = { time: number; writer: number; value: string };
 type Answers = Record<string, Version>;
@@ -78,10 +78,16 @@ const shown = {
   },
 } satisfies Definition;
 
+/** Whether a message carries a write that another replica has already confirmed. */
+const isLate = ({ members }: ProtocolState, { from, body }: Packet): boolean =>
+  body.type === 'store' && Boolean((members.get(from)!.data as Client).reached?.length);
+
 /** All clients stand behind the replicas, where no name covers their arrows. A reader's first write says what it did. */
 function inTwoRows({ state }: ProtocolMoment): ProtocolState {
   const count = [...state.members.values()].filter(({ role }) => role === 'client').length;
-  return withMembers(state, ({ role, index, data, arrows = [] }) => {
+  // A late write has the color of its dashed arrow, so that one label explains both.
+  const greyed = withMessages(state, ({ message }) => (isLate(state, message) ? { color: 'gray' } : {}));
+  return withMembers(greyed, ({ role, index, data, arrows = [] }) => {
     if (role !== 'client') return {};
     const hasRead = Object.keys((data as Client).heard ?? {}).length > 0;
     const first = hasRead && arrows.find(({ color }) => color === 'green');
@@ -119,9 +125,13 @@ export const concept: ProtocolConcept = {
   ...plain,
   pictures: redrawn(plain, inTwoRows),
   needsLegend: false,
-  // The clients' labels already show their requests, so only the answers need one.
+  // The clients' labels already show their requests, so only the answers and a late write need one.
   following: {
-    label: (message: Packet, ...rest) => (message.body.type === 'version' ? following.label!(message, ...rest) : ''),
+    label(message: Packet, moment, ...rest) {
+      if (message.body.type === 'version') return following.label!(message, moment, ...rest);
+      const late = [...moment.state.network.inFlight.values()].filter((each) => isLate(moment.state, each.message));
+      return late.at(-1)?.message === message ? moment.text('abd.in-flight') : '';
+    },
   },
   captions: {
     'abd.note.writing': when(({ write, isStoring }) => write && isStoring),

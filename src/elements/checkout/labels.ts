@@ -50,6 +50,8 @@ function shopLabel(moment: ProtocolMoment): Partial<Label> {
   const isGone = orders.length === 1 && !(0 in outbox) && !(0 in memory);
   const isLost = isGone && orders[0]!.status === 'unpaid';
   return {
+    // This line explains the tags above it.
+    ...(orders[0] && { text: text(`checkout.${orders[1] ? 'orders' : 'order-named'}`, { name: orders[0].name }) }),
     callout: shopCallout(moment),
     // The sign of a crash stands on the right, where it would seem to strike out a note.
     items: [

@@ -2,7 +2,7 @@ import { definition } from '../../models/gossip/definition.js';
 import { figures } from '../../models/gossip/figures.ts';
 import type { Definition } from '../../models/protocol/definition.ts';
 import { presentIn } from '../../models/protocol/state.ts';
-import type { ProtocolState } from '../../models/protocol/state.ts';
+import type { Packet, ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolNodeView, Untyped } from '../../models/protocol/types.ts';
 import { strings } from '../../story/languages/en/gossip.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
@@ -28,6 +28,9 @@ const withRounds = ({ state, last }: ProtocolMoment): ProtocolState =>
     const round = Math.ceil(Math.round(1000 * (heard.time - time)) / (1000 * Number(state.config['interval'])));
     return { label: { ...label, text: `Round ${round}` } };
   });
+
+const isRepeat = ({ members }: ProtocolState, { to, body }: Packet): boolean =>
+  JSON.stringify(body['version']) === JSON.stringify(members.get(to)!.data['version']);
 
 const plain = builtInProtocol('gossip', {
   definition: {
@@ -62,14 +65,17 @@ const plain = builtInProtocol('gossip', {
 
 export const concept: ProtocolConcept = {
   ...plain,
-  // Every node sends the same thing in every round, so labels would only cover the nodes.
-  following: { label: () => '' },
+  // Every node sends the same thing in every round, so only one grey message gets a label, which explains them all.
+  following: {
+    label(message: Packet, { state, text }) {
+      const first = [...state.network.inFlight.values()].find((each) => isRepeat(state, each.message));
+      return first?.message === message ? text('gossip.repeat') : '';
+    },
+  },
   // Most messages tell the receiver nothing new, and would hide those that do.
   pictures: redrawn(plain, (moment) =>
-    withMessages(withRounds(moment), ({ message: { to, body } }) =>
-      JSON.stringify(body['version']) === JSON.stringify(moment.state.members.get(to)!.data['version'])
-        ? { background: true, color: 'gray' }
-        : {},
+    withMessages(withRounds(moment), ({ message }) =>
+      isRepeat(moment.state, message) ? { background: true, color: 'gray' } : {},
     ),
   ),
   captions: {

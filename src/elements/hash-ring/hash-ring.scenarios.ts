@@ -1,4 +1,5 @@
 /** The ring's scenarios. Times are in simulated ms, and the ring plays in real time. */
+import { figureScenario } from '../../models/kernel/figure.ts';
 import { scenariosByName } from '../../models/kernel/scenario.ts';
 import { figures } from '../../models/hash-ring/figures.ts';
 import { intros } from './hash-ring.intro.ts';
@@ -129,6 +130,14 @@ export const hashRingScenarios = scenariosByName({
   },
   ...intros,
   ...figures,
+  // Released pages keep this run, which has other servers.
+  'virtual-nodes': figureScenario({
+    ...figures['virtual-nodes-crash'].figure,
+    id: 'hash-ring.figure.virtual-nodes',
+    settings: { names: 's3=B,s4=C', hide: 'direction', vnodes: 2, keys: 16, lookupRate: 0 },
+    formerNames: { s4: 'D' },
+    actions: figures['virtual-nodes-crash'].actions.filter((each) => each.action !== 'remove' || each.target === 's2'),
+  }),
   // No actions, just a ring and its keys.
   none: { actions: [], stillMs: 1500 },
 });

@@ -19,7 +19,14 @@ const A = 0;
 const B = 1;
 const C = 2;
 
+function hasArrived(moment: ProtocolMoment): boolean {
+  const events = eventsOf(moment);
+  const arrival = events.filter(({ node, received }) => node === 'n2' && received).at(-1);
+  return pastOf(events, arrival).includes(localIn(events)[A]!);
+}
+
 export const captions = {
+  'logical-clocks.note.arrived': hasArrived,
   'logical-clocks.note.jumps': gotThree(4),
   'logical-clocks.note.lags': gotThree(2),
   'logical-clocks.note.path': (moment: ProtocolMoment) => leads(moment, A, C) === true,

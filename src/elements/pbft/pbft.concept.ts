@@ -71,7 +71,7 @@ function table(nodes: readonly Node[]) {
   };
   return [
     ['Backup', ...backups.map((_, at) => at + 1)],
-    [trusts(nodes[0]!) ? 'Ignored votes' : 'Matching votes', ...backups.map(cellOf)],
+    [trusts(nodes[0]!) ? 'Votes (unused)' : 'Matching votes', ...backups.map(cellOf)],
   ];
 }
 

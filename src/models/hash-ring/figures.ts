@@ -81,12 +81,15 @@ export const figures = figureScenarios('hash-ring', {
       actions: [{ timeMs: Infinity, action: 'crash', target: 's2' }],
     },
   },
-  'virtual-nodes': {
-    settings: { names: 's3=B,s4=C', hide: 'direction', vnodes: 2, keys: 16, lookupRate: 0 },
+  'virtual-nodes-crash': {
+    settings: { names: 's4=B,s8=C', hide: 'direction', servers: 8, vnodes: 2, keys: 16, lookupRate: 0 },
     picture: 'tokens',
-    formerNames: { s4: 'D' },
     actions: [
       { timeMs: 0, action: 'remove', target: 's2' },
+      { timeMs: 0, action: 'remove', target: 's3' },
+      { timeMs: 0, action: 'remove', target: 's5' },
+      { timeMs: 0, action: 'remove', target: 's6' },
+      { timeMs: 0, action: 'remove', target: 's7' },
       { timeMs: 0, action: 'set', args: { name: 'hash', value: 'md5' } },
       { timeMs: 0, action: 'set', args: { name: 'weights', value: '1 1' } },
       { timeMs: 3000, action: 'crash', target: 's1' },

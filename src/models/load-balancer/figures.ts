@@ -72,12 +72,12 @@ export const figures = figureScenarios('load-balancer', {
       position: 1,
     },
   },
-  'path-routing': {
+  'path-based-routing': {
     settings: {
       hide: 'algorithm',
       backends: 2,
       capacity: '1',
-      serviceTime: '50ms,20s',
+      serviceTime: '20s',
       requestRate: 0,
       clients: 1,
       routes: '/cart:b1,/images:b2',
@@ -100,18 +100,10 @@ export const figures = figureScenarios('load-balancer', {
       { fromMs: 100, text: 'load-balancer.note.no-path', when: 'layer=4' },
       { fromMs: 750, stillMs: 1300, text: 'load-balancer.note.images-wait', when: 'images-wait' },
       { fromMs: 900, text: 'load-balancer.note.any-path', when: 'layer=4' },
-      { fromMs: 1300, text: 'load-balancer.note.all-slow', when: 'layer=4; service-time=20s' },
       { fromMs: 1400, text: 'load-balancer.note.cart-passes', when: 'cart-passes; images-wait' },
       { fromMs: 1700, text: 'load-balancer.note.cart-stuck', when: 'layer=4; cart-stuck' },
     ],
-    question: {
-      values: 'never 0ms',
-      target: 'blind',
-      actions: [
-        { timeMs: Infinity, action: 'set', args: { name: 'layer', value: 4 } },
-        { timeMs: Infinity, action: 'set', args: { name: 'serviceTime', value: '20s' } },
-      ],
-    },
+    question: { name: 'layer', values: '7 4' },
   },
   'health-checks': {
     settings: {

@@ -2,12 +2,15 @@
  * Named setups with timed actions. Times are in simulated ms, played at 250 ms per second. The comment above each
  * scenario describes what it shows. Some probe more often than HAProxy's 2 s default, to make the probes visible.
  */
+import { figureScenario } from '../kernel/figure.ts';
 import { notesOf, scenariosByName, setAt } from '../kernel/scenario.ts';
 import type { TimedAction } from '../kernel/scenario.ts';
 import { figures } from './figures.ts';
 import { intros } from './intro.ts';
 
 const note = notesOf('load-balancer');
+
+const { figure: routing } = figures['path-based-routing'];
 
 const choose = (timeMs: number, target: string): TimedAction => ({
   timeMs,
@@ -176,6 +179,23 @@ export const loadBalancerScenarios = scenariosByName({
   },
   ...intros,
   ...figures,
+  // Released pages keep this run, in which the backends differ in speed.
+  'path-routing': figureScenario({
+    ...routing,
+    id: 'load-balancer.figure.path-routing',
+    settings: { ...routing.settings, serviceTime: '50ms,20s' },
+    captions: [
+      ...routing.captions,
+      { fromMs: 1300, text: 'load-balancer.note.all-slow', when: 'layer=4; service-time=20s' },
+    ].sort((a, b) => a.fromMs - b.fromMs),
+    question: {
+      name: 'time',
+      values: 'never 0ms',
+      target: 'blind',
+      actions: [setAt(Infinity, 'layer', 4), setAt(Infinity, 'serviceTime', '20s')],
+      position: 0,
+    },
+  }),
   // These have an opening and paces of their own under reading steps too.
   'least-connections': {
     ...figures['least-connections'],

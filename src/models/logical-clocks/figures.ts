@@ -44,9 +44,9 @@ export const figures = figureScenarios('logical-clocks', {
     captions: [
       { fromMs: 0, text: 'logical-clocks.note.apart', when: 'lamport.n1>0' },
       { fromMs: 190, text: 'logical-clocks.note.tells', when: 'messagesSent>0' },
-      { fromMs: 490, text: 'logical-clocks.note.path', when: 'path; nodes=3' },
-      { fromMs: 600, text: 'logical-clocks.note.concurrent', when: 'concurrent; nodes=3' },
-      { fromMs: 600, text: 'logical-clocks.note.partial', when: 'partial; nodes=3' },
+      { fromMs: 390, text: 'logical-clocks.note.arrived', when: 'arrived; nodes=3' },
+      { fromMs: 490, text: 'logical-clocks.note.concurrent', when: 'concurrent; nodes=3' },
+      { fromMs: 490, text: 'logical-clocks.note.partial', when: 'partial; nodes=3' },
     ],
     question: {
       values: 'never 280ms',

@@ -33,13 +33,15 @@ export const summaries: { readonly [figure: string]: string } = {
     'A new server takes over part of one range, and all other keys stay where they are.',
   'hash-ring.figure.hash-mod-n': 'One more server changes the remainder of most keys, so they have to move.',
   'hash-ring.figure.key-lookup': 'A key belongs to the first token clockwise from its hash.',
-  'hash-ring.figure.virtual-nodes': 'Each server has several tokens, so several others share its load when it crashes.',
+  'hash-ring.figure.virtual-nodes-crash':
+    'Each server has several tokens, so several others share its load when it crashes.',
   'hash-ring.figure.hot-spot':
     'Every request for one popular key goes to the same server, however well the keys are spread.',
   'load-balancer.figure.round-robin': 'The balancer gives each backend a request in turn.',
   'load-balancer.figure.least-connections':
     'A slow backend’s queue shrinks once each request goes to the backend with the fewest open.',
-  'load-balancer.figure.path-routing': 'Slow requests for one path wait at their own backend, and delay no others.',
+  'load-balancer.figure.path-based-routing':
+    'Slow requests for one path wait at their own backend, and delay no others.',
   'load-balancer.figure.health-checks':
     'A crashed backend gets requests until three failed probes take it out of rotation.',
   'load-balancer.figure.horizontal-scaling': 'Requests queue at two backends until a third joins.',

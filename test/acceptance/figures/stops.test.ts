@@ -54,10 +54,6 @@ const unchanged: readonly string[] = [
   // They draw a conclusion from the same picture.
   'hash-ring.note.several-heirs',
   'hash-ring.note.one-heir',
-  'logical-clocks.note.concurrent',
-  'logical-clocks.note.partial',
-  // The picture shows the slow service only once its request has ended, under the next caption.
-  'observability.note.one-slows',
 ];
 
 const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNames(slug)] as const));

@@ -138,7 +138,7 @@ describe('an ending', () => {
   it('of pbft keeps the votes', async () => {
     const [counted, ignored] = await endingsOf('pbft', 'lying-primary', 'trust-primary="true"');
     assert.deepEqual(counted!.words('table/1'), ['Matching votes', '3/4', '3/4', '2/4']);
-    assert.deepEqual(ignored!.words('table/1'), ['Ignored votes', '3/4', '3/4', '2/4']);
+    assert.deepEqual(ignored!.words('table/1'), ['Votes (unused)', '3/4', '3/4', '2/4']);
   });
 
   it('of chord numbers the hops', async () => {

@@ -36,6 +36,21 @@ describe('the callout of a bare tag', () => {
   });
 });
 
+describe('the second stop of a figure', () => {
+  for (const [slug, name, expected] of [
+    // The slow request is sent at 420 ms.
+    ['observability', 'distributed-tracing', (ms: number) => `Next: ${Math.floor(ms - 420)}.ms so far`],
+    ['raft-cluster', 'total-order-broadcast', () => 'Needs 1: X first'],
+  ] as const)
+    it(`shows what ${name} waits for`, async () => {
+      const { concept, story, settings, span, rehearsal } = await open(tagOf(slug, name));
+      const run = startRun(story);
+      run.seek(rehearsal!.stopsIn(span!)[1]!);
+      const picture = pictureOf(concept, momentOf(story, run, { settings, tall: true }));
+      assert.match(JSON.stringify(picture), new RegExp(expected(run.nowMs)));
+    });
+});
+
 describe('the ending of a figure', () => {
   for (const [slug, name, ...expected] of [
     ['observability', 'tail-latency', /Median 73.ms/, /Median 429.ms/],
@@ -43,6 +58,18 @@ describe('the ending of a figure', () => {
     ['observability', 'distributed-tracing', /stock 279.ms/, /stock: no span/],
     ['observability', 'correlation-id', /logs\/found/, /^(?!.*logs\/(found|band)).*\?{4} · stock/],
     ['load-balancer', 'path-routing', /"text":"\/images"/, /^(?!.*\/done\/).*busy with \/images.*"text":"\/cart"/],
+    ['load-balancer', 'path-based-routing', /busy with \/cart.*0 waiting/, /^(?!.*with \/cart).*"text":"\/cart"/],
+    [
+      'load-balancer',
+      'least-connections',
+      /^(?=.*Request (\d+) done).*"text":"\1"/,
+      /^(?=.*Request (\d+) done).*"text":"\1"/,
+    ],
+    ['hash-ring', 'virtual-nodes-crash', /^(?=.*B \+15%)(?=.*C \+13%).*A’s token/, /^(?!.*C \+).*B \+46%.*next token/],
+    ['hash-ring', 'hot-spot', /^(?!.*Before)/, /Before: all 6/],
+    ['checkout', 'dual-write', /Order 8/, /Order 8/],
+    ['message-queue', 'high-watermark', /"Offset".*Replicating/, /"Offset".*Replicating/],
+    ['message-queue', 'redelivery', /^(?!.*stopwatch)/, /lost 2 messages/],
     ['hash-ring', 'hash-mod-n', /"caption":"new"/, /3 of 12 keys moved. With mod N: 9/],
     ['hash-ring', 'virtual-nodes', /^(?=.*B \+26%).*C \+11%/, /^(?!.*B \+).*C \+18%/],
   ] as const)

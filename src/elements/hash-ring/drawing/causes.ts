@@ -32,6 +32,7 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     const tone = ROLES[ownerRole(server)].body;
     picture.paint({ form: 'ring', id: `taken/${to}`, at: { x: 0, z: 0 }, width: 0.4, from, to, tone, ...rim });
   }
+  const nameOf = (server: number): string => ownerName(moment, server);
   const hasGains = shows(moment, 'shares') && !includes(moment, 'keys') && slices.length <= 2;
   for (const { from, to, server, heir } of shows(moment, 'heirs') ? slices : []) {
     const gain = { name: signOf(moment, heir), percent: Math.round(100 * (to - from)) };
@@ -55,8 +56,18 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     const turns = (turnOf(ring.positions[tokenAt(ring, to * circle)]!) - to + 1) % 1;
     const points = Array.from({ length: 17 }, (_, n) => at(to + (turns * n) / 16, radii.rail));
     picture.paint({ form: 'line', id: `taken/${to}/next`, tone: 'text', width: 0.08, arrow: true, over: true, points });
+    // Only the pin and the arrow at the front have room for their names.
+    if (!hasGains || slices.some((other) => at(other.to, 1).z > at(to, 1).z)) continue;
+    const look = { role: 'text', priority: 'note', ground: 'rim', small: true } as const;
+    const pin = { at: { ...at(to, tokenRadius), y: 1.1 }, text: text('hash-ring.token-of', { name: nameOf(server) }) };
+    picture.label({ id: 'taken/pin', ...pin, side: 'right', ...look });
+    const arrow = {
+      at: { ...at(to + Math.min(0.08, turns / 2), radii.plate + 0.3), y: 0 },
+      text: text('hash-ring.next-token'),
+      link: `taken/${to}/next`,
+    };
+    picture.label({ id: 'taken/next', ...arrow, side: arrow.at.z > 0 ? 'below' : 'above', ...look });
   }
-  const nameOf = (server: number): string => ownerName(moment, server);
   names.forEach(({ server, heir, place, side }, n) =>
     picture.label({
       id: n === 0 ? 'taken' : `taken/name-${n}`,

@@ -2,21 +2,40 @@
 import { serverId } from '../../../models/hash-ring/state.ts';
 import { bodyOf } from '../../../scene/bodies/body.ts';
 import { cardFor } from '../../../scene/kits/value-card.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 import { binsLayout, drawBins, drawLookups } from '../drawing/bins.ts';
 import { ownerRole } from '../drawing/racks.ts';
-import type { RingPicture } from '../hash-ring.types.ts';
-import { recentLookups } from '../recent-lookups.ts';
+import type { RingMoment, RingPicture } from '../hash-ring.types.ts';
+import { mostRecent, recentLookups } from '../recent-lookups.ts';
 import { placement } from './placement.ts';
 
 /** Keys often differ only at their ends, so a long one loses its middle. */
 const shortened = (key: string): string => key.replace(/^(.{4}).{2,}(.{3})$/u, '$1…$2');
 
+/** Outlines the pile of a server that got all of the lookups before the latest, so that its relief shows. */
+function drawEarlierPile(
+  moment: RingMoment,
+  node: string,
+  { x, z }: Floor,
+  top: number,
+  picture: PictureBuilder,
+): void {
+  const own = recentLookups(moment, 2 * mostRecent).map(({ server }) => server === node);
+  if (own.length < 2 * mostRecent || own.indexOf(false) < mostRecent) return;
+  const id = `${node}/earlier`;
+  const points = [-1, -1, 1, 1].map((side, n) => ({ x: x + side, y: n % 3 ? top : 1.3, z }));
+  picture.paint({ form: 'line', id, tone: 'link', width: 0.04, dash: 'dash', over: true, points });
+  const text = moment.text('hash-ring.earlier-pile', { count: mostRecent });
+  const look = { role: 'text', priority: 'note', side: 'right', ground: 'plain' } as const;
+  picture.label({ id, link: id, at: { x: x + 1, y: top - 0.4, z }, text, ...look });
+}
+
 export const load: RingPicture = {
   draw(moment, picture) {
-    const layout = { ...binsLayout(moment, 0), headroom: 4.9 };
+    const layout = { ...binsLayout(moment, 0), depth: 1.6, headroom: 6.6 };
     drawBins(moment, layout, picture);
-    drawLookups(moment, { ...layout, front: 2.2 }, picture);
+    drawLookups(moment, { ...layout, front: 1 }, picture);
     const lookups = recentLookups(moment).map((each) => ({ ...each, text: shortened(keyName(moment.name, each.key)) }));
     const body = cardFor(lookups.map(({ text }) => text));
     const size = Math.min(1, (0.95 * layout.pitch) / bodyOf(body).width);
@@ -24,6 +43,7 @@ export const load: RingPicture = {
       const card = { ...place, node: serverId(number), body, size, role: ownerRole(number), shadow: false };
       const own = lookups.filter(({ server }) => server === card.node);
       own.forEach(({ seq, text }, n) => picture.prop({ ...card, id: `lookup/${seq}`, y: 1.3 + 0.7 * size * n, text }));
+      drawEarlierPile(moment, card.node, place, 1.3 + 0.7 * size * mostRecent, picture);
     }
     if (lookups.length > 0)
       picture.label({

@@ -112,7 +112,7 @@ function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): 
   if (badge) return { caption, badge };
   if (!['up', 'slow', 'failing'].includes(word)) return { caption };
   if (!backend.up) return { caption: text('load-balancer.unnoticed') };
-  const path = layout.namesPaths && state.config.routes.length === 0 && pathsIn(moment, backend.serving);
+  const path = layout.namesPaths && pathsIn(moment, backend.serving);
   if (path) return { caption: text('load-balancer.serving', { path }) };
   const paths = state.config.routes.flatMap(({ prefix, backends }) =>
     backends.includes(backend.id) ? keyName(moment.name, prefix) : [],

@@ -240,15 +240,21 @@ export function drawDone(
       node: id,
     }),
   );
-  // Once is enough to say what they are.
+  // Once is enough to say what they are, and what their numbers mean.
+  const brief = moment.text(up ? 'load-balancer.done' : 'load-balancer.failed');
+  const newest = up && done[0] && numberOn(moment, { id: done[0] });
   if (done.length > 0 && (!up || isFirst(moment, id)))
     picture.label({
       id: `${id}/done`,
-      at: { x: left + layout.shelf / 2, ...(up ? { y: 0, z: z + 0.25 } : { y: 1 + step / 2, z }) },
-      text: moment.text(up ? 'load-balancer.done' : 'load-balancer.failed'),
+      at: { x: left + layout.shelf / 2, y: 1 + step / 2, z },
+      text: newest ? moment.text('load-balancer.request-done', { number: newest.text }) : brief,
+      brief,
+      node: id,
+      strong: true,
+      small: true,
       role,
       priority: 'detail',
-      side: up ? 'below' : 'above',
+      side: 'above',
       ground: 'plain',
     });
 }

@@ -18,8 +18,9 @@ export const requests: BalancingPicture = {
     drawBalancers(moment, layout, picture);
     drawAlgorithm(moment, layout, picture, (layout.namesPaths && layerRuleOf(state)) || ruleOf(state));
     for (const backend of state.backends.values()) {
-      // Where the shortest line decides, an empty one is the reason for the choice.
-      const isShortest = state.algorithm === 'least-connections' && backend.up && waitingAt(backend) === 0;
+      // Where the shortest line decides, an empty one is the reason for the choice. With routes, it is their benefit.
+      const matters = state.algorithm === 'least-connections' || (layout.namesPaths && backend.serving.length > 0);
+      const isShortest = matters && backend.up && waitingAt(backend) === 0;
       for (const draw of [drawBackend, isShortest ? drawCount : drawLine, namePaths, drawDone, drawShare])
         draw(moment, layout, backend, picture);
     }

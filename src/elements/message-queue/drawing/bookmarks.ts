@@ -119,6 +119,15 @@ export function nameBookmarks(scene: Scene, marks: readonly Bookmark[], letterin
   }
 }
 
+/** Says once what the bookmarks are, where there is no room to name each. */
+export function explainBookmark(scene: Scene, [mark]: readonly Bookmark[], aside = 0): void {
+  if (!mark) return;
+  const { id, x, lane, role } = mark;
+  const at = { x: x - aside, y: 1.1 * scene.layout.size, z: lane.z };
+  const look = { role, side: 'centre', priority: 'detail', ground: 'plain', small: true, sure: true } as const;
+  scene.picture.label({ id: `${id}/name`, at, text: scene.text('message-queue.bookmark'), ...look });
+}
+
 /** Labels only a bookmark whose record is out of view, since its lag cannot be counted in the picture. */
 export function countHiddenLag(scene: Scene, marks: readonly Bookmark[], lettering?: Lettering): void {
   const { tall, layout, picture } = scene;

@@ -40,7 +40,7 @@ export function drawLagCount(scene: Scene, mark: Bookmark): boolean {
   if (!end) return false;
   const x = Math.max((mark.x + end.x) / 2, mark.x + 0.9 * layout.size);
   // Near the end of the lane it would touch the reader's name, so it goes before the bookmark.
-  const at = { x: x > layout.endX - 1.7 ? mark.x - 1.1 : x, y: -0.3, z: end.z };
+  const at = { x: x > layout.endX - 1.7 ? mark.x - 1.1 : x, y: -0.3 * layout.size, z: end.z };
   const label = labelOf(mark, at, text('message-queue.lag-count', { count: mark.lag }), 'centre');
   picture.label({ ...label, role: mark.role, priority: 'note', sure: true, small: true });
   return true;
@@ -61,7 +61,7 @@ export function drawLagBracket({ text, layout, picture }: Scene, [mark, other]: 
     { x: to, y: -0.3, z },
     { x: to, y: 0, z },
   ];
-  const label = labelOf(mark, { x: from + 0.28 * (to - from), y: -0.35, z }, text('message-queue.lag'), 'below');
+  const label = labelOf(mark, { x: from + 0.5 * (to - from), y: -0.3, z }, text('message-queue.lag'), 'centre');
   picture.paint({ form: 'line', id: label.id, tone: ROLES[role].line, width: 0.08, over: true, points });
-  picture.label({ ...label, priority: 'note', ground: 'rim', strong: true });
+  picture.label({ ...label, link: label.id, role, priority: 'note', ground: 'disc', sure: true });
 }

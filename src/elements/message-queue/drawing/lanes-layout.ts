@@ -33,11 +33,15 @@ interface Needs {
   readonly apron?: number;
   /** The least distance between records of size 1. */
   readonly pitch?: number;
+  /** The distance between lanes. */
+  readonly row?: number;
   /** The length of a lane. */
   readonly length?: number;
   /** The distance between the members of the first group. */
   readonly memberPitch?: number;
   readonly nameRoom?: number;
+  /** The width to the right of the first group, if its names stand there. */
+  readonly sideRoom?: number;
   /** Whether a lone producer stands behind a lone broker. By default it does on a phone, which has no width to spare. */
   readonly isNarrow?: boolean;
 }
@@ -50,11 +54,21 @@ export function lanesLayout(moment: QueueMoment, needs: Needs = { rows: rowsOf(m
   );
 }
 
+const SIDE_NAMES = {
+  tall: { length: 4.5, row: 5.2, nameRoom: 1.4, sideRoom: 3.9 },
+  wide: { pitch: 1.05, length: 7.1, row: 5.2, sideRoom: 2.4 },
+};
+
 /** Up to three lanes leave a gap between records that is wider than a bookmark. */
 export function spacedLayout(moment: QueueMoment, rows = rowsOf(moment)): Layout {
   const hasGaps = rows.length <= 3 && includes(moment, 'cursors');
   const hasLongNames = included(moment, 'brokers').length === 0 && laneName(moment.name, 0).length > 8;
   const needs = { rows, nameRoom: hasLongNames ? (moment.tall && rows.length > 3 ? 1.6 : 0.9) : 0 };
+  // In a column, a name under one consumer is also above the next, and in the way of the lines from the lanes.
+  const { groups, members } = moment.state;
+  const isColumn = groups.size === 1 && members.size <= 6 && included(moment, 'brokers').length === 0;
+  if (hasGaps && rows.length === 3 && isColumn)
+    return lanesLayout(moment, { ...needs, ...(moment.tall ? SIDE_NAMES.tall : SIDE_NAMES.wide) });
   return lanesLayout(
     moment,
     hasGaps ? { ...needs, pitch: 1.05, length: moment.tall || rows.length < 3 ? 6 : 7.1 } : needs,
@@ -66,7 +80,7 @@ const hasLongOffsets = ({ brokers }: QueueState): boolean =>
   [...brokers.values()].some(({ replicas }) => [...replicas.values()].some(({ log }) => log.endOffset > 100));
 
 /** Who stands where, and the depth that this takes. */
-function castOf(moment: QueueMoment, { rows, least = 1, isNarrow = moment.tall }: Needs) {
+function castOf(moment: QueueMoment, { rows, row, least = 1, isNarrow = moment.tall }: Needs) {
   const { state } = moment;
   const [beside = [], ...others] = [...state.groups.keys()].map((name) => membersOf(state, name));
   const inFront = others.flat();
@@ -76,16 +90,16 @@ function castOf(moment: QueueMoment, { rows, least = 1, isNarrow = moment.tall }
   const files = Math.ceil(beside.length / 6);
   const deepest = Math.ceil(beside.length / Math.max(1, files));
   const most = Math.max(least, rows.length, included(moment, 'brokers').length, deepest, producers);
-  return { beside, inFront, isBehind, files, deepest, most, ...columnsOf(most, rows.length, inFront.length) };
+  return { beside, inFront, isBehind, files, deepest, most, ...columnsOf(most, rows.length, inFront.length, row) };
 }
 
 type Cast = ReturnType<typeof castOf>;
 
 /** The size of the records, and how many fit on a lane. */
-function recordsOf({ state, tall }: QueueMoment, { rows, pitch = 0.8, length: asked }: Needs, cast: Cast) {
+function recordsOf({ state, tall }: QueueMoment, { rows, pitch = 0.8, length: asked, sideRoom }: Needs, cast: Cast) {
   const { most } = cast;
   // A deep scene is drawn smaller, which leaves width for larger records.
-  const isDeep = tall && (most > 3 || cast.inFront.length > 0 || cast.isBehind);
+  const isDeep = tall && (most > 3 || cast.inFront.length > 0 || cast.isBehind || sideRoom);
   const size = Math.min(most <= 2 || isDeep || hasLongOffsets(state) ? 1.35 : 1.12, cast.pitchOf(rows.length) / 1.8);
   const [narrow, letters] = isDeep && most > 2 ? [5.6, 2] : [4.7, 2.3];
   const length = asked ?? (tall ? narrow : most <= 2 ? 6.6 : 8.2);
@@ -130,7 +144,7 @@ function beforeLanes({ tall }: QueueMoment, { inFront, depth }: Cast, endX: numb
 }
 
 function arrange(moment: QueueMoment, needs: Needs): Draft {
-  const { rows, apron = 0, nameRoom = 0 } = needs;
+  const { rows, apron = 0, nameRoom = 0, sideRoom = 0 } = needs;
   const cast = castOf(moment, needs);
   const { depth, isBehind } = cast;
   const sources = sourcesOf(moment, cast, isBehind ? -depth / 2 - ROW / 2 + (rows.length > 1 ? 0.6 : 0) : undefined);
@@ -146,7 +160,7 @@ function arrange(moment: QueueMoment, needs: Needs): Draft {
   return {
     ...sources.looks,
     ...records,
-    extent: { width: beside.right + nameRoom / 2, back, front, headroom: 1.2 },
+    extent: { width: beside.right + (sideRoom || nameRoom / 2), back, front, headroom: 1.2 },
     places: new Map([...sources.places, ...beside.places, ...inFront.places]),
     rows: rows.map((row, at) => ({ ...row, z: cast.zOf(at, Math.max(levels, rows.length)) })),
     earlierX: tilesX - 0.2,
@@ -155,12 +169,13 @@ function arrange(moment: QueueMoment, needs: Needs): Draft {
     memberScale: inFront.scale,
     reach: beside.reach,
     nameRoom,
+    hasSideNames: sideRoom > 0,
     hasBrokers: included(moment, 'brokers').length > 0,
   };
 }
 
 export function groundOf(state: QueueState, layout: Layout): IslandMark[] {
-  const { rows, memberScale, brokerScale, reach } = layout;
+  const { rows, memberScale, brokerScale, reach, hasSideNames } = layout;
   const islands = pillarsOf(state, layout, SLAB);
   const add = (id: string, corners: readonly Floor[], margin: number): void => {
     if (corners.length > 0) islands.push({ id, outline: terrace(corners, margin, 8), drop: SLAB });
@@ -175,7 +190,9 @@ export function groundOf(state: QueueState, layout: Layout): IslandMark[] {
       .flatMap((at) => [at, { ...at, x: at.x - (reach ? 0.6 : 0) * memberScale }]);
     // Members in several rows would otherwise share ground with the groups between them.
     const parts =
-      index === 0 ? [corners] : [...new Set(corners.map(({ z }) => z))].map((z) => corners.filter((at) => at.z === z));
+      index === 0 && !hasSideNames
+        ? [corners]
+        : [...new Set(corners.map(({ z }) => z))].map((z) => corners.filter((at) => at.z === z));
     parts.forEach((part, at) => add(`terrace/${index}/${at}`, part, 0.72 * memberScale));
   }
   return islands;

@@ -48,6 +48,8 @@ export interface Layout {
   readonly marksPoison?: boolean;
   /** Extra length at the head of each lane, for a long name. */
   readonly nameRoom?: number;
+  /** Whether each consumer stands on its own, with its name to the right. */
+  readonly hasSideNames?: boolean;
   /** The nodes whose name is not below them. */
   readonly nameSides?: { readonly [id: string]: NonNullable<NodeMark['nameSide']> };
   /** Whether this is the layout of a small topic, in which every lane has a place for its name. */
@@ -117,10 +119,10 @@ export function cached({ state, tall }: QueueMoment, needs: readonly unknown[], 
 }
 
 /** The depth that the longest column of a layout takes, and how the other columns share it. */
-export function columnsOf(most: number, lanes: number, inFront: number) {
-  const depth = Math.min(most, inFront > 0 && most < 5 ? 3 : 4) * ROW;
+export function columnsOf(most: number, lanes: number, inFront: number, row = ROW) {
+  const depth = Math.min(most, inFront > 0 && most < 5 ? 3 : 4) * row;
   const pitchOf = (count: number): number =>
-    Math.min(lanes > 3 ? Infinity : count === 2 && most > 2 ? 1.3 * ROW : ROW, depth / count);
+    Math.min(lanes > 3 ? Infinity : count === 2 && most > 2 ? 1.3 * row : row, depth / count);
   return {
     depth,
     pitchOf,
@@ -165,9 +167,11 @@ export function finished({ extent, ...draft }: Draft, groundOf: (layout: Layout)
   const { width, back, front, headroom } = extent;
   const dx = -width / 2;
   const dz = -(back + front) / 2;
+  // Cropping to the bodies would take the room of the names.
+  const whole = draft.hasSideNames && { crop: { x: 0, z: 0 } };
   const layout: Layout = {
     ...draft,
-    plate: { shape: 'rectangle', width, depth: front - back, radius: 0, headroom },
+    plate: { shape: 'rectangle', width, depth: front - back, radius: 0, headroom, ...whole },
     islands: [],
     places: new Map([...draft.places].map(([id, { x, z }]) => [id, { x: x + dx, z: z + dz }])),
     rows: draft.rows.map((row) => ({ ...row, z: row.z + dz })),

@@ -118,7 +118,7 @@ function drawMember(scene: Scene, member: Member, kind: string): void {
   const isStream = state.config.mode === 'stream';
   picture.node({
     ...nodeOf(scene, layout, id),
-    ...(isPassed(scene, member) && { nameSide: 'above' }),
+    ...(layout.hasSideNames ? { nameSide: 'right' } : isPassed(scene, member) && { nameSide: 'above' }),
     role: standing(member, role),
     body: ROLES[role].form,
     caption:

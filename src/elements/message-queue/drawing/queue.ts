@@ -169,19 +169,22 @@ function drawHeld(scene: Scene, holder: string, leased: readonly Queued[], isQui
     if (nth > 0 || !(lease || reason === 'timeout')) return;
     const amount = lease ? Math.max(0, (lease.untilUs - scene.nowUs) / state.config.visibilityTimeoutUs) : 0;
     const watch = { body: 'stopwatch', ...place, y: 0.62 * size, size: 0.85 * size, amount, shadow: false } as const;
-    picture.prop({ ...watch, id: `${holder}/lease`, role: amount < 0.25 ? 'fail' : 'broker' });
+    const seconds = Math.ceil(((lease?.untilUs ?? 0) - scene.nowUs) / 1e6);
+    // A stopwatch with more than ten minutes left would seem to stand still.
+    const isDue = seconds <= 600;
+    if (isDue) picture.prop({ ...watch, id: `${holder}/lease`, role: amount < 0.25 ? 'fail' : 'broker' });
     const look = { ground: 'plain', strong: true } as const;
-    if (!lease)
-      picture.label({
-        ...look,
-        id: `${holder}/timed-out`,
-        at: { ...place, x: place.x - 0.3 * size, y: 0.4 * size },
-        text: text('message-queue.timed-out'),
-        role: 'fail',
-        priority: 'note',
-        side: 'left',
-      });
-    else if (attempt > 1 && !isQuiet)
+    const beside = { node: holder, at: { ...place, x: place.x - 0.3 * size, y: size }, side: 'left' } as const;
+    if (!lease) {
+      const words = { text: text('message-queue.timed-out'), role: 'fail', priority: 'note' } as const;
+      return picture.label({ ...look, ...beside, ...words, id: `${holder}/timed-out` });
+    }
+    // One label explains all stopwatches. Beside a second copy, that label is "Timed out".
+    if (isDue && holder === leased[0]!.member && !doubleHold(scene)) {
+      const words = { text: text('message-queue.times-out', { seconds }), role: 'text', priority: 'detail' } as const;
+      picture.label({ ...beside, ...words, id: `${holder}/lease`, ground: 'plain', small: true });
+    }
+    if (attempt > 1 && !isQuiet)
       picture.label({
         ...look,
         id: `${message}/attempt`,

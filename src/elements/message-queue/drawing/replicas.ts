@@ -16,7 +16,8 @@ export function drawWatermark(
   const at = lane.placeOf(lane.highWatermark);
   if (at <= 0 || state.config.replicationFactor === 1 || !shows(scene, 'replicas')) return undefined;
   const copies = layout.rows.filter(({ partition }) => partition === lane.partition);
-  const top = { x: tileX(layout, at - 0.5), y: height * layout.size, z: copies[0]!.z - 0.2 };
+  // It stands off the middle of the gap, where it would hide a bookmark.
+  const top = { x: tileX(layout, at - 0.5) + 1.8 * width, y: height * layout.size, z: copies[0]!.z - 0.2 };
   const points = [top, { x: top.x, z: copies.at(-1)!.z + DECK * layout.size }];
   picture.paint({ form: 'line', id: `${lane.id}/watermark`, tone: 'text', width, over: true, points });
   return top;

@@ -1,10 +1,10 @@
 /** A lane for each partition, the consumer that reads it, and how far behind that is. */
 import type { PictureBuilder } from '../../../scene/picture.ts';
-import { canName, countHiddenLag, drawBookmarks, nameBookmarks } from '../drawing/bookmarks.ts';
+import { canName, countHiddenLag, drawBookmarks, explainBookmark, nameBookmarks } from '../drawing/bookmarks.ts';
 import type { Bookmark } from '../drawing/bookmarks.ts';
 import { drawLagCount, drawLagLines } from '../drawing/lag.ts';
 import { drawFrame } from '../drawing/lane-frame.ts';
-import { drawRecords, lanesOf } from '../drawing/lane.ts';
+import { BODIES, drawRecords, lanesOf } from '../drawing/lane.ts';
 import { spacedLayout } from '../drawing/lanes-layout.ts';
 import type { Scene } from '../drawing/layout.ts';
 import { sceneOf } from '../drawing/layout.ts';
@@ -18,6 +18,7 @@ import { emptyPictures } from './empty.ts';
 
 function drawLag(scene: Scene, marks: readonly Bookmark[]): void {
   const [only, other] = marks;
+  if (only?.lane.id === scene.layout.rows[0]!.id) explainBookmark(scene, marks);
   if (only && !other && (scene.tall || only.place < 0) && drawLagCount(scene, only)) return;
   drawLagLines(scene, marks);
   countHiddenLag(scene, marks);
@@ -29,7 +30,8 @@ export function drawPartitions(moment: QueueMoment, picture: PictureBuilder): Sc
   drawClaims(scene);
   for (const lane of lanesOf(moment, layout)) {
     drawFrame(scene, lane, lane.tiles.length);
-    drawRecords(scene, lane);
+    // Without brokers, nothing would explain a record that they are still replicating.
+    drawRecords(scene, lane, layout.hasBrokers ? BODIES : { ...BODIES, uncommitted: null });
     const bookmarks = drawBookmarks(scene, lane);
     (canName(layout, lane) ? nameBookmarks : drawLag)(scene, bookmarks);
     drawLaneWatermark(scene, lane);

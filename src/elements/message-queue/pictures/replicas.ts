@@ -1,5 +1,5 @@
 /** Each broker's copy of one partition, and the high watermark across them. */
-import { canName, countHiddenLag, drawBookmarks, nameBookmarks } from '../drawing/bookmarks.ts';
+import { canName, countHiddenLag, drawBookmarks, explainBookmark, nameBookmarks } from '../drawing/bookmarks.ts';
 import { drawDeck, drawOffline } from '../drawing/lane-frame.ts';
 import { drawRecords, lanesOf } from '../drawing/lane.ts';
 import type { Lane } from '../drawing/lane.ts';
@@ -38,6 +38,7 @@ export const replicas: QueuePicture = {
       drawRecords(scene, committedUpTo(committed, lane));
       const bookmarks = drawBookmarks(scene, lane);
       (canName(layout, lane) ? nameBookmarks : countHiddenLag)(scene, bookmarks);
+      if (!canName(layout, lane)) explainBookmark(scene, bookmarks, 0.55);
       // Clear of the high watermark.
       const place = lane.placeOf(committed);
       drawStanding(scene, lane, {
@@ -45,8 +46,17 @@ export const replicas: QueuePicture = {
         y: moment.tall ? 0.1 : -0.2,
         behind,
       });
-      const top = lane.isRead && drawWatermark(scene, lane, { height: 1, width: 0.11 });
-      if (top) picture.label({ ...watermarkName(moment, lane, top), priority: 'note' });
+      const top = lane.isRead && drawWatermark(scene, lane, { height: 1.4, width: 0.11 });
+      if (!top) continue;
+      const name = watermarkName(moment, lane, top);
+      picture.label({ ...name, priority: 'note' });
+      const beyond = {
+        id: `${lane.id}/unreadable`,
+        at: { ...top, y: layout.size },
+        side: 'right',
+        priority: 'detail',
+      } as const;
+      if (lane.tiles[place]) picture.label({ ...name, ...beyond, text: moment.text('message-queue.replicating') });
     }
     // Under a broker, its name would lie on the link to the next.
     const named = { ...scene, layout: { ...layout, brokerName: { nameSide: 'left' } as const } };

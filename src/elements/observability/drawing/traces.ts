@@ -3,10 +3,12 @@ import { durationOf, slowTraceUs } from '../../../models/observability/durations
 import type { Span, StoredTrace } from '../../../models/observability/state.ts';
 import { culpritOf, nestedSpans, rootCauseOf } from '../../../models/observability/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
+import type { ObservingMoment } from '../observability.types.ts';
 import { shortId } from '../short-id.ts';
 import { itemOf, outlineOf, placedIn, requestName, written } from './columns.ts';
-import type { LaneView, Part } from './layout.ts';
+import type { LaneView, Layout, Part } from './layout.ts';
 import { rowName } from './row-name.ts';
 
 export interface WaterfallRow {
@@ -57,6 +59,27 @@ const drawBars: Part = ({ state }, layout, followed, picture) => {
     picture.solid({ id: `torn/${column.request}`, shape: 'block', ...torn, role: 'span', shadow: false });
   }
 };
+
+/** The free part of the shelf explains the bars. A request that outlasts them all has no bar yet, so it is timed there. */
+export function nameBars(moment: ObservingMoment, layout: Layout, picture: PictureBuilder): Layout {
+  const { state, nowUs, text } = moment;
+  const placed = placedIn(state, layout);
+  const free = placed.at(-1)?.at ?? 0;
+  if (free < layout.word + 3.6 || !shows(moment, 'traces') || !shows(moment, 'columns')) return layout;
+  const [open] = state.services.get('s1')!.handling.values();
+  const openUs = open ? nowUs - open.startUs : 0;
+  const words = placed.every(({ column }) => column.durationUs < openUs)
+    ? ({
+        text: text('observability.unanswered', { ms: Math.floor(openUs / 1000) }),
+        role: 'warn',
+        ground: 'disc',
+      } as const)
+    : { text: text('observability.per-request') };
+  const { x, z } = layout.lanes.traces;
+  const at = { x: x + free - ('ground' in words ? 2.7 : 1.5), y: 0, z };
+  picture.label({ ...written, id: 'traces/key', at, ...words, priority: 'note', small: true, sure: true });
+  return layout;
+}
 
 interface Waterfall {
   /** Starts each row with the id of the trace, which leads from the spans to the log lines. */

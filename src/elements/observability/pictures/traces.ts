@@ -1,11 +1,11 @@
 /** The services, and one trace opened into their spans. */
 import { allBut } from '../drawing/layers.ts';
 import { drawStack } from '../drawing/stack.ts';
-import { traceBars } from '../drawing/traces.ts';
+import { nameBars, traceBars } from '../drawing/traces.ts';
 import type { ObservingPicture } from '../drawing/layout.ts';
 
 export const traces: ObservingPicture = {
-  draw: (moment, picture) => drawStack(moment, picture, { views: [traceBars()] }),
+  draw: (moment, picture) => nameBars(moment, drawStack(moment, picture, { views: [traceBars()] }), picture),
   omits: allBut('services', 'traces', 'columns', 'waterfall', 'culprit'),
   isCropped: true,
 };

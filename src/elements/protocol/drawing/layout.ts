@@ -288,8 +288,9 @@ function search(
   };
   const chosen = candidates.find((candidate) => hasRoom(candidate) && attempt(candidate).fits) ?? candidates.at(-1)!;
   const { spots: level, ring, namedAbove, spare } = attempt(chosen);
-  // A short row would leave half of a large stage empty.
-  const spots = zoom > 1.5 && members.length <= few && !ring ? staggered(level, Math.min(spare, risePx)) : level;
+  // A short row would leave half of a large stage empty, and so would three large bodies that share a phone's width.
+  const isLow = zoom > 1.5 || (tall && sizing === large && members.length === few);
+  const spots = isLow && members.length <= few && !ring ? staggered(level, Math.min(spare, risePx)) : level;
   const { plate, middle } = plateFor({ ...chosen.stage, height: chosen.stage.height + band }, chosen.detail, sky);
   const floor = ({ x, y }: Spot): Floor => ({ x: x * unit.x, z: (y - middle) * unit.z });
   return {

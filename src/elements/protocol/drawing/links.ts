@@ -252,6 +252,7 @@ function labelArrow(
   } as const;
   picture.label({
     id: `link/${from}>${to}/label`,
+    link: `link/${from}>${to}`,
     at: { ...at, y: 0 },
     ...words,
     priority: 'detail',

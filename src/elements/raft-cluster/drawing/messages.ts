@@ -94,8 +94,14 @@ function sequenceIn(
   message: Message,
 ): Partial<Packet> & Pick<PacketMark, 'followed'> {
   if (!numbered) return {};
-  if (message.kind === 'append-reply' && !message.success)
-    return { body: 'cross', role: 'fail', scale: 1.5, label: moment.text('raft-cluster.rejected'), followed: 'each' };
+  if (message.kind === 'append-reply' && !message.success) {
+    // The reply passes the late entry on its way, where "Rejected" would seem to be about that entry.
+    const log = message.reason === 'missing-entry' && moment.state.members.get(message.to)?.node.durable.log;
+    const missing = log && entryAt(log, message.conflictIndex);
+    const entry = missing && missing.command ? numbered(missing) : '';
+    const label = moment.text(`raft-cluster.${entry ? 'needs-first' : 'rejected'}`, { entry });
+    return { body: 'cross', role: 'fail', scale: 1.5, label, followed: 'each' };
+  }
   const entries = message.kind === 'append-entries' ? message.entries.filter(({ command }) => command) : [];
   const text =
     'command' in message && message.command

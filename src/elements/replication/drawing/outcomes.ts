@@ -85,18 +85,20 @@ function drawStamp(moment: PeersMoment, id: string, at: Floor, picture: PictureB
   const values = { value: valueWords(moment, write.data['value']), ms: Math.floor(write.timeUs / 1000) };
   const words = text('replication.outcome.stamp', values);
   const look = { role: 'text', priority: 'fact', side: 'above', ground: 'plain' } as const;
-  picture.label({ id: `${id}/stamp`, at: { x: 0.85 * at.x, y: 3.3, z: at.z }, text: words, ...look });
+  picture.label({ id: `${id}/stamp`, node: id, at: { x: 0.85 * at.x, y: 3.6, z: at.z }, text: words, ...look });
 }
 
 function drawPeer(moment: PeersMoment, peer: Peer, at: Floor, picture: PictureBuilder): void {
   const { state } = moment;
   const { id, up } = peer;
   const key = state.keys![0]!;
-  picture.island({ id: `${id}/pillar`, outline: pillar({ ...at, z: at.z + 0.65 }, 1.6), drop: 0.3 });
+  // Two servers leave the height of a second row free.
+  const [scale, drop] = state.peers.size > 2 ? [1.15, 0.3] : [1.6, 1.3];
+  picture.island({ id: `${id}/pillar`, outline: pillar({ ...at, z: at.z + 0.65 }, 1.6), drop });
   const node = nodeOf(moment, peer);
   // On a phone, a longer name would cover the values that pass it.
   const caption = moment.tall && node.role === 'replica' ? '' : node.caption;
-  picture.node({ ...node, caption, ...at, scale: 1.15, nameOffset: { z: 2.45 } });
+  picture.node({ ...node, caption, ...at, scale, nameOffset: { z: 2.45 } });
   const value = versionWords(moment, copyOf(peer, key));
   const width = tileWidth([value], 2, FONT);
   const length = pitchOf({ width, size: SIZE });
@@ -144,7 +146,7 @@ export function drawOutcomes(moment: PeersMoment, picture: PictureBuilder): void
     width: 2 * x + 3.6,
     depth: 2 * z + 4,
     radius: 0.9,
-    headroom: 2.6,
+    headroom: state.peers.size > 2 ? 2.6 : 3.8,
     frontal: true,
   });
   drawLinks(state, places, picture);

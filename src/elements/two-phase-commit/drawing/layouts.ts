@@ -87,13 +87,13 @@ export function roomyLayout({ state: { coordinators, participants }, tall }: Com
   const scale = isPair && !isShared ? 1.25 : 1.05;
   // A row of coordinators must leave room for their disks.
   const back = isShared
-    ? { reach: 5.2, shift: 0.45, scale: 0.9, disk: 0.95, toDisk: 1.35 }
+    ? { reach: 5.2, shift: 0.85, scale: 0.9, disk: 1.7, toDisk: 1.55 }
     : { reach: 6.6, shift: 0, scale, disk: 1.7, toDisk: 0.9 * scale + 0.9 };
   // How far to each side of a participant its things stand.
   const spread = isPair ? 1.45 : 1;
   const size = 0.45 + 0.55 * spread;
   const places = new Map([
-    ...inRow([...coordinators.keys()], -back.reach / 2 - 0.3, 3.7, 0, back.shift),
+    ...inRow([...coordinators.keys()], -back.reach / 2 - 0.3, 3.6, 0, back.shift),
     ...inRow([...participants.keys()], back.reach / 2 - 0.3, isPair ? 5.4 : 3.5),
   ]);
   // With room, a participant's row stands on the outer side, clear of the bridge.
@@ -109,7 +109,7 @@ export function roomyLayout({ state: { coordinators, participants }, tall }: Com
       24,
     );
     // The bridges between coordinators would run through a name under the pillar.
-    const nameOffset = isShared && coordinators.has(id) ? { z: 0, y: tall ? 2.5 : 2.1 } : underPillar(own);
+    const nameOffset = isShared && coordinators.has(id) ? { x: -0.7, z: 0, y: tall ? 2.5 : 2.1 } : underPillar(own);
     return { scale: own, outline, nameOffset };
   };
   // A label needs some room over a large disk.

@@ -27,6 +27,7 @@ export const strings: Translation<typeof english> = {
   'abd.text.replica': 'Replikat',
   'abd.text.writing-back': 'Schreibt zurück',
   'abd.text.write-back': 'Write-back',
+  'abd.in-flight': 'unterwegs',
   'abd.text.source': 'Von {node}',
   'abd.text.phase-1': 'Abfrage',
   'abd.text.phase-2': 'Speichern',

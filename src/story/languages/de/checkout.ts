@@ -10,6 +10,7 @@ export const strings: Translation<typeof english> = {
   'checkout.order': 'Bestellung senden',
   'checkout.say.order': '{node} nimmt eine Bestellung an.',
   'checkout.orders': 'Bestellungen',
+  'checkout.order-named': 'Bestellung {name}',
   'checkout.charges': 'Abbuchungen',
   'checkout.status.unpaid': 'Offen',
   'checkout.status.paid': 'Bezahlt',

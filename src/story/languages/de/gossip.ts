@@ -31,6 +31,7 @@ export const strings: Translation<typeof english> = {
   'gossip.text.knows': 'Weiß es',
   'gossip.text.deleted': 'Gelöscht',
   'gossip.text.rumor': 'Gerücht',
+  'gossip.repeat': 'Duplikat',
   'gossip.text.certificate': 'Löschvermerk',
   'gossip.text.start-rumor': 'Gerücht starten',
   'gossip.text.delete-rumor': 'Gerücht löschen',

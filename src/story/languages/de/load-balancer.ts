@@ -32,7 +32,12 @@ export const strings: LoadBalancerWords = {
   'load-balancer.dropped': 'verloren',
   'load-balancer.queued': '{count} warten',
   'load-balancer.done': 'Erledigt',
+  'load-balancer.request-done': 'Anfrage {number} erledigt',
   'load-balancer.failed': 'Fehler',
+  'load-balancer.figure.path-routing': 'Routing nach Pfad',
+  'load-balancer.figure.path-routing.question': 'Den Pfad ignorieren',
+  'load-balancer.note.all-slow':
+    'Bilder sind überall langsam, daher macht dieses Beispiel jedes Backend für jeden Pfad langsam.',
   'load-balancer.probes': 'Letzte Checks',
   'load-balancer.percent': '{percent}\u00a0%',
   'load-balancer.state.up': 'Läuft',
@@ -65,7 +70,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.share-of-requests': '{percent} % der Anfragen',
   'load-balancer.figure.round-robin': 'Round Robin',
   'load-balancer.figure.least-connections': 'Least Connections',
-  'load-balancer.figure.path-routing': 'Routing nach Pfad',
+  'load-balancer.figure.path-based-routing': 'Routing nach Pfad',
   'load-balancer.figure.health-checks': 'Health-Checks',
   'load-balancer.figure.horizontal-scaling': 'Horizontale Skalierung',
   'load-balancer.rotation': 'In Rotation',
@@ -301,13 +306,11 @@ export const strings: LoadBalancerWords = {
   'load-balancer.note.fewest-open': 'Least Connections wählt das Backend mit den wenigsten offenen Anfragen.',
   'load-balancer.note.slow-spared':
     '{b2} ist langsam, bekommt weniger, die Warteschlange ist kurz. Dafür muss der Balancer offene Anfragen zählen.',
-  'load-balancer.figure.path-routing.question': 'Den Pfad ignorieren',
+  'load-balancer.figure.path-based-routing.question': 'Den Pfad ignorieren',
   'load-balancer.note.by-path': 'Auf Schicht 7 bestimmt der Pfad einer Anfrage ihr Backend.',
   'load-balancer.note.no-path': 'Auf Schicht 4 sieht der Balancer den Pfad einer Anfrage nicht.',
   'load-balancer.note.images-wait': 'Anfragen für /images warten in der Warteschlange.',
   'load-balancer.note.any-path': 'Jede Anfrage kann also an jedes Backend gehen.',
-  'load-balancer.note.all-slow':
-    'Bilder sind überall langsam, daher macht dieses Beispiel jedes Backend für jeden Pfad langsam.',
   'load-balancer.note.cart-passes':
     '/cart hat ein eigenes Backend und wartet nicht hinter /images. Bei den Bildern kann es dafür nicht helfen.',
   'load-balancer.note.cart-stuck':

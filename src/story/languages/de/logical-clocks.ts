@@ -17,7 +17,7 @@ export const strings: Translation<typeof english> = {
   'logical-clocks.figure.happens-before.question': 'Zweite Nachricht',
   'logical-clocks.note.apart': 'Kann ein Ereignis eines auf einem anderen Knoten beeinflussen?',
   'logical-clocks.note.tells': 'Nur durch eine Nachricht erfährt ein anderer Knoten davon.',
-  'logical-clocks.note.path': 'Ein Pfad führt von A nach C, also geschah A vor C.',
+  'logical-clocks.note.arrived': 'Die Nachricht ist da, also geschah A vor jedem späteren Ereignis auf {n2}.',
   'logical-clocks.note.concurrent':
     'B war zeitlich früher, aber kein Pfad führt von B nach C. Keines konnte das andere beeinflussen: Sie sind nebenläufig.',
   'logical-clocks.note.partial':
@@ -28,6 +28,7 @@ export const strings: Translation<typeof english> = {
   'logical-clocks.text.cannot-send': '{node} kann nicht an {peer} senden. Ein anderer Knoten ist nötig.',
   'logical-clocks.before': 'vor {event}',
   'logical-clocks.unrelated': 'nebenläufig zu {event}',
+  'logical-clocks.note.path': 'Ein Pfad führt von A nach C, also geschah A vor C.',
   'logical-clocks.text.send': 'Senden',
   'logical-clocks.text.work': 'Arbeiten',
   'logical-clocks.text.lamport': 'Lamport {number}',

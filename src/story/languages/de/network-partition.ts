@@ -19,7 +19,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.lock': 'Lock-Dienst',
   'network-partition.storage': 'Speicher',
   'network-partition.siblings': '{count} Siblings',
-  'network-partition.lease-left': '{name}: {seconds} s',
+  'network-partition.lease-left': 'Lease von {name}: noch {seconds} s',
   'network-partition.lease-expired': 'Abgelaufen',
   'network-partition.lease-lost': 'Lease abgelaufen',
   'network-partition.stale-token': 'Abgelehnt: {token} < {highest}',

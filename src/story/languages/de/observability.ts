@@ -41,6 +41,8 @@ export const strings: ObservabilityWords = {
   'observability.histogram': 'Latenz, {from}–{to} ms',
   'observability.duration': 'Anfrage {number}: {ms}\u00a0ms',
   'observability.request-number': 'Anfrage {number}',
+  'observability.per-request': 'Einer pro Anfrage:',
+  'observability.unanswered': 'Nächste: schon {ms} ms',
   'observability.named-duration': '{request}: {ms}\u00a0ms',
   'observability.trace-kept': 'behalten',
   'observability.p95-share': '95 % sind schneller',

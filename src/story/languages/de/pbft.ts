@@ -21,7 +21,7 @@ export const strings: Translation<typeof english> = {
   'pbft.text.votes': '{number}/{count} Stimmen',
   'pbft.text.backup': 'Backup',
   'pbft.text.matching-votes': 'Gleiche Stimmen',
-  'pbft.text.ignored-votes': 'Ignorierte Stimmen',
+  'pbft.text.ignored-votes': 'Stimmen (ignoriert)',
   'pbft.text.accepted': 'Akzeptiert',
   'pbft.text.committed': 'Committet',
   'pbft.text.commits': 'Committet {value}',

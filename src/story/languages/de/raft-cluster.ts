@@ -112,6 +112,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.voters-short': '{count} mit Stimmrecht',
   'raft-cluster.follow.no-writes': 'Nichts geschrieben',
   'raft-cluster.rejected': 'Abgelehnt',
+  'raft-cluster.needs-first': 'Braucht erst {entry}',
   'raft-cluster.follow.still-voter': 'Noch Mitglied',
   'raft-cluster.follow.discarded': '{count} {count|Eintrag|Einträge} verworfen',
   'raft-cluster.crash-leader': 'Leader stoppen',

@@ -26,6 +26,7 @@ export const strings = {
   'abd.text.replica': 'Replica',
   'abd.text.writing-back': 'Writing back',
   'abd.text.write-back': 'write-back',
+  'abd.in-flight': 'in flight',
   'abd.text.source': 'From {node}',
   'abd.text.phase-1': 'Query',
   'abd.text.phase-2': 'Store',

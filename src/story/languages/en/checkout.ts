@@ -9,6 +9,7 @@ export const strings = {
   'checkout.order': 'Send an order',
   'checkout.say.order': '{node} takes an order.',
   'checkout.orders': 'Orders',
+  'checkout.order-named': 'Order {name}',
   'checkout.charges': 'Charges on the card',
   'checkout.status.unpaid': 'Unpaid',
   'checkout.status.paid': 'Paid',

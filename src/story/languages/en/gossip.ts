@@ -23,6 +23,7 @@ export const strings = {
   'gossip.text.knows': 'Knows',
   'gossip.text.deleted': 'Deleted',
   'gossip.text.rumor': 'Rumor',
+  'gossip.repeat': 'Repeat',
   'gossip.text.certificate': 'Death certificate',
   'gossip.text.start-rumor': 'Start rumor',
   'gossip.text.delete-rumor': 'Delete rumor',

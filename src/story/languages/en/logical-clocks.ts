@@ -11,6 +11,7 @@ export const strings = {
   'logical-clocks.text.cannot-send': '{node} cannot send to {peer}. Choose another node.',
   'logical-clocks.before': 'before {event}',
   'logical-clocks.unrelated': 'concurrent with {event}',
+  'logical-clocks.note.path': 'A path leads from A to C, so A happened before C.',
   'logical-clocks.text.send': 'Send',
   'logical-clocks.text.work': 'Work',
   'logical-clocks.text.lamport': 'Lamport {number}',

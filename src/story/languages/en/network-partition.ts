@@ -19,7 +19,7 @@ export const firstWords = {
   'network-partition.lock': 'Lock service',
   'network-partition.storage': 'Storage',
   'network-partition.siblings': '{count} siblings',
-  'network-partition.lease-left': '{name}: {seconds} s',
+  'network-partition.lease-left': '{name}’s lease: {seconds} s left',
   'network-partition.lease-expired': 'Expired',
   'network-partition.lease-lost': 'Lease expired',
   'network-partition.stale-token': 'Rejected: {token} < {highest}',

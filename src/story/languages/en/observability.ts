@@ -40,6 +40,8 @@ export const firstWords = {
   'observability.histogram': 'latency, {from}–{to} ms',
   'observability.duration': 'Request {number}: {ms} ms',
   'observability.request-number': 'Request {number}',
+  'observability.per-request': 'One per request:',
+  'observability.unanswered': 'Next: {ms} ms so far',
   'observability.named-duration': '{request}: {ms} ms',
   'observability.trace-kept': 'trace kept',
   'observability.p95-share': '95% are faster',

@@ -20,7 +20,7 @@ export const strings = {
   'pbft.text.votes': '{number} of {count} votes',
   'pbft.text.backup': 'Backup',
   'pbft.text.matching-votes': 'Matching votes',
-  'pbft.text.ignored-votes': 'Ignored votes',
+  'pbft.text.ignored-votes': 'Votes (unused)',
   'pbft.text.accepted': 'Accepted',
   'pbft.text.committed': 'Committed',
   'pbft.text.commits': 'Commits {value}',

@@ -107,6 +107,7 @@ export const liveWords = {
   'raft-cluster.follow.voters-short': '{count} may vote',
   'raft-cluster.follow.no-writes': 'No writes',
   'raft-cluster.rejected': 'Rejected',
+  'raft-cluster.needs-first': 'Needs {entry} first',
   'raft-cluster.follow.still-voter': 'Still a member',
   'raft-cluster.follow.discarded': '{count} {count|entry|entries} discarded',
 };

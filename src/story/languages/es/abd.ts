@@ -27,6 +27,7 @@ export const strings: Translation<typeof english> = {
   'abd.text.replica': 'Réplica',
   'abd.text.writing-back': 'Reescribe',
   'abd.text.write-back': 'reescritura',
+  'abd.in-flight': 'en vuelo',
   'abd.text.source': 'De {node}',
   'abd.text.phase-1': 'Consulta',
   'abd.text.phase-2': 'Guardar',

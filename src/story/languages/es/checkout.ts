@@ -10,6 +10,7 @@ export const strings: Translation<typeof english> = {
   'checkout.order': 'Enviar un pedido',
   'checkout.say.order': '{node} recibe un pedido.',
   'checkout.orders': 'Pedidos',
+  'checkout.order-named': 'Pedido {name}',
   'checkout.charges': 'Cargos en la tarjeta',
   'checkout.status.unpaid': 'Sin pagar',
   'checkout.status.paid': 'Pagado',

@@ -31,6 +31,7 @@ export const strings: Translation<typeof english> = {
   'gossip.text.knows': 'Lo sabe',
   'gossip.text.deleted': 'Borrado',
   'gossip.text.rumor': 'Rumor',
+  'gossip.repeat': 'Repetido',
   'gossip.text.certificate': 'Marca de borrado',
   'gossip.text.start-rumor': 'Iniciar rumor',
   'gossip.text.delete-rumor': 'Borrar rumor',

@@ -32,7 +32,12 @@ export const strings: LoadBalancerWords = {
   'load-balancer.dropped': 'perdido',
   'load-balancer.queued': '{count} en espera',
   'load-balancer.done': 'Hechas',
+  'load-balancer.request-done': 'Petición {number} hecha',
   'load-balancer.failed': 'Fallidas',
+  'load-balancer.figure.path-routing': 'Enrutamiento por ruta',
+  'load-balancer.figure.path-routing.question': 'Ignorar la ruta',
+  'load-balancer.note.all-slow':
+    'Las imágenes son lentas en todas partes, así que este ejemplo hace lento cada backend para cualquier ruta.',
   'load-balancer.probes': 'Últimas sondas',
   'load-balancer.percent': '{percent}\u00a0%',
   'load-balancer.state.up': 'En marcha',
@@ -65,7 +70,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.share-of-requests': '{percent} % de peticiones',
   'load-balancer.figure.round-robin': 'Round robin',
   'load-balancer.figure.least-connections': 'Menos conexiones',
-  'load-balancer.figure.path-routing': 'Enrutamiento por ruta',
+  'load-balancer.figure.path-based-routing': 'Enrutamiento por ruta',
   'load-balancer.figure.health-checks': 'Comprobaciones de salud',
   'load-balancer.figure.horizontal-scaling': 'Escalado horizontal',
   'load-balancer.rotation': 'En rotación',
@@ -295,13 +300,11 @@ export const strings: LoadBalancerWords = {
   'load-balancer.note.fewest-open': '«Menos conexiones» elige el backend con menos peticiones abiertas.',
   'load-balancer.note.slow-spared':
     '{b2} va lento y recibe menos, así que su cola es corta. A cambio, hay que contar las peticiones abiertas.',
-  'load-balancer.figure.path-routing.question': 'Ignorar la ruta',
+  'load-balancer.figure.path-based-routing.question': 'Ignorar la ruta',
   'load-balancer.note.by-path': 'En la capa 7, la ruta de una petición elige su backend.',
   'load-balancer.note.no-path': 'En la capa 4, el balanceador no ve la ruta de una petición.',
   'load-balancer.note.images-wait': 'Las peticiones de /images esperan en cola.',
   'load-balancer.note.any-path': 'Cualquier petición puede ir a cualquier backend.',
-  'load-balancer.note.all-slow':
-    'Las imágenes son lentas en todas partes, así que este ejemplo hace lento cada backend para cualquier ruta.',
   'load-balancer.note.cart-passes':
     '/cart tiene su propio backend y no espera detrás de /images. Ese backend no puede ayudar con las imágenes.',
   'load-balancer.note.cart-stuck':

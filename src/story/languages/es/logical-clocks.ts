@@ -17,7 +17,7 @@ export const strings: Translation<typeof english> = {
   'logical-clocks.figure.happens-before.question': 'Añadir un mensaje',
   'logical-clocks.note.apart': '¿Puede un evento de un nodo influir en otro nodo?',
   'logical-clocks.note.tells': 'Solo un mensaje puede informar a otro nodo.',
-  'logical-clocks.note.path': 'Hay un camino de A a C, así que A sucedió antes que C.',
+  'logical-clocks.note.arrived': 'El mensaje ha llegado, así que A ocurrió antes que todo evento posterior en {n2}.',
   'logical-clocks.note.concurrent':
     'B fue anterior en el tiempo, pero no hay camino de B a C. Ninguno pudo influir en el otro: son concurrentes.',
   'logical-clocks.note.partial':
@@ -28,6 +28,7 @@ export const strings: Translation<typeof english> = {
   'logical-clocks.text.cannot-send': '{node} no puede enviar a {peer}. Elige otro nodo.',
   'logical-clocks.before': 'antes de {event}',
   'logical-clocks.unrelated': 'concurrente con {event}',
+  'logical-clocks.note.path': 'Hay un camino de A a C, así que A sucedió antes que C.',
   'logical-clocks.text.send': 'Enviar',
   'logical-clocks.text.work': 'Trabajar',
   'logical-clocks.text.lamport': 'Lamport {number}',

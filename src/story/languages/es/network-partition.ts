@@ -19,7 +19,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.lock': 'Servicio de bloqueo',
   'network-partition.storage': 'Almacenamiento',
   'network-partition.siblings': '{count} hermanas',
-  'network-partition.lease-left': '{name}: {seconds} s',
+  'network-partition.lease-left': 'Lease de {name}: {seconds} s más',
   'network-partition.lease-expired': 'Vencido',
   'network-partition.lease-lost': 'Lease vencido',
   'network-partition.stale-token': 'Rechazado: {token} < {highest}',

@@ -41,6 +41,8 @@ export const strings: ObservabilityWords = {
   'observability.histogram': 'latencia, {from}–{to} ms',
   'observability.duration': 'Petición {number}: {ms}\u00a0ms',
   'observability.request-number': 'Petición {number}',
+  'observability.per-request': 'Una por petición:',
+  'observability.unanswered': 'Siguiente: ya {ms} ms',
   'observability.named-duration': '{request}: {ms}\u00a0ms',
   'observability.trace-kept': 'conservada',
   'observability.p95-share': 'el 95 % tarda menos',

@@ -21,7 +21,7 @@ export const strings: Translation<typeof english> = {
   'pbft.text.votes': '{number} de {count} votos',
   'pbft.text.backup': 'Respaldo',
   'pbft.text.matching-votes': 'Votos iguales',
-  'pbft.text.ignored-votes': 'Votos ignorados',
+  'pbft.text.ignored-votes': 'Votos (sin usar)',
   'pbft.text.accepted': 'Aceptados',
   'pbft.text.committed': 'Confirmadas',
   'pbft.text.commits': 'Confirma {value}',

@@ -114,6 +114,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.voters-short': '{count} con voto',
   'raft-cluster.follow.no-writes': 'Sin escrituras',
   'raft-cluster.rejected': 'Rechazado',
+  'raft-cluster.needs-first': 'Antes falta {entry}',
   'raft-cluster.follow.still-voter': 'Sigue siendo miembro',
   'raft-cluster.follow.discarded': '{count} {count|entrada descartada|entradas descartadas}',
   'raft-cluster.crash-leader': 'Hacer caer al líder',

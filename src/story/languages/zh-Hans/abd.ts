@@ -27,6 +27,7 @@ export const strings: Translation<typeof english> = {
   'abd.text.replica': '副本',
   'abd.text.writing-back': '正在回写',
   'abd.text.write-back': '回写',
+  'abd.in-flight': '传输中',
   'abd.text.source': '来自 {node}',
   'abd.text.phase-1': '查询',
   'abd.text.phase-2': '存储',

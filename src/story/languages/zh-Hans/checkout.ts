@@ -10,6 +10,7 @@ export const strings: Translation<typeof english> = {
   'checkout.order': '提交订单',
   'checkout.say.order': '{node} 接到一个订单。',
   'checkout.orders': '订单',
+  'checkout.order-named': '订单 {name}',
   'checkout.charges': '扣款次数',
   'checkout.status.unpaid': '未付款',
   'checkout.status.paid': '已付款',

@@ -27,6 +27,7 @@ export const strings: Translation<typeof english> = {
   'gossip.text.knows': '已知道',
   'gossip.text.deleted': '已删除',
   'gossip.text.rumor': '流言',
+  'gossip.repeat': '重复',
   'gossip.text.certificate': '删除标记',
   'gossip.text.start-rumor': '发起流言',
   'gossip.text.delete-rumor': '删除流言',

@@ -19,7 +19,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.lock': '锁服务',
   'network-partition.storage': '存储',
   'network-partition.siblings': '{count} 个并存版本',
-  'network-partition.lease-left': '{name}：{seconds} 秒',
+  'network-partition.lease-left': '{name} 的租约：剩 {seconds} 秒',
   'network-partition.lease-expired': '已到期',
   'network-partition.lease-lost': '租约已过期',
   'network-partition.stale-token': '拒绝：{token} < {highest}',

@@ -41,6 +41,8 @@ export const strings: ObservabilityWords = {
   'observability.histogram': '延迟 {from}–{to} ms',
   'observability.duration': '请求 {number}：{ms} ms',
   'observability.request-number': '请求 {number}',
+  'observability.per-request': '每个请求一条：',
+  'observability.unanswered': '下一个：已用 {ms} ms',
   'observability.named-duration': '{request}：{ms} ms',
   'observability.trace-kept': '保留',
   'observability.p95-share': '95% 比这更快',

@@ -21,7 +21,7 @@ export const strings: Translation<typeof english> = {
   'pbft.text.votes': '{number}/{count} 票',
   'pbft.text.backup': '备份',
   'pbft.text.matching-votes': '一致的票数',
-  'pbft.text.ignored-votes': '被忽略的票数',
+  'pbft.text.ignored-votes': '票数（未采用）',
   'pbft.text.accepted': '已接受',
   'pbft.text.committed': '已提交',
   'pbft.text.commits': '提交了 {value}',

@@ -105,6 +105,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.voters-short': '{count} 台可投票',
   'raft-cluster.follow.no-writes': '没有写入',
   'raft-cluster.rejected': '已拒绝',
+  'raft-cluster.needs-first': '需要先收到 {entry}',
   'raft-cluster.follow.still-voter': '仍是成员',
   'raft-cluster.follow.discarded': '丢弃 {count} 条',
   'raft-cluster.crash-leader': '使领导者崩溃',

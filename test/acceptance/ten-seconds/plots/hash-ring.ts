@@ -30,6 +30,7 @@ export const stories: Stories<HashRingState> = {
   figures: {
     'consistent-hashing': moves('join', ({ lastMove }) => lastMove!.pairs.length === 1),
     'hash-mod-n': moves('join', ({ lastMove }) => lastMove!.share > 0.5),
+    'virtual-nodes-crash': moves('crash', ({ lastMove }) => lastMove!.pairs.length === 2),
     'virtual-nodes': moves('crash', ({ lastMove }) => lastMove!.pairs.length === 2),
     'key-lookup': {
       ...bare,

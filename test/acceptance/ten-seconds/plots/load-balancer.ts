@@ -50,6 +50,11 @@ export const stories: Stories<LoadBalancerState> = {
       event: (at) => longestQueue(at) === 2,
       consequence: saw('lb.response', { status: 200 }),
     },
+    'path-based-routing': {
+      working,
+      event: (at) => longestQueue(at) === 2,
+      consequence: ({ state }) => state.backends.get('b1')!.serving[0]?.path === '/cart',
+    },
     'health-checks': { working, event: saw('lb.probe', { ok: false }), consequence: saw('lb.down') },
     'horizontal-scaling': {
       working,

@@ -17,6 +17,7 @@ export const oracle = protocolOracle({
   invariants: { linearizability },
   readouts: { lastRead: equals(lastRead) },
   claims: {
+    'abd.in-flight': (_, now) => sent(now, 'store').length > arrived(now, 'store').length,
     'abd.text.source': ({ node }, now) => arrived(now, 'store').some(({ from }) => from === node),
     'abd.text.write-back': (_, now) =>
       callsOf(now).some(({ node, isWrite }) => !isWrite && arrived(now, 'store').some(({ from }) => from === node)),

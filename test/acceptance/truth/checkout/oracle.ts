@@ -147,6 +147,8 @@ export const oracle = protocolOracle<Orders>({
   ],
   claims: {
     ...claimsOf('checkout', drawn),
+    'checkout.order-named': (_, { ledger }) => ledger.orders.length === 1,
+    'checkout.orders': (_, { ledger }) => ledger.orders.length > 1,
     'checkout.try': ({ tries }, now) => payable(now).some((each) => each.tries === tries),
     'checkout.note.request-lost': caption(isRequestLost),
     'checkout.note.again': caption(({ ledger }) => ledger.orders[0]!.tries === 2),

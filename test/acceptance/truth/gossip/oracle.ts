@@ -54,6 +54,10 @@ export const oracle = protocolOracle<Own>({
     rounds: equals((now) => rounds(now).at(-1) ?? 0),
   },
   claims: {
+    'gossip.repeat': (_, { state, ledger }) =>
+      [...state.network.inFlight.values()].some(
+        ({ message }) => !beats(message.body['version'], ledger.held.get(message.to)),
+      ),
     'gossip.text.round': ({ number }, now) =>
       informed(now).some(([, { author, time, heardUs = NaN }]) => {
         const roundUs = 1000 * Number(now.state.config['interval']);

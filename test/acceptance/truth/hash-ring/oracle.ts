@@ -32,6 +32,8 @@ interface Ledger {
   several: boolean;
   /** The last six lookups that reached a server. */
   recent: readonly Walk[];
+  /** The server of each lookup that reached one. */
+  readonly reached: number[];
   readonly arrived: Set<string>;
   readonly moves: Moves;
 }
@@ -312,6 +314,9 @@ const pictureWords: { readonly [key: string]: Says } = {
   },
   'moved-or-modulo': (values, seen, event) =>
     moves(values, seen, event) && (seen.ledger.several || values['modulo'] === seen.ledger.movedByModulo),
+  'next-token': part,
+  'earlier-pile': ({ count }, { ledger: { reached } }) =>
+    reached.slice(-12, -6).filter((server) => server === reached.at(-7)).length === count,
   'token-of': (_, { state }) => state.placement.ring.owners.length > 0,
   'hash-of': ({ key }, { state }) => lookedUp(state).some(([each]) => each === key),
   'follow.owns': ({ key }, { state }) => key === state.lastLookup?.key,
@@ -357,6 +362,7 @@ export const oracle: Oracle<HashRingState, Ledger> = {
     server: 0,
     several: false,
     recent: [],
+    reached: [],
     arrived: new Set(),
     moves: beginMoves(state),
   }),
@@ -366,6 +372,7 @@ export const oracle: Oracle<HashRingState, Ledger> = {
     noteMoves(ledger.moves, step);
     for (const walk of state.walks.filter(({ id, arrived }) => arrived && !ledger.arrived.has(id))) {
       ledger.arrived.add(walk.id);
+      if (walk.owner) ledger.reached.push(walk.owner);
       if (walk.owner) ledger.recent = [...ledger.recent.slice(-5), walk];
     }
     if (before === state.placement) return;

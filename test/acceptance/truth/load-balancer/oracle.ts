@@ -30,6 +30,8 @@ interface Ledger {
   failures: number;
   /** How requests ended at the backends, which is before their clients know. */
   readonly answers: Tally<'done' | 'failed'>;
+  /** The numbers of the requests that a backend has served. */
+  readonly doneNumbers: Set<string>;
   readonly requests: RequestLog;
   /** Who sent each request, and when it stops waiting. A request outlives a client that `clients` removes. */
   readonly senders: Map<string, { readonly client: string; readonly deadlineUs: number }>;
@@ -56,6 +58,7 @@ const begin = ({ config, backends }: LoadBalancerState): Ledger => ({
   backends: [...backends.keys()],
   failures: 0,
   answers: new Tally(),
+  doneNumbers: new Set(),
   requests: new RequestLog(),
   senders: new Map(),
   refused: new Set(),
@@ -144,7 +147,10 @@ function note(ledger: Ledger, step: Step<LoadBalancerState>): void {
   noteAttempts(ledger, step);
   noteRequests(ledger, step);
   for (const each of step.sent as readonly Message[])
-    if (each.kind === 'answer') ledger.answers.add(each.status === 200 ? 'done' : 'failed');
+    if (each.kind === 'answer') {
+      ledger.answers.add(each.status === 200 ? 'done' : 'failed');
+      if (each.status === 200) ledger.doneNumbers.add(each.id.slice(1));
+    }
 }
 
 const weight = ({ config }: LoadBalancerState, number: number): number =>
@@ -412,6 +418,7 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
   'rule.layer-7': (_, seen) => isRouted(seen),
   queued: ofSome((each, _, { count }) => waiting(each) === count),
   serving: ofSome(({ serving }, _, { path }) => serving.some((job) => String(path).split(' ').includes(job.path))),
+  'request-done': ({ number }, { ledger }) => ledger.doneNumbers.has(String(number)),
   done: (_, { ledger }) => ledger.answers.of('done') > 0,
   failed: (_, { ledger }) => ledger.answers.of('failed') + ledger.failures > 0,
   busy: ofSome((each, seen, { percent }) => Math.round(100 * utilisation(seen, each)) === percent),

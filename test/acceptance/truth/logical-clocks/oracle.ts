@@ -74,6 +74,7 @@ export const oracle = protocolOracle<Own>({
       backwards: ({ ledger }) => ledger.all.some(({ cause, time }) => cause && time < cause.time),
       apart: ({ ledger }) => ledger.all.length > 0,
       tells: ({ ledger }) => ledger.sent.length > 0,
+      arrived: (now) => lastOn(now.ledger, 'n2')!.past.has(named(now, 'A')),
       path: (now) => isBefore(now, 'A', 'C'),
       concurrent: (now) => areConcurrent(now, 'B', 'C'),
       partial: (now) => isBefore(now, 'B', 'C') && areConcurrent(now, 'A', 'B'),

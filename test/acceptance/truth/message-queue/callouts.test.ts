@@ -176,7 +176,7 @@ describe('the ending of a queue or stream', () => {
     ['scenario="exactly-once-processing"', 13_000, 'A1 crashed and retried 0, but saved it once', 'out'],
     ['scenario="exactly-once-processing" delivery="at-least-once" commit="auto"', 13_000, '1 duplicate', 'out'],
     ['scenario="redelivery"', 2200, 'Message 0 redelivered to A2', 'No ack'],
-    ['scenario="redelivery" delivery="at-most-once"', 2200, '2 lost when A1 crashed'],
+    ['scenario="redelivery" delivery="at-most-once"', 2200, 'A1 crashed and lost 2 messages'],
     ['scenario="visibility-timeout" visibility-timeout="120s"', 62_100, 'Processed'],
   ];
   for (const [attributes, ms, ...words] of endings)

@@ -74,6 +74,9 @@ export const pictureWords: { readonly [key: string]: Says | typeof part } = {
   'timed-out': (_, seen) =>
     holdersOf(seen, ({ message, attempt }) => seen.ledger.deadlinesUs.get(`${message} ${attempt}`)! <= seen.nowUs)
       .length > 0,
+  'times-out': ({ seconds }, { ledger, nowUs }) =>
+    [...ledger.deadlinesUs.values()].some((dueUs) => Math.ceil((dueUs - nowUs) / 1e6) === seconds),
+  replicating: (_, seen) => leading(seen, 0).some(({ log, highWatermark }) => log.endOffset > highWatermark),
   'handover.copies': ({ count, number }, seen) =>
     holdersOf(seen, ({ payload }) => payload.id === `r${number}`).length === count,
   behind: isBehind,

@@ -253,6 +253,11 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
     ),
   median: ({ ms }, seen) => isQuantile(0.5, ms, seen),
   // The service's span of some request is in another trace than the request's first.
+  'per-request': part,
+  unanswered: ({ ms }, { ledger, nowUs }) =>
+    [...ledger.handling.values()].some(
+      ({ request }) => Math.floor((nowUs - ledger.arrivedUs[request - 1]!) / 1000) === ms,
+    ),
   'no-span': ({ name }, seen) =>
     traces(seen).some(({ traceId, spans }) =>
       spans.some(

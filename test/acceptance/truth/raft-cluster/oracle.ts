@@ -439,6 +439,13 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       isConfirmed(seen, 'Tokyo') && all(seen).filter(({ up }) => !up).length === 1,
     'raft-cluster.rejected': (_, seen) =>
       drawable(seen).some((message) => message.kind === 'append-reply' && !message.success),
+    'raft-cluster.needs-first': ({ entry }, seen) =>
+      drawable(seen).some(
+        (message) =>
+          message.kind === 'append-reply' &&
+          seen.ledger.sawGap.has(message.from) &&
+          String(entry).startsWith(`${message.conflictIndex - 1}:`),
+      ),
     'raft-cluster.note.sequences': (_, seen) => canCommit(seen, chief(seen)),
     'raft-cluster.note.no-gaps': (_, { ledger }) => ledger.sawGap.has('n2'),
     'raft-cluster.note.same-order': allDeliver('XY'),

@@ -3,7 +3,7 @@ export const titles = {
   'hash-ring.figure.consistent-hashing': 'Consistent hashing',
   'hash-ring.figure.hash-mod-n': 'Hash mod N',
   'hash-ring.figure.key-lookup': 'Key lookup on a ring',
-  'hash-ring.figure.virtual-nodes': 'Virtual nodes',
+  'hash-ring.figure.virtual-nodes-crash': 'Virtual nodes',
   'hash-ring.figure.hot-spot': 'Hot spot',
 };
 
@@ -29,9 +29,9 @@ export const captions = {
     'A key belongs to the first token clockwise from its hash. Any client that knows the tokens can find it.',
   'hash-ring.note.next-token':
     'With {s2} down, a lookup for one of its keys goes on clockwise to the next server’s token.',
-  'hash-ring.figure.virtual-nodes.question': 'Use virtual nodes',
-  'hash-ring.figure.virtual-nodes.readout-1': 'Tokens',
-  'hash-ring.figure.virtual-nodes.readout-2': 'Largest share',
+  'hash-ring.figure.virtual-nodes-crash.question': 'Use virtual nodes',
+  'hash-ring.figure.virtual-nodes-crash.readout-1': 'Tokens',
+  'hash-ring.figure.virtual-nodes-crash.readout-2': 'Largest share',
   'hash-ring.note.several-tokens': 'Each server has several tokens, called virtual nodes.',
   'hash-ring.note.first-crashes': 'Server {s1} crashes, so its keys need a new owner.',
   'hash-ring.note.several-heirs':

@@ -2,7 +2,7 @@
 export const titles = {
   'load-balancer.figure.round-robin': 'Round robin',
   'load-balancer.figure.least-connections': 'Least connections',
-  'load-balancer.figure.path-routing': 'Path-based routing',
+  'load-balancer.figure.path-based-routing': 'Path-based routing',
   'load-balancer.figure.health-checks': 'Health checks',
   'load-balancer.figure.horizontal-scaling': 'Horizontal scaling',
 };
@@ -22,12 +22,11 @@ export const captions = {
   'load-balancer.note.fewest-open': 'Least connections picks the backend with the fewest open requests.',
   'load-balancer.note.slow-spared':
     'Slow {b2} gets fewer requests, so its queue is short. The cost: the balancer must count open requests.',
-  'load-balancer.figure.path-routing.question': 'Ignore the path',
+  'load-balancer.figure.path-based-routing.question': 'Ignore the path',
   'load-balancer.note.by-path': 'At layer 7, the path of a request selects its backend.',
   'load-balancer.note.no-path': 'At layer 4, the balancer cannot see the path of a request.',
   'load-balancer.note.images-wait': 'Requests for /images wait in a queue.',
   'load-balancer.note.any-path': 'So any request can go to any backend.',
-  'load-balancer.note.all-slow': 'Images are slow everywhere, so this example makes every backend slow for every path.',
   'load-balancer.note.cart-passes':
     '/cart has its own backend, so it does not wait behind /images. That backend cannot help with the images.',
   'load-balancer.note.cart-stuck':

@@ -16,7 +16,7 @@ export const captions = {
   'logical-clocks.figure.happens-before.question': 'Add a message',
   'logical-clocks.note.apart': 'Can an event on one node influence one on another?',
   'logical-clocks.note.tells': 'Only a message can carry news to another node.',
-  'logical-clocks.note.path': 'A path leads from A to C, so A happened before C.',
+  'logical-clocks.note.arrived': 'The message has arrived, so A happened before every later event on {n2}.',
   'logical-clocks.note.concurrent':
     'B is earlier than C in real time, but no path joins them. Neither could influence the other: they are concurrent.',
   'logical-clocks.note.partial':
