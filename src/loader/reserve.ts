@@ -31,7 +31,7 @@ const heights: readonly (readonly [selector: string, height: string, upTo?: numb
   ['*', '100% + 116px - clamp(0px,100% + 310px - 100svh,min(15%,var(--_strip)))', 460],
   [scene, '230% + 50px', 460],
   [protocols, 'max(clamp(585px,76% + 96px,680px),62.5% - 101.5px)'],
-  [protocols, '605px - clamp(0px,799px - 100svh,min(130px,var(--_strip)))', 460],
+  [protocols, '605px - clamp(0px,782px - 100svh,min(130px,var(--_strip)))', 460],
   ['ds-script', '340px'],
   [stateful, '520px'],
   [stateful, '620px', 460],

@@ -67,7 +67,8 @@ export interface TrailMarks {
 }
 
 /** The arcs, words and result of a trail, in a picture that fits it. A bare number would pass for a record's. */
-export function marksOf(trail: Trail, picture: Picture, frame: Frame): TrailMarks {
+export function marksOf(trail: Trail, picture: Picture, frame: Frame, isInFigure = false): TrailMarks {
+  const isListed = !isInFigure && layoutAt(frame.width) !== 'phone';
   const { result } = trail;
   const steps = stepsAt(trail, frame.width);
   const nodeOf = (id: string): NodeMark => picture.nodes.find((node) => node.id === id)!;
@@ -96,7 +97,7 @@ export function marksOf(trail: Trail, picture: Picture, frame: Frame): TrailMark
       // Where the list is sure to be seen, the number alone is better than words beside another arc.
       // The same goes for a last message that the result spells out.
       const isResult = number === steps.length && !isFault(step) && step.arcs[index]!.to === result.node;
-      const alone = index > 0 || isResult || layoutAt(frame.width) !== 'phone' ? [`${number}.`] : [];
+      const alone = index > 0 || isResult || isListed ? [`${number}.`] : [];
       const forms = [...(index === 0 ? formsOf(step.text, `${number}. `) : []), ...alone];
       // Colour tells a missing message from the others.
       const others = routed
@@ -106,10 +107,10 @@ export function marksOf(trail: Trail, picture: Picture, frame: Frame): TrailMark
     }
   for (const { step, number } of routed)
     if (step.node) say(`trail/${number}`, router.beside(step.node, formsOf(step.text, `${number}. `)), roleOf(step));
-  // On a phone, a last message that has only its number gives it to the result.
+  // Without the list, a last message that has only its number gives it to the result.
   const last = `${steps.length}.`;
   const bare = labels.findIndex(({ id, text }) => id === `trail/${steps.length}/0` && text === last);
-  const before = bare >= 0 && layoutAt(frame.width) === 'phone' ? `${last} ` : '';
+  const before = bare >= 0 && !isListed ? `${last} ` : '';
   if (before) labels.splice(bare, 1);
   // Not a callout, whose line would pass for one more arc.
   say('trail/result', router.beside(result.node, formsOf(result.text, before), true), 'warn', 'disc');

@@ -60,9 +60,10 @@ export async function stillWithTrail(
   const trail = rule && finish(new Tracer(story, rule).trace(moment));
   if (!trail || !fits(trail, picture)) return { picture, look };
   const description = `${look.description} ${describe({ ...trail, steps: stepsAt(trail, look.size.laid.width) }, moment)}`;
-  // The steps belong to the picture, so they come before a caption.
-  const listed = { ...look, description, footer: bandOf(trail, look) };
-  const whole = look.footer ? withBand(listed, look.footer) : listed;
-  const inset = { top: HEADER, right: 0, bottom: whole.grows ? 0 : whole.footer!.height, left: 0 };
-  return { picture: withTrail(picture, marksOf(trail, picture, { ...look.size.laid, inset })), look: whole };
+  const isFigure = moment.mode === 'figure';
+  // The steps belong to the picture, so they come before a caption. A figure has them only in the picture.
+  const listed = { ...look, description, ...(!isFigure && { footer: bandOf(trail, look) }) };
+  const whole = look.footer && !isFigure ? withBand(listed, look.footer) : listed;
+  const inset = { top: HEADER, right: 0, bottom: whole.grows ? 0 : (whole.footer?.height ?? 0), left: 0 };
+  return { picture: withTrail(picture, marksOf(trail, picture, { ...look.size.laid, inset }, isFigure)), look: whole };
 }

@@ -79,6 +79,14 @@ describe('trail', () => {
     assert.ok(all('[part=trail]')[0]!.matches('.vh'));
   });
 
+  it('is written only once in a figure, which leaves the list to screen readers', async () => {
+    await show('trail auto-pace until="800ms"', '', 760);
+    diagram.seek(800);
+    await listed();
+    assert.ok(all('[part=trail]')[0]!.matches('.vh'));
+    assert.match(all('.type')[0]!.textContent, /4\. Vote/);
+  });
+
   it('is translated', async () => {
     await show('trail lang="de"');
     await listed();

@@ -61,8 +61,9 @@ export class LiveTrail<Config extends object, State> implements TrailLayer {
     const found = isWanted && isStill && language.tag === this.#language.loaded && this.#trailAt(moment, isOnPaper);
     const trail = (this.#shown = found && fits(found, picture) ? found : undefined);
     const { width, inset } = size.frame(preferences.rightToLeft);
-    // The picture has the same words, and above a step's text on a phone it needs all of its height.
-    const isSeen = isOnPaper || moment.mode === 'figure' || moment.stepUs === undefined || layoutAt(width) !== 'phone';
+    const isFigure = moment.mode === 'figure';
+    // The picture has the same words. A figure also has a caption, and a step on a phone has no height to spare.
+    const isSeen = !isFigure && (isOnPaper || moment.stepUs === undefined || layoutAt(width) !== 'phone');
     const listed = [isWanted, isSeen, trail, isOnPaper, size.width, size.unit, size.compact];
     if (!isSame(listed, this.#listed)) {
       this.#listed = listed;
@@ -75,7 +76,8 @@ export class LiveTrail<Config extends object, State> implements TrailLayer {
     if (!trail) return picture;
     const frame = size.frame(preferences.rightToLeft);
     const key = [trail, JSON.stringify([frame, picture.plate, picture.nodes.map(({ x, z, body }) => [x, z, body])])];
-    if (!this.#marks || !isSame(key, this.#marks.key)) this.#marks = { key, marks: marksOf(trail, picture, frame) };
+    if (!this.#marks || !isSame(key, this.#marks.key))
+      this.#marks = { key, marks: marksOf(trail, picture, frame, isFigure) };
     return withTrail(picture, this.#marks.marks);
   }
 

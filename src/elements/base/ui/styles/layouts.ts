@@ -58,7 +58,8 @@ export const layoutStyles = css`
     }
     /* A protocol lays itself out for a lower stage, whereas a flowchart would hide some of its parts. */
     :host(:not(ds-system)) .figure.with-strip .stage {
-      flex-basis: max(var(--usual), clamp(var(--_content, 0px) - 130px, 100svh - 310px, var(--_content, 0px)));
+      --left: calc(100svh - 293px - var(--grown, 0px));
+      flex-basis: max(var(--usual), clamp(var(--_content, 0px) - 130px, var(--left), var(--_content, 0px)));
     }
     .header > .legend:not(.needed) {
       display: none;
