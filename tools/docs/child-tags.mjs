@@ -49,6 +49,7 @@ const timed = {
       'string',
       'It is shown only while these conditions hold: comparisons of readouts or settings, and the element’s named conditions, as in `policy=quorum; lostUpdates=0`. Without a fixed `time`, the story waits for them.',
     ],
+    ['mark', 'string', 'In a figure, a few words that mark the caption’s event on the chart or sequence diagram.'],
     ['look', 'string', 'What to show in close-up, such as `n2`, `leader` or `n1-n2`. If empty, shows everything.'],
   ],
 };

@@ -28,7 +28,7 @@ import { asUntried, problemOf, problemOn, problemOnError } from '../source/diagn
 import type { SourceProblem } from '../source/diagnostics.ts';
 import { childrenOf, openTag, withWaits } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
-import { drawStrip } from '../source/figure-strip.ts';
+import { drawStrip, enclosingOf } from '../source/figure-strip.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { viewCommands } from '../../story/markup/commands.ts';
 import { hasWaits, placedChildren } from '../../story/markup/placed-children.ts';
@@ -252,14 +252,33 @@ async function checkLosses(diagram: Diagram, positions: readonly Position[]): Pr
   return found;
 }
 
+/** A mark whose caption is never shown is reported with that caption. */
+function checkMarks(diagram: Diagram): SourceProblem[] {
+  const { figure, rehearsal } = diagram;
+  const own = figure.element.querySelector('ds-chart,ds-sequence,[data-ds=chart],[data-ds=sequence]');
+  const strip = (own ?? namedFigure(diagram)?.strip) && enclosingOf(diagram);
+  return figureCaptions(diagram).flatMap(({ mark, builtIn }, at) => {
+    if (!mark || builtIn) return [];
+    const { element } = childrenOf(diagram).find(({ notes }) => notes[0]?.mark === mark) ?? figure;
+    const note = (why: string): SourceProblem => noteOn(element, `mark="${mark}" ${why}`);
+    const { markMs = Infinity } = rehearsal?.beats.find(({ caption }) => caption === at) ?? {};
+    if (!strip) return note('is not shown. It needs auto-pace, until, and a <ds-chart> or <ds-sequence> inside');
+    if (markMs < strip.openMs)
+      return note(`is not shown. Its event is at ${duration(markMs)}, so open the figure by then`);
+    return [...mark].length > 32 ? note('may not fit on a phone. Use at most 32 characters') : [];
+  });
+}
+
 /** @param positions - Settling them plays the story, so they are passed on if they are known. */
 async function checkOwnMarkup(diagram: Diagram, positions?: readonly Position[]): Promise<SourceProblem[]> {
   const { figure, children, settings } = diagram;
   const hasMarkup =
     children.question || hasWaits(children) || settings.get('readout') || children.notes.some(({ when }) => when);
-  if (!hasMarkup) return [];
+  if (!hasMarkup) return checkMarks(diagram);
   const stories = positions?.map(({ story }) => story);
-  return (await figureProblems(figure.element, diagram, asWritten(diagram), stories)).map(problemOf);
+  return (await figureProblems(figure.element, diagram, asWritten(diagram), stories))
+    .map(problemOf)
+    .concat(checkMarks(diagram));
 }
 
 export async function checkFigure(diagram: Diagram): Promise<SourceProblem[]> {

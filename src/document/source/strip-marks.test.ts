@@ -1,6 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import { FakeMachine } from '../../cli/testing.ts';
 import { startRun } from '../../story/story.ts';
+import { checkFigure } from '../check/figure.ts';
 import { enclosingOf } from './figure-strip.ts';
 import { readPage } from './page.ts';
 
@@ -34,6 +35,26 @@ describe('the mark of a caption', () => {
   it('is left out if its caption is never shown, or its event comes before the opening', async () => {
     for (const note of ['time="1s" when="term>9"', 'time="3s"', 'time="1s" when="term>0"'])
       assert.deepEqual((await raft(`<ds-note ${note} mark="A">A.</ds-note>`, 'time="900ms"')).marks, [], note);
+  });
+
+  it('is translated in a built-in figure, and follows its names', async () => {
+    const { marks } = await open(
+      '<ds-load-balancer scenario="horizontal-scaling" lang="de" names="b3=Köln"></ds-load-balancer>',
+    );
+    assert.deepEqual(marks, [{ timeMs: 3000, text: 'Köln kommt hinzu', node: 'b3' }]);
+  });
+
+  it('gets a note from check if it has no strip, comes too early or is too long', async () => {
+    const chart = '<ds-chart></ds-chart>';
+    for (const [attributes, strip, expected] of [
+      ['mark="A"', chart, /^$/],
+      ['mark="A"', '', /mark="A" is not shown.*<ds-chart>/],
+      ['mark="A" when="term>0"', chart, /Its event is at [\d.]+ms/],
+      [`mark="${'A'.repeat(33)}"`, chart, /at most 32/],
+    ] as const) {
+      const { diagram } = await raft(`<ds-note time="1s" ${attributes}>A.</ds-note>${strip}`, 'time="1s"');
+      assert.match((await checkFigure(diagram)).map(({ text }) => text).join(), expected);
+    }
   });
 
   it('belongs to the node that it names, or else to the one that its caption looks at or names', async () => {

@@ -92,6 +92,7 @@ const wordedAttributes = [
   { name: 'data-ds-readout', label: 'Readout label', pattern: /(?<=[:：]\s*)\S.*/g },
   { name: 'goal', label: 'Goal', pattern: afterColon },
   { name: 'label', label: 'Label', pattern: /\S.*/g },
+  { name: 'mark', label: 'Mark', pattern: /\S.*/g },
 ];
 
 export const hasWords = (attribute: string): boolean => wordedAttributes.some(({ name }) => name === attribute);

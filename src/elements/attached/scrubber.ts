@@ -57,6 +57,7 @@ export class Scrubber {
   render(text: Translate): TemplateResult {
     return html`<div
       class="scrubber"
+      part="scrubber"
       hidden
       ${ref(this.#area)}
       @pointerdown=${this.#onDown}

@@ -46,14 +46,17 @@ export const timeViewStyles = css`
     inline-size: 100%;
     block-size: 100%;
     overflow: visible;
+    pointer-events: none;
     -webkit-user-select: none;
     user-select: none;
   }
   .thumb {
     font-variant-numeric: tabular-nums;
   }
+  /* It lies behind the drawing, so that a background from the page hides nothing. */
   .scrubber {
     position: absolute;
+    z-index: -1;
     cursor: ew-resize;
     touch-action: pan-y pinch-zoom;
     -webkit-tap-highlight-color: transparent;

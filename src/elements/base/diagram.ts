@@ -57,7 +57,7 @@ export type { BranchDetail };
  * @csspart cards - The column of readout cards in the wide layout.
  * @csspart readouts - The line of readouts that replaces the cards in other layouts.
  * @csspart strip - The area under the picture that holds a chart or sequence diagram.
- * @csspart scrubber - The time slider.
+ * @csspart scrubber - The time slider, or the area of a built-in chart or sequence diagram that takes its place.
  * @csspart canvas - The drawing surface.
  * @csspart controls - The playback and action controls.
  * @csspart switch - A figure's switch.

@@ -38,6 +38,7 @@ const printBudgetMs = 3000;
  * @fires {CustomEvent<ErrorDetail>} ds-error - An attribute is invalid, or a sweep exceeds a limit.
  * @csspart base - The whole chart.
  * @csspart canvas - The drawing.
+ * @csspart scrubber - The area behind the drawing in which a reader can drag the time.
  * @csspart caption - The note under the chart.
  * @csspart progress - The progress and button of a sweep.
  * @csspart table - The data table.

@@ -106,28 +106,3 @@ export class LabelPlacer {
     return best;
   }
 }
-
-/** Places labels on one baseline. Earlier labels take precedence. */
-export class LabelRow {
-  readonly #width: number;
-  readonly #taken: (readonly [from: number, to: number])[] = [];
-
-  constructor(width: number) {
-    this.#width = width;
-  }
-
-  /** Reserves room around `x`, moved by at most `slack` to clear a neighbour. Returns its centre, or null. */
-  reserve(x: number, width: number, slack = 0): number | null {
-    const half = width / 2;
-    const home = Math.max(half, Math.min(this.#width - half, x));
-    const beside = this.#taken.flatMap(([from, to]) => [from - half - 9, to + half + 9]);
-    const centre = [home, ...beside.filter((each) => Math.abs(each - x) <= slack)].find(
-      (each) =>
-        each >= half &&
-        each <= this.#width - half &&
-        this.#taken.every(([from, to]) => each + half + 8 < from || each - half - 8 > to),
-    );
-    if (centre !== undefined) this.#taken.push([centre - half, centre + half]);
-    return centre ?? null;
-  }
-}

@@ -12,7 +12,7 @@ import type { Translate } from '../../story/text/strings.ts';
 import type { ChartPoint } from './chart.ts';
 import { frameOf, scaleFor } from './frame.ts';
 import type { Frame, PlacedPanel, Scale } from './frame.ts';
-import { afterValue, LabelPlacer, LabelRow } from './labels.ts';
+import { afterValue, LabelPlacer } from './labels.ts';
 import type { Line, Panel } from './panels.ts';
 import { clipped, curveOf, dot, filled, stroked } from './paths.ts';
 import type { Curve } from './paths.ts';
@@ -196,9 +196,15 @@ function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis
 
 /** Keywords that do not fit are slanted rather than dropped, because they cannot be inferred from their neighbours. */
 function drawTicks({ present }: SweepData, axis: Axis, y: number, width: number, isSlanted: boolean): Shape[] {
-  const row = new LabelRow(width);
+  const taken: (readonly [centre: number, length: number])[] = [];
+  function reserve(x: number, length: number): number | null {
+    const centre = Math.max(length / 2, Math.min(width - length / 2, x));
+    if (length > width || taken.some(([at, other]) => Math.abs(at - centre) <= (length + other) / 2 + 8)) return null;
+    taken.push([centre, length]);
+    return centre;
+  }
   const hasThumb = axis.has(present) && !isSlanted;
-  if (hasThumb) row.reserve(axis.x(present), Math.max(28, textWidth(axis.textOf(present), 12, 600) + 6));
+  if (hasThumb) reserve(axis.x(present), Math.max(28, textWidth(axis.textOf(present), 12, 600) + 6));
   const shapes = axis.ticks.flatMap((tick) => {
     const x = axis.x(tick);
     const words = axis.textOf(tick);
@@ -210,7 +216,7 @@ function drawTicks({ present }: SweepData, axis: Axis, y: number, width: number,
       });
       return [mark, group([name], { transform: `translate(${(x + 4).toFixed(1)} ${y + 14}) rotate(-40)` })];
     }
-    const centre = row.reserve(x, textWidth(words, 12));
+    const centre = reserve(x, textWidth(words, 12));
     return centre === null ? mark : [mark, label(centre, y + 21, words, { anchor: 'middle' })];
   });
   return hasThumb ? [...shapes, thumb(axis.x(present), y + 17, axis.textOf(present), width, 'accent', 36)] : shapes;

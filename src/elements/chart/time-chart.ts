@@ -122,10 +122,8 @@ export class TimeChart implements Chart {
     const told = (this.#tracks[0]!.subject.figure?.marks ?? [])
       .filter(({ timeMs }) => timeMs <= this.#endMs)
       .map(({ timeMs, text }) => ({ fromMs: timeMs, untilMs: timeMs, rank: captionRank, texts: [text] }));
-    // A caption's words replace those of an action at the same time, which keeps its band.
-    const rest = actions.filter(({ fromMs, rank }) => rank < 0 || told.every((mark) => mark.fromMs !== fromMs));
-    for (const mark of told)
-      mark.untilMs = actions.find(({ fromMs, rank }) => rank === 0 && fromMs === mark.fromMs)?.untilMs ?? mark.untilMs;
+    // A caption's words replace those of the story's action at the same time. A fault keeps its band and its name.
+    const rest = actions.filter(({ fromMs, rank }) => rank <= 0 || told.every((mark) => mark.fromMs !== fromMs));
     return [...rest, ...told].sort((a, b) => a.fromMs - b.fromMs);
   }
 

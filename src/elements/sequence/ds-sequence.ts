@@ -69,6 +69,7 @@ function axisOf({ frame, excerpt, options }: Sheet): TimeAxis {
  * @fires {CustomEvent<ErrorDetail>} ds-error - An attribute is invalid, or the diagram sends no messages.
  * @csspart base - The whole figure.
  * @csspart canvas - The drawing.
+ * @csspart scrubber - The area behind the drawing in which a reader can drag the time.
  * @csspart fold - The button that opens a script's strip on a phone.
  * @csspart caption - The legend under the drawing.
  * @csspart table - The data table.

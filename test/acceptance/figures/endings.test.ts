@@ -11,6 +11,7 @@ import type { Shape } from '../../../src/story/plot/shapes.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
+import { assertClearCharts } from './chart-endings.ts';
 import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 /** Of a strip on a screen of 360 px. */
@@ -45,6 +46,7 @@ describe('the endings', () => {
         const [first, second] = await positionsOf(await sharedFigure(slug, name));
         assert.ok((await pictureAtEnd(first)) !== (await pictureAtEnd(second)), 'they have the same picture');
         if (!namedFigure(first)!.strip) return;
+        await assertClearCharts([first, second]);
         const words = [...(await stripWords(first)), ...(await stripWords(second))];
         assert.deepEqual(
           words.filter((word) => word.includes('…')),

@@ -81,7 +81,7 @@ async function assertSameFigure(copy: Diagram, original: Diagram): Promise<void>
   for (const [at, tag] of tags.entries()) {
     const outline = (each: Diagram) => [
       playedSpan(each),
-      each.rehearsal!.beats.map(({ fromMs, stillMs, text }) => [fromMs, stillMs, spaced(text)]),
+      each.rehearsal!.beats.map(({ fromMs, stillMs, text, mark }) => [fromMs, stillMs, spaced(text), mark]),
       questionOf(each, each.story.text)!.label,
     ];
     assert.deepEqual(outline(copies[at]!), outline(tag));

@@ -1,4 +1,8 @@
 /** The chart or sequence diagram that a built-in figure has in its source, on the figure's tag. */
+import { setViewport } from '@web/test-runner-commands';
+import '../../../src/elements/checkout/ds-checkout.ts';
+import '../../../src/elements/load-balancer/ds-load-balancer.ts';
+import '../../../src/elements/script/ds-script.ts';
 import '../../../src/elements/two-phase-commit/ds-two-phase-commit.ts';
 import '../../../src/elements/abd/ds-abd.ts';
 import '../../../src/elements/raft-cluster/ds-raft-cluster.ts';
@@ -7,6 +11,7 @@ import type { DsSequence } from '../../../src/elements/sequence/ds-sequence.ts';
 import type { DsTwoPhaseCommit } from '../../../src/elements/two-phase-commit/ds-two-phase-commit.ts';
 import { distantAttribute } from '../../../src/loader/requests.ts';
 import { Reserve } from '../../../src/loader/reserve.ts';
+import { scriptTexts } from '../../../src/story/catalogue/script-texts.ts';
 import { assert } from '../../assert.ts';
 import { expectConsole } from '../../console.ts';
 import { clear, frames, put, until } from '../support.ts';
@@ -75,9 +80,62 @@ describe('the strip of a two-phase-commit figure', () => {
     await until(() => wordsOf(figure).includes('Server 3'), 'its return');
   });
 
+  it('has the scrubber part, whether it is built in or the author’s own', async () => {
+    for (const [owner, child] of [
+      ['ds-two-phase-commit', ''],
+      ['ds-sequence', '<ds-sequence></ds-sequence>'],
+    ]) {
+      const figure = await show(`${tag('', child)}<style>${owner}::part(scrubber) { cursor: grab }</style>`);
+      const strip = stripOf(figure) ?? figure.firstElementChild!;
+      const area = () => strip.shadowRoot?.querySelector('.scrubber:not([hidden])');
+      await until(() => Boolean(area()), 'the time axis');
+      area()!.scrollIntoView();
+      const { x, y, width, height } = area()!.getBoundingClientRect();
+      assert.equal(getComputedStyle(strip.shadowRoot!.elementFromPoint(x + width / 2, y + height / 2)!).cursor, 'grab');
+      clear();
+    }
+  });
+
   it('is in the copied source', async () => {
     assert.match(await (await show(tag())).toHtml({ source: true }), /<ds-sequence.*><\/ds-sequence>/);
   });
+});
+
+describe('the marks of captions', () => {
+  afterEach(clear);
+
+  it('are read out, and end where the run leaves the story', async () => {
+    const figure = await show(
+      '<ds-load-balancer scenario="health-checks" view="2d" paused time="5s"></ds-load-balancer>',
+    );
+    const summary = () => stripOf(figure)?.shadowRoot?.querySelector('.summary')?.textContent ?? '';
+    await until(() => /Probes start.*Out of rotation/.test(summary()), 'both marks');
+    figure.act('recover', 'b2');
+    await until(() => !summary().includes('Out of rotation'), 'the other run');
+    assert.match(summary(), /Probes start/);
+  });
+});
+
+describe('a screen of 390 × 664', () => {
+  before(() => setViewport({ width: 390, height: 664 }));
+  after(() => setViewport({ width: 800, height: 600 }));
+  afterEach(clear);
+
+  for (const [slug, name] of [
+    ['abd', 'linearizability'],
+    ['checkout', 'dual-write'],
+    ['checkout', 'outbox'],
+    ['script', 'mapreduce'],
+  ] as const)
+    it(`holds all of ${name}`, async () => {
+      const [scenario, text] =
+        slug === 'script' ? ['state auto-pace', `<pre>${scriptTexts.get(name)}</pre>`] : [`scenario="${name}"`, ''];
+      const figure = await show(`<ds-${slug} ${scenario} view="2d" paused>${text}</ds-${slug}>`);
+      await until(() => figure.shadowRoot!.querySelector('[role=switch]') !== null, 'the switch');
+      figure.seek(slug === 'script' ? figure.duration : 1000);
+      await frames(3);
+      assert.ok(figure.offsetHeight <= 664, `it is ${figure.offsetHeight} px tall`);
+    });
 });
 
 describe('the space that the loader reserves', () => {

@@ -42,6 +42,7 @@ export class FigureStrip {
   #create({ slug, attributes, height }: Strip): HTMLElement {
     const element = document.createElement(`ds-${slug}`);
     for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+    element.setAttribute('exportparts', 'scrubber');
     element.style.minBlockSize = `${height}px`;
     const leaveOut = (): void => {
       this.#failedWith = this.#session.markup.authored;
