@@ -11,12 +11,20 @@ export interface Term {
   readonly values?: { readonly [name: string]: string | number };
 }
 
+/** Something that lasts, such as a lease or a term as leader. A figure draws it as a bar with its name inside. */
+export interface Phase extends Term {
+  readonly role: Role;
+  /** When it ends by itself, which may be between two steps of the model, and the label for that moment. */
+  readonly expiry?: Term & { readonly timeUs: number };
+}
+
 /** The state of one lifeline at one instant. `label` annotates the moment it enters that state. */
 export interface Lane extends Partial<Term> {
   readonly id: string;
   readonly role: Role;
   /** Draws a thick line, for a leader, candidate or lock holder. */
   readonly thick?: boolean;
+  readonly phase?: Phase | false;
   /** When the node's timeout expires, if one is running. */
   readonly deadlineUs?: number;
   /** The network addresses that share this lifeline. Defaults to `id`. */
@@ -30,6 +38,8 @@ export interface MessageStyle extends Term {
    * time is drawn with arrows as an example when little else is happening.
    */
   readonly weight: 'story' | 'traffic' | 'routine';
+  /** Its name in the `only` attribute. Defaults to `label`. */
+  readonly type?: string;
   /** Annotates a burst of these messages in place of `label`. Its `{count}` is the number of senders. */
   readonly caption?: SequenceTerm;
   /** Messages with the same key form one exchange. An immediate reply joins the exchange of its request without a key. */

@@ -3,8 +3,9 @@ import { controllerId } from '../../models/message-queue/cluster.ts';
 import type { QueueState } from '../../models/message-queue/cluster.ts';
 import type { Message } from '../../models/message-queue/messages.ts';
 import { takenBack } from '../../models/message-queue/queue-ledger.ts';
+import { queueHost } from '../../models/message-queue/queue.ts';
 import { roleWhileUp } from '../../story/notation.ts';
-import type { MessageStyle, Notation } from '../../story/notation.ts';
+import type { MessageStyle, Notation, Phase } from '../../story/notation.ts';
 import { groupRole } from './drawing/groups.ts';
 import { looksOf } from './drawing/packets.ts';
 
@@ -59,14 +60,27 @@ function styleOf(state: QueueState, message: Message, hasPacket: boolean): Omit<
   }
 }
 
+const working = { thick: true, phase: { role: groupRole(0), label: 'phase-working' } } as const;
+
+/** One bar can show the visibility timeout of only one message. */
+function hiding(state: QueueState, broker: string): Phase | false {
+  const [only, other] = state.queue.messages.values();
+  if (!only?.member || other || broker !== queueHost(state)) return false;
+  return { role: 'broker', label: 'phase-hidden', expiry: { timeUs: only.untilUs, label: 'timeout' } };
+}
+
 export const notation: Notation<QueueState, Message> = {
-  lanes: ({ producers, brokers, members, groups, config }) => [
-    ...[...producers].map(([id, producer]) => ({ id, role: roleWhileUp(producer, 'producer') })),
-    ...[...brokers].map(([id, broker]) => ({ id, role: roleWhileUp(broker, 'broker') })),
-    ...[...members].map(([id, member]) => ({
+  lanes: (state) => [
+    ...[...state.producers].map(([id, producer]) => ({ id, role: roleWhileUp(producer, 'producer') })),
+    ...[...state.brokers].map(([id, broker]) => ({
       id,
-      role: roleWhileUp(member, groupRole(groups.get(member.group)?.index ?? 0)),
-      thick: config.mode === 'queue' && member.working !== null,
+      role: roleWhileUp(broker, 'broker'),
+      phase: hiding(state, id),
+    })),
+    ...[...state.members].map(([id, member]) => ({
+      id,
+      role: roleWhileUp(member, groupRole(state.groups.get(member.group)?.index ?? 0)),
+      ...(state.config.mode === 'queue' && member.working !== null && working),
     })),
   ],
   message(message, state) {

@@ -7,11 +7,17 @@ import type { Lane, MessageStyle, Notation } from '../../story/notation.ts';
 import { looksOf } from './drawing/messages.ts';
 import { roleOf } from './drawing/nodes.ts';
 
-function nodeLane({ config }: PartitionState, node: PartitionNode): Lane {
+function nodeLane({ config, lock }: PartitionState, node: PartitionNode, nowUs: number): Lane {
   const role = roleOf(node);
-  if (role === 'crashed' && node.fencedBy !== null) return { id: node.id, role, label: 'fenced' };
-  if (role !== 'acting-primary') return { id: node.id, role };
-  return { id: node.id, role, thick: true, label: config.policy === 'fencing-token' ? 'has-lock' : 'is-primary' };
+  const lane = { id: node.id, role, thick: role === 'acting-primary' };
+  if (role === 'crashed' && node.fencedBy !== null) return { ...lane, label: 'fenced' };
+  if (config.policy !== 'fencing-token')
+    return lane.thick ? { ...lane, label: 'is-primary', phase: { role, label: 'phase-primary' } } : lane;
+  // The lock service decides who holds the lease, so it outlasts a crash of its holder.
+  const holds = lock.holder === node.id && lock.leaseEndsUs > nowUs;
+  const expiry = { timeUs: lock.leaseEndsUs, label: 'lease-expires' } as const;
+  const phase = holds && ({ role: 'acting-primary', label: 'phase-lease', expiry } as const);
+  return { ...lane, phase, ...(lane.thick && { label: holds ? 'holds-lock' : 'has-lock' }) };
 }
 
 function serviceLanes({ config, fencer, lock, storage }: PartitionState): readonly Lane[] {
@@ -50,16 +56,16 @@ function styleOf(message: Message): Omit<MessageStyle, 'role'> {
     case 'lock-request':
       return { weight: 'traffic', label: message.token > 0 ? 'renew' : 'lock-request' };
     case 'lock-reply':
-      return { weight: 'routine', label: message.granted ? 'confirmed' : 'rejected' };
+      return { weight: 'routine', label: message.granted ? 'granted' : 'rejected' };
     case 'storage-write':
       return { weight: 'story', label: 'write-token', values: { token: message.token } };
   }
 }
 
 export const notation: Notation<PartitionState, Message> = {
-  lanes: (state) => [
+  lanes: (state, nowUs) => [
     clientsLane(state.clients.keys()),
-    ...[...state.nodes.values()].map((node) => nodeLane(state, node)),
+    ...[...state.nodes.values()].map((node) => nodeLane(state, node, nowUs)),
     ...serviceLanes(state),
   ],
   // With a lock, the services decide who may write, and what the nodes tell each other would bury that.
@@ -67,8 +73,11 @@ export const notation: Notation<PartitionState, Message> = {
     config.policy === 'fencing-token' && nodes.has(message.from) && nodes.has(message.to)
       ? null
       : { role: looksOf({ nodes }, message).role, ...styleOf(message) },
-  // Random traffic would bury the author's values.
-  remark(type, { node: lane, key, value, accepted, lost }) {
+  remark(type, { node: lane, key, value, accepted, lost, token, highest }) {
+    const check = { label: accepted ? 'accepts-token' : 'rejects-token', values: { token: Number(token) } } as const;
+    if (type === 'partition.token' && Number(token) < Number(highest))
+      return { kind: 'event', lane, role: 'text', ...check };
+    // Random traffic would bury the author's values.
     if (typeof key !== 'string' || backgroundKeys.includes(key)) return null;
     const mark = { kind: 'dot', lane, role: 'fail', values: { key, value: String(value ?? lost) } } as const;
     if (type === 'partition.write')

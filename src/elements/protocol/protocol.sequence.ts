@@ -44,11 +44,11 @@ export const notationOf = (protocol: Protocol): Notation<ProtocolState, Packet> 
   maxArrows: 160,
   lanes: (state) => presentIn(state).map((member) => laneOf(protocol, member)),
   message(packet, state) {
-    const { from, to, background, label: text } = packet;
+    const { from, to, body, background, label: text } = packet;
     const { role } = lookOfPacket(state, packet);
     return from === to
       ? null
-      : { role, weight: background ? 'routine' : 'story', label: 'custom-message', values: { text } };
+      : { role, weight: background ? 'routine' : 'story', type: body.type, label: 'custom-message', values: { text } };
   },
   remark,
 });

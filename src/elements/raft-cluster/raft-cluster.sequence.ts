@@ -12,10 +12,12 @@ import { roleOf } from './drawing/roles.ts';
 function laneOf(member: Member): Lane {
   const { node, electionDeadlineUs } = member;
   const role = roleOf(member);
-  if (role === 'leader')
-    return { id: node.id, role, thick: true, label: 'leads-term', values: { term: node.durable.currentTerm } };
+  const values = { term: node.durable.currentTerm };
+  const lane = { id: node.id, role, values, thick: role === 'leader' || role === 'candidate' };
+  if (role === 'leader') return { ...lane, label: 'leads-term', phase: { role, values, label: 'phase-term' } };
+  if (role === 'candidate') return { ...lane, phase: { role, values, label: 'phase-candidate' } };
   const isWaiting = role === 'follower' && electionDeadlineUs >= 0 && mayCampaign(node);
-  return { id: node.id, role, thick: role === 'candidate', ...(isWaiting && { deadlineUs: electionDeadlineUs }) };
+  return { ...lane, ...(isWaiting && { deadlineUs: electionDeadlineUs }) };
 }
 
 function styleOf(message: Message): Omit<MessageStyle, 'role'> {
@@ -33,7 +35,8 @@ function styleOf(message: Message): Omit<MessageStyle, 'role'> {
       if (isHeartbeat(message)) return { weight: 'routine', label: 'heartbeat' };
       // Short commands label their message, so that a reader can see one overtake another.
       const text = message.entries.flatMap(({ command }) => command || []).join(', ');
-      return { weight: 'traffic', label: text && text.length <= 12 ? 'custom-message' : 'entries', values: { text } };
+      const label = text && text.length <= 12 ? 'custom-message' : 'entries';
+      return { weight: 'traffic', type: 'entries', label, values: { text } };
     }
     case 'append-reply':
       return message.success ? { weight: 'routine', label: 'ack' } : { weight: 'story', label: 'rejected' };
@@ -50,7 +53,16 @@ function styleOf(message: Message): Omit<MessageStyle, 'role'> {
 
 export const notation: Notation<ClusterState, Message> = {
   lanes: ({ members }) => [clientsLane([clientId]), ...[...members.values()].map(laneOf)],
-  message: (message) => ({ role: looksOf(message).role, ...styleOf(message) }),
+  message(message, { members }) {
+    // The picture counts only the votes that won the election.
+    const isLate = message.kind === 'vote-reply' && members.get(message.to)?.node.volatile.role === 'leader';
+    return { role: looksOf(message).role, ...styleOf(message), ...(isLate && { type: 'too-late' }) };
+  },
+  restylesOnArrival: true,
+  remark: (type, { node: lane }, data) =>
+    type === 'raft.step-down' && data?.['was'] === 'leader'
+      ? { kind: 'event', lane, role: 'text', label: 'steps-down' }
+      : null,
   names: { clients: 'sequence.clients' },
   hiddenClients: 'clients',
 };

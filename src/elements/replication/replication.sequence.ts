@@ -11,7 +11,8 @@ import { valueOf } from '../../models/replication/peers/versions.ts';
 
 function serverLane(server: Server): Lane {
   const role = roleOf(server);
-  return { id: server.id, role, ...(role === 'primary' && { thick: true, label: 'is-primary' }) };
+  const phase = { role, label: 'phase-primary' } as const;
+  return { id: server.id, role, ...(role === 'primary' && { thick: true, label: 'is-primary', phase }) };
 }
 
 const valuesOf = ({ key, versions }: Extract<PeerMessage, { kind: 'store' | 'copy' }>) => ({

@@ -2,10 +2,12 @@
 import { ROLES } from '../../scene/roles.ts';
 import type { Lane, Term } from '../../story/notation.ts';
 import type { Excerpt } from './excerpt.ts';
-import type { Frame, Spot } from './frame.ts';
+import type { Frame, Range, Spot } from './frame.ts';
+import { crossesOf } from './marks.ts';
 import { contains, hasExpired, isStopped, overlaps } from './recording.ts';
-import type { Lifeline, RecordedMessage, Span } from './recording.ts';
+import type { Interval, Lifeline, RecordedMessage, Span } from './recording.ts';
 import { ofKind } from './remarks.ts';
+import { instant } from './window.ts';
 import type { Words } from './words.ts';
 
 export interface Annotation {
@@ -21,8 +23,16 @@ export interface Annotation {
    * lifeline.
    */
   readonly fallbacks?: readonly Spot[];
-  /** A band on a lifeline. A label inside it can leave out the node's name. */
-  readonly band?: { readonly text: string; readonly from: Spot; readonly to: number };
+  /** The ends of the bar, band or wedge that it names. */
+  readonly extent?: Range;
+  /** Whether it may stand inside that bar or band. */
+  readonly mayBeInside?: boolean;
+  /** It names the event that begins the band, so it must stand at that end. */
+  readonly namesStart?: boolean;
+  /** It names a kind of symbol, so it is left out once another label has done that. */
+  readonly isKey?: boolean;
+  /** It names an instant on a strip's lifeline, which gets a dot. */
+  readonly isMoment?: boolean;
   /** The arrows that it describes. */
   readonly messages?: readonly RecordedMessage[];
   /** Placed after the labels of messages. A custom protocol may change a node's label at every event. */
@@ -44,15 +54,24 @@ function faultOf(span: Span, before: Span | undefined, isEarlier: boolean): Term
   return undefined;
 }
 
-/** A label beside its own lifeline need not repeat the name, if the next lifeline is far enough away. */
-const brief = ({ excerpt, gap }: Frame, text: string, name: string): string =>
-  excerpt.isInFigure && gap >= 40 && text.startsWith(`${name} `) ? text.slice(name.length + 1) : text;
+/** In a strip, a label stands by its own lifeline, so it need not repeat the name. */
+function onLifeline(frame: Frame, words: Words, id: string, term: Term & Interval, token: string): Annotation {
+  const name = words.name(id);
+  const whole = words.term({ label: term.label, values: { ...term.values, node: name } });
+  const text = frame.isStrip && whole.startsWith(`${name} `) ? whole.slice(name.length + 1) : whole;
+  const isNamed = term.label !== 'custom-mark' && whole.includes(name);
+  const spoken = isNamed ? whole : words.term({ label: 'custom-state', values: { text, node: name } });
+  const [from, to] = frame.range(term);
+  const lane = frame.lanes.get(id)!;
+  const timeUs = Math.max(term.fromUs, frame.excerpt.fromUs);
+  const subject = to > from ? { extent: [from, to] as const } : { isMoment: frame.excerpt.isInFigure };
+  return { text, spoken, token, timeUs, lane, anchors: [[(from + to) / 2, lane]], ...subject };
+}
 
-function roleChanges(frame: Frame, { id, spans }: Lifeline, words: Words): Annotation[] {
-  const { isInFigure, fromUs } = frame.excerpt;
+function roleChanges(frame: Frame, { id, spans, phases }: Lifeline, words: Words): Annotation[] {
+  const { fromUs } = frame.excerpt;
   const across = frame.lanes.get(id)!;
-  // A figure is read at a glance, so a label far from its node would be taken for another's.
-  const lanes = [...frame.lanes.values()].filter((lane) => !isInFigure || Math.abs(lane - across) < 36);
+  const lanes = [...frame.lanes.values()];
   return spans.flatMap((span, index) => {
     const fault = faultOf(span, spans[index - 1], span.fromUs < fromUs);
     const label = fault ?? span.label;
@@ -65,12 +84,11 @@ function roleChanges(frame: Frame, { id, spans }: Lifeline, words: Words): Annot
       anchors: [[fault ? from : Math.min(from + 80, (from + to) / 2), across - 1]],
       fallbacks: lanes.map((lane): Spot => [fault ? from : Math.min(from + 40, to), lane - 1]),
     };
-    if (isInFigure && fault) {
-      const text = words.term({ label, values: { node: '' } }).trim();
-      if (isStopped(span)) return { ...annotation, band: { text, from: [from, across], to }, isEssential: true };
-      // The end of the band says as much.
-      const short = brief(frame, annotation.text, words.name(id));
-      return { ...annotation, text: short, spoken: annotation.text, fallbacks: [], lane: across, isMinor: true };
+    if (frame.isStrip && label !== 'custom-state') {
+      const over = (when: Interval) => onLifeline(frame, words, id, { ...span, ...when, label }, annotation.token);
+      if (!fault) return phases.length === 0 ? over(span) : [];
+      if (!isStopped(span)) return over(instant(span.fromUs));
+      return { ...over(span), mayBeInside: true, namesStart: span.fromUs >= fromUs, anchors: [[from, across]] };
     }
     if (label !== 'custom-state') return annotation;
     // A change of colour alone would repeat the text, as if it were new.
@@ -85,42 +103,41 @@ function remarkLabels(frame: Frame, words: Words): Annotation[] {
   const lanes = [...frame.lanes.values()];
   const ranked = (['alarm', 'event', 'bar', 'dot'] as const).flatMap((kind) => ofKind(frame, kind));
   return ranked.flatMap((remark): Annotation[] => {
-    const { kind, lane, role, result, fromUs, untilUs } = remark;
+    const { lane, role, result, fromUs, untilUs } = remark;
     const hasResult = result && untilUs <= excerpt.untilUs;
     const { label, values } = hasResult ? result : remark;
-    const text = words.term({ label, values: { ...values, node: lane ? words.name(lane) : '' } });
-    const [from, to] = frame.range(remark);
-    const across = lane ? frame.lanes.get(lane)! : lanes[0]! - 9;
-    const annotation: Annotation = {
-      text: lane ? brief(frame, text, words.name(lane)) : text,
-      spoken:
-        label === 'custom-mark'
-          ? words.term({ label: 'custom-state', values: { text, node: words.name(lane!) } })
-          : text,
-      token: ROLES[role].text,
-      timeUs: hasResult ? untilUs : fromUs,
-      anchors: [[(from + to) / 2, across - 1]],
-      isEssential: true,
-      ...(kind === 'alarm' ? { fallbacks: [[from, lanes.at(-1)! + 9]] } : { lane: across }),
-    };
-    return text === '' ? [] : [annotation];
+    const token = ROLES[role].text;
+    const timeUs = hasResult ? untilUs : fromUs;
+    if (!lane) {
+      const [along] = frame.range(remark);
+      const [top, bottom] = [lanes[0]! - 9, lanes.at(-1)! + 9].map((across): Spot[] => [[along, across]]);
+      return [{ text: words.term(remark), token, timeUs, anchors: top!, fallbacks: bottom!, isEssential: true }];
+    }
+    const own = onLifeline(frame, words, lane, { ...remark, label, values }, token);
+    const isMinor = frame.isStrip && !values && ranked.find((each) => each.label === label) !== remark;
+    return own.text === '' ? [] : [{ ...own, timeUs, isMinor, isEssential: true }];
   });
 }
 
 function partitionChanges(frame: Frame, words: Words): Annotation[] {
   const { excerpt } = frame;
-  const [top = 0] = frame.lanes.values();
+  const lanes = [...frame.lanes.values()];
+  const edges = frame.isStrip ? [lanes[0]! - 9, lanes.at(-1)! + 9] : [lanes[0]! - 9];
   const at = (timeUs: number, label: Term['label'], token: string, shift = 0): Annotation => ({
     text: words.term({ label }),
     token,
     timeUs,
-    isEssential: excerpt.isInFigure,
-    anchors: [[Math.max(frame.start, frame.along(timeUs)) + shift, top - 9]],
+    anchors: edges.map((across) => [Math.max(frame.start, frame.along(timeUs)) + shift, across]),
   });
-  return excerpt.partitions.flatMap(({ fromUs, untilUs, sides }, index) => {
+  return excerpt.partitions.flatMap((partition, index) => {
+    const { fromUs, untilUs, sides } = partition;
     const heals = contains(excerpt, untilUs) && excerpt.partitions[index + 1]?.fromUs !== untilUs;
+    const cut = { ...at(fromUs, sides.size > 0 ? 'partition' : 'link-cut', 'fail-text', 24), isKey: frame.isStrip };
+    const extent = frame.range(partition);
+    const [lane = lanes[0]! + frame.gap / 2] = frame.walls(partition);
     return [
-      at(fromUs, sides.size > 0 ? 'partition' : 'link-cut', 'fail-text', 24),
+      cut,
+      ...(frame.isStrip ? [{ ...cut, mayBeInside: true, extent, lane }] : []),
       ...(heals ? [at(untilUs, 'heals', 'text')] : []),
     ];
   });
@@ -140,6 +157,8 @@ function firstTimeout(frame: Frame, words: Words): Annotation[] {
     rivals.every(({ deadlineUs }) => deadlineUs > first.deadlineUs);
   const count = 1 + rivals.filter((rival) => hasExpired(rival) && rival.untilUs === first.untilUs).length;
   const label = showsAll && count > 1 ? 'time-out-together' : isFirst ? 'times-out-first' : 'times-out';
+  const term = { label: label === 'time-out-together' ? label : 'timeout', values: { count } } as const;
+  if (frame.isStrip) return [onLifeline(frame, words, first.lane, { ...instant(first.untilUs), ...term }, 'text')];
   const [from, to] = frame.range(first);
   return [
     {
@@ -154,7 +173,24 @@ function firstTimeout(frame: Frame, words: Words): Annotation[] {
 /** Faults, role changes and timeouts in the window. */
 export function eventsOf(frame: Frame, words: Words): readonly Annotation[] {
   const changes = frame.excerpt.lifelines.flatMap((lifeline) => roleChanges(frame, lifeline, words));
-  return [...remarkLabels(frame, words), ...partitionChanges(frame, words), ...changes, ...firstTimeout(frame, words)];
+  const phases = frame.excerpt.lifelines.flatMap((lifeline) =>
+    frame.phasesOf(lifeline).map((phase) => {
+      const own = onLifeline(frame, words, lifeline.id, phase, ROLES[phase.role].text);
+      return { ...own, mayBeInside: true, isKey: true };
+    }),
+  );
+  const ofNodes = [...changes, ...phases.sort((a, b) => a.timeUs - b.timeUs), ...firstTimeout(frame, words)];
+  return [...remarkLabels(frame, words), ...partitionChanges(frame, words), ...ofNodes];
+}
+
+/** A strip has no legend, so it names the first wedge and the first cross that have room beside them. */
+function symbolNames(frame: Frame, words: Words): Annotation[] {
+  const wedges = frame.excerpt.timeouts.map((timeout) =>
+    onLifeline(frame, words, timeout.lane, { ...timeout, label: 'election-timeout' }, 'follower-text'),
+  );
+  const lost = { text: words.term({ label: 'lost' }), token: 'fail-text' };
+  const losses = crossesOf(frame).map((spot) => ({ ...lost, timeUs: frame.timeAt(spot[0]), anchors: [spot] }));
+  return [...wedges, ...losses].map((each) => ({ ...each, isKey: true })).sort((a, b) => a.timeUs - b.timeUs);
 }
 
 /** One label for each burst: the arrows of one kind that an exchange sends at about the same time. */
@@ -165,7 +201,7 @@ function bursts(frame: Frame, words: Words): Annotation[] {
     const { style, exchange, fromUs, announces } = message;
     // The new role already has a label.
     const isDecisive = excerpt.decisive.has(message);
-    if (announces && style.weight !== 'story' && !isDecisive) continue;
+    if (announces && style.weight !== 'story' && !isDecisive && !frame.isStrip) continue;
     const group = groups.find(
       ([first]) =>
         excerpt.decisive.has(first!) === isDecisive &&
@@ -180,22 +216,20 @@ function bursts(frame: Frame, words: Words): Annotation[] {
   const rankOf = ([first]: readonly RecordedMessage[]): number =>
     (first!.style.role === 'fail' ? 0 : /^(ack|response)$/.test(first!.style.label) ? 2 : 1) +
     (excerpt.isInFigure ? 2 * ['story', 'traffic', 'routine'].indexOf(first!.style.weight) : 0);
-  // A story's last messages decide it.
-  const lateness = ([first]: readonly RecordedMessage[]): number =>
-    excerpt.isInFigure && first!.style.weight === 'story' ? first!.fromUs : 0;
   return groups
-    .sort((a, b) => rankOf(a) - rankOf(b) || lateness(b) - lateness(a))
+    .sort((a, b) => rankOf(a) - rankOf(b))
     .map((messages) => {
       const { style, fromUs } = messages[0]!;
       const count = new Set(messages.map(({ sender }) => sender)).size;
       // A count would be wrong if some of the burst might be out of view.
       const isWhole = excerpt.showsAll && fromUs >= excerpt.fromUs && fromUs + excerpt.time.hopUs <= excerpt.untilUs;
       return {
-        text: words.term(isWhole && style.caption ? { label: style.caption, values: { count } } : style),
+        text: words.term(
+          isWhole && style.caption && !frame.isStrip ? { label: style.caption, values: { count } } : style,
+        ),
         token: ROLES[style.role].text,
         timeUs: fromUs,
         messages,
-        isMinor: excerpt.isInFigure && style.weight !== 'story',
         isEssential: excerpt.decisive.has(messages[0]!),
         anchors: messages.slice(-6).flatMap((message) => {
           const [from, to] = frame.route(message);
@@ -203,7 +237,9 @@ function bursts(frame: Frame, words: Words): Annotation[] {
           const isLong = excerpt.decisive.has(message) && to[0] - from[0] > 3 * frame.pxPerHop && to[0] <= frame.end;
           const shares = isLong
             ? [1, 2].map((hops) => 1 - (hops * frame.pxPerHop) / (to[0] - from[0]))
-            : [0.3, 0.5, 0.75, 0];
+            : frame.isStrip
+              ? [0.2]
+              : [0.3, 0.5, 0.75, 0];
           return (message.loss && messages.some(({ loss }) => !loss) ? [] : shares).map((share): Spot => [
             from[0] + (to[0] - from[0]) * share,
             from[1] + (to[1] - from[1]) * share,
@@ -216,7 +252,8 @@ function bursts(frame: Frame, words: Words): Annotation[] {
 /** Labels roles that began before the window, if the label limit allows. */
 function standingRoles(frame: Frame, words: Words): Annotation[] {
   const { lifelines, fromUs } = frame.excerpt;
-  return lifelines.flatMap(({ id, spans }) => {
+  return lifelines.flatMap(({ id, spans, phases }) => {
+    if (frame.isStrip && phases.length > 0) return [];
     const span = spans.find((each) => overlaps(each, frame.excerpt));
     if (!span?.label || !span.thick || span.fromUs > fromUs || frame.range(span)[1] < frame.start + 150) return [];
     return {
@@ -269,7 +306,7 @@ export function annotationsOf(frame: Frame, words: Words, handler?: HandlerMark)
     ...arrows.filter(({ isEssential }) => isEssential),
     ...eventsOf(frame, words).filter((event) => !isRepeated(event)),
     ...arrows.filter(({ isEssential }) => !isEssential),
-    ...silence(frame, words),
+    ...(frame.isStrip ? symbolNames(frame, words) : silence(frame, words)),
     ...standingRoles(frame, words),
   ];
   return [...all.filter(({ isMinor }) => !isMinor), ...all.filter(({ isMinor }) => isMinor)];

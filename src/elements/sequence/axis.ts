@@ -1,5 +1,5 @@
 /** The time axis with its ticks, breaks and thumb, and the names of the lifelines. */
-import { fitted, textWidth } from '../../scene/layout/widths.ts';
+import { textWidth } from '../../scene/layout/widths.ts';
 import { multiples, roundStep, thumb } from '../../story/plot/axis.ts';
 import { group, label } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
@@ -7,7 +7,7 @@ import { formatTime } from '../../story/text/format.ts';
 import { fitName } from './fit-names.ts';
 import { clamp } from './frame.ts';
 import type { Box, Frame } from './frame.ts';
-import { stroke } from './marks.ts';
+import { drawBreaks, stroke } from './marks.ts';
 import { intersects } from './place-labels.ts';
 import { contains } from './recording.ts';
 import type { Words } from './words.ts';
@@ -16,6 +16,9 @@ interface AxisLabel {
   readonly box: Box;
   readonly shape: Shape;
 }
+
+/** A figure needs the row under its axis for a key, so it has its times on the axis itself. */
+const isInline = ({ excerpt, room }: Frame): boolean => excerpt.isInFigure && !room.vertical;
 
 /** Small text centred on a point, but kept inside the drawing. */
 function centred({ room }: Frame, x: number, y: number, text: string): AxisLabel {
@@ -34,12 +37,12 @@ function withoutOverlaps(labels: readonly AxisLabel[], padding: number): readonl
 }
 
 /** Ticks at round times. A segment between folds that is too short for the usual step gets one finer tick. */
-function tickTimes(frame: Frame): number[] {
+function tickTimes(frame: Frame, spacing: number): number[] {
   const { fromUs, untilUs, time } = frame.excerpt;
-  const stepUs = roundStep(Math.max(1, (58 * time.hopUs) / frame.pxPerHop));
+  const stepUs = roundStep(Math.max(1, (spacing * time.hopUs) / frame.pxPerHop));
   const { folds } = frame;
   return [fromUs, ...folds.map((fold) => fold.untilUs)].flatMap((startUs, index) => {
-    const marginUs = (8 * time.hopUs) / frame.pxPerHop;
+    const marginUs = ((isInline(frame) ? 18 : 8) * time.hopUs) / frame.pxPerHop;
     const from = startUs + (index > 0 ? marginUs : 0);
     const to = (folds[index]?.fromUs ?? untilUs) - marginUs;
     const ticks = multiples(from, to, stepUs);
@@ -50,14 +53,16 @@ function tickTimes(frame: Frame): number[] {
 export class Axis {
   /** The time that each fold skips. These are inside the plot, so other labels must avoid them. */
   readonly foldLabels: readonly AxisLabel[];
+  /** Whether two times remain beside the thumb at a strip's ending. */
+  readonly hasScale: boolean;
   readonly #frame: Frame;
   readonly #words: Words;
   readonly #ticks: readonly AxisLabel[];
   readonly #fixed: Shape;
 
-  /** @param note - Takes the place of the first ticks. */
-  constructor(frame: Frame, words: Words, note: string) {
+  constructor(frame: Frame, words: Words) {
     const { axis, room, folds } = frame;
+    const isStrip = isInline(frame);
     this.#frame = frame;
     this.#words = words;
     // Where folds are many, longer labels would displace those of the messages.
@@ -70,32 +75,27 @@ export class Axis {
         ? centred(frame, Math.max(...frame.lanes.values()) - frame.gap / 2, along + 2, text)
         : centred(frame, along + 3, axis - 18, text);
     });
-    this.foldLabels = withoutOverlaps(foldLabels, 5);
-    const shortNote = fitted(note, 12, 400, room.width);
-    const isClear = (timeUs: number): boolean => !note || frame.along(timeUs) > textWidth(shortNote, 12) + 28;
-    const ticks = tickTimes(frame)
-      .filter(isClear)
-      .map((timeUs, index) => {
-        const along = frame.along(timeUs);
-        const text = words.tick(timeUs, index === 0 && !room.vertical);
-        const { box, shape } = room.vertical
-          ? centred(frame, axis - 9 - textWidth(text, 12) / 2, along, text)
-          : centred(frame, along, axis + 19, text);
-        const mark = stroke(frame.path([along, axis], [along, axis + (room.vertical ? -6 : 6)]), 'muted', 1, {
-          opacity: 0.6,
-        });
-        return { box, shape: group([mark, shape]) };
-      });
-    this.#ticks = withoutOverlaps(ticks, 8);
-    const breaks = folds
-      .flatMap((fold) => frame.range(fold))
-      .map((along) => frame.path([along - 2, axis + 6], [along + 2, axis - 6]));
+    this.foldLabels = isStrip ? [] : withoutOverlaps(foldLabels, 5);
+    const tickAt = (timeUs: number, index: number): AxisLabel => {
+      const along = frame.along(timeUs);
+      const text = words.tick(timeUs, index === 0 && !room.vertical && !isStrip);
+      const { box, shape } = room.vertical
+        ? centred(frame, axis - 9 - textWidth(text, 12) / 2, along, text)
+        : centred(frame, along, axis + (isStrip ? 0 : 19), text);
+      const [from, to] = isStrip ? [-7, -11] : [0, room.vertical ? -6 : 6];
+      const mark = stroke(frame.path([along, axis + from], [along, axis + to]), 'muted', 1, { opacity: 0.6 });
+      return { box, shape: group([mark, shape]) };
+    };
+    const choices = [isStrip ? 44 : 58, 22, 11].map((spacing) =>
+      withoutOverlaps(tickTimes(frame, spacing).map(tickAt), isStrip ? 20 : 8),
+    );
+    const enough = choices.find((ticks) => !isStrip || (ticks[1]?.box.x ?? Infinity) < frame.end - 95);
+    this.hasScale = enough !== undefined;
+    this.#ticks = enough ?? choices.at(-1)!;
     this.#fixed = group([
-      stroke(this.#track(frame.end), 'link', 3, { opacity: 0.45 }),
-      ...breaks.map((d) => stroke(d, 'muted', 1.2)),
+      ...drawBreaks(frame, [axis], 6),
       ...this.foldLabels.map(({ shape }) => shape),
       ...(room.vertical ? [label(axis - 9, 16, words.unit, { anchor: 'end' })] : []),
-      ...(note ? [label(0, room.height - 3, shortNote)] : []),
       ...this.#names(),
     ]);
   }
@@ -123,14 +123,12 @@ export class Axis {
     });
   }
 
-  /** The axis line up to a position, with a gap at each fold. */
-  #track(until: number): string {
+  /** The axis line up to a position, with a gap at each fold and for each time on it. */
+  #track(until: number, ticks: readonly AxisLabel[]): string {
     const frame = this.#frame;
-    const gaps = frame.folds.map((fold) => frame.range(fold));
-    return [frame.start, ...gaps.map(([, to]) => to)]
-      .filter((from) => from <= until)
-      .map((from, index) => frame.path([from, frame.axis], [Math.min(until, gaps[index]?.[0] ?? until), frame.axis]))
-      .join('');
+    const times = isInline(frame) ? ticks.map(({ box }) => [box.x - 4, box.x + box.width + 4] as const) : [];
+    const gaps = [...frame.folds.map((fold) => frame.range(fold)), ...times].sort(([a], [b]) => a - b);
+    return frame.lineWithGaps([frame.start, until], frame.axis, gaps);
   }
 
   /** A playhead outside the window is clamped to the nearer end, with an arrow pointing towards it. */
@@ -143,12 +141,12 @@ export class Axis {
     const text = nowUs < excerpt.fromUs ? `${earlier} ${time}` : nowUs > excerpt.untilUs ? `${time} ${later}` : time;
     const [x, y] = room.vertical ? [0, along] : [along, frame.axis];
     const covered = { ...centred(frame, x, y, text).box, y: y - 12, height: 26 };
+    const ticks = this.#ticks.filter(({ box }) => !intersects(box, covered, isInline(frame) ? 22 : 0));
     return group([
+      stroke(this.#track(frame.end, ticks), 'link', 3, { opacity: 0.45 }),
       this.#fixed,
-      stroke(this.#track(along), 'muted', 3),
-      ...this.#ticks.map(({ box, shape }) =>
-        group([shape], { visibility: intersects(box, covered) ? 'hidden' : undefined }),
-      ),
+      stroke(this.#track(along, ticks), 'muted', 3),
+      ...this.#ticks.map((tick) => group([tick.shape], { visibility: ticks.includes(tick) ? undefined : 'hidden' })),
       thumb(x, y, text, room.width),
     ]);
   }

@@ -47,7 +47,7 @@ export function summaryOf(sheet: Sheet, horizonUs = Infinity): string {
     .map(({ timeUs, text, spoken = text }) =>
       words.text('sequence.event', { time: words.time(timeUs), event: spoken }),
     );
-  return [totals, ...events, words.omissions(excerpt)].join(' ').trim();
+  return [totals, ...new Set(events), words.omissions(excerpt)].join(' ').trim();
 }
 
 function fieldsOf(

@@ -1,5 +1,7 @@
 /** Decides what to show of a recording: the window, the lifelines, and the messages that stand out. */
 import { groupBy } from '../../models/kernel/group-by.ts';
+import type { StripMark } from '../../story/figure/marks.ts';
+import { toUs } from '../../story/run/time.ts';
 import type { Networked, ShownHandler } from '../../story/notation.ts';
 import { contains, extentOf, hasExpired, overlaps } from './recording.ts';
 import type {
@@ -12,8 +14,9 @@ import type {
   Timeout,
 } from './recording.ts';
 import type { Replay } from './replay.ts';
-import { storyWindow } from './story-window.ts';
-import { chooseRequest, chooseWindow } from './window.ts';
+import { maxStoryArrows, storyWindow } from './story-window.ts';
+import type { StoryOptions } from './story-window.ts';
+import { chooseRequest, chooseWindow, instant } from './window.ts';
 import type { TimeWindow } from './window.ts';
 
 export interface Excerpt extends TimeWindow {
@@ -36,14 +39,14 @@ export interface Excerpt extends TimeWindow {
   readonly isAnnotated: boolean;
 }
 
-export interface ExcerptOptions {
+export interface ExcerptOptions extends StoryOptions {
   readonly bounds: Partial<Interval>;
   /** The lifelines chosen by the author, in order. Empty to choose automatically. */
   readonly nodes: readonly string[];
   readonly nowUs: number;
   /** The story of the figure that the sequence is in. */
   readonly figure?: Interval | undefined;
-  readonly keepsRoutine?: boolean;
+  readonly marks?: readonly StripMark[];
   /** The request that the reader has selected. */
   readonly request?: string;
   /** The handler that the reader has stepped to. */
@@ -121,10 +124,11 @@ function isDecisive(
   return !loss && remarks.some(({ kind, fromUs }) => kind === 'alarm' && fromUs === untilUs);
 }
 
-function racingTimeouts(lifelines: readonly Lifeline[], window: TimeWindow): Excerpt['timeouts'] {
+function racingTimeouts(lifelines: readonly Lifeline[], window: TimeWindow, showsResets = false): Excerpt['timeouts'] {
   const all = lifelines.flatMap(({ id, timeouts }) =>
     timeouts.filter((timeout) => overlaps(timeout, window)).map((timeout) => ({ ...timeout, lane: id })),
   );
+  if (showsResets) return all;
   const expired = all.filter(hasExpired);
   // A timeout that heartbeats keep resetting is not in the race.
   return all.filter(({ fromUs, untilUs }) =>
@@ -140,20 +144,25 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
   const { recording, notation, story } = replay;
   const { hiddenClients } = notation;
   const all = lifelinesOf(replay, options.nodes);
+  const marks = (options.marks ?? []).map(({ timeMs, text, node }): RecordedRemark => {
+    const lane = all.find(({ addresses }) => addresses.includes(node!))?.id;
+    return { ...instant(toUs(timeMs)), kind: 'event', lane, role: 'text', label: 'custom-mark', values: { text } };
+  });
+  const remarks = [...marks, ...recording.remarks];
   const input = {
     ...options,
     run: recording,
     messages: between(all, recording.messages),
     changesUs: [
       ...all.flatMap(({ spans }) => spans.map(({ fromUs }) => fromUs)),
-      ...recording.remarks.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
+      ...remarks.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
       ...recording.partitions.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
     ].filter((timeUs) => timeUs > recording.fromUs && timeUs < Infinity),
     paceUs: story.concept.pace * 1000,
     length,
   };
-  const maxArrows = notation.maxArrows ?? 20 + length / 30;
-  const told = options.figure && storyWindow(input, options.figure, all, options.keepsRoutine);
+  const maxArrows = notation.maxArrows ?? (options.figure ? Math.max(maxStoryArrows, length / 25) : 20 + length / 30);
+  const told = options.figure && storyWindow(input, options.figure, all, options);
   const isSparse = told !== undefined && told.messages.length <= maxArrows;
   const window =
     notation.followsRequest && !isSparse ? chooseRequest(input, options.request) : (told ?? chooseWindow(input));
@@ -185,9 +194,9 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
       ),
     ),
     decisive: new Set(decisive),
-    remarks: recording.remarks.filter((remark) => overlaps(remark, window) && (!remark.lane || isShown(remark.lane))),
+    remarks: remarks.filter((remark) => overlaps(remark, window) && (!remark.lane || isShown(remark.lane))),
     isAnnotated: recording.remarks.some(({ kind }) => kind === 'dot' || kind === 'bar'),
-    timeouts: racingTimeouts(lifelines, window),
+    timeouts: racingTimeouts(lifelines, window, told && options.keepsRoutine),
     partitions: recording.partitions.filter((partition) => overlaps(partition, window) && isFelt(partition)),
   };
 }

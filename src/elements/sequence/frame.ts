@@ -6,9 +6,10 @@ import { textWidth } from '../../scene/layout/widths.ts';
 import type { Excerpt } from './excerpt.ts';
 import { linesOf } from './fit-names.ts';
 import { contains } from './recording.ts';
-import type { Interval, Partition, RecordedMessage } from './recording.ts';
+import type { Interval, Lifeline, Partition, RecordedMessage } from './recording.ts';
 
 export type Spot = readonly [along: number, across: number];
+export type Range = readonly [from: number, to: number];
 
 export interface Box {
   readonly x: number;
@@ -26,9 +27,10 @@ export interface Room {
 /** Maximum number of lifelines, unless the author names more. */
 export const maxLifelines = 12;
 export const phoneWidth = 480;
+export const phaseWidth = 16;
 export const overviewHeight = 36;
 /** Room above the first lifeline, between the last one and the axis, and under the axis. */
-const margins = { alone: [29, 36, 28], inFigure: [23, 31, 26] } as const;
+const margins = { alone: [29, 36, 28], inFigure: [24, 35, 25] } as const;
 const chrome = margins.alone.reduce<number>((sum, margin) => sum + margin, overviewHeight);
 /** In a figure. It does not depend on the lifelines, so the loader can reserve it and the switch cannot change it. */
 export const figureHeight = 176;
@@ -47,12 +49,18 @@ export function naturalHeight(lifelines: number, width: number, vertical: boolea
 /** How many lifelines fit. */
 export function capacityOf({ width, height, vertical }: Room, isInFigure: boolean): number {
   const free = isInFigure ? margins.inFigure.reduce((rest, margin) => rest - margin, height) : height - chrome;
-  return clamp(1 + Math.floor(vertical ? (width - firstLaneX - 20) / 40 : free / 19), 3, maxLifelines);
+  return clamp(
+    1 + Math.floor(vertical ? (width - firstLaneX - 20) / 40 : free / (isInFigure ? 18 : 19)),
+    3,
+    maxLifelines,
+  );
 }
 
 export class Frame {
   readonly excerpt: Excerpt;
   readonly room: Room;
+  /** Whether it is a figure's strip, with enough room between the lifelines to name its symbols in place. */
+  readonly isStrip: boolean;
   /** The ends of the time axis, and its cross-axis position. */
   readonly start: number;
   readonly end: number;
@@ -83,11 +91,16 @@ export class Frame {
     const [first, last] = vertical
       ? [firstLaneX, width - clamp(0.56 * widest(names), 14, 36)]
       : [above, this.axis - below];
-    this.gap = clamp((last - first) / Math.max(1, lifelines.length - 1), 4, vertical ? 160 : 64);
+    this.gap = clamp(
+      (last - first) / Math.max(1, lifelines.length - 1),
+      4,
+      vertical ? 160 : excerpt.isInFigure ? 80 : 64,
+    );
     // Between close lifelines, two lines only fit if the name before has one.
     const isClose = this.gap < 28;
+    this.isStrip = excerpt.isInFigure && !vertical && !isClose;
     for (const name of names) {
-      const mayWrap = !vertical && this.gap >= 19 && !(isClose && this.names.at(-1)?.length === 2);
+      const mayWrap = !vertical && this.gap >= 18 && !(isClose && this.names.at(-1)?.length === 2);
       this.names.push(mayWrap ? linesOf(name, width / (isClose ? 3 : 4)) : [name]);
     }
     this.start = vertical ? 28 : Math.min(1.1 * widest(this.names.flat()) + 10, 0.42 * width);
@@ -108,7 +121,7 @@ export class Frame {
   }
 
   /** The part of an interval that is on the axis. */
-  range({ fromUs, untilUs }: Interval): readonly [from: number, to: number] {
+  range({ fromUs, untilUs }: Interval): Range {
     return [clamp(this.along(fromUs), this.start, this.end), clamp(this.along(untilUs), this.start, this.end)];
   }
 
@@ -118,6 +131,23 @@ export class Frame {
     return time.folds
       .map((fold) => ({ fromUs: Math.max(fromUs, fold.fromUs), untilUs: Math.min(untilUs, fold.untilUs) }))
       .filter((fold) => fold.untilUs > fold.fromUs);
+  }
+
+  /** The phases that a strip draws. It leaves out one that is too short for a name and only leads to another kind. */
+  phasesOf({ phases }: Lifeline): Lifeline['phases'] {
+    return phases.filter((phase, at) => {
+      const [from, to] = this.range(phase);
+      const isPrelude = phases[at + 1]?.fromUs === phase.untilUs && phases[at + 1]!.label !== phase.label;
+      return this.isStrip && to - from > (isPrelude ? 80 : 0);
+    });
+  }
+
+  /** An arrow meets a phase's bar at its edge, which keeps the inside free for the name. */
+  #edge(id: string, timeUs: number, towards: string): number {
+    const across = this.lanes.get(id)!;
+    const phases = this.isStrip ? this.phasesOf(this.excerpt.lifelines.find((each) => each.id === id)!) : [];
+    const side = phases.some((phase) => contains(phase, timeUs)) ? Math.sign(this.lanes.get(towards)! - across) : 0;
+    return across + (side * phaseWidth) / 2;
   }
 
   /** Converts a spot to x and y, or back. */
@@ -136,6 +166,14 @@ export class Frame {
     return `M${spots.map((spot) => this.point(spot).map((value) => Math.round(value * 10) / 10)).join(' ')}`;
   }
 
+  /** SVG path data for a line along the time axis, without the given ranges, which are in order. */
+  lineWithGaps([start, end]: Range, across: number, gaps: readonly Range[]): string {
+    return [start, ...gaps.map(([, to]) => Math.max(start, to))]
+      .map((from, at): Range => [from, Math.min(end, gaps[at]?.[0] ?? end)])
+      .map(([from, to]) => (from < to ? this.path([from, across], [to, across]) : ''))
+      .join('');
+  }
+
   /** Where a partition separates neighbouring lifelines. */
   walls({ sides }: Partition): readonly number[] {
     const lanes = [...this.lanes].filter(([id]) => sides.has(id));
@@ -146,8 +184,8 @@ export class Frame {
 
   /** A message's line: from where it is sent to where it arrives or is lost. */
   route(message: RecordedMessage): readonly [Spot, Spot] {
-    const from = this.lanes.get(message.from)!;
-    const to = this.lanes.get(message.to)!;
+    const from = this.#edge(message.from, message.fromUs, message.to);
+    const to = this.#edge(message.to, message.untilUs, message.from);
     // A message from a node to itself runs beside the lifeline.
     const [first, last] =
       from === to ? [from - 7, from - 7] : [from, message.loss ? this.#lostAt(message, from, to) : to];
@@ -165,9 +203,9 @@ export class Frame {
     const direction = Math.sign(to - from);
     const travelled = (distance * (untilUs - fromUs)) / (dueUs - fromUs);
     // The cross stays clear of both lifelines, and of those between them, which had no part in the loss.
-    const across = from + direction * clamp(travelled, Math.min(14, distance / 2), distance - 8);
+    const across = from + direction * clamp(travelled, Math.min(14, distance / 2), distance - (this.isStrip ? 13 : 8));
     const passed = [...this.lanes.values()].find(
-      (lane) => lane !== from && lane !== to && Math.abs(lane - across) < 0.3 * this.gap,
+      (lane) => (lane - from) * (lane - to) < 0 && Math.abs(lane - across) < 0.3 * this.gap,
     );
     return passed === undefined ? across : passed + (direction * this.gap) / 2;
   }

@@ -8,7 +8,7 @@ import type { Shape, ShapeAttributes } from '../../story/plot/shapes.ts';
 import type { Frame, Spot } from './frame.ts';
 import type { OldFuture } from './counterfactual.ts';
 import { contains, hasExpired, isStopped, overlaps } from './recording.ts';
-import type { Interval, RecordedMessage, Span } from './recording.ts';
+import type { Interval, Lifeline, RecordedMessage, Span } from './recording.ts';
 
 export const stroke = (d: string, token: string, width: number, more?: ShapeAttributes): Shape =>
   shape('path', { d, fill: 'none', stroke: colour(token), 'stroke-width': width, ...more });
@@ -25,13 +25,14 @@ function stretch(frame: Frame, interval: Interval, across: number): string {
   return frame.path([from, across], [to, across]);
 }
 
-function drawSpan(frame: Frame, span: Span, across: number): Shape {
+function drawSpan(frame: Frame, span: Span, lifeline: Lifeline): Shape {
   const { role, thick } = span;
-  const d = stretch(frame, span, across);
+  // The bar of a phase takes the place of the line.
+  const bars = frame.phasesOf(lifeline).map((phase) => frame.range(phase));
+  const d = frame.lineWithGaps(frame.range(span), frame.lanes.get(lifeline.id)!, bars);
   if (isStopped(span)) return stroke(d, 'idle', 1.5, { 'stroke-dasharray': role === 'crashed' ? '4 5' : '1.5 3' });
-  return thick
-    ? bar(d, role, Math.min(7, frame.gap / 4.5))
-    : stroke(d, ROLES[role].line, ROLES[role].wears === 'crown' ? 3 : 1.5);
+  if (thick && !(frame.isStrip && lifeline.phases.length > 0)) return bar(d, role, Math.min(7, frame.gap / 4.5));
+  return stroke(d, ROLES[role].line, ROLES[role].wears === 'crown' && !frame.isStrip ? 3 : 1.5);
 }
 
 /** Thick lines from the arrival of each call until its response is sent. */
@@ -52,8 +53,10 @@ function drawCalls(frame: Frame): Shape[] {
 
 function drawTimeouts(frame: Frame): Shape[] {
   const { timeouts, fromUs, untilUs } = frame.excerpt;
-  const longestUs = Math.max(...timeouts.map((timeout) => timeout.deadlineUs - timeout.fromUs));
-  const pxPerUs = Math.min(11, frame.gap / 4) / longestUs;
+  const longestUs = Math.max(
+    ...timeouts.map((timeout) => timeout.deadlineUs - Math.max(timeout.fromUs, frame.isStrip ? fromUs : 0)),
+  );
+  const pxPerUs = Math.min(frame.isStrip ? 7 : 11, frame.gap / 4) / longestUs;
   const foldsUs = frame.folds.flatMap((fold) => [fold.fromUs, fold.untilUs]);
   return timeouts.map((timeout) => {
     const across = frame.lanes.get(timeout.lane)!;
@@ -84,6 +87,14 @@ function drawWalls(frame: Frame): Shape[] {
   });
 }
 
+/** Two slashes for each fold, on the lines at these positions. */
+export function drawBreaks(frame: Frame, lines: readonly number[], arm: number): Shape[] {
+  const slashes = (along: number) => lines.map((at) => frame.path([along - 2, at + arm], [along + 2, at - arm]));
+  return frame.folds.map((fold) =>
+    stroke([-2, 2].flatMap((by) => slashes(frame.along((fold.fromUs + fold.untilUs) / 2) + by)).join(''), 'muted', 1.2),
+  );
+}
+
 /** A tinted band for as long as the network is cut, or a node is crashed or frozen. */
 export function drawOutages(frame: Frame): Shape[] {
   const { lifelines, partitions } = frame.excerpt;
@@ -103,18 +114,20 @@ export function drawOutages(frame: Frame): Shape[] {
 
 export function drawLifelines(frame: Frame): Shape[] {
   const { excerpt, lanes } = frame;
-  const spans = excerpt.lifelines.flatMap(({ id, spans: all }) =>
-    all.filter((span) => overlaps(span, excerpt)).map((span) => ({ span, across: lanes.get(id)! })),
+  const spans = excerpt.lifelines.flatMap((lifeline) =>
+    lifeline.spans
+      .filter((span) => overlaps(span, excerpt))
+      .map((span) => ({ span, across: lanes.get(lifeline.id)!, lifeline })),
   );
   const crossbars = spans
-    .filter(({ span }) => span.role === 'crashed' && span.fromUs >= excerpt.fromUs)
+    .filter(({ span }) => (frame.isStrip ? isStopped(span) : span.role === 'crashed') && span.fromUs >= excerpt.fromUs)
     .map(({ span, across }) =>
       frame.path([frame.along(span.fromUs), across - 9], [frame.along(span.fromUs), across + 9]),
     );
   return [
     ...drawWalls(frame),
     ...drawTimeouts(frame),
-    ...spans.map(({ span, across }) => drawSpan(frame, span, across)),
+    ...spans.map(({ span, lifeline }) => drawSpan(frame, span, lifeline)),
     ...drawCalls(frame),
     ...crossbars.map((d) => stroke(d, 'text', 2.5)),
   ];

@@ -1,17 +1,21 @@
-/** Validates `from`, `until` and `nodes` against a run. Invalid values throw `BadAttribute`. */
+/** Validates `from`, `until`, `nodes` and `only` against a run. Invalid values throw `BadAttribute`. */
 import { excerpt, plain } from '../../models/kernel/grammar.ts';
-import type { Span } from '../../story/figure/span.ts';
+import type { Enclosing } from '../../story/plot/poster.ts';
+import { strings } from '../../story/languages/en/sequence.ts';
 import { lifelinesOf } from './excerpt.ts';
 import type { ExcerptOptions } from './excerpt.ts';
 import { maxLifelines } from './frame.ts';
 import { problem } from './problems.ts';
 import type { Overrides } from './problems.ts';
-import { overlaps } from './recording.ts';
+import { overlaps, typeOf } from './recording.ts';
 import type { Replay } from './replay.ts';
 import { toMs, toUs } from '../../story/run/time.ts';
 
 /** The validated attributes. */
-export interface Choices extends Pick<ExcerptOptions, 'bounds' | 'nodes' | 'figure' | 'keepsRoutine'> {
+export interface Choices extends Pick<
+  ExcerptOptions,
+  'bounds' | 'nodes' | 'types' | 'marks' | 'figure' | 'keepsRoutine'
+> {
   /** How many lifelines to make room for. */
   readonly rows: number;
 }
@@ -40,12 +44,10 @@ export function endOf({ from, until }: Overrides, endMs: number, durationMs: num
   return toUs(Math.min(durationMs, Math.max(endMs, Number.isFinite(until) ? until : start + 20 * pace)));
 }
 
+const wordsOf = (text: string): string[] => plain(text).match(/[^\s,;，、]+/g) ?? [];
+
 /** Reads ids or display names, separated by commas or spaces. Names may contain spaces too, so the longest match wins. */
 function readNodes(written: string, replay: Replay, skipsUnknown: boolean): readonly string[] {
-  const wordsOf = (text: string): string[] =>
-    plain(text)
-      .split(/[\s,;，、]+/)
-      .filter(Boolean);
   const keyOf = (words: readonly string[]): string => words.join(' ').toLowerCase();
   const ids = [...replay.recording.lifelines.keys()];
   const known = new Map(
@@ -77,14 +79,25 @@ function readNodes(written: string, replay: Replay, skipsUnknown: boolean): read
   return [...nodes];
 }
 
+/** A built-in type is valid even if this run has no such message, since the other position of a switch may have one. */
+function checkType(name: string, { recording }: Replay): void {
+  const [, sender, type] = /^(?:(.+?):)?(.*)$/.exec(name)!;
+  const types = new Set(recording.messages.map(typeOf));
+  if ((types.has(type!) || `sequence.${type}` in strings) && (!sender || recording.lifelines.has(sender))) return;
+  const [choices, ids] = [types, recording.lifelines].map((all) => [...all.keys()].slice(0, maxNodes).join(', '));
+  throw problem('only', 'sequence.error.unknown-message', { name: excerpt(name), choices: choices!, ids: ids! });
+}
+
 /** @param isSwitched - The other position of a figure's switch may lack some of the nodes. */
 export function readOverrides(
-  { from, until, nodes: written, routine }: Overrides,
+  { from, until, nodes: written, only, routine }: Overrides,
   replay: Replay,
-  span?: Span,
+  span?: Enclosing,
   isSwitched = false,
 ): Choices {
   const nodes = readNodes(written, replay, isSwitched);
+  const types = wordsOf(only);
+  if (!isSwitched) for (const type of types) checkType(type, replay);
   const [fromUs, untilUs] = [from, until].map((ms) => (Number.isFinite(ms) ? toUs(ms) : undefined));
   if (fromUs !== undefined && untilUs !== undefined) {
     const excess = replay.recording.messages.filter((message) => overlaps(message, { fromUs, untilUs }))[maxMessages];
@@ -97,6 +110,8 @@ export function readOverrides(
   return {
     bounds: { fromUs, untilUs },
     nodes,
+    types,
+    marks: span?.marks ?? [],
     figure: span && { fromUs: toUs(span.openMs), untilUs: toUs(span.endMs) },
     keepsRoutine: routine,
     rows: nodes.length || Math.min(maxLifelines, lifelinesOf(replay, []).length),

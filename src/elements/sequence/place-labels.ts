@@ -1,47 +1,32 @@
 /** Puts each label in free space near what it describes. A label that has no such place is left out. */
+import { crosses, gapTo } from '../../scene/layout/nearness.ts';
+import type { Stroke } from '../../scene/layout/nearness.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Annotation } from './annotations.ts';
 import { clamp } from './frame.ts';
 import type { Box, Frame, Spot } from './frame.ts';
-import type { RecordedMessage } from './recording.ts';
+import { clearanceFor, doubtFor, edgesOf, reach, strokeOf, subjectsOf } from './label-rule.ts';
 
 export interface PlacedLabel extends Annotation {
   readonly box: Box;
+  readonly isInside?: boolean;
 }
-
-type Point = readonly [x: number, y: number];
 
 export const labelSizeIn = ({ excerpt }: Frame): number => (excerpt.isInFigure ? 12 : 13);
 const lineHeight = 15;
 /** Maximum distance from a label to its anchor, in px. */
 const maxDistance = 30;
 
-const grown = ({ x, y, width, height }: Box, dx: number, dy: number): Box => ({
-  x: x - dx,
-  y: y - dy,
-  width: width + 2 * dx,
-  height: height + 2 * dy,
-});
-
 export const intersects = (a: Box, b: Box, padding = 0): boolean =>
   a.x < b.x + b.width + padding && b.x < a.x + a.width + padding && a.y < b.y + b.height && b.y < a.y + a.height;
 
-/** Whether a line segment passes through a box. */
-function crosses({ x, y, width, height }: Box, [x1, y1]: Point, [x2, y2]: Point): boolean {
-  const dx = x2 - x1;
-  const dy = y2 - y1;
-  const offsetX = x + width / 2 - (x1 + x2) / 2;
-  const offsetY = y + height / 2 - (y1 + y2) / 2;
-  // They are apart if the x axis, the y axis or the segment's normal separates them.
-  return (
-    2 * Math.abs(offsetX) < width + Math.abs(dx) &&
-    2 * Math.abs(offsetY) < height + Math.abs(dy) &&
-    2 * Math.abs(dx * offsetY - dy * offsetX) < width * Math.abs(dy) + height * Math.abs(dx)
-  );
+interface Place {
+  readonly box: Box;
+  readonly cost: number;
 }
 
 /** Boxes for a label around an anchor, with a cost that grows with the distance. */
-function* candidates(frame: Frame, anchor: Spot, width: number, only?: number): Generator<{ box: Box; cost: number }> {
+function* candidates(frame: Frame, anchor: Spot, width: number, only?: number): Generator<Place> {
   const [length, breadth] = frame.point([width, lineHeight]);
   const clearance = frame.room.vertical ? breadth / 2 + 7 : Math.min(frame.excerpt.isInFigure ? 12 : 15, frame.gap / 2);
   const lanes = [...frame.lanes.values()];
@@ -52,11 +37,9 @@ function* candidates(frame: Frame, anchor: Spot, width: number, only?: number): 
   for (const across of rows) {
     const gapAcross = Math.max(0, Math.abs(across - anchor[1]) - breadth / 2);
     if (gapAcross > maxDistance || across - breadth / 2 < frame.near || across + breadth / 2 > frame.far) continue;
-    // A story may open on a message, whose only free place is then above the first name.
-    const overhang = frame.excerpt.isInFigure && across < lanes[0]! && frame.names[0]?.length === 1 ? 28 : 0;
-    const steps = Math.floor((length / 2 + maxDistance) / 5);
-    for (let step = -steps; step <= steps; step += 1) {
-      const along = clamp(anchor[0] + 5 * step, frame.start - overhang + length / 2, frame.end - length / 2);
+    const count = Math.floor((length / 2 + maxDistance) / 5);
+    for (let step = -count; step <= count; step += 1) {
+      const along = clamp(anchor[0] + 5 * step, frame.start + length / 2, frame.end - length / 2);
       const offset = Math.abs(along - anchor[0]);
       const distance = Math.hypot(gapAcross, Math.max(0, offset - length / 2));
       if (distance > maxDistance) continue;
@@ -71,73 +54,156 @@ function* candidates(frame: Frame, anchor: Spot, width: number, only?: number): 
 const widthOf = (frame: Frame, { text, token }: Pick<Annotation, 'text' | 'token'>): number =>
   (token === 'text' ? 1.16 : 1.06) * textWidth(text, labelSizeIn(frame));
 
-function insideBand(frame: Frame, { band, token }: Annotation): Box[] {
-  if (!band || frame.room.vertical) return [];
-  const [from, across] = band.from;
-  const width = widthOf(frame, { text: band.text, token });
-  const length = Math.max(0, Math.floor((band.to - from - width) / 4));
-  return Array.from({ length }, (_, at) => ({ x: from + 4 * (at + 1), y: across - 8, width, height: lineHeight }));
+const steps = (from: number, to: number, step: number): number[] =>
+  Array.from({ length: (to - from) / step + 1 }, (_, at) => from + at * step);
+
+const boxAt = (x: number, y: number, width: number): Box => ({ x, y: y - lineHeight / 2, width, height: lineHeight });
+
+/** Where a label in this row may begin: on either side of an arrow's shaft, or on it. */
+function byShaft({ from, to }: Stroke, y: number, width: number): number[] {
+  const xAt = (by: number): number => from.x + (to.x - from.x) * clamp((y + by - from.y) / (to.y - from.y || 1), 0, 1);
+  const xs = [xAt(-lineHeight / 2), xAt(lineHeight / 2)];
+  const beside = [4, 11].flatMap((gap) => [Math.min(...xs) - width - gap, Math.max(...xs) + gap]);
+  return [...beside, ...[-8, -4, 0, 4, 8].map((by) => xAt(0) - width / 2 + by)];
 }
 
-export function placeLabels(
-  frame: Frame,
-  annotations: readonly Annotation[],
-  obstacles: readonly Box[],
-  max: number,
-): readonly PlacedLabel[] {
-  const lineOf = (message: RecordedMessage): Point[] => frame.route(message).map((spot) => frame.point(spot));
-  const arrows = [...frame.excerpt.arrows].map(lineOf);
+/** A strip has little room, so it tries more rows. A message's label stays on the side of its sender. */
+function* placesInStrip(frame: Frame, annotation: Annotation, width: number): Generator<Place> {
+  const { anchors, lane, messages } = annotation;
+  const lanes = [...frame.lanes.values()];
+  const rows = lane === undefined ? steps(8, frame.axis - 19, 2) : [-16, -13, 0, 13, 16].map((by) => lane + by);
+  const isByShaft = messages !== undefined && lane === undefined;
+  for (const subject of subjectsOf(frame, annotation).slice(0, 4))
+    for (const y of rows.filter((row) => Math.abs(row - subject.from.y) < Math.min(frame.gap, isByShaft ? 40 : 20))) {
+      if (lanes.some((each) => each !== lane && Math.abs(each - y) < 10)) continue;
+      const isClearOfNames = lanes.every((each, at) => Math.abs(each - y) >= 8 + 8 * frame.names[at]!.length);
+      const left = Math.max(0, frame.start - (isClearOfNames ? (messages ? 60 : 36) : 0));
+      // Messages need the room between the lifelines.
+      const extra = (y < lanes[0]! || y > lanes.at(-1)!) === isByShaft && frame.excerpt.arrows.size > 0 ? 8 : 0;
+      const xs = isByShaft
+        ? byShaft(subject, y, width)
+        : steps(subject.from.x - width - reach, subject.to.x + reach, 3);
+      for (const x of new Set(xs.map((each) => clamp(each, left, frame.room.width - width)))) {
+        const offset = Math.min(...anchors.map(([along, across]) => Math.hypot(x + width / 2 - along, y - across)));
+        yield { box: boxAt(x, y, width), cost: extra + (offset + (messages ? Math.max(0, frame.start - x) : 0)) / 8 };
+      }
+    }
+}
+
+function cheapest(places: Place[], penaltyOf: (box: Box) => number): Box | undefined {
+  let best: { box?: Box; cost: number } = { cost: Infinity };
+  for (const { box, cost } of places.sort((a, b) => a.cost - b.cost)) {
+    if (cost >= best.cost) break;
+    const total = cost + penaltyOf(box);
+    if (total < best.cost) best = { box, cost: total };
+  }
+  return best.box;
+}
+
+/** `loss` weighs the labels that are left out, or are not in their best kind of place. */
+export function placeLabels(frame: Frame, all: readonly Annotation[], obstacles: readonly Box[], max: number) {
+  const annotations = all.slice(0, 8 * max);
+  const arrows = [...frame.excerpt.arrows].map((message) => ({ message, ...strokeOf(frame, frame.route(message)) }));
   const lifelines = [...frame.lanes.values()].map((across) =>
     frame.box([frame.start, across - 1], [frame.end, across + 1]),
   );
   const placed: PlacedLabel[] = [];
-  const isFree = (box: Box, isTight: boolean): boolean =>
-    !placed.some((label) => intersects(box, isTight ? grown(label.box, 2, 0) : grown(label.box, 8, 4))) &&
-    !obstacles.some((obstacle) => intersects(box, obstacle, isTight ? 0 : 3)) &&
-    (isTight || !arrows.some(([from, to]) => crosses(grown(box, 3, 0), from!, to!)));
+  const arrowsThrough = (box: Box) => arrows.filter((arrow) => crosses(arrow, edgesOf(box, 3)));
+  /** The edge of a bar already separates the label inside it from one beside it. */
+  const isFree = (box: Box, isTight = false): boolean =>
+    placed.every((label) =>
+      isTight || label.isInside
+        ? !intersects(box, label.box, frame.isStrip && box.y === label.box.y ? 24 : 2)
+        : gapTo(edgesOf(box, frame.isStrip ? 8 : 4), edgesOf(label.box)) >= 4,
+    ) && !obstacles.some((obstacle) => intersects(box, obstacle, isTight ? 0 : 3));
 
-  for (const annotation of annotations.slice(0, 8 * max)) {
-    if (placed.length === max) break;
-    if (annotation.messages && placed.some(({ text }) => text === annotation.text)) continue;
-    const inside = insideBand(frame, annotation).find((box) => isFree(box, false));
-    if (inside) {
-      placed.push({ ...annotation, text: annotation.band!.text, box: inside });
-      continue;
-    }
-    const width = widthOf(frame, annotation);
-    if (width > frame.room.width - frame.start) continue;
-    const { messages } = annotation;
-    const isCrowded = frame.excerpt.isInFigure && messages !== undefined && !annotation.isEssential;
-    const others = messages
-      ? [...frame.excerpt.arrows].filter((message) => !messages.includes(message)).map(lineOf)
-      : [];
-    // A label next to another arrow could be misread. One across a lifeline, as vertical drawings may need, hides part
-    // of it.
-    const penaltyOf = (box: Box): number =>
-      (others.some(([from, to]) => crosses(grown(box, 14, 8), from!, to!)) ? 12 : 0) +
-      (lifelines.some((lifeline) => intersects(box, lifeline)) ? 40 : 0);
-    // A figure has little room, so a label may interrupt the shaft of its own arrow.
-    const hidesTooMuch = (box: Box): boolean =>
-      others.some(([from, to]) => crosses(box, from!, to!)) ||
-      arrows.flat().some(([x, y]) => intersects(grown(box, 8, 12), { x, y, width: 0, height: 0 }));
-    const bestNear = (anchors: readonly Spot[] = [], isTight = false): Box | undefined => {
-      let best: { box?: Box; cost: number } = { cost: Infinity };
-      for (const anchor of anchors.filter(([along]) => along >= frame.start && along <= frame.end))
-        for (const { box, cost } of candidates(frame, anchor, width, annotation.lane)) {
-          const total = cost < best.cost ? cost + penaltyOf(box) : cost;
-          // Far from its dot, a label could be taken for that of the next one.
-          if (annotation.lane !== undefined && !isTight && cost > 16) continue;
-          if (isCrowded && (cost > 22 || (isTight && hidesTooMuch(box)))) continue;
-          if (total < best.cost && isFree(box, isTight)) best = { box, cost: total };
-        }
-      return best.box;
+  function insideBar(own: Annotation, width: number): Box | undefined {
+    const { mayBeInside, extent, lane, namesStart } = own;
+    if (!mayBeInside || !extent) return undefined;
+    const onLane = annotations.filter((other) => other.lane === lane);
+    const stops = [
+      ...frame.folds.flatMap((fold) => frame.range(fold).map((at, side) => at + (side ? 4 : -4))),
+      ...onLane.flatMap((other) =>
+        other.isMoment ? [-5, 5].map((by) => other.anchors[0]![0] + by) : (other.extent ?? []),
+      ),
+    ];
+    const xs = steps(extent[0] + 4, Math.min(extent[1] - width, namesStart ? extent[0] + 16 : Infinity), 1);
+    // The start of a wall is left for the name of its first cross.
+    return ([...frame.lanes.values()].includes(lane!) ? xs : xs.reverse())
+      .filter((x) => stops.every((at) => at <= x - 3 || at >= x + width))
+      .map((x) => boxAt(x, lane!, width))
+      .find((box) => isFree(box, true) && arrowsThrough(box).length === 0);
+  }
+
+  function inStrip(annotation: Annotation, width: number): Box | undefined {
+    const doubtOf = doubtFor(frame, annotation, annotations);
+    const isClear = clearanceFor(frame, annotation, annotations);
+    return cheapest([...placesInStrip(frame, annotation, width)], (box) => {
+      if (!isFree(box)) return Infinity;
+      // As a last resort, a label interrupts the shaft of its own arrow, if both ends stay visible.
+      const away = (y: number): number => Math.abs(box.y + lineHeight / 2 - y);
+      const hidden = arrowsThrough(box).map(({ message, from, to }) =>
+        annotation.messages?.includes(message) && away(from.y) > 13 && away(to.y) > 16 ? 18 : Infinity,
+      );
+      return hidden.includes(Infinity) || !isClear(box) ? Infinity : Math.max(0, ...hidden) + doubtOf(box);
+    });
+  }
+
+  function nearAnchor(annotation: Annotation, width: number): Box | undefined {
+    const { anchors, fallbacks = [], lane, messages, isEssential } = annotation;
+    const doubtOf = messages && doubtFor(frame, annotation, annotations);
+    const near = (spots: readonly Spot[], isTight = false): Box | undefined => {
+      const places = spots
+        .filter(([along]) => along >= frame.start && along <= frame.end)
+        .flatMap((spot) => [...candidates(frame, spot, width, lane)])
+        // Far from its dot, a label could be taken for that of the next one.
+        .filter(({ cost }) => lane === undefined || isTight || cost <= 16);
+      return cheapest(places, (box) => {
+        if (!isFree(box, isTight) || (!isTight && arrowsThrough(box).length > 0)) return Infinity;
+        // A vertical drawing may need a label across a lifeline.
+        return Math.min(30, doubtOf?.(box) ?? 0) + (lifelines.some((line) => intersects(box, line)) ? 60 : 0);
+      });
     };
-    const box =
-      bestNear(annotation.anchors) ??
-      bestNear(annotation.fallbacks?.slice(0, 1)) ??
-      bestNear(annotation.fallbacks) ??
-      ((annotation.isEssential || (isCrowded && !annotation.isMinor)) && bestNear(annotation.anchors, true));
+    const box = near(anchors) ?? near(fallbacks.slice(0, 1)) ?? near(fallbacks);
+    return box ?? (isEssential ? near(anchors, true) : undefined);
+  }
+
+  const outside = annotations.filter((annotation) => {
+    const box = insideBar(annotation, widthOf(frame, annotation));
+    if (box) placed.push({ ...annotation, box, isInside: true });
+    return !box;
+  });
+  // In a strip, the same message with another outcome is a new step of the story.
+  const nameOf = ({ text, messages }: Annotation): string =>
+    frame.isStrip && messages?.[0]!.style.weight === 'story' ? `${text} ${messages[0]!.loss}` : text;
+  const isNamed = (own: Annotation) =>
+    (own.messages || own.isKey) && placed.some((label) => nameOf(label) === nameOf(own));
+  for (const annotation of outside) {
+    const width = widthOf(frame, annotation);
+    if (
+      placed.filter(({ isInside }) => !isInside).length >= max ||
+      isNamed(annotation) ||
+      width > frame.room.width - frame.start
+    )
+      continue;
+    const box = (frame.isStrip ? inStrip : nearAnchor)(annotation, width);
     if (box) placed.push({ ...annotation, box });
   }
-  return placed;
+  const isMissing = (own: Annotation): boolean =>
+    !placed.some((label) => (own.messages || own.isKey ? label.text === own.text : label.anchors === own.anchors));
+  // A message without room along its arrow is named at a dot where it is sent.
+  for (const own of frame.isStrip ? outside : []) {
+    if (!own.messages || !isMissing(own) || placed.length >= max || own.timeUs < frame.excerpt.fromUs) continue;
+    const along = frame.along(own.timeUs);
+    const lane = frame.lanes.get(own.messages[0]!.from)!;
+    const atSender: Annotation = { ...own, lane, anchors: [[along, lane]], isMoment: true };
+    const box = isFree(boxAt(along, lane + 1, 0), true) && inStrip(atSender, widthOf(frame, own));
+    if (box) placed.push({ ...atSender, box });
+  }
+  const missing = outside.filter((own) => !own.isMinor && isMissing(own));
+  const weights = new Map(missing.map(({ text, isEssential, isKey }) => [text, isEssential ? 6 : isKey ? 3 : 5]));
+  const displaced = placed.filter((each) =>
+    each.messages ? each.isMoment : each.mayBeInside && !each.isInside,
+  ).length;
+  return { labels: placed, loss: [...weights.values()].reduce((sum, weight) => sum + weight, 2 * displaced) };
 }

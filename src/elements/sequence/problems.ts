@@ -1,16 +1,13 @@
 /** The problems with a sequence's attributes that show without a recording. */
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { sequenceMessages } from '../../story/languages/en/sequence.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
+import type { own } from './sequence.settings.ts';
 
 /** The attribute values. Times are in ms, or Infinity if absent. */
-export interface Overrides {
-  readonly from: number;
-  readonly until: number;
-  readonly nodes: string;
-  readonly routine: boolean;
-}
+export type Overrides = SettingProperties<typeof own>;
 
 const advice = defineMessages(sequenceMessages);
 export const problem = (attribute: string, id: keyof typeof sequenceMessages, values: PhraseValues): BadAttribute =>
@@ -22,11 +19,12 @@ export const sendsNoMessages = (slug: string): BadAttribute =>
   });
 
 /** A script has no times, and is always drawn downwards, with all its participants. */
-export function checkForScript({ from, until, nodes, direction }: Overrides & { readonly direction: string }): void {
+export function checkForScript({ from, until, nodes, only, direction }: Overrides): void {
   const given = {
     from: from < Infinity,
     until: until < Infinity,
     nodes: nodes !== '',
+    only: only !== '',
     direction: direction === 'right',
   };
   const [attribute] = Object.entries(given).find(([, isGiven]) => isGiven) ?? [];

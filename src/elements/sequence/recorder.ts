@@ -95,6 +95,7 @@ export class Recorder implements Recording {
     for (const [key, message] of this.#exchanges) if (!isKept(message)) this.#exchanges.delete(key);
     for (const lifeline of this.lifelines.values()) {
       lifeline.spans = lifeline.spans.filter(isKept);
+      lifeline.phases = lifeline.phases.filter(isKept);
       lifeline.timeouts = lifeline.timeouts.filter(isKept);
     }
   }
@@ -190,8 +191,7 @@ export class Recorder implements Recording {
     this.#lanes.forEach(({ id }, index) => {
       if (lanes[index]?.id === id || lanes.some((lane) => lane.id === id)) return;
       const removed = this.lifelines.get(id)!;
-      close(removed.spans, nowUs);
-      close(removed.timeouts, nowUs);
+      for (const intervals of [removed.spans, removed.phases, removed.timeouts]) close(intervals, nowUs);
     });
     for (const bar of this.#openBars.values())
       if (bar.untilUs === Infinity && !lanes.some(({ id, role }) => id === bar.lane && role !== 'crashed'))
@@ -203,7 +203,7 @@ export class Recorder implements Recording {
   #readLane(lane: Lane, nowUs: number): Lifeline {
     const { id, role, label, values, deadlineUs, addresses } = lane;
     let lifeline = this.lifelines.get(id);
-    if (!lifeline) this.lifelines.set(id, (lifeline = { id, addresses: [id], spans: [], timeouts: [] }));
+    if (!lifeline) this.lifelines.set(id, (lifeline = { id, addresses: [id], spans: [], phases: [], timeouts: [] }));
     if (addresses) {
       lifeline.addresses = addresses;
       for (const address of addresses) this.#laneIds.set(address, id);
@@ -219,7 +219,21 @@ export class Recorder implements Recording {
       close(timeouts, nowUs);
       if (deadlineUs !== undefined) timeouts.push({ fromUs: nowUs, untilUs: Infinity, deadlineUs });
     }
+    this.#readPhase(lifeline, lane, nowUs);
     return lifeline;
+  }
+
+  #readPhase({ id, phases }: Lifeline, { phase }: Lane, nowUs: number): void {
+    const expiry = openOf(phases)?.expiry;
+    if (expiry && expiry.timeUs <= nowUs) {
+      close(phases, expiry.timeUs);
+      this.#readRemark({ kind: 'event', lane: id, role: 'text', label: expiry.label }, expiry.timeUs);
+    }
+    const open = openOf(phases);
+    if (!phase || phase.label !== open?.label || phase.values?.['term'] !== open.values?.['term']) close(phases, nowUs);
+    if (!phase || (phase.expiry && phase.expiry.timeUs <= nowUs)) return;
+    if (open && open === openOf(phases)) Object.assign(open, phase);
+    else phases.push({ ...phase, fromUs: nowUs, untilUs: Infinity });
   }
 
   #readCuts({ network }: Networked, nowUs: number): void {

@@ -1,7 +1,7 @@
 /** What a sequence diagram is drawn from: the messages, roles, timeouts and partitions of a run. Times are in µs. */
 import type { LossReason } from '../../models/kernel/network-state.ts';
 import type { Role } from '../../scene/picture.ts';
-import type { MessageStyle, Remark, Term } from '../../story/notation.ts';
+import type { MessageStyle, Phase, Remark, Term } from '../../story/notation.ts';
 
 export interface Interval {
   readonly fromUs: number;
@@ -44,6 +44,7 @@ export interface Lifeline {
   readonly id: string;
   addresses: readonly string[];
   spans: Span[];
+  phases: (Phase & Interval)[];
   timeouts: Timeout[];
 }
 
@@ -72,6 +73,8 @@ export const overlaps = (a: Interval, b: Interval): boolean => a.fromUs <= b.unt
 
 export const contains = ({ fromUs, untilUs }: Interval, timeUs: number): boolean =>
   timeUs >= fromUs && timeUs <= untilUs;
+
+export const typeOf = ({ style }: RecordedMessage): string => style.type ?? style.label;
 
 export const hasExpired = ({ untilUs, deadlineUs }: Timeout): boolean => untilUs === deadlineUs;
 

@@ -45,7 +45,7 @@ export async function readSheet(request: PosterRequest): Promise<Sheet> {
     height: figure && !vertical ? figureHeight : naturalHeight(choices.rows, width, vertical),
     vertical,
   };
-  return new Sheet(replay, { ...choices, room, endUs, nowUs: toUs(nowMs), text, hasKey: false });
+  return Sheet.of(replay, { ...choices, room, endUs, nowUs: toUs(nowMs), text, hasKey: false });
 }
 
 export async function drawPoster(request: PosterRequest): Promise<Poster> {

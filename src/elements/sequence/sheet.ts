@@ -1,4 +1,6 @@
 /** One laid-out window of a sequence diagram. Only the playhead is redrawn as time passes. */
+import { gapTo } from '../../scene/layout/nearness.ts';
+import { fitted } from '../../scene/layout/widths.ts';
 import { futureOpacity } from '../../story/plot/axis.ts';
 import { group, label, shape } from '../../story/plot/shapes.ts';
 import type { Drawing, Shape } from '../../story/plot/shapes.ts';
@@ -10,9 +12,11 @@ import { excerptOf } from './excerpt.ts';
 import type { Excerpt, ExcerptOptions } from './excerpt.ts';
 import { capacityOf, clamp, Frame, phoneWidth } from './frame.ts';
 import type { Box, Room } from './frame.ts';
+import { edgesOf, strokeOf } from './label-rule.ts';
 import {
   crossesOf,
   drawArrow,
+  drawBreaks,
   drawCrosses,
   drawHairlines,
   drawHandler,
@@ -29,8 +33,9 @@ import { labelSizeIn, placeLabels } from './place-labels.ts';
 import type { PlacedLabel } from './place-labels.ts';
 import { contains } from './recording.ts';
 import type { RecordedMessage } from './recording.ts';
-import { dotBoxes, drawBars, drawDots, drawLinesAcross } from './remarks.ts';
+import { dotBoxes, drawBars, drawDot, drawDots, drawLinesAcross, drawPhases } from './remarks.ts';
 import type { Replay } from './replay.ts';
+import { foldMargins } from './story-window.ts';
 import { Words } from './words.ts';
 
 export interface SheetOptions extends ExcerptOptions {
@@ -72,38 +77,42 @@ export class Sheet {
   readonly labels: readonly PlacedLabel[];
   /** Absent if the window is the whole run, or a figure's story. */
   readonly overview: Overview | undefined;
+  readonly #cost: number;
   readonly #axis: Axis;
   readonly #handler: HandlerMark | undefined;
+  readonly #key: readonly Shape[];
   readonly #fixed: Shape;
   readonly #labelShapes: readonly Shape[];
 
+  /** A strip folds its silences only as far as that makes room for more labels. */
+  static of(replay: Replay, options: SheetOptions): Sheet {
+    if (!options.figure || options.room.vertical) return new Sheet(replay, options);
+    let best = new Sheet(replay, { ...options, foldMargin: Infinity });
+    for (const foldMargin of best.frame.isStrip ? foldMargins : [undefined]) {
+      const next = best.#cost > 1 ? new Sheet(replay, { ...options, foldMargin }) : best;
+      if (next.#cost < best.#cost) best = next;
+    }
+    return best;
+  }
+
   constructor(replay: Replay, options: SheetOptions) {
-    const { room, endUs, text, oldFuture } = options;
-    const excerpt = excerptOf(
-      replay,
-      options,
-      (room.vertical ? room.height : room.width) - 32,
-      capacityOf(room, !!options.figure),
-    );
+    const { room, endUs, text, oldFuture, handler, nowUs } = options;
+    const length = (room.vertical ? room.height : room.width) - 32;
+    const excerpt = excerptOf(replay, options, length, capacityOf(room, !!options.figure));
     const { isInFigure } = excerpt;
     const words = new Words(text, replay.names, excerpt);
     const note = options.hasKey ? '' : words.omissions(excerpt, 'short');
     const hasOverview = !isInFigure && (note !== '' || excerpt.fromUs > 0 || excerpt.untilUs < endUs);
-    const frame = new Frame(
-      excerpt,
-      room,
-      excerpt.lifelines.map(({ id }) => words.name(id)),
-      hasOverview,
-    );
+    const names = excerpt.lifelines.map(({ id }) => words.name(id));
+    const frame = new Frame(excerpt, room, names, hasOverview);
     this.replay = replay;
     this.options = options;
     this.excerpt = excerpt;
     this.words = words;
     this.frame = frame;
     this.overview = hasOverview ? drawOverview(frame, replay.recording, endUs, words, note) : undefined;
-    this.#axis = new Axis(frame, words, isInFigure ? note : '');
+    this.#axis = new Axis(frame, words);
 
-    const { handler, nowUs } = options;
     const lane = handler && replay.notation.lanes(handler.state, nowUs).find(({ id }) => id === handler.node);
     this.#handler = lane && frame.lanes.has(lane.id) && contains(excerpt, nowUs) ? { lane, timeUs: nowUs } : undefined;
 
@@ -113,12 +122,10 @@ export class Sheet {
       ...this.#axis.foldLabels.map(({ box }) => box),
       ...dotBoxes(frame),
     ];
-    this.labels = placeLabels(
-      frame,
-      annotationsOf(frame, words, this.#handler),
-      obstacles,
-      replay.notation.maxLabels ?? (isInFigure ? 9 : room.width < phoneWidth && !room.vertical ? 4 : 7),
-    );
+    const max = replay.notation.maxLabels ?? (isInFigure ? 14 : room.width < phoneWidth && !room.vertical ? 4 : 7);
+    const { labels, loss } = placeLabels(frame, annotationsOf(frame, words, this.#handler), obstacles, max);
+    this.labels = labels;
+    this.#cost = loss + frame.folds.length + (this.#axis.hasScale ? 0 : 20);
     this.#labelShapes = this.labels.map(({ box, text: content, token }) =>
       label(box.x + box.width / 2, box.y + 12, content, {
         size: labelSizeIn(frame),
@@ -127,20 +134,33 @@ export class Sheet {
         token,
       }),
     );
+    this.#key = isInFigure ? [this.#drawKey(note, crosses.length > 0)] : [];
     const faint = oldFuture && !isInFigure ? drawOldFuture(frame, oldFuture) : [];
     this.#fixed = this.#compose([
       ...drawOutages(frame),
+      ...drawPhases(frame),
       clipped('labels', [
         clipped('folds', [...drawHairlines(frame), ...faint, ...drawLifelines(frame), ...drawBars(frame)]),
         clipped(
           'folds',
           [...excerpt.arrows].flatMap((message) => drawArrow(frame, message)),
         ),
+        ...(frame.isStrip ? drawBreaks(frame, [...frame.lanes.values()], 4) : []),
         ...drawLinesAcross(frame),
       ]),
+      ...this.labels.flatMap(({ isMoment, anchors, token }) => (isMoment ? drawDot(frame, anchors[0]!, token) : [])),
       ...drawDots(frame),
       ...drawCrosses(frame, crosses),
     ]);
+  }
+
+  /** In a figure: what is left out, and the symbols that no label names. */
+  #drawKey(note: string, hasCrosses: boolean): Shape {
+    const { frame, words, labels } = this;
+    const lost = words.term({ label: 'lost' });
+    const cross = hasCrosses && labels.every(({ text }) => text !== lost) && `× ${lost}`;
+    const key = [note, cross, frame.folds.length > 0 && words.term({ label: 'short-folds' })].filter(Boolean);
+    return label(0, frame.room.height - 3, fitted(key.join(' · '), 12, 400, frame.room.width));
   }
 
   /** Lines are clipped around labels instead of being painted over, because the page's background colour is unknown. */
@@ -181,6 +201,7 @@ export class Sheet {
       clipPath('past', this.#slice(frame.start - overhang, now < frame.end ? now : now + overhang)),
       clipPath('future', this.#slice(now, frame.end)),
       this.#fixed,
+      ...this.#key,
       group(this.#labelShapes.filter((_, at) => lastTimeOf(this.labels[at]!) <= horizonUs)),
       ...(this.overview ? [this.overview.draw(horizonUs)] : []),
       clipped('folds', bold ? [clipped('labels', drawArrow(frame, bold, 'text', 2.6))] : []),
@@ -195,16 +216,11 @@ export class Sheet {
    * The message nearest to a point, within touch distance. An arrow wins over a hairline that is only slightly nearer.
    */
   messageAt(x: number, y: number): RecordedMessage | undefined {
-    const [along, across] = this.frame.point([x, y]);
+    const point = edgesOf({ x, y, width: 0, height: 0 });
     let nearest: { message?: RecordedMessage; distance: number } = { distance: 14 };
     for (const message of this.excerpt.messages) {
-      const [from, to] = this.frame.route(message);
-      const dx = to[0] - from[0];
-      const dy = to[1] - from[1];
-      const share = clamp(((along - from[0]) * dx + (across - from[1]) * dy) / (dx * dx + dy * dy || 1), 0, 1);
-      const distance =
-        Math.hypot(from[0] + share * dx - along, from[1] + share * dy - across) +
-        (this.excerpt.arrows.has(message) ? 0 : 3);
+      const line = strokeOf(this.frame, this.frame.route(message));
+      const distance = gapTo(point, line) + (this.excerpt.arrows.has(message) ? 0 : 3);
       if (distance < nearest.distance) nearest = { message, distance };
     }
     return nearest.message;

@@ -1,16 +1,22 @@
 /** The window of a sequence inside a figure: the whole story at once, without the routine messages that would bury it. */
 import { groupBy } from '../../models/kernel/group-by.ts';
 import { FoldedTime } from './folded-time.ts';
-import { hasExpired, isStopped, overlaps } from './recording.ts';
+import { contains, hasExpired, typeOf } from './recording.ts';
 import type { Interval, Lifeline, RecordedMessage } from './recording.ts';
 import { instant, medianHopUs } from './window.ts';
 import type { TimeWindow, WindowInput } from './window.ts';
 
-/** In hops. A story up to `toScale` has no folds. The silence after a fault is often the lesson, so it keeps more room. */
-const folding = {
-  calm: { toScale: 20, minSilence: 7, margin: 2 },
-  faulty: { toScale: 45, minSilence: 13, margin: 5 },
-};
+/** More arrows than this leave no room for their labels on a phone. */
+export const maxStoryArrows = 12;
+/** In hops: how much of a silence stays on each side of its fold. A silence is often the lesson, so more is better. */
+export const foldMargins = [6, 3, 1.5, 0.8];
+
+export interface StoryOptions {
+  readonly keepsRoutine?: boolean;
+  /** The types of message that the author chose, each with an optional sender. */
+  readonly types?: readonly string[];
+  readonly foldMargin?: number;
+}
 
 /** Free play after the ending turns pages of the story's length, each starting with half of the last one. */
 function pageOf(story: Interval, { bounds, nowUs }: WindowInput): Interval & Pick<TimeWindow, 'valid'> {
@@ -25,14 +31,22 @@ function pageOf(story: Interval, { bounds, nowUs }: WindowInput): Interval & Pic
   return { fromUs, untilUs: endUs, valid: { fromUs: 0, untilUs: story.untilUs } };
 }
 
+/** Whether a message only repeats the one before it: as a further loss or, in a crowd, within three hops. */
+function repeats({ loss, style, fromUs, dueUs }: RecordedMessage, before: RecordedMessage, isCrowded: boolean) {
+  if (loss && before.loss && style.weight !== 'story') return true;
+  const isSoon = fromUs - before.fromUs < 3 * (dueUs - fromUs);
+  return isCrowded && isSoon && !before.loss && before.style.weight !== 'routine';
+}
+
 /** The messages that are not routine, their replies, and the routine ones that explain a change. */
 function telling(messages: readonly RecordedMessage[], lifelines: readonly Lifeline[]): RecordedMessage[] {
-  const repeatedLosses = new Set(
-    [...groupBy(messages, ({ from, to, style }) => `${from} ${to} ${style.label}`).values()].flatMap((alike) =>
-      alike.filter(({ loss, style }, at) => loss && alike[at - 1]?.loss && style.weight !== 'story'),
+  const kinds = groupBy(messages, ({ from, to, style }) => JSON.stringify([from, to, style.label, style.values]));
+  const repeated = new Set(
+    [...kinds.values()].flatMap((alike) =>
+      alike.slice(1).filter((message, at) => repeats(message, alike[at]!, messages.length > maxStoryArrows)),
     ),
   );
-  const rest = messages.filter((message) => !repeatedLosses.has(message));
+  const rest = messages.filter((message) => !repeated.has(message));
   const kept = new Set<RecordedMessage>();
   for (const exchange of groupBy(rest, (message) => message.exchange).values())
     for (const [at, message] of exchange.entries()) {
@@ -56,21 +70,21 @@ export function storyWindow(
   input: WindowInput,
   story: Interval,
   lifelines: readonly Lifeline[],
-  keepsRoutine = false,
+  { keepsRoutine = false, types = [], foldMargin: margin = 3 }: StoryOptions,
 ): TimeWindow {
   const page = pageOf(story, input);
   const fromUs = Math.max(page.fromUs, input.run.fromUs);
   const untilUs = Math.min(page.untilUs, input.run.untilUs);
   const inside = input.messages.filter((message) => message.untilUs > fromUs && message.fromUs < untilUs);
-  const messages = keepsRoutine ? inside : telling(inside, lifelines);
-  const hasFault = lifelines.some(({ spans }) => spans.some((span) => isStopped(span) && overlaps(span, page)));
-  const folds = folding[hasFault || inside.some(({ loss }) => loss) ? 'faulty' : 'calm'];
+  const isChosen = (message: RecordedMessage): boolean =>
+    message.untilUs <= untilUs && ['', `${message.from}:`].some((sender) => types.includes(sender + typeOf(message)));
+  const told = keepsRoutine ? inside : telling(inside, lifelines);
+  // The author chose the messages for the story, and not for what a reader does after it.
+  const messages = types.length > 0 && input.nowUs <= story.untilUs ? told.filter(isChosen) : told;
+  const hidden = inside.filter((message) => !messages.includes(message));
+  const hides = hidden[0] && (hidden.every(({ style }) => style.weight === 'routine') ? 'routine' : 'messages');
   const hopUs = Math.max(medianHopUs(messages) || (untilUs - fromUs) / 12, (untilUs - fromUs) / 1e4, 1);
-  const changesUs = input.changesUs.filter((timeUs) => timeUs > fromUs && timeUs < untilUs);
-  const busy =
-    untilUs - fromUs <= folds.toScale * hopUs
-      ? [{ fromUs, untilUs }]
-      : [...messages, ...[fromUs - hopUs, untilUs + hopUs, ...changesUs].map(instant)];
-  const time = new FoldedTime(busy, hopUs, folds);
-  return { fromUs, untilUs, valid: page.valid, time, messages, hidesRoutine: messages.length < inside.length };
+  const instants = [fromUs, untilUs, ...input.changesUs.filter((timeUs) => contains(page, timeUs))].map(instant);
+  const time = new FoldedTime([...messages, ...instants], hopUs, { margin, minSilence: 2 * margin + 2 });
+  return { fromUs, untilUs, valid: page.valid, time, messages, hides };
 }

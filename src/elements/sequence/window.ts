@@ -14,7 +14,8 @@ export interface TimeWindow extends Readonly<Interval> {
   readonly valid: Interval;
   /** The request being followed. */
   readonly request?: string;
-  readonly hidesRoutine?: boolean;
+  /** Which messages a figure leaves out: only routine ones, or also others. */
+  readonly hides?: 'routine' | 'messages' | undefined;
 }
 
 export interface WindowInput {

@@ -19,8 +19,13 @@ export class Words {
   /** One unit for the whole axis. */
   readonly unit: keyof typeof usPer;
   readonly #decimals: number;
+  /** A figure about a single key has no need, and no room, to repeat it before each value. */
+  readonly #hasOneKey: boolean;
 
-  constructor(text: Translate, name: DisplayNames, { untilUs, time, isInFigure }: TimeWindow & Partial<Excerpt>) {
+  constructor(text: Translate, name: DisplayNames, excerpt: TimeWindow & Partial<Excerpt>) {
+    const { untilUs, time, isInFigure, messages, remarks = [] } = excerpt;
+    const terms = isInFigure ? [...messages.map(({ style }) => style), ...remarks] : [];
+    this.#hasOneKey = new Set(terms.flatMap(({ values }) => values?.['key'] ?? [])).size === 1;
     this.text = text;
     this.name = name;
     // A figure's unit must not depend on its switch, which changes the messages.
@@ -39,15 +44,20 @@ export class Words {
     const own = label === 'violated' ? said('invariant') : label.startsWith('custom-') && said('text');
     const key = typeof values?.['key'] === 'string' && { key: keyName(this.name, values['key']) };
     const value = key && typeof values['value'] === 'string' && { value: valueName(this.name, values['value']) };
-    return this.text(`sequence.${label}`, values && { ...values, ...own, ...key, ...value });
+    const text = this.text(`sequence.${label}`, values && { ...values, ...own, ...key, ...value });
+    return key && this.#hasOneKey ? text.replace(`${key.key}=`, '') : text;
   }
 
   /** Describes what was omitted, either in sentences for the legend or in short form. */
-  omissions({ request, hidesClients, hidesRoutine, omitted }: Excerpt, form: 'key' | 'short' = 'key'): string {
+  omissions({ request, hidesClients, hides, omitted }: Excerpt, form: 'key' | 'short' = 'key'): string {
     const values = { count: omitted, id: Number(request?.slice(1)) };
-    return ([request !== undefined && 'request', omitted > 0 && 'omitted', hidesClients && 'clients'] as const)
+    // A strip has one row for this, so two kinds of hidden message share a note.
+    const hidden = hides && this.term({ label: hidesClients ? 'short-messages' : `short-${hides}` });
+    return (
+      [request !== undefined && 'request', omitted > 0 && 'omitted', hidesClients && !hides && 'clients'] as const
+    )
       .flatMap((what) => (what ? this.term({ label: `${form}-${what}`, values }) : []))
-      .concat(hidesRoutine ? this.term({ label: 'short-routine' }) : [])
+      .concat(hidden ?? [])
       .join(form === 'key' ? ' ' : ' · ');
   }
 

@@ -3,15 +3,17 @@ import type { Coordinator, Message, Participant, TwoPhaseCommitState } from '../
 import { roleWhileUp } from '../../story/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../../story/notation.ts';
 
-function coordinatorLane(coordinator: Coordinator): Lane {
+function coordinatorLane(coordinator: Coordinator, hasStandby: boolean): Lane {
   const role = roleWhileUp(coordinator, coordinator.role === 'leader' ? 'acting-primary' : 'primary');
-  return { id: coordinator.id, role, ...(role === 'acting-primary' && { label: 'leads' }) };
+  const phase = hasStandby && ({ role, label: 'phase-leader' } as const);
+  return { id: coordinator.id, role, ...(role === 'acting-primary' && { label: 'leads', phase }) };
 }
 
 const participantLane = (participant: Participant): Lane => ({
   id: participant.id,
   role: roleWhileUp(participant, participant.inDoubt.size > 0 ? 'warn' : 'replica'),
   thick: participant.locks.size > 0,
+  phase: participant.locks.size > 0 && { role: 'replica', label: 'phase-locked' },
 });
 
 function styleOf(message: Message, { coordinators }: TwoPhaseCommitState): MessageStyle {
@@ -29,9 +31,9 @@ function styleOf(message: Message, { coordinators }: TwoPhaseCommitState): Messa
     case 'ack':
       return { role: 'idle', weight: 'story', label: 'ack' };
     case 'campaign':
-      return { role: 'primary', weight: 'story', label: 'vote-request', caption: 'asks-for-votes' };
+      return { role: 'primary', weight: 'story', label: 'campaign' };
     case 'promise':
-      return { role: 'primary', weight: 'story', label: 'yes', caption: 'say-yes' };
+      return { role: 'primary', weight: 'story', label: 'promise' };
     case 'store': {
       // The same message serves as a heartbeat.
       const isNews = coordinators.get(message.from)!.untold.size > 0;
@@ -44,9 +46,11 @@ function styleOf(message: Message, { coordinators }: TwoPhaseCommitState): Messa
 
 export const notation: Notation<TwoPhaseCommitState, Message> = {
   lanes: ({ coordinators, participants }) => [
-    ...[...coordinators.values()].map(coordinatorLane),
+    ...[...coordinators.values()].map((each) => coordinatorLane(each, coordinators.size > 1)),
     ...[...participants.values()].map(participantLane),
   ],
   message: styleOf,
+  remark: (type, { node: lane, reason }) =>
+    type === 'tpc.decide' && reason === 'timeout' ? { kind: 'event', lane, role: 'text', label: 'timeout' } : null,
   thickMeans: 'thick-lock',
 };

@@ -28,7 +28,12 @@ export const figures = figureScenarios('abd', {
     captions: [
       { fromMs: 1200, stillMs: 1360, text: 'abd.note.writing', when: 'writing' },
       { fromMs: 1380, text: 'abd.note.first-reads', when: 'writing; first-reads' },
-      { fromMs: 1580, text: 'abd.note.first-saw-both', when: 'first-saw-both; skip-write-back=false' },
+      {
+        fromMs: 1580,
+        text: 'abd.note.first-saw-both',
+        when: 'first-saw-both; skip-write-back=false',
+        mark: 'abd.figure.linearizability.mark-first-saw-both',
+      },
       { fromMs: 1580, text: 'abd.note.skips', when: 'first-saw-both; skip-write-back=true' },
       { fromMs: 1850, text: 'abd.note.second-follows', when: 'second-follows' },
       {

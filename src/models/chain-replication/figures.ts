@@ -22,10 +22,21 @@ export const figures = figureScenarios('chain-replication', {
     endMs: 1950,
     captions: [
       { fromMs: 0, stillMs: 250, text: 'chain-replication.note.intact', when: 'intact' },
-      { fromMs: 550, stillMs: 800, text: 'chain-replication.note.blocked', when: 'blocked' },
+      {
+        fromMs: 550,
+        stillMs: 800,
+        text: 'chain-replication.note.blocked',
+        when: 'blocked',
+        mark: 'chain-replication.figure.head-to-tail.mark-blocked',
+      },
       { fromMs: 900, text: 'chain-replication.note.tail', when: 'blocked; read-anywhere=false' },
       { fromMs: 900, text: 'chain-replication.note.any', when: 'blocked; read-anywhere=true' },
-      { fromMs: 1400, text: 'chain-replication.note.bypassed', when: 'bypassed; linearizability=true' },
+      {
+        fromMs: 1400,
+        text: 'chain-replication.note.bypassed',
+        when: 'bypassed; linearizability=true',
+        mark: 'chain-replication.figure.head-to-tail.mark-bypassed',
+      },
       {
         fromMs: 1700,
         text: 'chain-replication.note.finished',

@@ -145,7 +145,7 @@ export const figures = figureScenarios('checkout', {
       { fromMs: 800, text: 'checkout.note.left-held', when: 'declined; held=1; notes=0' },
     ],
     pacing: [{ fromMs: 210, pace: 80 }],
-    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', from: '150ms' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', from: '190ms' }, height: 176 },
     question: { name: 'on-failure', values: 'stop undo', position: 1 },
   },
 });

@@ -21,7 +21,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 140, text: 'raft-cluster.note.elected', when: 'elected' },
       { fromMs: 186, text: 'raft-cluster.note.no-majority', when: 'too-few' },
     ],
-    strip: { slug: 'sequence', attributes: {}, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', only: 'vote-request yes' }, height: 176 },
     question: {
       values: 'never 157ms',
       target: 'outage',
@@ -54,7 +54,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 450, text: 'raft-cluster.note.replaced', when: 'replaced' },
       { fromMs: 600, text: 'raft-cluster.note.unnoticed', when: 'unnoticed; election-timeout=30s 60s' },
     ],
-    strip: { slug: 'sequence', attributes: { routine: '' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { only: 'heartbeat', routine: '' }, height: 176 },
     question: {
       values: 'never 220ms',
       target: 'patience',
@@ -81,9 +81,14 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 150, text: 'raft-cluster.note.asks', when: 'asks' },
       { fromMs: 150, text: 'raft-cluster.note.tied', when: 'tied' },
       { fromMs: 186, text: 'raft-cluster.note.head-start', when: 'head-start' },
-      { fromMs: 300, text: 'raft-cluster.note.tied-again', when: 'tied-again' },
+      {
+        fromMs: 300,
+        text: 'raft-cluster.note.tied-again',
+        when: 'tied-again',
+        mark: 'raft-cluster.figure.tied-votes.mark-tied-again',
+      },
     ],
-    strip: { slug: 'sequence', attributes: {}, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', only: 'vote-request yes' }, height: 176 },
     question: { name: 'election-timeout', values: '150ms 150ms; 150ms 300ms' },
   },
   'majority-commit': {
@@ -148,7 +153,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 1600, text: 'raft-cluster.note.order-stranded', when: 'two-terms; order-stranded' },
       { fromMs: 1600, text: 'raft-cluster.note.order-discarded', when: 'healed; order-discarded' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n3 n1 n2' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n3 n1 n2', only: 'entries' }, height: 176 },
     question: { values: 'never 1600ms', target: 'repair', actions: [{ timeMs: 1600, action: 'heal' }], position: 1 },
   },
   'election-restriction': {
@@ -197,7 +202,12 @@ export const figures = figureScenarios('raft-cluster', {
     endMs: 410,
     captions: [
       { fromMs: 287, stillMs: 312, text: 'raft-cluster.note.sequences', when: 'commits' },
-      { fromMs: 328, text: 'raft-cluster.note.no-gaps', when: 'no-gaps' },
+      {
+        fromMs: 328,
+        text: 'raft-cluster.note.no-gaps',
+        when: 'no-gaps',
+        mark: 'raft-cluster.figure.total-order-broadcast.mark-no-gaps',
+      },
       { fromMs: 405, text: 'raft-cluster.note.same-order', when: 'same-order' },
       { fromMs: 405, text: 'raft-cluster.note.other-order', when: 'other-order' },
     ],
@@ -205,7 +215,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 339, pace: 6 },
       { fromMs: 360, pace: 40 },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2', only: 'entries' }, height: 176 },
     question: {
       values: 'never 291ms',
       target: 'late',

@@ -18,7 +18,7 @@ export const figures = figureScenarios('two-phase-commit', {
       { fromMs: 175, text: 'two-phase-commit.note.all-commit', when: 'all-commit' },
       { fromMs: 500, text: 'two-phase-commit.note.timed-out', when: 'timed-out' },
     ],
-    strip: { slug: 'sequence', attributes: {}, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'p1 c1 p2', only: 'prepare yes no commit abort' }, height: 176 },
     question: {
       values: 'never 105ms',
       target: 'fault',
@@ -47,7 +47,7 @@ export const figures = figureScenarios('two-phase-commit', {
       { fromMs: 160, text: 'two-phase-commit.note.all-abort', when: 'all-abort' },
       { fromMs: 300, text: 'two-phase-commit.note.no-unheard', when: 'no; timed-out' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'c1 p1 p2' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'p1 c1 p2' }, height: 176 },
     question: {
       values: 'never 50ms',
       target: 'fault',
@@ -114,7 +114,11 @@ export const figures = figureScenarios('two-phase-commit', {
       { fromMs: 515, text: 'two-phase-commit.note.standby-finished', when: 'taken-over' },
       { fromMs: 1125, text: 'two-phase-commit.note.no-majority', when: 'two-down; blocked' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'c1 c2 c3 p1' }, height: 176 },
+    strip: {
+      slug: 'sequence',
+      attributes: { nodes: 'c1 c2 c3 p1', only: 'c1:replicate c2:commit c3:campaign' },
+      height: 176,
+    },
     question: {
       values: 'never 200ms',
       target: 'second',

@@ -3,6 +3,7 @@ import { runCommand } from '../../../src/cli/main.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { drawStrip } from '../../../src/document/source/figure-strip.ts';
+import { Sheet } from '../../../src/elements/sequence/sheet.ts';
 import { BadAttribute } from '../../../src/story/checks/bad-attribute.ts';
 import { namedFigure } from '../../../src/story/figure/span.ts';
 import { momentOf } from '../../../src/story/moment.ts';
@@ -12,6 +13,7 @@ import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { assertClearCharts } from './chart-endings.ts';
+import { sequenceDefects, sheetAtEnd } from './sequence-defects.ts';
 import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 /** Of a strip on a screen of 360 px. */
@@ -30,8 +32,18 @@ async function pictureAtEnd({ concept, story, settings, span }: Diagram): Promis
 
 const wordsIn = ({ content }: Shape): string[] => (typeof content === 'string' ? [content] : content.flatMap(wordsIn));
 
+/** The second width is that of a screen of 390 px. */
+async function checkedSequence(diagram: Diagram) {
+  const sheet = await sheetAtEnd(diagram, stripWidth);
+  const { replay, options } = sheet;
+  const wider = Sheet.of(replay, { ...options, room: { ...options.room, width: stripWidth + 30 } });
+  assert.deepEqual([sequenceDefects(sheet), sequenceDefects(wider)], [[], []]);
+  return { drawing: sheet.draw(options.nowUs) };
+}
+
 async function stripWords(diagram: Diagram): Promise<string[]> {
-  const poster = await drawStrip(diagram, stripWidth, diagram.span!.endMs);
+  const isSequence = namedFigure(diagram)!.strip!.slug === 'sequence';
+  const poster = await (isSequence ? checkedSequence(diagram) : drawStrip(diagram, stripWidth, diagram.span!.endMs));
   if (poster instanceof BadAttribute) throw poster;
   assert.equal(poster!.drawing.height, namedFigure(diagram)!.strip!.height, 'the height that the loader reserves');
   return poster!.drawing.shapes.flatMap(wordsIn);
@@ -42,7 +54,7 @@ const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNam
 describe('the endings', () => {
   for (const [slug, names] of named)
     for (const name of names)
-      it(`of ${slug} ${name} differ in the picture, and cut no word of their strip`, async () => {
+      it(`of ${slug} ${name} differ in the picture, and have a legible strip`, async () => {
         const [first, second] = await positionsOf(await sharedFigure(slug, name));
         assert.ok((await pictureAtEnd(first)) !== (await pictureAtEnd(second)), 'they have the same picture');
         if (!namedFigure(first)!.strip) return;

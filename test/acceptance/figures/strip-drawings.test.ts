@@ -8,7 +8,8 @@ import { Sheet } from '../../../src/elements/sequence/sheet.ts';
 import { fetchWords } from '../../../src/story/languages/index.ts';
 import type { Shape } from '../../../src/story/plot/shapes.ts';
 import { assert } from '../../assert.ts';
-import { open, positionsOf, tagOf } from './support.ts';
+import { sequenceDefects, sheetAtEnd, textsOf } from './sequence-defects.ts';
+import { open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 const textOf = ({ content }: Shape): string => (typeof content === 'string' ? content : content.map(textOf).join(''));
 const textsIn = (shapes: Shape['content']): string[] =>
@@ -79,6 +80,63 @@ describe('a sequence diagram in a figure', () => {
       for (const { fromUs, untilUs } of [later, later.valid]) assert.ok(fromUs <= nowUs && nowUs <= untilUs);
       assert.equal(later.untilUs - later.fromUs, excerpt.untilUs - excerpt.fromUs);
     }
+  });
+});
+
+describe('the messages that an author chooses for a figure', () => {
+  const chosen = async (only: string) => sheetOf(await sharedFigure('two-phase-commit', 'atomic-commit'), { only });
+
+  it('are the only ones drawn, and the strip says so', async () => {
+    const sheet = await chosen('p1:yes, commit abort');
+    assert.equal(
+      sheet.excerpt.messages.map(({ from, style }) => `${from} ${style.label}`).join(),
+      'p1 yes,c1 commit,c1 commit',
+    );
+    assert.ok(wordsOf(sheet).some((text) => text.startsWith('Some messages hidden')));
+  });
+
+  it('must have a known type and sender', async () => {
+    await assert.rejects(chosen('?'), /only: "\?" matches no message. Choose a type from: prepare, yes, commit, ack/);
+    await assert.rejects(chosen('p9:yes'), /"p9:yes".*sender from: c1, p1, p2/);
+  });
+});
+
+describe('the check of a sequence strip', () => {
+  const strip = async (slug: string, name: string, edits = {}) =>
+    sheetAtEnd(await sharedFigure(slug, name), 326, edits);
+
+  for (const [text, target, down, defect] of [
+    ['write, token 2', 'write, token 1', 0, 'is not nearest to its arrow'],
+    ['resumes', 'lease expires', 0, 'is not nearest to its dot'],
+    ['resumes', 'rejects 1', 0, 'is not nearest to its lifeline'],
+    ['write, token 1', 'lease', 0, 'has a line through it'],
+    ['resumes', 'rejects 1', 16, 'touches another label'],
+  ] as const)
+    it(`finds a label that ${defect}`, async () => {
+      const sheet = await strip('network-partition', 'fencing-token');
+      const { box } = sheet.labels.find((label) => label.text === target)!;
+      const moved = sheet.labels.map((label) =>
+        label.text === text ? { ...label, box: { ...box, y: box.y + down } } : label,
+      );
+      assert.ok(sequenceDefects(sheet, moved).includes(`"${text}" ${defect}`));
+    });
+
+  it('finds a bar, wedge, cross, event or message without its name, and an axis without times', async () => {
+    const sheet = await strip('raft-cluster', 'deposed-leader');
+    const without = (pattern: string) =>
+      sequenceDefects(
+        sheet,
+        sheet.labels,
+        textsOf(sheet).filter(({ content }) => !String(content).match(pattern)),
+      );
+    for (const name of ['leads term 2', 'election timeout', 'lost', 'partition', 'steps down', 'Tokyo'])
+      assert.deepEqual(without(name), [`"${name}" is missing`]);
+    assert.deepEqual(without('^1'), ['the axis needs two times in one row']);
+  });
+
+  it('finds too many messages', async () => {
+    const sheet = await strip('raft-cluster', 'tied-votes', { only: '' });
+    assert.ok(sequenceDefects(sheet).includes('there are more than twelve messages'));
   });
 });
 

@@ -49,7 +49,7 @@ describe('the strip of a two-phase-commit figure', () => {
 
   it('has the language and the names of the figure', async () => {
     const figure = await show(tag('lang="de" names="p1=Kasse"'));
-    await until(() => /Koordinator.*Kasse/.test(wordsOf(figure)), 'the names');
+    await until(() => /Kasse.*Koordinator/.test(wordsOf(figure)), 'the names');
   });
 
   it('gives way to the author’s own', async () => {

@@ -50,6 +50,7 @@ export const strings: Translation<typeof english> = {
   'abd.figure.linearizability': 'Linearisierbarkeit',
   'abd.figure.linearizability.question': 'Ohne Write-back',
   'abd.figure.linearizability.readout-1': 'Linearisierbar',
+  'abd.figure.linearizability.mark-first-saw-both': 'schreibt zurück',
   'abd.note.writing': 'Ein neuer Wert kann ein Replikat lange vor den anderen erreichen.',
   'abd.note.first-reads': 'Inzwischen liest {n2} von einer Mehrheit.',
   'abd.note.first-saw-both': 'Die Antworten weichen ab, also schreibt {n2} die neuere zurück.',

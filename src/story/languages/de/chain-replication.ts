@@ -55,6 +55,8 @@ export const strings: Translation<typeof english> = {
     'Ein Server sendet einem neuen Nachfolger die offenen Schreibvorgänge. Wird er selbst zum Ende, bestätigt er sie.',
   'chain-replication.figure.head-to-tail': 'Kettenreplikation',
   'chain-replication.figure.head-to-tail.question': 'Überall lesen',
+  'chain-replication.figure.head-to-tail.mark-blocked': 'Absturz',
+  'chain-replication.figure.head-to-tail.mark-bypassed': 'Kette repariert',
   'chain-replication.note.intact': 'Jeder Schreibvorgang läuft vom Kopf zum Ende, das ihn bestätigt.',
   'chain-replication.note.blocked': 'Ein Server stürzt ab, und der nächste Wert bleibt stecken.',
   'chain-replication.note.tail': 'Gelesen wird nur am Ende, also sieht kein Client den unbestätigten Wert.',

@@ -366,6 +366,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.figure.tied-votes.question': 'Timeouts zufällig wählen',
   'raft-cluster.figure.tied-votes.readout-1': 'Leader',
   'raft-cluster.figure.tied-votes.readout-3': 'Term',
+  'raft-cluster.figure.tied-votes.mark-tied-again': 'neuer Term',
   'raft-cluster.note.tied': 'Jeder Server wählt sich selbst, also hat keiner die Mehrheit.',
   'raft-cluster.note.head-start':
     'Zufällige Timeouts geben einem Server Vorsprung, und er gewinnt. Ein Split Vote bleibt möglich, wiederholt sich aber selten.',
@@ -398,6 +399,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.has-order':
     '{n3} hat die Bestellung „Paris“ im Log und gewinnt. Ein Server stimmt nur für ein Log, das mindestens so aktuell ist wie seines.',
   'raft-cluster.figure.total-order-broadcast.question': 'Erste Nachricht verzögern',
+  'raft-cluster.figure.total-order-broadcast.mark-no-gaps': 'abgelehnt',
   'raft-cluster.note.sequences':
     'Der Leader nummeriert Nachrichten bei ihrer Ankunft und sendet sie den anderen Servern.',
   'raft-cluster.note.no-gaps':

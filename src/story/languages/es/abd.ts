@@ -49,6 +49,7 @@ export const strings: Translation<typeof english> = {
   'abd.figure.linearizability': 'Linealizabilidad',
   'abd.figure.linearizability.question': 'No reescribir',
   'abd.figure.linearizability.readout-1': 'Linealizable',
+  'abd.figure.linearizability.mark-first-saw-both': 'reescribe',
   'abd.note.writing': 'Una escritura puede llegar mucho antes a una réplica que al resto.',
   'abd.note.first-reads': 'Mientras tanto, {n2} lee de una mayoría.',
   'abd.note.first-saw-both': 'Las respuestas difieren, así que {n2} reescribe la más nueva.',

@@ -55,6 +55,8 @@ export const strings: Translation<typeof english> = {
     'Un servidor envía las escrituras pendientes a su nuevo sucesor. Si pasa a ser la cola, las confirma.',
   'chain-replication.figure.head-to-tail': 'Replicación en cadena',
   'chain-replication.figure.head-to-tail.question': 'Leer de cualquiera',
+  'chain-replication.figure.head-to-tail.mark-blocked': 'cae un servidor',
+  'chain-replication.figure.head-to-tail.mark-bypassed': 'cadena reparada',
   'chain-replication.note.intact': 'Cada escritura va de la cabeza a la cola, que la confirma.',
   'chain-replication.note.blocked': 'Un servidor se cae y la siguiente escritura se atasca.',
   'chain-replication.note.tail': 'Solo la cola responde lecturas, así que ningún cliente ve la escritura pendiente.',

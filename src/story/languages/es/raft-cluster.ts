@@ -366,6 +366,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.figure.tied-votes.question': 'Usar plazos aleatorios',
   'raft-cluster.figure.tied-votes.readout-1': 'Líder',
   'raft-cluster.figure.tied-votes.readout-3': 'Mandato',
+  'raft-cluster.figure.tied-votes.mark-tied-again': 'otro mandato',
   'raft-cluster.note.tied': 'Cada servidor se vota a sí mismo, y ninguno logra la mayoría.',
   'raft-cluster.note.head-start':
     'Los plazos aleatorios dan ventaja a un servidor, que gana. El voto dividido sigue siendo posible, pero rara vez se repite.',
@@ -398,6 +399,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.has-order':
     '{n3} ha registrado el pedido «Paris» y gana. Un servidor solo vota por un registro al menos tan actualizado como el suyo.',
   'raft-cluster.figure.total-order-broadcast.question': 'Retrasar el primer mensaje',
+  'raft-cluster.figure.total-order-broadcast.mark-no-gaps': 'rechazado',
   'raft-cluster.note.sequences': 'El líder numera los mensajes según llegan y los envía a los demás servidores.',
   'raft-cluster.note.no-gaps':
     'Un mensaje llega a {n2} fuera de orden. El registro no admite huecos, así que se rechaza y se reenvía.',

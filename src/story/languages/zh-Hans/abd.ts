@@ -47,6 +47,7 @@ export const strings: Translation<typeof english> = {
   'abd.figure.linearizability': '线性一致性',
   'abd.figure.linearizability.question': '跳过回写',
   'abd.figure.linearizability.readout-1': '线性一致',
+  'abd.figure.linearizability.mark-first-saw-both': '写回',
   'abd.note.writing': '一次写入可能先到一个副本，很久才到其余副本。',
   'abd.note.first-reads': '与此同时，{n2} 从多数派读取。',
   'abd.note.first-saw-both': '回复不一致，于是 {n2} 回写较新的值。',

@@ -51,6 +51,8 @@ export const strings: Translation<typeof english> = {
   'chain-replication.text.rule-5': '服务器把待确认的写入发给新的后继；若自己成为链尾，则确认这些写入。',
   'chain-replication.figure.head-to-tail': '链式复制',
   'chain-replication.figure.head-to-tail.question': '从任意服务器读',
+  'chain-replication.figure.head-to-tail.mark-blocked': '服务器崩溃',
+  'chain-replication.figure.head-to-tail.mark-bypassed': '链已修复',
   'chain-replication.note.intact': '每次写入都从链头传到链尾，由链尾确认。',
   'chain-replication.note.blocked': '一台服务器崩溃，下一次写入卡住了。',
   'chain-replication.note.tail': '只有链尾响应读取，所以客户端看不到未完成的写入。',

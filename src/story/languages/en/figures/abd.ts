@@ -6,6 +6,7 @@ export const titles = {
 export const captions = {
   'abd.figure.linearizability.question': 'Skip the write-back',
   'abd.figure.linearizability.readout-1': 'Linearizable',
+  'abd.figure.linearizability.mark-first-saw-both': 'writes back',
   'abd.note.writing': 'A write can reach one replica long before the rest.',
   'abd.note.first-reads': 'Meanwhile, {n2} reads from a majority.',
   'abd.note.first-saw-both': 'The answers differ, so {n2} writes the newer one back.',

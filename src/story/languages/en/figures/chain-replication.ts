@@ -5,6 +5,8 @@ export const titles = {
 
 export const captions = {
   'chain-replication.figure.head-to-tail.question': 'Read from any server',
+  'chain-replication.figure.head-to-tail.mark-blocked': 'server crashes',
+  'chain-replication.figure.head-to-tail.mark-bypassed': 'chain repaired',
   'chain-replication.note.intact': 'Each write passes from the head to the tail, which confirms it.',
   'chain-replication.note.blocked': 'A server crashes, so the next write gets stuck.',
   'chain-replication.note.tail': 'Only the tail answers reads, so no client sees the unfinished write.',

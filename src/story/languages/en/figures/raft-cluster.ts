@@ -27,6 +27,7 @@ export const captions = {
   'raft-cluster.figure.tied-votes.question': 'Randomize the timeouts',
   'raft-cluster.figure.tied-votes.readout-1': 'Leader',
   'raft-cluster.figure.tied-votes.readout-3': 'Term',
+  'raft-cluster.figure.tied-votes.mark-tied-again': 'next term',
   'raft-cluster.note.tied': 'Every server votes for itself, so none gets a majority.',
   'raft-cluster.note.head-start':
     'Random timeouts let one server start first, and it wins. A split vote is still possible, but rarely repeats.',
@@ -59,6 +60,7 @@ export const captions = {
   'raft-cluster.note.has-order':
     '{n3} has logged the order “Paris”, and wins. A server votes only for a log at least as up to date as its own.',
   'raft-cluster.figure.total-order-broadcast.question': 'Delay the first message',
+  'raft-cluster.figure.total-order-broadcast.mark-no-gaps': 'rejected',
   'raft-cluster.note.sequences': 'The leader numbers each message as it arrives, and sends it to the other servers.',
   'raft-cluster.note.no-gaps':
     'A message reaches {n2} out of sequence. It is rejected and sent again, because a log cannot have gaps.',
