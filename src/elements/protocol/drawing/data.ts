@@ -175,8 +175,10 @@ export function drawData(moment: ProtocolMoment, layout: Layout, member: Member,
     width: widthPx * unit.x,
     depth: (to - from) * unit.z,
   });
+  // An arrow may use the room for a sign while there is none. On a low stage, it would otherwise be a stub.
+  const isBare = member.up && !label.clock && label.color === 'blue';
   return [
-    patch(50 * layout.scale, -extent.top - 8 * layout.scale, 12 * layout.scale),
+    patch(50 * layout.scale, isBare ? -54 * layout.scale : -extent.top - 8 * layout.scale, 12 * layout.scale),
     ...(layout.namedAbove.has(id) ? [] : [patch(Math.max(row, layout.width > 0 ? 44 : 24), 0, extent.name)]),
     ...(layout.tableLines > 0 && label.table?.length
       ? [drawTable(moment, layout, member, below(extent.name), into('tables'))]
