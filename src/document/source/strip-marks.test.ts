@@ -41,7 +41,7 @@ describe('the mark of a caption', () => {
     const { marks } = await open(
       '<ds-load-balancer scenario="horizontal-scaling" lang="de" names="b3=Köln"></ds-load-balancer>',
     );
-    assert.deepEqual(marks, [{ timeMs: 3000, text: 'Köln kommt hinzu', node: 'b3' }]);
+    assert.deepEqual(marks, [{ timeMs: 3000, text: 'Köln kommt hinzu', node: undefined }]);
   });
 
   it('gets a note from check if it has no strip, comes too early or is too long', async () => {

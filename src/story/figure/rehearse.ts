@@ -7,7 +7,7 @@ import { runInSlices } from '../run/slices.ts';
 import type { ToldStretch } from '../scripted.ts';
 import { startRun, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
-import { captionIndex, captionText, figureCaptions } from './captions.ts';
+import { captionIndex, captionText, figureCaptions, isNameable } from './captions.ts';
 import type { Conditions } from './conditions.ts';
 import { eventMs, markOf } from './marks.ts';
 import type { StripMark } from './marks.ts';
@@ -133,13 +133,21 @@ export async function rehearse<Config extends object, State>(
   const told = (caption: Caption | undefined, moment: Moment<State>): Caption | null =>
     caption ? { ...caption, text: captionText(caption, moment, story.concept.nodes(moment.state)) } : null;
   const run = startRun(story);
+  const starting = story.concept.nodes(run.timeline.state).slice();
   const beats: Beat[] = [];
   const add = (stretch: Stretch, moment: Moment<State>): void => {
     const caption = captions[stretch.caption];
     const first = caption?.untilMs === Infinity ? stretch.caption : (beats.at(-1)?.first ?? 0);
     const { markMs } = stretch;
     const mark = markMs === undefined ? markMs : markOf(caption!, markMs, moment, story.concept.nodes(moment.state));
-    beats.push({ ...stretch, text: told(caption, moment)?.text ?? '', first, ...(mark && { mark }) });
+    // Neither a stored rehearsal nor a copied source knows the id of a node that joins later.
+    const node = mark?.node && isNameable(mark.node, starting) ? mark.node : undefined;
+    beats.push({
+      ...stretch,
+      text: told(caption, moment)?.text ?? '',
+      first,
+      ...(mark && { mark: { ...mark, node } }),
+    });
   };
   const stored = namedFigure(markup) && storedBeats(store, given, story);
   for (const stretch of stored ?? []) add(stretch, momentOf(story, run));
