@@ -59,8 +59,12 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     // Only the pin and the arrow at the front have room for their names.
     if (!hasGains || slices.some((other) => at(other.to, 1).z > at(to, 1).z)) continue;
     const look = { role: 'text', priority: 'note', ground: 'rim', small: true } as const;
-    const pin = { at: { ...at(to, tokenRadius), y: 1.1 }, text: text('hash-ring.token-of', { name: nameOf(server) }) };
-    picture.label({ id: 'taken/pin', ...pin, side: 'right', ...look });
+    const { x, z } = at(to, tokenRadius);
+    const pin = {
+      at: { x: x + (x > 0 ? -1.1 : 1.1), y: 1.1, z },
+      text: text('hash-ring.token-of', { name: nameOf(server) }),
+    };
+    picture.label({ id: 'taken/pin', ...pin, side: 'centre', ...look });
     const arrow = {
       at: { ...at(to + Math.min(0.08, turns / 2), radii.plate + 0.3), y: 0 },
       text: text('hash-ring.next-token'),

@@ -61,7 +61,8 @@ export function drawLagBracket({ text, layout, picture }: Scene, [mark, other]: 
     { x: to, y: -0.3, z },
     { x: to, y: 0, z },
   ];
-  const label = labelOf(mark, { x: from + 0.5 * (to - from), y: -0.3, z }, text('message-queue.lag'), 'centre');
+  // Under the pile, no arrow leads to a result.
+  const label = labelOf(mark, { x: from + 0.88 * (to - from), y: -0.3, z }, text('message-queue.lag-short'), 'centre');
   picture.paint({ form: 'line', id: label.id, tone: ROLES[role].line, width: 0.08, over: true, points });
   picture.label({ ...label, link: label.id, role, priority: 'note', ground: 'disc', sure: true });
 }

@@ -10,14 +10,14 @@ import type { Scene } from './layout.ts';
 export function drawWatermark(
   scene: Scene,
   lane: Lane,
-  { height, width } = { height: 0.72, width: 0.06 },
+  { height, width, aside } = { height: 0.72, width: 0.06, aside: 0 },
 ): Point | undefined {
   const { state, layout, picture } = scene;
   const at = lane.placeOf(lane.highWatermark);
   if (at <= 0 || state.config.replicationFactor === 1 || !shows(scene, 'replicas')) return undefined;
   const copies = layout.rows.filter(({ partition }) => partition === lane.partition);
-  // It stands off the middle of the gap, where it would hide a bookmark.
-  const top = { x: tileX(layout, at - 0.5) + 1.8 * width, y: height * layout.size, z: copies[0]!.z - 0.2 };
+  // A thick bar stands off the middle of the gap, where it would hide a bookmark.
+  const top = { x: tileX(layout, at - 0.5) + aside, y: height * layout.size, z: copies[0]!.z - 0.2 };
   const points = [top, { x: top.x, z: copies.at(-1)!.z + DECK * layout.size }];
   picture.paint({ form: 'line', id: `${lane.id}/watermark`, tone: 'text', width, over: true, points });
   return top;

@@ -46,7 +46,7 @@ export const replicas: QueuePicture = {
         y: moment.tall ? 0.1 : -0.2,
         behind,
       });
-      const top = lane.isRead && drawWatermark(scene, lane, { height: 1.4, width: 0.11 });
+      const top = lane.isRead && drawWatermark(scene, lane, { height: 1.4, width: 0.11, aside: 0.2 });
       if (!top) continue;
       const name = watermarkName(moment, lane, top);
       picture.label({ ...name, priority: 'note' });

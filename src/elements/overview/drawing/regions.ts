@@ -43,7 +43,8 @@ function drawGround(moment: OverviewMoment, picture: PictureBuilder) {
     if (shows(moment, 'names'))
       picture.label({
         id: `region-${region + 1}/name`,
-        at: { x, y: -0.3, z: z + depth / 2 },
+        // Arrows between regions pass near the middle of the picture, so the name keeps to the outside.
+        at: { x: x + 0.27 * width * Math.sign(Math.round(x)), y: -0.3, z: z + depth / 2 },
         text: moment.text('overview.region', { region: region + 1 }),
         role: 'muted',
         priority: 'note',

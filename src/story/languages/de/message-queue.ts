@@ -14,6 +14,7 @@ export const strings: MessageQueueWords = {
   'role.consumer': 'Consumer',
   'message-queue.group': 'Gruppe {name}',
   'message-queue.lag': 'Consumer-Lag',
+  'message-queue.lag-short': 'Lag',
   'message-queue.rebalancing': 'Gruppe {name}: Rebalancing',
   'message-queue.waiting': '{count} ungesendet',
   'message-queue.output': 'aus',

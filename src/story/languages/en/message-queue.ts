@@ -14,6 +14,7 @@ export const firstWords = {
   'role.consumer': 'Consumer',
   'message-queue.group': 'Group {name}',
   'message-queue.lag': 'Consumer lag',
+  'message-queue.lag-short': 'Lag',
   'message-queue.rebalancing': 'Group {name} is rebalancing',
   'message-queue.waiting': '{count} unsent',
   'message-queue.output': 'out',

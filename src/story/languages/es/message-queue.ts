@@ -14,6 +14,7 @@ export const strings: MessageQueueWords = {
   'role.consumer': 'Consumidor',
   'message-queue.group': 'Grupo {name}',
   'message-queue.lag': 'Retraso del consumidor',
+  'message-queue.lag-short': 'Retraso',
   'message-queue.rebalancing': 'Grupo {name}: rebalanceo',
   'message-queue.waiting': '{count} sin enviar',
   'message-queue.output': 'salida',

@@ -14,6 +14,7 @@ export const strings: MessageQueueWords = {
   'role.consumer': '消费者',
   'message-queue.group': '组 {name}',
   'message-queue.lag': '消费者积压',
+  'message-queue.lag-short': '积压',
   'message-queue.rebalancing': '组 {name}：再均衡',
   'message-queue.waiting': '{count} 未发',
   'message-queue.output': '输出',

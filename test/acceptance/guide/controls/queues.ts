@@ -17,7 +17,7 @@ export const claims: ChapterClaims = {
 
 export const labels: ChapterLabels = {
   'stream-3': [/Email’s offset/, /Analytics’s offset/],
-  'stream-lag': [/Consumer lag/],
+  'stream-lag': [/\bLag\b/],
   'stream-5': [/Partition 0/, /Partition 1/, /Partition 2/],
   'stream-2': [/Email’s offset/, /Receipts sent/],
   'stream-exactly-once': [/Before the commit: nothing saved/, /After the commit: both saved/, /(?:Crash[^]*){2}/],

@@ -56,7 +56,7 @@ const unsent = ({ state }: Sight) =>
 
 /** Names of things, and the parts of longer phrases. */
 const names = [
-  ...'group lag output older results receipts bookmark bookmark-of transaction watermark dropped'.split(' '),
+  ...'group lag lag-short output older results receipts bookmark bookmark-of transaction watermark dropped'.split(' '),
   ...'down frozen idle working joining revoking waiting'.split(' ').map((state) => `state.${state}`),
   ...'record records copies message ack refusal settle reject commit join leave assignment end-commit end-abort request'
     .split(' ')

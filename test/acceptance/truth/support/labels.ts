@@ -122,7 +122,8 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^(\w+) (\d+)$/, 'prepare promise', ({ body }, type, n) => body.type === type && body.n === Number(n) && !body.accepted],
     typeAndValue('accept'),
   ],
-  abd: [[/^has (.+)$/, 'version', ({ body }, value) => body.version.value === value]],
+  abd: [[/^has (.+)$/, 'version', ({ body }, value) => body.version.value === value], [/^in flight$/, 'store']],
+  gossip: [[/^Repeat$/, 'push']],
   'chain-replication': [typeAndValue('write update read reply chain')],
   swim: [[/^ping (.+) for me$/, 'ping-req', ({ body }, target) => body.target === target], typeAndValue('ping ack')],
   chord: [
