@@ -7,13 +7,15 @@ import { spare } from './labels.ts';
 
 export interface LineEnd {
   readonly y: number;
-  readonly value?: string;
+  readonly value?: string | undefined;
   readonly name: string;
   readonly token: string;
 }
 
 /** In px: the height of a row of text, the gap after the line, and the gap between two labels. */
-const [row, indent, gap] = [13, 9, 5];
+const row = 13;
+const indent = 9;
+const gap = 5;
 
 const rowsOf = (name: string, width: number): string[] =>
   (textWidth(name, 12) > width / 5 ? inTwoLines(name) : name)

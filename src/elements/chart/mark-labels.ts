@@ -23,7 +23,7 @@ export interface MarkLabel extends Box {
 
 export const markRowHeight = 15;
 /** How many marks are considered, and how many of the best layouts are kept after each. */
-const [mostMarks, mostLayouts] = [24, 200];
+const most = { marks: 24, layouts: 200 };
 const costs = { shorter: 30, higher: 20 };
 
 /** Where two marks are close together, their labels can only point away from each other. */
@@ -54,14 +54,14 @@ export function placeMarkLabels(marks: readonly NamedMark[], xOf: (ms: number) =
   const ranked = [...marks].sort((a, b) => a.rank - b.rank);
   const distinct = ranked.filter((mark) => mark === ranked.find(({ texts }) => texts[0] === mark.texts[0]));
   let layouts = [{ labels: [] as MarkLabel[], cost: 0 }];
-  for (const mark of distinct.slice(0, mostMarks)) {
+  for (const mark of distinct.slice(0, most.marks)) {
     const places = placesOf(mark, Math.round(xOf(mark.fromMs)) + 0.5, room, rows);
     const longer = layouts.flatMap(({ labels, cost }) =>
       places
         .filter((place) => labels.every((other) => fitTogether(place, other)))
         .map((place) => ({ labels: [...labels, place], cost: cost + place.cost })),
     );
-    if (longer.length > 0) layouts = longer.sort((a, b) => a.cost - b.cost).slice(0, mostLayouts);
+    if (longer.length > 0) layouts = longer.sort((a, b) => a.cost - b.cost).slice(0, most.layouts);
   }
   return layouts[0]!.labels;
 }

@@ -200,6 +200,7 @@ export class TimeDrawing {
     // In a figure, a value must read as in the readout above it.
     const show = (value: number): string =>
       (isInFigure ? numberOf : measuredText)(value, unit, text.tag) + (unit === 'per-second' && !hasTitles ? '/s' : '');
+    const isNamedAtEnd = this.#hasMargin && horizonMs >= endMs;
     const values = lines
       .filter(({ style }) => style !== 'limit')
       .map((each) => ({ each, value: valueAt(each, timeMs, readouts[each.subject]) }))
@@ -211,14 +212,18 @@ export class TimeDrawing {
         const size = isWide && lines.length < 4 ? 14 : lines.length < 4 ? 13 : 12;
         const shown = value === null ? '–' : show(isInFigure ? value : rounded(each, value));
         const dots = value === null ? [] : [dot(at, each.stroke)];
-        return { at, y: at[1], value: shown, name, after: afterValue(name), token: each.ink, size, key: each, dots };
+        const after = isNamedAtEnd ? '' : afterValue(name);
+        return { at, value: shown, name, after, token: each.ink, size, key: each, dots };
       });
-    const isInMargin = this.#hasMargin && timeMs === endMs;
+    // The names stay in the margin. The values travel with the playhead, and join them at the ending.
+    const isInMargin = isNamedAtEnd && timeMs === endMs;
     const shapes = values.flatMap((each) => [...each.dots, ...(isInMargin ? [] : placer.place(each))]);
-    // A figure has no note that could explain the faint line.
-    const ghostEnd = this.#hasMargin && horizonMs >= endMs && this.#ghosts.get(values[0]!.key)!.at(-1)?.at(-1);
-    const ghost = ghostEnd ? [{ y: ghostEnd[1], name: text('chart.previous'), token: 'muted' }] : [];
-    const ends = [...(isInMargin ? values : []), ...ghost];
+    const ends = (isNamedAtEnd ? values : []).flatMap(({ key, at, value, name, token }) => {
+      const [y = bottom, before] = [this.#curves, this.#ghosts].map((all) => all.get(key)!.at(-1)?.at(-1)?.[1]);
+      const own = { y, name, token, ...(isInMargin && { y: at[1], value }) };
+      // A figure has no note that could explain the faint line.
+      return before === undefined ? [own] : [own, { y: before, name: text('chart.previous'), token: 'muted' }];
+    });
     const ceiling = this.#markLabels.some((mark) => mark.right > right) ? top - 4 : 0;
     shapes.push(...endLabels(ends, right, ceiling, this.size.width));
     for (const each of lines) {

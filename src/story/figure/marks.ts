@@ -31,7 +31,8 @@ export async function eventMs(
     let last = -1;
     for (const [at, ms] of times.slice(0, -1).entries()) if (!(await holdsAt(condition, ms))) last = at;
     if (last < 0) continue;
-    let [falseMs, trueMs] = [times[last]!, times[last + 1]!];
+    let falseMs = times[last]!;
+    let trueMs = times[last + 1]!;
     while (exactMs(trueMs - falseMs) > 0.001) {
       const ms = exactMs((falseMs + trueMs) / 2);
       if (await holdsAt(condition, ms)) trueMs = ms;
