@@ -236,7 +236,10 @@ export class TimeDrawing {
           isWide && bottleneck ? text('chart.can-do', { name: bottleneck, value }) : `${each.label} ${value}`;
         const after = last.y! > panel.max ? `${name} ↑` : name;
         const at = [this.#x(Number(last.x)), Math.max(top, panel.y(last.y!))] as const;
-        shapes.push(...placer.place({ at, after, anchors: ['end'], offset: 0, isOptional: !isInFigure }));
+        // In a figure, the other lines have their names at the end.
+        const atStart = { at: [left, Math.max(top, panel.y(known[0]!.y!))], after: each.label, offset: 2 } as const;
+        const atEnd = { at, after, anchors: ['end'], offset: 0, isOptional: true } as const;
+        shapes.push(...placer.place(isInFigure && last.y! <= panel.max ? atStart : atEnd));
       } else if (lines.length === 1 && unit === 'ms') {
         // Label the normal latency, which is too close to zero to read on an outage's scale.
         const calm = known[Math.min(known.length - 1, 4)]!;

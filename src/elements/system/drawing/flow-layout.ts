@@ -103,7 +103,7 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean, slop
       // The name of a part in front needs room too.
       depth: reach('back', 'front') + (isOneRow ? 0.6 : 1.6),
       radius: 0.9,
-      headroom: isOneRow ? 1.9 + slope : isChain ? 1.5 : 0.7,
+      headroom: isOneRow ? 1.9 + (isTall ? slope : 0) : isChain ? 1.5 : 0.7,
       elevation: 32,
       level: true,
       // Cropping would follow the piles as they come and go.

@@ -117,7 +117,7 @@ function drawNumbers(
     const at = { ...spot, y: isStacked ? (side === 'above' ? 0.68 : -0.68) * row : 0 };
     const look = { link: link.id, priority: 'detail', side, strong: true, small: name !== 'count' } as const;
     // On a phone, it has to fit between two names.
-    const lined = moment.tall && side === 'below' && !isLevel ? inTwoLines(words) : words;
+    const lined = moment.tall && side === 'below' ? inTwoLines(words) : words;
     picture.label(note(`${id}/${name}`, at, lined, { ...look, role: name === 'errors' ? 'fail' : 'text' }));
   });
 }

@@ -34,7 +34,7 @@ const looks: Looks = {
 /** A single row would leave most of a nearly square stage empty. */
 function slopeIn({ room, tall }: SystemMoment): number {
   const shape = room ? room.height / room.width : Infinity;
-  if (tall) return shape > 0.65 ? 0.45 : 0;
+  if (tall) return shape > 0.75 ? 0.45 : shape > 0.65 ? 0.25 : 0;
   return shape > 0.7 && shape < Infinity ? 0.55 : 0;
 }
 

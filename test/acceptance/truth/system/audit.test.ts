@@ -110,7 +110,7 @@ const crowded = { users: 'rate=100', api: 'replicas=2 workers=1 time=30ms' };
 const probed = 'replicas=2 health-interval=200ms health-timeout=100ms';
 
 /** Scripted setups for statements that random systems rarely produce, so that every condition is exercised. */
-const rare: readonly (Setup & { readonly hide?: string; readonly scenario?: string })[] = [
+const rare: readonly (Setup & { readonly hide?: string; readonly picture?: string; readonly scenario?: string })[] = [
   { flow: short, scenario: 'intro', actions: [at(1, 'crash', 'api')] },
   ...['time=20ms queue=10', 'time=1ms errors=80%', 'errors=80%'].map((db) => ({
     flow: 'users > db',
@@ -230,6 +230,12 @@ const rare: readonly (Setup & { readonly hide?: string; readonly scenario?: stri
     hide: 'workers',
     actions: [at(0, 'slow', 'db', { factor: 8 }), at(1, 'slow', 'db', { factor: 1 })],
   },
+  {
+    flow: 'users > api > redis, db',
+    parts: { users: 'rate=30', redis: 'keys=2 coalesce=', db: 'time=300ms' },
+    picture: 'calls',
+    actions: [at(1, 'flush', 'redis')],
+  },
 ];
 
 describe('the system audit', () => {
@@ -272,7 +278,8 @@ describe('the system audit', () => {
     const seen = new Set<string>();
     for (let seed = 1; seed <= seeds; seed += 1) for (const key of auditRandom(seed).seen) seen.add(key);
     for (const setup of rare) {
-      const audit = new Audit({ ...settingsOf(setup), hide: setup.hide ?? '', scenario: setup.scenario ?? 'none' }, 1);
+      const { hide = '', scenario = 'none', picture } = setup;
+      const audit = new Audit({ ...settingsOf(setup), hide, scenario, ...(picture && { picture }) }, 1);
       const looks = [0.6, 1.3, 2.2, 3.1, 4.2].map((seconds) => at(seconds, 'check'));
       for (const { timeMs, ...action } of [...(setup.actions ?? []), ...looks].sort((a, b) => a.timeMs - b.timeMs)) {
         audit.runTo(timeMs * 1000);
