@@ -50,7 +50,7 @@ describe('inside a figure', () => {
     const { strip, svg, shows, flip } = await show('<ds-chart name="term"></ds-chart>');
     await shows('Round');
     flip();
-    await shows('previous run');
+    await until(() => /previous ?run/.test(svg.textContent!), 'the name of the faint line, which may wrap');
     flip();
     await until(() => !svg.querySelector('.ghost'), 'the first run alone');
     assert.equal(strip.offsetHeight, 148);
