@@ -129,8 +129,9 @@ export function drawDistances(moment: SystemMoment, { places }: Layout, picture:
     picture.label({
       ...words,
       id: `${id}/latency`,
-      at: { x: (places[from]!.x + places[to]!.x) / 2, y: 1.05, z: places[from]!.z },
-      side: 'centre',
+      at: { x: (places[from]!.x + places[to]!.x) / 2, y: 0.3, z: places[from]!.z },
+      link: id,
+      side: 'above',
       role: 'text',
       text: durationOf(latencyUs / 1000, moment),
     });

@@ -69,7 +69,7 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean, slop
     const { x } = spot;
     // The road to a fork rises too, which takes its numbers out of the row of names.
     const isEntry = last > 1 && ranks.every((rank, other) => (rank === 0) === (other === at));
-    const z = (spot.z - (isOneRow ? slope * x : isEntry && isTall && !isChain ? -5.6 * slope : 0)) / FORESHORTENING;
+    const z = (spot.z - (isOneRow ? slope * x : isEntry && isTall && !isChain ? -2.5 : 0)) / FORESHORTENING;
     // The roads of a fork arrive from behind, so there a pile is on the far side.
     const isBeyond = ranks[at] === last && links.some(({ from, to }) => to === at && grid.places[from]!.z < spot.z);
     const heap = isBeyond
