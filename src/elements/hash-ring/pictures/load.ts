@@ -2,7 +2,7 @@
 import { serverId } from '../../../models/hash-ring/state.ts';
 import { bodyOf } from '../../../scene/bodies/body.ts';
 import { cardFor } from '../../../scene/kits/value-card.ts';
-import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 import { binsLayout, drawBins, drawLookups } from '../drawing/bins.ts';
 import { ownerRole } from '../drawing/racks.ts';
@@ -14,13 +14,7 @@ import { placement } from './placement.ts';
 const shortened = (key: string): string => key.replace(/^(.{4}).{2,}(.{3})$/u, '$1…$2');
 
 /** Outlines the pile of a server that got all of the lookups before the latest, so that its relief shows. */
-function drawEarlierPile(
-  moment: RingMoment,
-  node: string,
-  { x, z }: Floor,
-  top: number,
-  picture: PictureBuilder,
-): void {
+function drawEarlierPile(moment: RingMoment, node: string, { x, y: top, z }: Point, picture: PictureBuilder): void {
   const own = recentLookups(moment, 2 * mostRecent).map(({ server }) => server === node);
   if (own.length < 2 * mostRecent || own.indexOf(false) < mostRecent) return;
   const id = `${node}/earlier`;
@@ -43,7 +37,7 @@ export const load: RingPicture = {
       const card = { ...place, node: serverId(number), body, size, role: ownerRole(number), shadow: false };
       const own = lookups.filter(({ server }) => server === card.node);
       own.forEach(({ seq, text }, n) => picture.prop({ ...card, id: `lookup/${seq}`, y: 1.3 + 0.7 * size * n, text }));
-      drawEarlierPile(moment, card.node, place, 1.3 + 0.7 * size * mostRecent, picture);
+      drawEarlierPile(moment, card.node, { ...place, y: 1.3 + 0.7 * size * mostRecent }, picture);
     }
     if (lookups.length > 0)
       picture.label({

@@ -241,20 +241,11 @@ export function drawDone(
     }),
   );
   // Once is enough to say what they are, and what their numbers mean.
+  if (!done[0] || (up && !isFirst(moment, id))) return;
   const brief = moment.text(up ? 'load-balancer.done' : 'load-balancer.failed');
-  const newest = up && done[0] && numberOn(moment, { id: done[0] });
-  if (done.length > 0 && (!up || isFirst(moment, id)))
-    picture.label({
-      id: `${id}/done`,
-      at: { x: left + layout.shelf / 2, y: 1 + step / 2, z },
-      text: newest ? moment.text('load-balancer.request-done', { number: newest.text }) : brief,
-      brief,
-      node: id,
-      strong: true,
-      small: true,
-      role,
-      priority: 'detail',
-      side: 'above',
-      ground: 'plain',
-    });
+  const newest = up && numberOn(moment, { id: done[0] });
+  const text = newest ? moment.text('load-balancer.request-done', { number: newest.text }) : brief;
+  const at = { x: left + layout.shelf / 2, y: 1 + step / 2, z };
+  const look = { role, priority: 'detail', side: 'above', ground: 'plain', strong: true, small: true } as const;
+  picture.label({ id: `${id}/done`, node: id, at, text, brief, ...look });
 }

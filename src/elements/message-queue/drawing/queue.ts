@@ -173,11 +173,10 @@ function drawHeld(scene: Scene, holder: string, leased: readonly Queued[], isQui
     // A stopwatch with more than ten minutes left would seem to stand still.
     const isDue = seconds <= 600;
     if (isDue) picture.prop({ ...watch, id: `${holder}/lease`, role: amount < 0.25 ? 'fail' : 'broker' });
-    const look = { ground: 'plain', strong: true } as const;
     const beside = { node: holder, at: { ...place, x: place.x - 0.3 * size, y: size }, side: 'left' } as const;
     if (!lease) {
-      const words = { text: text('message-queue.timed-out'), role: 'fail', priority: 'note' } as const;
-      return picture.label({ ...look, ...beside, ...words, id: `${holder}/timed-out` });
+      const words = { text: text('message-queue.timed-out'), priority: 'note' } as const;
+      return picture.label({ ...fact('fail', 'left'), ...beside, ...words, id: `${holder}/timed-out` });
     }
     // One label explains all stopwatches. Beside a second copy, that label is "Timed out".
     if (isDue && holder === leased[0]!.member && !doubleHold(scene)) {
@@ -186,13 +185,10 @@ function drawHeld(scene: Scene, holder: string, leased: readonly Queued[], isQui
     }
     if (attempt > 1 && !isQuiet)
       picture.label({
-        ...look,
+        ...fact('warn', 'above'),
         id: `${message}/attempt`,
         at: { ...place, x: place.x - 0.25 * size, y: 1.55 * size },
         text: text('message-queue.attempt', { attempt }),
-        role: 'warn',
-        priority: 'fact',
-        side: 'above',
       });
   });
 }

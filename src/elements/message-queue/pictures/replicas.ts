@@ -50,13 +50,8 @@ export const replicas: QueuePicture = {
       if (!top) continue;
       const name = watermarkName(moment, lane, top);
       picture.label({ ...name, priority: 'note' });
-      const beyond = {
-        id: `${lane.id}/unreadable`,
-        at: { ...top, y: layout.size },
-        side: 'right',
-        priority: 'detail',
-      } as const;
-      if (lane.tiles[place]) picture.label({ ...name, ...beyond, text: moment.text('message-queue.replicating') });
+      const beyond = { at: { ...top, y: layout.size }, text: moment.text('message-queue.replicating') };
+      if (lane.tiles[place]) picture.label({ ...name, ...beyond, id: 'beyond', side: 'right', priority: 'detail' });
     }
     // Under a broker, its name would lie on the link to the next.
     const named = { ...scene, layout: { ...layout, brokerName: { nameSide: 'left' } as const } };

@@ -68,16 +68,12 @@ export function nameBars(moment: ObservingMoment, layout: Layout, picture: Pictu
   if (free < layout.word + 3.6 || !shows(moment, 'traces') || !shows(moment, 'columns')) return layout;
   const [open] = state.services.get('s1')!.handling.values();
   const openUs = open ? nowUs - open.startUs : 0;
-  const words = placed.every(({ column }) => column.durationUs < openUs)
-    ? ({
-        text: text('observability.unanswered', { ms: Math.floor(openUs / 1000) }),
-        role: 'warn',
-        ground: 'disc',
-      } as const)
-    : { text: text('observability.per-request') };
+  const isLate = placed.every(({ column }) => column.durationUs < openUs);
+  const words = text(`observability.${isLate ? 'unanswered' : 'per-request'}`, { ms: Math.floor(openUs / 1000) });
+  const look = isLate ? ({ ...written, role: 'warn', ground: 'disc' } as const) : written;
   const { x, z } = layout.lanes.traces;
-  const at = { x: x + free - ('ground' in words ? 2.7 : 1.5), y: 0, z };
-  picture.label({ ...written, id: 'traces/key', at, ...words, priority: 'note', small: true, sure: true });
+  const at = { x: x + free - (isLate ? 2.7 : 1.5), y: 0, z };
+  picture.label({ ...look, id: 'traces/key', at, text: words, priority: 'note', small: true, sure: true });
   return layout;
 }
 

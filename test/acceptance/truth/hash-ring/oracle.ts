@@ -314,7 +314,7 @@ const pictureWords: { readonly [key: string]: Says } = {
   },
   'moved-or-modulo': (values, seen, event) =>
     moves(values, seen, event) && (seen.ledger.several || values['modulo'] === seen.ledger.movedByModulo),
-  'next-token': part,
+  'next-token': (_, { state }) => state.placement.ring.owners.length > 0,
   'earlier-pile': ({ count }, { ledger: { reached } }) =>
     reached.slice(-12, -6).filter((server) => server === reached.at(-7)).length === count,
   'token-of': (_, { state }) => state.placement.ring.owners.length > 0,
