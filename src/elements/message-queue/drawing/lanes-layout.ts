@@ -156,7 +156,8 @@ function arrange(moment: QueueMoment, needs: Needs): Draft {
   const back = -depth / 2 - (isBehind ? ROW - 0.4 : 0) + 0.9;
   const front = apron + depth / 2 + inFront.depth - (sideRoom ? 1.6 : 0.7);
   // With more members than lanes, each lane stays level with its reader, so that no line crosses a name.
-  const levels = cast.deepest <= 4 && cast.files === 1 && included(moment, 'brokers').length === 0 ? cast.deepest : 0;
+  const levels =
+    cast.beside.length <= (sideRoom ? 5 : 4) && included(moment, 'brokers').length === 0 ? cast.deepest : 0;
   return {
     ...sources.looks,
     ...records,

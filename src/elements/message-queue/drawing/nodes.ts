@@ -33,7 +33,7 @@ const nodeOf = ({ name, tall, selected }: QueueMoment, layout: Layout, id: strin
   id,
   ...placeOf(layout, id),
   inlay: name(id),
-  needsCaption: !tall,
+  needsCaption: !tall || layout.hasSideNames === true,
   ...(layout.nameSides?.[id] && { nameSide: layout.nameSides[id] }),
   ...(selected === id && { selected: true }),
 });
