@@ -131,12 +131,18 @@ function leaderCost(box: Box, { around }: Subject, { texts, bodies, claims }: Gr
   return aside / 3 + (strikes ? 3 * COSTS.line : 0) + (passes ? COSTS.edge : 0) + (displaces ? COSTS.claim : 0);
 }
 
+/** Readers take a text under a body for its name, even from further away. */
+const hangsUnder = ({ left, right, top }: Box, { bodies }: Ground): boolean =>
+  bodies.some((body) => body.node && overlaps(body, { left, right, top: top - 2 * APART, bottom: top }));
+
 /** How bad a place is: 0 if it has no fault, and Infinity if the label must not stand there. */
 export function costOf(box: Box, subject: Subject, ground: Ground): number {
   if (!isFree(box, ground, subject.isAstray && !subject.hasLine ? WORD_GAP.least : WORD_GAP.usual)) return Infinity;
   const { own, rival } = distancesOf(box, subject, ground);
   if (!isNearest(own, rival) && !subject.isAstray) return Infinity;
-  let cost = crossingCost(box, subject, ground) + (isNearest(own, rival) ? 0 : COSTS.astray * (rival < APART ? 5 : 1));
+  let cost =
+    crossingCost(box, subject, ground) +
+    (isNearest(own, rival) ? 0 : COSTS.astray * (rival < APART || hangsUnder(box, ground) ? 5 : 1));
   // Doubt begins where the rival is about twice as far away as the subject.
   cost += Math.max(0, 1 - rival / (2 * own + 8)) * COSTS.doubtful;
   const room = grown(box, WORD_GAP.ample, 4);

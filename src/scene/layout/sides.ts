@@ -82,7 +82,8 @@ function boxOn(
   const off = side === 'centre' ? 0 : hasLine ? LINE + 7 * growth : OFF + growth;
   const x = (left + right) / 2;
   const y = (top + bottom) / 2;
-  const reach = (right - left) / 2 + (off && off + 2) + width / 2;
+  // A wider font than the estimated one must not reach the subject.
+  const reach = (right - left) / 2 + (off && off + 2) + 0.53 * width;
   const far = side.includes('far') || side === 'left' || side === 'right' ? reach : reach / 2;
   const across = side.endsWith('left') ? -far : side.endsWith('right') ? far : 0;
   const down = side.startsWith('above')

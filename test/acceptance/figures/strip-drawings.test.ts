@@ -129,7 +129,7 @@ describe('the check of a sequence strip', () => {
         sheet.labels,
         textsOf(sheet).filter(({ content }) => !String(content).match(pattern)),
       );
-    for (const name of ['leads term 2', 'election timeout', 'lost', 'partition', 'steps down', 'Tokyo'])
+    for (const name of ['leads term 2', 'election timer', 'lost', 'partition', 'steps down', 'Tokyo'])
       assert.deepEqual(without(name), [`"${name}" is missing`]);
     assert.deepEqual(without('^1'), ['the axis needs two times in one row']);
   });

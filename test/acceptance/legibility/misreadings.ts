@@ -77,10 +77,15 @@ export function astray(seen: Seen, allowsLines = true): LabelDefect[] {
   return labelsOf(seen).flatMap((text) => {
     if (text.leader && allowsLines) return [];
     const [nearest] = candidatesFor(seen, text)
-      .map(({ of, isOwn, shape }) => ({ of, isOwn, away: gapTo(text, shape) }))
+      .map(({ of, isOwn, shape }) => ({
+        of,
+        isOwn,
+        away: gapTo(text, shape),
+        isAbove: shape.bottom < text.top && shape.left < text.right && shape.right > text.left,
+      }))
       .sort((a, b) => a.away - b.away || Number(b.isOwn) - Number(a.isOwn));
     // A callout in the open sky stands beside nothing, so readers follow its line.
-    return nearest!.isOwn || (text.leader && nearest!.away >= 14)
+    return nearest!.isOwn || (text.leader && nearest!.away >= (nearest!.isAbove ? 28 : 14))
       ? []
       : { kind: 'astray', what: `${say(text)} is nearer to ${nearest!.of}` };
   });

@@ -72,7 +72,7 @@ export const strings: SequenceWords = {
   'sequence.lease-expires': 'Lease läuft ab',
   'sequence.timeout': 'Timeout',
   'sequence.steps-down': '{node} tritt zurück',
-  'sequence.election-timeout': 'Wahl-Timeout',
+  'sequence.election-timeout': 'Wahl-Timer',
   'sequence.lost': 'verloren',
   'sequence.out-of-rotation': '{node} ist aus der Rotation',
   'sequence.drains': '{node} läuft leer',

@@ -73,7 +73,7 @@ export const strings = {
   'sequence.lease-expires': 'lease expires',
   'sequence.timeout': 'timeout',
   'sequence.steps-down': '{node} steps down',
-  'sequence.election-timeout': 'election timeout',
+  'sequence.election-timeout': 'election timer',
   'sequence.lost': 'lost',
   'sequence.out-of-rotation': '{node} is out of rotation',
   'sequence.drains': '{node} is draining',

@@ -72,7 +72,7 @@ export const strings: SequenceWords = {
   'sequence.lease-expires': 'lease vence',
   'sequence.timeout': 'timeout',
   'sequence.steps-down': '{node} renuncia',
-  'sequence.election-timeout': 'plazo de elección',
+  'sequence.election-timeout': 'temporizador',
   'sequence.lost': 'perdido',
   'sequence.out-of-rotation': '{node} sale de la rotación',
   'sequence.drains': '{node} se vacía',

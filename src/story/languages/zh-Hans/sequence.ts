@@ -72,7 +72,7 @@ export const strings: SequenceWords = {
   'sequence.lease-expires': '租约到期',
   'sequence.timeout': '超时',
   'sequence.steps-down': '{node} 退位',
-  'sequence.election-timeout': '选举超时',
+  'sequence.election-timeout': '选举计时器',
   'sequence.lost': '丢失',
   'sequence.out-of-rotation': '{node} 被移出轮转',
   'sequence.drains': '{node} 正在排空',
