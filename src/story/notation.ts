@@ -38,7 +38,7 @@ export interface MessageStyle extends Term {
    * time is drawn with arrows as an example when little else is happening.
    */
   readonly weight: 'story' | 'traffic' | 'routine';
-  /** Its name in the `only` attribute. Defaults to `label`. */
+  /** Its name in the `types` attribute. Defaults to `label`. */
   readonly type?: string;
   /** Annotates a burst of these messages in place of `label`. Its `{count}` is the number of senders. */
   readonly caption?: SequenceTerm;

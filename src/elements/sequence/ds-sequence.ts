@@ -102,7 +102,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
   /** Names or ids of up to 24 lifelines to show, in order, separated by spaces or commas. */
   @setting(own) nodes!: string;
   /** Inside a figure, the types of message to draw, such as `prepare commit`. `n1:heartbeat` also names the sender's id. */
-  @setting(own) only!: string;
+  @setting(own) types!: string;
   /** Inside a figure, also draws heartbeats and other routine messages. */
   @setting(own) routine!: boolean;
   /** Which way time runs. `auto` is `right`, except on a phone when the diagram is hidden or not next to the sequence. */
@@ -167,7 +167,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
   #catchUp(source: Source): boolean {
     const notation = this.fetched(source.story.concept.notation);
     const code = this.fetched(source.story.concept.notation && loadRecorded);
-    const inputs = [source.story, source.endMs, this.from, this.until, this.nodes, this.only, this.direction];
+    const inputs = [source.story, source.endMs, this.from, this.until, this.nodes, this.types, this.direction];
     if (notation === null || code === null || areSame(inputs, this.#rejectedInputs)) return false;
     const isDone = this.checked(() => this.#record(source, notation));
     if (isDone === null) this.#clear();
@@ -208,7 +208,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
       this.printing,
     );
     if (!replay) return false;
-    const written = [this.from, this.until, this.nodes, this.only, this.routine];
+    const written = [this.from, this.until, this.nodes, this.types, this.routine];
     const inputs = [replay, replay.recording.untilUs, endUs, ...written, JSON.stringify(span)];
     if (!areSame(inputs, this.#preparedInputs))
       this.#prepared = { ...recorded.readOverrides(this, replay, span, isSwitched), replay, endUs };

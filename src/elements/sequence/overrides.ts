@@ -1,4 +1,4 @@
-/** Validates `from`, `until`, `nodes` and `only` against a run. Invalid values throw `BadAttribute`. */
+/** Validates `from`, `until`, `nodes` and `types` against a run. Invalid values throw `BadAttribute`. */
 import { excerpt, plain } from '../../models/kernel/grammar.ts';
 import type { Enclosing } from '../../story/plot/poster.ts';
 import { strings } from '../../story/languages/en/sequence.ts';
@@ -85,18 +85,18 @@ function checkType(name: string, { recording }: Replay): void {
   const types = new Set(recording.messages.map(typeOf));
   if ((types.has(type!) || `sequence.${type}` in strings) && (!sender || recording.lifelines.has(sender))) return;
   const [choices, ids] = [types, recording.lifelines].map((all) => [...all.keys()].slice(0, maxNodes).join(', '));
-  throw problem('only', 'sequence.error.unknown-message', { name: excerpt(name), choices: choices!, ids: ids! });
+  throw problem('types', 'sequence.error.unknown-message', { name: excerpt(name), choices: choices!, ids: ids! });
 }
 
 /** @param isSwitched - The other position of a figure's switch may lack some of the nodes. */
 export function readOverrides(
-  { from, until, nodes: written, only, routine }: Overrides,
+  { from, until, nodes: written, types: chosen, routine }: Overrides,
   replay: Replay,
   span?: Enclosing,
   isSwitched = false,
 ): Choices {
   const nodes = readNodes(written, replay, isSwitched);
-  const types = wordsOf(only);
+  const types = wordsOf(chosen);
   if (!isSwitched) for (const type of types) checkType(type, replay);
   const [fromUs, untilUs] = [from, until].map((ms) => (Number.isFinite(ms) ? toUs(ms) : undefined));
   if (fromUs !== undefined && untilUs !== undefined) {

@@ -19,12 +19,12 @@ export const sendsNoMessages = (slug: string): BadAttribute =>
   });
 
 /** A script has no times, and is always drawn downwards, with all its participants. */
-export function checkForScript({ from, until, nodes, only, direction }: Overrides): void {
+export function checkForScript({ from, until, nodes, types, direction }: Overrides): void {
   const given = {
     from: from < Infinity,
     until: until < Infinity,
     nodes: nodes !== '',
-    only: only !== '',
+    types: types !== '',
     direction: direction === 'right',
   };
   const [attribute] = Object.entries(given).find(([, isGiven]) => isGiven) ?? [];

@@ -8,7 +8,7 @@ export const own = {
   from: { kind: 'duration', fallback: Infinity, never: true, change: 'view' },
   until: { kind: 'duration', fallback: Infinity, never: true, change: 'view' },
   nodes: { kind: 'string', fallback: '', length: 2048, change: 'view' },
-  only: { kind: 'string', fallback: '', length: 2048, change: 'view' },
+  types: { kind: 'string', fallback: '', length: 2048, change: 'view' },
   routine: { kind: 'boolean', change: 'view' },
   direction: { kind: 'enum', fallback: 'auto', words: ['auto', 'right', 'down'], change: 'view' },
 } as const satisfies SettingTable;

@@ -37,7 +37,7 @@ export const figures = figureScenarios('network-partition', {
       { fromMs: 6550, text: 'network-partition.note.split-loses', when: 'policy=dual-primary; later-wins' },
       { fromMs: 6550, text: 'network-partition.note.none-lost', when: 'policy=quorum; lostUpdates=0; failed>0' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2', from: '1500ms', only: 'replicate' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2', from: '1500ms', types: 'replicate' }, height: 176 },
     question: { name: 'policy', values: 'dual-primary quorum' },
   },
   'failure-detection': {
@@ -63,7 +63,7 @@ export const figures = figureScenarios('network-partition', {
       { fromMs: 3300, text: 'network-partition.note.wrong-guess', when: 'wrong-guess' },
       { fromMs: 3300, text: 'network-partition.note.right-guess', when: 'right-guess' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2', only: 'n1:heartbeat', routine: '' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2', types: 'n1:heartbeat', routine: '' }, height: 176 },
     question: {
       values: 'never 1990ms',
       target: 'crash',
@@ -313,7 +313,7 @@ export const figures = figureScenarios('network-partition', {
     ],
     strip: {
       slug: 'sequence',
-      attributes: { nodes: 'n1 l1 n2', only: 'n1:renew lock-request granted rejected' },
+      attributes: { nodes: 'n1 l1 n2', types: 'n1:renew lock-request granted rejected' },
       height: 176,
     },
     question: { name: 'lease', values: '3s 12s' },
@@ -352,7 +352,11 @@ export const figures = figureScenarios('network-partition', {
       { fromMs: 7200, text: 'network-partition.note.late-rejected', when: 'comes-back' },
       { fromMs: 7200, text: 'network-partition.note.late-accepted', when: 'late-accepted' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n1 s1 n2', from: '1250ms', only: 'write-token' }, height: 176 },
+    strip: {
+      slug: 'sequence',
+      attributes: { nodes: 'n1 s1 n2', from: '1250ms', types: 'write-token' },
+      height: 176,
+    },
     question: { name: 'no-token-check', values: 'true false', position: 1 },
   },
 });

@@ -21,7 +21,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 140, text: 'raft-cluster.note.elected', when: 'elected' },
       { fromMs: 186, text: 'raft-cluster.note.no-majority', when: 'too-few' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', only: 'vote-request yes' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', types: 'vote-request yes' }, height: 176 },
     question: {
       values: 'never 157ms',
       target: 'outage',
@@ -54,7 +54,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 450, text: 'raft-cluster.note.replaced', when: 'replaced' },
       { fromMs: 600, text: 'raft-cluster.note.unnoticed', when: 'unnoticed; election-timeout=30s 60s' },
     ],
-    strip: { slug: 'sequence', attributes: { only: 'heartbeat', routine: '' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { types: 'heartbeat', routine: '' }, height: 176 },
     question: {
       values: 'never 220ms',
       target: 'patience',
@@ -88,7 +88,7 @@ export const figures = figureScenarios('raft-cluster', {
         mark: 'raft-cluster.figure.tied-votes.mark-tied-again',
       },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', only: 'vote-request yes' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n2 n1 n3', types: 'vote-request yes' }, height: 176 },
     question: { name: 'election-timeout', values: '150ms 150ms; 150ms 300ms' },
   },
   'majority-commit': {
@@ -153,7 +153,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 1600, text: 'raft-cluster.note.order-stranded', when: 'two-terms; order-stranded' },
       { fromMs: 1600, text: 'raft-cluster.note.order-discarded', when: 'healed; order-discarded' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n3 n1 n2', only: 'entries' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n3 n1 n2', types: 'entries' }, height: 176 },
     question: { values: 'never 1600ms', target: 'repair', actions: [{ timeMs: 1600, action: 'heal' }], position: 1 },
   },
   'election-restriction': {
@@ -215,7 +215,7 @@ export const figures = figureScenarios('raft-cluster', {
       { fromMs: 339, pace: 6 },
       { fromMs: 360, pace: 40 },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2', only: 'entries' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'n1 n2', types: 'entries' }, height: 176 },
     question: {
       values: 'never 291ms',
       target: 'late',

@@ -251,7 +251,7 @@ export const figures = figureScenarios('replication', {
       { fromMs: 620, text: 'replication.note.converged', when: 'converged; new-value' },
       { fromMs: 620, text: 'replication.note.no-deadline', when: 'no-deadline' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'p1 r1', only: 'write-value' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'p1 r1', types: 'write-value' }, height: 176 },
     question: {
       values: 'never 200ms',
       target: 'break',
@@ -285,7 +285,7 @@ export const figures = figureScenarios('replication', {
       { fromMs: 330, text: 'replication.note.one-wins', when: 'last-wins' },
       { fromMs: 330, text: 'replication.note.keeps-both', when: 'siblings>0; lostInAll=0' },
     ],
-    strip: { slug: 'sequence', attributes: { only: 'write-value' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { types: 'write-value' }, height: 176 },
     question: { name: 'resolve', values: 'lww siblings' },
   },
   'no-leader': {
@@ -350,7 +350,7 @@ export const figures = figureScenarios('replication', {
       { fromMs: 360, text: 'replication.note.unread', when: 'reads=0; back-stale' },
     ],
     pacing: [{ fromMs: 300, pace: 25 }],
-    strip: { slug: 'sequence', attributes: { only: 'write-value has-value repair-value' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { types: 'write-value has-value repair-value' }, height: 176 },
     question: {
       values: '250ms never',
       target: 'lookup',
@@ -389,7 +389,7 @@ export const figures = figureScenarios('replication', {
       { fromMs: 2200, text: 'replication.note.hint-stuck', when: 'keeps-hint; no-failover; back-stale' },
     ],
     pacing: [{ fromMs: 50, pace: 320 }],
-    strip: { slug: 'sequence', attributes: { nodes: 'r1 r3', only: 'write-value hint-value' }, height: 176 },
+    strip: { slug: 'sequence', attributes: { nodes: 'r1 r3', types: 'write-value hint-value' }, height: 176 },
     question: {
       values: 'never 2200ms',
       target: 'holder',

@@ -18,7 +18,11 @@ export const figures = figureScenarios('two-phase-commit', {
       { fromMs: 175, text: 'two-phase-commit.note.all-commit', when: 'all-commit' },
       { fromMs: 500, text: 'two-phase-commit.note.timed-out', when: 'timed-out' },
     ],
-    strip: { slug: 'sequence', attributes: { nodes: 'p1 c1 p2', only: 'prepare yes no commit abort' }, height: 176 },
+    strip: {
+      slug: 'sequence',
+      attributes: { nodes: 'p1 c1 p2', types: 'prepare yes no commit abort' },
+      height: 176,
+    },
     question: {
       values: 'never 105ms',
       target: 'fault',
@@ -116,7 +120,7 @@ export const figures = figureScenarios('two-phase-commit', {
     ],
     strip: {
       slug: 'sequence',
-      attributes: { nodes: 'c1 c2 c3 p1', only: 'c1:replicate c2:commit c3:campaign' },
+      attributes: { nodes: 'c1 c2 c3 p1', types: 'c1:replicate c2:commit c3:campaign' },
       height: 176,
     },
     question: {

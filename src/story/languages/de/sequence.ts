@@ -170,7 +170,7 @@ export const strings: SequenceWords = {
   'sequence.error.too-late': '{attribute} ({time} ms) ist für diesen Lauf zu spät. Wähle eine Zeit vor {limit} ms',
   'sequence.error.unknown-node': 'nodes="{value}": Es gibt keinen Knoten "{name}". Zur Wahl stehen: {choices}',
   'sequence.error.unknown-message':
-    'only: "{name}" passt zu keiner Nachricht. Mögliche Typen: {choices}. Mögliche Absender vor einem Doppelpunkt: {ids}',
+    'types: "{name}" passt zu keiner Nachricht. Mögliche Typen: {choices}. Mögliche Absender vor einem Doppelpunkt: {ids}',
   'sequence.error.too-many-nodes': 'nodes hat {count} Einträge. Die Grenze liegt bei {limit}',
   'sequence.error.too-many-messages':
     'Zwischen from und until liegen mehr als {limit} Nachrichten. Setze until auf weniger als {time} ms',

@@ -175,7 +175,7 @@ export const sequenceMessages = {
   'sequence.error.too-late': '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms',
   'sequence.error.unknown-node': 'nodes="{value}": there is no node "{name}". Choose from: {choices}',
   'sequence.error.unknown-message':
-    'only: "{name}" matches no message. Choose a type from: {choices}. Before a colon, choose a sender from: {ids}',
+    'types: "{name}" matches no message. Choose a type from: {choices}. Before a colon, choose a sender from: {ids}',
   'sequence.error.too-many-nodes': 'nodes has {count} entries. The limit is {limit}',
   'sequence.error.too-many-messages':
     'There are more than {limit} messages between from and until. Set until to less than {time} ms',

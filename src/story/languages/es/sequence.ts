@@ -169,7 +169,7 @@ export const strings: SequenceWords = {
     '{attribute} ({time} ms) es demasiado tarde para esta ejecución. Usa un tiempo anterior a {limit} ms',
   'sequence.error.unknown-node': 'nodes="{value}": no existe el nodo "{name}". Elige entre: {choices}',
   'sequence.error.unknown-message':
-    'only: "{name}" no coincide con ningún mensaje. Tipos posibles: {choices}. Emisores posibles antes de los dos puntos: {ids}',
+    'types: "{name}" no coincide con ningún mensaje. Tipos posibles: {choices}. Emisores posibles antes de los dos puntos: {ids}',
   'sequence.error.too-many-nodes': 'nodes tiene {count} entradas. El límite es {limit}',
   'sequence.error.too-many-messages': 'Hay más de {limit} mensajes entre from y until. Pon en until menos de {time} ms',
 };

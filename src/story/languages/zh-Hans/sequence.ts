@@ -167,7 +167,7 @@ export const strings: SequenceWords = {
   'sequence.error.invalid-range': 'until（{until} ms）必须晚于 from（{from} ms）',
   'sequence.error.too-late': '{attribute}（{time} ms）对本次运行来说太晚。请使用 {limit} ms 之前的时间',
   'sequence.error.unknown-node': 'nodes="{value}"：没有节点“{name}”。可选：{choices}',
-  'sequence.error.unknown-message': 'only："{name}" 不匹配任何消息。可选类型：{choices}。冒号前可选的发送方：{ids}',
+  'sequence.error.unknown-message': 'types："{name}" 不匹配任何消息。可选类型：{choices}。冒号前可选的发送方：{ids}',
   'sequence.error.too-many-nodes': 'nodes 有 {count} 项，上限为 {limit}',
   'sequence.error.too-many-messages': 'from 与 until 之间的消息超过 {limit} 条。请将 until 设为小于 {time} ms',
 };
