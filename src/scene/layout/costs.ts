@@ -112,7 +112,8 @@ function crossingCost(box: Box, { around, link, hasLine }: Subject, { contours }
   for (const each of close) if (each.kind === 'way' && !own && !isPartOf(each, link)) costs.set(each.of, COSTS.beside);
   for (const contour of crossed) {
     // An edge does not disturb a text that has a background anyway.
-    const isHarmless = contour.kind === 'edge' ? own || hasLine : own && isPartOf(contour, own.of);
+    const isHarmless =
+      contour.kind === 'edge' ? own || (hasLine && contour.of === 'ground') : own && isPartOf(contour, own.of);
     if (!isHarmless) costs.set(contour.of, COSTS[contour.kind]);
   }
   let sum = 0;

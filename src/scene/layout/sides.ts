@@ -122,6 +122,8 @@ function placeOn(side: Side, seeker: Seeker, size: Size, ground: Ground, base: n
   let best = null as Place | null;
   for (const { away, along, cost } of SHIFTS[kind]) {
     if (base + cost >= (best?.cost ?? limit)) break;
+    // The anchor of a label has a margin to move into, whereas a name would touch its body.
+    if (away < 0 && seeker.under) continue;
     const across = Math.round(isBeside ? away * outwards : along * step);
     const down = Math.round(isBeside ? along * step : away * outwards);
     const box = shifted(usual, across, down);

@@ -151,7 +151,7 @@ function around(state: PartitionState, { borders, depth, nameSides, isFacing, ..
   const sides = sidesNow(state);
   const most = Math.max(...sides.map((side) => side.length));
   const services = servicesOf(state);
-  const behind = services.length > 0 ? 2 * PILLAR + (isFacing ? 4.9 : 0.7) : 0;
+  const behind = services.length > 0 ? 2 * PILLAR + (isFacing ? 3.6 : most === 1 ? 1.8 : 0.7) : 0;
   const front = (depth + behind) / 2;
   const forward = ({ x, z }: Floor): Floor => ({ x, z: z + behind / 2 });
   const places = new Map([...grid.places].map(([id, place]) => [id, forward(place)]));

@@ -66,7 +66,8 @@ export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, pi
       moves: true,
       ...(!next && { dash: 'dots' }),
     });
-    if (next && width > 0.07 * plate.width)
+    // The labels of short waits in a row would run together, so only every second one has its own.
+    if (next && width > (at % 2 === 0 ? 0.07 : 0.1) * plate.width)
       picture.label({
         ...words,
         id,

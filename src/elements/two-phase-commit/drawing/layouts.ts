@@ -88,7 +88,7 @@ export function roomyLayout({ state: { coordinators, participants }, tall }: Com
   // A row of coordinators must leave room for their disks.
   const back = isShared
     ? { reach: 5.2, shift: 0.85, scale: 0.9, disk: 1.7, toDisk: 1.55 }
-    : { reach: tall && !isPair ? 8.8 : 6.6, shift: 0, scale, disk: 1.7, toDisk: 0.9 * scale + 0.9 };
+    : { reach: tall && !isPair ? 8 : 6.6, shift: 0, scale, disk: 1.7, toDisk: 0.9 * scale + 0.9 };
   // How far to each side of a participant its things stand.
   const spread = isPair ? 1.45 : 1;
   const size = 0.45 + 0.55 * spread;
