@@ -352,11 +352,7 @@ export const figures = figureScenarios('network-partition', {
       { fromMs: 7200, text: 'network-partition.note.late-rejected', when: 'comes-back' },
       { fromMs: 7200, text: 'network-partition.note.late-accepted', when: 'late-accepted' },
     ],
-    strip: {
-      slug: 'sequence',
-      attributes: { nodes: 'n1 s1 n2', from: '1250ms', types: 'write-token' },
-      height: 176,
-    },
+    strip: { slug: 'sequence', attributes: { nodes: 'n1 s1 n2', from: '1250ms', types: 'write-token' }, height: 176 },
     question: { name: 'no-token-check', values: 'true false', position: 1 },
   },
 });

@@ -18,11 +18,7 @@ export const figures = figureScenarios('two-phase-commit', {
       { fromMs: 175, text: 'two-phase-commit.note.all-commit', when: 'all-commit' },
       { fromMs: 500, text: 'two-phase-commit.note.timed-out', when: 'timed-out' },
     ],
-    strip: {
-      slug: 'sequence',
-      attributes: { nodes: 'p1 c1 p2', types: 'prepare yes no commit abort' },
-      height: 176,
-    },
+    strip: { slug: 'sequence', attributes: { nodes: 'p1 c1 p2', types: 'prepare yes no commit abort' }, height: 176 },
     question: {
       values: 'never 105ms',
       target: 'fault',

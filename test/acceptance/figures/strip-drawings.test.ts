@@ -84,8 +84,7 @@ describe('a sequence diagram in a figure', () => {
 });
 
 describe('the messages that an author chooses for a figure', () => {
-  const chosen = async (types: string) =>
-    sheetOf(await sharedFigure('two-phase-commit', 'atomic-commit'), { types });
+  const chosen = async (types: string) => sheetOf(await sharedFigure('two-phase-commit', 'atomic-commit'), { types });
 
   it('are the only ones drawn, and the strip says so', async () => {
     const sheet = await chosen('p1:yes, commit abort');
@@ -97,10 +96,7 @@ describe('the messages that an author chooses for a figure', () => {
   });
 
   it('must have a known type and sender', async () => {
-    await assert.rejects(
-      chosen('?'),
-      /types: "\?" matches no message. Choose a type from: prepare, yes, commit, ack/,
-    );
+    await assert.rejects(chosen('?'), /types: "\?" matches no message. Choose a type from: prepare, yes, commit, ack/);
     await assert.rejects(chosen('p9:yes'), /"p9:yes".*sender from: c1, p1, p2/);
   });
 });
