@@ -86,11 +86,43 @@ export function figureScenario(figure: Figure) {
 
 type Optional<Whole, Key extends keyof Whole> = Omit<Whole, Key> & Partial<Pick<Whole, Key>>;
 
+type Shared = 'settings' | 'actions';
+type Defaulted = 'seed' | 'openMs' | 'stillMs' | 'readouts';
+type StoredCaption = Optional<Omit<Figure['captions'][number], 'text' | 'mark'>, 'when'>;
+
 /** A figure without the values that `figureScenarios` supplies. */
-interface StoredFigure extends Optional<Omit<Figure, 'id' | 'question'>, 'seed' | 'stillMs' | 'readouts'> {
-  readonly question: Optional<Figure['question'], 'name' | 'position'>;
+interface StoredFigure extends Optional<Omit<Figure, 'id' | 'captions' | 'question' | Shared>, Defaulted> {
+  /** A string, here and in `actions`, names an earlier figure that has the same value. */
+  readonly settings?: Figure['settings'] | string;
+  readonly actions?: Figure['actions'] | string;
+  /** A caption's `key` ends the ids of its text and its mark, and is its default condition. */
+  readonly captions: readonly (StoredCaption & { readonly key: string; readonly marked?: boolean })[];
+  readonly question: Optional<Omit<Figure['question'], 'actions'>, 'name' | 'position'> & {
+    /** Each is an index into the story's actions, or an action whose time defaults to never. */
+    readonly actions?: readonly (number | Optional<TimedAction, 'timeMs'>)[];
+  };
   /** The flow, parts and links of a `<ds-system>`. */
   readonly system?: object;
+}
+
+function restored(slug: string, name: string, own: StoredFigure, all: Record<string, StoredFigure>): Figure {
+  const shared = <Field extends Shared>(field: Field) =>
+    (typeof own[field] === 'string' ? all[own[field] as string]! : own)[field] as Figure[Field] | undefined;
+  const story = { settings: shared('settings') ?? {}, actions: shared('actions') ?? [] };
+  const id = `${slug}.figure.${name}`;
+  const captions = own.captions.map(({ key, marked, ...caption }) => ({
+    text: `${slug}.note.${key}`,
+    when: key,
+    ...caption,
+    ...(marked && { mark: `${id}.mark-${key}` }),
+  }));
+  const { actions: varied, ...asked } = own.question;
+  const actions = varied?.map((each) => ({
+    timeMs: Infinity,
+    ...(typeof each === 'number' ? story.actions[each]! : each),
+  }));
+  const question = { name: 'time', position: 0, ...asked, ...(actions && { actions }) };
+  return { id, seed: 1, openMs: 0, stillMs: own.endMs, readouts: [], ...own, ...story, captions, question };
 }
 
 /** The scenarios of an element's figures. `tools/figures/figures.mjs` leaves out each value that has its default. */
@@ -100,8 +132,7 @@ export const figureScenarios = <Stored extends { readonly [name: string]: Stored
 ) =>
   Object.fromEntries(
     Object.entries(stored).map(([name, { system, ...own }]) => {
-      const question = { name: 'time', position: 0, ...own.question };
-      const figure = { id: `${slug}.figure.${name}`, seed: 1, stillMs: own.endMs, readouts: [], ...own, question };
+      const figure = restored(slug, name, own, stored);
       return [name, { ...system, ...figureScenario(figure) }];
     }),
   ) as { [Name in keyof Stored]: Stored[Name]['system'] & ReturnType<typeof figureScenario> };
