@@ -81,7 +81,8 @@ export function storyWindow(
   const told = keepsRoutine ? inside : telling(inside, lifelines);
   // The author chose the messages for the story, and not for what a reader does after it.
   const messages = types.length > 0 && input.nowUs <= story.untilUs ? told.filter(isChosen) : told;
-  const hidden = inside.filter((message) => !messages.includes(message));
+  const shown = new Set(messages);
+  const hidden = inside.filter((message) => !shown.has(message));
   const hides = hidden[0] && (hidden.every(({ style }) => style.weight === 'routine') ? 'routine' : 'messages');
   const hopUs = Math.max(medianHopUs(messages) || (untilUs - fromUs) / 12, (untilUs - fromUs) / 1e4, 1);
   const instants = [fromUs, untilUs, ...input.changesUs.filter((timeUs) => contains(page, timeUs))].map(instant);

@@ -48,6 +48,7 @@ describe('Load balancer scenarios', () => {
         'cold-start',
         ...Object.keys(intros),
         ...Object.keys(figures),
+        'path-routing',
         'none',
       ],
     );

@@ -6,6 +6,7 @@ import { LIP, raised } from '../ground/face.ts';
 import { linesOf } from '../ground/roads.ts';
 import { isSame } from '../is-same.ts';
 import type { PaintPoint } from '../marks/paint.ts';
+import { packetTrail } from '../packet-styles.ts';
 import type { LinkMark, PaintMark, Picture } from '../picture.ts';
 import { arcPoints, LINK } from '../shapes.ts';
 import { arrowHead, linePoints } from '../solid-shapes.ts';
@@ -93,11 +94,14 @@ const rimsOf = whileStanding((islands: Picture['islands']) =>
 
 const ofRims = whileSeen((camera, rims: PaintPoint[][]) => rims.flatMap((rim) => along(camera, rim, 'ground', 'edge')));
 
-export const contoursOf = ({ islands, walls, links, rings, paints }: Picture, camera: Camera): Contour[] =>
+export const contoursOf = ({ islands, walls, links, rings, paints, packets }: Picture, camera: Camera): Contour[] =>
   ofRims(camera, rimsOf(islands)(walls)).concat(
     ...links.map((link) => ofLink(camera, link)),
     ...rings.map((ring) => ofRing(camera, ring)),
-    ...paints.map((paint) => ofPaint(camera, paint)),
+    // The trail of a lost message stays, whereas the others pass.
+    ...[...paints, ...packets.flatMap((each) => (each.lost ? packetTrail(each, camera) : []))].map((paint) =>
+      ofPaint(camera, paint),
+    ),
   );
 
 /** The contours whose bounds reach into a box. */

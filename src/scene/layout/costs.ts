@@ -35,6 +35,8 @@ export interface Ground {
   readonly claims: readonly Box[];
   /** In a moving picture, a message will soon have passed, so only the labels of other messages make way for it. */
   readonly isMoving: boolean;
+  /** Long names leave so little room that they take the first free place, whatever its faults. */
+  readonly isPacked?: boolean;
   /** The px that text gains on this stage. */
   readonly growth: number;
 }
@@ -138,9 +140,11 @@ const hangsUnder = ({ left, right, top }: Box, { bodies }: Ground): boolean =>
 
 /** How bad a place is: 0 if it has no fault, and Infinity if the label must not stand there. */
 export function costOf(box: Box, subject: Subject, ground: Ground): number {
-  if (!isFree(box, ground, subject.isAstray && !subject.hasLine ? WORD_GAP.least : WORD_GAP.usual)) return Infinity;
+  const isTight = ground.isPacked || (subject.isAstray && !subject.hasLine);
+  if (!isFree(box, ground, isTight ? WORD_GAP.least : WORD_GAP.usual)) return Infinity;
   const { own, rival } = distancesOf(box, subject, ground);
   if (!isNearest(own, rival) && !subject.isAstray) return Infinity;
+  if (ground.isPacked && !subject.hasLine) return 0;
   let cost =
     crossingCost(box, subject, ground) +
     (isNearest(own, rival) ? 0 : COSTS.astray * (rival < APART || hangsUnder(box, ground) ? 5 : 1));
@@ -148,7 +152,7 @@ export function costOf(box: Box, subject: Subject, ground: Ground): number {
   cost += Math.max(0, 1 - rival / (2 * own + 8)) * COSTS.doubtful;
   const room = grown(box, WORD_GAP.ample, 4);
   if (subject.around.left < subject.around.right && ground.texts.some((text) => overlaps(room, text)))
-    cost += COSTS.crowded;
+    cost += COSTS.crowded * (subject.hasLine ? 4 : 1);
   if ((subject.message || !ground.isMoving) && ground.messages.some((each) => overlaps(box, each)))
     cost += subject.message ? Infinity : COSTS.message;
   if (subject.hasLine) cost += leaderCost(box, subject, ground);

@@ -142,6 +142,14 @@ function fulfil(wish: Wish, ground: Ground, past: Past): [Measured, Place] | nul
 const backed = ({ look }: Wish, size: Measured, box: Box, ground: Ground): LaidText =>
   laid(!look.ground && isStruck(box, ground) ? { ...look, ground: 'pill' } : look, size, box);
 
+/** The line to a label's subject, where its place alone does not tell what it describes. */
+function lineOf(wish: Wish, box: Box, ground: Ground): LaidText['leader'] {
+  const { target, around, needed, sure, hasLine } = wish;
+  if (target) return leaderOf(box, boxAround(target.x, target.y, 0, 0));
+  const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, wish, ground);
+  return hasLine || isAstray ? leaderOf(box, around) : undefined;
+}
+
 /** Places labels one by one, the most important first. */
 function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0 }: LayoutOptions): Layout {
   const placed = new Map<string, LaidText>();
@@ -163,8 +171,7 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0 }: L
       continue;
     }
     const [size, { side, across, down, faults, box }] = found;
-    const isAstray = wish.needed && !wish.sure && !overlaps(box, wish.around) && !isOwn(box, wish, open);
-    const leader = (wish.hasLine || isAstray) && leaderOf(box, wish.around);
+    const leader = lineOf(wish, box, open);
     const text = backed(wish, size, box, open);
     if (wish.group) replaced.set(wish, placed.get(key));
     placed.set(key, leader ? { ...text, leader } : text);
@@ -185,14 +192,20 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0 }: L
   };
 }
 
-/** A name that found no room may have lost its only free side to a neighbour that has others, so it gets a second try. */
+/** A name or fact that found no room may have lost its only free side to a neighbour that has others, so it gets a second try. */
 function placeFairly(wishes: readonly Wish[], ground: Ground, options: LayoutOptions): Layout {
   const first = place(wishes, ground, options);
   const isLeftOut = ({ priority, look }: Wish): boolean =>
-    priority === PRIORITIES.name && first.hidden.includes(look.id);
+    priority >= PRIORITIES.fact && first.hidden.includes(look.id);
   if (!wishes.some(isLeftOut)) return first;
-  const isUrgent = (wish: Wish): boolean => wish.sure || isLeftOut(wish);
-  const second = place([...wishes.filter(isUrgent), ...wishes.filter((wish) => !isUrgent(wish))], ground, options);
+  // Names still come before facts.
+  const rankOf = (wish: Wish): number =>
+    wish.sure ? 4 : 2 * Number(wish.priority === PRIORITIES.name) + Number(isLeftOut(wish));
+  const second = place(
+    [...wishes].sort((a, b) => rankOf(b) - rankOf(a)),
+    ground,
+    options,
+  );
   return second.hidden.length < first.hidden.length ? second : first;
 }
 
@@ -208,11 +221,16 @@ function withLines(layout: Layout, lost: readonly Wish[], ground: Ground): Layou
       .filter(({ size = SMALLEST }) => size === SMALLEST)
       .flatMap((said) => {
         const size = measure(wish, { caption, badge, ...said }, SMALLEST, stage.right - stage.left, growth);
-        const box = placeAnywhere({ ...wish, isAstray: true, hasLine: true }, size, { ...ground, texts: others })?.box;
+        const box = placeAnywhere(
+          { ...wish, isAstray: true, hasLine: true },
+          size,
+          { ...ground, texts: others, isPacked: true },
+          LONGEST_LINE,
+        )?.box;
         return box ? { size, box, away: gapBetween(box, wish.around) } : [];
       })
       .sort((a, b) => a.away - b.away);
-    if (!nearest || nearest.away > LONGEST_LINE) continue;
+    if (!nearest) continue;
     texts = [
       ...others,
       { ...backed(wish, nearest.size, nearest.box, ground), leader: leaderOf(nearest.box, wish.around) },
@@ -273,8 +291,8 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
       return text ? text.kind === 'name' && !isOwn(text, wish, ground) : wish.priority >= PRIORITIES.fact;
     });
   if (lostIn(wide).length === 0) return wide;
-  const narrow = placeFairly(wishes.map(narrowed), ground, options);
-  const best = lostIn(narrow).length < lostIn(wide).length ? narrow : wide;
+  const narrow = placeFairly(wishes.map(narrowed), { ...ground, isPacked: true }, options);
+  const best = lostIn(narrow).length <= lostIn(wide).length ? narrow : wide;
   if (lostIn(best).length > MOST_LINES) return best;
   const lined = withLines(best, lostIn(best), ground);
   // Part of a name is better than none.

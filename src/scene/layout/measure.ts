@@ -1,5 +1,6 @@
 /** Measures a label and its parts. */
 import { clamp } from '../clamp.ts';
+import type { Spot } from '../marks/point.ts';
 import { SMALLEST } from './names.ts';
 import type { Seeker } from './sides.ts';
 import { LINE_HEIGHT, type LaidText } from './text.ts';
@@ -22,6 +23,7 @@ export interface Wish extends Seeker {
   readonly says: readonly Said[];
   readonly priority: number;
   readonly group?: string | undefined;
+  readonly target?: Spot | undefined;
   readonly sure?: boolean | undefined;
   /** If it has no place beside its subject, it stands further away with a line, rather than be dropped. */
   readonly needed?: boolean | undefined;

@@ -113,7 +113,7 @@ export function keepPlace(seeker: Seeker, size: Size, ground: Ground, last: Stan
 function placeOn(side: Side, seeker: Seeker, size: Size, ground: Ground, base: number, limit: number): Place | null {
   const usual = boxOn(side, seeker, size, ground);
   // A place that is taken well within its edges is not worth searching.
-  if (!seeker.hasLine && !isFree(grown(usual, -size.width / 4, -size.height / 3), ground)) return null;
+  if (!seeker.isAstray && !isFree(grown(usual, -size.width / 4, -size.height / 3), ground)) return null;
   const step = 4 + ground.growth / 2;
   const isBeside = side === 'left' || side === 'right';
   const outwards = side === 'left' || side.startsWith('above') ? -step : step;
@@ -155,7 +155,7 @@ export function findPlace(seeker: Seeker, size: Size, whole: Ground, only?: Side
 }
 
 /** The cheapest place on the whole stage, for a label that has a line to its subject. */
-export function placeAnywhere(seeker: Seeker, size: Size, ground: Ground): Place | null {
+export function placeAnywhere(seeker: Seeker, size: Size, ground: Ground, longestLine = Infinity): Place | null {
   const { stage } = ground;
   const usual = boxOn('above', seeker, size, ground);
   let best = findPlace(seeker, size, ground);
@@ -164,7 +164,7 @@ export function placeAnywhere(seeker: Seeker, size: Size, ground: Ground): Place
     for (let x = stage.left + size.width / 2 + 2; x < stage.right; x += 16) {
       const box = boxAround(Math.round(x), Math.round(y), size.width, size.height);
       const away = gapBetween(box, seeker.around);
-      if (away < 8 || DETOUR + away >= (best?.cost ?? Infinity)) continue;
+      if (away < 8 || away > longestLine || DETOUR + away >= (best?.cost ?? Infinity)) continue;
       const faults = costOf(box, seeker, ground);
       const cost = DETOUR + away + faults;
       if (cost < (best?.cost ?? Infinity))

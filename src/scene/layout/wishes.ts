@@ -152,7 +152,7 @@ const packetBox = (camera: Camera, packet: PacketMark): Box => solidBox(camera, 
 /** The boxes of the messages that stand out. A stream of small ones follows a line, which labels avoid anyway. */
 export const messageBoxes = ({ packets, solids }: Picture, camera: Camera): Body[] => [
   ...packets
-    .filter(({ plain, label }) => label || !plain)
+    .filter(({ plain, label, text }) => label || text || !plain)
     .map((packet) => Object.assign(packetBox(camera, packet), { id: packet.label ?? '' })),
   ...solids.filter(({ moves, body }) => moves && body).map((solid) => solidBox(camera, solid)),
 ];
@@ -258,6 +258,7 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
       ...aroundLabel(picture, camera, label),
       hasLine: isCallout,
       fixed: ground !== 'pill' && side === 'centre',
+      target: label.pointsAt && camera.project(label.pointsAt),
       sure: label.sure,
       needed: strong || named || PRIORITIES[label.priority] >= PRIORITIES.fact,
       group: label.group,

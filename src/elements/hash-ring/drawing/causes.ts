@@ -72,10 +72,12 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     };
     picture.label({ id: 'taken/next', ...arrow, side: arrow.at.z > 0 ? 'below' : 'above', ...look });
   }
-  names.forEach(({ server, heir, place, side }, n) =>
+  names.forEach(({ server, heir, place, side, from, to }, n) =>
     picture.label({
       id: n === 0 ? 'taken' : `taken/name-${n}`,
       at: { ...place, y: 0 },
+      // Inside the ring, it stands as close to the servers as to its arc.
+      ...(side === 'centre' && { pointsAt: { ...at((from + to) / 2, radii.inner - 0.15), y: 0 } }),
       text:
         taken.length === 1 || slices.length > 0
           ? text('hash-ring.was', { name: nameOf(server) })

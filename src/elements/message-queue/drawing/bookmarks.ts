@@ -125,7 +125,13 @@ export function explainBookmark(scene: Scene, [mark]: readonly Bookmark[], aside
   const { id, x, lane, role } = mark;
   const at = { x: x - aside, y: 1.1 * scene.layout.size, z: lane.z };
   const look = { role, side: 'centre', priority: 'detail', ground: 'plain', small: true, sure: true } as const;
-  scene.picture.label({ id: `${id}/name`, at, text: scene.text('message-queue.bookmark'), ...look });
+  scene.picture.label({
+    id: `${id}/name`,
+    at,
+    pointsAt: { ...at, x, y: 0.55 * at.y },
+    text: scene.text('message-queue.bookmark'),
+    ...look,
+  });
 }
 
 /** Labels only a bookmark whose record is out of view, since its lag cannot be counted in the picture. */

@@ -173,7 +173,13 @@ function drawHeld(scene: Scene, holder: string, leased: readonly Queued[], isQui
     // A stopwatch with more than ten minutes left would seem to stand still.
     const isDue = seconds <= 600;
     if (isDue) picture.prop({ ...watch, id: `${holder}/lease`, role: amount < 0.25 ? 'fail' : 'broker' });
-    const beside = { node: holder, at: { ...place, x: place.x - 0.3 * size, y: size }, side: 'left' } as const;
+    const pointsAt = { ...place, x: place.x - 0.2 * size, y: size };
+    const beside = {
+      node: holder,
+      pointsAt,
+      at: { ...place, x: place.x - 0.3 * size, y: size },
+      side: 'left',
+    } as const;
     if (!lease) {
       const words = { text: text('message-queue.timed-out'), priority: 'note' } as const;
       return picture.label({ ...fact('fail', 'left'), ...beside, ...words, id: `${holder}/timed-out` });
@@ -231,6 +237,7 @@ function drawLateAcks({ state, text, layout, picture }: Scene): void {
   if (count === 0) return;
   picture.label({
     id: 'queue/late',
+    pointsAt: { x: layout.tilesX + 0.3, y: 0, z: layout.middle + DECK * layout.size },
     at: { x: layout.tilesX + 0.3, y: -1.3, z: layout.middle + DECK * layout.size },
     text: text('message-queue.late-acks', { count }),
     role: 'fail',

@@ -38,6 +38,7 @@ export const transaction: QueuePicture = {
       nameBookmarks(scene, drawBookmarks(scene, lane), ({ tail, place }) => ({
         // Between the lanes, and outside the box of a transaction.
         at: { ...tail, x: tail.x + 0.45 },
+        pointsAt: tail,
         ...(place >= 0 && { text: moment.text('message-queue.bookmark') }),
       }));
       drawLaneWatermark(scene, lane);

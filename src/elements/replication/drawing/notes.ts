@@ -70,9 +70,18 @@ export function drawPillarNotes(moment: ReplicationMoment, layout: Layout, pictu
     // On a phone, the note of one replica can be closer to the next.
     const needsName = moment.tall && layout.places.size > 2 && statusOf(moment.state, server) === 'cut';
     const note = mergedNote(moment, server, problem && needsName ? `${moment.name(server.id)}: ${problem}` : problem);
+    // Between the pillars of three servers, a phone has no room for a callout.
+    const isTight = moment.tall && layout.places.size > 2;
     // A line to the log would cross the server.
     const loss = { ...callout, node: server.id, at: { ...layout.places.get(server.id)!, y: 0 }, small: false };
-    drawNote(moment, layout, server, note ?? progressNote(moment, server), loss, picture);
+    drawNote(
+      moment,
+      layout,
+      server,
+      note ?? progressNote(moment, server),
+      isTight ? { node: server.id } : loss,
+      picture,
+    );
   }
 }
 

@@ -117,7 +117,7 @@ const showsBudget = ({ hasClearRoads }: Design, { link }: Road) => hasClearRoads
 export function drawRetries(moment: SystemMoment, design: Design, road: Road, picture: PictureBuilder): void {
   const { nowUs, usPerViewingMs, text } = moment;
   const { read, link } = road;
-  const hasBudget = showsBudget(design, road);
+  const hasBudget = showsBudget(design, road) && !road.isMostlyRetries;
   if (!hasRetries(read) && !hasBudget) return;
   const id = `${road.id}/again`;
   const { pointAt, labelAt, length, isFlat } = arcOver(moment, design, road);

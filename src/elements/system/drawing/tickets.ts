@@ -66,7 +66,7 @@ function drawWaveCause({ state, nowUs, text }: SystemMoment, back: readonly Floo
   picture.prop({ ...watch, id: `road/${id}/wait`, body: 'stopwatch', role: 'client', amount: 1, size: 1 });
   const look = { link: `road/${id}/back`, role: 'fail', side: 'above', strong: true } as const;
   picture.label(note(`road/${id}/before`, { ...along(way, 0.45), y: 0 }, text('system.turned-away'), look));
-  picture.label(labelOf(`road/${id}/wait`, watch, 0, text('system.same-wait')));
+  picture.label({ ...labelOf(`road/${id}/wait`, watch, 0, text('system.same-wait')), pointsAt: { ...watch, y: 0 } });
 }
 
 /** It keeps its id all the way, so that it slides from one place to the next. A slot has room for two digits. */
