@@ -74,8 +74,6 @@ export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
   return bounds(camera, [
     ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
     { x: node.x, z: node.z - depth, y: bodyHeight(node) },
-    // A carried thing, such as a mug, has a back edge too.
-    { x: node.x, z: node.z - (node.carries ? depth / 2 : 0), y: nodeHeight(node) },
     // The sign of a state stands further forward than the body.
     { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.72 * (node.scale ?? 1)) : depth), y: 0 },
   ]);

@@ -16,6 +16,7 @@ import { fixedTexts } from './fixed.ts';
 import { measure } from './measure.ts';
 import type { Measured, Said, Wish } from './measure.ts';
 import { briefAmong, growthOf, isLong, namesIn, sizesDown, SMALLEST } from './names.ts';
+import { crosses } from './nearness.ts';
 import { findPlace, keepPlace, placeAnywhere, type Place, type Side, type Stand } from './sides.ts';
 import { laid, type LaidText } from './text.ts';
 import { labelWishes, messageBoxes, narrowed, nodeWishes, packetWishes } from './wishes.ts';
@@ -145,7 +146,8 @@ const backed = ({ look }: Wish, size: Measured, box: Box, ground: Ground): LaidT
 /** The line to a label's subject, where its place alone does not tell what it describes. */
 function lineOf(wish: Wish, box: Box, ground: Ground): LaidText['leader'] {
   const { target, around, needed, sure, hasLine } = wish;
-  if (target) return leaderOf(box, boxAround(target.x, target.y, 0, 0));
+  const pointer = target && leaderOf(box, boxAround(target.x, target.y, 0, 0));
+  if (pointer && !ground.texts.some((text) => crosses(pointer, text))) return pointer;
   const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, wish, ground);
   return hasLine || isAstray ? leaderOf(box, around) : undefined;
 }
@@ -164,14 +166,15 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0 }: L
     const own = placed.has(key) ? memory.get(key)?.side : undefined;
     const texts = [...open.texts, ...lines, ...open.cards.filter(({ node }) => node !== wish.node)];
     for (const text of placed.values()) if (text.key !== key) texts.push(text);
-    const found = !lost.has(wish.group) && fulfil(wish, { ...open, texts }, { last, isHeld, own });
+    const ground = { ...open, texts };
+    const found = !lost.has(wish.group) && fulfil(wish, ground, { last, isHeld, own });
     if (!found) {
       if (last && !own) memory.set(key, last);
       if (wish.group) lost.add(wish.group);
       continue;
     }
     const [size, { side, across, down, faults, box }] = found;
-    const leader = lineOf(wish, box, open);
+    const leader = lineOf(wish, box, ground);
     const text = backed(wish, size, box, open);
     if (wish.group) replaced.set(wish, placed.get(key));
     placed.set(key, leader ? { ...text, leader } : text);

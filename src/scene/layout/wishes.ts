@@ -84,7 +84,9 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
     const { id, inlay, role, badge, selected } = node;
     const name = labels.some((label) => label.node === id && isName(label)) ? '' : inlay || node.caption;
     const caption = !inlay || isSaid(inlay, node.caption) ? '' : node.caption;
-    const around = nodeBox(camera, node);
+    const body = nodeBox(camera, node);
+    // The rim of a carried thing, such as a mug, is a little higher than the node's box.
+    const around = node.carries ? { ...body, top: body.top - camera.scale / 8 } : body;
     const under = underOf(camera, node, around, bodies);
     const look = {
       key: `node/${id}`,

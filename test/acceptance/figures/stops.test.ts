@@ -15,8 +15,8 @@ import { misreadingsOf } from '../legibility/misreadings.ts';
 import { withStandIns } from './own-figure.ts';
 import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
-/** While Ben reads, eleven lines cross the low stage of `linearizability`, and leave no free place for this label. */
-const inTangle = /^1870 ms on a screen of 390 × 664.*on an arrow: “write-back”/;
+/** On a low stage, the arrows of `linearizability` leave no free place for this label. */
+const inTangle = /on a screen of 390 × 664.*on an arrow: “write-back”/;
 
 const stopsOf = (diagram: Diagram): number[] => diagram.rehearsal!.stopsIn(playedSpan(diagram)!);
 

@@ -26,7 +26,7 @@ export function rowLayout({ state }: MeshMoment, look: Partial<Look> = {}) {
     certificate: { ...roomy.certificate, y: 1.4 },
     wiring: 'spokes',
     // It comes from behind the row of proxies, which would hide the end of its way.
-    outsider: { ...roomy.outsider, reach: look.hasSheets ? 0.5 : 0.75 },
+    outsider: { ...roomy.outsider, reach: 0.75 },
     ...look,
   });
 }

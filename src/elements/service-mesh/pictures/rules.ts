@@ -10,7 +10,7 @@ export const rules: MeshPicture = {
   ...configuration,
   draw(moment, picture) {
     // The tags above the sheets would hide a sign or an arrowhead nearer to the proxies.
-    const outsider = { signSize: 1.6, signAt: 0.65, reach: 0.62 };
+    const outsider = { signSize: 1.6, signAt: 0.73, reach: 0.55 };
     const layout = rowLayout(moment, { outsider, hasSheets: true, proxySize: 1.2 });
     drawGrounds(moment, layout, picture);
     drawPlane(moment, layout, picture);
