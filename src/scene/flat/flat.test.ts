@@ -212,4 +212,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: 'd03af21c', ring: '78a8b283' };
+const GOLDEN = { cluster: 'd03af21c', ring: 'bba66dbb' };

@@ -209,7 +209,9 @@ function placeFairly(wishes: readonly Wish[], ground: Ground, options: LayoutOpt
     ground,
     options,
   );
-  return second.hidden.length < first.hidden.length ? second : first;
+  const lossIn = ({ hidden }: Layout): number =>
+    wishes.reduce((sum, { priority, look }) => sum + (hidden.includes(look.id) ? priority ** 2 : 0), 0);
+  return lossIn(second) < lossIn(first) ? second : first;
 }
 
 /** Long names can leave an important text no room beside its subject. It then stands nearby, with a line to it. */
