@@ -40,8 +40,7 @@ export const summaries: { readonly [figure: string]: string } = {
   'load-balancer.figure.round-robin': 'The balancer gives each backend a request in turn.',
   'load-balancer.figure.least-connections':
     'A slow backend’s queue shrinks once each request goes to the backend with the fewest open.',
-  'load-balancer.figure.path-based-routing':
-    'Slow requests for one path wait at their own backend, and delay no others.',
+  'load-balancer.figure.path-based-routing': 'Requests for a busy path wait at their own backend, and delay no others.',
   'load-balancer.figure.health-checks':
     'A crashed backend gets requests until three failed probes take it out of rotation.',
   'load-balancer.figure.horizontal-scaling': 'Requests queue at two backends until a third joins.',
