@@ -111,16 +111,14 @@ function arcOver({ state }: SystemMoment, design: Design, { at, link, isCut }: R
   return { pointAt, labelAt, length: lengthOf(road) * end, isFlat };
 }
 
-/** A budget explains why there are few retries or none. */
-const showsBudget = ({ hasClearRoads }: Design, { link }: Road) => hasClearRoads && link.retries > 0 && link.budget < 1;
-
-/** In a storm, the rate of retries says more than their budget. */
-const namesBudget = (design: Design, road: Road): boolean => showsBudget(design, road) && !road.isMostlyRetries;
+/** A budget explains why there are few retries or none. In a storm, their rate says more. */
+const showsBudget = ({ hasClearRoads }: Design, { link, isMostlyRetries }: Road) =>
+  hasClearRoads && link.retries > 0 && link.budget < 1 && !isMostlyRetries;
 
 export function drawRetries(moment: SystemMoment, design: Design, road: Road, picture: PictureBuilder): void {
   const { nowUs, usPerViewingMs, text } = moment;
   const { read, link } = road;
-  const hasBudget = namesBudget(design, road);
+  const hasBudget = showsBudget(design, road);
   if (!hasRetries(read) && !hasBudget) return;
   const id = `${road.id}/again`;
   const { pointAt, labelAt, length, isFlat } = arcOver(moment, design, road);
