@@ -1,11 +1,11 @@
 /** The time axis with its ticks, breaks and thumb, and the names of the lifelines. */
+import { clamp } from '../../scene/clamp.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import { multiples, roundStep, thumb } from '../../story/plot/axis.ts';
 import { group, label } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
 import { formatTime } from '../../story/text/format.ts';
 import { fitName } from './fit-names.ts';
-import { clamp } from './frame.ts';
 import type { Box, Frame } from './frame.ts';
 import { drawBreaks, stroke } from './marks.ts';
 import { intersects } from './place-labels.ts';
@@ -62,7 +62,7 @@ export class Axis {
 
   constructor(frame: Frame, words: Words) {
     const { axis, room, folds } = frame;
-    const isStrip = isInline(frame);
+    const isOnAxis = isInline(frame);
     this.#frame = frame;
     this.#words = words;
     // Where folds are many, longer labels would displace those of the messages.
@@ -75,21 +75,21 @@ export class Axis {
         ? centred(frame, Math.max(...frame.lanes.values()) - frame.gap / 2, along + 2, text)
         : centred(frame, along + 3, axis - 18, text);
     });
-    this.foldLabels = isStrip ? [] : withoutOverlaps(foldLabels, 5);
+    this.foldLabels = isOnAxis ? [] : withoutOverlaps(foldLabels, 5);
     const tickAt = (timeUs: number, index: number): AxisLabel => {
       const along = frame.along(timeUs);
-      const text = words.tick(timeUs, index === 0 && !room.vertical && !isStrip);
+      const text = words.tick(timeUs, index === 0 && !room.vertical && !isOnAxis);
       const { box, shape } = room.vertical
         ? centred(frame, axis - 9 - textWidth(text, 12) / 2, along, text)
-        : centred(frame, along, axis + (isStrip ? 0 : 19), text);
-      const [from, to] = isStrip ? [-7, -11] : [0, room.vertical ? -6 : 6];
+        : centred(frame, along, axis + (isOnAxis ? 0 : 19), text);
+      const [from, to] = isOnAxis ? [-7, -11] : [0, room.vertical ? -6 : 6];
       const mark = stroke(frame.path([along, axis + from], [along, axis + to]), 'muted', 1, { opacity: 0.6 });
       return { box, shape: group([mark, shape]) };
     };
-    const choices = [isStrip ? 44 : 58, 22, 11].map((spacing) =>
-      withoutOverlaps(tickTimes(frame, spacing).map(tickAt), isStrip ? 20 : 8),
+    const choices = [isOnAxis ? 44 : 58, 22, 11].map((spacing) =>
+      withoutOverlaps(tickTimes(frame, spacing).map(tickAt), isOnAxis ? 20 : 8),
     );
-    const enough = choices.find((ticks) => !isStrip || (ticks[1]?.box.x ?? Infinity) < frame.end - 95);
+    const enough = choices.find((ticks) => !isOnAxis || (ticks[1]?.box.x ?? Infinity) < frame.end - 95);
     this.hasScale = enough !== undefined;
     this.#ticks = enough ?? choices.at(-1)!;
     this.#fixed = group([

@@ -2,6 +2,7 @@
  * Layout in px. Positions are given along the time axis and across the lifelines, so the same code draws time running
  * rightwards or downwards.
  */
+import { clamp } from '../../scene/clamp.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Excerpt } from './excerpt.ts';
 import { linesOf } from './fit-names.ts';
@@ -38,8 +39,6 @@ export const figureHeight = 176;
 const axisX = 52;
 /** In a vertical drawing, the x of the first lifeline. */
 const firstLaneX = 84;
-
-export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 
 export function naturalHeight(lifelines: number, width: number, vertical: boolean): number {
   const gap = width < phoneWidth || lifelines > 6 ? 32 : 45;

@@ -1,10 +1,11 @@
 /** A miniature of the whole run's roles, with a frame around the window. */
+import { clamp } from '../../scene/clamp.ts';
 import { groupBy } from '../../models/kernel/group-by.ts';
 import { fitted, textWidth } from '../../scene/layout/widths.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { colour, group, label, shape } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
-import { clamp, overviewHeight } from './frame.ts';
+import { overviewHeight } from './frame.ts';
 import type { Box, Frame } from './frame.ts';
 import { bar, stroke } from './marks.ts';
 import type { Interval, Recording } from './recording.ts';

@@ -1,10 +1,10 @@
 /** Lets the reader pick a message with a pointer or the keyboard, and jump through the run on the overview. */
+import { clamp } from '../../scene/clamp.ts';
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { vars } from '../base/style/vars.ts';
 import { describeMessage, endedBy } from './descriptions.ts';
-import { clamp } from './frame.ts';
 import type { Box } from './frame.ts';
 import type { RecordedMessage } from './recording.ts';
 import type { Sheet } from './sheet.ts';

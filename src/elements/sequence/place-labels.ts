@@ -1,9 +1,9 @@
 /** Puts each label in free space near what it describes. A label that has no such place is left out. */
+import { clamp } from '../../scene/clamp.ts';
 import { crosses, gapTo } from '../../scene/layout/nearness.ts';
 import type { Stroke } from '../../scene/layout/nearness.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Annotation } from './annotations.ts';
-import { clamp } from './frame.ts';
 import type { Box, Frame, Spot } from './frame.ts';
 import { clearanceFor, doubtFor, edgesOf, reach, strokeOf, subjectsOf } from './label-rule.ts';
 

@@ -1,4 +1,5 @@
 /** One laid-out window of a sequence diagram. Only the playhead is redrawn as time passes. */
+import { clamp } from '../../scene/clamp.ts';
 import { gapTo } from '../../scene/layout/nearness.ts';
 import { fitted } from '../../scene/layout/widths.ts';
 import { futureOpacity } from '../../story/plot/axis.ts';
@@ -10,7 +11,7 @@ import type { HandlerMark } from './annotations.ts';
 import { Axis } from './axis.ts';
 import { excerptOf } from './excerpt.ts';
 import type { Excerpt, ExcerptOptions } from './excerpt.ts';
-import { capacityOf, clamp, Frame, phoneWidth } from './frame.ts';
+import { capacityOf, Frame, phoneWidth } from './frame.ts';
 import type { Box, Room } from './frame.ts';
 import { edgesOf, strokeOf } from './label-rule.ts';
 import {

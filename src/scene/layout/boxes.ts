@@ -59,8 +59,6 @@ function slab(place: Floor, halfWidth: number, halfDepth: number, low: number, h
   return points;
 }
 
-export { nodeHeight };
-
 /** Computes something about a mark once for each camera. Most marks stand while a diagram plays, and so does the camera. */
 export function whileSeen<Mark extends object, Value>(compute: (camera: Camera, mark: Mark) => Value): typeof compute {
   const seenBy = whileStanding((camera: Camera) => whileStanding((mark: Mark) => compute(camera, mark)));
