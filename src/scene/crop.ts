@@ -29,7 +29,11 @@ export function moved(picture: Picture, move: <At extends Floor>(at: At) => At):
       path: path.kind === 'line' ? { ...path, from: move(path.from), to: move(path.to) } : path,
     })),
     walls: picture.walls.map((wall) => ({ ...wall, points: wall.points.map(move) })),
-    labels: picture.labels.map((label) => ({ ...label, at: move(label.at) })),
+    labels: picture.labels.map((each) => ({
+      ...each,
+      at: move(each.at),
+      pointsAt: each.pointsAt && move(each.pointsAt),
+    })),
     solids: picture.solids.map(move),
     paints: picture.paints.map(movePaint),
   };

@@ -82,7 +82,7 @@ const shown = {
 const isLate = ({ members }: ProtocolState, { from, body }: Packet): boolean =>
   body.type === 'store' && Boolean((members.get(from)!.data as Client).reached?.length);
 
-/** All clients stand behind the replicas, where no name covers their arrows. A reader's first write says what it did. */
+/** All clients stand behind the replicas, where no name covers their arrows. A reader's last write says what it did. */
 function inTwoRows({ state }: ProtocolMoment): ProtocolState {
   const count = [...state.members.values()].filter(({ role }) => role === 'client').length;
   // A late write has the color of its dashed arrow, so that one label explains both.
@@ -90,10 +90,10 @@ function inTwoRows({ state }: ProtocolMoment): ProtocolState {
   return withMembers(greyed, ({ role, index, data, arrows = [] }) => {
     if (role !== 'client') return {};
     const hasRead = Object.keys((data as Client).heard ?? {}).length > 0;
-    const first = hasRead && arrows.find(({ color }) => color === 'green');
+    const last = hasRead && arrows.filter(({ color }) => color === 'green').at(-1);
     return {
       place: [(index + 0.5) / count, 0],
-      arrows: arrows.map((each) => (each === first ? { ...each, text: 'write-back' } : each)),
+      arrows: arrows.map((each) => (each === last ? { ...each, text: 'write-back' } : each)),
     };
   });
 }

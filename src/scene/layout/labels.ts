@@ -6,15 +6,13 @@
 import type { Camera } from '../camera.ts';
 import { PRIORITIES } from '../marks/priority.ts';
 import type { Picture } from '../picture.ts';
-import { boxAround, cardBoxes, gapBetween, grown, isInView, obstacles, overlaps } from './boxes.ts';
-import type { Box } from './boxes.ts';
+import { boxAround, cardBoxes, gapBetween, grown, isInView, obstacles, overlaps, type Box } from './boxes.ts';
 import { clamp } from '../clamp.ts';
 import { leaderOf } from './leader.ts';
 import { contoursOf } from './contours.ts';
 import { isOwn, isStruck, type Ground } from './costs.ts';
 import { fixedTexts } from './fixed.ts';
-import { measure } from './measure.ts';
-import type { Measured, Said, Wish } from './measure.ts';
+import { measure, type Measured, type Said, type Wish } from './measure.ts';
 import { briefAmong, growthOf, isLong, namesIn, sizesDown, SMALLEST } from './names.ts';
 import { crosses } from './nearness.ts';
 import { findPlace, keepPlace, placeAnywhere, type Place, type Side, type Stand } from './sides.ts';
@@ -146,7 +144,7 @@ const backed = ({ look }: Wish, size: Measured, box: Box, ground: Ground): LaidT
 /** The line to a label's subject, where its place alone does not tell what it describes. */
 function lineOf(wish: Wish, box: Box, ground: Ground): LaidText['leader'] {
   const { target, around, needed, sure, hasLine } = wish;
-  const pointer = target && leaderOf(box, boxAround(target.x, target.y, 0, 0));
+  const pointer = target && leaderOf(grown(box, 5), boxAround(target.x, target.y, 0, 0));
   if (pointer && !ground.texts.some((text) => crosses(pointer, text))) return pointer;
   const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, wish, ground);
   return hasLine || isAstray ? leaderOf(box, around) : undefined;

@@ -22,7 +22,7 @@ export interface LabelMark {
   /** The link it describes, with the same rule. */
   readonly link?: string;
   /** A line leads to this point, on a small thing that has others around it. */
-  readonly pointsAt?: Point;
+  readonly pointsAt?: Point | undefined;
   /** Always placed at its anchor, even if that covers something. */
   readonly sure?: boolean;
   /** Bold, and in the colour of its role. The strong `pill` with the highest priority becomes the callout. */

@@ -15,9 +15,6 @@ import { misreadingsOf } from '../legibility/misreadings.ts';
 import { withStandIns } from './own-figure.ts';
 import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
-/** On a low stage, the arrows of `linearizability` leave no free place for this label. */
-const inTangle = /on a screen of 390 × 664.*on an arrow: “write-back”/;
-
 const stopsOf = (diagram: Diagram): number[] => diagram.rehearsal!.stopsIn(playedSpan(diagram)!);
 
 /** Asserts that each stop has its caption and clear labels. Returns the captions that have the picture of the one before. */
@@ -40,10 +37,7 @@ async function repeatsIn(diagram: Diagram): Promise<string[]> {
     const misread = figurePictures(diagram, run, screens).flatMap((seen) =>
       misreadingsOf(seen).map(({ kind, what }) => `${seen.where}: ${kind}: ${what}`),
     );
-    assert.deepEqual(
-      misread.filter((each) => !inTangle.test(each)),
-      [],
-    );
+    assert.deepEqual(misread, []);
     pictures.push(JSON.stringify(pictureOf(concept, moment), (key, value) => (key === 'spoken' ? '' : value)));
   }
   return beats.flatMap(({ caption }, at) =>

@@ -1,12 +1,15 @@
 /** Plants each fault in a sound layout, to prove that the checks for it can fail. */
-import { boxAround, nodeBox } from '../../../src/scene/layout/boxes.ts';
+import { boxAround, gapBetween, nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
 import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import { leaderOf } from '../../../src/scene/layout/leader.ts';
 import { causeLook } from '../../../src/scene/marks/label.ts';
 import { packetPoint } from '../../../src/scene/packet-path.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { rectangle } from '../../../src/scene/shapes.ts';
+import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
+import { sharedFigure } from '../figures/support.ts';
+import { figurePictures } from './figure-pictures.ts';
 import { misreadingsOf } from './misreadings.ts';
 import { seenAt } from './moments.ts';
 
@@ -123,4 +126,22 @@ describe('a name during play', () => {
     assert.ok(textOf('node/a', crossed.layout).y !== name.y, 'a still picture avoids the message');
     assert.deepEqual(textOf('node/a', later(crossed, 1000)), name);
   });
+});
+
+describe('the line of a label in a cropped picture', () => {
+  for (const [slug, figure, label, body] of [
+    ['load-balancer', 'path-based-routing', '/paths', /ticket/],
+    ['message-queue', 'visibility-timeout', '/timed-out', /stopwatch/],
+  ] as const)
+    it(`ends on its subject in ${slug} ${figure}`, async () => {
+      const diagram = await sharedFigure(slug, figure);
+      const run = startRun(diagram.story);
+      run.seek(diagram.span!.endMs);
+      const seen = figurePictures(diagram, run)[0]!;
+      const { x, y } = seen.layout.texts.find(({ id }) => id.endsWith(label))!.leader!.to;
+      const gaps = seen.picture.solids
+        .filter((solid) => body.test(solid.body ?? ''))
+        .map((solid) => gapBetween(solidBox(seen.camera, solid), boxAround(x, y, 0, 0)));
+      assert.closeTo(Math.min(...gaps), 0, 1);
+    });
 });

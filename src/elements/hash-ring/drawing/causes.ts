@@ -1,4 +1,5 @@
 /** Marks the arcs that changed hands when a server last joined or left. */
+import { clamp } from '../../../scene/clamp.ts';
 import { circle, tokenAt } from '../../../models/hash-ring/ring.ts';
 import { turnOf } from '../../../models/hash-ring/state.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
@@ -77,7 +78,9 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
       id: n === 0 ? 'taken' : `taken/name-${n}`,
       at: { ...place, y: 0 },
       // Inside the ring, it stands as close to the servers as to its arc.
-      ...(side === 'centre' && { pointsAt: { ...at((from + to) / 2, radii.inner - 0.15), y: 0 } }),
+      ...(side === 'centre' && {
+        pointsAt: { ...at(clamp(Math.round(from + to) / 2, from, to), radii.inner - 0.15), y: 0 },
+      }),
       text:
         taken.length === 1 || slices.length > 0
           ? text('hash-ring.was', { name: nameOf(server) })

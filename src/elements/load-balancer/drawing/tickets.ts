@@ -110,7 +110,7 @@ export function namePaths(moment: BalancingMoment, layout: Layout, backend: Back
   const head = placeOf(layout, backend.id, { x: layout.lineX, z: 0 });
   const at = { x: (tailOf(layout, backend).x + head.x) / 2 - 0.2, y: 0.85 * layout.ticket, z: head.z };
   const look = { role: 'text', priority: 'note', side: 'above', ground: 'plain', strong: true } as const;
-  picture.label({ id: `${backend.id}/paths`, at, pointsAt: { ...head, y: at.y }, text, ...look });
+  picture.label({ id: `${backend.id}/paths`, at, pointsAt: { ...at, x: at.x + 0.2 }, text, ...look });
 }
 
 export function drawCount(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {

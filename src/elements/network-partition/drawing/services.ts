@@ -29,7 +29,7 @@ function drawWires({ state }: PartitionMoment, { places }: Layout, picture: Pict
       role: 'text',
       road: 0,
       trim: 0.45,
-      ...((fencedBy !== null || askers.has(id)) && { arrow: to === 'f1' ? 0.75 : 1.55 }),
+      ...((fencedBy !== null || askers.has(id)) && { arrow: to === 'f1' ? 0.75 : 1.95 }),
     });
   }
 }
