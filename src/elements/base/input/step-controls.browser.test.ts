@@ -205,4 +205,13 @@ describe('a control in a reading step', () => {
     answer();
     await until(() => said().startsWith('Der Text'), 'the German notice');
   });
+
+  it('translates a notice that was shown before the translation arrived', async () => {
+    const { diagram, said, answer, restsAt } = await open();
+    answer();
+    await restsAt(800);
+    await until(() => /no longer applies/.test(said()), 'the English notice');
+    diagram.lang = 'de';
+    await until(() => said().startsWith('Der Text'), 'the German notice');
+  });
 });

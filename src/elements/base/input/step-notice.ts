@@ -92,6 +92,7 @@ export class StepNotice {
   /** The control's paragraph. */
   #paragraph: Element | null = null;
   #message: Message = null;
+  #text: unknown;
   /** The window ends above its usual place, so it is drawn above the control. */
   #isRaised = false;
   /** The window ends even above the end of the answers. */
@@ -112,6 +113,10 @@ export class StepNotice {
     };
     const view = { root: context.host.ownerDocument, rootMargin: '1000000px 1000000px 0px', threshold: [0, 0.99] };
     this.#fold = new IntersectionObserver(follow, view);
+    // A translation may arrive while the notice is shown.
+    context.host.addController({
+      hostUpdated: () => this.#message && context.language.text !== this.#text && this.#render(),
+    });
   }
 
   get hasFocus(): boolean {
@@ -167,7 +172,7 @@ export class StepNotice {
 
   #render(): void {
     const { language, preferences, settings } = this.#context;
-    const { text } = language;
+    const text = (this.#text = language.text);
     const message = this.#message;
     const scheme = preferences.scheme(String(settings.get('theme')));
     const isNote = typeof message === 'string' && message !== 'waiting';
