@@ -2,12 +2,17 @@
  * `npm run images -- docs`: screenshots the pictures of the docs to `docs/images/`, for readers on sites that run no
  * scripts. Each shows the example that follows it in the Markdown, or a view of the site. Arguments filter them, as in
  * `docs ds-chart`. A tag also selects the images of that element's pictures, such as `ds-hash-ring-whole`.
+ * `docs readme` selects the pictures of the README, each of which shows the example before it.
  */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { launchBrowser } from '../browser/browser.mjs';
 import { protocolSlugs } from '../build/entries.mjs';
-import { tokensOf } from '../docs/markdown.mjs';
+import { codeOf, tokensOf } from '../docs/markdown.mjs';
 import { documents } from '../docs/pages.mjs';
 import { picturesOfExamples } from '../docs/render-page.mjs';
+import { escapeText } from '../escape.mjs';
+import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
 import { saveImage } from './save-image.mjs';
 import { siteViews } from './site-views.mjs';
@@ -28,6 +33,9 @@ const times = {
   'ds-timeline': 5000,
   'ds-two-phase-commit': 100,
   figures: 5000,
+  'readme-raft': 1000,
+  'readme-ring': 500,
+  'readme-script': 2999,
   'script-tiers': 5999,
   'scripts-with-state': 6999,
 };
@@ -36,14 +44,14 @@ const times = {
 const widths = { 'script-tiers': 390 };
 
 /** Runs in the page. Without a time, it shows the figure's ending. */
-async function mount(markup, time) {
+async function mount(markup, time, view) {
   const template = document.createElement('template');
   template.innerHTML = markup;
   const elements = [...template.content.querySelectorAll('*')].filter(({ localName }) => localName.includes('-'));
   const companion = /^ds-(at|note|node|link|steps|sequence|timeline|chart|slider|challenge|value|presenter)$/;
   const diagrams = elements.filter(({ localName }) => !companion.test(localName));
   for (const diagram of diagrams)
-    for (const [name, value] of Object.entries({ loading: 'eager', paused: '', view: '2d', camera: 'still' }))
+    for (const [name, value] of Object.entries({ loading: 'eager', paused: '', view, camera: 'still' }))
       if (!diagram.hasAttribute(name)) diagram.setAttribute(name, value);
   document.body.style.cssText = 'color: #edf1f8; font: 16px system-ui, sans-serif';
   document.body.replaceChildren(template.content);
@@ -58,10 +66,23 @@ async function mount(markup, time) {
   return Math.min(window.innerHeight, document.body.offsetHeight);
 }
 
+/** The name of each of the README's pictures, and the markup of the code block before it. */
+function readmeExamples() {
+  const tokens = tokensOf(readFileSync(join(root, 'README.md'), 'utf8'));
+  return tokens.flatMap(({ content }, at) => {
+    const name = /images\/(readme-[\w-]+)\.webp/.exec(content)?.[1];
+    if (!name) return [];
+    const { lang, text } = codeOf(tokens.slice(0, at).findLast(codeOf));
+    if (lang === 'html') return [[name, text]];
+    // The editor and a fence also draw the sequence diagram below a script.
+    return [[name, `<ds-script auto-pace><pre>${escapeText(text)}</pre><ds-sequence></ds-sequence></ds-script>`]];
+  });
+}
+
 const examples = [...documents().values()].flatMap((text) =>
   picturesOfExamples(tokensOf(text)).map(({ name, markup }) => [name, markup]),
 );
-examples.push([
+examples.push(...readmeExamples(), [
   'protocols',
   '<chord-ring seed="2" time="300ms"><ds-at time="100ms" do="lookup N4 key=9"></ds-at></chord-ring>',
 ]);
@@ -82,6 +103,8 @@ try {
       mount,
       markup,
       times[name] ?? (protocolSlugs().includes(name.slice(3)) ? null : 3000),
+      // The README shows what a reader with a GPU sees.
+      name.startsWith('readme-') ? '3d' : '2d',
     );
     const image = await page.screenshot({
       type: 'webp',

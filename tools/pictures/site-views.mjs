@@ -1,4 +1,4 @@
-/** The views of the site that the README and "Your first post" show. */
+/** The views of the site that the docs show. */
 
 /** @typedef {import('puppeteer-core').Page} Page */
 
