@@ -9,7 +9,6 @@ import {
   viewOf,
   waitingAt,
 } from '../../models/load-balancer/readouts.ts';
-import type { LoadBalancerReadouts } from '../../models/load-balancer/readouts.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { statusOf } from './drawing/backends.ts';
 import type { BalancingMoment, Key } from './load-balancer.types.ts';
@@ -170,11 +169,7 @@ export function sentence(moment: BalancingMoment): Sentence {
   );
 }
 
-/** All readouts. See `LoadBalancerReadouts`. */
-export function readouts({ state, nowUs }: BalancingMoment) {
-  const all: LoadBalancerReadouts = loadBalancerReadouts(state, nowUs);
-  return { ...all };
-}
+export const readouts = ({ state, nowUs }: BalancingMoment) => loadBalancerReadouts(state, nowUs);
 
 /** The violations that an author can name in `expect`. */
 export function verdicts({ state, text }: BalancingMoment): readonly Breach[] {

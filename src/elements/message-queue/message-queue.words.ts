@@ -315,14 +315,7 @@ export function sentence(moment: QueueMoment): Sentence {
  * `duplicatesRefused`, `fenced`, `rebalances`, `ready`, `inFlight`, `heldTwice`, `lateAcks`,
  * `deadLetters`, `latencyP50`, `latencyP99` (ms).
  */
-export function readouts({ state }: QueueMoment) {
-  const { partitions, groups, ...rest } = readoutsOf(state);
-  return {
-    ...rest,
-    partitions: partitions.map((each) => ({ ...each })),
-    groups: groups.map((each) => ({ ...each, committed: [...each.committed] })),
-  };
-}
+export const readouts = ({ state }: QueueMoment) => readoutsOf(state);
 
 function lossMessage({ state: { ledger }, text }: QueueMoment): string {
   const lost = text('message-queue.verdict.lost', { count: ledger.losses });

@@ -215,10 +215,7 @@ export function sentence(moment: PartitionMoment): Sentence {
  * `primaries` (ids that currently act as primary), `sides` (per client: `client`, `home`, `accepted`, `refused`,
  * `unanswered`, `withoutService` in ms, `served`), `conflicts`, `lostUpdates`, `highestToken`; null = none.
  */
-export function readouts({ state, nowUs }: PartitionMoment) {
-  const { primaries, sides, ...rest } = readoutsOf(state, nowUs);
-  return { ...rest, primaries: [...primaries], sides: sides.map((side) => ({ ...side })) };
-}
+export const readouts = ({ state, nowUs }: PartitionMoment) => readoutsOf(state, nowUs);
 
 /** The violations that an author can name in `expect`. */
 export function verdicts({ state, text }: PartitionMoment): readonly Breach[] {

@@ -1,5 +1,5 @@
 /** The observability diagram's main text: facts, status sentence and readouts. */
-import { observabilityReadouts, overdueRequests, plainReadouts } from '../../models/observability/readouts.ts';
+import { observabilityReadouts, overdueRequests } from '../../models/observability/readouts.ts';
 import { fewest, recentMetrics, windowUs } from '../../models/observability/alerts.ts';
 import { diagnose } from '../../models/observability/diagnosis.ts';
 import type { Diagnosis } from '../../models/observability/diagnosis.ts';
@@ -197,12 +197,12 @@ function plain(moment: ObservingMoment): Sentence {
       };
 }
 
-/** All readouts. See `ObservabilityReadouts`. */
+/** All readouts. See `observabilityReadouts`. */
 export function readouts({ state, nowUs }: ObservingMoment) {
   const followed = followedIn(state, null);
   const trace = followed?.trace;
   return {
-    ...plainReadouts(state, nowUs),
+    ...observabilityReadouts(state, nowUs),
     traceDuration: trace ? durationOf(trace) / 1000 : null,
     rootCause: culpritOf(state, followed)?.service ?? null,
   };

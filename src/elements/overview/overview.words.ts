@@ -107,6 +107,4 @@ export function sentence(moment: OverviewMoment): Sentence {
   };
 }
 
-export function readouts({ state, nowUs }: OverviewMoment) {
-  return { ...readoutsOf(state, nowUs) };
-}
+export const readouts = ({ state, nowUs }: OverviewMoment) => readoutsOf(state, nowUs);

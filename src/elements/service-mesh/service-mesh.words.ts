@@ -253,10 +253,7 @@ export function sentence(moment: MeshMoment): Sentence {
   });
 }
 
-/** All readouts. See `ServiceMeshReadouts`. */
-export function readouts({ state, nowUs }: MeshMoment) {
-  return { ...serviceMeshReadouts(state, nowUs) };
-}
+export const readouts = ({ state, nowUs }: MeshMoment) => serviceMeshReadouts(state, nowUs);
 
 /** Mesh clients never time out, so a request that hangs this long violates `available`. */
 const hungUs = 5_000_000;

@@ -90,9 +90,7 @@ function aftermath({ state, name }: CommitMoment, latest: string, say: Say): Sen
  * `committed`, `aborted`, `inDoubt` (participants now), `longestLock` (ms), `messages` and `forcedWrites` (of the latest
  * transactions), `atomic`, `unblocked`; null = not known yet.
  */
-export const readouts = ({ state, nowUs }: CommitMoment) => ({
-  ...readoutsOf(state, nowUs),
-});
+export const readouts = ({ state, nowUs }: CommitMoment) => readoutsOf(state, nowUs);
 
 /** The violations that an author can name in `expect`. */
 export function verdicts({ state, text }: CommitMoment): readonly Breach[] {

@@ -1,70 +1,42 @@
 /** Pure functions that derive the diagram's data and readouts from the state. */
 import { hasCuts } from '../kernel/network-state.ts';
-import type { Operation } from '../kernel/operation.ts';
 import type { World } from '../kernel/model.ts';
 import { clockText, compareClocks } from '../kernel/vector-clock.ts';
-import type { Call } from './messages.ts';
 import type { CapState } from './state.ts';
-import type { Corner } from './config.ts';
 import { overlapOf } from './journal.ts';
 import { keyShown } from './service.ts';
 import { conflictRuleOf, keepsSiblings } from './state.ts';
-import type { Tally, Unanswered } from './stats.ts';
 import { latencyQuantile } from './stats.ts';
 import { newestOf, visibleVersions, versionRules } from './version.ts';
 import { consistencyOf } from '../kernel/history-state.ts';
 
-/** Times are in ms, or null if not known yet. */
-export interface CapReadouts extends Readonly<CapState['counters']> {
-  /** The selected corner. */
-  readonly corner: Corner;
-  readonly readQuorum: number;
-  readonly writeQuorum: number;
-  /** Whether every key's history is linearizable since the corner or quorums last changed. Null if undecided. */
-  readonly consistent: boolean | null;
-  /** Operations that cannot be linearized. Empty while consistent. */
-  readonly witness: readonly Operation[];
-  /** Fraction of requests to live nodes that succeeded. */
-  readonly available: number | null;
-  readonly asked: number;
-  readonly answered: number;
-  /** Requests that were rejected or timed out, at any node. */
-  readonly failed: number;
-  /** The latest requests to live nodes that failed. */
-  readonly unanswered: readonly Unanswered[];
-  /** Per-node counts since the last partition. Empty before the first. */
-  readonly sinceCut: readonly ({ readonly node: string } & Tally)[];
-  readonly partitionActive: boolean;
-  readonly latencyP50: number | null;
-  readonly latencyP99: number | null;
-  readonly staleReads: number;
-  readonly overlap: number | null;
-  readonly versionsRead: number | null;
-  readonly conflicts: number;
-  readonly lostWrites: number;
-  /** Number of hints that have not been acknowledged yet. */
-  readonly hints: number;
-}
-
 const inMs = (us: number | null): number | null => (us === null ? null : us / 1000);
 
-export function readoutsOf(state: CapState): CapReadouts {
+/** Times are in ms, or null if not known yet. */
+export function readoutsOf(state: CapState) {
   const { stats, history } = state;
   const { live } = stats;
   const sets = state.journal.sets.get(keyShown(state));
   let hints = 0;
   for (const replica of state.replicas.values()) for (const owed of replica.hints.values()) hints += owed.size;
   return {
+    /** The selected corner. */
     corner: state.corner,
     readQuorum: state.readQuorum,
     writeQuorum: state.writeQuorum,
+    /** Whether every key's history is linearizable since the corner or quorums last changed. Null if undecided. */
     consistent: consistencyOf(history),
+    /** Operations that cannot be linearized. Empty while consistent. */
     witness: history.first?.witness ?? [],
+    /** Fraction of requests to live nodes that succeeded. */
     available: live.asked === 0 ? null : live.answered / live.asked,
     asked: live.asked,
     answered: live.answered,
+    /** Requests that were rejected or timed out, at any node. */
     failed: stats.refused + stats.timedOut,
+    /** The latest requests to live nodes that failed. */
     unanswered: stats.unanswered,
+    /** Per-node counts since the last partition. Empty before the first. */
     sinceCut: [...stats.sinceCut].map(([node, tally]) => ({ node, ...tally })),
     partitionActive: hasCuts(state),
     latencyP50: inMs(latencyQuantile(stats, 0.5)),
@@ -74,6 +46,7 @@ export function readoutsOf(state: CapState): CapReadouts {
     versionsRead: sets?.read?.end?.versions?.length ?? null,
     conflicts: stats.conflicts,
     lostWrites: stats.lostWrites,
+    /** Number of hints that have not been acknowledged yet. */
     hints,
     ...state.counters,
   };
@@ -126,19 +99,10 @@ export function copiesOf(state: CapState): readonly CopyView[] {
   );
 }
 
-/** A request in progress on a node. */
-export interface ProgressView extends Omit<Call, 'only'> {
-  readonly node: string;
-  readonly phase: 'read' | 'write' | 'forward';
-  /** Nodes that answered in this phase, the coordinator included. */
-  readonly answered: readonly string[];
-  readonly needed: number;
-}
-
 /** All requests in progress, oldest first. */
-export function progressOf(state: CapState): readonly ProgressView[] {
+export function progressOf(state: CapState) {
   const views = [...state.replicas.values()].flatMap(({ id, tasks }) =>
-    [...tasks.values()].map(({ call, phase, answers, needed }): ProgressView => ({
+    [...tasks.values()].map(({ call, phase, answers, needed }) => ({
       request: call.request,
       client: call.client,
       node: id,
@@ -146,6 +110,7 @@ export function progressOf(state: CapState): readonly ProgressView[] {
       key: call.key,
       value: call.value,
       phase,
+      /** Nodes that answered in this phase, the coordinator included. */
       answered: answers.map(({ node }) => node),
       needed,
     })),

@@ -9,33 +9,6 @@ export interface Tally {
   readonly answered: number;
 }
 
-export interface Stats {
-  answered: number;
-  refused: number;
-  timedOut: number;
-  /** Since the start, or since the corner or quorums last changed. */
-  live: Tally;
-  /** Per-node counts since the last partition. Empty before the first. */
-  sinceCut: Map<string, Tally>;
-  /** Ring buffer of the last 256 client latencies, in µs. */
-  latenciesUs: number[];
-  nextLatency: number;
-  /** Number of concurrent version pairs found. */
-  conflicts: number;
-  /** Acknowledged writes that were discarded in favour of a concurrent one. */
-  lostWrites: number;
-  /** Bounded lists of recent conflict pairs, discarded writes and acknowledged writes. */
-  pairs: readonly string[];
-  dropped: readonly number[];
-  acknowledged: readonly number[];
-  /** All discarded and acknowledged writes. A write in both is lost. Saved runs hash the lists above instead. */
-  ever: { readonly dropped: BitSet; readonly acknowledged: BitSet };
-  /** The last 8 failed requests to live nodes, oldest first. */
-  unanswered: readonly Unanswered[];
-  /** The last verdict emitted as `cap.verdict`. */
-  verdict: { readonly consistent: boolean; readonly available: boolean };
-}
-
 export interface Unanswered extends Omit<Call, 'only'> {
   readonly node: string;
   readonly reason: string;
@@ -45,25 +18,36 @@ const KEPT = 128;
 
 export const noTally: Tally = { asked: 0, answered: 0 };
 
-export function makeStats(): Stats {
+export function makeStats() {
   return {
     answered: 0,
     refused: 0,
     timedOut: 0,
+    /** Since the start, or since the corner or quorums last changed. */
     live: noTally,
-    sinceCut: new Map(),
-    latenciesUs: [],
+    /** Per-node counts since the last partition. Empty before the first. */
+    sinceCut: new Map<string, Tally>(),
+    /** Ring buffer of the last 256 client latencies, in µs. */
+    latenciesUs: [] as number[],
     nextLatency: 0,
+    /** Number of concurrent version pairs found. */
     conflicts: 0,
+    /** Acknowledged writes that were discarded in favour of a concurrent one. */
     lostWrites: 0,
-    pairs: [],
-    dropped: [],
-    acknowledged: [],
-    ever: { dropped: [], acknowledged: [] },
-    unanswered: [],
+    /** Bounded lists of recent conflict pairs, discarded writes and acknowledged writes. */
+    pairs: [] as readonly string[],
+    dropped: [] as readonly number[],
+    acknowledged: [] as readonly number[],
+    /** All discarded and acknowledged writes. A write in both is lost. Saved runs hash the lists above instead. */
+    ever: { dropped: [] as BitSet, acknowledged: [] as BitSet } as const,
+    /** The last 8 failed requests to live nodes, oldest first. */
+    unanswered: [] as readonly Unanswered[],
+    /** The last verdict emitted as `cap.verdict`. */
     verdict: { consistent: true, available: true },
   };
 }
+
+export type Stats = ReturnType<typeof makeStats>;
 
 export function copyStats(stats: Stats): Stats {
   return {

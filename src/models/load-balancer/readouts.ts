@@ -5,54 +5,13 @@ import { candidatesFor } from './balancing.ts';
 import { longFactor } from './clients.ts';
 import { durationUs } from './config.ts';
 import { balancingRules } from './rules.ts';
-import type { Algorithm, Backend, LoadBalancerState } from './state.ts';
+import type { Backend, LoadBalancerState } from './state.ts';
 import { capacityOf, itemFor } from './state.ts';
 import { healthLabel } from './counter.ts';
 import { recentLatencies, shareOf } from './stats.ts';
 import { isInRotation, rampOf, shownBalancer, viewOf, waitingAt } from './views.ts';
 
 export * from './views.ts';
-
-/** Numbers by backend id. */
-export type ByBackend = { readonly [backend: string]: number };
-
-export interface LoadBalancerReadouts extends Readonly<LoadBalancerState['counters']> {
-  readonly algorithm: Algorithm;
-  readonly backends: number;
-  /** Number of backends that are up and not draining, according to the first live balancer. */
-  readonly healthy: number;
-  /** Open requests per backend, across all balancers. */
-  readonly active: ByBackend;
-  /** Queued requests per backend. */
-  readonly queued: ByBackend;
-  readonly totalQueued: number;
-  /** Share of picks in the last 60 s, or null if there were none. */
-  readonly share: { readonly [backend: string]: number | null };
-  /** Expected share by weight. Null if routes are configured or no backend is in rotation. */
-  readonly expected: { readonly [backend: string]: number | null };
-  /** Fraction of slots in use. */
-  readonly utilisation: ByBackend;
-  /** Mean over the backends that are up, or null if there are none. */
-  readonly meanUtilisation: number | null;
-  /** As HAProxy shows it, e.g. `UP 2/3`. */
-  readonly health: { readonly [backend: string]: string };
-  /** Open requests that should have been answered by now. */
-  readonly overdue: number;
-  /** In ms, since the oldest open request was sent. */
-  readonly longestWait: number;
-  /** In ms, over the last 512 successful responses plus the waiting times of overdue requests. */
-  readonly latencyP50: number | null;
-  readonly latencyP99: number | null;
-  /** Client requests per second over the last 10 s, or since the start. */
-  readonly requestsPerSecond: number | null;
-  readonly responses: number;
-  /** Responses with a status of 500 or above. */
-  readonly errors: number;
-  /** Requests that hit a full queue, were reset or timed out. */
-  readonly dropped: number;
-  /** Answered with 503 because no backend was in rotation. */
-  readonly noBackend: number;
-}
 
 function expectedShares(state: LoadBalancerState, nowUs: number): Map<string, number> | null {
   if (state.config.routes.length > 0) return null;
@@ -106,7 +65,7 @@ export function overdueWaits({ config, pending }: LoadBalancerState, nowUs: numb
   );
 }
 
-export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): LoadBalancerReadouts {
+export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number) {
   const all = [...state.backends.values()];
   const by = <Value>(of: (backend: Backend) => Value): { readonly [backend: string]: Value } =>
     Object.fromEntries(all.map((backend) => [backend.id, of(backend)]));
@@ -120,25 +79,40 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): L
   return {
     algorithm: state.algorithm,
     backends: all.length,
+    /** Number of backends that are up and not draining, according to the first live balancer. */
     healthy: all.filter((backend) => isInRotation(state, backend)).length,
+    /** Open requests per backend, across all balancers. */
     active: by(({ id }) =>
       [...state.balancers.values()].reduce((sum, { views }) => sum + (views.get(id)?.active ?? 0), 0),
     ),
+    /** Queued requests per backend. */
     queued: by(waitingAt),
     totalQueued: all.reduce((sum, backend) => sum + waitingAt(backend), 0),
+    /** Share of picks in the last 60 s, or null if there were none. */
     share: by(({ id }) => shareOf(state.stats, id, nowUs)),
+    /** Expected share by weight. Null if routes are configured or no backend is in rotation. */
     expected: by(({ id }) => expected?.get(id) ?? null),
+    /** Fraction of slots in use. */
     utilisation: by(busy),
+    /** Mean over the backends that are up, or null if there are none. */
     meanUtilisation: up.length === 0 ? null : up.reduce((sum, backend) => sum + busy(backend), 0) / up.length,
+    /** As HAProxy shows it, e.g. `UP 2/3`. */
     health: by((backend) => healthLabel(viewOf(state, backend)?.health ?? 0, state.config)),
+    /** Open requests that should have been answered by now. */
     overdue: overdue.length,
+    /** In ms, since the oldest open request was sent. */
     longestWait: (nowUs - (state.pending.values().next().value?.startUs ?? nowUs)) / 1000,
+    /** In ms, over the last 512 successful responses plus the waiting times of overdue requests. */
     latencyP50: ms(latency(0.5)),
     latencyP99: ms(latency(0.99)),
+    /** Client requests per second over the last 10 s, or since the start. */
     requestsPerSecond: requestsPerSecond(state, nowUs),
     responses: state.stats.responses,
+    /** Responses with a status of 500 or above. */
     errors: state.stats.errors,
+    /** Requests that hit a full queue, were reset or timed out. */
     dropped: state.stats.dropped,
+    /** Answered with 503 because no backend was in rotation. */
     noBackend: state.stats.noBackend,
     ...state.counters,
   };

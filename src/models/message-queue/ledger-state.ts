@@ -1,5 +1,4 @@
 /** The state that `ledger.ts` maintains. */
-import type { PartitionLog } from './partition-log.ts';
 import { makeLog } from './partition-log.ts';
 
 /** A record that a leader appended and that is not committed yet. */
@@ -37,57 +36,30 @@ export interface Effects {
   resetBelow: number;
 }
 
-export interface Ledger {
-  breach: { readonly rule: string; readonly detail: string } | null;
-  /** Committed records by partition: everything that was ever below a leader's high watermark. */
-  history: PartitionLog[];
-  uncommitted: Uncommitted[][];
-  /** Epoch of the newest leader by partition. */
-  epochs: number[];
-  /** Unclean elections so far, by partition. */
-  unclean: number[];
-  /** First offset not yet visible to readers, by output partition. */
-  shown: number[];
-  /** The last 1,024 committed transactions. */
-  decided: Set<string>;
-  /** By group index, then partition. */
-  effects: Effects[][];
-  /** Ids of the records that were sent, and that no broker has committed or queued yet. */
-  unstored: Set<string>;
-  /** Ids of the last 1,024 records that were reported as lost before that. Another copy may still be stored. */
-  missing: Set<string>;
-  /** True until the delivery or commit mode changes, offsets are reset or an election is unclean. */
-  pure: boolean;
-  produced: number;
-  processed: number;
-  duplicates: number;
-  losses: number;
-  refusedDuplicates: number;
-  fenced: number;
-  rebalances: number;
-  deadLetters: number;
-  /** Ring buffer of recent produce-to-effect latencies, in µs. */
-  latencies: number[];
-  latencyAt: number;
-  latestLoss: { readonly id: string; readonly reason: string; readonly timeUs: number } | null;
-  latestDuplicate: { readonly id: string; readonly reason: DuplicateReason; readonly timeUs: number } | null;
-}
-
 const makeEffects = (): Effects => ({ floor: 0, beyond: new Set(), owed: new Map(), missed: new Set(), resetBelow: 0 });
 
-export function makeLedger(partitions: number, outputs: number, groups: number): Ledger {
+export function makeLedger(partitions: number, outputs: number, groups: number) {
   const all = partitions + outputs;
   return {
-    breach: null,
+    breach: null as { readonly rule: string; readonly detail: string } | null,
+    /** Committed records by partition: everything that was ever below a leader's high watermark. */
     history: Array.from({ length: all }, () => makeLog()),
-    uncommitted: Array.from({ length: all }, () => []),
+    uncommitted: Array.from({ length: all }, (): Uncommitted[] => []),
+    /** Epoch of the newest leader by partition. */
     epochs: Array.from({ length: all }, () => -1),
+    /** Unclean elections so far, by partition. */
     unclean: Array.from({ length: all }, () => 0),
+    /** First offset not yet visible to readers, by output partition. */
     shown: Array.from({ length: all }, () => 0),
-    decided: new Set(),
+    /** The last 1,024 committed transactions. */
+    decided: new Set<string>(),
+    /** By group index, then partition. */
     effects: Array.from({ length: groups }, () => Array.from({ length: partitions }, makeEffects)),
-    unstored: new Set(),
-    missing: new Set(),
+    /** Ids of the records that were sent, and that no broker has committed or queued yet. */
+    unstored: new Set<string>(),
+    /** Ids of the last 1,024 records that were reported as lost before that. Another copy may still be stored. */
+    missing: new Set<string>(),
+    /** True until the delivery or commit mode changes, offsets are reset or an election is unclean. */
     pure: true,
     produced: 0,
     processed: 0,
@@ -97,9 +69,12 @@ export function makeLedger(partitions: number, outputs: number, groups: number):
     fenced: 0,
     rebalances: 0,
     deadLetters: 0,
-    latencies: [],
+    /** Ring buffer of recent produce-to-effect latencies, in µs. */
+    latencies: [] as number[],
     latencyAt: 0,
-    latestLoss: null,
-    latestDuplicate: null,
+    latestLoss: null as { readonly id: string; readonly reason: string; readonly timeUs: number } | null,
+    latestDuplicate: null as { readonly id: string; readonly reason: DuplicateReason; readonly timeUs: number } | null,
   };
 }
+
+export type Ledger = ReturnType<typeof makeLedger>;

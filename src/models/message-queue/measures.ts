@@ -3,46 +3,7 @@ import type { QueueState } from './cluster.ts';
 import { leadingReplica } from './lanes.ts';
 import { heldTwice } from './queue-ledger.ts';
 
-export interface PartitionReadout {
-  readonly partition: number;
-  readonly leader: string | null;
-  readonly epoch: number;
-  readonly logStart: number;
-  readonly logEnd: number;
-  readonly highWatermark: number;
-  readonly inSync: number;
-}
-export interface GroupReadout {
-  readonly name: string;
-  readonly generation: number;
-  readonly phase: string;
-  /** Next offset to read, by partition, or null if none is committed. */
-  readonly committed: readonly (number | null)[];
-  /** Consumer lag in records, summed over all partitions. */
-  readonly lag: number;
-  readonly members: number;
-  readonly currentMembers: number;
-  readonly idle: number;
-}
-export interface QueueReadout extends Readonly<QueueState['counters']> {
-  readonly partitions: readonly PartitionReadout[];
-  readonly groups: readonly GroupReadout[];
-  readonly produced: number;
-  readonly processed: number;
-  readonly duplicates: number;
-  readonly losses: number;
-  readonly duplicatesRefused: number;
-  readonly fenced: number;
-  readonly rebalances: number;
-  readonly ready: number;
-  readonly inFlight: number;
-  readonly heldTwice: number;
-  readonly deadLetters: number;
-  readonly latencyP50: number | null;
-  readonly latencyP99: number | null;
-}
-
-export function partitionReadout(state: QueueState, partition: number): PartitionReadout {
+export function partitionReadout(state: QueueState, partition: number) {
   const part = state.controller.parts[partition]!;
   const replica = leadingReplica(state, partition);
   return {
@@ -75,15 +36,18 @@ export function lagOf(state: QueueState, group: string, partition: number): numb
   return Math.max(0, replica.highWatermark - Math.max(from, replica.log.startOffset));
 }
 
-export function groupReadout(state: QueueState, name: string): GroupReadout {
+export function groupReadout(state: QueueState, name: string) {
   const group = state.groups.get(name)!;
   const partitions = Array.from({ length: state.config.partitions }, (_, at) => at);
   const members = [...state.members.values()].filter((member) => member.group === name);
   return {
     name,
     generation: group.generation,
-    phase: group.state,
+    // The published type of this readout is any string.
+    phase: group.state as string,
+    /** Next offset to read, by partition, or null if none is committed. */
     committed: partitions.map((partition) => group.committed.get(partition) ?? null),
+    /** Consumer lag in records, summed over all partitions. */
     lag: partitions.reduce((sum, partition) => sum + lagOf(state, name, partition), 0),
     members: members.length,
     currentMembers: group.members.size,
@@ -99,7 +63,7 @@ function percentile(sorted: readonly number[], share: number): number | null {
   return value === undefined ? null : value / 1000;
 }
 
-export function readouts(state: QueueState): QueueReadout {
+export function readouts(state: QueueState) {
   const { ledger, queue, config } = state;
   const sorted = ledger.latencies.slice().sort((a, b) => a - b);
   return {

@@ -3,38 +3,7 @@ import type { PartitionNode, PartitionState } from './state.ts';
 import { primariesOf } from './state.ts';
 import { storedValues } from './stored.ts';
 
-/** One side's results, as seen by its client. */
-export interface SideReadouts {
-  readonly client: string;
-  readonly home: string;
-  readonly accepted: number;
-  readonly refused: number;
-  /** Writes that got no response. They may or may not have been accepted. */
-  readonly unanswered: number;
-  /** Time during which the client could reach no primary that was able to accept writes, in ms. */
-  readonly withoutService: number;
-  /** Whether it can reach one now. */
-  readonly served: boolean;
-}
-
-export interface PartitionReadouts extends Readonly<PartitionState['counters']> {
-  /** Nodes currently acting as primary, in order. More than one that can accept writes is a split brain. */
-  readonly primaries: readonly string[];
-  /** One entry per configured side, in order. */
-  readonly sides: readonly SideReadouts[];
-  /** Number of conflicts between concurrent accepted writes. */
-  readonly conflicts: number;
-  /** Accepted writes that were lost without being knowingly overwritten. */
-  readonly lostUpdates: number;
-  /** Writes of all clients that were rejected or got no response. */
-  readonly failed: number;
-  /** By key, the values that are still on some disk, sorted and separated by commas. */
-  readonly stored: { readonly [key: string]: string };
-  /** The highest token that storage has seen, or null unless the policy is `fencing-token`. */
-  readonly highestToken: number | null;
-}
-
-function storedIn({ nodes, storage }: PartitionState): PartitionReadouts['stored'] {
+function storedIn({ nodes, storage }: PartitionState): { readonly [key: string]: string } {
   const values = new Map<string, Set<string>>();
   for (const { store } of [storage, ...[...nodes.values()].map(({ durable }) => durable)])
     for (const [key, held] of store.keys) values.set(key, new Set([...(values.get(key) ?? []), ...storedValues(held)]));
@@ -42,19 +11,36 @@ function storedIn({ nodes, storage }: PartitionState): PartitionReadouts['stored
 }
 
 /** `nowUs` defaults to the time of the latest event. */
-export function readouts(state: PartitionState, nowUs = state.stats.countedUs): PartitionReadouts {
+export function readouts(state: PartitionState, nowUs = state.stats.countedUs) {
   const { stats } = state;
   return {
+    /** Nodes currently acting as primary, in order. More than one that can accept writes is a split brain. */
     primaries: primariesOf(state).map(({ id }) => id),
+    /** The results of each configured side, in order, as its client sees them. */
     sides: [...state.clients.values()].map(({ id, home }) => {
       const { accepted, refused, unanswered, withoutServiceUs, served } = stats.sides.get(id)!;
-      const withoutService = (withoutServiceUs + (served ? 0 : nowUs - stats.countedUs)) / 1000;
-      return { client: id, home, accepted, refused, unanswered, withoutService, served };
+      return {
+        client: id,
+        home,
+        accepted,
+        refused,
+        /** Writes that got no response. They may or may not have been accepted. */
+        unanswered,
+        /** Time during which the client could reach no primary that was able to accept writes, in ms. */
+        withoutService: (withoutServiceUs + (served ? 0 : nowUs - stats.countedUs)) / 1000,
+        /** Whether it can reach one now. */
+        served,
+      };
     }),
+    /** Number of conflicts between concurrent accepted writes. */
     conflicts: stats.conflicts,
+    /** Accepted writes that were lost without being knowingly overwritten. */
     lostUpdates: stats.lostUpdates,
+    /** Writes of all clients that were rejected or got no response. */
     failed: [...stats.sides.values()].reduce((sum, { refused, unanswered }) => sum + refused + unanswered, 0),
+    /** By key, the values that are still on some disk, sorted and separated by commas. */
     stored: storedIn(state),
+    /** The highest token that storage has seen, or null unless the policy is `fencing-token`. */
     highestToken: state.config.policy === 'fencing-token' ? state.storage.highest : null,
     ...state.counters,
   };

@@ -15,55 +15,42 @@ export interface SideStats {
   served: boolean;
 }
 
-export interface Stats {
-  /** By client id. */
-  sides: Map<string, SideStats>;
-  /** Number of conflicts between concurrent accepted writes. */
-  conflicts: number;
-  /** Accepted writes that were lost without being knowingly overwritten. */
-  lostUpdates: number;
-  promotions: number;
-  /** Messages dropped by a partition. */
-  vanished: number;
-  /** Writes that storage rejected because of a stale token. */
-  tokensRefused: number;
-  /** The time up to which downtime has been counted. */
-  countedUs: number;
-  /** Recent accepted writes, reported conflicts and merges, and lost updates. */
-  accepted: Set<string>;
-  reported: Set<string>;
-  lost: Set<string>;
-  /** The counters of all accepted writes, by actor. Saved runs hash `accepted` instead. */
-  everAccepted: Map<string, BitSet>;
-  /** The latest merge of two concurrent histories of a key, with that of `node` first. It is not hashed. */
-  lastMerge: {
-    readonly node: string;
-    readonly key: string;
-    readonly before: readonly [StoredKey, StoredKey];
-    readonly after: StoredKey;
-  } | null;
-}
-
 const remembered = 512;
 
-export function makeStats(clients: readonly string[]): Stats {
+export function makeStats(clients: readonly string[]) {
   return {
-    sides: new Map(
+    /** By client id. */
+    sides: new Map<string, SideStats>(
       clients.map((id) => [id, { accepted: 0, refused: 0, unanswered: 0, withoutServiceUs: 0, served: true }]),
     ),
+    /** Number of conflicts between concurrent accepted writes. */
     conflicts: 0,
+    /** Accepted writes that were lost without being knowingly overwritten. */
     lostUpdates: 0,
     promotions: 0,
+    /** Messages dropped by a partition. */
     vanished: 0,
+    /** Writes that storage rejected because of a stale token. */
     tokensRefused: 0,
+    /** The time up to which downtime has been counted. */
     countedUs: 0,
-    accepted: new Set(),
-    reported: new Set(),
-    lost: new Set(),
-    everAccepted: new Map(),
-    lastMerge: null,
+    /** Recent accepted writes, reported conflicts and merges, and lost updates. */
+    accepted: new Set<string>(),
+    reported: new Set<string>(),
+    lost: new Set<string>(),
+    /** The counters of all accepted writes, by actor. Saved runs hash `accepted` instead. */
+    everAccepted: new Map<string, BitSet>(),
+    /** The latest merge of two concurrent histories of a key, with that of `node` first. It is not hashed. */
+    lastMerge: null as {
+      readonly node: string;
+      readonly key: string;
+      readonly before: readonly [StoredKey, StoredKey];
+      readonly after: StoredKey;
+    } | null,
   };
 }
+
+export type Stats = ReturnType<typeof makeStats>;
 
 export function copyStats(stats: Stats): Stats {
   return {

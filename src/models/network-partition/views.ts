@@ -1,7 +1,7 @@
 /** Pure functions that derive the diagram's data from the state. Layout and colours are left to the element. */
 import { clockText, relationOf } from './clock.ts';
 import type { VectorClock } from './clock.ts';
-import type { PartitionNode, PartitionState, Role } from './state.ts';
+import type { PartitionNode, PartitionState } from './state.ts';
 import { localClockUs, sideOf } from './state.ts';
 import { canAccept } from './readouts.ts';
 import { storedValues, versionsOf } from './stored.ts';
@@ -50,67 +50,43 @@ export function tilesOf({ durable: { store } }: PartitionNode): readonly Version
 }
 
 /** View data for one node. */
-export interface NodeView {
-  readonly id: string;
-  /** Its 0-based side in the active partition, or else the configured one. -1 if on none. */
-  readonly side: number;
-  readonly state: 'up' | 'frozen' | 'down' | 'fenced';
-  /** The role that it believes it has. */
-  readonly role: Role;
-  /** Its epoch or token as primary, or 0 if it is not primary. */
-  readonly epoch: number;
-  /** Whether it could accept a write now. */
-  readonly accepts: boolean;
-  /** The primary that it follows. */
-  readonly primary: string | null;
-  readonly suspects: readonly string[];
-  /** The requester that had it powered off. */
-  readonly fencedBy: string | null;
-  /** Its clock's offset from true time, in ms. */
-  readonly clockError: number;
-  /** Remaining lease time by its own clock, in ms, or null without a lease. Negative if it has expired unnoticed. */
-  readonly leaseLeft: number | null;
-  readonly tiles: readonly VersionTile[];
-}
-
-export function nodeView(state: PartitionState, node: PartitionNode, nowUs: number): NodeView {
+export function nodeView(state: PartitionState, node: PartitionNode, nowUs: number) {
   const { id, up, frozen, fencedBy, volatile } = node;
   const leads = up && volatile.role === 'primary';
   const localUs = localClockUs(node, nowUs);
   return {
     id,
+    /** Its 0-based side in the active partition, or else the configured one. -1 if on none. */
     side: sideOf(state, id),
+    /** The role that it believes it has. */
     role: volatile.role,
+    /** The requester that had it powered off. */
     fencedBy,
+    /** The primary that it follows. */
     primary: volatile.primary,
     state: up ? (frozen ? 'frozen' : 'up') : fencedBy === null ? 'down' : 'fenced',
+    /** Its epoch or token as primary, or 0 if it is not primary. */
     epoch: leads ? volatile.epoch : 0,
+    /** Whether it could accept a write now. */
     accepts: canAccept(state, node),
     suspects: [...volatile.suspects].sort(),
+    /** Its clock's offset from true time, in ms. */
     clockError: (localUs - nowUs) / 1000,
+    /** Remaining lease time by its own clock, in ms, or null without a lease. Negative if it has expired unnoticed. */
     leaseLeft: leads && state.config.policy === 'fencing-token' ? (volatile.leaseEndsLocalUs - localUs) / 1000 : null,
     tiles: tilesOf(node),
-  };
+  } as const;
 }
 
 /** The lock and storage of the `fencing-token` policy. */
-export interface LockView {
-  readonly holder: string | null;
-  readonly token: number;
-  /** Remaining lease time in ms, or 0 once expired. */
-  readonly leaseLeft: number;
-  /** Highest token that storage has seen. */
-  readonly highestToken: number;
-  readonly lockUp: boolean;
-  readonly storageUp: boolean;
-}
-
-export function lockView({ config, lock, storage }: PartitionState, nowUs: number): LockView | null {
+export function lockView({ config, lock, storage }: PartitionState, nowUs: number) {
   if (config.policy !== 'fencing-token') return null;
   return {
     holder: lock.holder,
     token: lock.token,
+    /** Remaining lease time in ms, or 0 once expired. */
     leaseLeft: Math.max(0, lock.leaseEndsUs - nowUs) / 1000,
+    /** Highest token that storage has seen. */
     highestToken: storage.highest,
     lockUp: lock.up,
     storageUp: storage.up,

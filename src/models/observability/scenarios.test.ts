@@ -1,11 +1,10 @@
 import { assert } from '../../../test/assert.ts';
 import { observabilityReadouts } from './readouts.ts';
 import { observabilityScenarios } from './scenarios.ts';
-import type { ObservabilityReadouts } from './readouts.ts';
 import { play, scenarioSystem } from './testing.ts';
 import { columnsOf, isWorthFollowing } from './views.ts';
 
-function at(name: string, ms: number): ObservabilityReadouts {
+function at(name: string, ms: number) {
   const system = scenarioSystem(name);
   return observabilityReadouts(play(system, ms), system.nowUs);
 }

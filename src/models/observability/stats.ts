@@ -10,49 +10,36 @@ export interface Slot {
   readonly traceBytes: number;
 }
 
-export interface Stats {
-  /**
-   * Incoming requests and their outcomes: answered (some with an error), or refused because the entry service was down.
-   */
-  requests: number;
-  answered: number;
-  errors: number;
-  refused: number;
-  /** Traces started. Stripped contexts can make this exceed the number of requests. */
-  traces: number;
-  headOut: number;
-  /** The collector's decisions, of which a trace can have several. Readouts use `counted-traces.ts` instead. */
-  kept: number;
-  tailOut: number;
-  /** Spans and log lines lost to full buffers, crashes or exhausted retries. */
-  dropped: number;
-  /** Batches that the collector rejected because its queue was full. */
-  refusedBatches: number;
-  contextsLost: number;
-  /** The last 20 slots, oldest first. */
-  slots: Slot[];
-}
-
 export const slotUs = 100_000;
 /** Number of slots in the one-second rate window. */
 export const rateSlots = 10;
 
-export function makeStats(): Stats {
+export function makeStats() {
   return {
+    /**
+     * Incoming requests and their outcomes: answered (some with an error), or refused because the entry service was down.
+     */
     requests: 0,
     answered: 0,
     errors: 0,
     refused: 0,
+    /** Traces started. Stripped contexts can make this exceed the number of requests. */
     traces: 0,
+    /** The collector's decisions, of which a trace can have several. Readouts use `counted-traces.ts` instead. */
     kept: 0,
     headOut: 0,
     tailOut: 0,
+    /** Spans and log lines lost to full buffers, crashes or exhausted retries. */
     dropped: 0,
+    /** Batches that the collector rejected because its queue was full. */
     refusedBatches: 0,
     contextsLost: 0,
-    slots: [],
+    /** The last 20 slots, oldest first. */
+    slots: [] as Slot[],
   };
 }
+
+export type Stats = ReturnType<typeof makeStats>;
 
 /** Copies the statistics, sharing the immutable slots. */
 export const copyStats = (stats: Stats): Stats => ({ ...stats, slots: stats.slots.slice() });

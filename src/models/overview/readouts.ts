@@ -5,29 +5,6 @@ import { isOpen } from './shop.ts';
 import type { OverviewState } from './state.ts';
 import { regionOf } from './topology.ts';
 
-export interface Readouts extends Readonly<OverviewState['counters']> {
-  readonly nodesUp: number;
-  /** Total uptime as a fraction of total node time. Null at time 0. */
-  readonly measuredAvailability: number | null;
-  readonly predictedAvailability: number;
-  /** The probability that all nodes are up at the same time. */
-  readonly allUp: number;
-  /** The probability that at least one owner of a key is up. */
-  readonly someOwnerUp: number;
-  readonly requestsServed: number;
-  readonly requestsFailed: number;
-  readonly crashes: number;
-  /** The number of suspected nodes, and how many of those are actually up. */
-  readonly suspected: number;
-  readonly wronglySuspected: number;
-  readonly suspicions: number;
-  readonly wrongSuspicions: number;
-  /** False without a shop. */
-  readonly shopOpen: boolean;
-  readonly customersServed: number;
-  readonly customersTurnedAway: number;
-}
-
 /** Steady-state availability of one node: mttf / (mttf + mttr). */
 export const predictedAvailability = ({ mttfUs, mttrUs }: OverviewConfig): number => mttfUs / (mttfUs + mttrUs);
 
@@ -36,7 +13,7 @@ export function measuredAvailability(state: OverviewState, nowUs: number): numbe
   return (state.upTimeUs + state.upCount * (nowUs - state.countedUs)) / (nowUs * state.config.nodes);
 }
 
-export function readoutsOf(state: OverviewState, nowUs: number): Readouts {
+export function readoutsOf(state: OverviewState, nowUs: number) {
   const { config, stats, shop } = state;
   const availability = predictedAvailability(config);
   let suspected = 0;
@@ -48,17 +25,22 @@ export function readoutsOf(state: OverviewState, nowUs: number): Readouts {
   });
   return {
     nodesUp: state.upCount,
+    /** Total uptime as a fraction of total node time. Null at time 0. */
     measuredAvailability: measuredAvailability(state, nowUs),
     predictedAvailability: availability,
+    /** The probability that all nodes are up at the same time. */
     allUp: pow(availability, config.nodes),
+    /** The probability that at least one owner of a key is up. */
     someOwnerUp: 1 - pow(1 - availability, config.replicas),
     requestsServed: stats.served,
     requestsFailed: stats.failed,
     crashes: stats.crashes,
+    /** The number of suspected nodes, and how many of those are actually up. */
     suspected,
     wronglySuspected,
     suspicions: stats.suspicions,
     wrongSuspicions: stats.wrongSuspicions,
+    /** False without a shop. */
     shopOpen: shop !== undefined && isOpen(shop),
     customersServed: shop?.served ?? 0,
     customersTurnedAway: shop?.turnedAway ?? 0,

@@ -6,46 +6,33 @@ interface Ballot {
   split: boolean;
 }
 
-export interface Stats {
-  /** Terms with at least one candidate. */
-  elections: number;
-  /** Terms in which one of several candidates timed out before any had won. Only the hashes of saved runs need it. */
-  splitVotes: number;
-  /** Recent terms, oldest first. */
-  ballots: Map<number, Ballot>;
-  /** A ring buffer of the last 256 write latencies in µs, from request to acknowledgement. */
-  latenciesUs: number[];
-  nextLatency: number;
-  writesAcknowledged: number;
-  writesFailed: number;
-  writesUnknown: number;
-  /** Successful reads, and how many of them were stale. */
-  reads: number;
-  readsStale: number;
-  /** Messages between servers. */
-  messages: number;
-  /** Advances of the leaders' commit indexes, which repeat after a restart. Only the hashes of saved runs need it. */
-  committed: number;
-}
-
 const KEPT_TERMS = 32;
 
-export function makeStats(): Stats {
+export function makeStats() {
   return {
+    /** Terms with at least one candidate. */
     elections: 0,
+    /** Terms in which one of several candidates timed out before any had won. Only the hashes of saved runs need it. */
     splitVotes: 0,
-    ballots: new Map(),
-    latenciesUs: [],
+    /** Recent terms, oldest first. */
+    ballots: new Map<number, Ballot>(),
+    /** A ring buffer of the last 256 write latencies in µs, from request to acknowledgement. */
+    latenciesUs: [] as number[],
     nextLatency: 0,
     writesAcknowledged: 0,
     writesFailed: 0,
     writesUnknown: 0,
+    /** Successful reads, and how many of them were stale. */
     reads: 0,
     readsStale: 0,
+    /** Messages between servers. */
     messages: 0,
+    /** Advances of the leaders' commit indexes, which repeat after a restart. Only the hashes of saved runs need it. */
     committed: 0,
   };
 }
+
+export type Stats = ReturnType<typeof makeStats>;
 
 export function copyStats(stats: Stats): Stats {
   return {

@@ -1,11 +1,8 @@
 /** Readouts of a running system. Times are in ms. */
-import type { Mode } from './config.ts';
 import { candidatesOf } from './failover.ts';
-import type { Lag } from './lag.ts';
 import { atRisk, lagOf, lostInAll } from './lag.ts';
 import { modeInForce, ruleFor } from './mode.ts';
 import { replicationRules } from './rules.ts';
-import type { SyncRule } from './standbys.ts';
 import type { ReplicationState } from './state.ts';
 import { latencyQuantile } from './stats.ts';
 
@@ -21,40 +18,18 @@ export function blockedWrites(state: ReplicationState): number {
   return count;
 }
 
-export interface Readouts extends Readonly<ReplicationState['counters']> {
-  readonly primary: string;
-  readonly timeline: number;
-  /** The effective mode, which is `async` while degraded. */
-  readonly mode: Mode;
-  readonly required: SyncRule;
-  /** By server id; standbys only. */
-  readonly lag: { readonly [id: string]: Lag };
-  readonly atRisk: number;
-  readonly blockedWrites: number;
-  readonly writeLatencyP50: number | null;
-  readonly writeLatencyP99: number | null;
-  readonly writesConfirmed: number;
-  readonly writesRefused: number;
-  readonly writesUnknown: number;
-  readonly reads: number;
-  readonly staleReads: number;
-  readonly lastRead: string | null;
-  readonly failovers: number;
-  /** Confirmed writes lost in the last failover, or null if there has been none. */
-  readonly lostAfterFailover: number | null;
-  readonly lostInAll: number;
-}
-
 /** Times are in ms, and null means not known yet. */
-export function readoutsOf(state: ReplicationState, nowUs: number): Readouts {
+export function readoutsOf(state: ReplicationState, nowUs: number) {
   const { stats } = state;
   const primary = state.servers.get(state.primary)!;
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
   return {
     primary: state.primary,
     timeline: state.ledger.history.at(-1)?.timeline ?? 0,
+    /** The effective mode, which is `async` while degraded. */
     mode: modeInForce(state),
     required: ruleFor(state, primary),
+    /** By server id; standbys only. */
     lag: Object.fromEntries(
       [...state.servers.values()]
         .filter((server) => server !== primary)
@@ -71,6 +46,7 @@ export function readoutsOf(state: ReplicationState, nowUs: number): Readouts {
     staleReads: stats.staleReads,
     lastRead: state.lastRead?.value ?? null,
     failovers: stats.failovers,
+    /** Confirmed writes lost in the last failover, or null if there has been none. */
     lostAfterFailover: stats.lastLost,
     lostInAll: lostInAll(state),
     ...state.counters,

@@ -1,40 +1,28 @@
 /** Run statistics. Only totals and a fixed-size window are kept, so memory is bounded. */
-export interface Stats {
-  /** Ring buffer of the last 256 latencies from write to confirmation, in µs. */
-  latenciesUs: number[];
-  nextLatency: number;
-  writesConfirmed: number;
-  /** Writes rejected because the server was not a running primary, or too many were waiting. */
-  writesRefused: number;
-  /** Accepted writes whose primary went down before responding. */
-  writesUnknown: number;
-  reads: number;
-  staleReads: number;
-  failovers: number;
-  /** Confirmed writes lost in the last failover, or null if there has been none. */
-  lastLost: number | null;
-  /** Total confirmed writes lost, including those of deposed primaries once they are rewound. */
-  lost: number;
-  rewound: number;
-  degradations: number;
-}
 
-export function makeStats(): Stats {
+export function makeStats() {
   return {
-    latenciesUs: [],
+    /** Ring buffer of the last 256 latencies from write to confirmation, in µs. */
+    latenciesUs: [] as number[],
     nextLatency: 0,
     writesConfirmed: 0,
+    /** Writes rejected because the server was not a running primary, or too many were waiting. */
     writesRefused: 0,
+    /** Accepted writes whose primary went down before responding. */
     writesUnknown: 0,
     reads: 0,
     staleReads: 0,
     failovers: 0,
-    lastLost: null,
+    /** Confirmed writes lost in the last failover, or null if there has been none. */
+    lastLost: null as number | null,
+    /** Total confirmed writes lost, including those of deposed primaries once they are rewound. */
     lost: 0,
     rewound: 0,
     degradations: 0,
   };
 }
+
+export type Stats = ReturnType<typeof makeStats>;
 
 export const copyStats = (stats: Stats): Stats => ({ ...stats, latenciesUs: stats.latenciesUs.slice() });
 

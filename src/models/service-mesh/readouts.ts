@@ -7,46 +7,6 @@ import { certificateOf, ejectionOf } from './views.ts';
 export * from './retrying.ts';
 export * from './views.ts';
 
-export interface ServiceMeshReadouts extends Readonly<ServiceMeshState['counters']> {
-  readonly mode: 'sidecar' | 'ambient';
-  /**
-   * Fraction with a status below 500, among requests that ended in the last 60 s or are overdue. Null if there are
-   * none.
-   */
-  readonly successShare: number | null;
-  /** The same, without the requests of the caller that has no certificate. */
-  readonly insideSuccessShare: number | null;
-  /** Open requests that should have been answered by now. */
-  readonly overdue: number;
-  /** In ms, over the last 512 successful responses plus the waiting times of overdue requests. */
-  readonly latencyP50: number | null;
-  readonly latencyP99: number | null;
-  /** Mean attempts per service-to-service call, over the last 60 s. */
-  readonly attemptsPerRequest: number | null;
-  readonly hosts: number;
-  /** Hosts that at least one proxy has ejected. */
-  readonly ejectedHosts: readonly string[];
-  /** Number of open classic circuits, across all proxies. */
-  readonly openCircuits: number;
-  /** Age of each workload's certificate in ms, or null if it has none. */
-  readonly certificateAge: { readonly [id: string]: number | null };
-  /** Each version's share of the calls routed by weight since the weights last changed, or null if there were none. */
-  readonly measuredSplit: { readonly [version: string]: number | null };
-  readonly configuredSplit: { readonly [version: string]: number };
-  /** The latest config version. */
-  readonly configVersion: number;
-  /** Each proxy's config version, or null if it has none yet. */
-  readonly proxyVersions: { readonly [proxy: string]: number | null };
-  readonly requests: number;
-  readonly failed: number;
-  readonly retries: number;
-  readonly retriesDenied: number;
-  /** Calls rejected because of a limit, an open circuit or a lack of hosts in service. */
-  readonly overflows: number;
-  readonly handshakes: number;
-  readonly handshakesFailed: number;
-}
-
 /** How long each overdue request has waited, in µs: more than the mesh's timeout, or 5 s. A frozen proxy enforces no timeout. */
 export function overdueWaits(
   { requests, plane }: ServiceMeshState,
@@ -66,7 +26,10 @@ export function insideTotals({ stats, outside }: ServiceMeshState, nowUs: number
   return { ok: all.ok - foreign.ok, failed: all.failed - foreign.failed };
 }
 
-export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): ServiceMeshReadouts {
+/** The element freezes its readouts, so their type is read-only. */
+const byName: <Value>(entries: [string, Value][]) => { readonly [name: string]: Value } = Object.fromEntries;
+
+export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number) {
   const { stats, plane, proxies } = state;
   const late = recentTotals(stats, nowUs);
   const unsent = recentTotals(state.unsent, nowUs);
@@ -83,31 +46,46 @@ export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): Ser
   const routed = [...stats.routed.values()].reduce((sum, each) => sum + each, 0);
   return {
     mode: state.config.mode,
+    /**
+     * Fraction with a status below 500, among requests that ended in the last 60 s or are overdue. Null if there are
+     * none.
+     */
     successShare: ended === 0 ? null : late.ok / ended,
+    /** The same, without the requests of the caller that has no certificate. */
     insideSuccessShare: endedInside === 0 ? null : inside.ok / endedInside,
+    /** Open requests that should have been answered by now. */
     overdue: overdue.length,
+    /** In ms, over the last 512 successful responses plus the waiting times of overdue requests. */
     latencyP50: ms(latency(0.5)),
     latencyP99: ms(latency(0.99)),
+    /** Mean attempts per service-to-service call, over the last 60 s. */
     attemptsPerRequest: calls === 0 ? null : (late.attempts + unsent.attempts) / calls,
     hosts: state.hosts.size,
-    ejectedHosts: [...state.hosts.keys()].filter((id) => ejectionOf(state, id) !== null),
+    /** Hosts that at least one proxy has ejected. */
+    ejectedHosts: [...state.hosts.keys()].filter((id) => ejectionOf(state, id) !== null) as readonly string[],
+    /** Number of open classic circuits, across all proxies. */
     openCircuits: [...proxies.values()].reduce(
       (sum, { clusters }) => sum + [...clusters.values()].filter(({ circuit }) => circuit.state === 'open').length,
       0,
     ),
-    certificateAge: Object.fromEntries(
+    /** Age of each workload's certificate in ms, or null if it has none. */
+    certificateAge: byName(
       [...state.identities.keys()].map((id) => [id, ms(certificateOf(state, id, nowUs)?.ageUs ?? null)]),
     ),
-    measuredSplit: Object.fromEntries(
+    /** Each version's share of the calls routed by weight since the weights last changed, or null if there were none. */
+    measuredSplit: byName(
       split.map(({ version }) => [version, routed === 0 ? null : (stats.routed.get(version) ?? 0) / routed]),
     ),
-    configuredSplit: Object.fromEntries(split.map(({ version, weight }) => [version, weight / whole])),
+    configuredSplit: byName(split.map(({ version, weight }) => [version, weight / whole])),
+    /** The latest config version. */
     configVersion: plane.version,
-    proxyVersions: Object.fromEntries([...proxies.values()].map(({ id, version }) => [id, version])),
+    /** Each proxy's config version, or null if it has none yet. */
+    proxyVersions: byName([...proxies.values()].map(({ id, version }) => [id, version])),
     requests: stats.issued,
     failed: stats.failed,
     retries: stats.retries,
     retriesDenied: stats.retriesDenied,
+    /** Calls rejected because of a limit, an open circuit or a lack of hosts in service. */
     overflows: stats.overflows,
     handshakes: stats.handshakes,
     handshakesFailed: stats.handshakesFailed,

@@ -14,32 +14,14 @@ export interface Recent {
   seconds: Second[];
 }
 
-export interface Stats extends Recent {
-  issued: number;
-  ok: number;
-  /** Answered with a status of 500 or above. */
-  failed: number;
-  attempts: number;
-  retries: number;
-  retriesDenied: number;
-  overflows: number;
-  aborted: number;
-  handshakes: number;
-  handshakesFailed: number;
-  /** Ring buffer of the last 512 successful latencies, in µs. */
-  latencies: number[];
-  nextLatency: number;
-  /** Calls routed by weight since the weights last changed, by version. */
-  routed: Map<string, number>;
-}
-
 const windowSize = 512;
 const keptSeconds = 60;
 
-export function makeStats(): Stats {
+export function makeStats() {
   return {
     issued: 0,
     ok: 0,
+    /** Answered with a status of 500 or above. */
     failed: 0,
     attempts: 0,
     retries: 0,
@@ -48,12 +30,16 @@ export function makeStats(): Stats {
     aborted: 0,
     handshakes: 0,
     handshakesFailed: 0,
-    latencies: [],
+    /** Ring buffer of the last 512 successful latencies, in µs. */
+    latencies: [] as number[],
     nextLatency: 0,
-    seconds: [],
-    routed: new Map(),
+    seconds: [] as Second[],
+    /** Calls routed by weight since the weights last changed, by version. */
+    routed: new Map<string, number>(),
   };
 }
+
+export type Stats = ReturnType<typeof makeStats>;
 
 /** Copies the latest second, which still changes. The others are shared. */
 export const copyRecent = ({ seconds }: Recent): Recent => ({

@@ -2,30 +2,10 @@
 import { outcomeAt, totalsOf } from './outcomes.ts';
 import type { TwoPhaseCommitState } from './state.ts';
 
-export interface TwoPhaseCommitReadouts extends Readonly<TwoPhaseCommitState['counters']> {
-  readonly committed: number;
-  readonly aborted: number;
-  /** The number of participants that have committed the latest transaction. */
-  readonly participantsCommitted: number;
-  /** The number of participants that have voted yes and do not know the decision. */
-  readonly awaitingDecision: number;
-  /** The number of participants for which the decision is overdue. */
-  readonly inDoubt: number;
-  /** The longest time that a lock has been held, in ms, including current locks. */
-  readonly longestLock: number;
-  /** Means over recently finished transactions, or null if there are none. */
-  readonly messages: number | null;
-  readonly forcedWrites: number | null;
-  /** No transaction was committed at one participant and aborted at another. */
-  readonly atomic: boolean;
-  /** No participant was ever in doubt. */
-  readonly unblocked: boolean;
-}
-
 /** The number of transactions that the means cover. */
 const LAST = 16;
 
-export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseCommitReadouts {
+export function readoutsOf(state: TwoPhaseCommitState, nowUs: number) {
   const { participants, transactions } = state;
   const stats = totalsOf(state);
   const all = [...participants.values()];
@@ -37,17 +17,24 @@ export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseC
   return {
     committed: stats.committed,
     aborted: stats.aborted,
+    /** The number of participants that have committed the latest transaction. */
     participantsCommitted: all.filter((each) => outcomeAt(state, each, latest) === 'commit').length,
+    /** The number of participants that have voted yes and do not know the decision. */
     awaitingDecision: all.filter(({ id, log }) =>
       [...log].some(
         ([transaction, { decision }]) => decision === null && transactions.get(transaction)?.yes.includes(id),
       ),
     ).length,
+    /** The number of participants for which the decision is overdue. */
     inDoubt: all.filter(({ inDoubt }) => inDoubt.size > 0).length,
+    /** The longest time that a lock has been held, in ms, including current locks. */
     longestLock: Math.max(stats.longestLockUs, state.longestCrashedLockUs, ...held) / 1000,
+    /** Means over recently finished transactions, or null if there are none. */
     messages: mean('messages'),
     forcedWrites: mean('forcedWrites'),
+    /** No transaction was committed at one participant and aborted at another. */
     atomic: stats.mixed === 0,
+    /** No participant was ever in doubt. */
     unblocked: stats.doubts === 0,
     ...state.counters,
   };

@@ -4,22 +4,6 @@ import { latencyOf, overdueAfterUs, overdueAges, sampleWindow } from './overdue.
 import type { SystemState } from '../state.ts';
 import { share, sumOf, TimeWindow } from './window.ts';
 
-export interface ClientReadouts {
-  readonly requestsPerSecond: number | null;
-  /** Requests per second, plus the clients' retries and hedges. */
-  readonly offered: number | null;
-  /** Requests per second that succeeded while the client was still waiting. */
-  readonly goodput: number | null;
-  /** Successful requests, as a share of those that ended or became overdue. */
-  readonly success: number | null;
-  readonly overdue: number;
-  /** Latency including all retries. An overdue request counts with its current age. */
-  readonly p50: number | null;
-  readonly p99: number | null;
-  /** Attempts per request on the call path with the most retries and hedges. */
-  readonly attempts: number | null;
-}
-
 export const clientsOf = ({ config }: SystemState): readonly number[] =>
   config.nodes.flatMap(({ kind }, at) => (kind === 'clients' ? [at] : []));
 
@@ -60,7 +44,7 @@ function unanswered(recent: TimeWindow, at: number, ages: readonly number[]): nu
 }
 
 /** The combined readouts of these groups of clients. */
-export function clientReadouts(recent: TimeWindow, groups: readonly number[]): ClientReadouts {
+export function clientReadouts(recent: TimeWindow, groups: readonly number[]) {
   const { nodes, links } = recent.state.config;
   const overdue = groups.map((at) => ({ at, ages: overdueAges(recent, at) }));
   const ages = overdue.flatMap((group) => group.ages);
@@ -74,17 +58,22 @@ export function clientReadouts(recent: TimeWindow, groups: readonly number[]): C
   );
   return {
     requestsPerSecond: window.perSecond(asked),
+    /** Requests per second, plus the clients' retries and hedges. */
     offered: window.perSecond(asked + retried),
+    /** Requests per second that succeeded while the client was still waiting. */
     goodput: window.perSecond(answered),
+    /** Successful requests, as a share of those that ended or became overdue. */
     success: share(answered, ended + sumOf(overdue, (group) => unanswered(recent, group.at, group.ages))),
     overdue: ages.length,
     // These are lazy, because they are expensive and most callers do not need them.
+    /** Latency including all retries. An overdue request counts with its current age. */
     get p50() {
       return latencyOf(window, groups, ages, 0.5);
     },
     get p99() {
       return latencyOf(window, groups, ages, 0.99);
     },
+    /** Attempts per request on the call path with the most retries and hedges. */
     get attempts() {
       return amplification(window, groups);
     },
@@ -106,17 +95,7 @@ export function isMostlyRetrying(recent: TimeWindow): boolean {
   return retryingCalls(recent.state) > sumOf(groups, (at) => window.part(at, 'timed'));
 }
 
-export interface SystemReadouts extends ClientReadouts, Readonly<SystemState['counters']> {
-  readonly waiting: number;
-  readonly asked: number;
-  readonly answered: number;
-  readonly refused: number;
-  readonly failed: number;
-  readonly timedOut: number;
-  readonly dropped: number;
-}
-
-export function systemReadouts(state: SystemState, nowUs: number): SystemReadouts {
+export function systemReadouts(state: SystemState, nowUs: number) {
   const { asked, answered, refused, failed, timedOut } = state.outcomes;
   const waiting = sumOf(state.nodes, (node) => node.waiting);
   const totals = {
@@ -131,3 +110,5 @@ export function systemReadouts(state: SystemState, nowUs: number): SystemReadout
   };
   return Object.assign(clientReadouts(new TimeWindow(state, nowUs), clientsOf(state)), totals);
 }
+
+export type SystemReadouts = Readonly<ReturnType<typeof systemReadouts>>;

@@ -1,38 +1,5 @@
 /** Counters for parts and links. They are totals since the start, and rates are derived from two snapshots. */
 
-/** A part's counters. The live meter is mutated in place, but the copies in marks are not. */
-export interface Meter {
-  /** Requests that arrived, including rejected ones. */
-  arrived: number;
-  answered: number;
-  /** 503 and 429. */
-  refused: number;
-  /** Rejections due to a full queue. */
-  full: number;
-  /** 500, 502 and 504. */
-  failed: number;
-  /** Requests lost in a crash. */
-  lost: number;
-  started: number;
-  /** Started requests that had to wait. */
-  delayed: number;
-  /** The total wait of started requests, in µs. */
-  waited: number;
-  /** Busy workers × time, up to `sinceUs`. */
-  busy: number;
-  /** Available workers × time. */
-  able: number;
-  /** Requests waiting × time. */
-  waiting: number;
-  /** Requests in progress × time. */
-  inside: number;
-  sinceUs: number;
-  /** Stale reads from a lagging replica. */
-  outdated: number;
-  hits: number;
-  misses: number;
-}
-
 /**
  * The initial value of a total in µs, which outgrows a small integer within seconds. V8 then discards all optimized code
  * that uses the object, unless the field has been a float from the start, and −0 is the only zero that it stores as one.
@@ -40,25 +7,40 @@ export interface Meter {
  */
 export const noTime = -0;
 
-export const makeMeter = (): Meter => ({
+export const makeMeter = () => ({
+  /** Requests that arrived, including rejected ones. */
   arrived: 0,
   answered: 0,
+  /** 503 and 429. */
   refused: 0,
+  /** Rejections due to a full queue. */
   full: 0,
+  /** 500, 502 and 504. */
   failed: 0,
+  /** Requests lost in a crash. */
   lost: 0,
   started: 0,
+  /** Started requests that had to wait. */
   delayed: 0,
+  /** The total wait of started requests, in µs. */
   waited: noTime,
+  /** Busy workers × time, up to `sinceUs`. */
   busy: noTime,
+  /** Available workers × time. */
   able: noTime,
+  /** Requests waiting × time. */
   waiting: noTime,
+  /** Requests in progress × time. */
   inside: noTime,
   sinceUs: 0,
+  /** Stale reads from a lagging replica. */
   outdated: 0,
   hits: 0,
   misses: 0,
 });
+
+/** A part's counters. The live meter is mutated in place, but the copies in marks are not. */
+export type Meter = ReturnType<typeof makeMeter>;
 
 /** A link's counters. */
 export interface Traffic {

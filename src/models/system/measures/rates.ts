@@ -5,50 +5,36 @@ import type { Replica, SystemState } from '../state.ts';
 import type { Trace } from './traces.ts';
 import { highest, share, TimeWindow } from './window.ts';
 
-export interface PartLoad {
-  /** Busy workers, out of `workers`. */
-  readonly busy: number;
-  readonly workers: number;
-  readonly waiting: number;
-  /** Requests that are queued, being processed or waiting for callees. For a queue, its messages. */
-  readonly inside: number;
-  /** The wait so far of the oldest queued request. */
-  readonly longestWait: number | null;
-  /** Worker utilisation over the last 2 s. */
-  readonly utilisation: number | null;
-  readonly arrivedPerSecond: number | null;
-  readonly answeredPerSecond: number | null;
-  readonly refusedPerSecond: number | null;
-  readonly failedPerSecond: number | null;
-  readonly hitShare: number | null;
-  /** For a cache, the fraction of all keys that it holds. */
-  readonly fill: number | null;
-  /** For a database, stale reads caused by replication lag. */
-  readonly outdatedPerSecond: number | null;
-}
-
-export function partLoad(state: SystemState, at: number, nowUs: number): PartLoad {
+export function partLoad(state: SystemState, at: number, nowUs: number) {
   const node = state.nodes[at]!;
   const recent = new TimeWindow(state, nowUs);
   const sum = (name: keyof Meter): number => recent.meter(at, name);
   const perSecond = (name: keyof Meter): number | null => recent.perSecond(sum(name));
   return {
+    /** Busy workers, out of `workers`. */
     busy: node.busy,
     workers: node.able,
     waiting: node.waiting,
+    /** Requests that are queued, being processed or waiting for callees. For a queue, its messages. */
     inside: node.inside,
+    /** The wait so far of the oldest queued request. */
     longestWait:
       node.waiting === 0 ? null : Math.max(...node.replicas.map((each) => longestWaitUs(state, each, nowUs))) / 1000,
+    /** Worker utilisation over the last 2 s. */
     utilisation: share(sum('busy'), sum('able')),
     arrivedPerSecond: perSecond('arrived'),
     answeredPerSecond: perSecond('answered'),
     refusedPerSecond: perSecond('refused'),
     failedPerSecond: perSecond('failed'),
     hitShare: share(sum('hits'), sum('hits') + sum('misses')),
+    /** For a cache, the fraction of all keys that it holds. */
     fill: node.cache === null ? null : node.cache.size / node.cache.keys,
+    /** For a database, stale reads caused by replication lag. */
     outdatedPerSecond: perSecond('outdated'),
   };
 }
+
+export type PartLoad = Readonly<ReturnType<typeof partLoad>>;
 
 function longestWaitUs({ jobs }: SystemState, { waiting }: Replica, nowUs: number): number {
   const first = firstOf(waiting);
@@ -70,36 +56,27 @@ export function isOverloaded(state: SystemState, at: number, nowUs: number): boo
   return waiting > 0 && (isOver || hotReplica(state, at, nowUs) !== undefined);
 }
 
-/** Packets per second on a link over the last 2 s. */
-export interface LinkReadouts {
-  readonly calls: number;
-  /** Included in `calls`. */
-  readonly retries: number;
-  readonly answers: number;
-  readonly refusals: number;
-  readonly failures: number;
-  /** Calls that were never sent, for example because the circuit was open or the link was full. */
-  readonly held: number;
-  /** Calls currently awaiting a response. */
-  readonly open: number;
-  readonly isOpen: boolean;
-}
-
-export function linkReadouts(state: SystemState, at: number, nowUs: number): LinkReadouts {
+export function linkReadouts(state: SystemState, at: number, nowUs: number) {
   const { open, circuit } = state.links[at]!;
   const recent = new TimeWindow(state, nowUs);
   const rate = (name: keyof Traffic): number => recent.perSecond(recent.traffic(at, name)) ?? 0;
   return {
     calls: rate('calls'),
+    /** Included in `calls`. */
     retries: rate('retries'),
     answers: rate('answers'),
     refusals: rate('refusals'),
     failures: rate('failures'),
+    /** Calls that were never sent, for example because the circuit was open or the link was full. */
     held: rate('held'),
+    /** Calls currently awaiting a response. */
     open,
     isOpen: circuit.openUntilUs !== null,
   };
 }
+
+/** Packets per second on a link over the last 2 s. */
+export type LinkReadouts = Readonly<ReturnType<typeof linkReadouts>>;
 
 /** The sampled traces: recently finished ones, then those in progress. */
 export const tracesOf = ({ traces }: SystemState): readonly Trace[] => [...traces.done, ...traces.open.values()];
