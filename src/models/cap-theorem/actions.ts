@@ -8,7 +8,7 @@ import { cutter, messageActions } from '../kernel/network-actions.ts';
 import { hasCuts } from '../kernel/network-state.ts';
 import { done } from '../kernel/refusal.ts';
 import { cutGroups, directions, heal } from '../kernel/network.ts';
-import { randomTarget, targeting } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import { clientFor, request } from './clients.ts';
 import { armHandoff, catchUp } from './node.ts';
 import { refused } from './reasons.ts';
@@ -35,10 +35,7 @@ function named({ state, target, world }: Call): Replica | undefined {
   const all = [...state.replicas.values()];
   if (target === 'crashed') return all.find(({ up }) => !up);
   if (target !== 'random') return state.replicas.get(idOf(state, target ?? ''));
-  return randomTarget(
-    world,
-    all.filter((replica) => replica.up),
-  );
+  return randomLive(world, all);
 }
 
 const onNode = targeting(named, refused('refusal.node-required'), (target) =>

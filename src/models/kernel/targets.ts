@@ -5,6 +5,12 @@ import type { ActionResult, World } from './model.ts';
 export const randomTarget = <Node>(world: Pick<World, 'random'>, candidates: readonly Node[]): Node | undefined =>
   candidates[world.random('target').integer(0, Math.max(0, candidates.length - 1))];
 
+/** The same, among the nodes that are up. */
+export function randomLive<Node extends { readonly up: boolean }>(world: World, nodes: readonly Node[]) {
+  const live = nodes.filter(({ up }) => up);
+  return randomTarget(world, live);
+}
+
 /**
  * Returns a function that turns what is done to one node into an action.
  *

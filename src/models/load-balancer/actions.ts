@@ -5,7 +5,7 @@ import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
-import { randomTarget, targeting } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import { resume, stop, serveQueue } from './backends.ts';
 import { expireOverdueRequests, stopBalancer } from './balancing.ts';
 import { issue, startArrivals } from './clients.ts';
@@ -57,10 +57,7 @@ function backendFor({ state, world, target }: Call): Backend | undefined {
     case 'newest':
       return all.at(-1);
     case 'random':
-      return randomTarget(
-        world,
-        all.filter((each) => each.up),
-      );
+      return randomLive(world, all);
     default:
       return undefined;
   }
@@ -184,8 +181,7 @@ function setAlgorithm({ state, target, args, world }: Call): ActionResult {
   if (algorithm === undefined)
     return refused('load-balancer.error.invalid-algorithm', { algorithms: algorithms.join(', ') });
   if (algorithm === state.algorithm) return refused('load-balancer.error.same-algorithm', { algorithm });
-  state.algorithm = algorithm;
-  resetRoundRobin(state);
+  changeAlgorithm(state, algorithm);
   world.emit('lb.algorithm', { algorithm });
   return done;
 }
@@ -249,7 +245,7 @@ export function configure(context: Context, config: LoadBalancerConfig, changed:
       resizeBalancers(context);
       break;
     case 'algorithm':
-      changeAlgorithm(context, config.algorithm);
+      changeAlgorithm(state, config.algorithm);
       break;
     case 'weights':
     case 'routes':
@@ -269,7 +265,7 @@ export function configure(context: Context, config: LoadBalancerConfig, changed:
   }
 }
 
-function changeAlgorithm({ state }: Context, algorithm: Algorithm): void {
+function changeAlgorithm(state: Context['state'], algorithm: Algorithm): void {
   state.algorithm = algorithm;
   resetRoundRobin(state);
 }

@@ -5,7 +5,7 @@ import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
-import { randomTarget, targeting } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import type { Broker, Group, Member, Producer, QueueConfig, QueueState } from './cluster.ts';
 import { controllerId, isInput } from './cluster.ts';
 import { dropEverything, fenceMember } from './joining.ts';
@@ -51,10 +51,7 @@ function nodeFor({ state, world, target }: Call): Node | undefined {
     case 'crashed':
       return nodes.find(({ up }) => !up);
     case 'random':
-      return randomTarget(
-        world,
-        [...state.brokers.values()].filter((broker) => broker.up),
-      );
+      return randomLive(world, [...state.brokers.values()]);
     default:
       return nodes.find(({ id }) => id === target);
   }

@@ -7,7 +7,7 @@ import type { ActionResult } from '../kernel/model.ts';
 import { messageActions, withAdd } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { directions } from '../kernel/network.ts';
-import { randomTarget, targeting } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import { nextValue, write } from './client.ts';
 import { serviceIds, sidesFrom } from './config.ts';
 import { cutSides, heal, setLinks } from './cuts.ts';
@@ -60,10 +60,7 @@ function nodeFor({ state, target, world }: Call, name: string | undefined = targ
     case 'frozen':
       return nodes.find(({ frozen }) => frozen);
     case 'random':
-      return randomTarget(
-        world,
-        nodes.filter((node) => node.up),
-      );
+      return randomLive(world, nodes);
     default:
       return state.nodes.get(name) ?? nodeOnSide(state, name);
   }
@@ -232,12 +229,10 @@ const writeTo: Verb = (call) => {
 
 function requestFor({ config: { resolve, crdt } }: PartitionState, key: string, text: string): Request {
   const amount = Number(text);
-  if (resolve !== 'crdt') return { key, value: text, remove: false, amount: 1 };
-  if (crdt === 'or-set')
-    return text.startsWith('-')
-      ? { key, value: text.slice(1), remove: true, amount: 1 }
-      : { key, value: text, remove: false, amount: 1 };
-  return { key, value: text, remove: false, amount: Number.isSafeInteger(amount) ? amount : 1 };
+  const request = { key, value: text, remove: false, amount: 1 };
+  if (resolve !== 'crdt') return request;
+  if (crdt === 'or-set') return text.startsWith('-') ? { ...request, value: text.slice(1), remove: true } : request;
+  return Number.isSafeInteger(amount) ? { ...request, amount } : request;
 }
 
 /**
@@ -246,8 +241,7 @@ function requestFor({ config: { resolve, crdt } }: PartitionState, key: string, 
  */
 function promoteNode(node: PartitionNode, call: Call): ActionResult {
   const { state, rules } = call;
-  if (!node.up || node.frozen)
-    return node.up ? refused('refusal.frozen', { id: node.id }) : refused('refusal.down', { id: node.id });
+  if (!node.up || node.frozen) return refused(node.up ? 'refusal.frozen' : 'refusal.down', { id: node.id });
   if (node.volatile.role === 'primary') return refused('network-partition.error.already-primary', { id: node.id });
   if (state.config.policy === 'fencing-token') return acquire(node, call);
   if (state.config.policy === 'stonith') return takeOver(node, call);
@@ -281,8 +275,7 @@ function fenceNode(node: PartitionNode, call: Call): ActionResult {
 
 function acquire(node: PartitionNode, call: Call): ActionResult {
   if (call.state.config.policy !== 'fencing-token') return refused('network-partition.error.no-lock');
-  if (!node.up || node.frozen)
-    return node.up ? refused('refusal.frozen', { id: node.id }) : refused('refusal.down', { id: node.id });
+  if (!node.up || node.frozen) return refused(node.up ? 'refusal.frozen' : 'refusal.down', { id: node.id });
   if (node.volatile.role === 'primary') return refused('network-partition.error.holds-lock', { id: node.id });
   askForLock(call, node);
   return done;

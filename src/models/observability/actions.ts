@@ -5,7 +5,7 @@ import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
-import { randomTarget, targeting } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import { resumeCollector, stopCollector } from './collector.ts';
 import { refused } from './reasons.ts';
 import { replay } from './recorded.ts';
@@ -34,10 +34,7 @@ function serviceFor({ state, world, target }: Call): Service | undefined {
     case 'last':
       return all.at(-1);
     case 'random':
-      return randomTarget(
-        world,
-        all.filter((each) => each.up),
-      );
+      return randomLive(world, all);
     default:
       return undefined;
   }
@@ -127,8 +124,7 @@ function stripContext(service: Service): ActionResult {
 
 const cut = cutter<Call>({
   nodes: ({ state }) => [collectorId, ...state.services.keys()],
-  named: (call) =>
-    call.target === 'collector' ? collectorId : call.target === collectorId ? call.target : serviceFor(call)?.id,
+  named: (call) => (call.target === 'collector' || call.target === collectorId ? collectorId : serviceFor(call)?.id),
 });
 
 /** Sends a request. `count` sends a burst of up to 100. */

@@ -10,7 +10,7 @@ import { request } from './client.ts';
 import type { ClusterConfig, ClusterState, Member, Operation } from './cluster.ts';
 import { leaderOf, settingsOf } from './cluster.ts';
 import { restartWindow } from '../kernel/history-live.ts';
-import { randomTarget } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import { addServer, toleratesDiskLoss, removeServer, resize } from './operator.ts';
 import { loseDisk, loseVolatileState } from './node.ts';
 import { majority } from './quorum.ts';
@@ -27,37 +27,19 @@ type Call = ActionCall<ModelContext<ClusterState, World, Rules>>;
 
 type Verb = (call: Call) => ActionResult;
 
-/**
- * Returns the members that match a target, lowest id first. The target is an id or a role: `leader`, `follower`,
- * `candidate`, `crashed` or `random`.
- */
-function candidatesFor(call: Call): readonly Member[] {
-  const { state, target, world } = call;
+/** Resolves an id or a role: `leader`, `follower`, `candidate`, `crashed` or `random`. The lowest id wins ties. */
+function memberFor({ state, target = '', world }: Call): Member | undefined {
   const members = [...state.members.values()];
-  if (target === undefined) return [];
-  const named = state.members.get(target);
-  if (named !== undefined) return [named];
-  if (target === 'leader') return [leaderOf(state)].filter((member) => member !== null);
+  if (target === 'leader') return leaderOf(state) ?? undefined;
   if (target === 'follower' || target === 'candidate')
-    return members.filter(({ up, node }) => up && node.volatile.role === target);
-  if (target === 'crashed') return members.filter(({ up }) => !up);
-  if (target !== 'random') return [];
-  const up = members.filter((member) => member.up);
-  const chosen = randomTarget(world, up);
-  return chosen === undefined ? [] : [chosen];
+    return members.find(({ up, node }) => up && node.volatile.role === target);
+  if (target === 'crashed') return members.find(({ up }) => !up);
+  return target === 'random' ? randomLive(world, members) : state.members.get(target);
 }
 
-/** Wraps an action that targets one server. */
-function onServer(verb: (member: Member, call: Call) => ActionResult): Verb {
-  return (call) => {
-    const member = candidatesFor(call)[0];
-    if (member !== undefined) return verb(member, call);
-    if (call.target === undefined) return refused('refusal.server-required');
-    return call.target === 'leader'
-      ? refused('raft-cluster.error.no-such-leader')
-      : refused('refusal.no-such-server', { target: call.target });
-  };
-}
+const onServer = targeting(memberFor, refused('refusal.server-required'), (target) =>
+  target === 'leader' ? refused('raft-cluster.error.no-such-leader') : refused('refusal.no-such-server', { target }),
+);
 
 const faults = faultsOf<Member, Call>({
   ...flags,
@@ -112,14 +94,13 @@ function defaultSides(state: ClusterState): readonly (readonly string[])[] {
 
 const cut = cutter<Call>({
   nodes: ({ state }) => [...state.members.keys()],
-  named: (call) => candidatesFor(call)[0]?.node.id,
+  named: (call) => memberFor(call)?.node.id,
   usual: ({ state }) => defaultSides(state),
 });
 
 function timeout(member: Member, { state, world, rules }: Call): ActionResult {
   const { node } = member;
-  if (!member.up || member.frozen)
-    return member.up ? refused('refusal.frozen', { id: node.id }) : refused('refusal.down', { id: node.id });
+  if (!member.up || member.frozen) return refused(member.up ? 'refusal.frozen' : 'refusal.down', { id: node.id });
   if (node.volatile.role === 'leader') return refused('raft-cluster.error.leader-timeout', { id: node.id });
   // Leases assume that election timers never fire early.
   if (state.config.reads === 'lease') state.strict = false;

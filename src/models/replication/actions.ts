@@ -4,7 +4,7 @@ import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { Action, ActionResult } from '../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
-import { randomTarget } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import { withEntry, withKey } from './arguments.ts';
 import { takeRead } from './client.ts';
 import { follow, needsRejoin, promote, rejoin, successor } from './failover.ts';
@@ -24,46 +24,33 @@ type Call = ActionCall<Context>;
 
 type Verb = (call: Call) => ActionResult;
 
-/**
- * Resolves an id or a role (`primary`, `replica`, `lagging`, `crashed`, `deposed`, `random`) to servers, best match
- * first.
- */
-function candidatesFor({ state, target, world }: Call): readonly Server[] {
+/** Resolves an id or a role: `primary`, `replica`, `lagging`, `crashed`, `deposed` or `random`. */
+function serverFor({ state, target = '', world }: Call): Server | undefined {
   const servers = [...state.servers.values()];
-  const named = servers.find(({ id }) => id === target);
-  if (named !== undefined) return [named];
   const standbys = servers.filter(({ up, role }) => up && role === 'standby');
   switch (target) {
     case 'primary':
-      return servers.filter(({ id, up }) => id === state.primary && up);
+      return servers.find(({ id, up }) => id === state.primary && up);
     case 'replica':
-      return standbys;
+      return standbys[0];
     case 'lagging':
-      return standbys.sort((a, b) => lagOf(state, b, world.nowUs).ms - lagOf(state, a, world.nowUs).ms);
+      return standbys.sort((a, b) => lagOf(state, b, world.nowUs).ms - lagOf(state, a, world.nowUs).ms)[0];
     case 'crashed':
-      return servers.filter(({ up }) => !up);
+      return servers.find(({ up }) => !up);
     case 'deposed':
-      return servers.filter(({ id, role }) => id !== state.primary && role === 'primary');
-    case 'random': {
-      const up = servers.filter((server) => server.up);
-      const chosen = randomTarget(world, up);
-      return chosen === undefined ? [] : [chosen];
-    }
+      return servers.find(({ id, role }) => id !== state.primary && role === 'primary');
+    case 'random':
+      return randomLive(world, servers);
     default:
-      return [];
+      return state.servers.get(target);
   }
 }
 
-function onServer(verb: (server: Server, call: Call) => ActionResult): Verb {
-  return (call) => {
-    const server = candidatesFor(call)[0];
-    if (server !== undefined) return verb(server, call);
-    if (call.target === undefined) return refused('refusal.server-required');
-    return call.target === 'primary'
-      ? refused('replication.error.primary-down')
-      : refused('refusal.no-such-server', { target: call.target.slice(0, 40) });
-  };
-}
+const onServer = targeting(serverFor, refused('refusal.server-required'), (target) =>
+  target === 'primary'
+    ? refused('replication.error.primary-down')
+    : refused('refusal.no-such-server', { target: target.slice(0, 40) }),
+);
 
 const faults = faultsOf<Server, Call>({
   ...ownFlags,
@@ -108,15 +95,12 @@ function wipe(server: Server, call: Call): ActionResult {
 }
 
 /** Slows a server or a link. `p1-r3` means both directions, and `p1>r3` one. */
-const slow = slowNodeOrLink<Call>(
-  ({ state }) => [...state.servers.keys()],
-  (call) => onServer(faults.slow)(call),
-);
+const slow = slowNodeOrLink<Call>(({ state }) => [...state.servers.keys()], onServer(faults.slow));
 
 /** By default, isolates the current primary. */
 const cut = cutter<Call>({
   nodes: ({ state }) => [...state.servers.keys()],
-  named: (call) => candidatesFor(call)[0]?.id,
+  named: (call) => serverFor(call)?.id,
   usual: ({ state }) => alone(state.primary, [...state.servers.keys()]),
 });
 
@@ -152,8 +136,7 @@ function promoteServer(call: Call): ActionResult {
       return server.id === call.state.primary
         ? refused('replication.error.is-primary', { id: server.id })
         : refused('replication.error.must-rejoin', { id: server.id });
-    if (!server.up || server.frozen)
-      return server.up ? refused('refusal.frozen', { id: server.id }) : refused('refusal.down', { id: server.id });
+    if (!server.up || server.frozen) return refused(server.up ? 'refusal.frozen' : 'refusal.down', { id: server.id });
     promote(call, server, false);
     return done;
   })(call);
@@ -161,15 +144,12 @@ function promoteServer(call: Call): ActionResult {
 
 function rejoinServer(call: Call): ActionResult {
   const named = call.target !== undefined;
-  const server = named
-    ? candidatesFor(call)[0]
-    : [...call.state.servers.values()].find((each) => needsRejoin(call, each));
+  const server = named ? serverFor(call) : [...call.state.servers.values()].find((each) => needsRejoin(call, each));
   if (server === undefined)
     return named
       ? refused('refusal.no-such-server', { target: String(call.target).slice(0, 40) })
       : refused('replication.error.nothing-to-rejoin');
-  if (!server.up || server.frozen)
-    return server.up ? refused('refusal.frozen', { id: server.id }) : refused('refusal.down', { id: server.id });
+  if (!server.up || server.frozen) return refused(server.up ? 'refusal.frozen' : 'refusal.down', { id: server.id });
   return needsRejoin(call, server)
     ? rejoin(call, server)
     : server.id === call.state.primary

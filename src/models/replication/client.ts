@@ -38,8 +38,7 @@ export function onRead(context: Context, lsn: number): void {
 /** The `read` action. Without a key, it expects to see the client's last confirmed write. */
 export function takeRead(context: Context, server: Server, key?: string): ActionResult {
   const { state, world } = context;
-  if (!server.up || server.frozen)
-    return server.up ? refused('refusal.frozen', { id: server.id }) : refused('refusal.down', { id: server.id });
+  if (!server.up || server.frozen) return refused(server.up ? 'refusal.frozen' : 'refusal.down', { id: server.id });
   if (key === undefined) read(context, server, state.client.lastConfirmed);
   const value = key === undefined ? null : readKey(context, server, key);
   state.lastRead = { node: server.id, atUs: world.nowUs, value };

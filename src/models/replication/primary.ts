@@ -31,16 +31,9 @@ const THINK_US = 400_000;
 export function takeWrite(context: Context, server: Server, byClient: boolean, entry?: Entry): ActionResult {
   const { state, world } = context;
   const { id } = server;
-  const refusal = !server.up
-    ? refused('refusal.down', { id })
-    : server.frozen
-      ? refused('refusal.frozen', { id })
-      : server.role !== 'primary'
-        ? refused('replication.error.read-only', { id })
-        : server.waiting.length >= CONNECTIONS
-          ? refused('replication.error.too-many-writes', { most: CONNECTIONS })
-          : null;
-  if (refusal !== null) return refusal;
+  if (!server.up || server.frozen) return refused(server.up ? 'refusal.frozen' : 'refusal.down', { id });
+  if (server.role !== 'primary') return refused('replication.error.read-only', { id });
+  if (server.waiting.length >= CONNECTIONS) return refused('replication.error.too-many-writes', { most: CONNECTIONS });
   const lsn = endOf(server.log) + 1;
   const record = {
     lsn,

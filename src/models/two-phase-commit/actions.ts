@@ -5,7 +5,7 @@ import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
-import { randomTarget, targeting } from '../kernel/targets.ts';
+import { randomLive, targeting } from '../kernel/targets.ts';
 import { begin, publishDecision } from './coordinator.ts';
 import { restartCoordinator, stopCoordinator } from './coordinator-log.ts';
 import { resolve, restartParticipant, stopParticipant } from './participant.ts';
@@ -42,10 +42,7 @@ function nodeFor({ state, world, target }: Call): Node | undefined {
     case 'crashed':
       return nodesOf(state).find(({ up }) => !up);
     case 'random':
-      return randomTarget(
-        world,
-        participants.filter((each) => each.up),
-      );
+      return randomLive(world, participants);
     default:
       return nodesOf(state).find(({ id }) => id === target);
   }

@@ -5,7 +5,7 @@ import { faultActions, faultsOf, ownFlags } from '../../kernel/faults.ts';
 import type { ActionResult } from '../../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../../kernel/network-actions.ts';
 import { done } from '../../kernel/refusal.ts';
-import { randomTarget, targeting } from '../../kernel/targets.ts';
+import { randomLive, targeting } from '../../kernel/targets.ts';
 import { refused } from '../reasons.ts';
 import { skew } from '../skew.ts';
 import { slowNodeOrLink } from '../slow-links.ts';
@@ -27,10 +27,7 @@ function named({ state, target, world }: Call): Peer | undefined {
   const all = [...state.peers.values()];
   if (target === 'crashed') return all.find(({ up }) => !up);
   if (target !== 'random') return state.peers.get(target ?? '');
-  return randomTarget(
-    world,
-    all.filter((peer) => peer.up),
-  );
+  return randomLive(world, all);
 }
 
 const onPeer = targeting(named, refused('refusal.server-required'), (target) =>
@@ -79,8 +76,7 @@ function ask(what: (peer: Peer, call: Call) => ActionResult): Verb {
       return target === undefined
         ? refused('refusal.all-servers-down')
         : refused('refusal.no-such-server', { target: target.slice(0, 40) });
-    if (!runs(peer))
-      return peer.up ? refused('refusal.frozen', { id: peer.id }) : refused('refusal.down', { id: peer.id });
+    if (!runs(peer)) return refused(peer.up ? 'refusal.frozen' : 'refusal.down', { id: peer.id });
     return what(peer, call);
   };
 }
@@ -108,10 +104,7 @@ const noLeader: Verb = ({ state }) =>
     ? refused('replication.error.leaderless')
     : refused('replication.error.multi-leader');
 
-const slow = slowNodeOrLink<Call>(
-  ({ state }) => [...state.peers.keys()],
-  (call) => onPeer(faults.slow)(call),
-);
+const slow = slowNodeOrLink<Call>(({ state }) => [...state.peers.keys()], onPeer(faults.slow));
 
 const actions = [
   ['write', write],
