@@ -13,7 +13,7 @@ import { withCounters } from '../kernel/counters.ts';
 import { buffer, byKind, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
-import { loseOnArrival, send } from '../kernel/network.ts';
+import { loseOnArrival } from '../kernel/network.ts';
 import { act, configure, onPlan } from './actions.ts';
 import { onReply, onTick, onTimeout } from './clients.ts';
 import { onForwardReply, onPhaseTimeout, onQueryReply, onUpdateAck, take } from './coordinator.ts';
@@ -85,21 +85,10 @@ function deliver(cluster: Cluster, envelope: Envelope<Message>): void {
       receive(context, message);
     } else if (message.kind !== 'client-request') loseOnArrival(state.network, envelope, world);
     // The process is down but its host is up, so the client gets an immediate "connection refused".
-    else
-      send(
-        state.network,
-        state.config,
-        {
-          kind: 'client-reply',
-          from: message.to,
-          to: message.from,
-          call: message.call,
-          ok: false,
-          reason: 'down',
-          versions: [],
-        },
-        world,
-      );
+    else {
+      const { from, to, call } = message;
+      post(context, { kind: 'client-reply', from: to, to: from, call, ok: false, reason: 'down', versions: [] });
+    }
   });
 }
 

@@ -111,11 +111,7 @@ function decide(context: Context, broker: Broker, transaction: Transaction, comm
   if (commit) {
     const { decided } = state.ledger;
     decided.add(transactionName(id, epoch));
-    if (decided.size > KEPT_DECISIONS)
-      for (const oldest of decided) {
-        decided.delete(oldest);
-        break;
-      }
+    if (decided.size > KEPT_DECISIONS) decided.delete(decided.keys().next().value!);
     if (group && offsets) applyCommit(context, group, offsets);
   }
   transaction.status = commit ? 'committing' : 'aborting';

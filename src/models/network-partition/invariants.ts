@@ -183,11 +183,7 @@ export function recordPrimary(
 /** Sets a map entry, evicting the oldest if there are more than 64. */
 function keepIn<Key>(map: Map<Key, string>, key: Key, value: string): void {
   map.set(key, value);
-  if (map.size > keptStores)
-    for (const oldest of map.keys()) {
-      map.delete(oldest);
-      break;
-    }
+  if (map.size > keptStores) map.delete(map.keys().next().value!);
 }
 
 /** Checks a write that a primary confirms to its client. */

@@ -203,11 +203,7 @@ function take(context: Context, node: PartitionNode, pending: Pick<Pending, 'cli
 /** Tracks a pending write, evicting the oldest if there are too many. */
 function trackPending({ volatile }: PartitionNode, id: number, pending: Pending): void {
   volatile.pending.set(id, pending);
-  if (volatile.pending.size > maxPending)
-    for (const oldest of volatile.pending.keys()) {
-      volatile.pending.delete(oldest);
-      break;
-    }
+  if (volatile.pending.size > maxPending) volatile.pending.delete(volatile.pending.keys().next().value!);
 }
 
 /**

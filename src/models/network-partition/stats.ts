@@ -88,10 +88,6 @@ export function allAccepted({ accepted, everAccepted }: Stats): string[] {
 export function rememberIn(set: Set<string>, item: string): boolean {
   if (set.has(item)) return false;
   set.add(item);
-  if (set.size > remembered)
-    for (const oldest of set) {
-      set.delete(oldest);
-      break;
-    }
+  if (set.size > remembered) set.delete(set.keys().next().value!);
   return true;
 }

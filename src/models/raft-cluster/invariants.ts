@@ -25,11 +25,7 @@ function reportViolation(invariants: Invariants, rule: string, detail: string): 
 
 /** Maps keep insertion order and terms only increase, so the first key is the oldest. */
 function forgetOldest<V>(map: Map<number, V>, keep: number): void {
-  while (map.size > keep) {
-    const oldest = map.keys().next();
-    if (oldest.done === true) return;
-    map.delete(oldest.value);
-  }
+  while (map.size > keep) map.delete(map.keys().next().value!);
 }
 
 /** Checks that a node votes once per term, even across crashes. */

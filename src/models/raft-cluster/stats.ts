@@ -50,9 +50,7 @@ export function countCandidate(stats: Stats, term: number): void {
   }
   stats.elections += 1;
   stats.ballots.set(term, { candidates: 1, won: false, split: false });
-  if (stats.ballots.size <= KEPT_TERMS) return;
-  const oldest = stats.ballots.keys().next();
-  if (oldest.done !== true) stats.ballots.delete(oldest.value);
+  if (stats.ballots.size > KEPT_TERMS) stats.ballots.delete(stats.ballots.keys().next().value!);
 }
 
 /** Returns true if the term had been counted as split. */

@@ -34,46 +34,40 @@ const surge = (timeMs: number, factor: number): TimedAction => ({
   args: { factor },
 });
 
-const scenarios = [
+const scenarios = {
   // Traffic triples at lunchtime. Workers fill up and some requests wait, but none is rejected. Then it calms down.
-  [
-    'default',
-    {
-      flow: 'shoppers > shop > redis, postgres; shop > visits > statistics',
-      parts: { shoppers: { rate: '90' }, visits: { kind: 'queue' } },
-      actions: [surge(8000, 3), surge(20_000, 1)],
-      stillMs: 15_000,
-      notes: [note(0, 8000, 'morning', ''), note(8500, 20_000, 'lunch', 'shop'), note(21_000, 28_000, 'afternoon', '')],
-    },
-  ],
+  default: {
+    flow: 'shoppers > shop > redis, postgres; shop > visits > statistics',
+    parts: { shoppers: { rate: '90' }, visits: { kind: 'queue' } },
+    actions: [surge(8000, 3), surge(20_000, 1)],
+    stillMs: 15_000,
+    notes: [note(0, 8000, 'morning', ''), note(8500, 20_000, 'lunch', 'shop'), note(21_000, 28_000, 'afternoon', '')],
+  },
   // One call in a hundred is slow. That rarely affects a request with one call, but hits 63% of those with a hundred.
-  [
-    'tail-at-scale',
-    {
-      flow: 'users > search > index',
-      parts: {
-        users: { rate: '15' },
-        search: { workers: '50', time: '2ms' },
-        index: {
-          kind: 'service',
-          replicas: '10',
-          workers: '200',
-          time: '10ms',
-          'slow-share': '1%',
-          'slow-time': '1s',
-          spread: 'fixed',
-        },
+  'tail-at-scale': {
+    flow: 'users > search > index',
+    parts: {
+      users: { rate: '15' },
+      search: { workers: '50', time: '2ms' },
+      index: {
+        kind: 'service',
+        replicas: '10',
+        workers: '200',
+        time: '10ms',
+        'slow-share': '1%',
+        'slow-time': '1s',
+        spread: 'fixed',
       },
-      actions: [setOf(12_000, 'search > index', 'fan-out', 100)],
-      stillMs: 20_000,
-      notes: [note(0, 12_000, 'one-call', ''), note(12_000, 30_000, 'hundred-calls', 'index')],
     },
-  ],
+    actions: [setOf(12_000, 'search > index', 'fan-out', 100)],
+    stillMs: 20_000,
+    notes: [note(0, 12_000, 'one-call', ''), note(12_000, 30_000, 'hundred-calls', 'index')],
+  },
   // No scripted actions: just clients, a service and its database.
-  ['none', { flow: 'clients > service > database', parts: {}, actions: [], stillMs: 3000 }],
-] as const satisfies readonly (readonly [string, SystemScenario])[];
+  none: { flow: 'clients > service > database', parts: {}, actions: [], stillMs: 3000 },
+} as const satisfies Record<string, SystemScenario>;
 
-type NoteId = NoteIdOf<(typeof scenarios)[number][1]>;
+type NoteId = NoteIdOf<(typeof scenarios)[keyof typeof scenarios]>;
 
 /** Markup turns `in-flight` into `inFlight`, but a scenario's `system.set` event has the attribute's name. */
 function withAttributeName(action: TimedAction): TimedAction {
@@ -90,7 +84,7 @@ const scenarioOf = ({ picture, ...scenario }: SystemScenario<never>): SystemScen
 });
 
 export const systemScenarios: ReadonlyMap<string, SystemScenario<NoteId>> = new Map<string, SystemScenario<NoteId>>([
-  ...scenarios,
+  ...Object.entries(scenarios),
   ...Object.entries(figures).map(([name, figure]) => [name, scenarioOf(figure)] as const),
 ]);
 
