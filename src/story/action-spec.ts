@@ -66,6 +66,12 @@ export interface Verb<State = unknown, Id extends string = StringId> {
   readonly choice?: { readonly of: Id; inForce(state: State): boolean };
 }
 
+/** The spec of an action that is only a button in the transport bar. */
+export const barButton = <State, Name extends string, Id extends string>(
+  action: Name,
+  verb: Verb<State, Id>,
+): BarAction<State, Name, Id> => ({ action, appears: 'bar', verb });
+
 /** For a button that names the nodes that it acts on, and is only shown while there are any. */
 export const actingOn = <State>(subjects: (state: State) => readonly string[]) => ({
   subjects,

@@ -6,8 +6,8 @@ import type { CapState, Replica } from '../../models/cap-theorem/state.ts';
 import type { CapConfig, Corner } from '../../models/cap-theorem/config.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { actingOn, downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import { actingOn, barButton, downIds } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/cap-theorem.ts';
@@ -30,29 +30,23 @@ const nodes = (state: CapState): readonly Replica[] => [...state.replicas.values
 const hasSides = ({ config }: CapState): boolean => config.partition.length > 1;
 
 /** An action that switches to a CAP trade-off. */
-const cornerVerb = (corner: Corner): Own['actions'][number] => ({
-  action: 'choose',
-  appears: 'bar',
-  verb: {
+const cornerVerb = (corner: Corner): Own['actions'][number] =>
+  barButton('choose', {
     label: `cap-theorem.go.${corner}`,
     target: corner,
     choice: { of: 'cap-theorem.go', inForce: (state) => state.corner === corner },
-  },
-});
+  });
 
 /** A phone has no room for the switch. So the intro's main button offers the other choice during a partition, and the way back after it. */
-const switchVerb = (corner: 'cp' | 'ap'): Own['actions'][number] => ({
-  action: 'choose',
-  appears: 'bar',
-  verb: {
+const switchVerb = (corner: 'cp' | 'ap'): Own['actions'][number] =>
+  barButton('choose', {
     label: `cap-theorem.switch.${corner}`,
     target: corner,
     when: (state, settings) =>
       String(settings?.['scenario']).startsWith('intro') &&
       state.corner !== corner &&
       state.config.choose === (hasCuts(state) ? state.corner : corner),
-  },
-});
+  });
 
 const shownKey = (state: CapState) => ({ key: keyShown(state) });
 
@@ -67,16 +61,12 @@ const actions: Own['actions'] = [
   }),
   faultButton('cut', { label: 'cap-theorem.cut', icon: 'cut', when: (state) => !hasCuts(state) && hasSides(state) }),
   // With `partition="none"`, a cut has to say where.
-  {
-    action: 'cut',
-    appears: 'bar',
-    verb: {
-      label: 'cap-theorem.cut',
-      target: 'n1',
-      icon: 'cut',
-      when: (state) => !hasCuts(state) && !hasSides(state) && nodes(state).length > 1,
-    },
-  },
+  barButton('cut', {
+    label: 'cap-theorem.cut',
+    target: 'n1',
+    icon: 'cut',
+    when: (state) => !hasCuts(state) && !hasSides(state) && nodes(state).length > 1,
+  }),
   {
     action: 'crash',
     appears: 'bar',
@@ -131,30 +121,23 @@ function verdictSays({ data }: ModelEvent): Key<'say.'> {
   return data['available'] === true ? 'verdict-not-consistent' : 'verdict-neither';
 }
 
-const events: Own['events'] = new Map<string, EventSpec<CapState, CapTheoremAction, Id>>([
-  ['cap.partition', { milestone: true, tick: 'fail', say: say('partition') }],
-  ['cap.heal', { milestone: true, tick: 'ok', say: say('whole') }],
-  ['cap.request', { say: say(({ data }) => `request-${data['op'] as Key<'say.request-'>}`) }],
-  [
-    'cap.response',
-    {
-      answers: ['read', 'write'],
-      say: say(({ data }) => (data['op'] === 'write' ? 'written' : data['stale'] === true ? 'read-stale' : 'read')),
-    },
-  ],
-  [
-    'cap.refused',
-    {
-      answers: ['read', 'write'],
-      tick: 'idle',
-      say: say(({ data }) => `refused-${data['op'] as Key<'say.refused-'>}`),
-    },
-  ],
-  ['cap.conflict', { milestone: true, tick: 'warn', say: say('conflict') }],
-  ['cap.resolved', { say: say(({ data }) => (data['by'] === 'merge' ? 'merged' : 'resolved')) }],
-  ['cap.verdict', { milestone: true, say: say(verdictSays) }],
-  ...faultEvents(say, ['crash', 'recover', 'slow']),
-]);
+const events: EventTable<Own> = {
+  'cap.partition': { milestone: true, tick: 'fail', say: say('partition') },
+  'cap.heal': { milestone: true, tick: 'ok', say: say('whole') },
+  'cap.request': { say: say(({ data }) => `request-${data['op'] as Key<'say.request-'>}`) },
+  'cap.response': {
+    answers: ['read', 'write'],
+    say: say(({ data }) => (data['op'] === 'write' ? 'written' : data['stale'] === true ? 'read-stale' : 'read')),
+  },
+  'cap.refused': {
+    answers: ['read', 'write'],
+    tick: 'idle',
+    say: say(({ data }) => `refused-${data['op'] as Key<'say.refused-'>}`),
+  },
+  'cap.conflict': { milestone: true, tick: 'warn', say: say('conflict') },
+  'cap.resolved': { say: say(({ data }) => (data['by'] === 'merge' ? 'merged' : 'resolved')) },
+  'cap.verdict': { milestone: true, say: say(verdictSays) },
+};
 
 function legend({ text }: CapMoment): ReturnType<Own['legend']> {
   return [
@@ -182,7 +165,7 @@ export const concept: Own = {
   model: capTheorem(),
   actions,
   freePlay,
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say, ['crash', 'recover', 'slow'])]),
   legend,
   drawLive,
   following,

@@ -5,7 +5,7 @@ import { hashRing, serverLimit } from '../../models/hash-ring/model.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ConceptOf, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventTable, Moment } from '../../story/concept.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { faultButton } from '../../story/text/faults.ts';
 import type { Translate } from '../../story/text/strings.ts';
@@ -68,29 +68,23 @@ const say =
       tokens: Number(event.data['tokens'] ?? 0),
     });
 
-const events: Own['events'] = new Map<string, EventSpec<HashRingState, HashRingAction, Id>>([
-  [
-    'ring.join',
-    {
-      milestone: true,
-      tick: 'owner-1',
-      say: (event, text, name) => say(event.data['tokens'] ? 'join' : 'join-plain')(event, text, name),
-    },
-  ],
-  ['ring.leave', { milestone: true, tick: 'owner-4', say: say('leave') }],
-  [
-    'ring.lookup',
-    {
-      answers: ['lookup'],
-      identify: ({ walks }: HashRingState) => ({ key: walks.at(-1)?.key ?? '' }),
-      say: (event, text, name) => say(event.node ? 'lookup' : 'unowned')(event, text, name),
-    },
-  ],
-  ['ring.rebuild', { tick: 'muted', say: say('rebuild') }],
-  ['ring.overflow', { say: say('overflow') }],
-  ['fault.crash', { tick: 'fail', say: say('crash') }],
-  ['fault.recover', { tick: 'ok', say: say('recover') }],
-]);
+const events: EventTable<Own> = {
+  'ring.join': {
+    milestone: true,
+    tick: 'owner-1',
+    say: (event, text, name) => say(event.data['tokens'] ? 'join' : 'join-plain')(event, text, name),
+  },
+  'ring.leave': { milestone: true, tick: 'owner-4', say: say('leave') },
+  'ring.lookup': {
+    answers: ['lookup'],
+    identify: ({ walks }: HashRingState) => ({ key: walks.at(-1)?.key ?? '' }),
+    say: (event, text, name) => say(event.node ? 'lookup' : 'unowned')(event, text, name),
+  },
+  'ring.rebuild': { tick: 'muted', say: say('rebuild') },
+  'ring.overflow': { say: say('overflow') },
+  'fault.crash': { tick: 'fail', say: say('crash') },
+  'fault.recover': { tick: 'ok', say: say('recover') },
+};
 
 /** Lists all servers or none, because an omitted server would be mistaken for a listed one of the same colour. */
 function legend(moment: RingMoment): ReturnType<Own['legend']> {
@@ -115,7 +109,7 @@ export const concept: Own = {
   impliedPicture,
   marks: [...firstPicture.marks, linkMarks, packetMarks, paintMarks, solidMarks],
   actions,
-  events,
+  events: new Map(Object.entries(events)),
   following,
   // The latest key is looked up again, to show where it is now.
   freePlay: ({ state: { config, walks, lastLookup } }) =>

@@ -3,8 +3,8 @@ import { hasCuts } from '../../models/kernel/network-state.ts';
 import { loadBalancer } from '../../models/load-balancer/model.ts';
 import type { LoadBalancerConfig, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import { barButton, downIds } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/load-balancer.ts';
@@ -29,17 +29,13 @@ const hasFault = (state: LoadBalancerState): boolean =>
 const hasCrash = ({ backends }: LoadBalancerState): boolean => [...backends.values()].some(({ up }) => !up);
 
 const actions: Own['actions'] = [
-  {
-    action: 'recover',
-    appears: 'bar',
-    verb: {
-      label: 'load-balancer.restart',
-      target: 'crashed',
-      icon: 'heal',
-      when: hasCrash,
-      subjects: ({ backends }) => downIds(backends.values()).slice(0, 1),
-    },
-  },
+  barButton('recover', {
+    label: 'load-balancer.restart',
+    target: 'crashed',
+    icon: 'heal',
+    when: hasCrash,
+    subjects: ({ backends }) => downIds(backends.values()).slice(0, 1),
+  }),
   faultButton('crash', {
     label: 'load-balancer.fail-backend',
     target: 'random',
@@ -101,28 +97,25 @@ const say = eventSentences<Id>('load-balancer', {
           : undefined,
 });
 
-const events: Own['events'] = new Map<string, EventSpec<LoadBalancerState, LoadBalancerAction, Id>>([
-  ['lb.request', { say: say('request') }],
-  ['lb.pick', { say: say('pick') }],
-  ['lb.retry', { say: say(({ data }) => (data['after'] === data['backend'] ? 'retry-same' : 'retry')) }],
-  ['lb.response', { answers: ['request'], say: say('response') }],
-  ['lb.drop', { say: say('drop') }],
-  ['lb.queue-full', { say: say('queue-full') }],
-  ['lb.no-backend', { say: say('no-backend') }],
-  ['lb.probe', { say: say(({ data }) => (data['ok'] === true ? 'probe-ok' : 'probe-failed')) }],
-  [
-    'lb.fail-probe',
-    { tick: 'fail', say: say(({ data }) => (Number(data['count']) < 0 ? 'fail-probes' : 'fail-probe')) },
-  ],
-  [
-    'lb.down',
-    { milestone: true, tick: 'fail', say: say(({ data }) => (data['by'] === 'passive' ? 'down-passive' : 'down')) },
-  ],
-  ['lb.up', { milestone: true, tick: 'ok', say: say('up') }],
-  ['lb.drain', { milestone: true, tick: 'idle', say: say('drain') }],
-  ['lb.algorithm', { milestone: true, tick: 'balancer', say: say('algorithm') }],
-  ...faultEvents(say, ['freeze']),
-]);
+const events: EventTable<Own> = {
+  'lb.request': { say: say('request') },
+  'lb.pick': { say: say('pick') },
+  'lb.retry': { say: say(({ data }) => (data['after'] === data['backend'] ? 'retry-same' : 'retry')) },
+  'lb.response': { answers: ['request'], say: say('response') },
+  'lb.drop': { say: say('drop') },
+  'lb.queue-full': { say: say('queue-full') },
+  'lb.no-backend': { say: say('no-backend') },
+  'lb.probe': { say: say(({ data }) => (data['ok'] === true ? 'probe-ok' : 'probe-failed')) },
+  'lb.fail-probe': { tick: 'fail', say: say(({ data }) => (Number(data['count']) < 0 ? 'fail-probes' : 'fail-probe')) },
+  'lb.down': {
+    milestone: true,
+    tick: 'fail',
+    say: say(({ data }) => (data['by'] === 'passive' ? 'down-passive' : 'down')),
+  },
+  'lb.up': { milestone: true, tick: 'ok', say: say('up') },
+  'lb.drain': { milestone: true, tick: 'idle', say: say('drain') },
+  'lb.algorithm': { milestone: true, tick: 'balancer', say: say('algorithm') },
+};
 
 function legend({ text }: BalancingMoment): ReturnType<Own['legend']> {
   return [
@@ -141,7 +134,7 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: loadBalancer(),
   actions,
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say, ['freeze'])]),
   following,
   freePlay: ({ state }) =>
     state.config.requestRate > 0 ? [] : [{ action: 'set', args: { name: 'requestRate', value: 2 } }],

@@ -5,8 +5,8 @@ import { MEMBERS } from '../../models/message-queue/actions.ts';
 import { isLive } from '../../models/message-queue/controller.ts';
 import { messageQueue } from '../../models/message-queue/model.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec, Moment } from '../../story/concept.ts';
+import { barButton, downIds } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable, Moment } from '../../story/concept.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
@@ -43,15 +43,12 @@ function canAddMember(state: QueueState): boolean {
 }
 
 /** An action that switches the delivery guarantee. */
-const deliveryVerb = (value: Key<'go.'>): Own['actions'][number] => ({
-  action: 'set-delivery',
-  appears: 'bar',
-  verb: {
+const deliveryVerb = (value: Key<'go.'>): Own['actions'][number] =>
+  barButton('set-delivery', {
     label: `message-queue.go.${value}`,
     args: { value },
     choice: { of: 'message-queue.delivery', inForce: (state) => state.config.delivery === value },
-  },
-});
+  });
 
 const actions: Own['actions'] = [
   {
@@ -60,11 +57,12 @@ const actions: Own['actions'] = [
     needs: 'nothing',
     verb: { label: 'message-queue.elect-unclean', icon: 'bolt', when: canElect },
   },
-  {
-    action: 'recover',
-    appears: 'bar',
-    verb: { label: 'message-queue.restart', icon: 'heal', when: (state) => down(state).length === 1, subjects: down },
-  },
+  barButton('recover', {
+    label: 'message-queue.restart',
+    icon: 'heal',
+    when: (state) => down(state).length === 1,
+    subjects: down,
+  }),
   faultButton('recover', { label: 'message-queue.recover', icon: 'heal', when: (state) => down(state).length > 1 }),
   faultButton('heal', { label: 'message-queue.heal', icon: 'heal', when: hasCuts }),
   faultButton('crash', {
@@ -133,34 +131,30 @@ const say = eventSentences<Id>('message-queue', {
   more: ({ event: { data }, name }) => ('partition' in data ? laneValues(name, Number(data['partition'])) : undefined),
 });
 
-const events: Own['events'] = new Map<string, EventSpec<QueueState, MessageQueueAction, Id>>([
-  [
-    'mq.produced',
-    {
-      answers: ['produce'],
-      identify: ({ nextRecord }: QueueState) => ({ id: `r${nextRecord - 1}` }),
-      say: say('produced'),
-    },
-  ],
-  ['mq.duplicate-refused', { say: say('duplicate-refused') }],
-  ['mq.replicated', { say: say('replicated') }],
-  ['mq.high-watermark', { say: say('high-watermark') }],
-  ['mq.isr', { tick: 'warn', say: say('isr') }],
-  ['mq.leader', { milestone: true, tick: 'broker', say: say('leader') }],
-  ['mq.delivered', { say: say(({ data }) => (Number(data['attempt']) > 1 ? 'delivered-again' : 'delivered')) }],
-  ['mq.processed', { say: say('processed') }],
-  ['mq.committed', { say: say('committed') }],
-  ['mq.rebalance', { milestone: true, tick: 'consumer-a', say: say('rebalance') }],
-  ['mq.fenced', { tick: 'warn', say: say('fenced') }],
-  ['mq.duplicate', { milestone: true, tick: 'warn', say: say('duplicate') }],
-  ['mq.lost', { milestone: true, tick: 'fail', say: say(({ data }) => lossOf(String(data['reason']))) }],
-  ['mq.expired', { tick: 'idle', say: say('expired') }],
-  ['mq.dead-letter', { milestone: true, tick: 'fail', say: say('dead-letter') }],
-  ['mq.abandoned', { tick: 'warn', say: say('abandoned') }],
-  ['mq.member-added', { tick: 'ok', say: say('member-added') }],
-  ['mq.member-removed', { tick: 'idle', say: say('member-removed') }],
-  ...faultEvents(say),
-]);
+const events: EventTable<Own> = {
+  'mq.produced': {
+    answers: ['produce'],
+    identify: ({ nextRecord }: QueueState) => ({ id: `r${nextRecord - 1}` }),
+    say: say('produced'),
+  },
+  'mq.duplicate-refused': { say: say('duplicate-refused') },
+  'mq.replicated': { say: say('replicated') },
+  'mq.high-watermark': { say: say('high-watermark') },
+  'mq.isr': { tick: 'warn', say: say('isr') },
+  'mq.leader': { milestone: true, tick: 'broker', say: say('leader') },
+  'mq.delivered': { say: say(({ data }) => (Number(data['attempt']) > 1 ? 'delivered-again' : 'delivered')) },
+  'mq.processed': { say: say('processed') },
+  'mq.committed': { say: say('committed') },
+  'mq.rebalance': { milestone: true, tick: 'consumer-a', say: say('rebalance') },
+  'mq.fenced': { tick: 'warn', say: say('fenced') },
+  'mq.duplicate': { milestone: true, tick: 'warn', say: say('duplicate') },
+  'mq.lost': { milestone: true, tick: 'fail', say: say(({ data }) => lossOf(String(data['reason']))) },
+  'mq.expired': { tick: 'idle', say: say('expired') },
+  'mq.dead-letter': { milestone: true, tick: 'fail', say: say('dead-letter') },
+  'mq.abandoned': { tick: 'warn', say: say('abandoned') },
+  'mq.member-added': { tick: 'ok', say: say('member-added') },
+  'mq.member-removed': { tick: 'idle', say: say('member-removed') },
+};
 
 function legend({ state, text }: QueueMoment): ReturnType<Own['legend']> {
   const groups = [...state.groups.values()].filter(({ name }) =>
@@ -196,7 +190,7 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: messageQueue(),
   actions,
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say)]),
   following,
   legend,
   facts: (moment) => facts(choosePicture(concept, moment as Moment<QueueState>).moment as QueueMoment),

@@ -6,8 +6,8 @@ import { primariesOf } from '../../models/network-partition/state.ts';
 import { directionsOf, makePartition } from '../../models/network-partition/partition.ts';
 import type { Kind } from '../../models/network-partition/partition.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { actingOn, downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import { actingOn, barButton, downIds } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/network-partition.ts';
@@ -34,17 +34,14 @@ const services = ({ fencer, lock, storage }: PartitionState) =>
   Object.entries({ f1: fencer, l1: lock, s1: storage }).map(([id, { up }]) => ({ id, up }));
 
 /** An action that starts a partition of this kind between the configured sides. */
-const cutVerb = (kind: Kind): Own['actions'][number] => ({
-  action: 'cut',
-  appears: 'bar',
-  verb: {
+const cutVerb = (kind: Kind): Own['actions'][number] =>
+  barButton('cut', {
     label: `network-partition.cut.${kind}`,
     args: { kind },
     icon: 'cut',
     // A single side leaves nothing to cut, and so does a bridge that is alone on its side.
     when: (state) => !isParted(state) && directionsOf(makePartition(state.config.partition, kind)).length > 0,
-  },
-});
+  });
 
 const actions: Own['actions'] = [
   faultButton('heal', { label: 'network-partition.heal', icon: 'heal', when: isParted }),
@@ -73,16 +70,12 @@ const actions: Own['actions'] = [
   cutVerb('one-way'),
   cutVerb('partial'),
   cutVerb('flapping'),
-  {
-    action: 'crash',
-    appears: 'bar',
-    verb: {
-      label: 'network-partition.crash',
-      target: 'n1',
-      icon: 'bolt',
-      when: (state) => state.config.partition.length < 2 && nodes(state)[0]!.up,
-    },
-  },
+  barButton('crash', {
+    label: 'network-partition.crash',
+    target: 'n1',
+    icon: 'bolt',
+    when: (state) => state.config.partition.length < 2 && nodes(state)[0]!.up,
+  }),
   { action: 'cut', label: 'action.cut', needs: 'groups' },
   {
     action: 'write',
@@ -124,43 +117,39 @@ function latestWrite({ network }: PartitionState): { readonly key: string; reado
   return sent?.kind === 'client-request' ? { key: sent.write.key, value: sent.write.value } : null;
 }
 
-const events: Own['events'] = new Map<string, EventSpec<PartitionState, NetworkPartitionAction, Id>>([
-  ['partition.cut', { milestone: true, tick: 'fail', say: say('parted') }],
-  [
-    'partition.heal',
-    { milestone: true, tick: 'ok', say: say(({ data }) => (Number(data['left']) > 0 ? 'lifted' : 'whole')) },
-  ],
-  ['partition.vanished', { say: say('vanished') }],
-  ['partition.suspect', { say: say('suspect') }],
-  [
-    'partition.promote',
-    { milestone: true, tick: 'leader', say: say(({ data }) => (data['token'] === true ? 'promote-token' : 'promote')) },
-  ],
-  ['partition.step-down', { say: say('step-down') }],
-  [
-    'partition.write',
-    {
-      answers: ['write'],
-      identify: latestWrite,
-      say: say(({ data }) => (data['accepted'] === true ? 'write' : 'refused')),
-    },
-  ],
-  [
-    'partition.fence',
-    { milestone: true, tick: 'fail', say: say(({ data }) => (data['ok'] === true ? 'fence' : 'fence-late')) },
-  ],
-  ['partition.token', { say: say(({ data }) => (data['accepted'] === true ? 'token' : 'token-refused')) }],
-  ['partition.conflict', { milestone: true, tick: 'warn', say: say('conflict') }],
-  [
-    'partition.merge',
-    {
-      milestone: true,
-      tick: 'ok',
-      say: say(({ data }) => (Array.isArray(data['lost']) && data['lost'].length > 0 ? 'merge-lost' : 'merge')),
-    },
-  ],
-  ...faultEvents(say, ['crash', 'freeze', 'slow']),
-]);
+const events: EventTable<Own> = {
+  'partition.cut': { milestone: true, tick: 'fail', say: say('parted') },
+  'partition.heal': {
+    milestone: true,
+    tick: 'ok',
+    say: say(({ data }) => (Number(data['left']) > 0 ? 'lifted' : 'whole')),
+  },
+  'partition.vanished': { say: say('vanished') },
+  'partition.suspect': { say: say('suspect') },
+  'partition.promote': {
+    milestone: true,
+    tick: 'leader',
+    say: say(({ data }) => (data['token'] === true ? 'promote-token' : 'promote')),
+  },
+  'partition.step-down': { say: say('step-down') },
+  'partition.write': {
+    answers: ['write'],
+    identify: latestWrite,
+    say: say(({ data }) => (data['accepted'] === true ? 'write' : 'refused')),
+  },
+  'partition.fence': {
+    milestone: true,
+    tick: 'fail',
+    say: say(({ data }) => (data['ok'] === true ? 'fence' : 'fence-late')),
+  },
+  'partition.token': { say: say(({ data }) => (data['accepted'] === true ? 'token' : 'token-refused')) },
+  'partition.conflict': { milestone: true, tick: 'warn', say: say('conflict') },
+  'partition.merge': {
+    milestone: true,
+    tick: 'ok',
+    say: say(({ data }) => (Array.isArray(data['lost']) && data['lost'].length > 0 ? 'merge-lost' : 'merge')),
+  },
+};
 
 function legend(moment: PartitionMoment): ReturnType<Own['legend']> {
   const { text } = moment;
@@ -185,7 +174,7 @@ export const concept: Own = {
   actions,
   freePlay: ({ state }) =>
     state.config.writeRate > 0 ? [] : [{ action: 'set', args: { name: 'writeRate', value: 0.5 } }],
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say, ['crash', 'freeze', 'slow'])]),
   drawLive: drawMessages,
   following,
   legend,

@@ -4,8 +4,8 @@ import { observabilityExports } from '../../models/observability/exporters/expor
 import { observability } from '../../models/observability/model.ts';
 import type { ObservabilityConfig, ObservabilityState } from '../../models/observability/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { actingOn } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec, Moment } from '../../story/concept.ts';
+import { actingOn, barButton } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable, Moment } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/observability.ts';
@@ -37,14 +37,10 @@ const faulty = ({ services, collector }: ObservabilityState): readonly string[] 
 
 const actions: Own['actions'] = [
   // Without traffic, a slow service would leave no signal.
-  {
-    action: 'request',
-    appears: 'bar',
-    verb: {
-      label: 'observability.request',
-      when: ({ config, recording }) => config.requestRate === 0 && recording.length === 0,
-    },
-  },
+  barButton('request', {
+    label: 'observability.request',
+    when: ({ config, recording }) => config.requestRate === 0 && recording.length === 0,
+  }),
   {
     action: 'set',
     appears: 'bar',
@@ -112,33 +108,27 @@ const latest =
     return handling ? { [id]: handling.context[id] } : null;
   };
 
-const events: Own['events'] = new Map<string, EventSpec<ObservabilityState, ObservabilityAction, Id>>([
-  [
-    'obs.span',
-    {
-      answers: ['request'],
-      identify: latest('spanId'),
-      say: say(({ data }) => (data['status'] === 'error' ? 'span-failed' : 'span')),
-    },
-  ],
-  ['obs.log', { say: say('log') }],
-  ['obs.metric', { say: say('metric') }],
-  [
-    'obs.sampled-out',
-    {
-      answers: ['request'],
-      identify: latest('traceId'),
-      say: say(({ data }) => (data['by'] === 'tail' ? 'out-by-tail' : 'out-by-head')),
-    },
-  ],
-  [
-    'obs.alert',
-    { milestone: true, tick: 'warn', say: say(({ data }) => (data['firing'] === true ? 'alert' : 'alert-ends')) },
-  ],
-  ['obs.propagation-lost', { milestone: true, tick: 'fail', say: say('propagation-lost') }],
-  ['obs.fail', { tick: 'fail', say: say(({ data }) => (data['share'] === 0 ? 'fail-ends' : 'fail')) }],
-  ...faultEvents(say, ['crash'], ['slow']),
-]);
+const events: EventTable<Own> = {
+  'obs.span': {
+    answers: ['request'],
+    identify: latest('spanId'),
+    say: say(({ data }) => (data['status'] === 'error' ? 'span-failed' : 'span')),
+  },
+  'obs.log': { say: say('log') },
+  'obs.metric': { say: say('metric') },
+  'obs.sampled-out': {
+    answers: ['request'],
+    identify: latest('traceId'),
+    say: say(({ data }) => (data['by'] === 'tail' ? 'out-by-tail' : 'out-by-head')),
+  },
+  'obs.alert': {
+    milestone: true,
+    tick: 'warn',
+    say: say(({ data }) => (data['firing'] === true ? 'alert' : 'alert-ends')),
+  },
+  'obs.propagation-lost': { milestone: true, tick: 'fail', say: say('propagation-lost') },
+  'obs.fail': { tick: 'fail', say: say(({ data }) => (data['share'] === 0 ? 'fail-ends' : 'fail')) },
+};
 
 function legend(given: ObservingMoment): ReturnType<Own['legend']> {
   const moment = choosePicture(concept, given as Moment<ObservabilityState>).moment as ObservingMoment;
@@ -156,7 +146,7 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: observability(),
   actions,
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say, ['crash'], ['slow'])]),
   drawLive: drawMessages,
   following,
   freePlay: ({ state: { config, recording } }) =>

@@ -1,5 +1,6 @@
 /** Extends the overview's first picture with the full model, its actions and its narration. */
 import { hasCuts } from '../../models/kernel/network-state.ts';
+import { barButton } from '../../story/action-spec.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { OverviewConfig } from '../../models/overview/config.ts';
@@ -7,7 +8,7 @@ import { overview } from '../../models/overview/model.ts';
 import { regionsOf } from '../../models/overview/readouts.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import type { ConceptOf, EventTable } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/overview.ts';
 import { growth } from './drawing/lazy-shop.ts';
@@ -28,11 +29,12 @@ type Own = ConceptOf<
 >;
 
 const actions: Own['actions'] = [
-  {
-    action: 'crash',
-    appears: 'bar',
-    verb: { label: 'overview.crash-shop', target: SHOP, icon: 'bolt', when: ({ shop }) => shop?.up === true },
-  },
+  barButton('crash', {
+    label: 'overview.crash-shop',
+    target: SHOP,
+    icon: 'bolt',
+    when: ({ shop }) => shop?.up === true,
+  }),
   {
     action: 'recover',
     appears: 'bar',
@@ -87,15 +89,14 @@ function say(key: Key<'say.'> | ((event: ModelEvent) => Key<'say.'>)): EventSent
   };
 }
 
-const events: Own['events'] = new Map<string, EventSpec<OverviewState, OverviewAction, Id>>([
-  ['overview.crash', { milestone: true, tick: 'fail', say: say('crash') }],
-  ['overview.recover', { say: say('recover') }],
-  ['overview.suspect', { say: say(({ data }) => (data['wrong'] === true ? 'suspect-wrong' : 'suspect')) }],
-  ['overview.clear', { say: say('clear') }],
-  ['overview.request', { say: say(({ data }) => (data['ok'] === true ? 'served' : 'failed')) }],
-  ['overview.order', { say: say(({ data }) => (data['ok'] === true ? 'mug' : 'turned-away')) }],
-  ...faultEvents(say, ['crash', 'recover']),
-]);
+const events: EventTable<Own> = {
+  'overview.crash': { milestone: true, tick: 'fail', say: say('crash') },
+  'overview.recover': { say: say('recover') },
+  'overview.suspect': { say: say(({ data }) => (data['wrong'] === true ? 'suspect-wrong' : 'suspect')) },
+  'overview.clear': { say: say('clear') },
+  'overview.request': { say: say(({ data }) => (data['ok'] === true ? 'served' : 'failed')) },
+  'overview.order': { say: say(({ data }) => (data['ok'] === true ? 'mug' : 'turned-away')) },
+};
 
 function legend(moment: OverviewMoment): ReturnType<Own['legend']> {
   if (isShopAlone(moment)) return [];
@@ -115,7 +116,7 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: overview(),
   actions,
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say, ['crash', 'recover'])]),
   legend,
   facts,
   sentence,

@@ -6,7 +6,7 @@ import { leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { raftCluster } from '../../models/raft-cluster/model.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { actingOn } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import type { ConceptOf, EventTable } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/raft-cluster.ts';
@@ -85,34 +85,28 @@ function clientSays({ data }: ModelEvent): Key<'say.'> {
   return `${kind}-${failure === 'not-taken' ? String(data['outcome']) : String(failure)}` as Key<'say.'>;
 }
 
-const events: Own['events'] = new Map<string, EventSpec<ClusterState, RaftClusterAction, Id>>([
-  ['raft.timeout', { say: say('timeout') }],
-  ['raft.pre-vote', { say: say('pre-vote') }],
-  ['raft.candidate', { tick: 'candidate', say: say('candidate') }],
-  [
-    'raft.vote',
-    {
-      say: say(
-        ({ data }) =>
-          `${data['pre'] === true ? 'pre-' : ''}${data['granted'] === true ? 'vote-given' : 'vote-refused'}`,
-      ),
-    },
-  ],
-  ['raft.leader', { milestone: true, tick: 'leader', say: say('leader') }],
-  ['raft.step-down', { milestone: true, say: say('step-down') }],
-  ['raft.append', { say: say('append') }],
-  ['raft.ack', { say: say('ack') }],
-  ['raft.reject', { say: say('reject') }],
-  ['raft.truncate', { milestone: true, say: say('truncate') }],
-  ['raft.commit', { milestone: true, say: say('commit') }],
-  ['raft.apply', { say: say('apply') }],
-  ['raft.transfer', { say: say('transfer') }],
-  ['raft.config', { tick: 'ok', say: say(({ data }) => `config-${data['phase'] as Key<'say.config-'>}`) }],
-  ['raft.client', { answers: ['read', 'write'], say: say(clientSays) }],
-  ['raft.snapshot', { say: say('snapshot') }],
-  ...faultEvents(say, ['crash', 'recover', 'wipe', 'slow']),
-  ['fault.skew', { say: say(({ data }) => (Number(data['by']) < 0 ? 'skew-back' : 'skew-ahead')) }],
-]);
+const events: EventTable<Own> = {
+  'raft.timeout': { say: say('timeout') },
+  'raft.pre-vote': { say: say('pre-vote') },
+  'raft.candidate': { tick: 'candidate', say: say('candidate') },
+  'raft.vote': {
+    say: say(
+      ({ data }) => `${data['pre'] === true ? 'pre-' : ''}${data['granted'] === true ? 'vote-given' : 'vote-refused'}`,
+    ),
+  },
+  'raft.leader': { milestone: true, tick: 'leader', say: say('leader') },
+  'raft.step-down': { milestone: true, say: say('step-down') },
+  'raft.append': { say: say('append') },
+  'raft.ack': { say: say('ack') },
+  'raft.reject': { say: say('reject') },
+  'raft.truncate': { milestone: true, say: say('truncate') },
+  'raft.commit': { milestone: true, say: say('commit') },
+  'raft.apply': { say: say('apply') },
+  'raft.transfer': { say: say('transfer') },
+  'raft.config': { tick: 'ok', say: say(({ data }) => `config-${data['phase'] as Key<'say.config-'>}`) },
+  'raft.client': { answers: ['read', 'write'], say: say(clientSays) },
+  'raft.snapshot': { say: say('snapshot') },
+};
 
 function legend({ text }: RaftMoment): ReturnType<Own['legend']> {
   return [
@@ -131,7 +125,11 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: raftCluster(),
   actions,
-  events,
+  events: new Map([
+    ...Object.entries(events),
+    ...faultEvents(say, ['crash', 'recover', 'wipe', 'slow']),
+    ['fault.skew', { say: say(({ data }) => (Number(data['by']) < 0 ? 'skew-back' : 'skew-ahead')) }],
+  ]),
   // A picture of elections has no use for writes, and its story sends none.
   freePlay: ({ state, last }) =>
     state.config.clientRate === 0 && (state.client.outstanding.size > 0 || last?.('raft.client'))

@@ -9,8 +9,8 @@ import { currentPrimary } from '../../models/replication/state.ts';
 import type { StrategyConfig, StrategyState } from '../../models/replication/strategies.ts';
 import { strategies, strategyConfig } from '../../models/replication/strategies.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { actingOn, downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import { actingOn, barButton, downIds } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/replication.ts';
@@ -54,15 +54,12 @@ const canRejoin = singlePrimaryOnly((state) => {
 const canPromote = singlePrimaryOnly((state) => currentPrimary(state) === null && nextPrimary(state) !== null);
 
 /** An action that switches the mode. */
-const modeVerb = (mode: Key<'go.'>): Own['actions'][number] => ({
-  action: 'set',
-  appears: 'bar',
-  verb: {
+const modeVerb = (mode: Key<'go.'>): Own['actions'][number] =>
+  barButton('set', {
     label: `replication.go.${mode}`,
     args: { name: 'mode', value: mode },
     choice: { of: 'replication.go', inForce: (state) => state.config.mode === mode },
-  },
-});
+  });
 
 const actions: Own['actions'] = [
   {
@@ -84,16 +81,12 @@ const actions: Own['actions'] = [
     verb: { label: 'replication.rejoin', icon: 'heal', when: canRejoin },
   },
   faultButton('crash', { label: 'replication.crash-primary', target: 'primary', icon: 'bolt', when: hasPrimary }),
-  {
-    action: 'crash',
-    appears: 'bar',
-    verb: {
-      label: 'replication.crash-one',
-      target: 'random',
-      icon: 'bolt',
-      when: (state) => isPeers(state) && all(state).every(({ up }) => up),
-    },
-  },
+  barButton('crash', {
+    label: 'replication.crash-one',
+    target: 'random',
+    icon: 'bolt',
+    when: (state) => isPeers(state) && all(state).every(({ up }) => up),
+  }),
   modeVerb('async'),
   modeVerb('semi-sync'),
   modeVerb('sync'),
@@ -134,63 +127,53 @@ const say = eventSentences<Id>('replication', {
 const sayWithValue = (what: 'write' | 'read' | 'stale-read') =>
   say(({ data }) => ('key' in data ? `${what}-value` : what));
 
-const events: Own['events'] = new Map<string, EventSpec<StrategyState, ReplicationAction, Id>>([
-  ['replication.write', { say: sayWithValue('write') }],
-  ['replication.ship', { say: say('ship') }],
-  ['replication.ack', { say: say('ack') }],
-  [
-    'replication.confirm',
-    {
-      answers: ['write'],
-      say: say(({ data }) =>
-        'key' in data
-          ? 'confirm-value'
-          : data['acks'] === 0
-            ? 'confirm-alone'
-            : data['acks'] === 1
-              ? 'confirm-one'
-              : 'confirm',
-      ),
-    },
-  ],
-  ['replication.blocked', { milestone: true, tick: 'warn', say: say('blocked') }],
-  [
-    'replication.degraded',
-    {
-      milestone: true,
-      tick: 'warn',
-      say: say(({ data }) => (data['to'] === 'async' ? 'degraded' : data['ruled'] === true ? 'ruled' : 'restored')),
-    },
-  ],
-  ['replication.lag', { say: say(({ data }) => (data['entries'] === 0 ? 'caught-up' : 'lag')) }],
-  ['replication.read', { answers: ['read'], say: sayWithValue('read') }],
-  ['replication.stale-read', { say: sayWithValue('stale-read') }],
-  [
-    'replication.failover',
-    {
-      milestone: true,
-      tick: 'primary',
-      say: say(({ data }) =>
-        data['lost'] === 0 ? 'failover' : data['lost'] === 1 ? 'failover-lost-one' : 'failover-lost',
-      ),
-    },
-  ],
-  ['replication.fence', { tick: 'warn', say: say('fence') }],
-  ['replication.rewind', { tick: 'replica', say: say('rewind') }],
-  ['replication.taken', { say: say('taken') }],
-  ['replication.agreed', { say: say(({ data }) => (data['acks'] === 1 ? 'agreed-alone' : 'agreed')) }],
-  ['replication.answer', { say: say(({ data }) => (data['stale'] === true ? 'answer-stale' : 'answer')) }],
-  [
-    'replication.refused',
-    { milestone: true, tick: 'warn', say: say(({ data }) => `refused-${data['op'] as Key<'say.refused-'>}`) },
-  ],
-  ['replication.conflict', { milestone: true, tick: 'warn', say: say('conflict') }],
-  ['replication.discarded', { say: say('discarded') }],
-  ['replication.repair', { milestone: true, tick: 'ok', say: say('repair') }],
-  ['replication.handoff', { milestone: true, tick: 'ok', say: say('handoff') }],
-  ...faultEvents(say, ['crash', 'recover']),
-  ['fault.slow', { say: say(({ data }) => (data['link'] === undefined ? 'slow' : 'slow-link')) }],
-]);
+const events: EventTable<Own> = {
+  'replication.write': { say: sayWithValue('write') },
+  'replication.ship': { say: say('ship') },
+  'replication.ack': { say: say('ack') },
+  'replication.confirm': {
+    answers: ['write'],
+    say: say(({ data }) =>
+      'key' in data
+        ? 'confirm-value'
+        : data['acks'] === 0
+          ? 'confirm-alone'
+          : data['acks'] === 1
+            ? 'confirm-one'
+            : 'confirm',
+    ),
+  },
+  'replication.blocked': { milestone: true, tick: 'warn', say: say('blocked') },
+  'replication.degraded': {
+    milestone: true,
+    tick: 'warn',
+    say: say(({ data }) => (data['to'] === 'async' ? 'degraded' : data['ruled'] === true ? 'ruled' : 'restored')),
+  },
+  'replication.lag': { say: say(({ data }) => (data['entries'] === 0 ? 'caught-up' : 'lag')) },
+  'replication.read': { answers: ['read'], say: sayWithValue('read') },
+  'replication.stale-read': { say: sayWithValue('stale-read') },
+  'replication.failover': {
+    milestone: true,
+    tick: 'primary',
+    say: say(({ data }) =>
+      data['lost'] === 0 ? 'failover' : data['lost'] === 1 ? 'failover-lost-one' : 'failover-lost',
+    ),
+  },
+  'replication.fence': { tick: 'warn', say: say('fence') },
+  'replication.rewind': { tick: 'replica', say: say('rewind') },
+  'replication.taken': { say: say('taken') },
+  'replication.agreed': { say: say(({ data }) => (data['acks'] === 1 ? 'agreed-alone' : 'agreed')) },
+  'replication.answer': { say: say(({ data }) => (data['stale'] === true ? 'answer-stale' : 'answer')) },
+  'replication.refused': {
+    milestone: true,
+    tick: 'warn',
+    say: say(({ data }) => `refused-${data['op'] as Key<'say.refused-'>}`),
+  },
+  'replication.conflict': { milestone: true, tick: 'warn', say: say('conflict') },
+  'replication.discarded': { say: say('discarded') },
+  'replication.repair': { milestone: true, tick: 'ok', say: say('repair') },
+  'replication.handoff': { milestone: true, tick: 'ok', say: say('handoff') },
+};
 
 type Legend = ReturnType<Own['legend']>;
 
@@ -237,7 +220,11 @@ export const concept: Own = {
   subtitle: byKind(subtitle, peers.subtitle),
   nodes: (state) => all(state).map(({ id }) => id),
   actions,
-  events,
+  events: new Map([
+    ...Object.entries(events),
+    ...faultEvents(say, ['crash', 'recover']),
+    ['fault.slow', { say: say(({ data }) => (data['link'] === undefined ? 'slow' : 'slow-link')) }],
+  ]),
   legend: byKind(legend, legendOfPeers),
   facts: byKind(facts, peers.facts),
   sentence: byKind(sentence, peers.sentence),

@@ -5,8 +5,8 @@ import { serviceMesh } from '../../models/service-mesh/model.ts';
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { ServiceMeshConfig } from '../../models/service-mesh/config.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { actingOn, downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec, Moment } from '../../story/concept.ts';
+import { actingOn, barButton, downIds } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable, Moment } from '../../story/concept.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
@@ -40,16 +40,12 @@ const actions: Own['actions'] = [
   faultButton('recover', { label: 'service-mesh.recover', icon: 'heal', ...actingOn(faulty) }),
   faultButton('heal', { label: 'service-mesh.heal', icon: 'heal', when: hasCuts }),
   // Without traffic, a broken host would change nothing.
-  {
-    action: 'request',
-    appears: 'bar',
-    verb: {
-      label: 'service-mesh.intrude',
-      target: 'h2',
-      args: { plain: true },
-      when: ({ config }) => config.requestRate === 0 && config.policy.mtls === 'strict',
-    },
-  },
+  barButton('request', {
+    label: 'service-mesh.intrude',
+    target: 'h2',
+    args: { plain: true },
+    when: ({ config }) => config.requestRate === 0 && config.policy.mtls === 'strict',
+  }),
   {
     action: 'request',
     appears: 'bar',
@@ -96,25 +92,25 @@ const say = eventSentences<Id>('service-mesh', {
   }),
 });
 
-const events: Own['events'] = new Map<string, EventSpec<ServiceMeshState, ServiceMeshAction, Id>>([
-  ['mesh.request', { answers: ['request'], say: say('request') }],
-  ['mesh.handshake', { say: say(({ data }) => (data['ok'] === true ? 'handshake' : 'handshake-failed')) }],
-  ['mesh.retry', { say: say('retry') }],
-  ['mesh.retry-denied', { say: say('retry-denied') }],
-  ['mesh.overflow', { say: say('overflow') }],
-  ['mesh.eject', { milestone: true, tick: 'fail', say: say('eject') }],
-  ['mesh.return', { tick: 'ok', say: say('return') }],
-  [
-    'mesh.circuit',
-    { milestone: true, tick: 'warn', say: say(({ data }) => `circuit-${data['state'] as Key<'say.circuit-'>}`) },
-  ],
-  ['mesh.cert', { milestone: true, tick: 'sidecar', say: say('cert') }],
-  ['mesh.cert-expired', { tick: 'fail', say: say('cert-expired') }],
-  ['mesh.config', { say: say(({ data }) => `config-${data['result'] as Key<'say.config-'>}`) }],
-  ['mesh.fault', { say: say(({ data }) => `fault-${data['kind'] as Key<'say.fault-'>}`) }],
-  ['mesh.fail', { tick: 'fail', say: say('fail') }],
-  ...faultEvents(say),
-]);
+const events: EventTable<Own> = {
+  'mesh.request': { answers: ['request'], say: say('request') },
+  'mesh.handshake': { say: say(({ data }) => (data['ok'] === true ? 'handshake' : 'handshake-failed')) },
+  'mesh.retry': { say: say('retry') },
+  'mesh.retry-denied': { say: say('retry-denied') },
+  'mesh.overflow': { say: say('overflow') },
+  'mesh.eject': { milestone: true, tick: 'fail', say: say('eject') },
+  'mesh.return': { tick: 'ok', say: say('return') },
+  'mesh.circuit': {
+    milestone: true,
+    tick: 'warn',
+    say: say(({ data }) => `circuit-${data['state'] as Key<'say.circuit-'>}`),
+  },
+  'mesh.cert': { milestone: true, tick: 'sidecar', say: say('cert') },
+  'mesh.cert-expired': { tick: 'fail', say: say('cert-expired') },
+  'mesh.config': { say: say(({ data }) => `config-${data['result'] as Key<'say.config-'>}`) },
+  'mesh.fault': { say: say(({ data }) => `fault-${data['kind'] as Key<'say.fault-'>}`) },
+  'mesh.fail': { tick: 'fail', say: say('fail') },
+};
 
 function legend({ state, text }: MeshMoment): ReturnType<Own['legend']> {
   return [
@@ -134,7 +130,7 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: serviceMesh(),
   actions,
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say)]),
   following,
   legend,
   facts,

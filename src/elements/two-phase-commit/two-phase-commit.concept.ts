@@ -4,8 +4,8 @@ import { twoPhaseCommit } from '../../models/two-phase-commit/model.ts';
 import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import { barButton, downIds } from '../../story/action-spec.ts';
+import type { ConceptOf, EventTable } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/two-phase-commit.ts';
@@ -31,16 +31,12 @@ const canResolve = (state: TwoPhaseCommitState): boolean =>
   [...state.participants.values()].find(({ inDoubt }) => inDoubt.size > 0)?.frozen === false;
 
 const actions: Own['actions'] = [
-  {
-    action: 'recover',
-    appears: 'bar',
-    verb: {
-      label: 'two-phase-commit.restart',
-      icon: 'heal',
-      when: (state) => down(state).length === 1,
-      subjects: down,
-    },
-  },
+  barButton('recover', {
+    label: 'two-phase-commit.restart',
+    icon: 'heal',
+    when: (state) => down(state).length === 1,
+    subjects: down,
+  }),
   faultButton('recover', { label: 'two-phase-commit.recover', icon: 'heal', when: (state) => down(state).length > 1 }),
   faultButton('crash', { label: 'two-phase-commit.crash', target: 'coordinator', icon: 'bolt', when: isLed }),
   {
@@ -66,29 +62,24 @@ const say = eventSentences<Id>('two-phase-commit', {
     field === 'decision' ? text(`two-phase-commit.word.${value as Key<'word.'>}`) : undefined,
 });
 
-const events: Own['events'] = new Map<string, EventSpec<TwoPhaseCommitState, TwoPhaseCommitAction, Id>>([
-  ['tpc.begin', { say: say('begin') }],
-  ['tpc.prepare', { say: say('prepare') }],
-  ['tpc.vote', { say: say(({ data }) => data['vote'] as 'yes' | 'no') }],
-  [
-    'tpc.decide',
-    {
-      answers: ['begin'],
-      milestone: true,
-      say: say(({ data }) =>
-        data['decision'] === 'commit' ? 'commit' : `abort-${data['reason'] as Key<'say.abort-'>}`,
-      ),
-    },
-  ],
-  ['tpc.done', { say: say('done') }],
-  ['tpc.in-doubt', { milestone: true, tick: 'warn', say: say('in-doubt') }],
-  [
-    'tpc.heuristic',
-    { milestone: true, tick: 'fail', say: say(({ data }) => (data['decided'] === undefined ? 'operator' : 'mixed')) },
-  ],
-  ['tpc.leader', { milestone: true, tick: 'ok', say: say('leader') }],
-  ...faultEvents(say),
-]);
+const events: EventTable<Own> = {
+  'tpc.begin': { say: say('begin') },
+  'tpc.prepare': { say: say('prepare') },
+  'tpc.vote': { say: say(({ data }) => data['vote'] as 'yes' | 'no') },
+  'tpc.decide': {
+    answers: ['begin'],
+    milestone: true,
+    say: say(({ data }) => (data['decision'] === 'commit' ? 'commit' : `abort-${data['reason'] as Key<'say.abort-'>}`)),
+  },
+  'tpc.done': { say: say('done') },
+  'tpc.in-doubt': { milestone: true, tick: 'warn', say: say('in-doubt') },
+  'tpc.heuristic': {
+    milestone: true,
+    tick: 'fail',
+    say: say(({ data }) => (data['decided'] === undefined ? 'operator' : 'mixed')),
+  },
+  'tpc.leader': { milestone: true, tick: 'ok', say: say('leader') },
+};
 
 export const concept: Own = {
   ...firstPicture,
@@ -97,7 +88,7 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: twoPhaseCommit(),
   actions,
-  events,
+  events: new Map([...Object.entries(events), ...faultEvents(say)]),
   following,
   legend: ({ text }) => [
     { role: 'acting-primary', shape: 'rack', label: text('two-phase-commit.coordinator'), labelled: true },
