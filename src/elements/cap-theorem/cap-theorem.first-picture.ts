@@ -20,26 +20,14 @@ import type { CapMoment, Id } from './cap-theorem.types.ts';
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { replicas } = capConfig(settings);
   const text = settings.partition;
-  return [
-    ...(['readQuorum', 'writeQuorum'] as const)
-      .filter((name) => settings[name] > replicas)
-      .map((name) => ({
-        name,
-        used: replicas,
-        reason: 'cap-theorem.error.replica-count' as const,
-        values: { replicas },
-      })),
-    ...(text !== '' && text !== 'none' && wholeSides(text, replicaIds(replicas)) === null
-      ? [
-          {
-            name: 'partition' as const,
-            used: 'none',
-            reason: 'cap-theorem.error.invalid-partition' as const,
-            values: { replicas },
-          },
-        ]
-      : []),
-  ];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
+  const values = { replicas };
+  for (const name of ['readQuorum', 'writeQuorum'] as const)
+    if (settings[name] > replicas)
+      found.push({ name, used: replicas, reason: 'cap-theorem.error.replica-count', values });
+  if (text !== '' && text !== 'none' && wholeSides(text, replicaIds(replicas)) === null)
+    found.push({ name: 'partition', used: 'none', reason: 'cap-theorem.error.invalid-partition', values });
+  return found;
 }
 
 /** The replica count and the chosen trade-off. */

@@ -21,20 +21,11 @@ function breaches(moment: CapMoment): readonly Card[] {
     .slice(-LISTED)
     .map((each) => `${requestWords(moment, each)} ${text(`cap-theorem.short.${each.reason as Key<'short.'>}`)}`);
   const operations = witness.slice(-LISTED).map((each) => witnessWords(moment, each));
+  const listing = (title: string, items: readonly string[]): Card[] =>
+    items.length === 0 ? [] : [{ kind: 'text', title, strong: '', rest: items.join(' · ') }];
   return [
-    ...(operations.length === 0
-      ? []
-      : [{ kind: 'text' as const, title: text('cap-theorem.breaks-c'), strong: '', rest: operations.join(' · ') }]),
-    ...(refusals.length === 0
-      ? []
-      : [
-          {
-            kind: 'text' as const,
-            title: text('cap-theorem.breaks-a', { count: asked - answered, asked }),
-            strong: '',
-            rest: refusals.join(' · '),
-          },
-        ]),
+    ...listing(text('cap-theorem.breaks-c'), operations),
+    ...listing(text('cap-theorem.breaks-a', { count: asked - answered, asked }), refusals),
   ];
 }
 
@@ -42,24 +33,21 @@ export function cards(moment: CapMoment): readonly Card[] {
   const { state, text, name } = moment;
   const { sinceCut, latencyP50, latencyP99, readQuorum, writeQuorum } = readoutsOf(state);
   const inMs = (ms: number | null): string => (ms === null ? '–' : text('cap-theorem.ms', { ms: Math.round(ms) }));
+  const answers: Card = {
+    kind: 'bars',
+    title: text('cap-theorem.answered'),
+    note: text('cap-theorem.since-cut'),
+    rows: sinceCut.map(({ node, asked, answered }) => ({
+      label: name(node),
+      role: 'replica',
+      share: asked === 0 ? 0 : answered / asked,
+      value: `${answered}/${asked}`,
+    })),
+  };
   return [
     { kind: 'facts', facts: facts(moment).slice(0, 2) },
     ...breaches(moment),
-    ...(sinceCut.length === 0
-      ? []
-      : [
-          {
-            kind: 'bars' as const,
-            title: text('cap-theorem.answered'),
-            note: text('cap-theorem.since-cut'),
-            rows: sinceCut.map(({ node, asked, answered }) => ({
-              label: name(node),
-              role: 'replica' as const,
-              share: asked === 0 ? 0 : answered / asked,
-              value: `${answered}/${asked}`,
-            })),
-          },
-        ]),
+    ...(sinceCut.length === 0 ? [] : [answers]),
     {
       kind: 'facts',
       facts: [

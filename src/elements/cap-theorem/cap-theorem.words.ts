@@ -212,30 +212,18 @@ export function verdicts({ state, text, name }: CapMoment): readonly Breach[] {
     const shown = keyName(name, key);
     return `${name(client)} ${kind === 'read' ? `read(${shown}) → ${valueName(name, value)}` : `${kind}(${shown}=${valueName(name, value)})`}`;
   });
-  return [
-    ...(isConsistent(state)
-      ? []
-      : [
-          {
-            verdict: 'linearizable',
-            message: text('cap-theorem.verdict.linearizable', { operations: operations.join(text.comma) }),
-            witness,
-          },
-        ]),
-    ...(isAvailable(state)
-      ? []
-      : [
-          {
-            verdict: 'available',
-            message: text('cap-theorem.verdict.available', { count: stats.live.asked - stats.live.answered }),
-            witness: stats.unanswered.map((each) => ({ ...each })),
-          },
-        ]),
-    ...(history.staleReads === 0
-      ? []
-      : [{ verdict: 'no-stale-read', message: text('cap-theorem.verdict.stale', { count: history.staleReads }) }]),
-    ...(stats.lostWrites === 0
-      ? []
-      : [{ verdict: 'no-lost-write', message: text('cap-theorem.verdict.lost', { count: stats.lostWrites }) }]),
-  ];
+  const found: Breach[] = [];
+  if (!isConsistent(state)) {
+    const message = text('cap-theorem.verdict.linearizable', { operations: operations.join(text.comma) });
+    found.push({ verdict: 'linearizable', message, witness });
+  }
+  if (!isAvailable(state)) {
+    const message = text('cap-theorem.verdict.available', { count: stats.live.asked - stats.live.answered });
+    found.push({ verdict: 'available', message, witness: stats.unanswered.map((each) => ({ ...each })) });
+  }
+  if (history.staleReads > 0)
+    found.push({ verdict: 'no-stale-read', message: text('cap-theorem.verdict.stale', { count: history.staleReads }) });
+  if (stats.lostWrites > 0)
+    found.push({ verdict: 'no-lost-write', message: text('cap-theorem.verdict.lost', { count: stats.lostWrites }) });
+  return found;
 }

@@ -20,32 +20,16 @@ function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyo
   const { layer, routes, sticky, retryBackend, backoff } = settings;
   const blind = layer === '4';
   const read = routesOf(routes);
-  return [
-    ...(retryBackend === 'next' && backoff !== own.backoff.fallback
-      ? [
-          {
-            name: 'backoff' as const,
-            used: own.backoff.fallback,
-            reason: 'load-balancer.error.unused-backoff' as const,
-          },
-        ]
-      : []),
-    ...(!blind && read.length < pieces(routes).length
-      ? [
-          {
-            name: 'routes' as const,
-            used: read.map(({ prefix, backends }) => `${prefix}:${backends.join('+')}`).join(' '),
-            reason: 'load-balancer.error.invalid-routes' as const,
-          },
-        ]
-      : []),
-    ...(blind && routes !== ''
-      ? [{ name: 'routes' as const, used: '', reason: 'load-balancer.error.layer-4-paths' as const }]
-      : []),
-    ...(blind && sticky
-      ? [{ name: 'sticky' as const, used: false, reason: 'load-balancer.error.layer-4-cookies' as const }]
-      : []),
-  ];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
+  if (retryBackend === 'next' && backoff !== own.backoff.fallback)
+    found.push({ name: 'backoff', used: own.backoff.fallback, reason: 'load-balancer.error.unused-backoff' });
+  if (!blind && read.length < pieces(routes).length) {
+    const used = read.map(({ prefix, backends }) => `${prefix}:${backends.join('+')}`).join(' ');
+    found.push({ name: 'routes', used, reason: 'load-balancer.error.invalid-routes' });
+  }
+  if (blind && routes !== '') found.push({ name: 'routes', used: '', reason: 'load-balancer.error.layer-4-paths' });
+  if (blind && sticky) found.push({ name: 'sticky', used: false, reason: 'load-balancer.error.layer-4-cookies' });
+  return found;
 }
 
 /** The algorithm, the number of backends and how many are out of rotation. */

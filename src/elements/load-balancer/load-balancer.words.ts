@@ -175,13 +175,7 @@ export const readouts = ({ state, nowUs }: BalancingMoment) => loadBalancerReado
 export function verdicts({ state, text }: BalancingMoment): readonly Breach[] {
   const { errors, dropped, noBackend } = state.stats;
   const count = errors + dropped + noBackend;
-  return count > 0
-    ? [
-        {
-          verdict: 'available',
-          message: text('load-balancer.verdict.failed', { count }),
-          witness: { errors, dropped, noBackend },
-        },
-      ]
-    : [];
+  if (count === 0) return [];
+  const message = text('load-balancer.verdict.failed', { count });
+  return [{ verdict: 'available', message, witness: { errors, dropped, noBackend } }];
 }

@@ -160,6 +160,7 @@ function legend({ state, text }: QueueMoment): ReturnType<Own['legend']> {
   const groups = [...state.groups.values()].filter(({ name }) =>
     [...state.members.values()].some((member) => member.group === name),
   );
+  const marked = isStream(state) && state.config.partitions <= MOST_LANES ? groups.slice(0, 1) : [];
   return [
     { role: 'producer', label: text('role.producer'), labelled: true },
     { role: 'broker', label: text('role.broker'), labelled: true },
@@ -168,17 +169,13 @@ function legend({ state, text }: QueueMoment): ReturnType<Own['legend']> {
       label: text('message-queue.group', { name }),
       layer: 'groups',
     })),
-    ...(isStream(state) && groups[0] && state.config.partitions <= MOST_LANES
-      ? ([
-          {
-            role: groupRole(groups[0].index),
-            shape: 'bookmark',
-            label: text('message-queue.bookmark'),
-            layer: 'cursors',
-            labelled: true,
-          },
-        ] as const)
-      : []),
+    ...marked.map(({ index }) => ({
+      role: groupRole(index),
+      shape: 'bookmark' as const,
+      label: text('message-queue.bookmark'),
+      layer: 'cursors',
+      labelled: true,
+    })),
   ];
 }
 

@@ -19,43 +19,23 @@ import type { QueueMoment, Id } from './message-queue.types.ts';
 /** Caps replica counts, warning only about non-default values, and drops malformed groups. */
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { brokers, replicationFactor, minInsyncReplicas } = queueConfig(settings);
-  const asked = { factor: settings.replicationFactor, least: settings.minInsyncReplicas };
-  const groups = settings.groups;
-  const known = parseGroups(groups);
-  const isWhole = known.length === pieces(groups).length;
-  return [
-    ...(asked.factor > brokers && asked.factor !== own.replicationFactor.fallback
-      ? [
-          {
-            name: 'replicationFactor' as const,
-            used: replicationFactor,
-            reason: 'message-queue.error.too-many-replicas' as const,
-            values: { brokers },
-          },
-        ]
-      : []),
-    ...(asked.least > replicationFactor && asked.least !== own.minInsyncReplicas.fallback
-      ? [
-          {
-            name: 'minInsyncReplicas' as const,
-            used: minInsyncReplicas,
-            reason: 'message-queue.error.replica-count' as const,
-            values: { replicas: replicationFactor },
-          },
-        ]
-      : []),
-    ...(isWhole
-      ? []
-      : [
-          {
-            name: 'groups' as const,
-            used: known
-              .map(({ name, members, reset }) => `${name}:${members}${reset === 'earliest' ? '@earliest' : ''}`)
-              .join(','),
-            reason: 'message-queue.error.invalid-consumer-groups' as const,
-          },
-        ]),
-  ];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
+  const cap = (
+    name: 'replicationFactor' | 'minInsyncReplicas',
+    used: number,
+    reason: Id,
+    values: Record<string, number>,
+  ): void => {
+    if (settings[name] > used && settings[name] !== own[name].fallback) found.push({ name, used, reason, values });
+  };
+  cap('replicationFactor', replicationFactor, 'message-queue.error.too-many-replicas', { brokers });
+  cap('minInsyncReplicas', minInsyncReplicas, 'message-queue.error.replica-count', { replicas: replicationFactor });
+  const groups = parseGroups(settings.groups).map(
+    ({ name, members, reset }) => `${name}:${members}${reset === 'earliest' ? '@earliest' : ''}`,
+  );
+  if (groups.length !== pieces(settings.groups).length)
+    found.push({ name: 'groups', used: groups.join(','), reason: 'message-queue.error.invalid-consumer-groups' });
+  return found;
 }
 
 const PRODUCERS = ['web', 'pos', 'app', 'api', 'iot', 'erp'] as const;

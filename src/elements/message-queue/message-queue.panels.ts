@@ -3,7 +3,7 @@ import { groupReadout, lagOf, partitionReadout, readouts as readoutsOf } from '.
 import type { Card, Table } from '../../story/concept.ts';
 import { groupRole } from './drawing/groups.ts';
 import { laneName } from './lane-names.ts';
-import { lagInAll, membersOf, producedFact } from './message-queue.words.ts';
+import { countFact, lagInAll, membersOf } from './message-queue.words.ts';
 import type { Id, QueueMoment } from './message-queue.types.ts';
 
 export { captions } from './message-queue.captions.ts';
@@ -28,23 +28,15 @@ export function cards(moment: QueueMoment): readonly Card[] {
   return [
     {
       kind: 'facts',
-      facts: [producedFact(moment), { label: text('message-queue.p50'), value: seconds(moment, read.latencyP50) }],
+      facts: [
+        countFact(moment, 'produced', state.ledger.produced),
+        { label: text('message-queue.p50'), value: seconds(moment, read.latencyP50) },
+      ],
     },
     bars,
     {
       kind: 'facts',
-      facts: [
-        {
-          label: text('message-queue.lost'),
-          value: count(moment, losses),
-          ...(losses > 0 ? { role: 'fail' as const } : {}),
-        },
-        {
-          label: text('message-queue.twice'),
-          value: count(moment, duplicates),
-          ...(duplicates > 0 ? { role: 'warn' as const } : {}),
-        },
-      ],
+      facts: [countFact(moment, 'lost', losses, 'fail'), countFact(moment, 'twice', duplicates, 'warn')],
     },
     {
       kind: 'facts',
@@ -79,11 +71,7 @@ function queueBars(moment: QueueMoment): Card {
   const { state, text } = moment;
   const { ready, inFlight, deadLetters } = readoutsOf(state);
   const full = Math.max(FULL, ready, inFlight, deadLetters);
-  const row = (
-    key: Id,
-    value: number,
-    role: 'broker' | 'consumer-a' | 'fail',
-  ): { label: string; role: typeof role; share: number; value: string } => ({
+  const row = (key: Id, value: number, role: 'broker' | 'consumer-a' | 'fail') => ({
     label: text(key),
     role,
     share: value / full,

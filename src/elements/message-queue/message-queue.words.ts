@@ -56,32 +56,27 @@ export function keepsUp({ state, nowUs }: QueueMoment, name: string): boolean {
 const readingGroups = (state: QueueState): readonly string[] =>
   [...state.groups.keys()].filter((name) => membersOf(state, name).length > 0);
 
-export const producedFact = ({ state, text }: QueueMoment): Fact => ({
-  label: text('message-queue.produced'),
-  value: text('{count}', { count: state.ledger.produced }),
+/** A count, which has the colour of `role` unless it is 0. */
+export const countFact = ({ text }: QueueMoment, key: Key<''>, count: number, role?: Fact['role']): Fact => ({
+  label: text(`message-queue.${key}`),
+  value: text('{count}', { count }),
+  ...(role && count > 0 && { role }),
 });
 
 export function facts(moment: QueueMoment): readonly Fact[] {
   const { state, text } = moment;
   const { ledger, queue, config } = state;
   const { duplicates, losses } = ledger;
-  const trouble: Fact[] = [
-    ...(losses > 0
-      ? [{ label: text('message-queue.lost'), value: text('{count}', { count: losses }), role: 'fail' as const }]
-      : []),
-    ...(duplicates > 0
-      ? [{ label: text('message-queue.twice'), value: text('{count}', { count: duplicates }), role: 'warn' as const }]
-      : []),
+  const trouble = [
+    ...(losses > 0 ? [countFact(moment, 'lost', losses, 'fail')] : []),
+    ...(duplicates > 0 ? [countFact(moment, 'twice', duplicates, 'warn')] : []),
   ];
-  const produced = showsNode(moment, 'p1') ? [producedFact(moment)] : [];
+  const produced = showsNode(moment, 'p1') ? [countFact(moment, 'produced', ledger.produced)] : [];
   if (config.mode === 'queue') {
     return [
       ...produced,
-      { label: text('message-queue.waits'), value: text('{count}', { count: queue.ready.length }) },
-      {
-        label: text('message-queue.held'),
-        value: text('{count}', { count: queue.messages.size - queue.ready.length }),
-      },
+      countFact(moment, 'waits', queue.ready.length),
+      countFact(moment, 'held', queue.messages.size - queue.ready.length),
       ...trouble,
     ];
   }

@@ -19,21 +19,17 @@ import type { Id, Key, PartitionMoment } from './network-partition.types.ts';
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { nodes, resolve, crdt } = partitionConfig(settings);
   const text = settings.partition;
-  return [
-    ...(text !== '' && text !== 'none' && sidesFrom(text, nodes) === null
-      ? [
-          {
-            name: 'partition' as const,
-            used: 'none',
-            reason: 'network-partition.error.invalid-partition' as const,
-            values: { nodes },
-          },
-        ]
-      : []),
-    ...(crdt !== own.crdt.fallback && resolve !== 'crdt'
-      ? [{ name: 'crdt' as const, used: own.crdt.fallback, reason: 'network-partition.error.crdt-only' as const }]
-      : []),
-  ];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
+  if (text !== '' && text !== 'none' && sidesFrom(text, nodes) === null)
+    found.push({
+      name: 'partition',
+      used: 'none',
+      reason: 'network-partition.error.invalid-partition',
+      values: { nodes },
+    });
+  if (crdt !== own.crdt.fallback && resolve !== 'crdt')
+    found.push({ name: 'crdt', used: own.crdt.fallback, reason: 'network-partition.error.crdt-only' });
+  return found;
 }
 
 /** The node count, and any split brain, missing primary or partition. */

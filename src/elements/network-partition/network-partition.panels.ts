@@ -51,6 +51,19 @@ export function cards(moment: PartitionMoment): readonly Card[] {
   const { sides } = readouts(state);
   const clocks = clockCard(moment);
   const most = Math.max(4, ...sides.map(({ accepted, refused }) => accepted + refused));
+  const costs: Card = {
+    kind: 'facts',
+    facts: [
+      facts(moment)[2]!,
+      {
+        label: text('network-partition.without'),
+        value: sides
+          .map(({ withoutService }) => formatNumber(withoutService / 1000, text.tag, 1))
+          .join('\u00a0/\u00a0'),
+        note: text('network-partition.seconds'),
+      },
+    ],
+  };
   return [
     { kind: 'facts', facts: facts(moment).slice(0, 2) },
     ...clocks,
@@ -66,23 +79,7 @@ export function cards(moment: PartitionMoment): readonly Card[] {
       })),
     },
     // There is no room for both this card and the clock card.
-    ...(clocks.length > 0
-      ? []
-      : [
-          {
-            kind: 'facts' as const,
-            facts: [
-              facts(moment)[2]!,
-              {
-                label: text('network-partition.without'),
-                value: sides
-                  .map(({ withoutService }) => formatNumber(withoutService / 1000, text.tag, 1))
-                  .join('\u00a0/\u00a0'),
-                note: text('network-partition.seconds'),
-              },
-            ],
-          },
-        ]),
+    ...(clocks.length > 0 ? [] : [costs]),
   ];
 }
 

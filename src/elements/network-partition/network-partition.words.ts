@@ -223,21 +223,14 @@ export function verdicts({ state, text }: PartitionMoment): readonly Breach[] {
   const able = nodesOf(state)
     .filter((node) => canAccept(state, node))
     .map(({ id }) => id);
-  return [
-    ...(able.length > 1
-      ? [
-          {
-            verdict: 'one-primary',
-            message: text('network-partition.verdict.primaries', { count: able.length }),
-            witness: able,
-          },
-        ]
-      : []),
-    ...(conflicts > 0
-      ? [{ verdict: 'no-conflict', message: text('network-partition.verdict.conflicts', { count: conflicts }) }]
-      : []),
-    ...(lostUpdates > 0
-      ? [{ verdict: 'no-lost-write', message: text('network-partition.verdict.lost', { count: lostUpdates }) }]
-      : []),
-  ];
+  const found: Breach[] = [];
+  if (able.length > 1) {
+    const message = text('network-partition.verdict.primaries', { count: able.length });
+    found.push({ verdict: 'one-primary', message, witness: able });
+  }
+  if (conflicts > 0)
+    found.push({ verdict: 'no-conflict', message: text('network-partition.verdict.conflicts', { count: conflicts }) });
+  if (lostUpdates > 0)
+    found.push({ verdict: 'no-lost-write', message: text('network-partition.verdict.lost', { count: lostUpdates }) });
+  return found;
 }

@@ -20,21 +20,13 @@ import type { OverviewMoment, Id } from './overview.types.ts';
 /** Caps `degree` at the number of other nodes, and `replicas` at the node count. */
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { nodes, degree, replicas } = overviewConfig(settings);
-  return [
-    ...(degree < settings.degree
-      ? [
-          {
-            name: 'degree' as const,
-            used: degree,
-            reason: 'overview.error.too-many-neighbours' as const,
-            values: { nodes, most: nodes - 1 },
-          },
-        ]
-      : []),
-    ...(replicas < settings.replicas
-      ? [{ name: 'replicas' as const, used: replicas, reason: 'overview.error.node-count' as const, values: { nodes } }]
-      : []),
-  ];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
+  const most = nodes - 1;
+  if (degree < settings.degree)
+    found.push({ name: 'degree', used: degree, reason: 'overview.error.too-many-neighbours', values: { nodes, most } });
+  if (replicas < settings.replicas)
+    found.push({ name: 'replicas', used: replicas, reason: 'overview.error.node-count', values: { nodes } });
+  return found;
 }
 
 function subtitle(moment: OverviewMoment): string {

@@ -23,23 +23,16 @@ import type { RaftMoment, Id } from './raft-cluster.types.ts';
  * `partition`.
  */
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
-  const {
-    heartbeatUs,
-    electionTimeoutUs: [lowUs],
-    partition,
-  } = clusterConfig(settings);
+  const { heartbeatUs, electionTimeoutUs, partition } = clusterConfig(settings);
+  const [lowUs] = electionTimeoutUs;
   const text = settings.partition;
   const ids = serverIds(settings);
   const found: Adjustment<Id, keyof typeof own>[] = [];
   if (heartbeatUs >= lowUs)
-    found.push({
-      name: 'heartbeat' as const,
-      used: lowUs / 2000,
-      reason: 'raft-cluster.error.slow-heartbeat',
-    });
+    found.push({ name: 'heartbeat', used: lowUs / 2000, reason: 'raft-cluster.error.slow-heartbeat' });
   if (text !== '' && wholeSides(text, ids) === null)
     found.push({
-      name: 'partition' as const,
+      name: 'partition',
       used: groupsText(partition),
       reason: 'raft-cluster.error.invalid-partition',
       values: { servers: ids.length },

@@ -261,20 +261,14 @@ export function verdicts({ state, text }: RaftMoment): readonly Breach[] {
     .filter(({ up, node }) => up && node.volatile.role === 'leader')
     .map(({ node }) => ({ id: node.id, term: node.durable.currentTerm }));
   const { readsStale } = state.stats;
-  return [
-    ...(leaders.length > 1
-      ? [
-          {
-            verdict: 'one-leader',
-            message: text('raft-cluster.verdict.leaders', { count: leaders.length }),
-            witness: leaders,
-          },
-        ]
-      : []),
-    ...(readsStale > 0
-      ? [{ verdict: 'no-stale-read', message: text('raft-cluster.verdict.stale', { count: readsStale }) }]
-      : []),
-  ];
+  const found: Breach[] = [];
+  if (leaders.length > 1) {
+    const message = text('raft-cluster.verdict.leaders', { count: leaders.length });
+    found.push({ verdict: 'one-leader', message, witness: leaders });
+  }
+  if (readsStale > 0)
+    found.push({ verdict: 'no-stale-read', message: text('raft-cluster.verdict.stale', { count: readsStale }) });
+  return found;
 }
 
 function newestAcks(state: ClusterState, leader: Member): number {

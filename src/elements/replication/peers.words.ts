@@ -11,8 +11,9 @@ import { copyOf, runs } from '../../models/replication/peers/state.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import type { Key, PeersMoment } from './replication.types.ts';
+import type { PeersMoment } from './replication.types.ts';
 import { valueOf } from '../../models/replication/peers/versions.ts';
+import { dataBreaches, troubleFact } from './replication.words.ts';
 import { valueWords } from './values.ts';
 
 /** How long a lost write is reported, in simulated µs. */
@@ -33,16 +34,14 @@ export function subtitle({ state, text }: Pick<PeersMoment, 'state' | 'text'>): 
 
 export function facts({ state, text }: PeersMoment): readonly Fact[] {
   const { conflicts, lostInAll, staleReads, reads, writeLatencyP50 } = peerReadouts(state);
-  const count = (key: Key<''>, value: number): Fact => ({
-    label: text(`replication.${key}`),
-    value: text('{count}', { count: value }),
-    ...(value > 0 ? { role: 'fail' as const } : {}),
-  });
-  const stale = { ...count('stale-reads', staleReads), note: text('replication.of-reads', { count: reads }) };
+  const stale = {
+    ...troubleFact(text, 'stale-reads', staleReads),
+    note: text('replication.of-reads', { count: reads }),
+  };
   return [
     ...(state.config.mode === 'leaderless'
-      ? [stale, count('conflicts', conflicts)]
-      : [count('conflicts', conflicts), count('lost-writes', lostInAll)]),
+      ? [stale, troubleFact(text, 'conflicts', conflicts)]
+      : [troubleFact(text, 'conflicts', conflicts), troubleFact(text, 'lost-writes', lostInAll)]),
     {
       label: text('replication.p50'),
       value: writeLatencyP50 === null ? '–' : text('replication.ms', { ms: Math.round(writeLatencyP50) }),
@@ -138,14 +137,5 @@ export function sentence(moment: PeersMoment): Sentence {
 export const readouts = ({ state }: Pick<PeersMoment, 'state'>) => peerReadouts(state);
 
 export function verdicts({ state, text }: PeersMoment): readonly Breach[] {
-  const { lost, staleReads } = state.stats;
-  const breaches = [
-    ...(lost > 0 ? ['no-loss', 'no-lost-write'] : []).map((verdict) => ({
-      verdict,
-      message: text('replication.verdict.lost', { count: lost }),
-    })),
-  ];
-  return staleReads === 0
-    ? breaches
-    : [...breaches, { verdict: 'no-stale-read', message: text('replication.verdict.stale', { count: staleReads }) }];
+  return dataBreaches(text, state.stats.lost, state.stats.staleReads);
 }

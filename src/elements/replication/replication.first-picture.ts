@@ -21,23 +21,18 @@ import { limits, parseEntries } from '../../models/replication/entries.ts';
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { acks, replicas } = replicationConfig(settings);
   const standbys = settings.standbys;
-  const unread: Adjustment<Id, keyof typeof own>[] = [];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
   if (standbys.trim() !== '' && standbysOf(standbys) === null)
-    unread.push({ name: 'standbys', used: '', reason: 'replication.error.invalid-standbys' });
+    found.push({ name: 'standbys', used: '', reason: 'replication.error.invalid-standbys' });
   if (parseEntries(settings.initial) === null) {
     const values = { keys: String(limits.keys), most: String(limits.length) };
-    unread.push({ name: 'initial', used: '', reason: 'replication.error.invalid-initial', values });
+    found.push({ name: 'initial', used: '', reason: 'replication.error.invalid-initial', values });
   }
-  if (isPeerMode(settings['mode']) || acks === null || acks <= replicas) return unread;
-  return [
-    ...unread,
-    {
-      name: 'acks' as const,
-      used: acks,
-      reason: 'replication.error.too-many-acks',
-      values: { acks: String(acks), replicas: String(replicas) },
-    },
-  ];
+  if (!isPeerMode(settings['mode']) && acks !== null && acks > replicas) {
+    const values = { acks: String(acks), replicas: String(replicas) };
+    found.push({ name: 'acks', used: acks, reason: 'replication.error.too-many-acks', values });
+  }
+  return found;
 }
 
 /** The replica count and the effective mode. */

@@ -19,23 +19,20 @@ export function cards(moment: ReplicationMoment): readonly Card[] {
     .filter(({ id }) => id !== state.primary)
     .map((server) => ({ server, lag: lagOf(state, server, nowUs) }));
   const full = Math.max(FULL, ...lags.map(({ lag }) => lag.entries));
+  const bars: Card = {
+    kind: 'bars',
+    title: text('replication.lag'),
+    note: text('replication.lag-unit'),
+    rows: lags.map(({ server, lag }) => ({
+      label: name(server.id),
+      role: !server.up ? 'idle' : isOver(lag) ? 'fail' : 'replica',
+      share: Math.min(1, lag.entries / full),
+      value: text('replication.lag-value', { entries: lag.entries, ms: Math.round(lag.ms) }),
+    })),
+  };
   return [
     { kind: 'facts', facts: facts(moment).slice(0, 2) },
-    ...(lags.length === 0
-      ? []
-      : [
-          {
-            kind: 'bars' as const,
-            title: text('replication.lag'),
-            note: text('replication.lag-unit'),
-            rows: lags.map(({ server, lag }) => ({
-              label: name(server.id),
-              role: !server.up ? ('idle' as const) : isOver(lag) ? ('fail' as const) : ('replica' as const),
-              share: Math.min(1, lag.entries / full),
-              value: text('replication.lag-value', { entries: lag.entries, ms: Math.round(lag.ms) }),
-            })),
-          },
-        ]),
+    ...(lags.length === 0 ? [] : [bars]),
     { kind: 'text', title: text('replication.confirmed-when'), strong: ruleWords(moment), rest: '' },
   ];
 }

@@ -9,7 +9,7 @@ import { latencyQuantile } from '../../models/replication/stats.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { atRiskRange, isDeposed, isOver } from './lanes.ts';
-import type { ReplicationMoment } from './replication.types.ts';
+import type { Key, ReplicationMoment } from './replication.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { isRead, latestRequest, recordWords, valueWords } from './values.ts';
 
@@ -62,31 +62,25 @@ function lagFact(moment: ReplicationMoment): Fact {
   };
 }
 
+/** A count that is red unless it is 0. */
+export const troubleFact = (text: ReplicationMoment['text'], key: Key<''>, count: number): Fact => ({
+  label: text(`replication.${key}`),
+  value: text('{count}', { count }),
+  ...(count > 0 && { role: 'fail' }),
+});
+
 export function facts(moment: ReplicationMoment): readonly Fact[] {
   const { state, text } = moment;
   const risk = atRisk(state);
   const latency = latencyQuantile(state.stats, 0.5);
   return [
-    {
-      label: text('replication.rpo'),
-      value: text('{count}', { count: risk }),
-      note: text(risk === 1 ? 'replication.write' : 'replication.writes'),
-      ...(risk > 0 ? { role: 'fail' as const } : {}),
-    },
+    { ...troubleFact(text, 'rpo', risk), note: text(risk === 1 ? 'replication.write' : 'replication.writes') },
     {
       label: text('replication.p50'),
       value: latency === null ? '–' : text('replication.ms', { ms: inMs(latency) }),
     },
     lagFact(moment),
-    ...(lostInAll(state) > 0
-      ? [
-          {
-            label: text('replication.lost-writes'),
-            value: text('{count}', { count: lostInAll(state) }),
-            role: 'fail' as const,
-          },
-        ]
-      : []),
+    ...(lostInAll(state) > 0 ? [troubleFact(text, 'lost-writes', lostInAll(state))] : []),
   ];
 }
 
@@ -257,29 +251,22 @@ export function readouts({ state, nowUs }: ReplicationMoment) {
   };
 }
 
+/** The violations that every mode can have: lost writes and stale reads. */
+export function dataBreaches(text: ReplicationMoment['text'], lost: number, stale: number): readonly Breach[] {
+  const breach = (verdict: string, key: 'lost' | 'stale', count: number): Breach[] =>
+    count > 0 ? [{ verdict, message: text(`replication.verdict.${key}`, { count }) }] : [];
+  return [
+    ...breach('no-loss', 'lost', lost),
+    ...breach('no-lost-write', 'lost', lost),
+    ...breach('no-stale-read', 'stale', stale),
+  ];
+}
+
 /** The violations that an author can name in `expect`. */
 export function verdicts({ state, text }: ReplicationMoment): readonly Breach[] {
-  const { staleReads } = state.stats;
-  const lost = lostInAll(state);
+  const found = dataBreaches(text, lostInAll(state), state.stats.staleReads);
   const primaries = [...state.servers.values()].filter(({ up, role }) => up && role === 'primary').map(({ id }) => id);
-  return [
-    ...(lost > 0
-      ? ['no-loss', 'no-lost-write'].map((verdict) => ({
-          verdict,
-          message: text('replication.verdict.lost', { count: lost }),
-        }))
-      : []),
-    ...(staleReads > 0
-      ? [{ verdict: 'no-stale-read', message: text('replication.verdict.stale', { count: staleReads }) }]
-      : []),
-    ...(primaries.length > 1
-      ? [
-          {
-            verdict: 'one-primary',
-            message: text('replication.verdict.two', { count: primaries.length }),
-            witness: primaries,
-          },
-        ]
-      : []),
-  ];
+  if (primaries.length <= 1) return found;
+  const message = text('replication.verdict.two', { count: primaries.length });
+  return [...found, { verdict: 'one-primary', message, witness: primaries }];
 }

@@ -28,24 +28,20 @@ export function cards(moment: CommitMoment): readonly Card[] {
     .slice(-LISTED)
     .reverse()
     .map(([transaction, known]) => ({ ...known, transaction, outcome: resultOf(state, transaction) }));
+  const recent: Card = {
+    kind: 'bars',
+    title: text('two-phase-commit.recent'),
+    note: text('two-phase-commit.field.votes'),
+    rows: latest.map(({ transaction, yes, participants, outcome }) => ({
+      label: transaction,
+      role: outcome === 'commit' ? 'ok' : outcome === null ? 'primary' : 'fail',
+      share: yes.length / participants.length,
+      value: text(outcome === null ? 'two-phase-commit.open' : `two-phase-commit.short.${outcome}`),
+    })),
+  };
   return [
     { kind: 'facts', facts: facts(moment).slice(0, 2) },
-    ...(latest.length === 0
-      ? []
-      : [
-          {
-            kind: 'bars' as const,
-            title: text('two-phase-commit.recent'),
-            note: text('two-phase-commit.field.votes'),
-            rows: latest.map(({ transaction, yes, participants, outcome }) => ({
-              label: transaction,
-              role:
-                outcome === 'commit' ? ('ok' as const) : outcome === null ? ('primary' as const) : ('fail' as const),
-              share: yes.length / participants.length,
-              value: text(outcome === null ? 'two-phase-commit.open' : `two-phase-commit.short.${outcome}`),
-            })),
-          },
-        ]),
+    ...(latest.length === 0 ? [] : [recent]),
     { kind: 'facts', facts: facts(moment).slice(2) },
   ];
 }
