@@ -1,7 +1,5 @@
 /** Inspector details for a replica, client, corner, message or link. */
-import type { Envelope } from '../../models/kernel/network-state.ts';
 import { findEnvelope, hasCuts, isCut } from '../../models/kernel/network-state.ts';
-import type { Message } from '../../models/cap-theorem/messages.ts';
 import { copiesOf, progressOf, readoutsOf } from '../../models/cap-theorem/readouts.ts';
 import { reachOf } from '../../models/cap-theorem/service.ts';
 import type { Replica } from '../../models/cap-theorem/state.ts';
@@ -17,10 +15,7 @@ import { requestWords, witnessWords } from './request-words.ts';
 
 export function inspect(moment: CapMoment, kind: string, id: string): Inspection<CapTheoremAction> | null {
   const { state } = moment;
-  if (kind === 'message') {
-    const envelope = findEnvelope(state.network, id);
-    return envelope ? inspectMessage(moment, envelope) : null;
-  }
+  if (kind === 'message') return inspectMessage(moment, id);
   if (kind === 'link') return inspectLink(moment, id);
   if (kind !== 'node') return null;
   const replica = state.replicas.get(id);
@@ -114,13 +109,7 @@ function inspectCorner(moment: CapMoment, id: string): Inspection<CapTheoremActi
         fields: [
           field(
             'verdict',
-            text(
-              consistent === null
-                ? 'cap-theorem.undecided'
-                : consistent
-                  ? 'cap-theorem.holds.c'
-                  : 'cap-theorem.given-up.c',
-            ),
+            text(`cap-theorem.${consistent === null ? 'undecided' : consistent ? 'holds.c' : 'given-up.c'}`),
           ),
           field('means', text('cap-theorem.means.c')),
           ...witness.map((each) => field('witness', witnessWords(moment, each))),
@@ -152,10 +141,10 @@ function inspectCorner(moment: CapMoment, id: string): Inspection<CapTheoremActi
   }
 }
 
-function inspectMessage(
-  moment: CapMoment,
-  { message, dueUs, reason }: Envelope<Message>,
-): Inspection<CapTheoremAction> {
+function inspectMessage(moment: CapMoment, id: string): Inspection<CapTheoremAction> | null {
+  const envelope = findEnvelope(moment.state.network, id);
+  if (!envelope) return null;
+  const { message, dueUs, reason } = envelope;
   const { text, name, nowUs } = moment;
   const field = labelled(moment);
   const versions = 'versions' in message ? message.versions : [];
@@ -183,13 +172,10 @@ function inspectLink(moment: CapMoment, id: string): Inspection<CapTheoremAction
   const [from = '', to = ''] = id.split(/[->]/);
   const known = (end: string): boolean => state.replicas.has(end) || state.clients.some((client) => client.id === end);
   if (!known(from) || !known(to)) return null;
-  const open = [
-    [from, to],
-    [to, from],
-  ].filter(([a = '', b = '']) => !isCut(state.network, a, b));
+  const open = Number(!isCut(state.network, from, to)) + Number(!isCut(state.network, to, from));
   return {
     title: text('cap-theorem.link', { from: name(from), to: name(to) }),
-    fields: [labelled(moment)('ways', text(`cap-theorem.ways.${open.length as 0 | 1 | 2}`))],
-    actions: open.length === 2 ? ['cut'] : ['heal'],
+    fields: [labelled(moment)('ways', text(`cap-theorem.ways.${open as 0 | 1 | 2}`))],
+    actions: open === 2 ? ['cut'] : ['heal'],
   };
 }

@@ -218,6 +218,7 @@ function inspectServer(moment: RingMoment, server: Server, again: boolean): Insp
     if (ring.owners[at] === server.number) first.push(position(turnOf(ring.positions[at]!), text));
   const moved = (end: 'from' | 'to'): number =>
     (lastMove?.pairs ?? []).reduce((sum, pair) => sum + (pair[end] === id ? pair.count : 0), 0);
+  const moves = { took: moved('to'), gave: moved('from') };
   return {
     title: text('hash-ring.server', { name: name(id) }),
     fields: [
@@ -226,14 +227,7 @@ function inspectServer(moment: RingMoment, server: Server, again: boolean): Insp
       ...(schemeOf(moment.state).tokens
         ? [{ label: text('hash-ring.first-tokens'), value: first.join(text.comma) || '–' }]
         : []),
-      ...(lastMove
-        ? [
-            {
-              label: text('hash-ring.last-change'),
-              value: text('hash-ring.took-gave', { took: moved('to'), gave: moved('from') }),
-            },
-          ]
-        : []),
+      ...(lastMove ? [{ label: text('hash-ring.last-change'), value: text('hash-ring.took-gave', moves) }] : []),
     ],
     actions: again ? [] : server.up ? ['crash', 'remove'] : ['recover', 'remove'],
   };
@@ -304,9 +298,6 @@ function inspectKey(moment: RingMoment, id: string): Inspection<HashRingAction> 
   };
 }
 
-function handedOver(
-  { handOvers, comparedHandOvers }: HashRingState,
-  id: string,
-): { readonly key: number; readonly from: number } | undefined {
+function handedOver({ handOvers, comparedHandOvers }: HashRingState, id: string) {
   return handOvers.find(({ key }) => `h${key}` === id) ?? comparedHandOvers.find(({ key }) => `c${key}` === id);
 }

@@ -2,7 +2,7 @@
 import { inFlightBetween, isSevered } from '../../models/kernel/network-state.ts';
 import { affinityOf, loadBalancerReadouts, httpStatusOf, viewOf } from '../../models/load-balancer/readouts.ts';
 import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
-import type { Backend, LoadBalancerState } from '../../models/load-balancer/state.ts';
+import type { Backend } from '../../models/load-balancer/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { labelledFields } from '../../story/text/format.ts';
 import { statusOf } from './drawing/backends.ts';
@@ -51,12 +51,7 @@ export function cards(moment: BalancingMoment): readonly Card[] {
                 weight: itemFor(state.config.weights, backend.number, 1),
               })
             : name(backend.id),
-          role:
-            statusOf(state, backend, nowUs).word === 'slow'
-              ? ('warn' as const)
-              : expected === 0
-                ? ('idle' as const)
-                : ('backend' as const),
+          role: statusOf(state, backend, nowUs).word === 'slow' ? 'warn' : expected === 0 ? 'idle' : 'backend',
           share: read.share[backend.id] ?? 0,
           ...(expected === null || expected === undefined ? {} : { mark: expected }),
           value: percentOf(read.share[backend.id], moment),
@@ -120,23 +115,15 @@ function stateOf({ state, nowUs, text }: BalancingMoment, backend: Backend): str
   return backend.up ? standing : `${text('role.crashed')} · ${standing}`;
 }
 
-export function inspect(
-  moment: BalancingMoment,
-  kind: 'node' | 'link' | 'message' | 'entry',
-  id: string,
-): Inspection<LoadBalancerAction> | null {
+export function inspect(moment: BalancingMoment, kind: string, id: string): Inspection<LoadBalancerAction> | null {
   const { state } = moment;
   if (kind === 'message') return inspectMessage(moment, id);
   if (kind === 'link') return inspectLink(moment, id);
   if (kind !== 'node') return null;
   const backend = state.backends.get(id);
-  return backend
-    ? inspectBackend(moment, backend)
-    : state.balancers.has(id)
-      ? inspectBalancer(moment, id)
-      : state.clients.has(id)
-        ? inspectClient(moment, id)
-        : null;
+  if (backend) return inspectBackend(moment, backend);
+  if (state.balancers.has(id)) return inspectBalancer(moment, id);
+  return state.clients.has(id) ? inspectClient(moment, id) : null;
 }
 
 const fieldsOf = labelledFields((key: Key<'column.'>) => `load-balancer.column.${key}` as const);
@@ -146,7 +133,8 @@ function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection<L
   const { id, number, up, frozenSinceUs, draining, failingProbes, slow } = backend;
   const read = loadBalancerReadouts(state, nowUs);
   const view = viewOf(state, backend);
-  const well = draining === null && failingProbes === 0;
+  const own: LoadBalancerAction[] = draining === null ? ['drain'] : [];
+  if (draining !== null || failingProbes !== 0) own.push('recover');
   return {
     title: `${name(id)} · ${stateOf(moment, backend)}`,
     fields: fieldsOf(text, {
@@ -167,15 +155,7 @@ function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection<L
       ? ['recover', 'remove']
       : frozenSinceUs !== null
         ? ['thaw', 'crash']
-        : [
-            'crash',
-            ...(draining === null ? (['drain'] as const) : []),
-            ...(well ? [] : (['recover'] as const)),
-            'slow',
-            'freeze',
-            'fail-probe',
-            'remove',
-          ],
+        : ['crash', ...own, 'slow', 'freeze', 'fail-probe', 'remove'],
   };
 }
 
@@ -229,7 +209,8 @@ function inspectMessage({ state, name, text }: BalancingMoment, id: string): Ins
 
 function inspectLink({ state, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> | null {
   const [from = '', to = ''] = id.split(/[->]/);
-  const known = (node: string): boolean => isNode(state, node);
+  const known = (node: string): boolean =>
+    state.clients.has(node) || state.balancers.has(node) || state.backends.has(node);
   if (!known(from) || !known(to)) return null;
   const count = inFlightBetween(state.network, from, to).length;
   const cut = isSevered(state, from, to);
@@ -239,6 +220,3 @@ function inspectLink({ state, name, text }: BalancingMoment, id: string): Inspec
     actions: cut ? ['heal'] : ['cut'],
   };
 }
-
-const isNode = ({ clients, balancers, backends }: LoadBalancerState, id: string): boolean =>
-  clients.has(id) || balancers.has(id) || backends.has(id);

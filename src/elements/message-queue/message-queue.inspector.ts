@@ -18,26 +18,12 @@ type Values = { readonly [column in Key<'column.'>]?: string | number | null };
 
 export function inspect(moment: QueueMoment, kind: string, id: string): Inspection<MessageQueueAction> | null {
   const { brokers, members, producers } = moment.state;
-  switch (kind) {
-    case 'node': {
-      const broker = brokers.get(id);
-      const member = members.get(id);
-      const producer = producers.get(id);
-      return broker
-        ? inspectBroker(moment, broker)
-        : member
-          ? inspectMember(moment, member)
-          : producer
-            ? inspectProducer(moment, producer)
-            : null;
-    }
-    case 'message':
-      return inspectMessage(moment, id);
-    case 'entry':
-      return id.startsWith('queue:') ? inspectQueued(moment, id.slice(6)) : inspectRecord(moment, id);
-    default:
-      return inspectLink(moment, id);
-  }
+  if (kind === 'message') return inspectMessage(moment, id);
+  if (kind === 'entry') return id.startsWith('queue:') ? inspectQueued(moment, id.slice(6)) : inspectRecord(moment, id);
+  if (kind !== 'node') return inspectLink(moment, id);
+  if (brokers.has(id)) return inspectBroker(moment, brokers.get(id)!);
+  if (members.has(id)) return inspectMember(moment, members.get(id)!);
+  return producers.has(id) ? inspectProducer(moment, producers.get(id)!) : null;
 }
 
 const fieldsOf = ({ text }: QueueMoment, values: Values): readonly Field[] =>
@@ -46,8 +32,8 @@ const fieldsOf = ({ text }: QueueMoment, values: Values): readonly Field[] =>
     value: value === null || value === '' ? '–' : typeof value === 'number' ? text('{value}', { value }) : value,
   }));
 
-const partitionsOf = ({ name }: QueueMoment, partitions: Iterable<number>): string =>
-  [...partitions].map((partition) => laneName(name, partition)).join(', ');
+const partitionsOf = ({ name }: QueueMoment, parts: Iterable<{ readonly partition: number }>): string =>
+  [...parts].map(({ partition }) => laneName(name, partition)).join(', ');
 const faults = (
   node: { readonly up: boolean; readonly frozen: boolean },
   more: readonly MessageQueueAction[],
@@ -58,6 +44,9 @@ function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQ
   const { state, name, text } = moment;
   const { id, replicas } = broker;
   const parts = state.controller.parts.filter(({ partition }) => partition < state.config.partitions);
+  const led = parts.filter(({ leader }) => leader === id);
+  const followed = parts.filter((part) => part.replicas.includes(id) && part.leader !== id);
+  const behind = parts.filter((part) => part.replicas.includes(id) && !part.isr.includes(id));
   const groups = [...state.groups.values()]
     .filter(({ coordinator }) => coordinator === id)
     .map((group) => keyName(moment.name, group.name));
@@ -69,22 +58,9 @@ function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQ
       isQueue
         ? { ready: state.queue.ready.length }
         : {
-            leads: partitionsOf(
-              moment,
-              parts.filter(({ leader }) => leader === id).map(({ partition }) => partition),
-            ),
-            follows: partitionsOf(
-              moment,
-              parts
-                .filter(({ leader, replicas: on }) => leader !== id && on.includes(id))
-                .map(({ partition }) => partition),
-            ),
-            'out-of-sync': partitionsOf(
-              moment,
-              parts
-                .filter(({ isr, replicas: on }) => on.includes(id) && !isr.includes(id))
-                .map(({ partition }) => partition),
-            ),
+            leads: partitionsOf(moment, led),
+            follows: partitionsOf(moment, followed),
+            'out-of-sync': partitionsOf(moment, behind),
             ends: [...replicas.values()]
               .filter(({ partition }) => partition < state.config.partitions)
               .slice(0, 12)
@@ -100,6 +76,11 @@ function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQ
 function inspectMember(moment: QueueMoment, member: Member): Inspection<MessageQueueAction> {
   const { state, name, text } = moment;
   const { id, group, generation, claims, working, processed } = member;
+  const offsets = (kind: 'position' | 'committed'): string =>
+    [...claims.values()]
+      .filter((claim) => claim[kind] >= 0)
+      .map((claim) => `${laneName(name, claim.partition)} ${claim[kind]}`)
+      .join(text.comma);
   const isQueue = state.config.mode === 'queue';
   return {
     title: `${name(id)} · ${text('message-queue.group', { name: group })}`,
@@ -109,16 +90,10 @@ function inspectMember(moment: QueueMoment, member: Member): Inspection<MessageQ
         ? { holds: member.hand.map(({ payload }) => payload.id).join(text.comma) }
         : {
             generation,
-            owns: partitionsOf(moment, claims.keys()),
+            owns: partitionsOf(moment, claims.values()),
             works: working ? `${laneName(name, working.partition)}:${working.record.offset}` : null,
-            positions: [...claims.values()]
-              .filter(({ position }) => position >= 0)
-              .map(({ partition, position }) => `${laneName(name, partition)} ${position}`)
-              .join(text.comma),
-            committed: [...claims.values()]
-              .filter(({ committed }) => committed >= 0)
-              .map(({ partition, committed }) => `${laneName(name, partition)} ${committed}`)
-              .join(text.comma),
+            positions: offsets('position'),
+            committed: offsets('committed'),
             ...(processed.length > 0 ? { uncommitted: processed.length } : {}),
           }),
     }),

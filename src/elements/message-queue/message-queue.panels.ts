@@ -131,6 +131,9 @@ export function table(moment: QueueMoment): Table {
 
 function queueTable(moment: QueueMoment): Table {
   const { state, name, text } = moment;
+  const list = (items: readonly (string | number)[]): string => items.join(text.comma) || '–';
+  const ready = state.queue.ready.slice(0, 12).map((id) => state.queue.messages.get(id)?.payload.id ?? id);
+  const dead = state.queue.dead.slice(-12).map(({ id }) => id);
   return {
     caption: text('message-queue.table-queue'),
     columns: (['consumer', 'state', 'holds', 'deliveries'] as const).map((column) =>
@@ -142,28 +145,12 @@ function queueTable(moment: QueueMoment): Table {
         return [
           name(id),
           text(`message-queue.state.${!up ? 'down' : frozen ? 'frozen' : held.length > 0 ? 'working' : 'idle'}`),
-          held.map(({ payload }) => payload.id).join(text.comma) || '–',
-          held.map(({ attempts }) => attempts).join(text.comma) || '–',
+          list(held.map(({ payload }) => payload.id)),
+          list(held.map(({ attempts }) => attempts)),
         ];
       }),
-      [
-        text('message-queue.row.ready'),
-        '–',
-        state.queue.ready
-          .slice(0, 12)
-          .map((id) => state.queue.messages.get(id)?.payload.id ?? id)
-          .join(text.comma) || '–',
-        '–',
-      ],
-      [
-        text('message-queue.row.dead'),
-        '–',
-        state.queue.dead
-          .slice(-12)
-          .map(({ id }) => id)
-          .join(text.comma) || '–',
-        '–',
-      ],
+      [text('message-queue.row.ready'), '–', list(ready), '–'],
+      [text('message-queue.row.dead'), '–', list(dead), '–'],
     ],
   };
 }

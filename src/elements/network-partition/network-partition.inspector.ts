@@ -1,7 +1,5 @@
 /** Inspector details for a node, client, service, message, version or link. */
-import type { Envelope } from '../../models/kernel/network-state.ts';
 import { findEnvelope, isCut } from '../../models/kernel/network-state.ts';
-import type { Message } from '../../models/network-partition/messages.ts';
 import type { PartitionNode } from '../../models/network-partition/state.ts';
 import { lockView, nodeView, tilesOf } from '../../models/network-partition/views.ts';
 import type { Inspection } from '../../story/concept.ts';
@@ -16,21 +14,12 @@ import type { Key, PartitionMoment } from './network-partition.types.ts';
 
 export function inspect(moment: PartitionMoment, kind: string, id: string): Inspection<NetworkPartitionAction> | null {
   const { state } = moment;
-  switch (kind) {
-    case 'message': {
-      const envelope = findEnvelope(state.network, id);
-      return envelope ? inspectMessage(moment, envelope) : null;
-    }
-    case 'link':
-      return inspectLink(moment, id);
-    case 'entry':
-      return inspectVersion(moment, id);
-    default: {
-      const node = state.nodes.get(id);
-      if (node) return inspectNode(moment, node);
-      return state.clients.has(id) ? inspectClient(moment, id) : inspectService(moment, id);
-    }
-  }
+  if (kind === 'message') return inspectMessage(moment, id);
+  if (kind === 'link') return inspectLink(moment, id);
+  if (kind === 'entry') return inspectVersion(moment, id);
+  const node = state.nodes.get(id);
+  if (node) return inspectNode(moment, node);
+  return state.clients.has(id) ? inspectClient(moment, id) : inspectService(moment, id);
 }
 
 const labelled =
@@ -40,11 +29,14 @@ const labelled =
     value: String(value),
   });
 
+const inMs = ({ text }: PartitionMoment, ms: number): string => text('network-partition.ms', { ms: Math.round(ms) });
+
 function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection<NetworkPartitionAction> {
   const { state, text, name, nowUs } = moment;
   const view = nodeView(state, node, nowUs);
   const field = labelled(moment);
   const role = roleOf(node);
+  const takeOver: NetworkPartitionAction = state.config.policy === 'fencing-token' ? 'acquire' : 'promote';
   return {
     title: `${name(node.id)} · ${view.fencedBy !== null ? text('network-partition.fenced') : text(roleIdOf(role))}`,
     fields: [
@@ -58,15 +50,11 @@ function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection<N
       field('primary', view.primary === null ? '–' : name(view.primary)),
       field('suspects', view.suspects.map(name).join(text.comma) || '–'),
       ...(view.fencedBy === null ? [] : [field('fenced-by', name(view.fencedBy))]),
-      ...(view.leaseLeft === null
-        ? []
-        : [field('lease', text('network-partition.ms', { ms: Math.round(view.leaseLeft) }))]),
-      ...(Math.round(view.clockError) === 0
-        ? []
-        : [field('clock', text('network-partition.ms', { ms: Math.round(view.clockError) }))]),
+      ...(view.leaseLeft === null ? [] : [field('lease', inMs(moment, view.leaseLeft))]),
+      ...(Math.round(view.clockError) === 0 ? [] : [field('clock', inMs(moment, view.clockError))]),
       ...view.tiles.map(({ key, value, clockText, timestamp }): Field => ({
         label: keyName(name, key),
-        value: `${valueName(name, value)} ${clockWords(clockText, name)}${timestamp === null ? '' : ` @ ${text('network-partition.ms', { ms: Math.round(timestamp) })}`}`,
+        value: `${valueName(name, value)} ${clockWords(clockText, name)}${timestamp === null ? '' : ` @ ${inMs(moment, timestamp)}`}`,
       })),
     ],
     actions: !node.up
@@ -75,9 +63,7 @@ function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection<N
         ? ['thaw', 'crash']
         : [
             'write',
-            ...(node.volatile.role === 'primary'
-              ? []
-              : ([state.config.policy === 'fencing-token' ? 'acquire' : 'promote'] as const)),
+            ...(node.volatile.role === 'primary' ? [] : [takeOver]),
             'fence',
             'freeze',
             'crash',
@@ -102,7 +88,7 @@ function inspectClient(moment: PartitionMoment, id: string): Inspection<NetworkP
       field('accepted', accepted),
       field('refused', refused),
       field('unanswered', unanswered),
-      field('without', text('network-partition.ms', { ms: Math.round(withoutServiceUs / 1000) })),
+      field('without', inMs(moment, withoutServiceUs / 1000)),
     ],
     actions: [],
   };
@@ -112,35 +98,26 @@ function inspectService(moment: PartitionMoment, id: string): Inspection<Network
   const { state, text, name, nowUs } = moment;
   const field = labelled(moment);
   const lock = lockView(state, nowUs);
-  const up = (is: boolean): Field => field('state', text(is ? 'network-partition.up' : 'role.crashed'));
-  const verbs = (is: boolean): readonly NetworkPartitionAction[] => (is ? ['crash'] : ['recover']);
-  if (id === 'f1')
-    return { title: text('network-partition.fencer'), fields: [up(state.fencer.up)], actions: verbs(state.fencer.up) };
+  const service = (key: Key<''>, isUp: boolean, fields: readonly Field[] = []): Inspection<NetworkPartitionAction> => ({
+    title: text(`network-partition.${key}`),
+    fields: [field('state', text(isUp ? 'network-partition.up' : 'role.crashed')), ...fields],
+    actions: [isUp ? 'crash' : 'recover'],
+  });
+  if (id === 'f1') return service('fencer', state.fencer.up);
   if (lock === null) return null;
   if (id === 'l1')
-    return {
-      title: text('network-partition.lock'),
-      fields: [
-        up(lock.lockUp),
-        field('holder', lock.holder === null ? '–' : name(lock.holder)),
-        field('epoch', lock.token),
-        field('lease', text('network-partition.ms', { ms: Math.round(lock.leaseLeft) })),
-      ],
-      actions: verbs(lock.lockUp),
-    };
-  return id === 's1'
-    ? {
-        title: text('network-partition.storage'),
-        fields: [up(lock.storageUp), field('highest', lock.highestToken)],
-        actions: verbs(lock.storageUp),
-      }
-    : null;
+    return service('lock', lock.lockUp, [
+      field('holder', lock.holder === null ? '–' : name(lock.holder)),
+      field('epoch', lock.token),
+      field('lease', inMs(moment, lock.leaseLeft)),
+    ]);
+  return id === 's1' ? service('storage', lock.storageUp, [field('highest', lock.highestToken)]) : null;
 }
 
-function inspectMessage(
-  moment: PartitionMoment,
-  { message, dueUs, reason }: Envelope<Message>,
-): Inspection<NetworkPartitionAction> {
+function inspectMessage(moment: PartitionMoment, id: string): Inspection<NetworkPartitionAction> | null {
+  const envelope = findEnvelope(moment.state.network, id);
+  if (!envelope) return null;
+  const { message, dueUs, reason } = envelope;
   const { text, name, nowUs } = moment;
   const field = labelled(moment);
   const write = 'write' in message ? message.write : null;
@@ -185,9 +162,7 @@ function inspectVersion(moment: PartitionMoment, id: string): Inspection<Network
     }),
     fields: [
       field('vector', tile.clockText),
-      ...(tile.timestamp === null
-        ? []
-        : [field('timestamp', text('network-partition.ms', { ms: Math.round(tile.timestamp) }))]),
+      ...(tile.timestamp === null ? [] : [field('timestamp', inMs(moment, tile.timestamp))]),
       field(
         'on',
         [...state.nodes.values()]
@@ -206,20 +181,16 @@ function inspectLink(moment: PartitionMoment, id: string): Inspection<NetworkPar
   const [from = '', to = ''] = id.split(/[->]/);
   const known = (end: string): boolean => state.nodes.has(end) || state.clients.has(end);
   if (!known(from) || !known(to)) return null;
-  const open = [
-    [from, to],
-    [to, from],
-  ].filter(([a = '', b = '']) => !isCut(state.network, a, b));
+  const there = !isCut(state.network, from, to);
+  const back = !isCut(state.network, to, from);
+  const ends = { from: name(from), to: name(to) };
+  const ways =
+    there === back
+      ? text(there ? 'network-partition.ways.both' : 'network-partition.ways.none')
+      : text('network-partition.ways.one', there ? ends : { from: ends.to, to: ends.from });
   return {
-    title: text('network-partition.link', { from: name(from), to: name(to) }),
-    fields: [
-      labelled(moment)(
-        'ways',
-        open.length === 1
-          ? text('network-partition.ways.one', { from: name(open[0]?.[0] ?? ''), to: name(open[0]?.[1] ?? '') })
-          : text(open.length === 2 ? 'network-partition.ways.both' : 'network-partition.ways.none'),
-      ),
-    ],
-    actions: open.length === 2 ? ['cut'] : ['heal'],
+    title: text('network-partition.link', ends),
+    fields: [labelled(moment)('ways', ways)],
+    actions: there && back ? ['cut'] : ['heal'],
   };
 }

@@ -197,11 +197,7 @@ export function table(moment: ObservingMoment): Table {
 
 const fieldsOf = labelledFields((key: Key<'column.'>) => `observability.column.${key}` as const);
 
-export function inspect(
-  moment: ObservingMoment,
-  kind: 'node' | 'link' | 'message' | 'entry',
-  id: string,
-): Inspection<ObservabilityAction> | null {
+export function inspect(moment: ObservingMoment, kind: string, id: string): Inspection<ObservabilityAction> | null {
   const { state } = moment;
   if (kind === 'message') return inspectMessage(moment, id);
   if (kind === 'link') return inspectLink(moment, id);
@@ -235,10 +231,17 @@ function inspectTrace(moment: ObservingMoment, id: string): Inspection<Observabi
   };
 }
 
+type Actions = readonly ObservabilityAction[];
+
+/** What a reader can do to a node. A running one offers `own`, and recovery if it has a fault. */
+const actionsFor = ({ up, frozen }: Pick<Service, 'up' | 'frozen'>, own: Actions, hasFault: boolean): Actions =>
+  !up ? ['recover'] : frozen ? ['thaw', 'crash'] : hasFault ? [...own, 'recover'] : own;
+
 function inspectService(moment: ObservingMoment, service: Service): Inspection<ObservabilityAction> {
   const { name, text } = moment;
-  const { id, number, up, frozen, sdk, strips, failShare, slow } = service;
+  const { id, number, sdk, strips, failShare, slow } = service;
   const mean = sdk.histogram.count === 0 ? null : sdk.histogram.sumUs / sdk.histogram.count / 1000;
+  const strip: Actions = number === 1 || strips ? [] : ['strip-context'];
   const ails = strips || failShare !== null || slow.factor !== 1;
   return {
     title: `${name(id)} · ${stateOf(moment, service)}`,
@@ -252,18 +255,7 @@ function inspectService(moment: ObservingMoment, service: Service): Inspection<O
       unsent: sdk.spans.length + sdk.logs.length,
       restarted: inMs(sdk.startUs / 1000, moment),
     }),
-    actions: !up
-      ? ['recover']
-      : frozen
-        ? ['thaw', 'crash']
-        : [
-            'crash',
-            'fail',
-            'slow',
-            ...(number === 1 || strips ? [] : (['strip-context'] as const)),
-            'freeze',
-            ...(ails ? (['recover'] as const) : []),
-          ],
+    actions: actionsFor(service, ['crash', 'fail', 'slow', ...strip, 'freeze'], ails),
   };
 }
 
@@ -287,11 +279,7 @@ function inspectCollector(moment: ObservingMoment): Inspection<ObservabilityActi
       series: read.activeSeries,
       sampling: percent(state.config.sampling, moment),
     }),
-    actions: !up
-      ? ['recover']
-      : frozen
-        ? ['thaw', 'crash']
-        : ['crash', 'slow', 'freeze', ...(state.collector.slow === 1 ? [] : (['recover'] as const))],
+    actions: actionsFor(state.collector, ['crash', 'slow', 'freeze'], state.collector.slow !== 1),
   };
 }
 

@@ -1,9 +1,7 @@
 /** Inspector details for a server, message, record, link or the client. */
 import { findEnvelope, inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
-import type { Envelope } from '../../models/kernel/network-state.ts';
 import { lagOf } from '../../models/replication/lag.ts';
 import { endOf, lastTimeline, recordAt } from '../../models/replication/log.ts';
-import type { Message } from '../../models/replication/messages.ts';
 import type { Server } from '../../models/replication/state.ts';
 import { clientId } from '../../models/replication/state.ts';
 import type { Inspection } from '../../story/concept.ts';
@@ -17,22 +15,12 @@ import { keyName } from '../../story/text/node-names.ts';
 import { entryWords, valuesOn, valueWords } from './values.ts';
 
 export function inspect(moment: ReplicationMoment, kind: string, id: string): Inspection<ReplicationAction> | null {
-  const { state } = moment;
-  switch (kind) {
-    case 'node': {
-      if (id === clientId) return inspectClient(moment);
-      const server = state.servers.get(id);
-      return server ? inspectServer(moment, server) : null;
-    }
-    case 'message': {
-      const envelope = findEnvelope(state.network, id);
-      return envelope ? inspectMessage(moment, envelope) : null;
-    }
-    case 'entry':
-      return inspectRecord(moment, id);
-    default:
-      return inspectLink(moment, id);
-  }
+  if (kind === 'message') return inspectMessage(moment, id);
+  if (kind === 'entry') return inspectRecord(moment, id);
+  if (kind !== 'node') return inspectLink(moment, id);
+  if (id === clientId) return inspectClient(moment);
+  const server = moment.state.servers.get(id);
+  return server ? inspectServer(moment, server) : null;
 }
 
 const fieldOf =
@@ -84,21 +72,18 @@ function inspectServer(moment: ReplicationMoment, server: Server): Inspection<Re
 function actionsOn({ up, frozen }: Server, isPrimary: boolean, parted: boolean): readonly ReplicationAction[] {
   if (!up) return ['recover', 'wipe'];
   if (frozen) return ['thaw', 'crash'];
-  return [
-    ...(parted ? (['rejoin'] as const) : isPrimary ? [] : (['promote', 'follow'] as const)),
-    'read',
-    'crash',
-    'freeze',
-    'slow',
-    'skew',
-    'wipe',
-  ];
+  const own: ReplicationAction[] = parted ? ['rejoin'] : isPrimary ? [] : ['promote', 'follow'];
+  return [...own, 'read', 'crash', 'freeze', 'slow', 'skew', 'wipe'];
 }
 
 function inspectClient(moment: ReplicationMoment): Inspection<ReplicationAction> {
   const { state, text, name } = moment;
   const field = fieldOf(moment);
   const last = state.client.reads.at(-1);
+  const lastRead =
+    state.keys && state.lastRead
+      ? `${name(state.lastRead.node)}: ${valueWords(moment, state.lastRead.value)}`
+      : last && text('replication.value.read', { name: name(last.node), seen: last.seen, expected: last.expected });
   const { writesConfirmed, writesRefused, writesUnknown, reads, staleReads } = state.stats;
   return {
     title: text('replication.client'),
@@ -108,26 +93,17 @@ function inspectClient(moment: ReplicationMoment): Inspection<ReplicationAction>
       field('unknown', writesUnknown),
       field('reads', reads),
       field('stale', staleReads),
-      ...(state.keys && state.lastRead
-        ? [field('last-read', `${name(state.lastRead.node)}: ${valueWords(moment, state.lastRead.value)}`)]
-        : last
-          ? [
-              field(
-                'last-read',
-                text('replication.value.read', { name: name(last.node), seen: last.seen, expected: last.expected }),
-              ),
-            ]
-          : []),
+      ...(lastRead === undefined ? [] : [field('last-read', lastRead)]),
     ],
     actions: ['write'],
     target: null,
   };
 }
 
-function inspectMessage(
-  moment: ReplicationMoment,
-  { message, dueUs, reason }: Envelope<Message>,
-): Inspection<ReplicationAction> {
+function inspectMessage(moment: ReplicationMoment, id: string): Inspection<ReplicationAction> | null {
+  const envelope = findEnvelope(moment.state.network, id);
+  if (!envelope) return null;
+  const { message, dueUs, reason } = envelope;
   const { text, name, nowUs } = moment;
   const field = fieldOf(moment);
   return {
@@ -153,7 +129,8 @@ function inspectRecord(moment: ReplicationMoment, id: string): Inspection<Replic
   if (!record) return state.keys && Number(position) <= 0 ? inspectServer(moment, server) : null;
   const { lsn, timeline, write, clockUs, entry } = record;
   const field = fieldOf(moment);
-  const has = (each: Server): boolean => recordAt(each.log, lsn)?.timeline === timeline;
+  const holders = [...state.servers.values()].filter(({ log }) => recordAt(log, lsn)?.timeline === timeline);
+  const standing = lsn > ownUpTo(state, server) ? 'tail' : lsn <= state.ledger.confirmed ? 'confirmed' : 'waits';
   const level = lsn <= server.applied ? 'applied' : lsn <= server.flushed ? 'flushed' : 'received';
   return {
     title: text('replication.record-title', { lsn, name: name(at) }),
@@ -164,23 +141,8 @@ function inspectRecord(moment: ReplicationMoment, id: string): Inspection<Replic
       field('written', write),
       field('made', inMs(clockUs)),
       field('state', text(`replication.level.${level}`)),
-      field(
-        'client',
-        text(
-          lsn > ownUpTo(state, server)
-            ? 'replication.value.tail'
-            : lsn <= state.ledger.confirmed
-              ? 'replication.value.confirmed'
-              : 'replication.value.waits',
-        ),
-      ),
-      field(
-        'on',
-        [...state.servers.values()]
-          .filter(has)
-          .map((each) => name(each.id))
-          .join(text.comma),
-      ),
+      field('client', text(`replication.value.${standing}`)),
+      field('on', holders.map((each) => name(each.id)).join(text.comma)),
     ],
     actions: [],
   };

@@ -120,11 +120,7 @@ export function table(moment: MeshMoment): Table {
   };
 }
 
-export function inspect(
-  moment: MeshMoment,
-  kind: 'node' | 'link' | 'message' | 'entry',
-  id: string,
-): Inspection<ServiceMeshAction> | null {
+export function inspect(moment: MeshMoment, kind: string, id: string): Inspection<ServiceMeshAction> | null {
   const { state } = moment;
   if (kind === 'message') return inspectMessage(moment, id);
   if (kind === 'link') return inspectLink(moment, id);
