@@ -144,72 +144,61 @@ export interface Picture {
 /** Collects marks. `draw` functions add theirs to a builder, and must keep no other state between calls. */
 export class PictureBuilder {
   #plate: Plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 };
-  readonly #islands: IslandMark[] = [];
-  readonly #links: LinkMark[] = [];
-  readonly #nodes: NodeMark[] = [];
-  readonly #packets: PacketMark[] = [];
-  readonly #rings: RingMark[] = [];
-  readonly #traces: TraceMark[] = [];
-  readonly #specks: SpeckMark[] = [];
-  readonly #walls: WallMark[] = [];
-  readonly #labels: LabelMark[] = [];
-  readonly #solids: SolidMark[] = [];
-  readonly #paints: PaintMark[] = [];
+  readonly #marks: { readonly [Kind in Exclude<keyof Picture, 'plate'>]: Picture[Kind][number][] } = {
+    islands: [],
+    links: [],
+    nodes: [],
+    packets: [],
+    rings: [],
+    traces: [],
+    specks: [],
+    walls: [],
+    labels: [],
+    solids: [],
+    paints: [],
+  };
 
   plate(plate: Plate): void {
     this.#plate = plate;
   }
   island(mark: IslandMark): void {
-    this.#islands.push(mark);
+    this.#marks.islands.push(mark);
   }
   link(mark: LinkMark): void {
-    this.#links.push(mark);
+    this.#marks.links.push(mark);
   }
   node(mark: NodeMark): void {
-    this.#nodes.push(mark);
+    this.#marks.nodes.push(mark);
   }
   packet(mark: PacketMark): void {
-    this.#packets.push(mark);
+    this.#marks.packets.push(mark);
   }
   ring(mark: RingMark): void {
-    this.#rings.push(mark);
+    this.#marks.rings.push(mark);
   }
   trace(mark: TraceMark): void {
-    this.#traces.push(mark);
+    this.#marks.traces.push(mark);
   }
   speck(mark: SpeckMark): void {
-    this.#specks.push(mark);
+    this.#marks.specks.push(mark);
   }
   wall(mark: WallMark): void {
-    this.#walls.push(mark);
+    this.#marks.walls.push(mark);
   }
   label(mark: LabelMark): void {
-    this.#labels.push(mark);
+    this.#marks.labels.push(mark);
   }
   solid(mark: SolidMark): void {
-    this.#solids.push(mark);
+    this.#marks.solids.push(mark);
   }
   prop(prop: Prop): void {
-    this.#solids.push(solidOf(prop));
+    this.#marks.solids.push(solidOf(prop));
   }
   paint(mark: PaintMark): void {
-    this.#paints.push(mark);
+    this.#marks.paints.push(mark);
   }
 
   picture(): Picture {
-    return {
-      plate: this.#plate,
-      islands: this.#islands,
-      links: this.#links,
-      nodes: this.#nodes,
-      packets: this.#packets,
-      rings: this.#rings,
-      traces: this.#traces,
-      specks: this.#specks,
-      walls: this.#walls,
-      labels: this.#labels,
-      solids: this.#solids,
-      paints: this.#paints,
-    };
+    return { plate: this.#plate, ...this.#marks };
   }
 }

@@ -36,11 +36,8 @@ function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyo
 }
 
 function subtitle({ state, text }: RingMoment): string {
-  const {
-    config: { algorithm, compare, loadFactor },
-    servers,
-    placement,
-  } = state;
+  const { servers, placement } = state;
+  const { algorithm, compare, loadFactor } = state.config;
   const live = liveServers(servers);
   const parts = [text(live.length === 1 ? 'hash-ring.server-one' : 'hash-ring.servers', { servers: live.length })];
   if (live.length === 0) return parts[0]!;

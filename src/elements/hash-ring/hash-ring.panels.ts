@@ -83,10 +83,8 @@ function changeCard(moment: RingMoment, ledger: MoveReport): Card {
 
 /** Explains how a key was mapped to its server. */
 function lookupRest({ state, text, name }: RingMoment, lookup: Lookup): string {
-  const {
-    config: { algorithm },
-    servers,
-  } = state;
+  const { servers } = state;
+  const { algorithm } = state.config;
   const at = positionOf(state, lookup.key);
   const values = {
     position: position(lookup.position, text),
@@ -201,15 +199,9 @@ export function inspect(moment: RingMoment, kind: string, id: string): Inspectio
 }
 
 function inspectServer(moment: RingMoment, server: Server, again: boolean): Inspection<HashRingAction> {
-  const {
-    state: {
-      servers,
-      lastMove,
-      placement: { ring },
-    },
-    text,
-    name,
-  } = moment;
+  const { state, text, name } = moment;
+  const { servers, lastMove } = state;
+  const { ring } = state.placement;
   const id = serverId(server.number);
   const { columns, rows } = table(moment);
   const row = rows[servers.indexOf(server)]!;
@@ -235,10 +227,8 @@ function inspectServer(moment: RingMoment, server: Server, again: boolean): Insp
 
 /** The algorithm-specific fields of a key, such as its hash and position. */
 function keyFields({ state, text, name }: RingMoment, key: string): Field[] {
-  const {
-    config: { algorithm },
-    placement: { members },
-  } = state;
+  const { algorithm } = state.config;
+  const { members } = state.placement;
   const at = positionOf(state, key);
   const field = (label: Key<''>, value: string): Field => ({ label: text(`hash-ring.${label}`), value });
   switch (algorithm) {

@@ -82,11 +82,8 @@ export function facts({ state, text, name }: RingMoment): readonly Fact[] {
 
 /** Explains the number of keys moved, from the algorithm's guarantee and the actual result. */
 function changeRest(state: HashRingState, ledger: MoveReport, text: RingMoment['text']): string {
-  const {
-    config: { algorithm, compare },
-    lastChange,
-    lastCompared,
-  } = state;
+  const { lastChange, lastCompared } = state;
+  const { algorithm, compare } = state.config;
   const keys = keysAt(ledger);
   const values = { modulo: Math.round(ledger.modulo * keys) };
   if (compare !== 'none' && lastCompared)
@@ -107,11 +104,8 @@ const mostMovesTold = 2;
 
 function changeSentence(moment: RingMoment): Sentence | null {
   const { state, nowUs, text } = moment;
-  const {
-    lastChange,
-    lastMove,
-    config: { algorithm },
-  } = state;
+  const { lastChange, lastMove } = state;
+  const { algorithm } = state.config;
   if (!lastChange || !lastMove || lastChange.kind === 'rebuild' || nowUs - lastChange.atUs > changeShownUs) return null;
   const values = {
     name: lastChange.name ?? serverWords(moment, lastChange.server),
@@ -130,10 +124,8 @@ function changeSentence(moment: RingMoment): Sentence | null {
 
 /** Explains why the algorithm maps a key to its owner. */
 function reason({ state, text, name }: RingMoment, walk: Walk, arrived: boolean): string {
-  const {
-    config: { algorithm },
-    placement: { members },
-  } = state;
+  const { algorithm } = state.config;
+  const { members } = state.placement;
   const owner = name(serverId(walk.owner));
   const found = findKey(state, walk.key);
   const at = positionOf(state, walk.key);
@@ -201,10 +193,8 @@ function quietSentence(moment: RingMoment): Sentence {
   const { of, shares } = loads(state);
   const most = largest(shares);
   const live = liveServers(state.servers);
-  const {
-    config: { algorithm, loadFactor },
-    placement: { ring, keys },
-  } = state;
+  const { algorithm, loadFactor } = state.config;
+  const { ring, keys } = state.placement;
   // A server with a larger weight has more tokens than `vnodes`.
   const vnodes = Math.round(ring.owners.length / live.length);
   const values = {

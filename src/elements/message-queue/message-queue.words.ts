@@ -106,11 +106,8 @@ export const lossOf = (reason: string): 'lost' | 'misses' | 'gives-up' =>
 
 /** The sentence for a recent loss or duplicate. */
 function justNow(moment: QueueMoment): Sentence | null {
-  const {
-    state: { ledger, config },
-    nowUs,
-    text,
-  } = moment;
+  const { nowUs, text } = moment;
+  const { ledger, config } = moment.state;
   const { latestLoss, latestDuplicate } = ledger;
   if (latestLoss && nowUs - latestLoss.timeUs < FRESH_US) {
     const { id, reason } = latestLoss;

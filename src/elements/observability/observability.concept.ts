@@ -80,9 +80,6 @@ const actions: Own['actions'] = [
 const short = (field: string, value: string): string =>
   field === 'traceId' || field === 'spanId' || field === 'parentSpanId' ? shortId(value) : value;
 
-const percent = (share: unknown): { readonly share?: number } =>
-  typeof share === 'number' ? { share: Math.round(share * 100) } : {};
-
 const say = eventSentences<Id>('observability', {
   word: (field, value, { event, text, name }) =>
     event.type === 'obs.alert' && field === 'name'
@@ -90,14 +87,13 @@ const say = eventSentences<Id>('observability', {
       : field === 'name'
         ? keyName(name, value)
         : short(field, value),
-  more: ({
-    event: {
-      data: { share, start, end },
-    },
-  }) => ({
-    ...percent(share),
-    ...(typeof start === 'number' && typeof end === 'number' ? { took: Math.round(end - start) } : {}),
-  }),
+  more({ event }) {
+    const { share, start, end } = event.data;
+    return {
+      ...(typeof share === 'number' && { share: Math.round(share * 100) }),
+      ...(typeof start === 'number' && typeof end === 'number' && { took: Math.round(end - start) }),
+    };
+  },
 });
 
 /** An id of the request that the first service has just begun. Null if that service is not running. */

@@ -109,14 +109,9 @@ function orderWaitsAt(moment: Sight, id: string): boolean {
 const allApplied = (state: ClusterState, commands: readonly string[]): boolean =>
   commands.length === 2 &&
   members(state).every(
-    ({
-      node: {
-        durable: { log },
-        volatile,
-      },
-    }) =>
-      log.snapshotIndex === 0 &&
-      entriesFrom(log, 1, volatile.lastApplied)
+    ({ node: { durable, volatile } }) =>
+      durable.log.snapshotIndex === 0 &&
+      entriesFrom(durable.log, 1, volatile.lastApplied)
         .flatMap(({ command }) => command || [])
         .join() === commands.join(),
   );
@@ -234,11 +229,8 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.too-few': ({ state }) =>
     leaderOf(state) === null &&
     members(state).every(
-      ({
-        node: {
-          membership: { voters },
-        },
-      }) => 2 * voters.filter((id) => isUp(state, id)).length <= voters.length,
+      ({ node: { membership } }) =>
+        2 * membership.voters.filter((id) => isUp(state, id)).length <= membership.voters.length,
     ),
   'raft-cluster.note.asks': ({ state }) => leaderOf(state) === null && countOf(state, 'candidate', 'pre-candidate') > 0,
   'raft-cluster.note.takes-over': ({ state, last }) =>

@@ -67,11 +67,8 @@ export function table({ state, text, name, nowUs }: RaftMoment): Table {
       (column) => text(`raft-cluster.column.${column}`),
     ),
     rows: members(state).map((member) => {
-      const {
-        node: { id, durable, volatile },
-        electionDeadlineUs,
-        up,
-      } = member;
+      const { electionDeadlineUs, up } = member;
+      const { id, durable, volatile } = member.node;
       const number = (value: number): string => text('{value}', { value });
       return [
         name(id),

@@ -277,15 +277,9 @@ function newestAcks(state: ClusterState, leader: Member): number {
   // A snapshot includes the entry only if it is the one that was committed, which a deposed leader's may not be.
   const isInSnapshots =
     leader.node.volatile.commitIndex === lastIndex || termAt(state.witness.committed, lastIndex) === lastTerm;
-  return members(state).filter(
-    ({
-      node: {
-        id,
-        durable: { voter, log },
-      },
-    }) =>
-      voter &&
-      voters.includes(id) &&
-      (log.snapshotIndex > lastIndex ? isInSnapshots : termAt(log, lastIndex) === lastTerm),
-  ).length;
+  return members(state).filter(({ node }) => {
+    const { voter, log } = node.durable;
+    const hasEntry = log.snapshotIndex > lastIndex ? isInSnapshots : termAt(log, lastIndex) === lastTerm;
+    return voter && voters.includes(node.id) && hasEntry;
+  }).length;
 }

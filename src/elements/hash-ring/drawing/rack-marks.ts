@@ -95,15 +95,9 @@ export function drawFull({ state, text, tall }: RingMoment, places: Racks, pictu
 
 /** Draws the comparison row, and labels both rows with their algorithm and the number of keys it moved. */
 export function drawCompared(moment: RingMoment, { first, second }: RackRows, picture: PictureBuilder): void {
-  const {
-    state: {
-      config: { algorithm, compare },
-      lastMove,
-      lastCompared,
-      lastChange,
-    },
-    text,
-  } = moment;
+  const { state, text } = moment;
+  const { lastMove, lastCompared, lastChange } = state;
+  const { algorithm, compare } = state.config;
   if (!second || compare === 'none') return;
   drawRacks(moment, second, picture);
   for (const [rows, name, ledger] of [

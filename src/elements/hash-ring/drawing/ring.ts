@@ -49,11 +49,8 @@ interface Stretch {
   readonly server: number;
 }
 
-function tokenArcs({
-  placement: {
-    ring: { positions, owners },
-  },
-}: HashRingState): Stretch[] {
+function tokenArcs({ placement }: HashRingState): Stretch[] {
+  const { positions, owners } = placement.ring;
   const last = turnOf(positions.at(-1) ?? 0);
   return Array.from(positions, (position, n) => ({
     id: `t${position}-${owners[n]!}`,

@@ -1,5 +1,5 @@
 /** Draws the lines between nodes, and from lanes to their readers. */
-import { isCut } from '../../../models/kernel/network-state.ts';
+import { isSevered } from '../../../models/kernel/network-state.ts';
 import type { Member } from '../../../models/message-queue/cluster.ts';
 import { isInput } from '../../../models/message-queue/cluster.ts';
 import type { Floor, Role } from '../../../scene/picture.ts';
@@ -29,17 +29,16 @@ function drawTrack({ layout, picture }: Scene, producer: string, broker: string,
 /** Draws links from producers to brokers, and between brokers. `busy` has those with a message, as `from>to`. */
 export function drawLinks(scene: Scene, busy = new Set<string>()): void {
   const { state, layout, picture } = scene;
-  const { brokers, producers, network, controller, config } = state;
-  const isSevered = (a: string, b: string): boolean => isCut(network, a, b) || isCut(network, b, a);
+  const { brokers, producers, controller, config } = state;
   const isBusy = (a: string, b: string): boolean => busy.has(`${a}>${b}`) || busy.has(`${b}>${a}`);
   const link = (from: string, to: string, role: Role, up: boolean, road: number): void =>
     picture.link({
       id: `${from}-${to}`,
       from: placeOf(layout, from),
       to: placeOf(layout, to),
-      state: isSevered(from, to) || !up ? 'blocked' : isBusy(from, to) || role === 'producer' ? 'live' : 'idle',
+      state: isSevered(state, from, to) || !up ? 'blocked' : isBusy(from, to) || role === 'producer' ? 'live' : 'idle',
       weight: 0.8,
-      role: isSevered(from, to) ? 'fail' : role,
+      role: isSevered(state, from, to) ? 'fail' : role,
       trim: 0.6 * layout.brokerScale,
       road,
     });
@@ -60,7 +59,7 @@ export function drawLinks(scene: Scene, busy = new Set<string>()): void {
   const hasRoom = !layout.isTopic && (!scene.tall || layout.brokerName?.nameSide !== 'left');
   all.forEach((a, at) =>
     all.slice(at + 1).forEach((b, next) => {
-      if (isSevered(a.id, b.id) || (hasRoom && (next === 0 || isBusy(a.id, b.id))))
+      if (isSevered(state, a.id, b.id) || (hasRoom && (next === 0 || isBusy(a.id, b.id))))
         link(a.id, b.id, 'broker', a.up && b.up, 0);
     }),
   );

@@ -61,11 +61,8 @@ function cellBody(widthPx: number, isHollow: boolean): BodyName {
 
 /** Returns the width of the row, in px. */
 function drawCells(moment: ProtocolMoment, layout: Layout, member: Member, front: Floor, picture: PictureBuilder) {
-  const {
-    id,
-    up,
-    label: { cells = [] },
-  } = member;
+  const { id, up } = member;
+  const { cells = [] } = member.label;
   const { slots, hint, longest, tileWidth } = columnsOf(moment, layout, member.role);
   // A log that ends before the shared window shows its own last entries.
   const first = cells.length > longest - slots ? longest - slots : Math.max(0, cells.length - slots);
@@ -95,11 +92,8 @@ function drawCells(moment: ProtocolMoment, layout: Layout, member: Member, front
 }
 
 function drawTable(moment: ProtocolMoment, layout: Layout, member: Member, top: Floor, picture: PictureBuilder): Patch {
-  const {
-    id,
-    up,
-    label: { table = [] },
-  } = member;
+  const { id, up } = member;
+  const { table = [] } = member.label;
   const { tableLines } = layout;
   const font = fontOf(layout);
   const linePx = lineOf(layout);

@@ -1,5 +1,5 @@
 /** Draws the links between servers. */
-import { isCut } from '../../../models/kernel/network-state.ts';
+import { inFlightBetween, isCut } from '../../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../../models/raft-cluster/cluster.ts';
 import type { LinkMark, PictureBuilder } from '../../../scene/picture.ts';
 import { isQuick } from '../../../story/picture/packets.ts';
@@ -122,10 +122,7 @@ function reachOf({ from, to }: Way, scale: number): number {
 
 /** Messages between two servers per second of playback, estimated from those in flight. */
 function flowOf({ state, usPerViewingMs }: RaftMoment, a: string, b: string): number {
-  let count = 0;
-  for (const { message } of state.network.inFlight.values()) {
-    if ((message.from === a && message.to === b) || (message.from === b && message.to === a)) count += 1;
-  }
+  const count = inFlightBetween(state.network, a, b).length;
   const hopSeconds = Math.max(1, state.config.latencyUs + state.config.jitterUs / 2) / usPerViewingMs / 1000;
   return Math.round(count / hopSeconds);
 }

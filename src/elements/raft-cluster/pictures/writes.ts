@@ -14,11 +14,8 @@ import { drawVoters, drawVotes } from '../drawing/votes.ts';
 import type { RaftMoment, RaftPicture } from '../raft-cluster.types.ts';
 
 /** Looks at only the latest entries, since a log can be long. */
-const hasThirdCommand = ({
-  node: {
-    durable: { log },
-  },
-}: Member): boolean => entriesFrom(log, Math.max(1, log.lastIndex - 7), 8).filter(({ command }) => command).length > 2;
+const hasThirdCommand = ({ node: { durable } }: Member): boolean =>
+  entriesFrom(durable.log, Math.max(1, durable.log.lastIndex - 7), 8).filter(({ command }) => command).length > 2;
 
 export function railOf(moment: RaftMoment) {
   if (!moment.tall) return { size: 1.35, count: 6 };

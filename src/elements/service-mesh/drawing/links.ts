@@ -1,5 +1,5 @@
 /** Draws the links between proxies: from sidecar to sidecar, or through ztunnels and the waypoint. */
-import { isBetween, isCut } from '../../../models/kernel/network-state.ts';
+import { isBetween, isCut, isSevered } from '../../../models/kernel/network-state.ts';
 import type { Addressed } from '../../../models/kernel/network-state.ts';
 import type { ServiceMeshState } from '../../../models/service-mesh/state.ts';
 import { circuitOf, ejectionOf, shareOfCalls, wireOf } from '../../../models/service-mesh/views.ts';
@@ -12,8 +12,7 @@ import { isQuick } from '../../../story/picture/packets.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import type { Layout } from './layout.ts';
 
-const isCutOff = ({ network }: ServiceMeshState, { from, to }: Way): boolean =>
-  isCut(network, from, to) || isCut(network, to, from);
+const isCutOff = (state: ServiceMeshState, { from, to }: Way): boolean => isSevered(state, from, to);
 
 export function isBlocked(state: ServiceMeshState, way: Way): boolean {
   const { id, service, up } = state.hosts.get(way.to)!;
