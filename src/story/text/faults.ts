@@ -9,16 +9,19 @@ type OnNode = 'crash' | 'recover' | 'wipe' | 'freeze' | 'thaw' | 'slow' | 'skew'
 type OnMessage = 'drop' | 'delay';
 export type Fault = OnNode | OnMessage | 'cut' | 'heal';
 
-/** Tick colours on the scrubber. Other faults have no tick. */
-const ticks: { readonly [fault in Fault]?: EventSpec['tick'] } = {
+/** Every fault, with the colour of its tick on the scrubber if it has one. */
+const ticks: { readonly [fault in Fault]: EventSpec['tick'] } = {
   crash: 'fail',
   recover: 'ok',
   wipe: 'idle',
   freeze: 'idle',
   thaw: 'ok',
   slow: 'warn',
+  skew: undefined,
   cut: 'fail',
   heal: 'ok',
+  drop: undefined,
+  delay: undefined,
 };
 
 /** Action specs for faults that target one node or message and need no arguments, in the given order. */
@@ -56,20 +59,7 @@ export function faultEvents<Id extends string, Own extends Fault = never, Action
   own: readonly Own[] = [],
   endedByRecovery: readonly Action[] = [],
 ): readonly (readonly [string, EventSpec<unknown, Action, Id | SharedId>])[] {
-  const faults: readonly Fault[] = [
-    'crash',
-    'recover',
-    'wipe',
-    'freeze',
-    'thaw',
-    'slow',
-    'skew',
-    'cut',
-    'heal',
-    'drop',
-    'delay',
-  ];
-  return faults.map((fault) => {
+  return (Object.keys(ticks) as Fault[]).map((fault) => {
     const tick = ticks[fault];
     const ownFault = own.find((each) => each === fault);
     const shared = fault === 'heal' ? healed : sharedSay(fault);
