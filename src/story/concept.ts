@@ -127,9 +127,6 @@ export interface EventSpec<State = unknown, Action extends string = string, Id e
   readonly say?: (event: ModelEvent, text: Translate<Id>, name: DisplayNames, settings?: SettingValues) => string;
 }
 
-/** The specs of a concept's own events, by type. */
-export type EventTable<Own> = Own extends { events: ReadonlyMap<string, infer Spec> } ? Record<string, Spec> : never;
-
 /** A violation of a guarantee that the author expected. */
 export interface Breach {
   readonly verdict: string;

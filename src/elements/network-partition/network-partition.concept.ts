@@ -7,8 +7,9 @@ import { directionsOf, makePartition } from '../../models/network-partition/part
 import type { Kind } from '../../models/network-partition/partition.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { actingOn, barButton, downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventTable } from '../../story/concept.ts';
+import type { ConceptOf } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
+import type { EventTable } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/network-partition.ts';
 import { isParted } from './drawing/ground.ts';

@@ -8,7 +8,7 @@ import { overview } from '../../models/overview/model.ts';
 import { regionsOf } from '../../models/overview/readouts.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ConceptOf, EventTable } from '../../story/concept.ts';
+import type { ConceptOf } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/overview.ts';
 import { growth } from './drawing/lazy-shop.ts';
@@ -19,7 +19,7 @@ import { facts, readouts, sentence } from './overview.words.ts';
 import type { OverviewAction } from '../../models/overview/actions.ts';
 import type { settings } from '../../models/overview/settings.ts';
 import type { Id, Key, OverviewMoment } from './overview.types.ts';
-import type { EventSentence } from '../../story/text/event-sentence.ts';
+import type { EventSentence, EventTable } from '../../story/text/event-sentence.ts';
 import { SHOP } from '../../models/overview/shop.ts';
 
 type Own = ConceptOf<

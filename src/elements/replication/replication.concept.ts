@@ -10,8 +10,9 @@ import type { StrategyConfig, StrategyState } from '../../models/replication/str
 import { strategies, strategyConfig } from '../../models/replication/strategies.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { actingOn, barButton, downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventTable } from '../../story/concept.ts';
+import type { ConceptOf } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
+import type { EventTable } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/replication.ts';
 import { byKind } from './kinds.ts';

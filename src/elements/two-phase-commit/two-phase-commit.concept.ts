@@ -5,8 +5,9 @@ import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { barButton, downIds } from '../../story/action-spec.ts';
-import type { ConceptOf, EventTable } from '../../story/concept.ts';
+import type { ConceptOf } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
+import type { EventTable } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/two-phase-commit.ts';
 import { drawMessages } from './drawing/messages.ts';

@@ -9,6 +9,9 @@ import type { DisplayNames } from './names.ts';
 
 export type EventSentence<Id extends string> = NonNullable<EventSpec<unknown, string, Id>['say']>;
 
+/** The specs of a concept's own events, by type. */
+export type EventTable<Own> = Own extends { events: ReadonlyMap<string, infer Spec> } ? Record<string, Spec> : never;
+
 type SlugIn<Id> = Id extends `${infer Slug}.say.${string}` ? Slug : never;
 
 /** The keys of a concept's own `<slug>.say.<key>` strings. */
