@@ -22,7 +22,7 @@ import { translator } from '../../story/text/strings.ts';
 import { turnOf } from '../../story/markup/turn.ts';
 import { sliderParameter } from '../../story/run/slider-parameter.ts';
 import type { Settings } from '../../story/settings/settings.ts';
-import { asUntried, problemOf, problemOn } from '../source/diagnostics.ts';
+import { asUntried, noteOn, problemOf, problemOn } from '../source/diagnostics.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';
 import type { Diagram } from '../source/diagram.ts';
 import { withWaits } from '../source/diagram.ts';
@@ -86,7 +86,7 @@ async function tryValues(
   const found: SourceProblem[] = [];
   const note = (value: typeof initial, text: string): void => {
     const choice = `${parameter.name}="${settingText(parameter, value, translator('en'))}"`;
-    found.push({ ...problemOn(element, `with ${choice}, ${text}. Narrow the slider's values`), isNote: true });
+    found.push(noteOn(element, `with ${choice}, ${text}. Narrow the slider's values`));
   };
   const onlyTried = (count: number): SourceProblem => {
     const text = `has too many values to check. ${count} were tried, across its whole range. The values between them were left out. Give it a larger step, or fewer values`;
@@ -185,10 +185,7 @@ export async function checkButtons(diagram: Diagram): Promise<SourceProblem[]> {
       found.push({ ...problemOf({ element, phrase: why, attribute: 'command' }), isNote: true });
     // A script can remove `readonly`.
     if (settings.get('readonly') && parsed.ok && parsed.commands.some(({ action }) => !viewCommands.includes(action)))
-      found.push({
-        ...problemOn(element, `command="${excerpt(text)}" is refused while the diagram is readonly`),
-        isNote: true,
-      });
+      found.push(noteOn(element, `command="${excerpt(text)}" is refused while the diagram is readonly`));
   }
   return found;
 }

@@ -24,7 +24,7 @@ import type { Story } from '../../story/story.ts';
 import { inEnglish } from '../../story/text/message.ts';
 import { translator } from '../../story/text/strings.ts';
 import { assertReachable } from '../source/advance.ts';
-import { asUntried, problemOf, problemOn, problemOnError } from '../source/diagnostics.ts';
+import { asUntried, noteOn, problemOf, problemOn, problemOnError } from '../source/diagnostics.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';
 import { childrenOf, openTag, withWaits } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
@@ -37,11 +37,6 @@ interface Position extends Diagram {
   /** Starts a sentence about it. Empty for the only one. */
   readonly prefix: string;
 }
-
-const noteOn = (...[place, what]: Parameters<typeof problemOn>): SourceProblem => ({
-  ...problemOn(place, what),
-  isNote: true,
-});
 
 /** Whether the author has picked one moment to show, rather than a story. */
 const showsMoment = (settings: Diagram['settings']): boolean =>

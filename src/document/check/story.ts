@@ -21,10 +21,9 @@ import { checkAnswers } from './answers/check.ts';
 import { checkButtons, checkSliders, checkTurns } from './controls.ts';
 import { checkFigure, checkIntroduction } from './figure.ts';
 import { checkGestures } from './gestures.ts';
-import { problemOn } from '../source/page.ts';
 import type { Page } from '../source/page.ts';
 import { momentOf } from '../../story/moment.ts';
-import { asUntried, problemOf, problemOnError } from '../source/diagnostics.ts';
+import { asUntried, noteOn, problemOf, problemOn, problemOnError } from '../source/diagnostics.ts';
 import { looksOf } from '../../story/markup/looks.ts';
 import { unfitPictures } from '../../story/checks/unfit-pictures.ts';
 import { idleAttributes } from '../../story/checks/idle-attributes.ts';
@@ -94,11 +93,8 @@ export async function isUnreadable({ figure, concept, settings }: Prepared): Pro
 /** Errors that can be found without running the story. */
 export async function checkMarkup(prepared: Prepared): Promise<SourceProblem[]> {
   const steps = stepsOf(prepared.figure).flatMap(({ line, problems }) => onLine(line, problems));
-  const notes = ((await prepared.concept.scripted?.ignored(prepared.settings.written.values)) ?? []).map(
-    (phrase): SourceProblem => ({
-      ...problemOn({ ...prepared.figure, line: lineOfProblem(prepared, phrase) }, phrase),
-      isNote: true,
-    }),
+  const notes = ((await prepared.concept.scripted?.ignored(prepared.settings.written.values)) ?? []).map((phrase) =>
+    noteOn({ ...prepared.figure, line: lineOfProblem(prepared, phrase) }, phrase),
   );
   return [...prepared.problems, ...steps, ...(await checkDescription(prepared)), ...notes];
 }
@@ -134,12 +130,12 @@ async function checkActions(diagram: Diagram): Promise<(SourceProblem & { readon
 
 function checkLength(diagram: Diagram): SourceProblem[] {
   const { figure, settings, story, endMs } = diagram;
-  const pace = startRun(story).paceAt(0);
+  const run = startRun(story);
+  const pace = run.paceAt(0);
   const own = shortStoryMessages(settings, [], endMs, pace);
   const late = childrenOf(diagram).flatMap(({ notes, line }) =>
     onLine(line, shortStoryMessages(settings, notes, endMs, pace).slice(own.length)),
   );
-  const run = startRun(story);
   const notes = childrenOf(diagram).flatMap(({ notes, line }) => notes.map((note) => ({ ...note, line })));
   // A figure gives each caption the time that it needs.
   const brief = briefNotes(
@@ -147,19 +143,11 @@ function checkLength(diagram: Diagram): SourceProblem[] {
     figure.steps,
     (ms) => run.paceAt(ms) * Number(settings.get('speed')),
   );
+  const tooMany = `and later steps are ignored on the page, because a diagram has at most ${mostSteps}. Use a second diagram`;
   return [
     ...onLine(figure.line, own),
     ...late,
-    ...figure.steps
-      .slice(mostSteps, mostSteps + 1)
-      .map(({ element }) =>
-        asUntried(
-          problemOn(
-            element,
-            `and later steps are ignored on the page, because a diagram has at most ${mostSteps}. Use a second diagram`,
-          ),
-        ),
-      ),
+    ...figure.steps.slice(mostSteps, mostSteps + 1).map(({ element }) => asUntried(problemOn(element, tooMany))),
     ...mistimedSteps(diagram, endMs).map(({ step, phrase }) => problemOn({ line: figure.steps[step]!.line }, phrase)),
     ...brief.map((note) => problemOn({ line: note.line }, briefNoteMessage(note))),
   ];
@@ -208,8 +196,7 @@ async function checkNames(diagram: Diagram): Promise<SourceProblem[]> {
     ...(await unfitPictures(story, { settings, steps, plan, endMs })),
   ];
   // A mistake would explain why an attribute has no effect.
-  if (found.length === 0)
-    return (await idleAttributes(story, diagram)).map((phrase) => ({ ...problemOn(figure, phrase), isNote: true }));
+  if (found.length === 0) return (await idleAttributes(story, diagram)).map((phrase) => noteOn(figure, phrase));
   return found.map(({ step, phrase }) => problemOn(steps[step] ? { line: steps[step].line } : figure, phrase));
 }
 
@@ -259,12 +246,8 @@ function checkVerdicts({ figure, concept, settings, story, endMs }: Diagram): So
   inspect();
   noteUndecided(true);
   for (const [verdict, message] of undecided) if (expected.delete(verdict)) found.push(problemOn(figure, message));
-  if (expected.size > 0 && endMs > lengthMs)
-    found.push(
-      asUntried(
-        problemOn(figure, `has no end, so expect was checked only for the first ${lengthMs / 1000}s. Set until`),
-      ),
-    );
+  const endless = `has no end, so expect was checked only for the first ${lengthMs / 1000}s. Set until`;
+  if (expected.size > 0 && endMs > lengthMs) found.push(asUntried(problemOn(figure, endless)));
   return found;
 }
 
@@ -283,7 +266,7 @@ async function checkScriptPicture({ figure, concept, story }: Diagram): Promise<
   if (!concept.scripted) return [];
   const { notesOnPicture } = await import('./script-picture.ts');
   const notes = await notesOnPicture(momentOf(story, startRun(story)) as ScriptMoment);
-  return notes.map((text) => ({ ...problemOn(figure, text), isNote: true }));
+  return notes.map((text) => noteOn(figure, text));
 }
 
 /** Errors that only appear when the story runs. */

@@ -32,6 +32,8 @@ export function problemOn(
   };
 }
 
+export const noteOn: typeof problemOn = (place, what) => ({ ...problemOn(place, what), isNote: true });
+
 export const asUntried = (problem: SourceProblem): SourceProblem => ({ ...problem, isNote: true, isUntried: true });
 
 export function problemOf({ element, phrase, attribute }: Finding): SourceProblem {

@@ -1,4 +1,5 @@
 /** The attributes of `<ds-script>`. */
+import { memoized } from '../../models/kernel/memoized.ts';
 import type { SettingTable } from '../../models/kernel/settings.ts';
 import { onlyAlt } from '../../models/script/path.ts';
 import { withStateLine } from '../../models/script/read-state.ts';
@@ -13,15 +14,11 @@ export const own = {
   state: { kind: 'boolean', change: 'restart', isOptional: true },
 } as const satisfies SettingTable;
 
-/** Every frame asks for the end of the script. */
-const sources = new WeakMap<GivenValues, string>();
-
-/** The text that the model reads. The attribute `state` becomes its line. */
-export function sourceOf(settings: GivenValues): string {
+/** The text that the model reads, which every frame asks for. The attribute `state` becomes its line. */
+export const sourceOf = memoized((settings: GivenValues): string => {
   const source = String(settings['source'] ?? '');
-  if (settings['state'] !== true) return source;
-  return sources.get(settings) ?? sources.set(settings, withStateLine(source)).get(settings)!;
-}
+  return settings['state'] === true ? withStateLine(source) : source;
+});
 
 export const scriptOf = (settings: GivenValues): Script => readScript(sourceOf(settings));
 

@@ -1,4 +1,5 @@
 /** What the participants hold after some steps, and which messages are still on their way. */
+import { memoized } from '../kernel/memoized.ts';
 import { loosely } from './path.ts';
 import { opening } from './script.ts';
 import type { Message, Note, Script, Value } from './script.ts';
@@ -27,19 +28,16 @@ const assignmentsIn = ({ from, to, values = [] }: Note): Assignment[] =>
 export const assignmentsOf = ({ rows }: Script): Assignment[] =>
   rows.flatMap((row) => (row.kind === 'note' ? assignmentsIn(row) : []));
 
-const steps = new WeakMap<Script, Map<number, Assignment[]>>();
+const assignmentsByStep = memoized(({ rows }: Script) => {
+  const all = new Map<number, Assignment[]>();
+  for (const [at, row] of rows.entries())
+    if (row.kind === 'note') all.set(row.joins ?? at, [...(all.get(row.joins ?? at) ?? []), ...assignmentsIn(row)]);
+  return all;
+});
 
 /** What the step of a row assigns: its own values, and those of the notes that join it. The row may be `opening`. */
-export function assignmentsAt(script: Script, row: number): readonly Assignment[] {
-  if (!steps.has(script)) {
-    const all = new Map<number, Assignment[]>();
-    for (const [at, each] of script.rows.entries())
-      if (each.kind === 'note')
-        all.set(each.joins ?? at, [...(all.get(each.joins ?? at) ?? []), ...assignmentsIn(each)]);
-    steps.set(script, all);
-  }
-  return steps.get(script)!.get(row) ?? [];
-}
+export const assignmentsAt = (script: Script, row: number): readonly Assignment[] =>
+  assignmentsByStep(script).get(row) ?? [];
 
 const looks = (value: Value): string =>
   [valueText(value), value.mood, ...(value.kind === 'list' ? value.items.map(({ mood }) => mood) : [])].join();

@@ -9,7 +9,7 @@ import { BadAttribute } from '../../../story/checks/bad-attribute.ts';
 import { textIn } from '../../../story/markup/element.ts';
 import { hasAnswers, positionAttribute } from '../../../story/markup/parse-step.ts';
 import { examplesOf, shortfallNote } from '../challenge/check.ts';
-import { asUntried, problemOf, problemOn } from '../../source/diagnostics.ts';
+import { asUntried, noteOn, problemOf, problemOn } from '../../source/diagnostics.ts';
 import type { SourceProblem } from '../../source/diagnostics.ts';
 import type { Diagram } from '../../source/diagram.ts';
 import type { SourceElement } from '../../source/elements.ts';
@@ -22,7 +22,7 @@ function unprintableValues({ reasons, diagram }: Answers): SourceProblem[] {
   return reasons
     .flatMap(({ element }) => valuesIn(element))
     .filter((value) => !isOwnValue(value, diagram) && /\d|^\s*$/.test(textIn(value)))
-    .map((value) => ({ ...problemOn(value as SourceElement, text), isNote: true }));
+    .map((value) => noteOn(value as SourceElement, text));
 }
 
 /** A name or a "yes" is kept like any other word, although it may be the value of another position. */
@@ -35,7 +35,7 @@ function misplacedValues({ reasons, diagram }: Answers, positions: readonly Posi
       const wrong = positions.filter((position) => position.reason === reason && !fits(position));
       if (wrong.length === 0 || !positions.some(fits)) return [];
       const text = `prints "${written}", which is not its value for ${examplesOf(wrong)}. Leave it empty, or use words that fit every position`;
-      return { ...problemOn(value as SourceElement, text), isNote: true };
+      return noteOn(value as SourceElement, text);
     }),
   );
 }
@@ -47,7 +47,7 @@ async function checkStep(answers: Answers): Promise<SourceProblem[]> {
   const found = [...unprintableValues(answers), ...misplacedValues(answers, positions)];
   if (!fitsPage(positions) && !step.querySelector(`[${positionAttribute}]`)) {
     const text = `has more than ${maxAttempts} positions, so it prints only its opening answer, unless ds-elements poster or build labels the others`;
-    found.push({ ...problemOn(step, text), isNote: true });
+    found.push(noteOn(step, text));
   }
   const bare = positions.filter(({ reason }) => !reason);
   if (bare.length > 0) {
@@ -67,7 +67,7 @@ export async function checkAnswers(diagram: Diagram): Promise<SourceProblem[]> {
     const { sliders, buttons } = controlsIn({ step, diagram: diagram.figure.element });
     if (sliders.length + buttons.length === 0 || hasAnswers(step)) continue;
     const text = 'has a control but no answers. Add <p data-ds-answer data-ds-when="…" hidden> to say what it shows';
-    found.push({ ...problemOn(step, text), isNote: true });
+    found.push(noteOn(step, text));
   }
   for (const answers of await answersOf(diagram))
     try {
