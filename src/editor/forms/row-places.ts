@@ -16,7 +16,7 @@ export function rowOffsets({ from, written }: Mermaid, rows: readonly Row[]): nu
 }
 
 /** Also as it is written in HTML. */
-export const lineBreak = /(?:<|&lt;)\/?br\s*\/?(?:>|&gt;)/gi;
+export const lineBreak = /\\n|(?:<|&lt;)\/?br\s*\/?(?:>|&gt;)/gi;
 
 /** What the picture shows for a part of the written text. */
 export const shownAt = ({ written, read }: Mermaid, { from, to }: Span): string =>

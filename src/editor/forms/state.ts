@@ -1,6 +1,7 @@
 /** Changes the names, values and tags of a script's state. Each has one field, for all the lines where it stands. */
 import { assignmentsOf } from '../../models/script/holdings.ts';
 import { readScript } from '../../models/script/read.ts';
+import { withLiteralValues } from '../../models/script/read-state.ts';
 import { limits } from '../../models/script/script.ts';
 import type { Script, Tagged, Value } from '../../models/script/script.ts';
 import { readValue } from '../../models/script/values.ts';
@@ -66,7 +67,7 @@ function editsFor(mermaid: Mermaid, { rows }: Script, term: Term, text: string):
     const row = rows[at]!;
     if (!place || row.kind !== 'note') return [];
     return linesIn(mermaid, place).flatMap((span) => {
-      const line = shownAt(mermaid, span);
+      const line = shownAt({ ...mermaid, read: (written) => withLiteralValues(mermaid.read(written)) }, span);
       const value = readValue(line, row.from !== row.to);
       const changes = value && 'name' in value ? replacing(line, value, term, text) : [];
       return changes.length > 0 ? rewritten(mermaid, span, changes) : [];

@@ -7,6 +7,7 @@ import { isElement, textData } from '../../story/markup/element.ts';
 import type { MarkupElement } from '../../story/markup/element.ts';
 
 const selector = 'pre,.mermaid';
+const formatting = 'a,b,i,u,s,em,strong,ins,del,sub,sup';
 
 /** HTML takes the end of `Bearer <token>` for a tag, which is put back here. Its case is lost. */
 const textWithTags = (parent: MarkupElement, lineBreak: string): string =>
@@ -16,7 +17,10 @@ const textWithTags = (parent: MarkupElement, lineBreak: string): string =>
       if (child.localName === 'br') return lineBreak;
       const isWrapper = child.matches('pre,code') && !textData(child.previousSibling)?.trim();
       const tag = [child.localName, ...child.getAttributeNames()].join(' ');
-      return (isWrapper ? '' : `<${tag}>`) + textWithTags(child, lineBreak);
+      const inner = textWithTags(child, lineBreak);
+      // A tag that the author did not close runs to the end of the text.
+      const isClosed = /^.+$/.test(inner) && (child !== [...parent.childNodes].at(-1) || child.matches(formatting));
+      return isWrapper ? inner : `<${tag}>${inner}${isClosed ? `</${child.localName}>` : ''}`;
     })
     .join('');
 

@@ -61,6 +61,14 @@ describe('the sequence diagram of a script with state', () => {
     );
   });
 
+  it('ends a destroyed lifeline on each branch', () => {
+    const branch = ['A->>B: Stop', 'A->>A: Go on'];
+    const { shapes } = sheet(at(['destroy B', 'alt', ...branch, 'else', ...branch, 'end']), 600).drawWhole();
+    const lifelines = flat(shapes).filter(({ attributes }) => attributes['d'] && attributes['opacity'] === 0.6);
+    const counts = lifelines.map(({ attributes }) => new Set(String(attributes['d']).match(/M[\d.]+/g)).size);
+    assert.deepEqual(counts, [2, 2, 1, 2, 2, 1, 1]);
+  });
+
   it('gives equal values equal colours, also in lists, and a mood its own', () => {
     const lists = ['Note over A: log = [4, 6]', 'Note over B: log = [4, 5 (wrong)]'];
     const [opening, set, late] = planSheet(at([...lists, ...race]), 358).bands.map(({ chips }) => chips);

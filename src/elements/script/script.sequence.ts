@@ -2,6 +2,7 @@
 import type { Delays } from '../../models/script/holdings.ts';
 import { stepMs } from '../../models/script/model.ts';
 import type { ScriptState } from '../../models/script/model.ts';
+import { excludes } from '../../models/script/path.ts';
 import { opening } from '../../models/script/script.ts';
 import type { Branch, Message, Script } from '../../models/script/script.ts';
 import { arrivalMs } from '../../models/script/steps.ts';
@@ -87,9 +88,10 @@ function drawLanes({ participants, activations, rows }: Script, { lanes }: Sheet
     at < first || at > last
       ? ''
       : downward(band, x, at === first ? arrowY - 2 : 0, at === last ? arrowY + 2 : band.height);
+  const played = rows.map((row) => (row.kind === 'message' && !excludes(rows, row, band.row ?? row) ? row : undefined));
   const lifelines = lanes.map((x, lane) => {
-    const last = rows.map((row) => row.kind === 'message' && (row.from === lane || row.to === lane)).lastIndexOf(true);
-    const isDestroyed = (rows[last] as Message | undefined)?.destroys.includes(lane);
+    const last = played.map((row) => row?.from === lane || row?.to === lane).lastIndexOf(true);
+    const isDestroyed = played[last]?.destroys.includes(lane);
     return between(x, participants[lane]!.createdBy ?? -Infinity, isDestroyed ? last : Infinity);
   });
   const bars = activations.map(({ participant, depth, first, last }) =>

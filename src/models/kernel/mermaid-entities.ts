@@ -17,6 +17,7 @@ const named: Readonly<Record<string, string>> = {
   num: '#',
   colon: ':',
   hearts: '♥',
+  check: '✓',
   infin: '∞',
 };
 

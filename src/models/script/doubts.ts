@@ -44,7 +44,7 @@ function fitsAsLabel(text: string, sender: string, block: string | undefined, is
 }
 
 /** The participants that a statement other than a message declares or uses. */
-function namesIn(text: string): string[] {
+export function namesIn(text: string): string[] {
   const covered = /^note\s+(?:over|(?:left|right)\s+of)\s([^:]+):/i.exec(text)?.[1];
   const named = /^(?:(?:create\s+)?(?:participant|actor)|(?:de)?activate|destroy)\s+(.*?)(?:\sas\s|@\{|$)/is.exec(text);
   return (covered?.split(',') ?? named?.slice(1) ?? []).map((name) => name.trim());

@@ -3,9 +3,11 @@ import { excerpt } from '../kernel/grammar.ts';
 import { lineOfFlag } from '../kernel/marker.ts';
 import { areAlike } from './doubts.ts';
 import { delaysAt, isSameMessage } from './holdings.ts';
+import { nearMisses } from './near-misses.ts';
 import { excludes, pathOf } from './path.ts';
 import { limits, opening } from './script.ts';
 import type { Branch, Message, Note, Problem, Row, Script, Value } from './script.ts';
+import { displayText, formatted, lineBreak } from './statements.ts';
 import { isAuthorsName, readValue } from './values.ts';
 
 /** The line that opts in. It may also have other attributes. */
@@ -17,47 +19,48 @@ export const keepsState = (source: string): boolean => lineOfFlag(source, 'state
 export const withStateLine = (source: string): string =>
   source.trim() === '' || keepsState(source) ? source : `${source}\n${stateLine}`;
 
+/** Escapes the formatting tags and Windows paths in the values of a written note, because a value is always text. */
+export function withLiteralValues(written: string): string {
+  const escaped = (value: string): string => value.replace(formatted, (tags) => tags.replaceAll('<', '#60;'));
+  const isValue = (line: string): boolean => 'name' in (readValue(displayText(line), false) ?? {});
+  const lines = written.replace(/= "?[A-Z]:\\[^\s<]*/g, (path) => path.replace(/\\(?=n)/gi, '#92;')).split(lineBreak);
+  return lines.map((line) => (line.includes('</') && isValue(line) ? line.replace(/[=＝].*/, escaped) : line)).join('');
+}
+
 export function withFate(message: Message): Message {
-  const [, text, fate] = /^([^]*?)\s*[(（](lost|delayed)[)）]$/i.exec(message.text) ?? [];
+  const [, text, fate] = /^([^]*?)\s*(?:(?<!\w)\(|（)(lost|delayed)[)）]$/i.exec(message.text) ?? [];
   return fate ? { ...message, text: text!, fate: fate.toLowerCase() as 'lost' | 'delayed' } : message;
 }
 
-/** `token` beside `tokens`, or `prize` beside `price`, but not `row A` beside `row B`. */
+/** `token` beside `tokens`, `prize` or `Now price` beside `price`, but not `row A` beside `row B`. */
 function areNearNames(one: string, other: string): boolean {
   const [short, long] = [one, other].sort((a, b) => a.length - b.length) as [string, string];
+  if (long.replace(/^(?:(?:now|then|so|and|but|still|it|sets?|stores|has|the) )+|(?: is| now)+$/gi, '') === short)
+    return true;
   return areAlike(one, other) || (short.length > 2 && long.slice(0, -1) === short && /\p{Ll}$/u.test(long));
 }
 
-class Names {
-  /** The first spelling of each name, by its lower case. */
-  readonly #spellings = new Map<string, string>();
-
-  /** The earlier name that a new one may be a typo for. Two names in one note are meant to differ. */
-  meantBy(name: string, beside: readonly Value[]): string | undefined {
-    if (this.#spellings.has(name.toLowerCase())) return undefined;
-    const others = [...this.#spellings.values()].filter((each) => !beside.some((value) => value.name === each));
-    return [...others, 'status', 'network', 'instances'].find((each) => each !== name && areNearNames(each, name));
-  }
-
-  spell(name: string): string {
-    if (!this.#spellings.has(name.toLowerCase())) this.#spellings.set(name.toLowerCase(), name);
-    return this.#spellings.get(name.toLowerCase())!;
-  }
-}
-
-function withValues(note: Note, names: Names, problems: Problem[]): Note {
+/** @param names - The first spelling of each name so far, to which this adds the note's. */
+function withValues(note: Note, names: string[], problems: Problem[]): Note {
   const captions: string[] = [];
   const values: Value[] = [];
   for (const line of note.text.split('\n')) {
-    const read = readValue(line, note.from !== note.to);
+    let read = readValue(line, note.from !== note.to);
+    if (read && 'name' in read && note.namesMore) read = { code: 'wide-network', values: { value: excerpt(line) } };
     if (read && 'code' in read) problems.push({ line: note.line, ...read });
     if (read && 'name' in read) values.push(read);
     else captions.push(line);
   }
   const spelled = values.map((value) => {
-    const meant = names.meantBy(value.name, values);
-    if (meant) problems.push({ line: note.line, code: 'similar-value', values: { name: value.name, meant } });
-    return { ...value, name: names.spell(value.name) };
+    const { name } = value;
+    const known = names.find((each) => each.toLowerCase() === name.toLowerCase());
+    if (known) return { ...value, name: known };
+    // Two names in one note are meant to differ.
+    const others = names.filter((each) => !values.some((beside) => beside.name === each));
+    const meant = [...others, 'status', 'network', 'instances'].find((each) => areNearNames(each, name));
+    if (meant && meant !== name) problems.push({ line: note.line, code: 'similar-value', values: { name, meant } });
+    names.push(name);
+    return value;
   });
   return values.length > 0 ? { ...note, text: captions.join('\n').trim(), values: spelled } : note;
 }
@@ -104,24 +107,19 @@ function neverArriving(script: Script): Problem[] {
   );
 }
 
-/** @param held - The names of each participant so far, to which this adds the row's. */
-function isBeyondLimit(row: Row, held: readonly Set<string>[]): boolean {
-  if (row.kind !== 'note') return false;
-  for (const { kind, name } of row.values ?? []) if (isAuthorsName(kind)) held[row.from]!.add(name);
-  return held[row.from]!.size > limits.values;
-}
-
 /** Beyond a limit, the result is the problem alone. */
 export function withState(script: Script): Script | Problem {
   const problems = [...script.problems];
-  const names = new Names();
+  const names: string[] = [];
   const held = script.participants.map(() => new Set<string>());
   const rows: Row[] = [];
   for (const row of script.rows) {
-    rows.push(row.kind === 'message' ? withFate(row) : row.kind === 'note' ? withValues(row, names, problems) : row);
-    if (isBeyondLimit(rows.at(-1)!, held))
-      return { line: row.line, code: 'too-many-values', values: { most: limits.values } };
+    const note = row.kind === 'note' ? withValues(row, names, problems) : undefined;
+    for (const { kind, name } of note?.values ?? [])
+      if (isAuthorsName(kind) && held[note!.from]!.add(name).size > limits.values)
+        return { line: row.line, code: 'too-many-values', values: { most: limits.values } };
+    rows.push(row.kind === 'message' ? withFate(row) : (note ?? row));
   }
-  problems.push(...neverArriving({ ...script, rows }));
+  problems.push(...neverArriving({ ...script, rows }), ...nearMisses({ ...script, rows }));
   return { ...script, keepsState: true, rows: joinSteps(rows), problems: problems.sort((a, b) => a.line - b.line) };
 }

@@ -9,10 +9,11 @@ import { withFormerNames } from '../kernel/former-names.ts';
 import type { WithFormerNames } from '../kernel/former-names.ts';
 import { areAlike, resolveDoubts } from './doubts.ts';
 import type { Reading } from './doubts.ts';
-import { keepsState, stateLine, withState } from './read-state.ts';
+import { optionsOf, skip } from './path.ts';
+import { keepsState, stateLine, withLiteralValues, withState } from './read-state.ts';
 import { isHarmless, limits, participantKinds } from './script.ts';
 import type { BlockKind, Box, ProblemCode, Note, Participant, Problem, Row, Script } from './script.ts';
-import { blockOfBranch, displayText, keywordOf, startsBlock, statementsOf } from './statements.ts';
+import { blockOfBranch, displayText, endsNote, keywordOf, startsBlock, statementsOf } from './statements.ts';
 
 type Writable<Record> = { -readonly [Key in keyof Record]: Record[Key] };
 
@@ -22,19 +23,14 @@ interface OpenBlock {
   end: number;
 }
 
+/** A `create` or `destroy` statement. It waits for its message on each branch. */
+type Waiting = { readonly keyword: string; readonly key: string; readonly line: number; isMet?: true };
+
 /** Leaves room for entity codes and names around the longest text, and bounds the work of the patterns below. */
 const longestStatement = 5 * limits.text;
 
-const nothing: Script = {
-  title: '',
-  accessibleName: '',
-  description: '',
-  participants: [],
-  boxes: [],
-  rows: [],
-  activations: [],
-  problems: [],
-};
+const untitled = { title: '', accessibleName: '', description: '' };
+const nothing: Script = { ...untitled, participants: [], boxes: [], rows: [], activations: [], problems: [] };
 
 const refusal = (line: number, code: ProblemCode, values: Problem['values'] = {}): Script => ({
   ...nothing,
@@ -45,25 +41,26 @@ const withoutComment = (text: string): string => text.replace(/(?:%%|(?<!\S)#).*
 const unquoted = (text: string): string => text.trim().replace(/^(["'])(.*)\1$/s, '$2');
 
 class Reader {
-  readonly #titles = { title: '', accessibleName: '', description: '' };
+  readonly #titles = { ...untitled };
   readonly #participants: Writable<Participant>[] = [];
   readonly #boxes: Box[] = [];
   readonly #rows: Row[] = [];
   readonly #activations = new Activations();
-  /** The activations that each block began with. */
-  readonly #activeBefore = new Map<OpenBlock, readonly Bar[]>();
+  /** What each block began with, and the statements that still waited at the end of its earlier branches. */
+  readonly #before = new Map<OpenBlock, { active: readonly Bar[]; awaited: Waiting[]; left: Waiting[] }>();
   readonly #problems: Problem[] = [];
   readonly #open: OpenBlock[] = [];
   /** The line of the open `box`. */
   #boxLine = 0;
-  /** The `create` and `destroy` statements that wait for their message. */
-  #awaited: { readonly keyword: string; readonly key: string; readonly line: number }[] = [];
+  #awaited: Waiting[] = [];
+  #hasValues = false;
   readonly #numbering = { next: 1, step: 1, isShown: false };
   #line = 1;
   /** Set once the text is beyond a limit. */
   #refusal: Script | undefined;
 
-  read({ statements, notes }: Reading): Script {
+  read({ statements, notes }: Reading, hasValues: boolean): Script {
+    this.#hasValues = hasValues;
     this.#problems.push(...notes);
     let hasHeader = false;
     for (const { line, text, isMessage } of statements) {
@@ -112,8 +109,10 @@ class Reader {
   #statement(text: string): void {
     const keyword = keywordOf(text);
     const rest = text.slice(keyword.length).trim();
+    if (endsNote(text)) return this.#report('end-note');
     if (startsBlock(keyword)) return this.#startBlock(keyword, rest);
     if (Object.hasOwn(blockOfBranch, keyword)) return this.#startBranch(keyword, rest);
+    if (/^(?:links?|properties|details)$/.test(keyword)) return this.#report('menu', { keyword });
     switch (keyword) {
       case 'participant':
       case 'actor':
@@ -142,11 +141,6 @@ class Reader {
         this.#titles[field] = displayText(rest.replace(/^[:：]|^\{([^]*)\}$/, '$1')).replaceAll('\n', ' ');
         return;
       }
-      case 'link':
-      case 'links':
-      case 'properties':
-      case 'details':
-        return this.#report('menu', { keyword });
       default:
         return this.#report(hasArrow(text) ? 'bad-message' : 'unknown-statement', { value: excerpt(text) });
     }
@@ -186,7 +180,7 @@ class Reader {
       else if (kind) participant.kind = kind;
       else this.#report('bad-type', { value: excerpt(unquoted(value)), types: participantKinds.join(', ') });
     }
-    if (name) participant.name = this.#text(name.replaceAll('\\n', '\n'), limits.name) || participant.name;
+    if (name) participant.name = this.#text(name, limits.name) || participant.name;
     return key;
   }
 
@@ -211,6 +205,7 @@ class Reader {
     const ends = [this.#mention(first), this.#mention(second)] as const;
     const met = this.#awaited.filter(({ key }) => key === first || key === second);
     this.#awaited = this.#awaited.filter((each) => !met.includes(each));
+    for (const each of met) each.isMet = true;
     const awaited = (wanted: string): number[] =>
       met.filter(({ keyword }) => keyword === wanted).map(({ key }) => this.#participant(key));
     for (const created of awaited('create')) this.#participants[created]!.createdBy ??= this.#rows.length;
@@ -236,9 +231,10 @@ class Reader {
     const keys = names.split(',').map((name) => name.trim());
     if (!side || !keys.every(isName)) return this.#report('bad-note', { value: excerpt(`Note ${written}`) });
     const covered = keys.map((key) => this.#mention(key));
-    const from = Math.min(...covered);
-    const to = Math.max(...covered);
-    this.#add({ kind: 'note', ...this.#place(text), side: side.toLowerCase() as Note['side'], from, to });
+    const span = { from: Math.min(...covered), to: Math.max(...covered) };
+    const place = this.#place(this.#hasValues ? withLiteralValues(text) : text);
+    const note = { kind: 'note', ...place, side: side.toLowerCase() as Note['side'], ...span } as const;
+    this.#add(this.#hasValues && new Set(covered).size > 2 ? { ...note, namesMore: true } : note);
   }
 
   #activate(key: string): void {
@@ -279,7 +275,7 @@ class Reader {
     const block = { kind: keyword.replace('_over', '') as BlockKind, branches: [], end: -1 };
     const [colour, rest] = splitColour(written);
     if (keyword === 'rect' && withoutComment(rest)) this.#report('bad-colour', { value: excerpt(rest) });
-    this.#activeBefore.set(block, this.#activations.active);
+    this.#before.set(block, { active: this.#activations.active, awaited: [...this.#awaited], left: [] });
     this.#addBranch(block, keyword, keyword === 'rect' ? colour : written);
     this.#limit(this.#open.length, limits.depth, 'too-deep');
   }
@@ -289,7 +285,12 @@ class Reader {
     if (this.#open.at(-1)?.kind !== block) return this.#report('stray-branch', { keyword, block });
     const open = this.#open.pop()!;
     this.#activations.settle(open.branches[0]!);
-    if (block !== 'par') this.#activations.resume(this.#activeBefore.get(open)!, this.#rows.length);
+    if (block !== 'par') {
+      const { active, awaited, left } = this.#before.get(open)!;
+      this.#activations.resume(active, this.#rows.length);
+      left.push(...this.#awaited);
+      this.#awaited = [...awaited];
+    }
     this.#addBranch(open, keyword, written);
   }
 
@@ -305,8 +306,10 @@ class Reader {
     if (!block) return this.#report('stray-end');
     block.end = this.#rows.length;
     this.#activations.settle(block.branches[0]!);
+    const { active, awaited, left } = this.#before.get(block)!;
+    this.#awaited = [...new Set([...left, ...this.#awaited, ...(optionsOf(block).includes(skip) ? awaited : [])])];
     // What follows a break plays only if the break did not.
-    if (block.kind === 'break') this.#activations.resume(this.#activeBefore.get(block)!, block.end);
+    if (block.kind === 'break') this.#activations.resume(active, block.end);
     this.#add({ kind: 'end', ...this.#place(''), block });
   }
 
@@ -318,8 +321,9 @@ class Reader {
       this.#report('unclosed', { keyword: kind }, rows[branches[0]!]!.line);
       this.#end();
     }
-    for (const { keyword, key, line } of this.#awaited)
-      this.#report('no-message-follows', { keyword, name: excerpt(key) }, line);
+    for (const { keyword, key, line, isMet } of this.#awaited)
+      if (!isMet) this.#report('no-message-follows', { keyword, name: excerpt(key) }, line);
+      else if (keyword === 'destroy') this.#report('not-destroyed', { name: excerpt(key) }, line);
     const activations = this.#activations.all.flatMap(({ key, line, depth, first, last = rows.length - 1 }) => {
       const participant = participants.findIndex((each) => each.key === key);
       if (participant < 0) this.#report('unknown-participant', { name: excerpt(key) }, line);
@@ -335,16 +339,16 @@ class Reader {
 const mostRereadings = 64;
 const problemsIn = ({ problems }: Script): number => problems.filter((problem) => !isHarmless(problem)).length;
 
-/** Takes the other reading of a doubt if that leaves fewer problems. */
-export function readWithoutState(source: string): Script {
+/** Takes the other reading of a doubt if that leaves fewer problems. `hasValues` prepares the notes for `withState`. */
+export function readWithoutState(source: string, hasValues = false): Script {
   const written = statementsOf(source);
   let overruled = new Set<number>();
   const usual = resolveDoubts(written, overruled);
-  let best = new Reader().read(usual);
+  let best = new Reader().read(usual, hasValues);
   for (const doubt of usual.doubts.slice(0, mostRereadings)) {
     if (problemsIn(best) === 0) break;
     const tried = new Set([...overruled, doubt]);
-    const script = new Reader().read(resolveDoubts(written, tried));
+    const script = new Reader().read(resolveDoubts(written, tried), hasValues);
     if (script.rows.length > 0 && problemsIn(script) < problemsIn(best)) {
       best = script;
       overruled = tried;
@@ -364,7 +368,7 @@ export function readScript(source: string): WithFormerNames<Script> {
     return withFormerNames(refusal(1, 'too-long', { most: limits.characters }));
   if (!cache.has(source)) {
     if (cache.size >= maxCached) cache.delete(cache.keys().next().value!);
-    const read = keepsState(source) ? withState(readWithoutState(source)) : readWithoutState(source);
+    const read = keepsState(source) ? withState(readWithoutState(source, true)) : readWithoutState(source);
     const script = 'code' in read ? { ...nothing, problems: [read] } : read;
     cache.set(source, withFormerNames(script));
   }

@@ -96,6 +96,8 @@ export interface Note extends RowBase {
   readonly side: 'left' | 'right' | 'over';
   readonly from: number;
   readonly to: number;
+  /** It names more participants than `from` and `to`. */
+  readonly namesMore?: true;
   /** Its lines of state, which are not part of `text`. */
   readonly values?: readonly Value[];
   /** It has only state, and is no step. This is the row of the step that it belongs to, or `opening`. */
@@ -147,6 +149,7 @@ export type ProblemCode =
   | 'after-fence'
   | 'bad-message'
   | 'bad-note'
+  | 'end-note'
   | 'bad-participant'
   | 'bad-type'
   | 'bad-number'
@@ -165,6 +168,8 @@ export type ProblemCode =
   | 'unclosed-list'
   | 'shared-value'
   | 'bad-network'
+  | 'wide-network'
+  | 'operator'
   | 'never-arrives'
   | (typeof harmlessCodes)[number];
 
@@ -179,6 +184,12 @@ const harmlessCodes = [
   'similar-name',
   'similar-value',
   'not-a-name',
+  'near-fate',
+  'value-as-sentence',
+  'value-in-value',
+  'unclear-list',
+  'still-cut',
+  'not-destroyed',
 ] as const;
 
 export const isHarmless = ({ code }: Problem): boolean => harmlessCodes.some((each) => each === code);

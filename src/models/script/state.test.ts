@@ -85,7 +85,7 @@ describe('state in a script', () => {
       ['price = 10 (pending)', { mood: 'pending' }],
       ['price = 10 (committed)', { mood: 'good' }],
       ['log = [a = 1, b = 2]', { kind: 'list' }],
-      ['队列＝【甲，乙】', { kind: 'list', text: '[甲,乙]' }],
+      ['队列＝【甲，乙】', { kind: 'list', text: '[甲, 乙]' }],
     ] as const) {
       const value = valueOf(line)!;
       assert.deepEqual(
@@ -95,7 +95,7 @@ describe('state in a script', () => {
       );
     }
     for (const [line, text] of [
-      ['log = [4,5 (wrong), x=1,]', '[4, 5 (wrong), x=1]'],
+      ['log = [4,5 (wrong),x=1,]', '[4, 5 (wrong), x=1]'],
       ['log = [(1, a), (2, b)] (stale)', '[(1, a), (2, b)] (stale)'],
       ['log = [ ]', '[]'],
     ] as const)

@@ -22,9 +22,18 @@ export const startsBlock = (keyword: string): boolean =>
 
 export const blockOfBranch: Readonly<Record<string, BlockKind>> = { else: 'alt', and: 'par', option: 'critical' };
 
-/** Display text: entity codes decoded, and a line for each `<br>`. Other angle brackets are text, as in Mermaid. */
+export const lineBreak = /(\\n|<\/?br\s{0,9}\/?>)/gi;
+/** A tag without its end is text, as in `List<U>`. So are `<sup>` and `<s>`, because dropping them changes the meaning. */
+export const formatted = /<([abiu]|em|strong|ins|sub)(?:\s[^<>]*)?>(.*?)<\/\1>/gi;
+
+export function withoutFormatting(text: string): string {
+  const next = text.replace(formatted, '$2');
+  return next === text ? text : withoutFormatting(next);
+}
+
+/** Display text: entity codes decoded, formatting dropped, and a line for each `<br>` or `\n`. */
 export const displayText = (written: string): string =>
-  decoded(written.replace(/^\s*:?(?:no)?wrap:/, '').replace(/<\/?br\s{0,9}\/?>/gi, '\n'))
+  decoded(withoutFormatting(written.replace(/^\s*:?(?:no)?wrap:/, '')).replace(lineBreak, '\n'))
     .split('\n')
     .map((line) => line.replace(/[\s\p{Cc}]+/gu, ' ').trim())
     .join('\n')
@@ -59,6 +68,8 @@ function closerOf(text: string): string | undefined {
   return /^(?:accDescr\s*\{|(?:create\s+)?(?:participant|actor)\s[^@]*@\{)/i.test(text) ? '}' : undefined;
 }
 
+export const endsNote = (text: string): boolean => /^\s*end ?note$/i.test(text);
+
 /** Front matter is one statement that starts with `---`. A closing fence that text follows is the last one. */
 export function statementsOf(source: string): Statement[] {
   const lines = withPlainRules(source)
@@ -72,6 +83,10 @@ export function statementsOf(source: string): Statement[] {
   const names = isPlainAscii(source) ? [] : wideNamesIn(source);
   for (let at = 0; at < lines.length; at++) {
     const line = at + 1;
+    // A note on several lines, as in PlantUML, is one mistake, so only its `end note` is kept.
+    const below = /^\s*note\s/i.test(lines[at]!) ? lines.slice(line, line + 50) : [];
+    const end = below.findIndex((each) => endsNote(each) || /^\s*note (?:over|left|right)|->>/i.test(each));
+    if (endsNote(below[end] ?? '')) at += end + 1;
     const written = lines[at]!.trim();
     const text = withNarrowSigns(written, keywordOf(written), names);
     const isFrontMatter = text === '---' && statements.length === 0;

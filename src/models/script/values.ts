@@ -1,6 +1,7 @@
 /** Reads a note's line `name = value`. A value is always text: nothing in it is computed. */
 import { excerpt } from '../kernel/grammar.ts';
 import { isPlainAscii } from './arrows.ts';
+import { listIn } from './lists.ts';
 import { limits } from './script.ts';
 import type { Mood, Problem, Tagged, Value } from './script.ts';
 
@@ -28,7 +29,8 @@ export const keywords = [
 export const isAuthorsName = (kind: Value['kind']): boolean => kind === 'card' || kind === 'list' || kind === 'count';
 
 export function moodOf(text: string): Mood | undefined {
-  if (text === '') return undefined;
+  // `down from 12` and `cut by half` are about an amount, and not about a failure.
+  if (text === '' || /^(?:down|cut) (?:(?:from|to|by) (?:half|\D?\d)|[\d.,]+ ?%?$)/i.test(text)) return undefined;
   const word = /^\p{L}*/u.exec(text)![0].toLowerCase();
   return (Object.keys(moodWords) as Mood[]).find((mood) => moodWords[mood].some((each) => each === word));
 }
@@ -56,12 +58,8 @@ function valueOf(name: string, written: string): Value {
     const mood = base.mood ?? (word === 'role' ? undefined : moodOf(lower));
     return { ...base, kind: word, name: word, text: isKnown ? lower : base.text, mood };
   }
-  const list = /^\[(.*)\]$/.exec(base.text)?.[1];
-  if (list !== undefined) {
-    // A comma inside brackets, as in `[(1, a), (2, b)]`, belongs to its item.
-    const items = list.split(/[,、](?![^([{]*[)\]}])/).filter((item) => item.trim() !== '');
-    return { ...base, kind: 'list', items: items.map(tagged) };
-  }
+  const list = listIn(base.text);
+  if (list) return { ...base, kind: 'list', items: list.items.map(tagged) };
   const [, first, second] = countPattern.exec(base.text) ?? [];
   const count = numberIn(first);
   const limit = numberIn(second);
@@ -77,7 +75,7 @@ function problemIn(value: Value, line: string, isPair: boolean): ValueProblem | 
     value.tag,
     ...(value.kind === 'list' ? value.items.flatMap(({ text, tag }) => [text, tag]) : [value.text]),
   ];
-  if (value.kind !== 'list' && value.text.includes('=') && / = |[,;] ?[\p{L}\d_]+=/u.test(value.text))
+  if (value.kind !== 'list' && value.text.includes('=') && / = |(?:[,;] ?|^[\d.]+ )[\p{L}\d_]+=/u.test(value.text))
     return { code: 'several-values', values };
   if (/^\[[^\]]*$/.test(value.text)) return { code: 'unclosed-list', values };
   if (value.kind === 'network' && (!isPair || !/^(?:cut|ok)$/.test(value.text))) return { code: 'bad-network', values };
@@ -95,7 +93,7 @@ const withPlainSigns = (line: string): string =>
     .replace(/ ?（([^（）]*)）/g, ' ($1)')
     .replace(/！(?=\))/g, '!')
     .replace(/[［【](.*)[］】]/, '[$1]')
-    .replace(/\[.*\]/, (list) => list.replaceAll('，', ','))
+    .replace(/\[.*\]/, (list) => list.replace(/， ?/g, ', '))
     .trim();
 
 /**
@@ -109,11 +107,14 @@ export function readValue(written: string, isPair: boolean): Value | ValueProble
   // A sentence may mention a value, and `>=` or `==` compares two.
   const parts = /^([^=]*[^=<>! ])( ?)=(?![=>])( ?)(.*)$/.exec(line);
   if (!parts || /[^.][.?。？]$/.test(line)) return undefined;
-  const [, name = '', before, after, rest = ''] = parts;
+  const [, head = '', before, after, rest = ''] = parts;
+  const name = before ? head : head.replace(/ ?[-+*/:|&^~?]{1,2}$| %$/, '');
   const values = { value: excerpt(written) };
   const startsAsName = /^\w/.test(name) || /^\p{L}/u.test(name);
   if (name.split(' ').length > limits.nameWords || name.includes(': ') || !startsAsName)
     return before && after ? { code: 'not-a-name', values: { ...values, most: limits.nameWords } } : undefined;
+  if (name !== head)
+    return { code: 'operator', values: { ...values, meant: excerpt(`${name} = ${head.endsWith(':') ? rest : '…'}`) } };
   if (!before || (!after && rest !== ''))
     return { code: 'unspaced-value', values: { ...values, meant: excerpt(`${name} = ${rest}`) } };
   const value = valueOf(name, rest);

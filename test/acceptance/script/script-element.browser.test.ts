@@ -55,6 +55,14 @@ describe('<ds-script>', () => {
     assert.equal(script.readouts.step, 2);
   });
 
+  it('drops formatting that HTML has parsed, and keeps other tags and values as text', async () => {
+    const lines = ['A->>B: <b>Pay</b>\\n<i>now</i>', 'Note over B: html = <b>x</b>', 'B->>A: Bearer <token> sent'];
+    const { script } = await mount('paused state', ['sequenceDiagram', ...lines].join('\n'));
+    await script.seek(2600);
+    assert.deepEqual(played(script), ['Pay\nnow', 'Bearer <token> sent']);
+    assert.deepEqual(Reflect.get(script.readouts, 'n2'), { html: '<b>x</b>' });
+  });
+
   it('gives the question to a reader who plays by keyboard, and speaks each step', async () => {
     const { script, root, options } = await mount('paused speed="16"');
     const status = (): string => wordsOf(root.querySelector('.status')!);

@@ -130,11 +130,29 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'script.error.unclosed-list':
     '„{value}“ erscheint als Text, weil die Liste nicht geschlossen ist. Ergänze ] in derselben Zeile',
   'script.error.shared-value':
-    '„{value}“ erscheint als Text, weil die Notiz über zwei Teilnehmern steht. Schreibe für jeden eine eigene Notiz',
+    '„{value}“ erscheint als Text, weil die Notiz über mehreren Teilnehmern steht. Schreibe für jeden eine eigene Notiz',
   'script.error.bad-network': '„{value}“ erscheint als Text. Schreibe Note over A,B: network = cut oder network = ok',
   'script.error.similar-value': '„{name}“ wird ein weiterer Wert. Schreibe {meant}, wenn du diesen meinst',
   'script.error.never-arrives':
     '„{value}“ ist verzögert und kommt nie an. Schreibe dieselbe Nachricht ohne (delayed) noch einmal dort, wo sie ankommt, oder markiere sie mit (lost)',
+  'script.error.end-note':
+    'eine Notiz mit end note wird übersprungen. Schreibe sie in eine Zeile und verbinde ihre Zeilen mit <br/>, etwa Note over A: eins<br/>zwei',
+  'script.error.wide-network':
+    '„{value}“ erscheint als Text, weil die Notiz mehr als zwei Teilnehmer nennt. Schreibe für jedes Paar eine eigene Notiz',
+  'script.error.operator':
+    '„{value}“ erscheint als Text, weil ein Skript nichts berechnet. Schreibe den neuen Wert selbst, etwa {meant}',
+  'script.error.near-fate':
+    '„{value}“ ist eine gewöhnliche Nachricht. Wenn du die Markierung meinst, beende sie mit einem Leerzeichen und genau ({keyword})',
+  'script.error.value-as-sentence':
+    '„{value}“ endet wie ein Satz, erscheint daher als Text und ändert {name} nicht. Um den Wert zu setzen, entferne das letzte Zeichen oder setze ihn in Anführungszeichen',
+  'script.error.value-in-value':
+    '„{value}“ wird als ein Wert gelesen. Gib jedem Wert eine eigene Zeile, etwa x = 1<br/>y = 2, oder setze ihn in Anführungszeichen, wenn es nur einer ist',
+  'script.error.unclear-list':
+    '{value} lässt sich auf mehrere Arten aufteilen. Trenne Einträge mit Komma und Leerzeichen, und setze einen Eintrag mit Komma oder Klammer in Anführungszeichen',
+  'script.error.still-cut':
+    'diese Notiz gilt nur für die Verbindung {value}, daher bleibt {meant} getrennt. Schreibe danach Note over {meant}: network = ok, oder network = cut, wenn das gewollt ist',
+  'script.error.not-destroyed':
+    'destroy hat in einem Zweig ohne Nachricht an oder von {name} keine Wirkung. Ergänze eine solche Nachricht oder verschiebe destroy in den passenden Zweig',
   'script.error.menu': '{keyword} wird nicht gezeichnet, weil Teilnehmer keine Menüs haben. Entferne die Zeile',
   'script.error.configuration': '„{value}“ konfiguriert Mermaid und hat hier keine Wirkung. Entferne es',
   'script.refusal.only-choose':

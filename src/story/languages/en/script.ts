@@ -128,11 +128,29 @@ export const problemWords = {
   'script.error.unclosed-list':
     '"{value}" is shown as a caption, because its list is not closed. Add ] on the same line',
   'script.error.shared-value':
-    '"{value}" is shown as a caption, because its note is over two participants. Write a note over each one that holds it',
+    '"{value}" is shown as a caption, because its note is over several participants. Write a note over each one that holds it',
   'script.error.bad-network': '"{value}" is shown as a caption. Write Note over A,B: network = cut, or network = ok',
   'script.error.similar-value': '"{name}" becomes another value. Write {meant} if you meant that one',
   'script.error.never-arrives':
     '"{value}" is delayed, and never arrives. Write the same message again where it arrives, without (delayed), or mark it (lost)',
+  'script.error.end-note':
+    'a note with end note is skipped. Write it on one line, and join its lines with <br/>, as in Note over A: one<br/>two',
+  'script.error.wide-network':
+    '"{value}" is shown as a caption, because its note names more than two participants. Write one note for each pair',
+  'script.error.operator':
+    '"{value}" is shown as a caption, because a script computes nothing. Write the new value itself, as in {meant}',
+  'script.error.near-fate':
+    '"{value}" is an ordinary message. If it should be {keyword}, end it with a space and exactly ({keyword})',
+  'script.error.value-as-sentence':
+    '"{value}" ends like a sentence, so it is a caption and does not change {name}. To set the value, remove the last sign, or put the value in quotes',
+  'script.error.value-in-value':
+    '"{value}" is read as one value. Give each value a line of its own, as in x = 1<br/>y = 2, or put it in quotes if it is one',
+  'script.error.unclear-list':
+    '{value} can be split in more than one way. Put a comma and a space between items, and quotes around an item that contains a comma or a bracket',
+  'script.error.still-cut':
+    'this note applies only to the link {value}, so {meant} stays cut. Follow it with Note over {meant}: network = ok, or with network = cut if that is intended',
+  'script.error.not-destroyed':
+    'destroy has no effect on a branch without a message to or from {name}. Add such a message, or move destroy into the branch that it belongs to',
   'script.error.menu': '{keyword} is not drawn, because participants have no menus. Remove the line',
   'script.error.configuration': '"{value}" configures Mermaid, and has no effect here. Remove it',
 } satisfies Record<`script.error.${ProblemCode | 'at-line' | 'pace-in-text'}`, string>;

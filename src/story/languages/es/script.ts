@@ -128,11 +128,29 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'script.error.unclosed-list':
     '«{value}» se muestra como texto porque su lista no está cerrada. Añade ] en la misma línea',
   'script.error.shared-value':
-    '«{value}» se muestra como texto porque su nota abarca a dos participantes. Escribe una nota para cada uno',
+    '«{value}» se muestra como texto porque su nota abarca a varios participantes. Escribe una nota para cada uno',
   'script.error.bad-network': '«{value}» se muestra como texto. Escribe Note over A,B: network = cut, o network = ok',
   'script.error.similar-value': '«{name}» pasa a ser otro valor. Escribe {meant} si te referías a ese',
   'script.error.never-arrives':
     '«{value}» está retrasado y nunca llega. Repite el mismo mensaje donde llega, sin (delayed), o márcalo con (lost)',
+  'script.error.end-note':
+    'se omite una nota con end note. Escríbela en una sola línea y une sus líneas con <br/>, como en Note over A: uno<br/>dos',
+  'script.error.wide-network':
+    '«{value}» se muestra como texto porque su nota nombra a más de dos participantes. Escribe una nota para cada par',
+  'script.error.operator':
+    '«{value}» se muestra como texto porque un guion no calcula nada. Escribe directamente el nuevo valor, como en {meant}',
+  'script.error.near-fate':
+    '«{value}» es un mensaje normal. Si querías marcarlo, termínalo con un espacio y exactamente ({keyword})',
+  'script.error.value-as-sentence':
+    '«{value}» termina como una frase, así que se muestra como texto y no cambia {name}. Para asignar el valor, quita el último signo o pon el valor entre comillas',
+  'script.error.value-in-value':
+    '«{value}» se lee como un solo valor. Pon cada valor en su propia línea, como x = 1<br/>y = 2, o ponlo entre comillas si es uno solo',
+  'script.error.unclear-list':
+    '{value} se puede dividir de varias formas. Separa los elementos con una coma y un espacio, y pon entre comillas los que contengan una coma o un corchete',
+  'script.error.still-cut':
+    'esta nota solo afecta al enlace {value}, así que {meant} sigue cortado. Añade después Note over {meant}: network = ok, o network = cut si es intencionado',
+  'script.error.not-destroyed':
+    'destroy no tiene efecto en una rama sin mensajes para o de {name}. Añade uno, o mueve destroy a la rama que corresponda',
   'script.error.menu': '{keyword} no se dibuja porque los participantes no tienen menús. Quita la línea',
   'script.error.configuration': '«{value}» configura Mermaid y aquí no tiene efecto. Quítalo',
   'script.refusal.only-choose': 'un guion no es una simulación, así que no tiene {action}. Su única acción es choose',

@@ -115,11 +115,26 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
     '“{value}”显示为说明文字，因为“{text}”超过 {most} 个字符。请缩短它；如果它是句子，请以句号结尾',
   'script.error.several-values': '“{value}”显示为说明文字。请让每个值各占一行，例如 x = 1<br/>y = 2',
   'script.error.unclosed-list': '“{value}”显示为说明文字，因为列表没有闭合。请在同一行加上 ]',
-  'script.error.shared-value': '“{value}”显示为说明文字，因为该注释覆盖两个参与者。请为每个参与者各写一条注释',
+  'script.error.shared-value': '“{value}”显示为说明文字，因为该注释覆盖多个参与者。请为每个参与者各写一条注释',
   'script.error.bad-network': '“{value}”显示为说明文字。请写成 Note over A,B: network = cut 或 network = ok',
   'script.error.similar-value': '“{name}”会成为另一个值。如果指的是 {meant}，请改写为它',
   'script.error.never-arrives':
     '“{value}”被延迟，但从未到达。请在它到达的位置再写一次同样的消息（不带 (delayed)），或标记为 (lost)',
+  'script.error.end-note':
+    '带 end note 的注释会被跳过。请把它写成一行，并用 <br/> 连接各行，例如 Note over A: 一<br/>二',
+  'script.error.wide-network':
+    '“{value}”显示为说明文字，因为该注释列出了两个以上的参与者。请为每一对参与者各写一条注释',
+  'script.error.operator': '“{value}”显示为说明文字，因为脚本不做任何计算。请直接写出新值，例如 {meant}',
+  'script.error.near-fate': '“{value}”是一条普通消息。如果要标记它，请以一个空格加 ({keyword}) 结尾',
+  'script.error.value-as-sentence':
+    '“{value}”的结尾像句子，因此显示为说明文字，不会改变 {name}。要设置该值，请删去末尾的标点，或给值加上引号',
+  'script.error.value-in-value':
+    '“{value}”被读作一个值。请让每个值各占一行，例如 x = 1<br/>y = 2；如果它确实是一个值，请加上引号',
+  'script.error.unclear-list': '{value} 有多种拆分方式。请用逗号加空格分隔各项，并给含逗号或括号的项加上引号',
+  'script.error.still-cut':
+    '这条注释只作用于链路 {value}，因此 {meant} 仍然断开。请在其后写 Note over {meant}: network = ok；如果有意如此，请写 network = cut',
+  'script.error.not-destroyed':
+    '如果分支中没有 {name} 收发的消息，destroy 在该分支不起作用。请添加这样的消息，或把 destroy 移到它所属的分支中',
   'script.error.menu': '参与者没有菜单，因此不会绘制 {keyword}。请删除该行',
   'script.error.configuration': '“{value}”是 Mermaid 的配置，在此不起作用。请删除它',
   'script.refusal.only-choose': '脚本不是模拟，因此没有 {action}。它唯一的操作是 choose',
