@@ -2,6 +2,8 @@
 import { customDiagrams, needsImport } from '../source/custom-diagrams.ts';
 import { asUntried, problemOn } from '../source/diagnostics.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';
+import { fenceLine } from '../source/format.ts';
+import { isMermaidFile } from '../source/page.ts';
 import type { Page } from '../source/page.ts';
 import { checkAttributes } from './attributes.ts';
 import { checkStructure } from './markup.ts';
@@ -13,11 +15,23 @@ const distinct = (problems: readonly SourceProblem[]): SourceProblem[] =>
     (a, b) => a.line - b.line,
   );
 
-/** Assumed numbers, and signs that a system was misread. They may be intentional, so they are only notes. */
+/** Whether a line is in a Mermaid file or a `mermaid` fence. */
+function isForMermaid({ path, source }: Page, line: number): boolean {
+  const fences = source.split(/\r\n?|\n/, line).filter((each) => fenceLine.test(each));
+  return isMermaidFile(path) || /[`~:]{3}\W*mermaid/i.test(fences.at(-1) ?? '');
+}
+
+/** Assumed numbers, and signs that we or Mermaid misread a text. They may be intentional, so they are only notes. */
 async function suspectedProblemsOn(page: Page): Promise<SourceProblem[]> {
   const problems: SourceProblem[] = [];
   for (const [figure, diagram] of page.diagrams) {
     const { story, isRecorded } = diagram;
+    if (figure.slug === 'script' && isForMermaid(page, figure.line)) {
+      const { mermaidDifferences } = await import('./mermaid-differences.ts');
+      const first = figure.element.querySelector('pre')?.firstTextLine ?? figure.line;
+      for (const { line, text } of mermaidDifferences(String(story.recipe.settings['source'])))
+        problems.push(problemOn({ ...figure, line: first + line - 1 }, text));
+    }
     if (figure.slug !== 'system' || isRecorded) continue;
     const { isOwnSystem } = await import('../../elements/system/description.ts');
     if (!isOwnSystem(story.recipe.settings)) continue;

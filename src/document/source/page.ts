@@ -1,5 +1,5 @@
 /** Reads an HTML, Markdown or Mermaid file and builds the stories of its diagrams. */
-import { isSequenceDiagram, readFence } from '../../fences/fence.ts';
+import { isSequenceDiagram, maxLength, readFence } from '../../fences/fence.ts';
 import { toHtml } from '../../fences/render.ts';
 import { element } from '../../fences/tree.ts';
 import { escapeCode } from '../../scene/escape.ts';
@@ -56,13 +56,16 @@ export const isMermaidFile = (path: string): boolean => /\.(?:mmd|mermaid)$/i.te
 export const isPageFile = (path: string): boolean =>
   /\.html?$/i.test(path) || isMarkdownFile(path) || isMermaidFile(path);
 
+/** The limit for fences does not apply to a file, whose diagram reports its own. */
+const asFence = (source: string) => readFence('mermaid', source.slice(0, maxLength));
+
 const markerProblems = (source: string): SourceProblem[] =>
-  (readFence('mermaid', source)?.problems ?? []).map(({ line, phrase }) => ({ line, text: inEnglish(phrase) }));
+  (asFence(source)?.problems ?? []).map(({ line, phrase }) => ({ line, text: inEnglish(phrase) }));
 
 /** Wraps a Mermaid file in HTML, with its line numbers and the attributes from its `%% ds` line. An empty element would run the built-in system. */
 export function flowchartPage(source: string): string {
   if (source.trim() === '') return '';
-  const [marked] = readFence('mermaid', source)?.nodes ?? [];
+  const [marked] = asFence(source)?.nodes ?? [];
   const [tag, strip] = isSequenceDiagram(source.replace(/\r\n?/g, '\n'))
     ? ['ds-script', '<ds-sequence></ds-sequence>']
     : ['ds-system', ''];
