@@ -35,7 +35,7 @@ export function edit(file, from, to) {
 /** The arguments of a command, as documented. */
 function documented(name) {
   const page = readFileSync(join(root, 'docs/first-post.md'), 'utf8');
-  return new RegExp(`^npx ds-elements (${name} .*)$`, 'm').exec(page)[1].split(' ');
+  return new RegExp(`^ *npx ds-elements (${name} .*)$`, 'm').exec(page)[1].split(' ');
 }
 
 async function usePreview(tab, url, folder) {

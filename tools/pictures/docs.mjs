@@ -32,16 +32,26 @@ const times = {
   'ds-raft-cluster': 600,
   'ds-timeline': 5000,
   'ds-two-phase-commit': 100,
+  'figure-changed': 5000,
   figures: 5000,
   'readme-raft': 1000,
   'readme-ring': 500,
   'readme-script': 2999,
   'script-tiers': 5999,
   'scripts-with-state': 6999,
+  'story-attributes': 1000,
+  'story-own': 560,
+  'story-value': 4000,
 };
+
+/** Unless they have a time above, protocols and the examples of figures and scripts show their ending. */
+const showsEnding = (name) => /^(figure|script)-/.test(name) || protocolSlugs().includes(name.slice(3));
 
 /** The width in px of a picture that shows the layout of a phone. */
 const widths = { 'script-tiers': 390 };
+
+/** The greatest height in px of a picture that needs more than the usual window. */
+const heights = { 'story-compared': 1700 };
 
 /** Runs in the page. Without a time, it shows the figure's ending. */
 async function mount(markup, time, view) {
@@ -96,13 +106,13 @@ try {
   await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'dark' }]);
   for (const [name, markup] of examples.filter(isAsked)) {
     const width = widths[name] ?? 760;
-    await page.setViewport({ width, height: 1100 });
+    await page.setViewport({ width, height: heights[name] ?? 1100 });
     await page.goto(`${server.address}/tools/pictures/shots.html`);
     if (name === 'protocols') await page.addScriptTag({ url: '/cdn/protocols/chord-ring.js', type: 'module' });
     const height = await page.evaluate(
       mount,
       markup,
-      times[name] ?? (protocolSlugs().includes(name.slice(3)) ? null : 3000),
+      times[name] ?? (showsEnding(name) ? null : 3000),
       // The README shows what a reader with a GPU sees.
       name.startsWith('readme-') ? '3d' : '2d',
     );
