@@ -19,7 +19,7 @@ describe('llms.txt', () => {
     it(`has a title, a summary, a body without headings, and then only lists of links, in the ${place}`, () => {
       const blocks = blocksOf(llmsText(manifest, place));
       const outline = blocks.filter(({ level, nesting }) => level === 0 && nesting >= 0).map(({ tag }) => tag);
-      assert.match(outline.join(' '), /^h1 blockquote(?: (?:p|ul|table|code))+(?: h2 ul)+$/);
+      assert.match(outline.join(' '), /^h1 blockquote(?: (?:p|ul|ol|table|code))+(?: h2 ul)+$/);
       const lists = blocks.slice(blocks.findIndex(({ tag }) => tag === 'h2'));
       for (const { content } of lists.filter(({ type, level }) => type === 'inline' && level > 1))
         assert.match(content, /^\[[^\]]+\]\([^)\s]+\)(?:: .+)?$/);
