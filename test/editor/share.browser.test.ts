@@ -1,7 +1,6 @@
 /** The Share menu and the redirects, in the editor's page. */
 import { sendKeys } from '@web/test-runner-commands';
 import type { Diagram } from '../../src/authoring/story-lines.ts';
-import { scriptMomentAt } from '../../src/editor/preview/script-moment.ts';
 import type { Session } from '../../src/editor/session.ts';
 import { frameOf } from '../acceptance/visit.ts';
 import { assert } from '../assert.ts';
@@ -114,7 +113,7 @@ describe('the Share menu', () => {
     assert.deepEqual(await shown(), ['All steps', 'One', 'Two', 'Three']);
     // The cursor, and not the author, holds it at this moment.
     session.view.dispatch({ selection: { anchor: script.indexOf('Two') } });
-    await reopenAt(scriptMomentAt(session.post, session.figure!, script.indexOf('Two'))!);
+    await reopenAt(2600);
     assert.equal((await shown())[0], 'All steps');
   });
 

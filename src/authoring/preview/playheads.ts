@@ -1,4 +1,5 @@
 /** Carries the time and pause state of diagrams through an edit, or over to the elements that replace them. */
+import type { ReaderChanges } from '../../elements/base/playback/reader-changes.ts';
 import type { Diagram } from '../story-lines.ts';
 
 /** The attributes in the source that decide how a diagram opens. An edit to one must take effect. */
@@ -56,11 +57,13 @@ export class Playheads {
   }
 
   /** Starts a running diagram over with the markup that `write` gives it. Resolves once it is back at its time. */
-  async edit(element: Element, write: () => void): Promise<void> {
+  async edit(element: Element, write: () => void, choice?: ReaderChanges['choice']): Promise<void> {
     const diagram = element as Diagram;
     const before = this.#pending.get(diagram) ?? this.#read(diagram)!;
     const { session } = diagram.engine;
     diagram.engine.edit(write);
+    session.reader.choice = choice;
+    if (choice) session.restart();
     diagram.pause();
     const opening = { ...before.opening, time: diagram.getAttribute('time') };
     const keepsTime = opening.time === before.opening.time;

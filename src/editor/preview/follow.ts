@@ -3,7 +3,7 @@ import type { LineMoment, Report } from '../check/report.ts';
 import { replacesMost } from '../drafts/keeper.ts';
 import { figureAt } from '../post/post.ts';
 import type { Session } from '../session.ts';
-import { scriptMomentAt } from './script-moment.ts';
+import { scriptRowAt } from './script-row.ts';
 
 interface Target {
   readonly figure: number;
@@ -38,11 +38,13 @@ export function follow(session: Session): void {
     const { head } = view.state.selection.main;
     const target = targetAt(report, view.state.doc.lineAt(head).number);
     const figure = target?.figure ?? figureAt(post, head);
-    const ms = target?.moment.ms ?? (figure >= 0 ? scriptMomentAt(post, post.figures[figure]!, head) : undefined);
-    const key = [figure, target?.step, ms].join();
+    const ms = target?.moment.ms;
+    const row = ms === undefined && figure >= 0 ? scriptRowAt(post, post.figures[figure]!, head) : undefined;
+    const key = [figure, target?.step, ms, row].join();
     if (key === last) return;
     last = key;
     if (target && target.step >= 0) await preview.call('showStep', figure, target.step);
+    else if (row !== undefined) await Promise.all([preview.reveal(figure), preview.call('showRow', figure, row)]);
     else if (figure >= 0) await Promise.all([preview.reveal(figure), ms !== undefined && preview.seek(figure, ms)]);
   }
 

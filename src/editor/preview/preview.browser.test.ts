@@ -2,6 +2,8 @@ import { assert } from '../../../test/assert.ts';
 import { closeEditors, openEditor } from '../../../test/editor/page.ts';
 import { closePreviews, openPreview } from '../../../test/editor/preview.ts';
 import { frames, until } from '../../../test/until.ts';
+import { rowOf } from '../../models/script/model.ts';
+import type { ScriptState } from '../../models/script/model.ts';
 
 const ring = (id: string): string => `<ds-hash-ring id="${id}" view="2d" scenario="none" servers="4" until="20s" paused>
   <ds-at time="2s" do="crash s1"></ds-at>
@@ -14,6 +16,15 @@ const steps = (
   <p>After <ds-slider for="${id}" name="servers" values="4; 5; 6">Servers</ds-slider></p>
 </div>\n`;
 const chart = '<ds-system view="2d" paused><pre>flowchart LR\nusers --> api[Orders]\napi --> db</pre></ds-system>';
+const shop = `<ds-script id="shop" view="2d" state auto-pace><pre>sequenceDiagram
+  Shop->>DB: Sell two
+  alt No check
+    Note over DB: Both are sold
+  else Check first
+    DB->>Shop: Sold out
+    Note over DB: stock = 0
+    Shop->>DB: Order more
+  end</pre></ds-script>`;
 
 let shared: Awaited<ReturnType<typeof openPreview>> | undefined;
 
@@ -203,4 +214,36 @@ describe('the preview', () => {
       assert.equal(session.selected, 1);
     }
   });
+
+  it('shows the branch at the cursor, also while its line is edited', async () => {
+    const { session } = await openEditor(shop);
+    const shows = (time: number, value: string) =>
+      until(async () => {
+        const state = await session.preview.state(0);
+        return state.time === time && JSON.stringify(state.readouts).includes(value);
+      }, value);
+    const from = shop.indexOf('0\n');
+    session.reveal(from);
+    await shows(3600, '"stock":');
+    session.view.dispatch({ changes: { from, to: from + 1, insert: 'empty' } });
+    await shows(3600, '"stock":"empty"');
+    session.reveal(shop.indexOf('Both'));
+    await until(async () => !(await session.preview.call('isPlayedWith', 0)), 'the first branch');
+  });
+
+  for (const [kind, text] of Object.entries({
+    'changes in place': shop,
+    'is replaced': `${shop}<ds-value for="shop" name="DB.stock">?</ds-value>`,
+    'has reading steps': `${shop.replace(' auto-pace', '')}<p data-ds-for="shop" data-ds-time="3s" data-ds-until="3600ms">Sold</p>`,
+  }))
+    it(`keeps the branch of a row in a script that ${kind}`, async () => {
+      const { preview, one, edit } = await sharedPreview(text);
+      const lastText = () => rowOf(one('#shop').engine.session.state as ScriptState)?.text;
+      await preview.call('showRow', 0, 6);
+      assert.equal(lastText(), 'Order more');
+      await edit('Order more', 'Order ten');
+      assert.deepEqual([(await preview.state(0)).time, lastText()], [4600, 'Order ten']);
+      await (text.includes('data-ds-for') ? preview.call('showStep', 0, 0) : preview.seek(0, 3600));
+      assert.equal(lastText(), 'Both are sold');
+    });
 });

@@ -22,7 +22,7 @@ export interface ShareOptions {
   readonly index: number;
   readonly title: string;
   /** `isHeld` says that the user paused it there. */
-  shown(): Promise<Shown & { readonly isHeld: boolean }>;
+  shown(): Promise<Shown & { readonly isHeld: boolean; readonly isAtCursor?: boolean }>;
   /** What the check has found so far. */
   warnings?(): readonly string[];
 }
@@ -136,7 +136,7 @@ class ShareMenu {
   async #image(type: ImageType, signal: AbortSignal): Promise<File> {
     const { post, index, title } = this.#options;
     const shown = await this.#options.shown();
-    this.#atMoment ??= shown.isHeld || shown.copy !== '';
+    this.#atMoment ??= shown.isHeld || (shown.copy !== '' && !shown.isAtCursor);
     const blob = await drawPicture(orderFor(post, index, shown, type, this.#atMoment), type, signal);
     return new File([blob], fileName(title, post.figures[index]!.tag, type), { type: blob.type });
   }

@@ -1,6 +1,6 @@
 /** Connects the Share menu to the editor. */
 import { currentReport } from '../check/status.ts';
-import { scriptMomentAt } from '../preview/script-moment.ts';
+import { scriptRowAt } from '../preview/script-row.ts';
 import type { Session } from '../session.ts';
 import { openShareMenu } from './menu.ts';
 import { checkWarnings } from './warnings.ts';
@@ -16,8 +16,9 @@ export function share(session: Session): void {
       throw new Error('There is no figure to draw. Correct the text first.');
     const now = await preview.call('shown', selected);
     // The cursor also pauses a script, at whichever line was typed or pasted last.
-    const isAtCursor = now.timeMs === scriptMomentAt(post, figure, session.view.state.selection.main.head);
-    return { ...now, isHeld: now.isUnderway && !isAtCursor && !(await wasPlaying) };
+    const row = scriptRowAt(post, figure, session.view.state.selection.main.head);
+    const isAtCursor = row !== undefined && (await preview.call('isAtRow', selected, row));
+    return { ...now, isAtCursor, isHeld: now.isUnderway && !isAtCursor && !(await wasPlaying) };
   }
 
   const title = figure?.attributes.get('label') || (figure?.id ?? '');

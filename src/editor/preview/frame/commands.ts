@@ -11,13 +11,15 @@ import {
 import { showTrial } from '../../panels/review/frame.ts';
 import { setPlaying, shown } from '../../share/frame.ts';
 import { show } from './page.ts';
-import { reveal, seek, showStep, state } from './playback.ts';
+import { isAtRow, reveal, seek, showRow, showStep, state } from './playback.ts';
 import { embed, setTheme } from './surroundings.ts';
 
 export const commands = {
   show,
   embed,
   showStep,
+  showRow,
+  isAtRow,
   setTheme,
   seek,
   reveal,

@@ -1,7 +1,9 @@
-/** Carries the time, and the reading step, of diagrams through an edit, or over to the elements that replace them. */
+/** Carries the time, reading step and branches of diagrams through an edit, or over to the elements that replace them. */
 import type { Patch } from '../../../authoring/preview/patch.ts';
 import { Playheads, tagOf } from '../../../authoring/preview/playheads.ts';
 import { isHiddenScene } from '../../../elements/base/page/scene.ts';
+import { branchesOf, setBranches } from './branches.ts';
+import type { Branches } from './branches.ts';
 import { allFigures, setRestore, startedDiagram } from './figures.ts';
 import { restAtStep } from './steps.ts';
 
@@ -9,6 +11,7 @@ interface Place {
   readonly step: number;
   /** The time that the author went to. Null if it is the step's own, which an edit may change. */
   readonly timeMs: number | null;
+  readonly branches: Branches;
 }
 
 const playheads = new Playheads();
@@ -19,9 +22,10 @@ const keyOf = (figure: Element): string => `${tagOf(figure)} ${figure.id}`;
 
 function placeOf(figure: Element): Place | undefined {
   const diagram = startedDiagram(figure);
-  if (!diagram?.engine.readingSteps.current || isHiddenScene(diagram)) return undefined;
+  const branches = branchesOf(figure);
+  if (!diagram || !(diagram.engine.readingSteps.current ?? branches) || isHiddenScene(diagram)) return undefined;
   const { stepDriver, touched } = diagram.engine.session;
-  return { step: stepDriver.index, timeMs: stepDriver.isInStep || touched ? null : diagram.currentTime };
+  return { step: stepDriver.index, timeMs: stepDriver.isInStep || touched ? null : diagram.currentTime, branches };
 }
 
 async function returnTo(figure: Element, place: Place, resumed: Promise<void>): Promise<void> {
@@ -29,6 +33,7 @@ async function returnTo(figure: Element, place: Place, resumed: Promise<void>): 
   await resumed;
   const diagram = startedDiagram(figure);
   if (diagram) await restAtStep(diagram, place.step);
+  if (diagram && place.branches) setBranches(diagram, place.branches);
   if (place.timeMs !== null) await diagram?.seek(place.timeMs);
   pending.delete(figure);
 }
@@ -45,5 +50,5 @@ export function keepMoments({ removed, added, edits, apply }: Patch, edited: rea
     const place = places.get(keyOf(figure));
     if (resumed) setRestore(figure, place ? returnTo(figure, place, resumed) : resumed);
   }
-  for (const [diagram, write] of edits) setRestore(diagram, playheads.edit(diagram, write));
+  for (const [diagram, write] of edits) setRestore(diagram, playheads.edit(diagram, write, branchesOf(diagram)));
 }

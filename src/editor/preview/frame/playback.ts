@@ -3,6 +3,8 @@ import { elementOf } from '../../../authoring/preview/playheads.ts';
 import { isHiddenScene } from '../../../elements/base/page/scene.ts';
 import { coveredBy } from '../../../elements/base/place/reading-line.ts';
 import type { Readouts } from '../../../story/concept.ts';
+import { branchesOf, setBranches } from './branches.ts';
+import type { Branches } from './branches.ts';
 import { diagramAt, elementAt } from './figures.ts';
 import { restAtStep, stepsOf } from './steps.ts';
 
@@ -18,14 +20,34 @@ export async function state(figure: number): Promise<FigureState> {
   return { time, playing, readouts };
 }
 
-export async function seek(figure: number, ms: number): Promise<void> {
+export async function seek(figure: number, ms: number, branches?: Branches): Promise<void> {
   const diagram = await diagramAt(figure);
   const { readingSteps, session } = diagram.engine;
   // Otherwise a step that is about to take over would undo the seek.
   if (readingSteps.all.length > 0) await restAtStep(diagram, session.stepDriver.index);
   diagram.pause();
+  if (branches ?? branchesOf(diagram)) setBranches(diagram, branches);
   // The text describes the first branch, whatever the author has tried in the picture.
   await diagram.seek(ms, diagram.branches[0]?.id);
+}
+
+/** Only scripts need this code, so it loads on demand. */
+async function momentOfRow(figure: number, row: number) {
+  const { scriptMomentOf } = await import('../script-moment.ts');
+  const diagram = await diagramAt(figure);
+  return { diagram, ...scriptMomentOf(diagram.engine.session.recipe, row) };
+}
+
+/** Shows a row of a script, on the branches that contain it. */
+export async function showRow(figure: number, row: number): Promise<void> {
+  const { diagram, ms, vary } = await momentOfRow(figure, row);
+  if (!vary) setBranches(diagram, undefined);
+  await seek(figure, ms, vary && { name: 'cursor', vary });
+}
+
+export async function isAtRow(figure: number, row: number): Promise<boolean> {
+  const { diagram, ms } = await momentOfRow(figure, row);
+  return diagram.currentTime === ms;
 }
 
 /** The space above what is scrolled to, in px. */
