@@ -9,6 +9,15 @@ const headStartMs = 100;
 
 const requested = new Set<string>();
 
+/** The script that is the loader, or that imports it. */
+const loaderTag = (): HTMLScriptElement | undefined =>
+  document.querySelector<HTMLScriptElement>('script[data-ds-files]') ??
+  [...document.scripts].find(({ src }) => /\/ds-elements(?:[.@][^/?]*)?(?:\?|$)/.test(src)) ??
+  [...document.scripts].find(({ type, text }) => type === 'module' && text.includes('ds-elements'));
+
+/** The best guess if another file imports the loader. */
+const anyNonce = (): string => document.querySelector<HTMLScriptElement>('script[nonce]')?.nonce ?? '';
+
 /** Downloads and compiles a module. Unlike `import()`, this does not run it, which would hold up the first picture. */
 function request(file: string): void {
   // This follows an import map.
@@ -21,8 +30,9 @@ function request(file: string): void {
   // A failure is left to the import that needs the file.
   Object.assign(link, { rel: 'modulepreload', href, onload: remove, onerror: remove });
   link.setAttribute('fetchpriority', 'low');
-  // An import inherits its script's nonce, but a link does not.
-  link.nonce = document.querySelector<HTMLScriptElement>('script[nonce]')?.nonce ?? '';
+  // An import inherits these from its script, but a link does not.
+  const { crossOrigin = null, referrerPolicy = '', nonce = anyNonce() } = loaderTag() ?? {};
+  Object.assign(link, { crossOrigin, referrerPolicy, nonce });
   document.head.append(link);
 }
 
