@@ -6,6 +6,7 @@ import type { ErrorDetail } from '../../../src/elements/base/events.ts';
 import { forgetWarnings } from '../../../src/elements/base/checks/problems.ts';
 import { translator } from '../../../src/story/text/strings.ts';
 import '../../../src/elements/hash-ring/ds-hash-ring.ts';
+import '../../../src/elements/script/ds-script.ts';
 import '../../../src/elements/value/ds-value.ts';
 import { valueText } from '../../../src/story/text/value-text.ts';
 import { onlyNodes } from '../../../src/story/text/names.ts';
@@ -49,6 +50,35 @@ describe('ds-value', () => {
     await figure.seek(0);
     await until(() => seen(box) === 'a sixth', 'its own text');
   });
+
+  for (const time of ['', 'time="1s"']) {
+    it(`follows an edit to a paused script ${time}`, async () => {
+      const source = (price: number) => `sequenceDiagram\nNote over DB: price = ${price}\nShop->>DB: Read`;
+      const box = place(`<ds-value for="shop" name="DB.price" ${time}></ds-value>
+        <ds-script id="shop" view="2d" state paused><pre>${source(10)}</pre></ds-script>`);
+      await box.querySelector('ds-script')!.ready;
+      await until(() => seen(box) === '10', 'the first price');
+      // An update that is still due from the start could show one edit by chance.
+      for (const price of [11, 12]) {
+        box.querySelector('pre')!.textContent = source(price);
+        await until(() => seen(box) === String(price), 'the edited price');
+      }
+      box.querySelector('ds-script')!.source = source(13);
+      await until(() => seen(box) === '13', 'the price of the new source');
+    });
+
+    it(`follows a setting of a paused diagram ${time}`, async () => {
+      const box = place(
+        `<ds-value for="ring" name="servers" ${time}></ds-value>${ring().replace('server-joins', 'none')}`,
+      );
+      const figure = box.querySelector('ds-hash-ring')!;
+      await figure.ready;
+      for (const servers of ['5', '6', '7']) {
+        figure.setAttribute('servers', servers);
+        await until(() => seen(box) === servers, `${servers} servers`);
+      }
+    });
+  }
 
   it('updates as soon as a seek finishes, including in notes', async () => {
     const note = '<ds-note time="3s">It took <ds-value name="lastMove.count">some</ds-value> keys.</ds-note>';

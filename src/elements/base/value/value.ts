@@ -5,6 +5,7 @@ import type { TemplateResult } from 'lit';
 import type { Plain } from '../../../models/kernel/model.ts';
 import { LinkedDiagrams } from '../linked-diagrams.ts';
 import type { Diagram } from '../linked-diagrams.ts';
+import type { Changes } from '../changes.ts';
 import { Companion } from '../companion.ts';
 import { define } from '../page/define.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
@@ -34,7 +35,7 @@ type ReadoutSource = Diagram & {
   measures(): Promise<Measures>;
   readonly nameOf: DisplayNames;
   idOf(name: string): string;
-  readonly engine?: { readonly session: { readChildren(): void } };
+  readonly engine?: { readonly session: { readChildren(): void }; readonly context: { readonly changes: Changes } };
 };
 
 /**
@@ -98,6 +99,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
   #timer: ReturnType<typeof setTimeout> | null = null;
   #lastLook = -Infinity;
   #held: Readouts | undefined;
+  #stopListening: (() => void) | undefined;
 
   /** @internal In an answer, it shows the readouts that selected the answer, wherever the playhead is. */
   hold(readouts: Readouts): void {
@@ -128,6 +130,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    this.#stopListening?.();
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
   }
@@ -145,6 +148,11 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
   #meant(): void {
     const diagram = this.#diagram;
     this.#measures = null;
+    this.#stopListening?.();
+    // An edit fires no event unless it moves the playhead.
+    this.#stopListening = diagram?.engine?.context.changes.listen((change) => {
+      if (change === 'restart' || change === 'jump') this.#soon();
+    });
     this.#complain('for', this.#linked.links[0]?.problem ? missingDiagram(this, this.for) : null);
     if (!diagram) {
       this.#complain('name', null);
@@ -191,7 +199,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
     const diagram = this.#diagram;
     const measures = this.#measures;
     if (!diagram || !measures || !this.isConnected) return;
-    this.#lastLook = performance.now();
+    const look = (this.#lastLook = performance.now());
     this.#complain('end', unclosedValue(this));
     const name = this.name.trim();
     const entry = entryOf(name, measures);
@@ -209,7 +217,8 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
     if (entry === undefined || !Number.isFinite(time)) return sayOf(this.#held ?? diagram.readouts);
     diagram.readoutsAt(time).then(
       (readouts) => {
-        if (diagram !== this.#diagram || time !== this.time || name !== this.name.trim()) return;
+        if (look !== this.#lastLook || diagram !== this.#diagram || time !== this.time || name !== this.name.trim())
+          return;
         // Check only the first value, since later ones may reflect the reader's actions.
         const phrase = this.#said === null && staleText(this, this.#format(readouts));
         if (phrase)
