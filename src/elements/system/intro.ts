@@ -5,11 +5,11 @@ import { memoized } from '../../models/kernel/memoized.ts';
 import { isEmpty } from '../../models/system/config.ts';
 import type { Configured } from '../../models/system/configuration/index.ts';
 import { analysisOf, analyze } from '../../models/system/verdicts/index.ts';
-import { downstreamOf } from '../../models/system/verdicts/traffic.ts';
+import { downstreamOf, isDecision } from '../../models/system/verdicts/traffic.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import { isOwnSystem, systemOf } from './description.ts';
 import { isFounded } from './metrics.ts';
-import type { Id } from './system.types.ts';
+import type { Id, SystemMoment } from './system.types.ts';
 
 /**
  * The part whose crash has the largest effect that is certain. Among equals it is the furthest from the clients, whose
@@ -25,7 +25,7 @@ function choose(system: Configured) {
   const candidates = [...downstreamOf(system.config, senders)].reverse().flatMap((at) => {
     const part = system.config.nodes[at]!;
     const { effect, stopsEverything, clients } = verdictOn(at);
-    if (part.kind === 'clients' || effect === 'unknown') return [];
+    if (part.kind === 'clients' || effect === 'unknown' || isDecision(system, part.id)) return [];
     const named = clients.find((each) => each.effect === effect && !analysis.unnamed.includes(each.at));
     // That a producer waits for its queue surprises readers, which distracts from the story.
     const weight =
@@ -39,6 +39,10 @@ function choose(system: Configured) {
 const choiceIn = memoized(choose);
 
 export const partToCrash = (values: SettingValues): ReturnType<typeof choose> => choiceIn(systemOf(values));
+
+/** Without the caption, which may be screens away, the built-in crash would pass for news. */
+export const isWhatIf = ({ settings }: SystemMoment, at: number | undefined): boolean =>
+  settings['scenario'] === 'intro' && isOwnSystem(settings) && partToCrash(settings)?.at === at;
 
 const openMs = 1000;
 const crashMs = 4000;

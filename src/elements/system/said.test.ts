@@ -6,6 +6,11 @@ import { pictureOf } from '../../story/picture/picture-of.ts';
 import { onlyNodes } from '../../story/text/names.ts';
 import { translator } from '../../story/text/strings.ts';
 import { nodeLabel } from '../../story/text/node-label.ts';
+import { systemOf } from './description.ts';
+import { crashTable } from './explain/crash-table.ts';
+import './explain/index.ts';
+import { findSuspectedProblems } from './explain/warnings.ts';
+import { partToCrash } from './intro.ts';
 import './graph/index.ts';
 import { concept } from './system.concept.ts';
 import { inspect } from './system.inspector.ts';
@@ -53,6 +58,17 @@ describe('the built-in crash', () => {
     assert.equal(statusIn('users > api', 'none'), 'api is down.');
   });
 
+  it('is a question on its sign, which may be screens away from the caption', () => {
+    const signOf = (part: string, scenario: string) => {
+      const moment = momentAt(2, { flow: chart('users --> api -.-> db'), scenario, actions: [at(1, 'crash', part)] });
+      return pictureOf(concept, moment as never).labels.find(({ id }) => id === `${part}/fault`)!.text;
+    };
+    assert.deepEqual(
+      [signOf('api', 'intro'), signOf('db', 'intro'), signOf('api', 'none')],
+      ['What if it crashes?', 'Down', 'Down'],
+    );
+  });
+
   it('stays a what-if when the author rewords the status', () => {
     addStrings('en-NZ', { 'system.down': '{name} is offline.' });
     const moment = momentAt(2, { flow: 'users > api', scenario: 'intro', actions: [at(1, 'crash', 'api')] });
@@ -98,6 +114,14 @@ describe('a part that is a client only because nothing calls it', () => {
       assert.equal(table(seen(flow)).rows[0]![1], isNamed ? 'Client' : 'Client (guessed)');
     });
 
+  it('has a neutral body, until the author confirms it', () => {
+    const bodyIn = (flow: string, parts = {}) => pictureOf(concept, seen(flow, 0, parts) as never).nodes[0]!.body;
+    assert.deepEqual(
+      [bodyIn(text), bodyIn(text, { logos: 'kind=clients' }), bodyIn('users --> pod')],
+      ['record', 'phone', 'phone'],
+    );
+  });
+
   it('is not named by the events of its requests', () => {
     const moment = seen(text);
     for (const type of ['system.request', 'system.surge']) {
@@ -117,6 +141,47 @@ describe('a part that is a client only because nothing calls it', () => {
     ])
       assert.match(words, /Client \(guessed\)/);
     assert.equal(table(seen(text, 1, { logos: 'kind=clients' })).rows[0]![1], 'Client');
+  });
+});
+
+describe('the clients of a flowchart', () => {
+  it('are marked as an example only if they were added', () => {
+    const nameIn = (text: string) =>
+      pictureOf(concept, seen(text, 0) as never).labels.find(({ id }) => id === 'clients/name')!.text;
+    assert.match(nameIn('api --> db'), /^clients\s\(example\)$/);
+    assert.equal(nameIn('clients --> api --> db'), 'clients');
+  });
+});
+
+describe('a flowchart of a process', () => {
+  const around = (node: string): string => `a[Scanned invoices] --> b[Text extraction] --> ${node} d[Monthly report]`;
+  const subjectOf = (text: string, parts = {}) => ({
+    ...systemOf(settingsOf({ flow: chart(text), parts })),
+    seed: '1',
+    text: translator('en'),
+    nameOf: (id: string) => id,
+  });
+  const notedIn = async (text: string, parts = {}) =>
+    (await findSuspectedProblems(subjectOf(text, parts), 0, {})).find(({ about }) => about === 'process')?.parts;
+
+  for (const node of ['c{Readable?}', 'c{Readable}', 'c{In Redis}', 'c@{ shape: decision, label: "Readable?" }'])
+    it(`never crashes the decision ${node}, and names it in a note`, async () => {
+      const text = `users --> ${around(`${node} -->|yes|`)}\nc -->|no| e[Manual review]`;
+      assert.ok(/^[ab]$/.test(partToCrash(settingsOf({ flow: chart(text) }))!.part.id));
+      assert.deepEqual(await notedIn(text), ['c']);
+    });
+
+  it('has no row for a decision among its crashes', async () => {
+    const { crashes } = await crashTable(subjectOf(around('c{Readable?} -->')), {});
+    assert.equal(crashes.map(({ part }) => part).join(), 'b,d');
+  });
+
+  it('gets a note without a decision, if no node is known as a part', async () =>
+    assert.deepEqual(await notedIn(around('c[Sorting] -->')), ['a', 'b', 'c', 'd']));
+
+  it('gets no note for a diamond that its name or the author calls a part', async () => {
+    assert.equal(await notedIn(around('c{Load Balancer} -->')), undefined);
+    assert.equal(await notedIn(around('c{Readable?} -->'), { c: 'kind=service' }), undefined);
   });
 });
 

@@ -8,8 +8,7 @@ import type { SystemMoment } from './system.types.ts';
 
 /** The kind of a part, marked as a guess. Undefined if its name, its shape or the author says it. */
 export function guessedKind({ settings, text }: SystemMoment, part: NodeConfig): string | undefined {
-  const described = systemOf(settings).source.nodes.get(part.id);
-  if (!described || !isKindGuessed(described)) return undefined;
+  if (!isKindGuessed(systemOf(settings).source.nodes.get(part.id))) return undefined;
   return text('system.guess.default', { kind: text(roleWord(roleOfKind(part))) });
 }
 

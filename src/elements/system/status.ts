@@ -5,7 +5,7 @@ import type { Finding, FindingKey } from '../../models/system/diagnosis/finding.
 import type { Sentence } from '../../story/concept.ts';
 import { liveWords } from '../../story/languages/en/system.ts';
 import { isOwnSystem } from './description.ts';
-import { partToCrash } from './intro.ts';
+import { isWhatIf } from './intro.ts';
 import { isFounded } from './metrics.ts';
 import { analysisAt, doubtfulPart } from './outage.ts';
 import type { Key, SystemMoment } from './system.types.ts';
@@ -35,10 +35,6 @@ function certainEffect(moment: SystemMoment, at: number): string | undefined {
   const names = named.map((each) => nameOf(each.at));
   return names[0] && text(`system.effect-${effect}`, { name: nameOf(at), clients: names.join(text.comma) });
 }
-
-/** Without the caption, which a screen reader may not reach, the built-in crash would sound like news. */
-const isWhatIf = ({ settings }: SystemMoment, at: number | undefined): boolean =>
-  settings['scenario'] === 'intro' && isOwnSystem(settings) && partToCrash(settings)?.at === at;
 
 function wordsOf(moment: SystemMoment, finding: Finding, headline: Finding): string | [] {
   const { state, settings, name, text } = moment;

@@ -12,6 +12,7 @@ import type { ActionSpec, Verb } from '../../story/action-spec.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import { faultActions } from '../../story/text/faults.ts';
 import { systemOf } from './description.ts';
+import { isDecision } from '../../models/system/verdicts/traffic.ts';
 import { partToCrash } from './intro.ts';
 import type { Id, SystemMoment } from './system.types.ts';
 
@@ -60,8 +61,11 @@ const trigger = (action: SystemAction, label: Id): Spec =>
   });
 
 /** The part of the default story or, if no crash has a certain effect, any part. */
-const crashTarget = (settings: SettingValues): string =>
-  (partToCrash(settings)?.part ?? systemOf(settings).config.nodes.find(({ kind }) => kind !== 'clients'))?.id ?? '';
+function crashTarget(settings: SettingValues): string {
+  const system = systemOf(settings);
+  const first = system.config.nodes.find(({ id, kind }) => kind !== 'clients' && !isDecision(system, id));
+  return (partToCrash(settings)?.part ?? first)?.id ?? '';
+}
 
 const crashOf = (settings: SettingValues) => triggerOf(settings) ?? { target: crashTarget(settings) };
 

@@ -5,12 +5,14 @@ import { isOverloaded, hotReplica } from '../../../models/system/measures/rates.
 import { isSharded } from '../../../models/system/fleet/shards.ts';
 import { isFrozen, isStarting, replicasOf } from '../../../models/system/requests/reach.ts';
 import type { Replica } from '../../../models/system/state.ts';
+import { isKindGuessed } from '../../../models/system/verdicts/traffic.ts';
 import { bodyOf as measured, hasBody } from '../../../scene/bodies/body.ts';
 import type { BodyName } from '../../../scene/bodies/body.ts';
 import type { NodeMark, Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { bodyOf } from '../../../story/picture/bodies.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
+import { systemOf } from '../description.ts';
 import type { Design } from './design.ts';
 import { BODY, SLOTS_DEPTH } from './footprints.ts';
 import type { Part } from './inputs.ts';
@@ -91,7 +93,9 @@ function shapeOf(moment: SystemMoment, part: Part, role: Role, isAlone: boolean,
   const { config, place } = part;
   const isOfTwo = moment.state.config.nodes.length === 2;
   const chosen = bodyOf(moment, config.id, role) ?? bodyOf(moment, config.id, roleOfKind(config));
-  const standard = role === 'sidecar' ? 'gate' : ROLES[role].form;
+  // A source that is only guessed may be a document or a first step, so it is not drawn as a phone.
+  const isGuess = role === 'client' && isKindGuessed(systemOf(moment.settings).source.nodes.get(config.id));
+  const standard = role === 'sidecar' ? 'gate' : isGuess ? 'record' : ROLES[role].form;
   // A body that stands alone on its terrace may spread into the margin.
   const room = chosen && isAlone && place.form.size > 1 ? 1.25 : 1;
   // Those who gave up stand beside a person, at the same size.

@@ -22,10 +22,11 @@ import { drawLinkTraffic, drawPartTraffic, drawRateLimit, drawStragglers } from 
 import { note } from './note.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { Key, SystemMoment } from '../system.types.ts';
+import { isWhatIf } from '../intro.ts';
 import { isFounded } from '../metrics.ts';
 
 /** The most serious fault of a part. */
-function partFault(recent: TimeWindow, at: number): FaultLabel | undefined {
+function partFault(recent: TimeWindow, at: number, moment: SystemMoment): FaultLabel | undefined {
   if (isEmpty(recent.state.config.nodes[at]!)) return { key: 'empty', role: 'muted' };
   const replicas = replicasOf(recent.state, at);
   const affecting = (
@@ -36,15 +37,12 @@ function partFault(recent: TimeWindow, at: number): FaultLabel | undefined {
     count === 0
       ? undefined
       : { key: count === replicas.length ? key : `${key}-part`, role, values: { count, replicas: replicas.length } };
+  const down = replicas.filter(({ up }) => !up);
   const stopped =
     absenceFault(recent, at) ??
-    affecting(
-      'down',
-      'fail',
-      replicas.filter(({ up }) => !up),
-    ) ??
+    affecting('down', 'fail', down) ??
     affecting('frozen', 'warn', replicas.filter(isFrozen));
-  if (stopped) return stopped;
+  if (stopped) return stopped.key === 'down' && isWhatIf(moment, at) ? { ...stopped, key: 'what-if' } : stopped;
   if (
     (['requestLimit', 'messageLimit', 'fanOutLimit', 'paceLimit'] as const).some((limit) => recent.part(at, limit) > 0)
   )
@@ -149,7 +147,7 @@ export function drawPartFaults(
     const policy = drawPartTraffic(recent, at, layout, hasBin, picture);
     const limit = drawRateLimit(recent, at, layout, picture);
     const fault =
-      partFault(recent, at) ??
+      partFault(recent, at, moment) ??
       loadFault(recent, at) ??
       [backlogFault(recent, at), policy, stragglers, errorFault(moment, layout, at), limit].find(Boolean) ??
       otherwise?.(at) ??

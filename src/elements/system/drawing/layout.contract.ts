@@ -23,6 +23,8 @@ export interface Cards {
   readonly isShared: (point: Floor) => boolean;
   /** Names, further label lines, zone titles and link labels. */
   readonly labels: readonly LabelMark[];
+  /** The ids of the links whose label has a place. */
+  readonly labelled: ReadonlySet<string>;
   /** For each part, an empty label if its card has room for a live value. */
   readonly badges: readonly (LabelMark | undefined)[];
 }

@@ -44,13 +44,9 @@ describe('the flowchart picture', () => {
   });
 
   it('shows the replica count only once', () => {
-    const { state, settings } = chart('users --> api[API x3]', 0, { parts: { api: 'workers=20' } });
-    const { nodes } = contentOf(
-      state.config,
-      systemOf(settings).source,
-      onlyNodes((id) => (id === 'api' ? 'API x3' : id)),
-      false,
-    );
+    const moment = chart('users --> api[API x3]', 0, { parts: { api: 'workers=20' } });
+    const name = onlyNodes((id) => (id === 'api' ? 'API x3' : id));
+    const { nodes } = contentOf({ ...moment, name }, systemOf(moment.settings).source);
     assert.equal(nodes[1]!.heading, 'API\u00a0×\u00a03');
   });
 });

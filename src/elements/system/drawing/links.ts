@@ -113,10 +113,10 @@ export function drawLink(
       picture.paint({ form: 'area', id: `${own}/${end}`, tone, over: true, points: [way[0]!, ...wings] });
     }
   });
-  // The layout labels every link but a loop, or else none. An ellipsis shows where a label is left out.
+  // The layout has no place for the label of a loop. An ellipsis shows where a label is left out.
   const isLoop = link.from === link.to;
   const isShown = isLoop || [link.id, nodes[link.from]!.id, nodes[link.to]!.id].includes(moment.selected ?? '');
-  const isLeftOut = isLoop || !layout.cards?.labels.some((label) => label.id.endsWith('/label'));
+  const isLeftOut = isLoop || !layout.cards?.labelled.has(link.id);
   if (link.label !== '' && isLeftOut && (isShown || layout.cards))
     picture.label({
       id: `${id}/label`,

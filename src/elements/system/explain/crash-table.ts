@@ -1,7 +1,7 @@
 /** Describes each part's crash in the one reading that the simulation runs. */
 import type { Kind } from '../../../models/system/config.ts';
 import { assumedNumbers } from '../../../models/system/configuration/assumed.ts';
-import { sendersOf } from '../../../models/system/verdicts/traffic.ts';
+import { isDecision, sendersOf } from '../../../models/system/verdicts/traffic.ts';
 import { strings } from '../../../story/languages/en/what-if.ts';
 import { allOf } from '../../../story/text/lists.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
@@ -177,7 +177,9 @@ function crashOf(subject: Subject, at: number, { effects, period }: CrashRuns): 
 
 export async function crashTable(subject: Subject, options: TrialOptions): Promise<CrashTable> {
   const { config, seed, text } = subject;
-  const parts = config.nodes.flatMap(({ kind, replicas }, at) => (kind === 'clients' || replicas === 0 ? [] : at));
+  const parts = config.nodes.flatMap(({ id, kind, replicas }, at) =>
+    kind === 'clients' || replicas === 0 || isDecision(subject, id) ? [] : at,
+  );
   const runs = await runCrashes(config, seed, parts, options);
   const { period } = runs;
   const from = (period.from - crashMs) / 1000;

@@ -1,6 +1,7 @@
 /** Signs that a system behaves differently from what its author intended. None is necessarily a mistake. */
 import type { LinkConfig } from '../../../models/system/config.ts';
 import { backlogOf, laggingConsumer, queuesOf } from '../../../models/system/measures/backlog.ts';
+import { isDecision, isKindGuessed } from '../../../models/system/verdicts/traffic.ts';
 import { listOf } from './crash-table.ts';
 import { runCrashes } from './crashes.ts';
 import type { Effects } from './effects.ts';
@@ -12,7 +13,7 @@ import type { Id } from '../system.types.ts';
 import type { KeyIn } from '../../../story/languages/words.ts';
 
 export interface SuspectedProblem {
-  readonly about: 'idle' | 'database' | 'overload';
+  readonly about: 'idle' | 'database' | 'overload' | 'process';
   /** The ids of the affected parts. */
   readonly parts: readonly string[];
   readonly text: string;
@@ -73,6 +74,13 @@ async function overloadedParts(
   return [...new Set(parts)];
 }
 
+/** The decisions of a chart, or all its nodes if it has several and none is known as a part of a system. */
+function processSteps(subject: Subject): readonly string[] {
+  const drawn = [...subject.source.nodes].filter(([, { isAdded }]) => !isAdded);
+  const isUnknown = drawn.length > 3 && drawn.every(([, part]) => isKindGuessed(part));
+  return drawn.map(([id]) => id).filter((id) => isUnknown || isDecision(subject, id));
+}
+
 const sideEffects = ['backlogs', 'undelivered', 'starved', 'overloaded', 'substitutes'] as const;
 
 const changesNothing = (effects: Effects): boolean =>
@@ -112,6 +120,7 @@ export async function findSuspectedProblems(
   const query = inputs.find(({ kind }) => kind !== 'replication') ?? inputs[0];
   const key = Number.isFinite(firstActionMs) ? 'early-overload' : 'overload';
   return [
+    ...suspect('process', processSteps(subject), subject),
     ...suspect('overload', overloaded, subject, key, { seconds: firstActionMs / 1000 }),
     ...suspect('idle', linked, subject, 'idle', example(linksOf(linked[0])[0], { kind: 'drawn' })),
     ...suspect('idle', unlinked, subject, 'unlinked'),

@@ -41,27 +41,15 @@ const cardShapes = [
 ] as const;
 
 /** Ordered by cost. */
-function stylesFor({
-  nodes,
-  links,
-}: Content): readonly (Style & { readonly cost: number; readonly panningCost: number })[] {
-  const options = (isPresent: boolean, cost: number) => [
-    { on: isPresent, cost: 0 },
-    ...(isPresent ? [{ on: false, cost }] : []),
-  ];
+function stylesFor({ nodes, links }: Content) {
+  const options = <Item>(items: readonly Item[], key: keyof Item, cost: number) => {
+    const isPresent = items.some((item) => item[key]);
+    return [{ on: isPresent, cost: 0 }, ...(isPresent ? [{ on: false, cost }] : [])];
+  };
   const styles = [];
-  for (const bodies of options(
-    nodes.some(({ detailed }) => detailed),
-    costs.simpleBodies,
-  ))
-    for (const details of options(
-      nodes.some(({ detail }) => detail),
-      costs.noDetails,
-    ))
-      for (const labels of options(
-        links.some(({ label }) => label),
-        costs.noLinkLabels,
-      ))
+  for (const bodies of options(nodes, 'detailed', costs.simpleBodies))
+    for (const details of options(nodes, 'detail', costs.noDetails))
+      for (const labels of options(links, 'label', costs.noLinkLabels))
         for (const shape of cardShapes)
           styles.push({
             ...shape,
@@ -74,6 +62,9 @@ function stylesFor({
           });
   return styles.sort((a, b) => a.cost - b.cost);
 }
+
+const overflowOf = ({ width, height }: Size, room: Size): number =>
+  Math.max(1, (width - 0.5) / room.width) * Math.max(1, (height - 0.5) / room.height) - 1;
 
 function bestFor(content: Content, layout: Placer, room: Size) {
   const isSideways = /LR|RL/.test(content.direction);
@@ -99,7 +90,7 @@ function bestFor(content: Content, layout: Placer, room: Size) {
       const choice = { ...arrangement, layout, style, sizes };
       if (style === styles[0] && !layout.canAfford(choice)) break;
       const { width, height } = layout.measure(choice, room);
-      const overflow = Math.max(1, (width - 0.5) / room.width) * Math.max(1, (height - 0.5) / room.height) - 1;
+      const overflow = overflowOf({ width, height }, room);
       const isSqueezed = style.isBeside && !choice.isTurned && width >= room.width && isDense;
       const cost =
         arrangement.cost +
@@ -116,6 +107,30 @@ function bestFor(content: Content, layout: Placer, room: Size) {
   return best!;
 }
 
+/** Puts back the link labels that fit, the smallest first. */
+function withSomeLabels(content: Content, choice: Choice, room: Size): Choice {
+  const { labels } = typeset(content, { ...choice.style, hasLinkLabels: true });
+  const wanted = labels.filter(({ text }) => text !== '').sort((a, b) => a.width * a.height - b.width * b.height);
+  return wanted.reduce((kept, label) => {
+    const more = kept.sizes.labels.map((each, at) => (labels[at] === label ? label : each));
+    const tried = { ...kept, sizes: { ...kept.sizes, labels: more } };
+    return overflowOf(choice.layout.measure(tried, room), room) > 0 ? kept : tried;
+  }, choice);
+}
+
+/** Narrower cards may leave room for more labels. Each try measures the graph once for every label, so there are three. */
+function withMostLabels(content: Content, choice: Choice, room: Size): Choice {
+  if (choice.style.hasLinkLabels || content.links.every(({ label }) => !label)) return choice;
+  const count = ({ sizes }: Choice): number => sizes.labels.filter(({ text }) => text !== '').length;
+  return cardShapes
+    .map((shape) => ({ ...choice.style, isTight: false, ...shape }))
+    .map((style) => ({ ...choice, style, sizes: typeset(content, style) }))
+    .filter((each) => overflowOf(each.layout.measure(each, room), room) === 0)
+    .slice(-3)
+    .map((each) => withSomeLabels(content, each, room))
+    .reduce((best, each) => (count(each) > count(best) ? each : best), choice);
+}
+
 /** Subgraphs keep their own directions only if everything fits that way. */
 export function choose(content: Content, room: Size): Choice {
   const { graph, direction, zones } = content;
@@ -129,5 +144,5 @@ export function choose(content: Content, room: Size): Choice {
   const flat = bestFor(content, flatLayout(graph, direction), room);
   const layers = layered(graph);
   const other = layers && bestFor(content, flatLayout(layers, direction), room);
-  return (other && other.cost + costs.backwardEdges < flat.cost ? other : flat).choice;
+  return withMostLabels(content, (other && other.cost + costs.backwardEdges < flat.cost ? other : flat).choice, room);
 }

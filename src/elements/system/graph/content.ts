@@ -7,6 +7,7 @@ import { formOf, isCrowd } from '../drawing/footprints.ts';
 import type { Form } from '../drawing/footprints.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 import type { DisplayNames } from '../../../story/text/names.ts';
+import type { SystemMoment } from '../system.types.ts';
 
 export interface NodeContent {
   readonly id: string;
@@ -59,19 +60,20 @@ const withoutCount = (heading: string): string =>
     '',
   );
 
-function nodesOf({ nodes }: SystemConfig, source: Source, nameOf: (id: string) => string): readonly NodeContent[] {
+function nodesOf({ state, name: nameOf, text }: SystemMoment, source: Source): readonly NodeContent[] {
+  const { nodes } = state.config;
   const hasNumbers = [...source.nodes.values()].some(
     ({ attributes }) => 'replicas' in attributes || 'workers' in attributes,
   );
   const isDetailed = !isCrowd(nodes.length) && (!source.chart || hasNumbers);
   return nodes.map((node) => {
     const { id, kind, replicas } = node;
-    const { inferred, attributes = {} } = source.nodes.get(id) ?? {};
-    const name = nameOf(id);
+    const { inferred, isAdded, attributes = {} } = source.nodes.get(id) ?? {};
+    const name = isAdded && nameOf(id) === id ? `${id} ${text('system.added')}` : nameOf(id);
     // `names` and `label` override the flowchart's text.
     const isOriginal =
       inferred &&
-      [inferred.heading, `${inferred.heading} ${inferred.detail}`].some((text) => text.replace(/\n/g, ' ') === name);
+      [inferred.heading, `${inferred.heading} ${inferred.detail}`].some((each) => each.replace(/\n/g, ' ') === name);
     const count =
       kind !== 'clients' && replicas > 1 && (isDetailed || 'replicas' in attributes) ? `\u00a0×\u00a0${replicas}` : '';
     const heading = isOriginal ? inferred.heading : name;
@@ -87,8 +89,9 @@ function nodesOf({ nodes }: SystemConfig, source: Source, nameOf: (id: string) =
   });
 }
 
-export function contentOf(config: SystemConfig, source: Source, nameOf: DisplayNames, isNarrow: boolean): Content {
-  const zones = zonesOf(config, source, nameOf);
+export function contentOf(moment: SystemMoment, source: Source): Content {
+  const { config } = moment.state;
+  const zones = zonesOf(config, source, moment.name);
   const groups = new Map<string | undefined, number>(zones.map(({ name }, at) => [name, at]));
   const styles = config.links.map(({ id }) => source.links.get(id)?.inferred);
   const arrows = config.links.map(({ from, to }, at) =>
@@ -116,8 +119,8 @@ export function contentOf(config: SystemConfig, source: Source, nameOf: DisplayN
       // A flow is typed link by link, so its parts should not jump around. A flowchart is pasted whole.
       toleratedCrossings: source.chart ? 0 : Math.floor(edges.length / 5),
     },
-    direction: source.chart?.direction ?? (isNarrow ? 'TB' : 'LR'),
-    nodes: nodesOf(config, source, nameOf),
+    direction: source.chart?.direction ?? (moment.tall ? 'TB' : 'LR'),
+    nodes: nodesOf(moment, source),
     zones,
     links,
   };

@@ -147,6 +147,7 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
       roomAt,
       isShared: (point) => isShared(spotOf(point)),
       labels: labels.filter(({ text }) => text !== ''),
+      labelled: new Set(content.links.filter(({ drawnAs }) => placed.labels[drawnAs]).map(({ id }) => id)),
       badges: sizes.nodes.map(
         ({ badge }, at) =>
           badge && label(`${content.nodes[at]!.id}/badge`, wrapTitle('', 0), onCard(at, badge), 'muted'),

@@ -72,6 +72,13 @@ describe('a chart that does not fit its stage', () => {
     );
   });
 
+  it('hides only the link labels that do not fit', () => {
+    const long = 'asks for a quote with all taxes and fees '.repeat(12);
+    const { labels } = pictureIn(600, 200, `graph LR\nusers -->|HTTPS| api -->|${long}| prices -->|SQL| db`);
+    const texts = labels.filter(({ id }) => id.endsWith('/label')).map(({ text }) => text);
+    assert.deepEqual(texts.sort(), ['HTTPS', 'SQL', '…']);
+  });
+
   it('labels an arrow from a part to itself', () => {
     for (const label of ['', '|HTTPS|']) {
       const { labels } = pictureIn(900, Infinity, `graph LR\nusers -->${label} api\napi -->|retry| api`);

@@ -78,6 +78,8 @@ export interface InferredNode {
   readonly needsClients: boolean;
   /** Neither its name nor its shape gives its kind. */
   readonly isGuess?: boolean;
+  /** It is a question in a process, which cannot crash. */
+  readonly isDecision?: boolean;
   /** Nothing but the order of the lines suggests that requests start here. */
   readonly isGuessedStart?: boolean;
   /** Its name says that it serves requests, or that it works apart from them, as a cron job or a monitor does. */

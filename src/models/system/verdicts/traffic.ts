@@ -50,7 +50,9 @@ const hasStatedKind = ({ attributes }: NodeDescription): boolean =>
   ['kind', 'rate', 'users'].some((name) => name in attributes);
 
 /** Whether neither its name, nor its shape, nor the author says what kind of part it is. */
-export const isKindGuessed = (part: NodeDescription): boolean => !!part.inferred?.isGuess && !hasStatedKind(part);
+export const isKindGuessed = (part?: NodeDescription): boolean => !!part?.inferred?.isGuess && !hasStatedKind(part);
+
+export const isDecision = ({ source }: Described, id: string): boolean => !!source.nodes.get(id)?.inferred?.isDecision;
 
 export function trafficOf({ config, source }: Described): Traffic {
   const { nodes, links } = config;
@@ -120,7 +122,7 @@ export function trafficOf({ config, source }: Described): Traffic {
   return {
     senders,
     guessed,
-    unnamed: senders.filter((at) => isKindGuessed(parts[at]!)),
+    unnamed: senders.filter((at) => isKindGuessed(parts[at])),
     guessedStart: [...nodes.keys()].find((at) => parts[at]!.inferred?.isGuessedStart && !isStated(at)),
     contested: links.filter(({ id }) => source.links.get(id)?.inferred?.isContested),
     unconfirmed: guessed.filter((at) => namesClients || reachOf(at) < furthest),

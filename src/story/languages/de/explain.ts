@@ -121,6 +121,8 @@ export const strings: ExplainWords = {
     '{names} {count|erhält|erhalten} nie eine Anfrage. Wenn das so gewollt ist, setze {count|an einer Verbindung|an je einer Verbindung} kind="drawn", etwa mit {line}',
   'explain.doubt.unlinked':
     '{names} {count|hat|haben} keine Verbindungen und {count|erhält|erhalten} nie eine Anfrage.',
+  'explain.doubt.process':
+    'Dieses Diagramm sieht wie ein Ablauf aus, wird aber als System von Diensten simuliert, die einander aufrufen. Falls das zu {names} passt, lässt es sich mit kind an einem <ds-node> für {count|diesen|diese} Knoten bestätigen. Mit scenario="none" wird kein Ausfall gezeigt.',
   'explain.doubt.database':
     'Ein Ausfall {count|der Datenbank|einer der Datenbanken} {names} ändert nichts. Wenn Anfragen davon abhängen, setze an der Verbindung dorthin kind="call" und always, etwa mit {line}',
   'explain.verdict.single': 'Einzelne Ausfallpunkte: {names}',

@@ -115,6 +115,8 @@ export const strings: ExplainWords = {
   'explain.doubt.idle':
     '{names} nunca {count|recibe|reciben} solicitudes. Si es intencionado, pon kind="drawn" en {count|uno de sus enlaces|un enlace de cada una}, como en {line}',
   'explain.doubt.unlinked': '{names} no {count|tiene|tienen} enlaces y nunca {count|recibe|reciben} solicitudes.',
+  'explain.doubt.process':
+    'Este diagrama parece un proceso, pero se simula como servicios que se llaman entre sí. Comprueba si eso vale para {names}. Si es así, indica kind en un <ds-node> para {count|ese nodo|esos nodos}. Para no mostrar ninguna caída, usa scenario="none".',
   'explain.doubt.database':
     'La caída de {count|la base de datos|cualquiera de las bases de datos} {names} no cambia nada. Si las solicitudes dependen de ella, pon kind="call" y always en su enlace, como en {line}',
   'explain.verdict.single': 'Puntos únicos de fallo: {names}',

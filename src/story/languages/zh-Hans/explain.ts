@@ -107,6 +107,8 @@ export const strings: ExplainWords = {
     '{names} 在第一个操作（{seconds} 秒）之前就已过载。请降低客户端的速率，或增加工作线程或副本。',
   'explain.doubt.idle': '{names} 从未收到请求。如果这是有意的，请在其任一连线上设置 kind="drawn"，例如 {line}',
   'explain.doubt.unlinked': '{names} 没有连线，从未收到请求。',
+  'explain.doubt.process':
+    '这张图看起来是一个流程，但会被模拟为相互调用的服务。请检查这是否适用于 {names}。如果适用，请在相应的 <ds-node> 上设置 kind。若不想显示崩溃，请设置 scenario="none"。',
   'explain.doubt.database':
     '数据库 {names} 崩溃不会带来任何变化。如果请求依赖它，请在指向它的连线上设置 kind="call" 和 always，例如 {line}',
   'explain.verdict.single': '单点故障：{names}',

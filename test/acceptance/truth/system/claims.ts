@@ -432,6 +432,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
 
   'mark.empty': isEmpty,
   'mark.down': (values, e) => isDown(values, e) && !isEmpty(values, e),
+  'mark.what-if': (values, e) => isDown(values, e) && !isEmpty(values, e),
   'mark.down-part': counts(({ up }) => !up),
   'mark.frozen': isAllFrozen,
   'mark.frozen-part': counts(isFrozen),

@@ -151,6 +151,13 @@ function describeLink(link: Link, links: readonly Link[], kinds: Kinds): LinkDes
   };
 }
 
+/** Authors also draw load balancers and other parts as diamonds, but those ask no question. */
+const isDecision = (box: Box, arrows: readonly Arrow[], isNamed: boolean): boolean =>
+  /^(?:diam|decision|question)/.test(box.shape ?? '') &&
+  (!isNamed ||
+    /[?？]/.test(box.label) ||
+    arrows.some(({ from, label }) => from === box && /^(?:yes|是)$/i.test(label)));
+
 const isStatement = (child: Attributes): boolean => 'kind' in child || 'direction' in child;
 
 /** The kinds and directions that the author has set explicitly. Later ones win. */
@@ -230,6 +237,7 @@ function inferSystem(graph: OrderedGraph, children: readonly Attributes[]): Pick
         isGuess: !isNamed || (kind === 'clients' && box.id === graph.guessedStart),
         needsClients: entries.includes(box),
         ...(box.id === graph.guessedStart && { isGuessedStart: true }),
+        ...(!nodeKind(box) && isDecision(box, arrows, isNamed) && { isDecision: true }),
         ...(duty && { duty }),
       },
     };
