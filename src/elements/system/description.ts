@@ -16,7 +16,9 @@ export const settings = {
   overrides: { kind: 'string', fallback: '', length: 4096, change: 'restart' },
 } as const satisfies SettingTable;
 
-export type ReadChart = (text: string, children: readonly Readonly<Record<string, string>>[]) => ChartRead;
+type TagSpec = Extract<ChildSpec, readonly [string, object]>;
+type Attributes = TagSpec[1];
+export type ReadChart = (text: string, children: readonly Attributes[]) => ChartRead;
 
 let readChart: ReadChart | undefined;
 
@@ -40,7 +42,7 @@ export interface ParsedSystem extends Configured {
   readonly syntaxProblems: Read['problems'];
 }
 
-const childOf = ([kind, fields]: Extract<ChildSpec, readonly [string, object]>): Child => ({
+const childOf = ([kind, fields]: TagSpec): Child => ({
   localName: `ds-${kind}`,
   attributes: Object.entries(fields).map(([name, value]) => ({ name, value })),
 });
@@ -53,13 +55,10 @@ export function overlaid(
   const known = systemScenarios.get(scenario);
   if (known === undefined) return { flow: '', said: own };
   const said: ChildSpec[] = [...own];
-  const add = (
-    item: Extract<ChildSpec, readonly [string, object]>,
-    isSame: (fields: Readonly<Record<string, string>>) => boolean,
-  ) => {
+  const add = (item: TagSpec, isSame: (fields: Attributes) => boolean) => {
     const at = said.findIndex((each) => each[0] === item[0] && typeof each[1] === 'object' && isSame(each[1]));
     if (at < 0) said.push(item);
-    else said[at] = [item[0], { ...item[1], ...(said[at]![1] as Readonly<Record<string, string>>) }];
+    else said[at] = [item[0], { ...item[1], ...(said[at]![1] as Attributes) }];
   };
   const same = (a = '', b = ''): boolean => a.toLowerCase() === b.toLowerCase();
   for (const [name, fields] of Object.entries(known.parts))
@@ -93,29 +92,18 @@ function parseSystem({ flow, parts, scenario, overrides = '' }: SettingValues): 
   if (written === '' && named !== 'none') ({ flow: written, said } = overlaid(named, said));
   const charts = chartsIn(written, said);
   if (isFlowchart(written)) written = '';
+  const attributes = said.flatMap((each) => (each[0] === 'chart' ? [] : [each[1]]));
   const { description, problems: found } = readSystem({
     ...((written !== '' || said.length + charts.length === 0) && { flow: written }),
     children: said.flatMap((each) => (each[0] === 'chart' ? [] : [childOf(each)])),
-    chart:
-      charts[0] === undefined
-        ? undefined
-        : readChart?.(
-            charts[0],
-            said.flatMap((each) => (each[0] === 'chart' ? [] : [each[1]])),
-          ),
+    chart: charts[0] === undefined ? undefined : readChart?.(charts[0], attributes),
   });
   // The HTML parser has already decoded `&#40;` and `&quot;`, so brackets and quotes in a label may have been escaped.
   const syntaxProblems = found.filter(
     ({ code }) => charts[0] === flow || (code !== 'brackets' && code !== 'nested-quote'),
   );
   if (charts[1] !== undefined)
-    return {
-      ...overridden(description, String(overrides)),
-      syntaxProblems: [
-        ...syntaxProblems,
-        { source: 'flowchart', code: 'second-flowchart', line: 1, column: 1, piece: '' },
-      ],
-    };
+    syntaxProblems.push({ source: 'flowchart', code: 'second-flowchart', line: 1, column: 1, piece: '' });
   return { ...overridden(description, String(overrides)), syntaxProblems };
 }
 

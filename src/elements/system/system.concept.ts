@@ -46,13 +46,7 @@ type Own = ConceptOf<
 /** Shows a factor as the author wrote it, without rounding. */
 const say = eventSentences<Id>('system', {
   more: ({ event: { data, node }, name }): Record<string, string | number> | undefined => {
-    if (node?.includes('>'))
-      return {
-        node: node
-          .split('>')
-          .map((id) => name(id))
-          .join('>'),
-      };
+    if (node?.includes('>')) return { node: node.replace(/[^>]+/g, (id) => name(id)) };
     const { factor } = data;
     return typeof factor === 'number' ? { factor } : undefined;
   },

@@ -20,25 +20,17 @@ import { durationOf, percentOf, rateOf } from './system.words.ts';
 import { roleOfKind } from './drawing/bodies.ts';
 import { followed, mostSpans, stateOf, showsColumn } from './panel-helpers.ts';
 import type { SystemAction } from '../../models/system/actions/actions.ts';
-import type { Key, SystemMoment } from './system.types.ts';
+import type { Id, Key, SystemMoment } from './system.types.ts';
 import { roleWord } from '../../story/text/role-words.ts';
 import { isFounded } from './metrics.ts';
 import { guessedKind } from './said.ts';
 import { keyName } from '../../story/text/node-names.ts';
 
-const withFields = (
-  inspection: Inspection<SystemAction | 'set'>,
-  more: readonly Field[],
-): Inspection<SystemAction | 'set'> => ({
-  ...inspection,
-  fields: [...inspection.fields, ...more],
-});
+type Details = Inspection<SystemAction | 'set'>;
 
-export function inspect(
-  moment: SystemMoment,
-  kind: 'node' | 'link' | 'message' | 'entry',
-  id: string,
-): Inspection<SystemAction | 'set'> | null {
+const withFields = (own: Details, more: readonly Field[]): Details => ({ ...own, fields: [...own.fields, ...more] });
+
+export function inspect(moment: SystemMoment, kind: 'node' | 'link' | 'message' | 'entry', id: string): Details | null {
   const at = kind === 'node' ? moment.state.config.nodes.findIndex((node) => node.id === id) : -1;
   if (at >= 0) return withFields(inspectPart(moment, at), partMeaning(moment, at));
   const trace = kind === 'message' ? followed(moment.state, id) : undefined;
@@ -52,16 +44,13 @@ const fieldsOf = (
   at: number,
   values: { readonly [column in Key<'column.'>]?: string | number | undefined },
 ): readonly Field[] =>
-  Object.entries(values).flatMap(([column, value]) =>
-    value === undefined || !showsColumn(moment, column as Key<'column.'>, at)
-      ? []
-      : [
-          {
-            label: moment.text(`system.column.${column as Key<'column.'>}`),
-            value: typeof value === 'number' ? moment.text('{value}', { value }) : value,
-          },
-        ],
-  );
+  (Object.keys(values) as Key<'column.'>[])
+    .filter((column) => values[column] !== undefined && showsColumn(moment, column, at))
+    .map((column) => {
+      const value = values[column]!;
+      const label = moment.text(`system.column.${column}`);
+      return { label, value: typeof value === 'number' ? moment.text('{value}', { value }) : value };
+    });
 
 /** Includes only the mechanisms that a part uses. */
 function fleetValues(moment: SystemMoment, at: number): Parameters<typeof fieldsOf>[2] {
@@ -81,7 +70,22 @@ function fleetValues(moment: SystemMoment, at: number): Parameters<typeof fields
   };
 }
 
-function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction | 'set'> {
+function actionsOn({ state }: SystemMoment, at: number): Details['actions'] {
+  const node = state.config.nodes[at]!;
+  const replicas = replicasOf(state, at);
+  if (replicas.length === 0) return ['scale', 'set'];
+  const others = [
+    ...(node.kind === 'cache' ? (['flush'] as const) : []),
+    ...(node.replicas < 64 ? (['scale'] as const) : []),
+    'set' as const,
+  ];
+  if (replicas.every(({ up }) => !up)) return ['recover', ...others];
+  if (replicas.some(({ frozenSinceUs }) => frozenSinceUs !== null)) return ['thaw', 'crash', ...others];
+  const cure = replicas.some(({ up }) => !up) ? 'recover' : replicas.some(isImpaired) && 'repair';
+  return ['crash', ...(cure ? ([cure] as const) : []), 'slow', 'freeze', ...others];
+}
+
+function inspectPart(moment: SystemMoment, at: number): Details {
   const { state, nowUs, name, text } = moment;
   const node = state.config.nodes[at]!;
   const read = partReadouts(state, at, nowUs);
@@ -97,10 +101,6 @@ function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction 
       }),
       actions: ['request', 'surge', 'set'],
     };
-  const replicas = replicasOf(state, at);
-  const isDown = replicas.every(({ up }) => !up);
-  const isFrozen = replicas.some(({ frozenSinceUs }) => frozenSinceUs !== null);
-  const cure = replicas.some(({ up }) => !up) ? 'recover' : replicas.some(isImpaired) && 'repair';
   return {
     title: `${title} · ${stateOf(moment, at)}`,
     fields: fieldsOf(moment, at, {
@@ -125,27 +125,14 @@ function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction 
       oldest: node.kind === 'queue' ? durationOf(oldestOf(state, at, nowUs), moment) : undefined,
       zones: node.zones.length > 0 ? node.zones.map((zone) => keyName(moment.name, zone)).join(text.comma) : undefined,
     }),
-    actions:
-      replicas.length === 0
-        ? ['scale', 'set']
-        : [
-            ...(isDown
-              ? (['recover'] as const)
-              : isFrozen
-                ? (['thaw', 'crash'] as const)
-                : (['crash', ...(cure ? ([cure] as const) : []), 'slow', 'freeze'] as const)),
-            ...(node.kind === 'cache' ? (['flush'] as const) : []),
-            ...(node.replicas < 64 ? (['scale'] as const) : []),
-            'set',
-          ],
+    actions: actionsOn(moment, at),
   };
 }
 
+const resultWords: Readonly<Record<number, Id>> = { 200: 'system.answered', [dropped]: 'system.mark.limit' };
+
 /** Breaks down a request's time by call. */
-function inspectRequest(
-  moment: SystemMoment,
-  { id, askedUs, endedUs, status, spans }: Trace,
-): Inspection<SystemAction | 'set'> {
+function inspectRequest(moment: SystemMoment, { id, askedUs, endedUs, status, spans }: Trace): Details {
   const { state, nowUs, name, text } = moment;
   const calls = [...spans.values()]
     .slice(0, mostSpans)
@@ -158,20 +145,11 @@ function inspectRequest(
         value: waited >= 1 ? text('system.waited', { all, waited: durationOf(waited, moment) }) : all,
       };
     });
+  const result = status === null ? 'system.under-way' : resultWords[status];
   return {
     title: text('system.followed', { id }),
     fields: [
-      {
-        label: text('system.result'),
-        value:
-          status === null
-            ? text('system.under-way')
-            : status === 200
-              ? text('system.answered')
-              : status === dropped
-                ? text('system.mark.limit')
-                : String(status),
-      },
+      { label: text('system.result'), value: result ? text(result) : String(status) },
       ...(isFounded(moment, 'outcome')
         ? [{ label: text('system.taken'), value: durationOf(((endedUs ?? nowUs) - askedUs) / 1000, moment) }, ...calls]
         : []),
@@ -180,7 +158,7 @@ function inspectRequest(
   };
 }
 
-function inspectLink(moment: SystemMoment, at: number): Inspection<SystemAction | 'set'> {
+function inspectLink(moment: SystemMoment, at: number): Details {
   const { state, nowUs, name, text } = moment;
   const { id, from, to, limit, outbox } = state.config.links[at]!;
   const read = linkReadouts(state, at, nowUs);

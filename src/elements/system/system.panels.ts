@@ -38,11 +38,7 @@ function timeSpent({ state, nowUs }: SystemMoment): readonly Spent[] {
       const weight = Math.min(1, share(parts[at]!, total) ?? 1);
       const workUs = share(window.part(at, 'workUs'), window.meter(at, 'started')) ?? 0;
       const lost = cut.includes(at) ? [...state.calls.values()].filter(({ link }) => cut[link] === at) : [];
-      const lostUs =
-        share(
-          sumOf(lost, ({ sentUs }) => nowUs - sentUs),
-          lost.length,
-        ) ?? 0;
+      const lostUs = sumOf(lost, ({ sentUs }) => nowUs - sentUs) / Math.max(1, lost.length);
       return [
         { at, kind: 'cut', ms: (weight * lostUs) / 1000 },
         { at, kind: 'wait', ms: weight * (meanWait(window, at) ?? 0) },
