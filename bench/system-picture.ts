@@ -7,6 +7,7 @@ import { systemOf } from '../src/elements/system/description.ts';
 import { contentOf } from '../src/elements/system/graph/content.ts';
 import { graphLayout } from '../src/elements/system/graph/graph-layout.ts';
 import { concept } from '../src/elements/system/system.concept.ts';
+import type { SystemMoment } from '../src/elements/system/system.types.ts';
 import { PictureBuilder } from '../src/scene/picture.ts';
 import { median } from './result.ts';
 import type { Result } from './result.ts';
@@ -31,11 +32,12 @@ function frames(): number {
 
 export function results(): Result[] {
   const { config, source } = systemOf({ flow: `users > part 0; ${crowd}`, parts: '', scenario: 'none' });
+  const moment = { state: { config }, name: onlyNodes() } as SystemMoment;
   const laidOut = (isNarrow: boolean): number =>
     median(
       20,
       () =>
-        void graphLayout(contentOf(config, source, onlyNodes(), isNarrow), {
+        void graphLayout(contentOf({ ...moment, tall: isNarrow }, source), {
           width: isNarrow ? 360 : 760,
           height: Infinity,
         }),
