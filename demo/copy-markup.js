@@ -1,11 +1,24 @@
 // Highlights the markup that the site offers for copying, and copies it with the script tag that it needs.
 import { make } from './dom.js';
+import { heights, styleTags } from './reserved-space.js';
 import { pieces } from './snippets.js';
 
 /** The full URL of this site's copy of the library, which a page on another host can load too. */
 export const libraryUrl = new URL('../cdn/ds-elements.js', import.meta.url).href;
 
 export const scriptTag = () => `<script type="module" src="${libraryUrl}"></script>`;
+
+/**
+ * Adds what keeps the text of a post from moving while the diagram loads.
+ *
+ * @param {string} html - The script tag and one diagram.
+ * @param {string} [id] - The id of its card in the gallery.
+ */
+export const withSpace = (html, id = '') =>
+  html.replace(/(\n+<(ds-[\w-]+)[^>]*)>/, (_, opening, tag) => {
+    const style = heights.has(id) ? ` style="${heights.get(id)}"` : '';
+    return `\n${styleTags.get(tag)}${opening}${style}>`;
+  });
 
 /**
  * @param {Element} code
@@ -34,7 +47,7 @@ export function copyButton(getText, label) {
     try {
       await navigator.clipboard.writeText(text);
       button.textContent = 'Copied';
-      status.textContent = 'The markup and its script tag are on the clipboard.';
+      status.textContent = 'The markup, its script tag and the styles that reserve its space are on the clipboard.';
     } catch {
       const code = button.closest('.markup')?.querySelector('pre code');
       if (!code) return;

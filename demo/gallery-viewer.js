@@ -1,5 +1,5 @@
 // The gallery's dialog. It plays one figure, shows its markup, and opens the Share menu for it.
-import { copyButton, scriptTag, showMarkup } from './copy-markup.js';
+import { copyButton, scriptTag, showMarkup, withSpace } from './copy-markup.js';
 import { make, one, part } from './dom.js';
 
 /** @typedef {{ id: string, card: HTMLElement, tag: string, title: string, summary: string, markup: string }} Figure */
@@ -87,7 +87,7 @@ export function closeViewer() {
   part('live').replaceChildren();
 }
 
-part('actions').prepend(copyButton(() => htmlOf(shown).join(''), 'Copy the markup'));
+part('actions').prepend(copyButton(() => withSpace(htmlOf(shown).join(''), shown.id), 'Copy the markup'));
 part('share').addEventListener('click', share);
 part('close').addEventListener('click', () => dialog.close());
 // A drag that starts in the diagram and ends on the backdrop is also a click on the dialog.

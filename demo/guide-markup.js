@@ -1,5 +1,5 @@
 // Gives each box of markup in the guide its colours and its Copy button.
-import { copyButton, libraryUrl, scriptTag, showMarkup } from './copy-markup.js';
+import { copyButton, libraryUrl, scriptTag, showMarkup, withSpace } from './copy-markup.js';
 import { one } from './dom.js';
 
 for (const box of document.querySelectorAll('.markup')) {
@@ -9,5 +9,5 @@ for (const box of document.querySelectorAll('.markup')) {
   const tag = shown.slice(shown.indexOf('<ds-'));
   showMarkup(code, shown);
   const label = `Copy the markup of ${/ds-[\w-]+/.exec(tag)?.[0]}`;
-  one('.actions', HTMLElement, box).prepend(copyButton(() => `${scriptTag()}\n${tag}\n`, label));
+  one('.actions', HTMLElement, box).prepend(copyButton(() => withSpace(`${scriptTag()}\n${tag}\n`), label));
 }

@@ -58,6 +58,10 @@ add_action(
 	'wp_enqueue_scripts',
 	function () {
 		wp_enqueue_script( 'ds-elements' );
+		// The loader is in the footer, so these rules reserve each diagram's space until it arrives.
+		wp_register_style( 'ds-elements', false, array(), '{{version}}' );
+		wp_add_inline_style( 'ds-elements', file_get_contents( __DIR__ . '/space.css' ) );
+		wp_enqueue_style( 'ds-elements' );
 	}
 );
 
@@ -117,6 +121,19 @@ function ds_elements_align( $content, $block ) {
 	return in_array( $align, array( 'wide', 'full' ), true ) ? "<div class=\"wp-block-ds-elements-diagram align$align\">$content</div>" : $content;
 }
 add_filter( 'render_block_ds-elements/diagram', 'ds_elements_align', 10, 2 );
+
+/** Adds the heights that the block's preview measured to its first script or system. KSES does not check them. */
+function ds_elements_carry_heights( $content, $block ) {
+	$heights = $block['attrs']['heights'] ?? '';
+	if ( ! is_string( $heights ) || ! preg_match( '~^(--ds-(narrow|wide)-height: \d{1,5}px(; )?){1,2}$~D', $heights ) ) {
+		return $content;
+	}
+	// Only text and whole tags may come before it, so that the new quotes never land in another attribute's value.
+	$before = '(?:[^<]++|<(?!ds-(?:script|system)[\s>])(?:[^<>"\']++|"[^"<>]*+")*+>)*+';
+	$others = '(?:\s++(?!style=)[\w-]++(?:="[^"]*+")?)*+';
+	return preg_replace( "~^($before<ds-(?:script|system)$others)(?:\s+style=\"([^\"]*)\"|(?=\s*>))~", "$1 style=\"$heights; $2\"", $content ) ?? $content;
+}
+add_filter( 'render_block_ds-elements/diagram', 'ds_elements_carry_heights', 10, 2 );
 
 // The block's preview runs no shortcodes either, so its summaries and slotted captions are also plain text.
 add_filter( 'render_block_ds-elements/diagram', 'ds_elements_keep_diagram_text' );

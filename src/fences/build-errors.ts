@@ -9,6 +9,8 @@ export interface PluginOptions {
   readonly failOnError?: boolean;
   /** Receives each error as `file:line: message`. Defaults to `console.warn`. */
   readonly onError?: (message: string) => void;
+  /** Set it to false to write no styles, if your Content Security Policy forbids them. Defaults to true. */
+  readonly reserveSpace?: boolean;
 }
 
 const below = (line: number, warnings: readonly Warning[]): Warning[] =>

@@ -158,10 +158,31 @@ describe('a code fence', () => {
 describe('the Markdown plugins', () => {
   it('replace only ds fences in markdown-it', () => {
     const tokens = ['ds', 'js'].map((info) => ({ type: 'fence', info, content: '<ds-overview/>' }));
-    markdownItDs({ core: { ruler: { push: (_name, rule) => rule({ tokens }) } } });
+    markdownItDs({ core: { ruler: { push: (_name, rule) => rule({ tokens }) } } }, { reserveSpace: false });
     assert.deepEqual(
       tokens.map(({ content }) => content),
       ['<div class="ds-fence" v-pre><ds-overview></ds-overview></div>\n', '<ds-overview/>'],
+    );
+  });
+
+  const script = 'sequenceDiagram\nA->>B: Hello';
+
+  it('reserve space with one link before the first fence, and with the heights of each script', () => {
+    const html = new MarkdownIt().use(markdownItDs).render(`~~~ds\n${script}\n~~~\n`.repeat(2));
+    assert.match(html, /^<link rel="stylesheet" href="data:text\/css,[^"#{&]+" \/><div class="ds-fence" v-pre>/);
+    assert.equal(html.match(/<link/g).length, 1);
+    assert.equal(html.match(/<ds-script style="--ds-narrow-height: \d+px; --ds-wide-height: \d+px">/g).length, 2);
+  });
+
+  it('give MDX the heights as an object, which React requires of a style', () => {
+    const tree = { type: 'root', children: [{ type: 'code', lang: 'ds', value: script }] };
+    remarkDs.call({ data: () => ({ settings: { handlers: { JSXElement: true } } }) })(tree);
+    const [link, fence] = tree.children;
+    assert.equal(link.name, 'link');
+    const { properties } = fence.children[0].attributes[0].value.data.estree.body[0].expression;
+    assert.deepEqual(
+      properties.map(({ key }) => key.value),
+      ['--ds-narrow-height', '--ds-wide-height'],
     );
   });
 
@@ -196,7 +217,7 @@ describe('the Markdown plugins', () => {
     };
     const errors: string[] = [];
     remarkDs.call({ data: () => ({}), stringify: () => output }, { onError: (error) => errors.push(error) })(tree);
-    return { node: tree.children[0]!, errors };
+    return { node: tree.children.at(-1)!, errors };
   }
 
   it('give remark-stringify one line of HTML', () => {

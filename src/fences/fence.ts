@@ -4,7 +4,7 @@ import { withPlainRules } from '../models/kernel/typography.ts';
 import type { Phrase } from '../story/text/strings.ts';
 import { readInfo } from './info.ts';
 import { parseMarkup } from './markup.ts';
-import { element } from './tree.ts';
+import { descendantsOf, element } from './tree.ts';
 import type { Fence, FenceElement, FenceNode, FenceProblem } from './tree.ts';
 import { message, type MessageId } from './message.ts';
 import { protocolTags } from '../story/markup/protocol-tags.ts';
@@ -31,9 +31,7 @@ const isElement = (node: FenceNode | undefined): node is FenceElement => typeof 
 
 /** Adds attributes to the fence's first diagram, without overwriting existing ones. */
 function withAttributes(fence: Fence, written: string, line: number): Fence {
-  const all = (nodes: readonly FenceNode[]): FenceElement[] =>
-    nodes.filter(isElement).flatMap((node) => [node, ...all(node.children)]);
-  const ours = all(fence.nodes).filter(({ tag }) => tag.startsWith('ds-') || protocolTags.has(tag));
+  const ours = descendantsOf(fence.nodes).filter(({ tag }) => tag.startsWith('ds-') || protocolTags.has(tag));
   const target = ours.find(({ tag }) => isDiagramTag(tag) || protocolTags.has(tag)) ?? ours[0];
   if (!target || written === '') return fence;
   const { nodes, problems } = parseMarkup(`<${target.tag}${written}>`);

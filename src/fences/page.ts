@@ -88,6 +88,10 @@ function show(code: HTMLElement): void {
   );
   if (!fence || awaitsProtocol(code, fence)) return;
   const view = render(fence);
+  // If the page's styles have reserved space for the block, a script keeps that until it knows its own height.
+  const { animationName, opacity } = getComputedStyle(code);
+  if (animationName === 'ds-fence' && opacity === '0')
+    for (const column of ['narrow', 'wide']) view.style.setProperty(`--ds-${column}-height`, `${code.offsetHeight}px`);
   beforeLayoutChange(code);
   // Mermaid may have started on this block already, and would replace it with its own picture.
   if (frame === code && (!language || code.matches('pre.mermaid'))) return code.replaceWith(view);

@@ -1,4 +1,5 @@
 /** `ds-elements/remark`, for Docusaurus, Astro, MDX and other users of remark. */
+import { reserveSpaceFor } from '../document/space/fences.ts';
 import { readFence } from './fence.ts';
 import { toHtml, wrap } from './render.ts';
 import type { FenceNode } from './tree.ts';
@@ -75,6 +76,18 @@ function toElement(node: FenceNode): MarkdownNode {
   return { type: 'dsElement', data, children: node.children.map(toElement) };
 }
 
+/** In JSX, `style` must be an object, which MDX takes as a syntax tree. */
+function styleObject(style: string): object {
+  const entries = style.split('; ').map((declaration) => declaration.split(': '));
+  const properties = entries.map((entry) => {
+    const [key, value] = entry.map((text) => ({ type: 'Literal', value: text }));
+    return { type: 'Property', kind: 'init', key, value };
+  });
+  const body = [{ type: 'ExpressionStatement', expression: { type: 'ObjectExpression', properties } }];
+  const value = JSON.stringify(Object.fromEntries(entries));
+  return { type: 'mdxJsxAttributeValueExpression', value, data: { estree: { type: 'Program', body } } };
+}
+
 /** On ordinary nodes MDX would rename `for` to `htmlFor`, and replace `<pre>` with the theme's code block. */
 function toJsx(node: FenceNode): MarkdownNode {
   if (typeof node === 'string') return literal(node);
@@ -84,7 +97,7 @@ function toJsx(node: FenceNode): MarkdownNode {
     attributes: [...node.attributes].map(([name, value]) => ({
       type: 'mdxJsxAttribute',
       name: name === 'class' ? 'className' : name,
-      value,
+      value: name === 'style' ? styleObject(value) : value,
     })),
     data: { _mdxExplicitJsx: true },
     children: node.children.map(toJsx),
@@ -109,15 +122,18 @@ export default function remarkDs(
     const output = usesJsx(processor) ? 'jsx' : probe(processor);
     const convert = { jsx: toJsx, markdown: toMarkdown, kept: toElement, sanitized: undefined }[output];
     const errors: Warning[] = [];
-    const visit = (node: MarkdownNode): MarkdownNode => {
-      if (node.children) node.children = node.children.map(visit);
+    const linked = new Set<string>();
+    const visit = (node: MarkdownNode): MarkdownNode | MarkdownNode[] => {
+      if (node.children) node.children = node.children.flatMap(visit);
       const { type, lang, meta, value = '', position } = node;
       const line = position?.start.line ?? 0;
       if (type === 'html') errors.push(...errorsInHtml(value, line));
       const fence = type === 'code' && readFence(`${lang ?? ''} ${meta ?? ''}`, value);
       if (!fence) return isNestedStep(node) ? { ...node, name: 'div' } : node;
       errors.push(...errorsInFence(fence, value, line), ...(convert ? [] : [{ line, text: sanitized }]));
-      return convert?.(wrap(fence)) ?? node;
+      if (!convert) return node;
+      const wrapper = wrap(fence);
+      return [...(options?.reserveSpace === false ? [] : reserveSpaceFor(wrapper, linked)), wrapper].map(convert);
     };
     visit(tree);
     for (const { line, text } of errors) file?.message(text, { line, column: 1 });

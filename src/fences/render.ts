@@ -31,7 +31,7 @@ const inert = (text: string): string => escapeAttribute(text).replaceAll('{', re
 
 export function toHtml(node: FenceNode): string {
   if (typeof node === 'string') return inert(node);
-  if (node.tag === 'br') return '<br />';
   const attributes = [...node.attributes].map(([name, value]) => ` ${name}="${inert(value)}"`);
+  if (node.tag === 'br' || node.tag === 'link') return `<${node.tag}${attributes.join('')} />`;
   return `<${node.tag}${attributes.join('')}>${node.children.map(toHtml).join('')}</${node.tag}>`;
 }

@@ -26,3 +26,7 @@ export const element = (
   children: FenceNode[],
   line = 1,
 ): FenceElement => ({ tag, attributes: new Map(attributes), children, line });
+
+/** The elements among the nodes and inside them, in document order. */
+export const descendantsOf = (nodes: readonly FenceNode[]): FenceElement[] =>
+  nodes.flatMap((node) => (typeof node === 'string' ? [] : [node, ...descendantsOf(node.children)]));

@@ -132,7 +132,12 @@ function Fields(props: Props & { readonly preview: Preview }): unknown {
 
 export function Edit(props: Props): unknown {
   const { content = '' } = props.attributes;
-  const preview = usePreview(content);
+  const preview = usePreview(content, (heights) => {
+    if (heights === (props.attributes.heights ?? '')) return;
+    // The author did not make this change, so it must not become a step of Undo.
+    wp.data.dispatch('core/block-editor').__unstableMarkNextChangeAsNotPersistent?.();
+    props.setAttributes({ heights });
+  });
   const ref = useRef<HTMLElement | null>(null);
   const blockProps = wp.blockEditor.useBlockProps({ ref, style: { minHeight: 24 } });
   // WordPress focuses a new block's first field. After a paste, Enter should start a paragraph instead.

@@ -4,6 +4,7 @@ import type { SourceProblem } from '../document/source/diagnostics.ts';
 import type { SourceElement } from '../document/source/elements.ts';
 import { decodeReferences, HtmlProblem, parseHtml } from '../document/source/html.ts';
 import { readMarkdown } from '../document/source/markdown.ts';
+import { withoutSpace } from '../document/space/style-tag.ts';
 import { applyEdits } from '../editor/post/edits.ts';
 import { asFile } from '../editor/post/file.ts';
 import { treeOf } from '../editor/post/place.ts';
@@ -43,7 +44,7 @@ export function markupOf(text: string): string {
   const post = readPost(text);
   if (fenceProblemsOf(post).length > 0) return asText(text);
   if (post.figures.length === 0) return text;
-  const html = plainHtml(post);
+  const html = withoutSpace(plainHtml(post));
   const provided = treeOf(html).root.querySelectorAll('script[src],meta[charset]').filter(isProvided);
   return applyEdits(
     html,

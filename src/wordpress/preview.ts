@@ -3,6 +3,7 @@ import type { Diagram } from '../authoring/story-lines.ts';
 import { treeOf } from '../editor/post/place.ts';
 import type { ErrorDetail } from '../elements/base/events.ts';
 import type { FenceNode } from '../fences/tree.ts';
+import { carriedHeights } from '../story/picture/carried-heights.ts';
 import { inertContentOf } from './inert.ts';
 import { pluginScripts } from './markup.ts';
 import { pluginUrl, wp } from './wp.ts';
@@ -33,7 +34,16 @@ export interface Preview {
   sourceOf(tag: string): Promise<string>;
 }
 
-export function usePreview(content: string): Preview {
+async function heightsOf(diagram: Diagram): Promise<string> {
+  await diagram.ready;
+  const { concept, moment } = diagram.engine.session;
+  const { growth, scripted } = concept;
+  const strip = diagram.querySelector('ds-chart,ds-sequence')?.localName;
+  return carriedHeights({ ...growth!, scripted, code: await scripted?.loadSheet(), strip }, moment);
+}
+
+/** @param measured - Gets the style that carries the heights of the block's script or system, once it is drawn. */
+export function usePreview(content: string, measured: (heights: string) => void): Preview {
   const ref = useRef<HTMLElement | null>(null);
   const shown = useRef('');
   const [problem, setProblem] = useState('');
@@ -50,6 +60,12 @@ export function usePreview(content: string): Preview {
     shown.current = content;
     setProblem('');
     place.replaceChildren(...inertContentOf(treeOf(content).root).map((node) => created(node, place.ownerDocument)));
+    const sized = place.querySelector<Diagram>('ds-script,ds-system');
+    (sized ? place.ownerDocument.defaultView!.customElements.whenDefined(sized.localName) : Promise.resolve())
+      .then(() => (sized ? heightsOf(sized) : ''))
+      .then((heights) => shown.current === content && measured(heights))
+      // The diagram reports its own mistake.
+      .catch(() => undefined);
   };
   useEffect(() => {
     const timer = setTimeout(show, shown.current ? typingPauseMs : 0);

@@ -4,6 +4,8 @@ export const blockName = 'ds-elements/diagram';
 
 export interface Attributes {
   readonly content?: string;
+  /** The plugin adds this style to the block's script or system when it renders the post. */
+  readonly heights?: string;
 }
 
 export interface Block {
@@ -45,6 +47,7 @@ interface WordPress {
     dispatch(store: 'core/block-editor'): {
       insertBlocks(blocks: Block[], index: number, parentId: string): void;
       replaceBlocks(id: string, blocks: Block[]): void;
+      __unstableMarkNextChangeAsNotPersistent?(): void;
     };
   };
   readonly element: {

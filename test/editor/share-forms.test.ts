@@ -5,6 +5,10 @@ import { builtInFigures, fullName } from '../../src/document/source/figure-sourc
 import { parseTree } from '../../src/document/source/elements.ts';
 import { readPage } from '../../src/document/source/page.ts';
 import type { Page } from '../../src/document/source/page.ts';
+import { styleTag } from '../../src/document/space/style-tag.ts';
+import { stylesForTags } from '../../src/document/space/styles.ts';
+import { choices } from '../../src/editor/share/choices.ts';
+import { piecesOf } from '../../src/wordpress/pieces.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
 import { pageOf } from '../../src/editor/check/read.ts';
 import { starters } from '../../src/editor/drafts/starters.ts';
@@ -30,6 +34,7 @@ import { sample } from '../sample.ts';
 const site = 'https://example.org/ds/demo/editor.html#x';
 const script = '<script type="module" src="https://example.org/ds/cdn/ds-elements.js"></script>';
 const ring = '<ds-hash-ring id="ring">A ring.</ds-hash-ring>';
+const ringSpace = styleTag(stylesForTags(['ds-hash-ring']));
 const guide = parseTree(await sourceOf('index.html'), []);
 
 const shared = (form: Form, text: string, page = site) => form(readPost(text), page);
@@ -181,7 +186,10 @@ describe('a flowchart’s choice of traffic only', () => {
 describe('a copy', () => {
   it('passes HTML on byte for byte, and names its encoding', () => {
     const text = "<!-- € -->\n<DS-Hash-Ring  servers=3 label='&eacute;'>\t\n\n</DS-Hash-Ring >  ";
-    assert.deepEqual(shared(asHtml, text), { text: `<meta charset="utf-8">\n${script}\n\n${text}`, notes: [] });
+    assert.deepEqual(shared(asHtml, text), {
+      text: `<meta charset="utf-8">\n${script}\n${ringSpace}\n\n${text}`,
+      notes: [],
+    });
   });
 
   it('writes a fence as an author would, and leaves the HTML around it alone', () => {
@@ -199,7 +207,7 @@ describe('a copy', () => {
   it('keeps a doctype or front matter first', () => {
     assert.equal(
       shared(asHtml, `<!doctype html><head></head>${ring}`).text,
-      `<!doctype html><head>\n${script}</head>${ring}`,
+      `<!doctype html><head>\n${script}\n${ringSpace}</head>${ring}`,
     );
     assert.match(shared(asMarkdownPost, `---\na: b\n---\n${ring}`).text, /^---\na: b\n---\n<ds-/);
   });
@@ -275,5 +283,33 @@ describe('a copy', () => {
     assert.match(warnings(script.replace('>', ' data-ds-files="//other.test/">')), /data-ds-files/);
     assert.match(warnings(`<svg>${script.replace('>', '>go()')}</svg>`), /inline code/);
     assert.match(warnings(script.replace('example.org', 'other.test')), /other\.test/);
+  });
+});
+
+describe('the space that a copy reserves', () => {
+  const copy = async (place, text) =>
+    (await choices.find(({ destination }) => destination === place).form(readPost(text), site)).text;
+  const sequence = 'sequenceDiagram\nA->>B: One';
+  const heightIn = (text) => Number(/--ds-narrow-height: (\d+)px/.exec(text)[1]);
+
+  it('is measured again, and not repeated, when a copy is edited and shared', async () => {
+    const first = await copy('Web page', sequence);
+    const edited = await copy('Web page', first.replace('One', 'One\nB->>C: Two\nC->>D: Three'));
+    assert.ok(heightIn(edited) > heightIn(first));
+    assert.deepEqual(edited.match(/<style|<script| style=/g).sort(), [' style=', '<script', '<style']);
+  });
+
+  it('is left out when the copy becomes a fence or a WordPress block', async () => {
+    const first = await copy('Web page', sequence);
+    assert.match(await copy('Markdown site', first), /^```ds\n<ds-script><pre>/);
+    assert.deepEqual(piecesOf(first), piecesOf(sequence));
+  });
+
+  it('comes before the style that the author wrote, on a tag and on a stand-in', async () => {
+    for (const place of ['Web page', 'Rich-text editor'])
+      assert.match(
+        await copy(place, `<ds-script style='margin: 0'><pre>${sequence}</pre></ds-script>`),
+        / style="--ds-narrow-height: \d+px; --ds-wide-height: \d+px; margin: 0">/,
+      );
   });
 });

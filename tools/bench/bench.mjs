@@ -13,6 +13,7 @@ import { distantResults } from './distant.mjs';
 import { editorResults } from './editor.mjs';
 import { scriptLayoutResults } from './script-layout.mjs';
 import { sequenceResults } from './sequence.mjs';
+import { postShiftResults } from './shift.mjs';
 import { stepResults } from './steps.mjs';
 import { flowchartResults } from './flowchart.mjs';
 import { frameResults } from './frames.mjs';
@@ -46,7 +47,7 @@ function print(title, results) {
   console.log(`\n${title}`);
   for (const { name, value, unit, goal, better = 'less' } of results) {
     const ratio =
-      goal === undefined
+      goal === undefined || value === 0
         ? ''
         : `   ${(better === 'more' ? value / goal : goal / value).toFixed(2)} × the goal of ${format(goal)}`;
     console.log(`  ${name.padEnd(52)}${format(value).padStart(10)} ${unit.padEnd(10)}${ratio}`);
@@ -78,6 +79,7 @@ for (const [name, resultsOf] of [
   ['lighthouse', lighthouseResults],
   ['post-minute', postMinuteResults],
   ['post-blocking', postBlockingResults],
+  ['post-shift', postShiftResults],
   ['post-bytes', postBytesResults],
   ['post-trips', postTripsResults],
   ['reading', readingResults],

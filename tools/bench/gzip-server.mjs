@@ -16,8 +16,9 @@ const types = {
 /**
  * @param pages - HTML by path, served instead of a file.
  * @param base - The path that the folder is served at.
+ * @param scriptDelayMs - How late each script arrives.
  */
-export async function serveGzipped(folder, pages = {}, base = '') {
+export async function serveGzipped(folder, pages = {}, base = '', scriptDelayMs = 0) {
   const compressed = new Map();
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url, 'http://localhost');
@@ -30,7 +31,8 @@ export async function serveGzipped(folder, pages = {}, base = '') {
     }
     const type = types[extname(pathname)] ?? 'application/octet-stream';
     const headers = { 'content-type': type, 'content-encoding': 'gzip', 'access-control-allow-origin': '*' };
-    return response.writeHead(200, headers).end(compressed.get(pathname));
+    const send = () => response.writeHead(200, headers).end(compressed.get(pathname));
+    return scriptDelayMs > 0 && type === types['.js'] ? setTimeout(send, scriptDelayMs) : send();
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {

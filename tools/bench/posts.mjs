@@ -2,6 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { launchBrowser } from '../browser/browser.mjs';
 import { countRoundTrips } from '../check/round-trips.mjs';
+import { importFile } from '../paths.mjs';
 import { checkouts } from './checkouts.mjs';
 import { flowchart } from './flowchart.mjs';
 import { busyTimer } from './frames.mjs';
@@ -30,12 +31,12 @@ const minuteMs = 60_000;
 const loadingMs = 6000;
 
 const paragraph = `<p>${'Machines fail, messages get lost, and the system has to carry on. '.repeat(8)}</p>`;
-const ownScript = '<script type="module" src="/cdn/ds-elements.js"></script>';
+export const ownScript = '<script type="module" src="/cdn/ds-elements.js"></script>';
 const chart = `<pre class="mermaid">${flowchart(12)}</pre>`;
 const figureOf = (slug) => `<ds-${slug} scenario="${scenarios[slug]}"></ds-${slug}>`;
 
 /** The first figure is in view on a phone. */
-const postOf = (
+export const postOf = (
   script,
   figures,
   text = paragraph.repeat(2),
@@ -44,17 +45,27 @@ const postOf = (
 <main style="max-width:720px;margin:auto;font:18px/1.5 sans-serif"><h1>A post</h1>
 ${figures.map((figure) => figure + text).join('\n')}</main>`;
 
+const { readPost } = await importFile('src/editor/post/post.ts');
+const { choices } = await importFile('src/editor/share/choices.ts');
+
+/** What the Share menu gives an author, with the library on the post's own server. */
+export async function sharedFor(destination, source) {
+  const origin = 'http://localhost';
+  const { form } = choices.find((choice) => choice.destination === destination);
+  const { text, script } = await form(readPost(source), `${origin}/demo/`);
+  return { text: text.replaceAll(origin, ''), script: script?.replaceAll(origin, '') };
+}
+
+const pasted = async (slug) => (await sharedFor('Web page', figureOf(slug))).text;
+const snippets = await Promise.all(Object.keys(scenarios).map(pasted));
+
 const counts = [1, 10];
 const pages = Object.fromEntries([
   ...Object.keys(scenarios).map((slug) => [`/${slug}.html`, postOf(ownScript, [figureOf(slug)])]),
-  [
-    '/figures-blocking.html',
-    postOf(ownScript.replace('src=', 'blocking="render" src='), [figureOf('network-partition')]),
-  ],
-  ['/figures-alone.html', postOf(ownScript, [figureOf('system')], '')],
+  ['/figures-alone.html', postOf('', [await pasted('system')], '')],
   ['/mermaid-alone.html', postOf(mermaidScript, [chart], '')],
   ...counts.flatMap((count) => [
-    [`/figures-${count}.html`, postOf(ownScript, Object.keys(scenarios).slice(0, count).map(figureOf))],
+    [`/figures-${count}.html`, postOf('', snippets.slice(0, count))],
     [`/mermaid-${count}.html`, postOf(mermaidScript, Array(count).fill(chart))],
   ]),
 ]);
@@ -153,19 +164,18 @@ export async function postBlockingResults() {
   return withPosts(async (browser, urlsOf) => {
     const tables = [];
     // Without text around it, a figure's caption is the largest paint.
-    for (const [chartPost, title, posts] of [
-      ['1', 'a post with one', { 1: '', blocking: ', and blocking="render"' }],
-      ['10', 'a post with ten', { 10: '' }],
-      ['alone', 'no text, and one', { alone: '' }],
-    ]) {
-      const yardstick = resultsOf(await audit(lighthouse, browser, urlsOf(`mermaid-${chartPost}`)[0]));
+    for (const [post, title] of Object.entries({
+      1: 'a post with one',
+      10: 'a post with ten',
+      alone: 'no text, and one',
+    })) {
+      const yardstick = resultsOf(await audit(lighthouse, browser, urlsOf(`mermaid-${post}`)[0]));
       tables.push([`yardstick: Lighthouse, ${title} of Mermaid's charts`, yardstick]);
-      for (const [post, remark] of Object.entries(posts))
-        for (const [at, url] of urlsOf(`figures-${post}`).entries())
-          tables.push([
-            `${checkouts[at][0]}Lighthouse, ${title} of our figures${remark}`,
-            resultsOf(await audit(lighthouse, browser, url), yardstick[0].value, yardstick[1].value - 1),
-          ]);
+      for (const [at, url] of urlsOf(`figures-${post}`).entries())
+        tables.push([
+          `${checkouts[at][0]}Lighthouse, ${title} of our figures`,
+          resultsOf(await audit(lighthouse, browser, url), yardstick[0].value, yardstick[1].value),
+        ]);
     }
     return tables;
   });

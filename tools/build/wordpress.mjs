@@ -1,7 +1,7 @@
 /** Writes `ds-elements-wordpress.zip`, a WordPress plugin that contains the built files. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../paths.mjs';
+import { importFile, root } from '../paths.mjs';
 import { withAbsoluteLinks } from '../release/links.mjs';
 import { bundleBlock } from './wordpress-block.mjs';
 import { allowedTags, guideProtocols } from './wordpress-tags.mjs';
@@ -25,13 +25,19 @@ function filledIn(name) {
   return name === 'readme.txt' ? withAbsoluteLinks(text, packed) : text;
 }
 const block = await bundleBlock();
+const { allKinds, stylesForStandIns, stylesForTags } = await importFile('src/document/space/styles.ts');
+const { fences, pairs } = await importFile('src/loader/space-rules.ts');
+const tags = allowedTags(manifest);
+const protocols = Object.keys(tags).filter((tag) => tags[tag].script);
+const space = stylesForTags([...allKinds, ...protocols]) + stylesForStandIns(allKinds) + fences + pairs;
 const entries = [
   ...readdirSync(join(root, 'wordpress'))
     .sort()
     .map((name) => [name, Buffer.from(filledIn(name))]),
   ['block.js', block.script],
   ['THIRD-PARTY.md', Buffer.from(`${read('THIRD-PARTY.md')}\n# Packages in block.js\n\n${block.notices}\n`)],
-  ['tags.json', Buffer.from(JSON.stringify(allowedTags(manifest)))],
+  ['tags.json', Buffer.from(JSON.stringify(tags))],
+  ['space.css', Buffer.from(space)],
   ...Object.keys(guideProtocols).map((tag) => [
     `protocols/${tag}.js`,
     Buffer.from(read(`demo/protocols/${tag}.js`).toString().replace("'/cdn/", "'../cdn/")),

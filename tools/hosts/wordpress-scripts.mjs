@@ -89,6 +89,23 @@ async function writePost(page, site, pasted) {
   return publishPost(page);
 }
 
+/** Before the library arrives, each script already has the height that it will have when it is drawn. */
+async function checkReservedSpace(page, url, count) {
+  const heights = () => page.$$eval('ds-script', (scripts) => scripts.map(({ offsetHeight }) => offsetHeight));
+  const session = await page.createCDPSession();
+  await session.send('Network.enable');
+  await session.send('Network.setBlockedURLs', { urls: ['*ds-elements.classic.js*'] });
+  await page.setViewport({ width: 390, height: 1000 });
+  await page.goto(url);
+  const reserved = await heights();
+  assert.equal((await page.$$('ds-script[style^=--ds-narrow-height]:not(:defined)')).length, count);
+  await session.detach();
+  await page.goto(url);
+  for (let at = 0; at < count; at++) await shows(page, nthScript(at));
+  for (const [at, height] of (await heights()).entries())
+    assert.ok(Math.abs(height - reserved[at]) < 70, `${reserved[at]} px were reserved for a script of ${height} px`);
+}
+
 async function checkBlocks(site, browser) {
   const scripts = [fromGallery, starter, punctuated];
   let id;
@@ -101,6 +118,7 @@ async function checkBlocks(site, browser) {
     );
   });
   await withPage(browser, async (page) => {
+    await checkReservedSpace(page, `${site.address}/?p=${id}`, scripts.length);
     await checkReader(page, `${site.address}/?p=${id}`, 'block', scripts);
     await page.locator(`${nthScript(0)} >>> [role=switch]`).click();
     await checkCards(page, nthScript(0), { n3: { copies: '2' }, n4: { Ben: '[Hi]', "Star's own": '[Tour]' } });

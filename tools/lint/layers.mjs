@@ -46,6 +46,8 @@ export function layerViolation(from, to) {
   if (layer === 'elements' && folder !== 'base' && to.startsWith('elements/attached/')) return undefined;
   // A built-in figure loads the chart or sequence diagram that its source has as a child.
   if (from.endsWith('/figure/figure-strip.ts') && /^elements\/\w+\/ds-(chart|sequence)\.ts$/.test(to)) return undefined;
+  // No other module imports the Markdown plugins, which measure their diagrams as `build` does.
+  if (/^fences\/(remark|markdown-it)\.ts$/.test(from) && to.startsWith('document/space/')) return undefined;
   if (layer !== target)
     return layers[layer].includes(target)
       ? undefined

@@ -7,6 +7,8 @@ import { attributeOf, descendants, hasWord, insert, remove, setText, textOf } fr
 import type { Element, Parent } from '../../document/article/tree.ts';
 import { isoDay } from '../../document/article/words.ts';
 import { parseTree } from '../../document/source/elements.ts';
+import { importedConcepts } from '../../document/source/imported-concepts.ts';
+import { stylesFor } from '../../document/space/styles.ts';
 import { escapeText, quoted } from '../../scene/escape.ts';
 import { textIn } from '../../story/markup/element.ts';
 import type { Library } from './library.ts';
@@ -155,5 +157,6 @@ export async function completeHead(
     elements.some((element) => hasWord(element, 'rel', 'icon')) ? '' : '\n<link rel="icon" href="data:,">',
   ];
   insert(head, markup.join(''), head.childNodes[0]);
-  insert(head, `\n<style>${post.isArticle ? await articleCss(library) : ''}${stillStyles}</style>\n`);
+  const space = stylesFor(parseTree(post.html, []), [...importedConcepts.keys()]);
+  insert(head, `\n<style>${space}${post.isArticle ? await articleCss(library) : ''}${stillStyles}</style>\n`);
 }

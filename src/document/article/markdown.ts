@@ -3,7 +3,7 @@ import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
 import footnotes from 'markdown-it-footnote';
 import taskLists from 'markdown-it-task-lists';
-import markdownItDs from '../../fences/markdown-it.ts';
+import { addFenceRule } from '../../fences/markdown-it-rule.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { escapeText } from '../../scene/escape.ts';
 import { frontMatter } from '../source/markdown.ts';
@@ -154,7 +154,7 @@ export function renderMarkdown(
     })
     .use(formulas)
     // The checker reports the mistakes in fences.
-    .use(markdownItDs, { onError() {} });
+    .use(addFenceRule, { onError() {} });
   // Otherwise a file name such as setup.py would become a link.
   markdown.linkify.set({ fuzzyLink: false });
   const body = rewrite(matter.replace(/.+/g, '') + source.slice(matter.length), dialect, fields.title);

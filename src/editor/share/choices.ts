@@ -1,9 +1,11 @@
 /** What the Share menu offers. */
+import { allKinds, codeBlockStyles, stylesForStandIns, stylesForTags } from '../../document/space/styles.ts';
 import type { Form } from './form.ts';
 import { asHtml } from './html.ts';
 import { asEditLink, asFrame, asViewLink, link } from './links.ts';
 import { asMarkdownPost } from './markdown.ts';
 import type { ImageType } from './picture.ts';
+import { reservingSpace } from './space.ts';
 import { asStandIns } from './stand-ins.ts';
 import { asWordPress } from './wordpress.ts';
 
@@ -15,7 +17,7 @@ export type Choice = {
   /** A page in `demo/docs/`. */
   readonly help?: string;
 } & (
-  | { readonly kind: 'markup' | 'link' | 'frame'; readonly form: Form }
+  | { readonly kind: 'markup' | 'link' | 'frame'; readonly form: Form | ReturnType<typeof reservingSpace> }
   | { readonly kind: 'image'; readonly type: ImageType }
 );
 
@@ -32,14 +34,14 @@ export const choices: readonly Choice[] = [
     destination: 'Web page',
     name: 'HTML',
     kind: 'markup',
-    form: asHtml,
+    form: reservingSpace(asHtml),
     hint: 'Paste this into the HTML of your page. A page needs each script tag only once.',
   },
   {
     destination: 'WordPress',
     name: 'HTML for WordPress',
     kind: 'markup',
-    form: asWordPress,
+    form: reservingSpace(asWordPress),
     hint: 'With the ds-elements plugin, paste this into an empty paragraph of the block editor. Without the plugin, choose Rich-text editor.',
     help: 'integrations.html#wordpress',
   },
@@ -47,7 +49,7 @@ export const choices: readonly Choice[] = [
     destination: 'Rich-text editor',
     name: 'HTML with data attributes',
     kind: 'markup',
-    form: asStandIns,
+    form: reservingSpace(asStandIns, stylesForStandIns(allKinds)),
     hint: 'Paste this into the HTML view of your CMS: in TinyMCE, View → Source code. The editor shows only the text, and the published page shows the figure.',
     help: 'integrations.html#rich-text-editors',
   },
@@ -55,8 +57,8 @@ export const choices: readonly Choice[] = [
     destination: 'Markdown site',
     name: 'Markdown',
     kind: 'markup',
-    form: asMarkdownPost,
-    hint: 'Paste this into your Markdown file. Some generators, such as Docusaurus, VitePress, Astro and MkDocs, also need a plugin or a setting.',
+    form: reservingSpace(asMarkdownPost, codeBlockStyles + stylesForTags(allKinds)),
+    hint: 'Paste this into your Markdown file. Some generators, such as Docusaurus, VitePress, Astro and MkDocs, also need a plugin or a setting. Only a plugin can reserve the exact height of a diagram, so that the text below it stays in place.',
     help: 'markdown.html#recipes',
   },
   {

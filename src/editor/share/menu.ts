@@ -175,6 +175,7 @@ class ShareMenu {
     try {
       if (choice.kind === 'image') made = await this.#image(choice.type, signal);
       else made = choice.form(source && needsSource ? await source() : post, document.baseURI);
+      if (made instanceof Promise) made = await made;
     } catch (error) {
       made = { error: `${choice.name} is not available: ${reasonOf(error)}` };
     }

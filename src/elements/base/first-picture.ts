@@ -2,9 +2,6 @@
  * Draws a diagram's opening moment in 2D before its code has loaded, into the shadow root that the element will take
  * over. Needs only the model, picture and painter: no lit, timeline or controls.
  */
-import type { RandomStream, World } from '../../models/kernel/model.ts';
-import { parseSeed } from '../../models/kernel/fnv.ts';
-import { Stream } from '../../models/kernel/random.ts';
 import { buildSomeBodies } from '../../scene/bodies/body.ts';
 import { freeSize } from '../../scene/chart-view.ts';
 import { definitions } from '../../scene/flat/markup.ts';
@@ -15,11 +12,9 @@ import { pictureWords } from '../../story/picture/choose-picture.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
 import type { Colours, Shot } from '../../scene/view.ts';
-import { resolveSettings } from '../../story/settings/resolve-settings.ts';
 import type { ResolvedSettings } from '../../story/settings/resolved-settings.ts';
 import type { FirstPicture } from '../../story/concept.ts';
 import { parseDuration, parseKeyword } from '../../models/kernel/grammar.ts';
-import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { cancelPadding, expected } from './page/hand-over.ts';
 import { schemeOf } from './page/page-scheme.ts';
@@ -28,35 +23,18 @@ import { element as elementOf, node, path, textOver } from '../../scene/flat/svg
 import { HEADER, insetsAt, layoutAt } from '../../story/picture/breakpoints.ts';
 import { importBodies, lacksBodies } from './stage/playful-bodies.ts';
 import { isCompact, isUnboxed } from './style/layout-variants.ts';
-import { readSettings, specsOf } from '../../story/settings/specs.ts';
 import { openingTime } from '../../story/times.ts';
 import { titlesOf } from '../../story/text/titles.ts';
-import { momentOf } from '../../story/moment.ts';
+import { openingMoment, settingsOf } from '../../story/opening.ts';
 import { inSlices, nextTask } from '../../story/run/slices.ts';
 import { scenarioOf } from '../../story/settings/resolved-settings.ts';
 import { isFigure } from '../../story/figure/span.ts';
-import { tellerOf } from '../../story/markup/teller.ts';
 import { loadWording, wordingOf } from '../../story/wording/load.ts';
-import { switchedIn } from '../../story/markup/children.ts';
 
-/** Height of the readouts and controls below the stage, as reserved by `loader/reserve.ts`. */
+/** Height of the readouts and controls below the stage, as reserved by `loader/space-rules.ts`. */
 const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
 
 const none = { top: 0, right: 0, bottom: 0, left: 0 };
-
-/** Reads the settings from the attributes and the scenario. */
-export function settingsOf<Config extends object, State>(
-  element: Element,
-  firstPicture: FirstPicture<Config, State>,
-): ResolvedSettings {
-  const settings = readSettings(specsOf(firstPicture), (name) => element.getAttribute(name));
-  const { children } = firstPicture;
-  if (children) settings.writeText(children.setting, children.read(element) || null);
-  return resolveSettings(settings, firstPicture, {
-    teller: tellerOf(element, settings),
-    switched: switchedIn(element),
-  });
-}
 
 /** Whether the diagram opens before any action, at 0 or after a warm-up. Anything else needs the full element. */
 function opensAtRest<Config extends object, State>(
@@ -86,21 +64,6 @@ function opensAtRest<Config extends object, State>(
     settings.get('sync') === '' &&
     !(element.id && location.href.includes(`ds-${element.id}=`))
   );
-}
-
-/** A world at time 0. It has the same random streams as the run, and discards timers and events. */
-function opening(seed: number): World {
-  const streams = new Map<string, RandomStream>();
-  return {
-    nowUs: 0,
-    schedule: () => 0,
-    emit: () => undefined,
-    random(name) {
-      const stream = streams.get(name) ?? Stream.named(seed, name);
-      streams.set(name, stream);
-      return stream;
-    },
-  };
 }
 
 /** Hex colours that the author set on the element or an ancestor, with defaults for the rest. */
@@ -172,7 +135,6 @@ async function drawFirstPicture<Config extends object, State>(
 ): Promise<void> {
   if (isTaken(element)) return;
   const width = element.clientWidth;
-  let height = element.clientHeight;
   const compact = isCompact(element);
   const settings = settingsOf(element, firstPicture);
   const bare = firstPicture.bare === true && settings.get('noControls') === true;
@@ -181,20 +143,14 @@ async function drawFirstPicture<Config extends object, State>(
   const layout = layoutAt(width) === 'wide' && !hasCards ? 'middle' : layoutAt(width);
   const strip = parseFloat(getComputedStyle(element).getPropertyValue('--_strip')) || 0;
   const footer = compact || bare ? 0 : below[unboxed ? 'unboxed' : layout] + strip;
-  if (width < 120 || height - footer < 120) return;
+  if (width < 120 || element.clientHeight - footer < 120) return;
   if (!opensAtRest(element, firstPicture, settings, prefersReducedMotion())) return;
   addDefaults('en', firstPicture.strings);
   const coming = loadWording(settings.values);
   if (coming) return coming.then(() => drawFirstPicture(element, firstPicture));
   const text = translator(languageOf(element), wordingOf(firstPicture, settings.values));
-  const state = firstPicture.model.create(
-    firstPicture.configure(settings.values),
-    opening(parseSeed(String(settings.get('seed')))),
-  );
-  const nameOf = nodeNames(firstPicture, text, String(settings.get('names')), settings);
   const tall = layoutAt(width) === 'phone';
-  const start = { timeline: { state, nowUs: 0 }, pace: firstPicture.pace, settings: settings.values };
-  const moment = momentOf({ text, nameOf }, start, { settings, tall });
+  const moment = openingMoment(firstPicture, settings, text, tall);
   const theme = settings.get('theme');
   const scheme = theme === 'light' || theme === 'dark' ? theme : schemeOf(element);
   const rightToLeft = isRightToLeft(element);
@@ -202,6 +158,10 @@ async function drawFirstPicture<Config extends object, State>(
   const inset = bare ? none : insetsAt(width, rightToLeft, hasCards, compact);
   const { heading, name } = titlesOf(firstPicture, settings, text);
   const content = firstPicture.sizing?.size(moment, width - inset.left - inset.right);
+  // The picture now knows its size, and a height that the markup carries may be outdated.
+  for (const name of firstPicture.sizing ? ['--ds-narrow-height', '--ds-wide-height'] : [])
+    if (getComputedStyle(element).getPropertyValue(name)) element.style.setProperty(name, 'initial');
+  let height = element.clientHeight;
   const surface = node('svg', {
     class: 'first-picture',
     role: 'img',

@@ -1,6 +1,7 @@
 import { layoutAt } from '../../story/picture/breakpoints.ts';
 import { nextTask } from '../../story/run/slices.ts';
-import { settingsOf, showFirstPicture } from '../base/first-picture.ts';
+import { settingsOf } from '../../story/opening.ts';
+import { showFirstPicture } from '../base/first-picture.ts';
 import { isDrawn, isUnread, systemOf } from './description.ts';
 import { fitsSmallLayout, hasGraphLayout } from './drawing/layout.ts';
 import { firstPicture } from './system.first-picture.ts';

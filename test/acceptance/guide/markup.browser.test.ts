@@ -1,4 +1,6 @@
 /** The guide shows its tags, copies them in a form that works elsewhere, and links to the rest of the site. */
+import { styleTag } from '../../../src/document/space/style-tag.ts';
+import { stylesForTags } from '../../../src/document/space/styles.ts';
 import { assert } from '../../assert.ts';
 import { until } from '../../until.ts';
 import type { Figure } from '../support.ts';
@@ -11,6 +13,7 @@ const withClipboard = (writeText: string): string =>
 const recording = withClipboard('async (text) => { window.copied = text; }');
 const script = `<script type="module" src="${location.origin}/cdn/ds-elements.js"></script>`;
 const hashRing = '<ds-hash-ring servers="4" vnodes="8"></ds-hash-ring>';
+const snippetOf = (tag: string): string => `${script}\n${styleTag(stylesForTags(/ds-[\w-]+/.exec(tag)))}\n${tag}\n`;
 
 const phone = { width: 390, height: 844 };
 
@@ -29,12 +32,12 @@ async function copyFrom(box: Element, { view }: Visit): Promise<string> {
 describe("the guide's markup", () => {
   afterEach(leave);
 
-  it('is copied as it is shown, after the script tag, and draws a diagram in an empty page', async () => {
+  it('is copied as it is shown, after the script tag and its reserved space, and draws a diagram in an empty page', async () => {
     const visited = await withButtons(await visitAfter('/demo/index.html', recording, phone));
     for (const box of visited.all('.whole .markup'))
-      assert.equal(await copyFrom(box, visited), `${script}\n${box.querySelector('code')!.textContent}\n`);
+      assert.equal(await copyFrom(box, visited), snippetOf(box.querySelector('code')!.textContent));
     const copied = await copyFrom(visited.one('.hero .markup'), visited);
-    assert.equal(copied, `${script}\n${hashRing}\n`);
+    assert.equal(copied, snippetOf(hashRing));
     assert.equal(visited.one('.hero code').textContent.replace(/\s+/g, ' '), `${script} ${hashRing}`);
 
     leave();
@@ -55,7 +58,7 @@ describe("the guide's markup", () => {
     one('#hashing .copy button').click();
     await until(() => one('#hashing .copy [role=status]').textContent.includes('blocked'), 'the message');
     const selected = view.getSelection()!.getRangeAt(0).toString();
-    assert.equal(selected, `${script}\n<ds-hash-ring scenario="default"></ds-hash-ring>\n`);
+    assert.equal(selected, snippetOf('<ds-hash-ring scenario="default"></ds-hash-ring>'));
   });
 });
 

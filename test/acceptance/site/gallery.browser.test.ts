@@ -1,5 +1,6 @@
 /** The gallery as a visitor uses it. gallery.test.ts checks its content, and gallery-views.browser.test.ts its links. */
 import { sendKeys } from '@web/test-runner-commands';
+import { withoutSpace } from '../../../src/document/space/style-tag.ts';
 import { assert } from '../../assert.ts';
 import { pageViolations } from '../../axe.ts';
 import { clear, figureIn, put, until } from '../support.ts';
@@ -104,7 +105,9 @@ describe('the gallery on a phone', () => {
       one('#share').focus();
       await sendKeys({ press: 'Enter' });
       await until(() => page.querySelector('.share') !== null, 'the menu');
-      for (const name of ['WordPress', 'Copy', 'Markdown site', 'Copy', 'Copy script']) click(name);
+      click('WordPress');
+      await until(() => page.querySelector('#share-text') !== null, 'the markup');
+      for (const name of ['Copy', 'Markdown site', 'Copy', 'Copy script']) click(name);
       assert.equal((await pageViolations(page, one('.share'))).join('\n'), '');
       for (const name of ['Link', 'Gallery link', 'Copy']) click(name);
       await until(() => one('.share [role=status]').textContent === 'Copied.', 'the confirmation');
@@ -203,7 +206,9 @@ describe('the gallery', () => {
       one('.markup button').focus();
       await sendKeys({ press: 'Enter' });
       await until(() => one('.markup button').textContent === 'Copied', 'the confirmation');
-      assert.equal(copied, one('#markup').textContent);
+      assert.equal(withoutSpace(copied), one('#markup').textContent);
+      assert.match(copied, /<style data-ds-space>/);
+      assert.equal(/ style="--ds-narrow-height/.test(copied), live.localName === 'ds-script');
       assert.match(copied, /^<script type="module" src="http[^"]+\/ds-elements\.js"><\/script>\n/);
 
       const other = frameOf(width, 800);

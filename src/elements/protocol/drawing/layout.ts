@@ -221,7 +221,7 @@ const zoomIn = (width: number, height: number, least = 340): number =>
   Math.max(1, Math.min(width / 480, height / least));
 const reservedPx = 430;
 
-/** The height of a built-in protocol's picture, which `loader/reserve.ts` keeps free before the code arrives. */
+/** The height of a built-in protocol's picture, which `loader/space-rules.ts` keeps free before the code arrives. */
 export const reservedHeight = (width: number): number =>
   Math.ceil(reservedPx * zoomIn(width, usualHeight(width, false)));
 

@@ -46,8 +46,10 @@ export const needsSeats = memoized((script: Script): boolean => {
   return participants.length > 12 || tiers.length > 5 || skips > 3;
 });
 
+export const useSeats = (code: typeof Seated): unknown => (seated = code);
+
 export const loadLayout = ({ state }: ScriptMoment): Promise<unknown> | null =>
-  seated || !needsSeats(state.script) ? null : import('./seated.ts').then((module) => (seated = module));
+  seated || !needsSeats(state.script) ? null : import('./seated.ts').then(useSeats);
 
 const heightOf = ({ height, sky }: Pick<Layout, 'height' | 'sky'>): number =>
   height + sky + CHART_MARGIN.top + CHART_MARGIN.bottom;

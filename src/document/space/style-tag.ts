@@ -1,0 +1,11 @@
+/** The `<style>` element of a snippet, which is marked so that it can be found when an author pastes the snippet back. */
+export const styleTag = (css: string): string => css && `<style data-ds-space>${css}</style>`;
+
+/** Removes what an earlier copy added, because an edit may have made it outdated. */
+export const withoutSpace = (text: string): string =>
+  text
+    .replace(/<style data-ds-space(?:="")?>[^<]*<\/style>\n?/g, '')
+    .replace(
+      / style="(?:--ds-(?:narrow|wide)-height: ?\d+px;? ?)+([^"]*)"/g,
+      (_, rest: string) => rest && ` style="${rest}"`,
+    );

@@ -1,0 +1,92 @@
+import { parseTree } from '../../../src/document/source/elements.ts';
+import { withHeights } from '../../../src/document/space/measure.ts';
+import { styleTag } from '../../../src/document/space/style-tag.ts';
+import { stylesFor } from '../../../src/document/space/styles.ts';
+import { assert } from '../../assert.ts';
+import { frames, until } from '../../until.ts';
+
+const short = 'sequenceDiagram\nA->>B: Ping\nB-->>A: Pong';
+const long = `sequenceDiagram\n%% ds state${'\nA->>B: Write\nNote over B: x = 1\nB->>C: Copy'.repeat(20)}`;
+const script = (text) => `<ds-script view="2d" paused><pre>${text}</pre><ds-sequence></ds-sequence></ds-script>`;
+const flowchart = '<ds-system view="2d" paused><pre>flowchart TD\na --> b --> c --> d --> e --> f</pre></ds-system>';
+const diagrams = {
+  'a bare tag': '<ds-hash-ring view="2d" paused></ds-hash-ring>',
+  'a figure with a strip': '<ds-network-partition scenario="split-brain" view="2d" paused></ds-network-partition>',
+  'a short script': script(short),
+  'a long script': script(long),
+  'a tall flowchart': flowchart,
+  'a stand-in': `<div data-ds="script" data-ds-view="2d" data-ds-paused><pre>${short}</pre></div>`,
+};
+/** Captions and readouts wrap differently with each system's fonts. */
+const twoLines = 45;
+
+describe('markup that reserves its space', () => {
+  let frame: HTMLIFrameElement;
+  afterEach(() => frame.remove());
+
+  /** Writes a post without the library, and returns a column for each pair of a width and its markup. */
+  function post(columns, sandbox?: string): HTMLElement[] {
+    frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 844 });
+    if (sandbox) frame.setAttribute('sandbox', sandbox);
+    const page = document.body.appendChild(frame).contentDocument!;
+    const body = columns
+      .map(([width, html]) => `<section style="float:left;width:${width}px">${html}</section>`)
+      .join('');
+    page.write(`<!doctype html><body>${styleTag(stylesFor(parseTree(body, [])))}${body}`);
+    page.close();
+    // On a busy machine, the library may take longer than the page would wait.
+    page.head.insertAdjacentHTML('beforeend', '<style>pre { animation-play-state: paused !important }</style>');
+    return [...page.querySelectorAll('section')];
+  }
+
+  async function load(): Promise<void> {
+    const page = frame.contentDocument!;
+    page.head.append(Object.assign(page.createElement('script'), { type: 'module', src: '/cdn/ds-elements.js' }));
+    const all = () => [...page.querySelectorAll('[view],ds-sequence')];
+    await until(
+      () =>
+        all().length > 0 &&
+        all().every(
+          (each) => frame.contentWindow!.customElements.get(each.localName) || each.localName === 'ds-sequence',
+        ),
+      'the library',
+    );
+    await Promise.all(all().map((each) => each.ready));
+    await frames(3);
+  }
+
+  for (const [name, html] of Object.entries(diagrams))
+    it(`keeps the height of ${name} from the first paint until it is drawn, in a narrow and a wide column`, async () => {
+      const columns = post([358, 720].map((width) => [width, withHeights(html)]));
+      const seen = columns.map((column) => [column.offsetHeight]);
+      const sizes = new ResizeObserver(() => columns.forEach((column, at) => seen[at].push(column.offsetHeight)));
+      for (const column of columns) sizes.observe(column);
+      await load();
+      sizes.disconnect();
+      for (const heights of seen) assert.ok(Math.max(...heights) - Math.min(...heights) <= twoLines, heights.join());
+    });
+
+  for (const html of [script(short), flowchart])
+    it(`gives ${/ds-\w+/.exec(html)} its natural height, whatever height it carries`, async () => {
+      const carrying = (height) => html.replace('>', ` style="--ds-narrow-height: ${height}">`);
+      const columns = post([carrying('40px'), carrying('3000px'), html].map((each) => [358, each]));
+      assert.deepEqual([columns[0].offsetHeight, columns[1].offsetHeight], [40, 3000]);
+      await load();
+      await until(() => new Set(columns.map((column) => column.offsetHeight)).size === 1, 'the same height');
+    });
+
+  it('hides the source of a script at first, and shows all of it if the library never arrives', () => {
+    const [column] = post([[358, withHeights(script(long))]]);
+    const source = column.querySelector('pre')!;
+    assert.equal(getComputedStyle(source).opacity, '0');
+    for (const animation of source.getAnimations()) animation.finish();
+    assert.equal(getComputedStyle(source).opacity, '1');
+    assert.ok(source.offsetHeight > 600 && column.offsetHeight >= source.offsetHeight);
+  });
+
+  it('shows the source at once and leaves no gap without JavaScript', () => {
+    const [column] = post([[358, withHeights(script(short))]], 'allow-same-origin');
+    assert.equal(getComputedStyle(column.querySelector('pre')!).opacity, '1');
+    assert.ok(column.offsetHeight < 100);
+  });
+});
