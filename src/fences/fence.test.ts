@@ -170,18 +170,18 @@ describe('the Markdown plugins', () => {
   it('reserve space with one link before the first fence, and with the heights of each script', () => {
     const html = new MarkdownIt().use(markdownItDs).render(`~~~ds\n${script}\n~~~\n`.repeat(2));
     assert.match(html, /^<link rel="stylesheet" href="data:text\/css,[^"#{&]+" \/><div class="ds-fence" v-pre>/);
-    assert.equal(html.match(/<link/g).length, 1);
-    assert.equal(html.match(/<ds-script style="--ds-narrow-height: \d+px; --ds-wide-height: \d+px">/g).length, 2);
+    assert.equal(html.match(/<link/g)!.length, 1);
+    assert.equal(html.match(/<ds-script style="--ds-narrow-height: \d+px; --ds-wide-height: \d+px">/g)!.length, 2);
   });
 
   it('give MDX the heights as an object, which React requires of a style', () => {
     const tree = { type: 'root', children: [{ type: 'code', lang: 'ds', value: script }] };
     remarkDs.call({ data: () => ({ settings: { handlers: { JSXElement: true } } }) })(tree);
-    const [link, fence] = tree.children;
+    const [link, fence] = JSON.parse(JSON.stringify(tree.children));
     assert.equal(link.name, 'link');
     const { properties } = fence.children[0].attributes[0].value.data.estree.body[0].expression;
     assert.deepEqual(
-      properties.map(({ key }) => key.value),
+      properties.map(({ key }: { key: { value: string } }) => key.value),
       ['--ds-narrow-height', '--ds-wide-height'],
     );
   });

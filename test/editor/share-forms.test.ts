@@ -287,16 +287,19 @@ describe('a copy', () => {
 });
 
 describe('the space that a copy reserves', () => {
-  const copy = async (place, text) =>
-    (await choices.find(({ destination }) => destination === place).form(readPost(text), site)).text;
+  async function copy(place: string, text: string): Promise<string> {
+    const choice = choices.find(({ destination }) => destination === place)!;
+    assert.ok(choice.kind === 'markup');
+    return (await choice.form(readPost(text), site)).text;
+  }
   const sequence = 'sequenceDiagram\nA->>B: One';
-  const heightIn = (text) => Number(/--ds-narrow-height: (\d+)px/.exec(text)[1]);
+  const heightIn = (text: string) => Number(/--ds-narrow-height: (\d+)px/.exec(text)![1]);
 
   it('is measured again, and not repeated, when a copy is edited and shared', async () => {
     const first = await copy('Web page', sequence);
     const edited = await copy('Web page', first.replace('One', 'One\nB->>C: Two\nC->>D: Three'));
     assert.ok(heightIn(edited) > heightIn(first));
-    assert.deepEqual(edited.match(/<style|<script| style=/g).sort(), [' style=', '<script', '<style']);
+    assert.deepEqual(edited.match(/<style|<script| style=/g)!.sort(), [' style=', '<script', '<style']);
   });
 
   it('is left out when the copy becomes a fence or a WordPress block', async () => {

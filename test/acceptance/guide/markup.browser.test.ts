@@ -13,7 +13,7 @@ const withClipboard = (writeText: string): string =>
 const recording = withClipboard('async (text) => { window.copied = text; }');
 const script = `<script type="module" src="${location.origin}/cdn/ds-elements.js"></script>`;
 const hashRing = '<ds-hash-ring servers="4" vnodes="8"></ds-hash-ring>';
-const snippetOf = (tag: string): string => `${script}\n${styleTag(stylesForTags(/ds-[\w-]+/.exec(tag)))}\n${tag}\n`;
+const snippetOf = (tag: string): string => `${script}\n${styleTag(stylesForTags(/ds-[\w-]+/.exec(tag)!))}\n${tag}\n`;
 
 const phone = { width: 390, height: 844 };
 

@@ -7,7 +7,8 @@ import { frames, until } from '../../until.ts';
 
 const short = 'sequenceDiagram\nA->>B: Ping\nB-->>A: Pong';
 const long = `sequenceDiagram\n%% ds state${'\nA->>B: Write\nNote over B: x = 1\nB->>C: Copy'.repeat(20)}`;
-const script = (text) => `<ds-script view="2d" paused><pre>${text}</pre><ds-sequence></ds-sequence></ds-script>`;
+const script = (text: string) =>
+  `<ds-script view="2d" paused><pre>${text}</pre><ds-sequence></ds-sequence></ds-script>`;
 const flowchart = '<ds-system view="2d" paused><pre>flowchart TD\na --> b --> c --> d --> e --> f</pre></ds-system>';
 const diagrams = {
   'a bare tag': '<ds-hash-ring view="2d" paused></ds-hash-ring>',
@@ -25,7 +26,7 @@ describe('markup that reserves its space', () => {
   afterEach(() => frame.remove());
 
   /** Writes a post without the library, and returns a column for each pair of a width and its markup. */
-  function post(columns, sandbox?: string): HTMLElement[] {
+  function post(columns: [number, string][], sandbox?: string): HTMLElement[] {
     frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 844 });
     if (sandbox) frame.setAttribute('sandbox', sandbox);
     const page = document.body.appendChild(frame).contentDocument!;
@@ -42,15 +43,8 @@ describe('markup that reserves its space', () => {
   async function load(): Promise<void> {
     const page = frame.contentDocument!;
     page.head.append(Object.assign(page.createElement('script'), { type: 'module', src: '/cdn/ds-elements.js' }));
-    const all = () => [...page.querySelectorAll('[view],ds-sequence')];
-    await until(
-      () =>
-        all().length > 0 &&
-        all().every(
-          (each) => frame.contentWindow!.customElements.get(each.localName) || each.localName === 'ds-sequence',
-        ),
-      'the library',
-    );
+    const all = () => [...page.querySelectorAll<Element & { ready: Promise<unknown> }>('[view],ds-sequence')];
+    await until(() => page.querySelector('[view]:defined') !== null, 'the library');
     await Promise.all(all().map((each) => each.ready));
     await frames(3);
   }
@@ -59,7 +53,7 @@ describe('markup that reserves its space', () => {
     it(`keeps the height of ${name} from the first paint until it is drawn, in a narrow and a wide column`, async () => {
       const columns = post([358, 720].map((width) => [width, withHeights(html)]));
       const seen = columns.map((column) => [column.offsetHeight]);
-      const sizes = new ResizeObserver(() => columns.forEach((column, at) => seen[at].push(column.offsetHeight)));
+      const sizes = new ResizeObserver(() => columns.forEach((column, at) => seen[at]!.push(column.offsetHeight)));
       for (const column of columns) sizes.observe(column);
       await load();
       sizes.disconnect();
@@ -68,15 +62,15 @@ describe('markup that reserves its space', () => {
 
   for (const html of [script(short), flowchart])
     it(`gives ${/ds-\w+/.exec(html)} its natural height, whatever height it carries`, async () => {
-      const carrying = (height) => html.replace('>', ` style="--ds-narrow-height: ${height}">`);
+      const carrying = (height: string) => html.replace('>', ` style="--ds-narrow-height: ${height}">`);
       const columns = post([carrying('40px'), carrying('3000px'), html].map((each) => [358, each]));
-      assert.deepEqual([columns[0].offsetHeight, columns[1].offsetHeight], [40, 3000]);
+      assert.deepEqual([columns[0]!.offsetHeight, columns[1]!.offsetHeight], [40, 3000]);
       await load();
       await until(() => new Set(columns.map((column) => column.offsetHeight)).size === 1, 'the same height');
     });
 
   it('hides the source of a script at first, and shows all of it if the library never arrives', () => {
-    const [column] = post([[358, withHeights(script(long))]]);
+    const column = post([[358, withHeights(script(long))]])[0]!;
     const source = column.querySelector('pre')!;
     assert.equal(getComputedStyle(source).opacity, '0');
     for (const animation of source.getAnimations()) animation.finish();
@@ -85,7 +79,7 @@ describe('markup that reserves its space', () => {
   });
 
   it('shows the source at once and leaves no gap without JavaScript', () => {
-    const [column] = post([[358, withHeights(script(short))]], 'allow-same-origin');
+    const column = post([[358, withHeights(script(short))]], 'allow-same-origin')[0]!;
     assert.equal(getComputedStyle(column.querySelector('pre')!).opacity, '1');
     assert.ok(column.offsetHeight < 100);
   });

@@ -226,9 +226,10 @@ export class Stage<Config extends object, State> implements ReactiveController {
     else {
       // A scrollable list must be a tab stop even while off screen. The first layout is slow, so it waits for a frame.
       if (loading.isReady || !ticker.isReal) shell.tick();
-      else ticker.request(this.#layOut, 'draw');
       this.#request();
     }
+    // The first paint may take several frames, in which a long caption must not push the page's text down.
+    if (!loading.isReady && ticker.isReal) ticker.request(this.#layOut, 'draw');
   }
 
   // ---- Painting
