@@ -2,7 +2,8 @@
 import type { MarkupElement } from '../../story/markup/element.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 
-type Test = (element: MarkupElement) => boolean;
+type Matchable = Pick<MarkupElement, 'localName' | 'getAttribute'>;
+type Test = (element: Matchable) => boolean;
 
 const part =
   /\s*(?<comma>,)\s*|(?<tag>[\w-]+|\*)|\.(?<className>[\w-]+)|(?<defined>:defined)|:not\((?<not>[^()]*)\)|\[(?<name>[\w-]+)(?:(?<operator>[*^]?)=(?:"(?<quoted>[^"]*)"|(?<bare>[\w-]+))(?<anyCase> i)?)?\]/gy;
@@ -37,7 +38,7 @@ function compile(selector: string): Test[][] {
 
 const compiled = new Map<string, Test[][]>();
 
-export function matches(element: MarkupElement, selector: string): boolean {
+export function matches(element: Matchable, selector: string): boolean {
   if (!compiled.has(selector)) compiled.set(selector, compile(selector));
   return compiled.get(selector)!.some((tests) => tests.every((test) => test(element)));
 }

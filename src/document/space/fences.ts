@@ -1,10 +1,8 @@
 /** Reserves the space of the fences that a Markdown plugin renders. */
-import { toHtml } from '../../fences/render.ts';
 import { descendantsOf, element } from '../../fences/tree.ts';
 import type { FenceElement } from '../../fences/tree.ts';
-import { sizedByText } from '../../loader/space-rules.ts';
-import { parseTree } from '../source/elements.ts';
-import { heightsOf } from './measure.ts';
+import { matches } from '../source/selector.ts';
+import { addHeights } from './fence-heights.ts';
 import { stylesFor } from './styles.ts';
 
 /**
@@ -14,11 +12,12 @@ import { stylesFor } from './styles.ts';
  * @param linked - The rules that the file already has.
  */
 export function reserveSpaceFor(fence: FenceElement, linked: Set<string>): FenceElement[] {
-  const root = parseTree(toHtml(fence), []);
-  const heights = root.querySelectorAll(sizedByText).map(heightsOf);
-  const sized = descendantsOf([fence]).filter(({ tag }) => sizedByText.split(',').includes(tag));
-  for (const [at, { attributes }] of sized.entries()) if (heights[at]) attributes.set('style', heights[at]);
-  const css = stylesFor(root);
+  addHeights(fence);
+  const elements = descendantsOf([fence]).map(({ tag, attributes }) => ({
+    localName: tag,
+    getAttribute: (name: string) => attributes.get(name) ?? null,
+  }));
+  const css = stylesFor({ querySelector: (selector) => elements.find((each) => matches(each, selector)) });
   if (linked.has(css)) return [];
   linked.add(css);
   const href = `data:text/css,${encodeURI(css).replaceAll('&', '%26')}`;

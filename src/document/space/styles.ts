@@ -1,7 +1,6 @@
 /** The loader's rules as CSS for a page's own markup, because a page paints before the loader has arrived. */
 import { companions, cssOf, fences, pairs, spaceRules, waitKeyframes } from '../../loader/space-rules.ts';
 import type { SpaceRule } from '../../loader/space-rules.ts';
-import type { MarkupParent } from '../../story/markup/element.ts';
 import { playedSlugs } from '../../story/markup/tags.ts';
 
 /** A selector for each kind of element that the loader reserves space for. */
@@ -51,7 +50,10 @@ export const codeBlockStyles = withScripts(
 );
 
 /** @param protocols - The tags of the protocols that the markup uses. */
-export function stylesFor(root: MarkupParent, protocols: readonly string[] = []): string {
+export function stylesFor(
+  root: { querySelector(selector: string): unknown },
+  protocols: readonly string[] = [],
+): string {
   const kinds = [...new Set([...allKinds, ...protocols])].filter((kind) => root.querySelector(kind));
   const standIns = kinds.length > 0 && root.querySelector('[data-ds]') ? stylesForStandIns(kinds) : '';
   const spacing = root.querySelector('.ds-fence') ? fences + (root.querySelector('[sync]') ? pairs : '') : '';
