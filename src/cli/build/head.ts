@@ -6,6 +6,7 @@ import { unreadLink } from '../../document/article/markdown.ts';
 import { attributeOf, descendants, hasWord, insert, remove, setText, textOf } from '../../document/article/tree.ts';
 import type { Element, Parent } from '../../document/article/tree.ts';
 import { isoDay } from '../../document/article/words.ts';
+import { ownTags } from '../../document/source/custom-diagrams.ts';
 import { parseTree } from '../../document/source/elements.ts';
 import { importedConcepts } from '../../document/source/imported-concepts.ts';
 import { stylesFor } from '../../document/space/styles.ts';
@@ -157,6 +158,7 @@ export async function completeHead(
     elements.some((element) => hasWord(element, 'rel', 'icon')) ? '' : '\n<link rel="icon" href="data:,">',
   ];
   insert(head, markup.join(''), head.childNodes[0]);
-  const space = stylesFor(parseTree(post.html, []), [...importedConcepts.keys()]);
+  const root = parseTree(post.html, []);
+  const space = stylesFor(root, [...importedConcepts.keys(), ...ownTags(root)]);
   insert(head, `\n<style>${space}${post.isArticle ? await articleCss(library) : ''}${stillStyles}</style>\n`);
 }

@@ -54,7 +54,9 @@ export function stylesFor(
   root: { querySelector(selector: string): unknown },
   protocols: readonly string[] = [],
 ): string {
-  const kinds = [...new Set([...allKinds, ...protocols])].filter((kind) => root.querySelector(kind));
+  // A tag comes from the author's text, and must be valid as a selector.
+  const plainTags = protocols.filter((tag) => /^[a-z][\w-]*$/.test(tag));
+  const kinds = [...new Set([...allKinds, ...plainTags])].filter((kind) => root.querySelector(kind));
   const standIns = kinds.length > 0 && root.querySelector('[data-ds]') ? stylesForStandIns(kinds) : '';
   const spacing = root.querySelector('.ds-fence') ? fences + (root.querySelector('[sync]') ? pairs : '') : '';
   return stylesForTags(kinds) + standIns + spacing;

@@ -5,7 +5,6 @@ import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { define } from '../base/page/define.ts';
-import { holdSpace, reservedSize } from './held-space.ts';
 import { Question, questionStyles } from './question.ts';
 import { concept } from './script.concept.ts';
 import { own } from './script.settings.ts';
@@ -114,16 +113,8 @@ export class DsScript
   @setting(own) state!: boolean;
 
   #question: Question | undefined;
-  /** The reservation ends with the upgrade, unless the element stays dormant. */
-  #reserved = this.canWait ? '' : reservedSize(this);
-
-  protected override beforeConnected(wasDormant: boolean): void {
-    if (wasDormant) this.#reserved = reservedSize(this);
-    super.beforeConnected(wasDormant);
-  }
 
   protected override firstUpdated(): void {
-    if (this.#reserved) void holdSpace(this, this.#reserved, this.firstFrame);
     this.addController((this.#question ??= new Question(this.engine)));
     this.#question.hostUpdated();
   }

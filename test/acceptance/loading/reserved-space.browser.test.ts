@@ -13,6 +13,8 @@ const flowchart = '<ds-system view="2d" paused><pre>flowchart TD\na --> b --> c 
 const diagrams = {
   'a bare tag': '<ds-hash-ring view="2d" paused></ds-hash-ring>',
   'a figure with a strip': '<ds-network-partition scenario="split-brain" view="2d" paused></ds-network-partition>',
+  'a protocol': '<ds-paxos view="2d" paused></ds-paxos>',
+  'a flowchart without a first picture': flowchart.replace('paused', 'paused time="1s"'),
   'a short script': script(short),
   'a long script': script(long),
   'a tall flowchart': flowchart,
