@@ -1,6 +1,7 @@
 /** Finds the texts of a sequence diagram's rows in what the author wrote. */
 import { readWithoutState } from '../../models/script/read.ts';
 import type { Row } from '../../models/script/script.ts';
+import { windowsPath } from '../../models/script/read-state.ts';
 import { displayText } from '../../models/script/statements.ts';
 import { applyEdits } from '../post/edits.ts';
 import type { Edit, Span } from '../post/types.ts';
@@ -45,22 +46,48 @@ export function rowPlaces(mermaid: Mermaid): (Span | undefined)[] {
 
 /** The lines of a row's text, without the breaks and spaces between them. */
 export function linesIn({ written }: Mermaid, { from, to }: Span): Span[] {
-  const marked = written.slice(from, to).replace(lineBreak, (tag) => '\n'.repeat(tag.length));
+  const marked = written
+    .slice(from, to)
+    .replace(windowsPath, (path) => path.replaceAll('\\', '/'))
+    .replace(lineBreak, (tag) => '\n'.repeat(tag.length));
   return [...marked.matchAll(/\S(?:.*\S)?/g)].map(({ 0: line, index }) => ({
     from: from + index,
     to: from + index + line.length,
   }));
 }
 
-const piece = new RegExp(String.raw`(?:\s|${lineBreak.source})+|(?:#|&#?)\w+;|[^]`, 'gi');
+const tag = String.raw`(?:<|&lt;)/?[a-z]+(?:\s[^<>]*?)?(?:>|&gt;)`;
+const space = String.raw`(?:\s|${lineBreak.source})+`;
+const piece = new RegExp(String.raw`(?<space>${space})|(?<tag>${tag})|(?:#|&#?)\w+;|[^]`, 'iy');
 
-/** Applies changes of the displayed text to the written one, whose other line breaks and entities stay. */
-export function rewritten(mermaid: Mermaid, place: Span, changes: readonly Edit[]): Edit {
+/** For each character of the displayed text, where it is in the written one. */
+function spansOf(shown: string, written: string, read: Mermaid['read']): Span[] {
+  const spans: Span[] = [];
+  for (let from = 0, to = 0; from < written.length; from = to) {
+    piece.lastIndex = from;
+    const { 0: found, groups } = piece.exec(written)!;
+    // A value shows a tag or a `\n` as it was typed.
+    const isTyped = (groups!['tag'] ?? groups!['space']) && shown.startsWith(read(found), spans.length);
+    const each = isTyped ? /^&lt;|[^]/.exec(found)![0] : found;
+    const length = groups!['tag'] && !isTyped ? 0 : displayText(read(each)).length || 1;
+    to = from + each.length;
+    for (let count = 0; count < length; count++) spans.push({ from, to });
+  }
+  return spans;
+}
+
+/** Applies changes of the displayed text to the written one, whose other line breaks, entities and formatting stay. */
+export function rewritten(
+  mermaid: Mermaid,
+  place: Span,
+  changes: readonly Edit[],
+  shown = shownAt(mermaid, place),
+): Edit {
   const written = mermaid.written.slice(place.from, place.to);
-  const offsets = [...written.matchAll(piece)].flatMap(({ 0: each, index }) =>
-    Array.from({ length: displayText(mermaid.read(each)).length || 1 }, (_, at) => index + at),
-  );
-  const at = (offset: number): number => offsets[offset] ?? written.length;
-  const edits = changes.map(({ from, to, text }) => ({ from: at(from), to: at(to), text: escapeMermaid(text) }));
+  const spans = spansOf(shown, written, mermaid.read);
+  const edits = changes.map(({ from, to, text }) => {
+    const start = spans[from]?.from ?? written.length;
+    return { from: start, to: to > from ? (spans[to - 1]?.to ?? written.length) : start, text: escapeMermaid(text) };
+  });
   return { ...place, text: applyEdits(written, edits) };
 }

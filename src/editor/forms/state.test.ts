@@ -154,3 +154,17 @@ describe('the attribute state', () => {
     assert.match(sequenceOf(post, post.figures[0]!)!.source, /%% ds state$/);
   });
 });
+
+describe('words beside formatting or in a Windows path', () => {
+  for (const [line, label, words, wanted] of [
+    ['Note over A: <b>price</b> = 10', 'Value of price', '11', 'Note over A: <b>price</b> = 11'],
+    ['Note over A: <b>price</b> = 10', 'Name 1', 'cost', 'Note over A: <b>cost</b> = 10'],
+    ['Note over A: html = <b>x</b> (odd)', 'Tag of html', 'even', 'Note over A: html = <b>x</b> (even)'],
+    ['Note over A: dir = C:\\new', 'Value of dir', 'home', 'Note over A: dir = home'],
+    ['A->>B: <b>Pay</b> now', 'A to B', 'Pay later', 'A->>B: <b>Pay</b> later'],
+  ] as const)
+    it(`changes only “${label}” in “${line}”`, () => {
+      const start = 'sequenceDiagram\n%% ds state\n';
+      for (const form of forms) assert.equal(typed(form(start + line), label, words), form(start + wanted));
+    });
+});

@@ -70,7 +70,7 @@ function editsFor(mermaid: Mermaid, { rows }: Script, term: Term, text: string):
       const line = shownAt({ ...mermaid, read: (written) => withLiteralValues(mermaid.read(written)) }, span);
       const value = readValue(line, row.from !== row.to);
       const changes = value && 'name' in value ? replacing(line, value, term, text) : [];
-      return changes.length > 0 ? rewritten(mermaid, span, changes) : [];
+      return changes.length > 0 ? rewritten(mermaid, span, changes, line) : [];
     });
   });
 }

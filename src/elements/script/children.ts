@@ -18,8 +18,10 @@ const textWithTags = (parent: MarkupElement, lineBreak: string): string =>
       const isWrapper = child.matches('pre,code') && !textData(child.previousSibling)?.trim();
       const tag = [child.localName, ...child.getAttributeNames()].join(' ');
       const inner = textWithTags(child, lineBreak);
+      // After a word, as in `List<U>`, it is the parameter of a type.
+      const isFormatting = child.matches(formatting) && !/(?<!\\)\w$/.test(textData(child.previousSibling) ?? '');
       // A tag that the author did not close runs to the end of the text.
-      const isClosed = /^.+$/.test(inner) && (child !== [...parent.childNodes].at(-1) || child.matches(formatting));
+      const isClosed = /^.+$/.test(inner) && (child !== [...parent.childNodes].at(-1) || isFormatting);
       return isWrapper ? inner : `<${tag}>${inner}${isClosed ? `</${child.localName}>` : ''}`;
     })
     .join('');

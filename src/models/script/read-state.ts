@@ -19,11 +19,13 @@ export const keepsState = (source: string): boolean => lineOfFlag(source, 'state
 export const withStateLine = (source: string): string =>
   source.trim() === '' || keepsState(source) ? source : `${source}\n${stateLine}`;
 
+export const windowsPath = /= "?[A-Z]:\\[^\s<]*/g;
+
 /** Escapes the formatting tags and Windows paths in the values of a written note, because a value is always text. */
 export function withLiteralValues(written: string): string {
   const escaped = (value: string): string => value.replace(formatted, (tags) => tags.replaceAll('<', '#60;'));
   const isValue = (line: string): boolean => 'name' in (readValue(displayText(line), false) ?? {});
-  const lines = written.replace(/= "?[A-Z]:\\[^\s<]*/g, (path) => path.replace(/\\(?=n)/gi, '#92;')).split(lineBreak);
+  const lines = written.replace(windowsPath, (path) => path.replace(/\\(?=n)/gi, '#92;')).split(lineBreak);
   return lines.map((line) => (line.includes('</') && isValue(line) ? line.replace(/[=＝].*/, escaped) : line)).join('');
 }
 

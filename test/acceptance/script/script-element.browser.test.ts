@@ -63,6 +63,12 @@ describe('<ds-script>', () => {
     assert.deepEqual(Reflect.get(script.readouts, 'n2'), { html: '<b>x</b>' });
   });
 
+  it('keeps the parameter of a type on the last line', async () => {
+    const { script } = await mount('paused', 'sequenceDiagram\nB->>A: returns List<u> sorted');
+    await script.seek(1600);
+    assert.deepEqual(played(script), ['returns List<u> sorted']);
+  });
+
   it('gives the question to a reader who plays by keyboard, and speaks each step', async () => {
     const { script, root, options } = await mount('paused speed="16"');
     const status = (): string => wordsOf(root.querySelector('.status')!);
