@@ -29,6 +29,7 @@ export function follow(session: Session): void {
   let isDue = false;
   /** Typing within a line must not undo what the author has since done in the picture. */
   let last = '';
+  let isOnRow = false;
 
   async function showMoment(): Promise<void> {
     const shown = await preview.shown();
@@ -43,6 +44,7 @@ export function follow(session: Session): void {
     const key = [figure, target?.step, ms, row].join();
     if (key === last) return;
     last = key;
+    isOnRow = row !== undefined;
     if (target && target.step >= 0) await preview.call('showStep', figure, target.step);
     else if (row !== undefined) await Promise.all([preview.reveal(figure), preview.call('showRow', figure, row)]);
     else if (figure >= 0) await Promise.all([preview.reveal(figure), ms !== undefined && preview.seek(figure, ms)]);
@@ -57,6 +59,8 @@ export function follow(session: Session): void {
     isDue = false;
   });
   view.contentDOM.addEventListener('pointerdown', () => (last = ''));
+  // The author may have pressed a script's switch, which the next edit discards.
+  view.contentDOM.addEventListener('focus', () => isOnRow && (last = ''));
   session.subscribe((change) => {
     if (change === 'open' || change === 'text') void preview.show(session.post);
     // The moment of the old figure means nothing in one that was pasted over it.

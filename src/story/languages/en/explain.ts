@@ -111,7 +111,7 @@ export const strings = {
     '{names} never {count|gets|get} a request. If that is intended, confirm it with kind="drawn" on {count|one of its links|one of the links of each}, as in {line}',
   'explain.doubt.unlinked': '{names} {count|has|have} no links, and never {count|gets|get} a request.',
   'explain.doubt.process':
-    'This chart looks like a process, but it is simulated as services that call each other. Check whether that fits {names}. If it does, set kind on a <ds-node> for {count|that node|those nodes}. To show no crash, set scenario="none".',
+    'This chart looks like a process, but it is simulated as services that call each other. Check whether {names} can be simulated that way. If so, set kind on a <ds-node> for {count|that node|those nodes}. To show no crash, set scenario="none".',
   'explain.doubt.database':
     'Crashing {count|the database|any of the databases} {names} changes nothing. If requests depend on {count|it|one of them}, set kind="call" and always on the link to it, as in {line}',
   'explain.verdict.single': 'Single points of failure: {names}',
