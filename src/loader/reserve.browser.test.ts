@@ -1,6 +1,7 @@
 import { assert } from '../../test/assert.ts';
 import { conceptOf, slugs } from '../../test/golden.ts';
 import { frames, until } from '../../test/until.ts';
+import { stylesForTags } from '../document/space/styles.ts';
 import { companions, importers } from './elements.ts';
 import { textWidth } from '../scene/layout/widths.ts';
 import { distantAttribute } from './requests.ts';
@@ -118,4 +119,19 @@ describe('an element whose attributes change its height', () => {
         for (const height of seen) assert.closeTo(height, reserved, most, `of ${[...seen].join()} at ${width} px`);
       }
     });
+});
+
+describe('a tag whose code has failed to load', () => {
+  it('gives back the space that the styles of its snippet reserve', () => {
+    const post = document.body.appendChild(document.createElement('div'));
+    post.innerHTML = `<style>${stylesForTags(['lost-diagram'])}</style><lost-diagram>A ring.</lost-diagram>`;
+    const reserve = new Reserve(['lost-diagram']);
+    reserve.keepIn(document);
+    const reserved = post.offsetHeight;
+    reserve.giveUp('lost-diagram');
+    const left = post.offsetHeight;
+    reserve.release(document);
+    post.remove();
+    assert.ok(reserved > 300 && left < 40, `${reserved} px, and then ${left} px`);
+  });
 });

@@ -19,6 +19,8 @@ function reservedSpace(tags: readonly string[]): string {
 export class Reserve {
   readonly #sheet = new CSSStyleSheet();
   readonly #tags: Set<string>;
+  /** Overrides the copy of the rules that the page's markup may have. */
+  #givenUp = '';
 
   constructor(tags: readonly string[]) {
     this.#tags = new Set(tags);
@@ -26,7 +28,7 @@ export class Reserve {
   }
 
   #write(): void {
-    this.#sheet.replaceSync(reservedSpace([...this.#tags]) + answers + answerStyles + fences + pairs);
+    this.#sheet.replaceSync(reservedSpace([...this.#tags]) + answers + answerStyles + fences + pairs + this.#givenUp);
   }
 
   keepIn({ adoptedStyleSheets }: DocumentOrShadowRoot): void {
@@ -36,6 +38,7 @@ export class Reserve {
   /** Stops reserving space for a tag whose code failed to load. */
   giveUp(tag: string): void {
     this.#tags.delete(tag);
+    this.#givenUp += `${tag}{--_wait:0s}${tag}::before{--_own:0}`;
     this.#write();
   }
 

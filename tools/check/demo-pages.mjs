@@ -159,6 +159,7 @@ async function share(tab, destination) {
   await tab.waitForSelector('#status::-p-text(No problems)', { timeout: 4 * timeoutMs });
   await tab.click('#share');
   await tab.click(`.share label::-p-text(${destination})`);
+  await tab.waitForSelector('#share-text');
   const text = await tab.$eval('.share textarea', ({ value }) => value);
   await tab.keyboard.press('Escape');
   await tab.waitForFunction(() => !document.querySelector('.share'));

@@ -86,6 +86,12 @@ async function writePost(page, site, pasted) {
     await checkCards(canvas, '.is-selected ds-script', holds);
   }
   await screenshot(page, 'wordpress-script-editor');
+  await page.waitForFunction(() =>
+    window.wp.data
+      .select('core/block-editor')
+      .getBlocks()
+      .every(({ attributes }) => attributes.heights),
+  );
   return publishPost(page);
 }
 

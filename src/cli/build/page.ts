@@ -17,6 +17,7 @@ import type { Element, Parent } from '../../document/article/tree.ts';
 import { wordsIn } from '../../document/article/words.ts';
 import { reasonOf } from '../../document/errors.ts';
 import { withHeights } from '../../document/space/measure.ts';
+import { withoutSpace } from '../../document/space/style-tag.ts';
 import type { Machine } from '../machine.ts';
 import { posterClass } from '../../document/source/figures.ts';
 import type { Still } from '../stills/insert-stills.ts';
@@ -154,7 +155,7 @@ async function previewOf(
 export async function buildPage(post: Post, settings: Settings, machine: Machine): Promise<BuiltPage> {
   const { sources, target, library, imports, addressOf } = settings;
   const { html, stills } = await addStills(post, target, machine);
-  const document = parseDocument(withHeights(html));
+  const document = parseDocument(withHeights(withoutSpace(html)));
   removeComments(document);
   const summary = summaryOf(document, post);
   const linker = new Linker(settings, post);

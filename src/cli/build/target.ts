@@ -49,5 +49,6 @@ export const loaderAttributes = ({ readsFences }: Needs): string =>
 export const stillStyles = `
 .ds-poster { display: block; inline-size: 100%; max-inline-size: 640px; block-size: auto; margin: 0 auto 1em; border-radius: 12px; break-inside: avoid; }
 ds-system > .ds-poster + pre, ds-script:has(ds-sequence > .ds-poster) > .ds-poster + pre { position: absolute; inline-size: 1px; block-size: 1px; clip-path: inset(50%); }
+[data-ds-stills] :not(:defined), [data-ds-stills] :not(:defined)::before { --_wait: 0s; --_own: 0; }
 @media screen and (scripting: enabled) { :root:not([data-ds-stills]) .ds-poster { display: none; } }
 `;

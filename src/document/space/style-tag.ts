@@ -6,6 +6,6 @@ export const withoutSpace = (text: string): string =>
   text
     .replace(/<style data-ds-space(?:="")?>[^<]*<\/style>\n?/g, '')
     .replace(
-      / style="(?:--ds-(?:narrow|wide)-height: ?\d+px;? ?)+([^"]*)"/g,
+      / style="(?<=<[a-z][^<>]*)(?:--ds-(?:narrow|wide)-height: ?\d+px;? ?)+([^"]*)"/g,
       (_, rest: string) => rest && ` style="${rest}"`,
     );

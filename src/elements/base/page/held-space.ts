@@ -1,5 +1,5 @@
 /** How long a painted script waits for its sequence diagram, in ms. */
-const patienceMs = 2000;
+const patienceMs = 20_000;
 
 /**
  * If a diagram's height depends on its picture, it changes several times while the parts load. This keeps the space
@@ -30,14 +30,17 @@ export class HeldSpace {
     const held = `display:block;overflow:clip;contain:size;contain-intrinsic-size:${this.#size}`;
     sheet.insertRule(`@media screen{:host(:defined:not([hidden]):not(:fullscreen)){${held}}}`);
     // These would be pushed down once the picture has its height.
-    sheet.insertRule('@media screen{.line,.controls,slot{opacity:0}}');
+    sheet.insertRule('@media screen{.line,.controls,slot{opacity:0}}', 1);
     root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
   }
 
   painted(): void {
     const strip = this.#host.querySelector<HTMLElement & { ready?: Promise<void> }>('ds-script > ds-sequence');
-    if (!this.#sheet || !strip?.offsetHeight) return this.release();
-    this.#sheet.deleteRule(0);
+    if (!this.#sheet || !strip?.getClientRects().length) return this.release();
+    // The picture and its controls are never cropped for the sake of the sequence.
+    if (this.#host.shadowRoot!.querySelector('.base')!.clientHeight > this.#host.clientHeight) return this.release();
+    strip.addEventListener('ds-error', this.release);
+    this.#sheet.deleteRule(1);
     setTimeout(this.release, patienceMs);
     strip.ready?.then(this.release, this.release);
   }
