@@ -20,6 +20,8 @@ export interface SheetLayout<At> {
   /** The height of all its rows, and that of a strip, which shows the rows around the current step. */
   readonly height: number;
   readonly stripHeight: number;
+  /** The names of the lifelines, as they stand at the top. */
+  readonly header: Drawing;
   /** Returns the same object until the drawing changes. */
   draw(moment: At, height: number, hidesFuture: boolean, hidesOtherBranches?: boolean): ScriptSheet;
   /** Every row in full colour, and none as the current one. */

@@ -78,6 +78,15 @@ describe('the sequence diagram of a script with state', () => {
     assert.deepEqual([prices[0] === prices[1], prices[1] === prices[2], prices[3]], [true, false, 'fail']);
   });
 
+  it('keeps the part that tells two shortened names apart', () => {
+    const names = ['Notification', 'Subscription', 'Authorization'].flatMap((first) =>
+      ['Service', 'Queue', 'Worker 1', 'Worker 2'].map((second) => `participant ${first} ${second}`),
+    );
+    const shown = planSheet(at(names.slice(0, 11)), 358).names.map(({ lines }) => lines.join(''));
+    assert.deepEqual(shown.slice(0, 4), ['Noti…Service', 'Noti…Queue', 'Noti…1', 'Noti…2']);
+    assert.equal(new Set(shown).size, 11);
+  });
+
   it('shows (!) only as a colour, and keeps the mark in spoken text', () => {
     const moment = at(['Note over A: got = 502 (!)<br>log = [4 (!)] (!)', 'A->>B: go']);
     const [got, log] = planSheet(moment, 600).bands[0]!.chips as [Chip, Chip];

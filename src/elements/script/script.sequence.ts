@@ -286,6 +286,7 @@ export function sheet(moment: ScriptMoment, width: number): SheetLayout<ScriptMo
   let last: { readonly key: string; readonly drawn: ScriptSheet } | undefined;
   return {
     height,
+    header: { width, height: plan.headerHeight, shapes: drawHeader(plan) },
     stripHeight: Math.min(height, Math.ceil(Math.max(stripHeight, plan.headerHeight + Math.max(190, ...heights)))),
     draw(now, room, hidesFuture, hidesOtherBranches) {
       const { state } = now;

@@ -1,10 +1,12 @@
 /** Shows a diagram that follows a script. The diagram draws the script itself, so there is no run to record. */
-import { css, html } from 'lit';
+import { css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { createRef, ref } from 'lit/directives/ref.js';
 import type { Moment, Table } from '../../story/concept.ts';
 import { PHONE } from '../../story/picture/breakpoints.ts';
 import type { LayOutSheet, Scripted, ScriptSheet, SheetLayout } from '../../story/scripted.ts';
 import type { Story } from '../../story/story.ts';
+import { paint } from '../attached/paint.ts';
 import type { Source } from '../attached/source.ts';
 
 export const scriptViewStyles = css`
@@ -13,6 +15,14 @@ export const scriptViewStyles = css`
     inset: 0;
     cursor: pointer;
     -webkit-tap-highlight-color: transparent;
+  }
+  .names {
+    position: sticky;
+    inset-block-start: var(--ds-top, 0);
+    display: block;
+    background: var(--_surface);
+    box-shadow: 0 1px var(--_hairline);
+    cursor: auto;
   }
   /* The target is 44 px tall, because it reaches into the padding of the drawer. */
   .fold {
@@ -66,6 +76,7 @@ export class ScriptView {
   readonly #source: Source;
   readonly #scripted: Scripted<Moment<unknown>>;
   readonly #code: LayOutSheet<Moment<unknown>>;
+  readonly #names = createRef<SVGSVGElement>();
   #laid: { readonly width: number; readonly layout: SheetLayout<Moment<unknown>> } | undefined;
   #sheet: ScriptSheet | undefined;
 
@@ -98,18 +109,28 @@ export class ScriptView {
   }
 
   draw(width: number, height: number, hidesFuture: boolean, hidesOtherBranches: boolean): ScriptSheet {
-    return (this.#sheet = this.#layoutAt(width).draw(this.#moment, height, hidesFuture, hidesOtherBranches));
+    const layout = this.#layoutAt(width);
+    const sheet = layout.draw(this.#moment, height, hidesFuture, hidesOtherBranches);
+    const names = this.#names.value;
+    if (names && (sheet !== this.#sheet || !names.firstChild)) {
+      names.setAttribute('viewBox', `0 0 ${width} ${layout.header.height}`);
+      // This copy of the names is opaque, so it is clipped away until the page scrolls it off the original.
+      names.parentElement!.style.clipPath = `inset(${(100 * (layout.header.height + 2)) / height}% 0 0)`;
+      paint(names, layout.header.shapes);
+    }
+    return (this.#sheet = sheet);
   }
 
   /** A shortcut for pointers. Keys reach each step with the diagram's own buttons and slider. */
-  render(): TemplateResult {
-    return html`<div class="rows-of-script" aria-hidden="true" @click=${this.#onClick}></div>`;
+  render(isStrip: boolean): TemplateResult {
+    const names = isStrip ? nothing : html`<svg class="names" ${ref(this.#names)}></svg>`;
+    return html`<div class="rows-of-script" aria-hidden="true" @click=${this.#onClick}>${names}</div>`;
   }
 
-  readonly #onClick = ({ currentTarget, clientY }: MouseEvent): void => {
+  readonly #onClick = ({ target, currentTarget, clientY }: MouseEvent): void => {
     const { top, height } = (currentTarget as Element).getBoundingClientRect();
     const timeMs = this.#sheet?.timeAt(((clientY - top) / height) * this.#sheet.height);
-    if (timeMs === undefined) return;
+    if (timeMs === undefined || target !== currentTarget) return;
     const { view } = this.#source.parts;
     view.pause();
     view.seek(timeMs);

@@ -49,4 +49,24 @@ describe('right-to-left text', () => {
       const { left, right } = image.firstElementChild!.getBoundingClientRect();
       assert.ok([title!, clause!].every((each) => left < each.left && each.right < right));
     });
+
+  it('does not reorder the value after a name in a sequence', async () => {
+    const source = 'sequenceDiagram\nNote over B: מקומות = 3 of 4\nNote over B: יתרה = -5\nA->>B: Book';
+    const box = put(
+      `<ds-script state view="2d" paused><pre>${source}</pre><ds-sequence></ds-sequence></ds-script>`,
+      760,
+    );
+    const sequence = box.querySelector('ds-sequence')!;
+    await sequence.ready;
+    for (const value of ['3 of 4', '-5']) {
+      const text = [...sequence.shadowRoot!.querySelectorAll('text')].find((each) => each.textContent.includes(value))!;
+      const [first, last] = [0, value.length - 1].map((offset) => {
+        const [range, at] = [new Range(), text.textContent.indexOf(value) + offset];
+        range.setStart(text.firstChild!, at);
+        range.setEnd(text.firstChild!, at + 1);
+        return range.getBoundingClientRect().left;
+      });
+      assert.ok(first! < last!, value);
+    }
+  });
 });

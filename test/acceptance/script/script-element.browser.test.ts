@@ -42,6 +42,22 @@ describe('<ds-script>', () => {
   const played = (script: DsScript): unknown[] =>
     script.events().flatMap(({ type, data }) => (type === 'script.message' ? [data['text']] : []));
 
+  it('keeps the names of a long sequence in view, under the header of the page', async () => {
+    box.innerHTML = `<ds-script id="long" hidden paused><pre>sequenceDiagram${'\nAda->>Shop: Order'.repeat(60)}</pre></ds-script>
+      <ds-sequence for="long" style="--ds-top: 30px"></ds-sequence>`;
+    document.body.prepend(box);
+    const sequence = box.querySelector('ds-sequence')!;
+    await sequence.ready;
+    const names = sequence.shadowRoot!.querySelector('.names')!;
+    const isShown = () => names.contains(sequence.shadowRoot!.elementFromPoint(centreOf(names).x, centreOf(names).y));
+    await until(() => names.textContent === 'AdaShop', 'the names');
+    scrollTo(0, 900);
+    assert.deepEqual([names.getBoundingClientRect().top, isShown()], [30, true]);
+    sequence.style.removeProperty('--ds-top');
+    scrollTo(0, 0);
+    assert.equal(isShown(), false);
+  });
+
   it('waits at a choice, and plays the branch that a reader taps to its end', async () => {
     const { script, options } = await mount('speed="16"');
     await until(() => !script.playing && options().length > 0, 'the question');

@@ -5,7 +5,7 @@ import type { Value } from '../../../models/script/script.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { ScriptMoment, Spot } from '../script.types.ts';
 import { isolated } from '../../../story/text/strings.ts';
-import { shownLine, shownValue } from '../value-words.ts';
+import { shownName, shownValue } from '../value-words.ts';
 import { flow, plus } from './packing.ts';
 import { tonesOf } from './tones.ts';
 import type { ToneOf } from './tones.ts';
@@ -53,14 +53,12 @@ function wordsOf(written: Value, { text }: ScriptMoment, toneOf: ToneOf): Words 
   const value = unmarked(written);
   // As in the picture, these are a word about the participant itself.
   if ((value.kind === 'status' || value.kind === 'role') && value.text) return [[shownValue(value, text)]];
-  if (value.kind !== 'list' || value.items.length === 0) return [[shownLine(value, text)]];
-  const [, head, tag] = /^(.*?) = \[\] ?(.*)$/.exec(shownLine({ ...value, items: [] }, text))!;
+  // A right-to-left name would otherwise reorder its value, and turn `-5` into `5-`.
+  const head = `${isolated(shownName(value, text))} =`;
+  if (value.kind !== 'list' || value.items.length === 0) return [[`${head} ${isolated(shownValue(value, text))}`]];
+  const tag = shownValue({ ...value, items: [] }, text).replace(/^\[\] ?/, '');
   const items = value.items.map((item) => ({ ...item, name: value.name, kind: 'card' as const }));
-  return [
-    [`${isolated(head!)} =`],
-    ...items.map((item) => [shownValue(unmarked(item), text), toneOf(item)] as const),
-    [tag!],
-  ];
+  return [[head], ...items.map((item) => [shownValue(unmarked(item), text), toneOf(item)] as const), [tag]];
 }
 
 /** Sets the words side by side, and wraps them. The size is that of their chip. */
@@ -90,8 +88,10 @@ function chipOf(moment: ScriptMoment, { owner, peer, value }: Assignment, frame:
   const fits = snug && snug.height < 80 && !snug.pieces.some(({ text }) => text.isSplit || text.lines.length > 2);
   const who = [...new Set([owner, peer])].map((each) => moment.name(idOf(each))).join(moment.text.comma);
   const [[first], ...rest] = words as [Words[0], ...Words];
+  // The text has its own isolates, which cannot be nested in those of a placeholder.
+  const named = moment.text('script.said', { who, text: '' }) + first;
   const [left, right] = fits ? own : [edge, width - edge];
-  const set = fits ? snug : setWords([[moment.text('script.said', { who, text: first })], ...rest], right - left);
+  const set = fits ? snug : setWords([[named], ...rest], right - left);
   // The network's chip reaches from one lifeline to the other.
   const wide = Math.max(set.width, Math.min(right - left, to - from + 12));
   return {

@@ -65,7 +65,19 @@ function startsOf(text: string, ends: RegExp, others: readonly string[] = []): s
 const wordEnds = /[\p{L}\d](?![\p{L}\d\p{M}])|\p{Ll}(?=\p{Lu})/gu;
 const letterEnds = /[\p{L}\d]\p{M}*/gu;
 
-/** What fits of a name: all of it, its first words, the author's id, its first letters, or its last word. */
+/** Forms such as `Noti…Queue`, which skip to the first word that no other name has after the same start. */
+function differingParts(name: string, others: readonly string[]): string[] {
+  const words = [...name.matchAll(/\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|\p{Lo}+|\d+/gu)];
+  const word = words.find(({ index, 0: own }) => !others.some((other) => other.startsWith(name.slice(0, index) + own)));
+  const from = word?.index ?? words.at(-1)?.index;
+  const heads = from ? [4, 1].map((count) => [...name.slice(0, from)].slice(0, count).join('').trimEnd()) : [];
+  const rest = name.slice(from);
+  const rivals = others.filter((other) => other.startsWith(name.slice(0, from))).map((other) => other.slice(from));
+  const ends = [rest, ...[wordEnds, letterEnds].flatMap((each) => startsOf(rest, each, rivals))];
+  return heads.flatMap((head) => ends.map((end) => `${head}…\n${end}`));
+}
+
+/** What fits of a name: all of it, its first words, the author's id, its first letters, or the part that differs. */
 function shortName(moment: ScriptMoment, at: number, width: number): Lines {
   const whole = typeset(moment.name(idOf(at)), width, 12, 500);
   if (isWhole(whole)) return whole;
@@ -80,6 +92,7 @@ function shortName(moment: ScriptMoment, at: number, width: number): Lines {
     ...startsOf(name, letterEnds, others),
     ...(others.some((other) => other.endsWith(last)) ? [] : [`…${last}`]),
     key,
+    ...differingParts(name, others),
     // The order of the lifelines and the rows' full names tell these apart.
     ...startsOf(name, wordEnds),
     ...startsOf(name, letterEnds),
