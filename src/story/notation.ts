@@ -75,6 +75,8 @@ export interface ShownHandler<State> {
 }
 
 export interface Notation<State = Networked, Message = Addressed> {
+  /** Every type of message that any run can have, separated by spaces. A protocol does not declare them. */
+  readonly types?: string;
   /** The lifelines, from top to bottom. */
   lanes(state: State, nowUs: number): readonly Lane[];
   /** Called right after a message is sent. Returns null to leave it out. */

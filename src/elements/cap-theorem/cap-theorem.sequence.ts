@@ -31,6 +31,7 @@ function styleOf(message: Message): Omit<MessageStyle, 'role'> {
 }
 
 export const notation: Notation<CapState, Message> = {
+  types: 'write-value read-key response rejected query replicate repair hint ack forward',
   lanes: ({ clients, replicas }) => [
     clientsLane(clients.map(({ id }) => id)),
     ...[...replicas].map(([id, replica]) => ({ id, role: roleOf(replica) })),

@@ -35,6 +35,7 @@ function styleOf(message: Message): MessageStyle {
 }
 
 export const notation: Notation<LoadBalancerState, Message> = {
+  types: 'request forward response error connection-failed probe probe-failed',
   lanes: (state) => [
     clientsLane(state.clients.keys()),
     ...[...state.balancers].map(([id, balancer]) => ({ id, role: roleWhileUp(balancer, 'balancer') })),

@@ -70,6 +70,8 @@ function hiding(state: QueueState, broker: string): Phase | false {
 }
 
 export const notation: Notation<QueueState, Message> = {
+  types:
+    'write ack late-ack replicate records deliver redeliver commit abort join leave assignment heartbeat fetch metadata request response rejected',
   lanes: (state) => [
     ...[...state.producers].map(([id, producer]) => ({ id, role: roleWhileUp(producer, 'producer') })),
     ...[...state.brokers].map(([id, broker]) => ({

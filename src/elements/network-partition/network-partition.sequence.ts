@@ -63,6 +63,8 @@ function styleOf(message: Message): Omit<MessageStyle, 'role'> {
 }
 
 export const notation: Notation<PartitionState, Message> = {
+  types:
+    'heartbeat write confirmed rejected replicate ack vote-request yes no power-off renew lock-request granted write-token',
   lanes: (state, nowUs) => [
     clientsLane(state.clients.keys()),
     ...[...state.nodes.values()].map((node) => nodeLane(state, node, nowUs)),

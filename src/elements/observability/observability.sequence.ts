@@ -20,6 +20,7 @@ function styleOf(message: Message): MessageStyle {
 }
 
 export const notation: Notation<ObservabilityState, Message> = {
+  types: 'request response error connection-failed telemetry ack rejected',
   lanes: ({ services, collector }) => [
     ...[...services].map(([id, service]) => ({ id, role: roleWhileUp(service, 'service') })),
     { id: collectorId, role: roleWhileUp(collector, 'collector') },

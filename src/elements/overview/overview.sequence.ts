@@ -5,6 +5,7 @@ import { roleWhileUp } from '../../story/notation.ts';
 import type { Notation } from '../../story/notation.ts';
 
 export const notation: Notation<OverviewState, Message> = {
+  types: 'request rejected',
   lanes: ({ up, frozen }) =>
     Array.from(up, (isUp, node) => ({
       id: idOf(node),

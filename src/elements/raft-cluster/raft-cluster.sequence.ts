@@ -52,6 +52,7 @@ function styleOf(message: Message): Omit<MessageStyle, 'role'> {
 }
 
 export const notation: Notation<ClusterState, Message> = {
+  types: 'vote-request pre-vote yes no too-late heartbeat entries ack rejected snapshot transfer request response',
   lanes: ({ members }) => [clientsLane([clientId]), ...[...members.values()].map(laneOf)],
   message(message, { members }) {
     // The picture counts only the votes that won the election.

@@ -69,6 +69,8 @@ function styleOf(message: Message | PeerMessage, state: StrategyState): MessageS
 }
 
 export const notation: Notation<StrategyState, Message | PeerMessage> = {
+  types:
+    'write hint repair write-value hint-value repair-value has-value read-key records ack heartbeat connect snapshot connection-failed response rejected',
   lanes: (state) =>
     isPeers(state)
       ? [...state.peers].map(([id, peer]) => ({

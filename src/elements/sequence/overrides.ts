@@ -1,7 +1,6 @@
 /** Validates `from`, `until`, `nodes` and `types` against a run. Invalid values throw `BadAttribute`. */
 import { excerpt, plain } from '../../models/kernel/grammar.ts';
 import type { Enclosing } from '../../story/plot/poster.ts';
-import { strings } from '../../story/languages/en/sequence.ts';
 import { lifelinesOf } from './excerpt.ts';
 import type { ExcerptOptions } from './excerpt.ts';
 import { maxLifelines } from './frame.ts';
@@ -79,11 +78,11 @@ function readNodes(written: string, replay: Replay, skipsUnknown: boolean): read
   return [...nodes];
 }
 
-/** A built-in type is valid even if this run has no such message, since the other position of a switch may have one. */
-function checkType(name: string, { recording }: Replay): void {
+/** Any type that the diagram can send is valid, since the other position of a switch may have such a message. */
+function checkType(name: string, { recording, notation }: Replay): void {
   const [, sender, type] = /^(?:(.+?):)?(.*)$/.exec(name)!;
-  const types = new Set(recording.messages.map(typeOf));
-  if ((types.has(type!) || `sequence.${type}` in strings) && (!sender || recording.lifelines.has(sender))) return;
+  const types = new Set([...recording.messages.map(typeOf), ...wordsOf(notation.types ?? '')]);
+  if (types.has(type!) && (!sender || recording.lifelines.has(sender))) return;
   const [choices, ids] = [types, recording.lifelines].map((all) => [...all.keys()].slice(0, maxNodes).join(', '));
   throw problem('types', 'sequence.error.unknown-message', { name: excerpt(name), choices: choices!, ids: ids! });
 }

@@ -52,4 +52,9 @@ function styleOf(message: Message, { calls }: ServiceMeshState): MessageStyle {
   }
 }
 
-export const notation: Notation<ServiceMeshState, Message> = { lanes, message: styleOf };
+export const notation: Notation<ServiceMeshState, Message> = {
+  types:
+    'request retry response error connection-failed rejected handshake confirmed configuration ack certificate-request certificate',
+  lanes,
+  message: styleOf,
+};

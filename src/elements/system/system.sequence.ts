@@ -37,6 +37,7 @@ function styleOf({ call, answer, hit }: Message, { calls, config }: SystemState)
 }
 
 export const notation: Notation<SystemState, Message> = {
+  types: 'request write one-way outbox retry response hit miss error connection-failed too-late',
   lanes,
   message(message, state) {
     const { id, origin = 0 } = message.call;

@@ -45,6 +45,7 @@ function styleOf(message: Message, { coordinators }: TwoPhaseCommitState): Messa
 }
 
 export const notation: Notation<TwoPhaseCommitState, Message> = {
+  types: 'prepare yes no commit abort inquiry ack campaign promise replicate',
   lanes: ({ coordinators, participants }) => [
     ...[...coordinators.values()].map((each) => coordinatorLane(each, coordinators.size > 1)),
     ...[...participants.values()].map(participantLane),

@@ -8,7 +8,7 @@ import { startRun } from '../../../src/story/story.ts';
 import type { Story } from '../../../src/story/story.ts';
 import { keyOf, summaryOf, tableOf } from '../../../src/elements/sequence/descriptions.ts';
 import { intersects } from '../../../src/elements/sequence/place-labels.ts';
-import { contains, overlaps } from '../../../src/elements/sequence/recording.ts';
+import { contains, overlaps, typeOf } from '../../../src/elements/sequence/recording.ts';
 import { maxRecorded, Replay } from '../../../src/elements/sequence/replay.ts';
 import { readSheet } from '../../../src/elements/sequence/sequence.poster.ts';
 import { Sheet } from '../../../src/elements/sequence/sheet.ts';
@@ -133,6 +133,9 @@ describe('sequence diagrams', () => {
         assert.ok(replay.recording.messages.length > 0);
         checkMessages(replay);
         checkFaults(replay);
+        if (replay.notation.types)
+          for (const type of new Set(replay.recording.messages.map(typeOf)))
+            assert.ok(replay.notation.types.split(' ').includes(type), `${type} is a declared type`);
         for (const room of [
           { width: 288, height: 200, vertical: false },
           { width: 358, height: 540, vertical: true },

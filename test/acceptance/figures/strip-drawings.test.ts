@@ -98,6 +98,7 @@ describe('the messages that an author chooses for a figure', () => {
   it('must have a known type and sender', async () => {
     await assert.rejects(chosen('?'), /types: "\?" matches no message. Choose a type from: prepare, yes, commit, ack/);
     await assert.rejects(chosen('p9:yes'), /"p9:yes".*sender from: c1, p1, p2/);
+    for (const word of ['title', 'crashes', 'heartbeat']) await assert.rejects(chosen(word), /matches no message/);
   });
 });
 
