@@ -25,7 +25,7 @@ async function resultsFor(slug: string, scenario: string, nowMs: number): Promis
   return [
     timed('model alone', () => startRun(story).timeline.seek(untilUs)),
     timed('model with recording', () => new Replay(story, replay.notation).record(options.nowUs, untilUs)),
-    { ...timed('layout of one window', () => new Sheet(replay, options)), goal: 16 },
+    { ...timed('layout of one window', () => new Sheet(replay, options).draw(options.nowUs)), goal: 16 },
   ];
 }
 

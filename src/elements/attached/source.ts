@@ -13,6 +13,8 @@ export class Source {
   readonly parts: PartsForCompanions;
   /** Stops listening to the diagram. */
   readonly release: () => void;
+  /** Whether the diagram has drawn its picture. */
+  isPainted = false;
   #story: Story | null = null;
   #key = '';
   #stale = true;
@@ -28,6 +30,10 @@ export class Source {
       changed(change);
     };
     const stop = changes.listen(tell);
+    void host.firstFrame.then(() => {
+      this.isPainted = true;
+      changed('frame');
+    });
     // A new language or colour scheme does not change the run; the diagram only re-renders.
     let { text } = language;
     let { scheme } = this.parts.view;

@@ -97,9 +97,9 @@ export abstract class TimeView extends Attached {
     return this.#printing;
   }
 
-  /** Whether the element is near the viewport or being printed, and so worth computing. */
+  /** Whether the element is near the viewport or being printed, and so worth computing. A strip waits for its picture. */
   protected get isNear(): boolean {
-    return this.#visibility.state.near || this.#printing;
+    return (this.#visibility.state.near && (this.sources[0]?.isPainted !== false || !this.isStrip)) || this.#printing;
   }
 
   constructor() {
@@ -195,11 +195,16 @@ export abstract class TimeView extends Attached {
     this.#scrubbed[0]?.parts.session.pacer.viewers.delete(this.#viewer);
     sources[0]?.parts.session.pacer.viewers.add(this.#viewer);
     this.#scrubbed = sources;
-    for (const { parts, element } of sources) {
-      const own = this.getBoundingClientRect();
-      const other = element.getBoundingClientRect();
-      parts.view.useTimeAxis(this, Math.max(own.top - other.bottom, other.top - own.bottom) < nearby);
-    }
+    // A strip is always near, and measuring it would force a layout.
+    for (const { parts, element } of sources)
+      parts.view.useTimeAxis(this, diagramOf<Element>(this) === element || this.gapTo(element) < nearby);
+  }
+
+  /** The vertical space between this element and a diagram, in px. */
+  protected gapTo(diagram: Element): number {
+    const own = this.getBoundingClientRect();
+    const other = diagram.getBoundingClientRect();
+    return Math.max(own.top - other.bottom, other.top - own.bottom);
   }
 
   #measure(): void {

@@ -178,7 +178,8 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
     if (this.#chart && this.#state === 'waiting' && (this.isNear || this.#waiting.length > 0)) this.#start();
     if (this.printing && this.#state === 'working') {
       const deadline = performance.now() + printBudgetMs;
-      if (!this.#compute(() => performance.now() < deadline)) this.#show();
+      if (this.#compute(() => performance.now() < deadline)) this.#enter('done');
+      else this.#show();
     }
     const isSettled = this.#chart ? /done|cancelled/.test(this.#state) : this.isBlocked;
     if (isSettled) for (const resolve of this.#waiting.splice(0)) resolve();
@@ -190,26 +191,24 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
     this.#staleSince ??= performance.now();
     // Redrawing stale lines takes priority over sweeps and over the diagram's own seek.
     const urgentMs = this.#view && !this.#chart?.progress ? showEveryMs : 0;
-    void inSlices(
-      (hasTime) => {
-        if (this.#compute(hasTime)) return true;
-        if (performance.now() - (this.#staleSince ??= performance.now()) < showEveryMs) return false;
-        this.#show();
-        return false;
-      },
-      this.#work.signal,
-      urgentMs,
-    );
+    let isComputed = false;
+    const work = (hasTime: () => boolean): boolean => {
+      const isDue = performance.now() - (this.#staleSince ??= performance.now()) >= showEveryMs;
+      // Drawing takes as long as a slice, so it has a task of its own.
+      if (isComputed) this.#enter('done');
+      else if (isDue) this.#show();
+      else isComputed = this.#compute(hasTime);
+      return this.#state === 'done';
+    };
+    void inSlices(work, this.#work.signal, urgentMs);
   }
 
   /** Returns true when there is nothing left to do. */
   #compute(hasTime: () => boolean): boolean {
     const chart = this.#chart;
     const isDone = chart && this.checked(() => chart.work(hasTime));
-    if (isDone === false) return false;
     if (isDone === null) this.#chart = null;
-    this.#enter('done');
-    return true;
+    return isDone !== false;
   }
 
   #show(): void {

@@ -57,7 +57,7 @@ export class Axis {
   readonly hasScale: boolean;
   readonly #frame: Frame;
   readonly #words: Words;
-  readonly #ticks: readonly AxisLabel[];
+  #ticks: readonly AxisLabel[] = [];
   readonly #fixed: Shape;
 
   constructor(frame: Frame, words: Words) {
@@ -86,12 +86,10 @@ export class Axis {
       const mark = stroke(frame.path([along, axis + from], [along, axis + to]), 'muted', 1, { opacity: 0.6 });
       return { box, shape: group([mark, shape]) };
     };
-    const choices = [isOnAxis ? 44 : 58, 22, 11].map((spacing) =>
-      withoutOverlaps(tickTimes(frame, spacing).map(tickAt), isOnAxis ? 20 : 8),
-    );
-    const enough = choices.find((ticks) => !isOnAxis || (ticks[1]?.box.x ?? Infinity) < frame.end - 95);
-    this.hasScale = enough !== undefined;
-    this.#ticks = enough ?? choices.at(-1)!;
+    this.hasScale = [isOnAxis ? 44 : 58, 22, 11].some((spacing) => {
+      this.#ticks = withoutOverlaps(tickTimes(frame, spacing).map(tickAt), isOnAxis ? 20 : 8);
+      return !isOnAxis || (this.#ticks[1]?.box.x ?? Infinity) < frame.end - 95;
+    });
     this.#fixed = group([
       ...drawBreaks(frame, [axis], 6),
       ...this.foldLabels.map(({ shape }) => shape),

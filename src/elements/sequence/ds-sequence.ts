@@ -23,6 +23,7 @@ import type { Replay } from './replay.ts';
 import { canFold, foldButton, reservedHeight, ScriptView, scriptViewStyles } from './script-view.ts';
 import { own } from './sequence.settings.ts';
 import type { Sheet } from './sheet.ts';
+import { nextTask } from '../../story/run/slices.ts';
 import { toMs, toUs } from '../../story/run/time.ts';
 
 addDefaults('en', strings);
@@ -74,6 +75,7 @@ function axisOf({ frame, excerpt, options }: Sheet): TimeAxis {
  * @csspart caption - The legend under the drawing.
  * @csspart table - The data table.
  * @csspart error - Messages about invalid attributes.
+ * @cssprop [--ds-top=0px] - Height of the page's sticky header, under which the names of a script's lifelines stay in view.
  */
 export class DsSequence extends TimeView implements SettingProperties<typeof own> {
   static override styles: CSSResultGroup = [
@@ -127,6 +129,10 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
   readonly #waiting: (() => void)[] = [];
   #sheet: Sheet | undefined;
   #sheetInputs: Inputs = [];
+  /** The unfinished layout of the next sheet. */
+  #layout: ReturnType<typeof Sheet.choosing> | undefined;
+  /** Whether this refresh resolves `ready`, and so has to finish the drawing. */
+  #isAwaited = false;
   #scene: Scene | null = null;
   #sceneInputs: Inputs = [];
   #isApart: boolean | undefined;
@@ -153,11 +159,12 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     const folds = source !== undefined && this.isStrip && !this.printing && !this.isBlocked && canFold(source);
     if (folds !== this.#canFold) this.requestUpdate();
     this.#canFold = folds;
+    this.#isAwaited = this.#waiting.length > 0;
     if (isDone || this.isBlocked) for (const resolve of this.#waiting.splice(0)) resolve();
   }
 
   #clear(): void {
-    this.#prepared = this.#sheet = this.#script = undefined;
+    this.#prepared = this.#sheet = this.#layout = this.#script = undefined;
     this.#preparedInputs = this.#rejectedInputs = [];
     this.#background?.stop();
     this.requestUpdate();
@@ -219,12 +226,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
   #runsDown(width: number, isStrip: boolean): boolean {
     if (this.direction !== 'auto') return this.direction === 'down';
     if (isStrip || width >= phoneWidth || !this.#source) return false;
-    if (this.#isApart === undefined) {
-      const box = this.getBoundingClientRect();
-      const diagram = this.#source.element.getBoundingClientRect();
-      this.#isApart = diagram.width === 0 || Math.max(box.top - diagram.bottom, diagram.top - box.bottom) > nearby;
-    }
-    return this.#isApart;
+    const { element } = this.#source;
+    return (this.#isApart ??= element.offsetWidth === 0 || this.gapTo(element) > nearby);
   }
 
   get #isFolded(): boolean {
@@ -272,25 +275,19 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     const inputs = [prepared, width, height, room.vertical, text, request, hidesFuture, handler];
     const isStale = !areSame(inputs, this.#sheetInputs);
     if (this.dragging) this.#heldUs = nowUs;
-    const mayTurn = nowUs !== this.#heldUs && contains(replay.recording, nowUs);
-    if (!this.#sheet || isStale || (mayTurn && !contains(this.#sheet.excerpt.valid, nowUs))) {
+    const mayTurn = !this.#layout && nowUs !== this.#heldUs && contains(replay.recording, nowUs);
+    if (isStale || (mayTurn && !contains(this.#sheet!.excerpt.valid, nowUs))) {
       const { before } = this.#background!;
       const oldFuture = before && recorded.oldFutureOf(before, replay.recording);
-      this.#sheet = recorded.Sheet.of(replay, {
-        ...prepared,
-        room,
-        nowUs,
-        text,
-        request,
-        handler,
-        oldFuture,
-        hidesFuture,
-        hasKey: !isStrip,
-      });
+      const options = { ...prepared, room, nowUs, text, request, handler, oldFuture, hidesFuture, hasKey: !isStrip };
       this.#sheetInputs = inputs;
-      this.requestUpdate();
+      void this.#layOutInTasks(recorded.Sheet.choosing(replay, options));
     }
-    const sheet = this.#sheet;
+    // A new run has already waited for its recording. Other changes, such as a new width, must show at once.
+    const mayWait = prepared.figure && this.#sheet?.replay !== replay && !this.printing && !this.#isAwaited;
+    if (this.#layout && mayWait) return this.#sheet ? this.#scene : null;
+    while (this.#layout) this.#continueLayout();
+    const sheet = this.#sheet!;
     const highlighted = this.#picker!.activeIn(sheet) ?? sheet.excerpt.messages.find(({ id }) => id === selected);
     // During playback, skip repaints for moves of less than a pixel, except in a fold, where the thumb's time must keep
     // updating.
@@ -300,6 +297,19 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
       this.#scene = { ...sheet.draw(nowUs, highlighted), axis: axisOf(sheet) };
     this.#sceneInputs = sceneInputs;
     return this.#scene;
+  }
+
+  async #layOutInTasks(layout: ReturnType<typeof Sheet.choosing>): Promise<void> {
+    this.#layout = layout;
+    for (await nextTask(); this.#layout === layout; await nextTask()) this.#continueLayout();
+  }
+
+  #continueLayout(): void {
+    const { done, value } = this.#layout!.next();
+    if (!done) return;
+    this.#sheet = value;
+    this.#layout = undefined;
+    this.requestUpdate();
   }
 
   /** The inspector only handles messages in flight, so seek to the arrow first. */
@@ -330,7 +340,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
   }
 
   protected override overlay(): TemplateResult | typeof nothing {
-    return this.#script?.render() ?? (this.#sheet ? this.#picker!.render(this.#sheet) : nothing);
+    return this.#script?.render(this.isStrip) ?? (this.#sheet ? this.#picker!.render(this.#sheet) : nothing);
   }
 }
 

@@ -155,9 +155,9 @@ export class Frame {
   }
 
   box(from: Spot, to: Spot): Box {
-    const [x, y] = this.point(from);
-    const [right, bottom] = this.point(to);
-    return { x, y, width: Math.max(0, right - x), height: Math.max(0, bottom - y) };
+    const x = this.room.vertical ? 1 : 0;
+    const y = this.room.vertical ? 0 : 1;
+    return { x: from[x], y: from[y], width: Math.max(0, to[x] - from[x]), height: Math.max(0, to[y] - from[y]) };
   }
 
   /** SVG path data for a line through the spots. */

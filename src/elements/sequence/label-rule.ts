@@ -43,6 +43,12 @@ function isRival(own: Annotation, other: Annotation): boolean {
   return own.lane !== undefined && other.lane !== undefined && namesBar(own) === namesBar(other);
 }
 
+/** The distance to the nearest stroke, up to a limit. Most strokes are ruled out without being measured. */
+function gapToNearest(box: Edges, strokes: readonly Stroke[], limit: number): number {
+  const around = { left: box.left - limit, right: box.right + limit, top: box.top - limit, bottom: box.bottom + limit };
+  return strokes.reduce((gap, each) => (crosses(each, around) ? Math.min(gap, gapTo(box, each)) : gap), limit);
+}
+
 /** Returns a function that rates a box: low if it is near the subject and far from rivals, and Infinity if it misleads. */
 export function doubtFor(frame: Frame, own: Annotation, all: readonly Annotation[]): (box: Box) => number {
   const subjects = subjectsOf(frame, own);
@@ -50,14 +56,12 @@ export function doubtFor(frame: Frame, own: Annotation, all: readonly Annotation
   return (box) => {
     // A name may be longer than its bar, and a reader then goes by its middle.
     const edges = edgesOf(box, namesBar(own) ? -box.width / 3 : 0);
-    const distance = Math.min(...subjects.map((subject) => gapTo(edges, subject)));
+    const distance = gapToNearest(edges, subjects, reach + 1);
     if (distance > reach) return Infinity;
     // A lifeline separates the label of its dot from the arrows on its other side.
-    const isBeyond = ({ from, to }: Stroke): boolean =>
-      ((from.y + to.y) / 2 - own.lane!) * (box.y + box.height / 2 - own.lane!) < 0;
-    const toRival = Math.min(
-      ...rivals.map((rival) => (own.isMoment && isBeyond(rival) ? Infinity : gapTo(edges, rival))),
-    );
+    const side = own.isMoment ? box.y + box.height / 2 - own.lane! : 0;
+    const onSide = side ? rivals.filter(({ from, to }) => ((from.y + to.y) / 2 - own.lane!) * side >= 0) : rivals;
+    const toRival = gapToNearest(edges, onSide, 2 * reach);
     if (!isNearest(distance + (own.messages ? arrowLead : 0), toRival)) return Infinity;
     return distance + (own.messages ? Math.max(0, reach - toRival / 2) : 0);
   };

@@ -1,7 +1,7 @@
 /** Puts each label in free space near what it describes. A label that has no such place is left out. */
 import { clamp } from '../../scene/clamp.ts';
 import { crosses, gapTo } from '../../scene/layout/nearness.ts';
-import type { Stroke } from '../../scene/layout/nearness.ts';
+import type { Box as Edges, Stroke } from '../../scene/layout/nearness.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Annotation } from './annotations.ts';
 import type { Box, Frame, Spot } from './frame.ts';
@@ -26,7 +26,8 @@ interface Place {
 }
 
 /** Boxes for a label around an anchor, with a cost that grows with the distance. */
-function* candidates(frame: Frame, anchor: Spot, width: number, only?: number): Generator<Place> {
+function candidates(frame: Frame, anchor: Spot, width: number, only?: number): Place[] {
+  const places: Place[] = [];
   const [length, breadth] = frame.point([width, lineHeight]);
   const clearance = frame.room.vertical ? breadth / 2 + 7 : Math.min(frame.excerpt.isInFigure ? 12 : 15, frame.gap / 2);
   const lanes = [...frame.lanes.values()];
@@ -45,9 +46,10 @@ function* candidates(frame: Frame, anchor: Spot, width: number, only?: number): 
       if (distance > maxDistance) continue;
       const box = frame.box([along - length / 2, across - breadth / 2], [along + length / 2, across + breadth / 2]);
       // Prefer a label that is centred above its anchor.
-      yield { box, cost: distance + offset / 20 + (across > anchor[1] ? 4 : 0) };
+      places.push({ box, cost: distance + offset / 20 + (across > anchor[1] ? 4 : 0) });
     }
   }
+  return places;
 }
 
 /** The widest common fallback font, DejaVu Sans, exceeds the estimate. */
@@ -108,13 +110,14 @@ export function placeLabels(frame: Frame, all: readonly Annotation[], obstacles:
     frame.box([frame.start, across - 1], [frame.end, across + 1]),
   );
   const placed: PlacedLabel[] = [];
-  const arrowsThrough = (box: Box) => arrows.filter((arrow) => crosses(arrow, edgesOf(box, 3)));
+  const isCrossed = (edges: Edges): boolean => arrows.some((arrow) => crosses(arrow, edges));
   /** The edge of a bar already separates the label inside it from one beside it. */
   const isFree = (box: Box, isTight = false): boolean =>
     placed.every((label) =>
       isTight || label.isInside
         ? !intersects(box, label.box, frame.isStrip && box.y === label.box.y ? 24 : 2)
-        : gapTo(edgesOf(box, frame.isStrip ? 8 : 4), edgesOf(label.box)) >= 4,
+        : Math.abs(box.y - label.box.y) > 2 * lineHeight ||
+          gapTo(edgesOf(box, frame.isStrip ? 8 : 4), edgesOf(label.box)) >= 4,
     ) && !obstacles.some((obstacle) => intersects(box, obstacle, isTight ? 0 : 3));
 
   function insideBar(own: Annotation, width: number): Box | undefined {
@@ -132,20 +135,22 @@ export function placeLabels(frame: Frame, all: readonly Annotation[], obstacles:
     return ([...frame.lanes.values()].includes(lane!) ? xs : xs.reverse())
       .filter((x) => stops.every((at) => at <= x - 3 || at >= x + width))
       .map((x) => boxAt(x, lane!, width))
-      .find((box) => isFree(box, true) && arrowsThrough(box).length === 0);
+      .find((box) => isFree(box, true) && !isCrossed(edgesOf(box, 3)));
   }
 
   function inStrip(annotation: Annotation, width: number): Box | undefined {
     const doubtOf = doubtFor(frame, annotation, annotations);
     const isClear = clearanceFor(frame, annotation, annotations);
     return cheapest([...placesInStrip(frame, annotation, width)], (box) => {
-      if (!isFree(box)) return Infinity;
+      const edges = edgesOf(box, 3);
+      const y = box.y + lineHeight / 2;
       // As a last resort, a label interrupts the shaft of its own arrow, if both ends stay visible.
-      const away = (y: number): number => Math.abs(box.y + lineHeight / 2 - y);
-      const hidden = arrowsThrough(box).map(({ message, from, to }) =>
-        annotation.messages?.includes(message) && away(from.y) > 13 && away(to.y) > 16 ? 18 : Infinity,
+      const hidden = arrows.filter((arrow) => crosses(arrow, edges));
+      const mayHide = hidden.every(
+        ({ message, from, to }) =>
+          annotation.messages?.includes(message) && Math.abs(y - from.y) > 13 && Math.abs(y - to.y) > 16,
       );
-      return hidden.includes(Infinity) || !isClear(box) ? Infinity : Math.max(0, ...hidden) + doubtOf(box);
+      return mayHide && isFree(box) && isClear(box) ? (hidden.length > 0 ? 18 : 0) + doubtOf(box) : Infinity;
     });
   }
 
@@ -155,16 +160,16 @@ export function placeLabels(frame: Frame, all: readonly Annotation[], obstacles:
     const near = (spots: readonly Spot[], isTight = false): Box | undefined => {
       const places = spots
         .filter(([along]) => along >= frame.start && along <= frame.end)
-        .flatMap((spot) => [...candidates(frame, spot, width, lane)])
+        .flatMap((spot) => candidates(frame, spot, width, lane))
         // Far from its dot, a label could be taken for that of the next one.
         .filter(({ cost }) => lane === undefined || isTight || cost <= 16);
       return cheapest(places, (box) => {
-        if (!isFree(box, isTight) || (!isTight && arrowsThrough(box).length > 0)) return Infinity;
+        if ((!isTight && isCrossed(edgesOf(box, 3))) || !isFree(box, isTight)) return Infinity;
         // A vertical drawing may need a label across a lifeline.
         return Math.min(30, doubtOf?.(box) ?? 0) + (lifelines.some((line) => intersects(box, line)) ? 60 : 0);
       });
     };
-    const box = near(anchors) ?? near(fallbacks.slice(0, 1)) ?? near(fallbacks);
+    const box = near(anchors) ?? near(fallbacks.slice(0, 1)) ?? near(fallbacks.slice(1));
     return box ?? (isEssential ? near(anchors, true) : undefined);
   }
 

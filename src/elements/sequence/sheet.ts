@@ -75,35 +75,47 @@ export class Sheet {
   readonly excerpt: Excerpt;
   readonly frame: Frame;
   readonly words: Words;
-  readonly labels: readonly PlacedLabel[];
   /** Absent if the window is the whole run, or a figure's story. */
   readonly overview: Overview | undefined;
-  readonly #cost: number;
   readonly #axis: Axis;
   readonly #handler: HandlerMark | undefined;
-  readonly #key: readonly Shape[];
-  readonly #fixed: Shape;
-  readonly #labelShapes: readonly Shape[];
+  #placed: ReturnType<typeof placeLabels> | undefined;
+  #fixed: readonly Shape[] | undefined;
+  #labelShapes: readonly Shape[] | undefined;
 
-  /** A strip folds its silences only as far as that makes room for more labels. */
-  static of(replay: Replay, options: SheetOptions): Sheet {
+  /** A strip folds its silences only as far as that makes room for more labels. Yields after each short piece of work. */
+  static *choosing(replay: Replay, options: SheetOptions): Generator<undefined, Sheet> {
     if (!options.figure || options.room.vertical) return new Sheet(replay, options);
-    let best = new Sheet(replay, { ...options, foldMargin: Infinity });
-    for (const foldMargin of best.frame.isStrip ? foldMargins : [undefined]) {
-      const next = best.#cost > 1 ? new Sheet(replay, { ...options, foldMargin }) : best;
-      if (next.#cost < best.#cost) best = next;
+    const unfolded = new Sheet(replay, { ...options, foldMargin: Infinity });
+    let best = { sheet: unfolded, cost: Infinity };
+    for (const foldMargin of [Infinity, ...(unfolded.frame.isStrip ? foldMargins : [undefined])]) {
+      if (best.cost <= 1) break;
+      const sheet = foldMargin === Infinity ? unfolded : new Sheet(replay, { ...options, foldMargin });
+      const axisCost = sheet.frame.folds.length + (sheet.#axis.hasScale ? 0 : 20);
+      yield;
+      // Placing the labels takes most of the time, so it is skipped for a sheet that cannot win.
+      if (axisCost >= best.cost || (sheet !== unfolded && sheet.excerpt.time.folds.length === 0)) continue;
+      const cost = axisCost + sheet.#placement.loss;
+      if (cost < best.cost) best = { sheet, cost };
+      yield;
     }
-    return best;
+    return best.sheet;
+  }
+
+  static of(replay: Replay, options: SheetOptions): Sheet {
+    const work = Sheet.choosing(replay, options);
+    let sheet: Sheet | undefined;
+    while (!sheet) sheet = work.next().value;
+    return sheet;
   }
 
   constructor(replay: Replay, options: SheetOptions) {
-    const { room, endUs, text, oldFuture, handler, nowUs } = options;
+    const { room, endUs, text, handler, nowUs } = options;
     const length = (room.vertical ? room.height : room.width) - 32;
     const excerpt = excerptOf(replay, options, length, capacityOf(room, !!options.figure));
-    const { isInFigure } = excerpt;
     const words = new Words(text, replay.names, excerpt);
     const note = options.hasKey ? '' : words.omissions(excerpt, 'short');
-    const hasOverview = !isInFigure && (note !== '' || excerpt.fromUs > 0 || excerpt.untilUs < endUs);
+    const hasOverview = !excerpt.isInFigure && (note !== '' || excerpt.fromUs > 0 || excerpt.untilUs < endUs);
     const names = excerpt.lifelines.map(({ id }) => words.name(id));
     const frame = new Frame(excerpt, room, names, hasOverview);
     this.replay = replay;
@@ -116,28 +128,30 @@ export class Sheet {
 
     const lane = handler && replay.notation.lanes(handler.state, nowUs).find(({ id }) => id === handler.node);
     this.#handler = lane && frame.lanes.has(lane.id) && contains(excerpt, nowUs) ? { lane, timeUs: nowUs } : undefined;
+  }
 
-    const crosses = crossesOf(frame);
+  get labels(): readonly PlacedLabel[] {
+    return this.#placement.labels;
+  }
+
+  get #placement(): ReturnType<typeof placeLabels> {
+    if (this.#placed) return this.#placed;
+    const { frame, words, replay } = this;
+    const { room, excerpt } = frame;
     const obstacles = [
-      ...crosses.map(([along, across]) => frame.box([along - 6, across - 5], [along + 6, across + 5])),
+      ...crossesOf(frame).map(([along, across]) => frame.box([along - 6, across - 5], [along + 6, across + 5])),
       ...this.#axis.foldLabels.map(({ box }) => box),
       ...dotBoxes(frame),
     ];
-    const max = replay.notation.maxLabels ?? (isInFigure ? 14 : room.width < phoneWidth && !room.vertical ? 4 : 7);
-    const { labels, loss } = placeLabels(frame, annotationsOf(frame, words, this.#handler), obstacles, max);
-    this.labels = labels;
-    this.#cost = loss + frame.folds.length + (this.#axis.hasScale ? 0 : 20);
-    this.#labelShapes = this.labels.map(({ box, text: content, token }) =>
-      label(box.x + box.width / 2, box.y + 12, content, {
-        size: labelSizeIn(frame),
-        weight: token === 'text' ? 600 : token === 'muted' ? 400 : 500,
-        anchor: 'middle',
-        token,
-      }),
-    );
-    this.#key = isInFigure ? [this.#drawKey(note, crosses.length > 0)] : [];
-    const faint = oldFuture && !isInFigure ? drawOldFuture(frame, oldFuture) : [];
-    this.#fixed = this.#compose([
+    const usual = excerpt.isInFigure ? 14 : room.width < phoneWidth && !room.vertical ? 4 : 7;
+    const annotations = annotationsOf(frame, words, this.#handler);
+    return (this.#placed = placeLabels(frame, annotations, obstacles, replay.notation.maxLabels ?? usual));
+  }
+
+  #drawMarks(): Shape[] {
+    const { frame, excerpt, options } = this;
+    const faint = options.oldFuture && !excerpt.isInFigure ? drawOldFuture(frame, options.oldFuture) : [];
+    return [
       ...drawOutages(frame),
       ...drawPhases(frame),
       clipped('labels', [
@@ -151,15 +165,16 @@ export class Sheet {
       ]),
       ...this.labels.flatMap(({ isMoment, anchors, token }) => (isMoment ? drawDot(frame, anchors[0]!, token) : [])),
       ...drawDots(frame),
-      ...drawCrosses(frame, crosses),
-    ]);
+      ...drawCrosses(frame, crossesOf(frame)),
+    ];
   }
 
   /** In a figure: what is left out, and the symbols that no label names. */
-  #drawKey(note: string, hasCrosses: boolean): Shape {
+  #drawKey(): Shape {
     const { frame, words, labels } = this;
+    const note = this.options.hasKey ? '' : words.omissions(this.excerpt, 'short');
     const lost = words.term({ label: 'lost' });
-    const cross = hasCrosses && labels.every(({ text }) => text !== lost) && `× ${lost}`;
+    const cross = crossesOf(frame).length > 0 && labels.every(({ text }) => text !== lost) && `× ${lost}`;
     const key = [note, cross, frame.folds.length > 0 && words.term({ label: 'short-folds' })].filter(Boolean);
     return label(0, frame.room.height - 3, fitted(key.join(' · '), 12, 400, frame.room.width));
   }
@@ -198,11 +213,16 @@ export class Sheet {
     // At a figure's ending, it would look like one more event.
     const opacity = isInFigure && nowUs === untilUs ? 0 : undefined;
     const playhead = stroke(frame.path([now, vertical ? width : 16], [now, frame.axis]), 'text', 1.3, { opacity });
+    this.#fixed ??= [this.#compose(this.#drawMarks()), ...(isInFigure ? [this.#drawKey()] : [])];
+    const size = labelSizeIn(frame);
+    this.#labelShapes ??= this.labels.map(({ box, text, token }) => {
+      const weight = token === 'text' ? 600 : token === 'muted' ? 400 : 500;
+      return label(box.x + box.width / 2, box.y + 12, text, { size, weight, anchor: 'middle', token });
+    });
     const shapes = [
       clipPath('past', this.#slice(frame.start - overhang, now < frame.end ? now : now + overhang)),
       clipPath('future', this.#slice(now, frame.end)),
-      this.#fixed,
-      ...this.#key,
+      ...this.#fixed,
       group(this.#labelShapes.filter((_, at) => lastTimeOf(this.labels[at]!) <= horizonUs)),
       ...(this.overview ? [this.overview.draw(horizonUs)] : []),
       clipped('folds', bold ? [clipped('labels', drawArrow(frame, bold, 'text', 2.6))] : []),

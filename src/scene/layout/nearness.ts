@@ -51,8 +51,11 @@ function awayFrom({ from, to }: Stroke, x: number, y: number): number {
 export function gapTo(box: Box, other: Box | Stroke): number {
   if (!('from' in other)) return gapBetween(box, other);
   if (crosses(other, box)) return 0;
+  const { from, to } = other;
   return Math.min(
-    ...[other.from, other.to].map(({ x, y }) => gapBetween(box, { left: x, right: x, top: y, bottom: y })),
-    ...[box.left, box.right].map((x) => Math.min(awayFrom(other, x, box.top), awayFrom(other, x, box.bottom))),
+    gapBetween(box, { left: from.x, right: from.x, top: from.y, bottom: from.y }),
+    gapBetween(box, { left: to.x, right: to.x, top: to.y, bottom: to.y }),
+    Math.min(awayFrom(other, box.left, box.top), awayFrom(other, box.left, box.bottom)),
+    Math.min(awayFrom(other, box.right, box.top), awayFrom(other, box.right, box.bottom)),
   );
 }

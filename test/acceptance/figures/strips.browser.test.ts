@@ -47,6 +47,14 @@ describe('the strip of a two-phase-commit figure', () => {
     assert.equal(figure.childElementCount, 0);
   });
 
+  it('is drawn after the picture, in the space that it had while empty', async () => {
+    const figure = put(tag(), 358).firstElementChild as DsTwoPhaseCommit;
+    await figure.ready;
+    assert.deepEqual([wordsOf(figure), stripOf(figure)!.offsetHeight], ['', 176]);
+    await until(() => wordsOf(figure).includes('prepare'), 'the sequence');
+    assert.equal(stripOf(figure)!.offsetHeight, 176);
+  });
+
   it('has the language and the names of the figure', async () => {
     const figure = await show(tag('lang="de" names="p1=Kasse"'));
     await until(() => /Kasse.*Koordinator/.test(wordsOf(figure)), 'the names');

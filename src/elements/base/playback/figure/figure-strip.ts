@@ -3,6 +3,7 @@ import type { Strip } from '../../../../models/kernel/figure.ts';
 import { namedFigure } from '../../../../story/figure/span.ts';
 import type { FigureMarkup } from '../../../../story/figure/span.ts';
 import type { DiagramContext } from '../../context.ts';
+import { expected } from '../../page/hand-over.ts';
 import { loadPart } from '../../page/load-part.ts';
 
 /**
@@ -41,6 +42,8 @@ export class FigureStrip {
 
   #create({ slug, attributes, height }: Strip): HTMLElement {
     const element = document.createElement(`ds-${slug}`);
+    // It then starts and renders in tasks of its own, apart from the one that runs its module.
+    if (!customElements.get(element.localName)) expected.add(element);
     for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
     element.setAttribute('exportparts', 'scrubber');
     element.style.minBlockSize = `${height}px`;
