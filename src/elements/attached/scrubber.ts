@@ -22,18 +22,12 @@ export interface TimeAxis {
 /** Screen readers speak each new value, so report at most one per second during playback. */
 const reportEveryMs = 1000;
 
-const keySteps = new Map(
-  Object.entries({
-    ArrowRight: 1,
-    ArrowLeft: -1,
-    ArrowUp: 1,
-    ArrowDown: -1,
-    PageUp: 10,
-    PageDown: -10,
-    Home: -Infinity,
-    End: Infinity,
-  }),
-);
+/** How many steps a key moves forward. In a list, or where time runs downwards, the keys that point up move back. */
+export function stepsOf(key: string, runsDown = false): number | undefined {
+  const up = runsDown ? -1 : 1;
+  const vertical = { ArrowUp: up, ArrowDown: -up, PageUp: 10 * up, PageDown: -10 * up };
+  return { ...vertical, ArrowRight: 1, ArrowLeft: -1, Home: -Infinity, End: Infinity }[key];
+}
 
 export class Scrubber {
   readonly #area = createRef<HTMLElement>();
@@ -149,11 +143,9 @@ export class Scrubber {
     this.#area.value!.classList.remove('pointed');
     const [first] = this.#sources;
     if (!first || !this.#axis || event.altKey || event.ctrlKey || event.metaKey) return;
-    const steps = keySteps.get(event.key);
-    if (steps !== undefined) {
-      const direction = this.#axis.vertical && /Up|Down/.test(event.key) ? -1 : 1;
-      this.#seek(first.nowMs + direction * steps * this.#axis.stepMs);
-    } else if (event.key === 'k' || event.key === ' ') {
+    const steps = stepsOf(event.key, this.#axis.vertical);
+    if (steps !== undefined) this.#seek(first.nowMs + steps * this.#axis.stepMs);
+    else if (event.key === 'k' || event.key === ' ') {
       const command = first.parts.view.playing ? 'pause' : 'play';
       for (const { parts } of this.#sources) parts.view[command]();
     } else return;

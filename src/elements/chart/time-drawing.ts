@@ -72,15 +72,9 @@ export class TimeDrawing {
     this.#data = isInFigure && names.length > 1 ? { ...data, ghosts: new Map() } : data;
     this.#hasMargin = isInFigure && panels.length === 1 && [1, 2].includes(names.length);
     const right = this.#hasMargin ? marginFor([...names, text('chart.previous')].slice(0, 2), size.width) : 1;
+    const axisHeight = isInFigure ? 42 : size.isStrip ? 46 : 56;
     const frameBelow = (top: number): Frame =>
-      frameOf(
-        panels,
-        scales,
-        size,
-        isInFigure ? 42 : size.isStrip ? 46 : 56,
-        text,
-        isInFigure ? { top, right } : undefined,
-      );
+      frameOf(panels, scales, size, axisHeight, text, isInFigure ? { top, right } : undefined);
     this.#frame = frameBelow(0);
     this.#markLabels = placeMarkLabels(data.marks, (ms) => this.#x(ms), size.width, isInFigure ? 2 : 1);
     if (this.#markLabels.some(({ bottom }) => bottom < -markRowHeight)) this.#frame = frameBelow(markRowHeight);

@@ -290,14 +290,7 @@ export function sheet(moment: ScriptMoment, width: number): SheetLayout<ScriptMo
     stripHeight: Math.min(height, Math.ceil(Math.max(stripHeight, plan.headerHeight + Math.max(190, ...heights)))),
     draw(now, room, hidesFuture, hidesOtherBranches) {
       const { state } = now;
-      const key = [
-        state.step,
-        state.applied,
-        JSON.stringify(state.picks),
-        room,
-        hidesFuture,
-        hidesOtherBranches,
-      ].join();
+      const key = JSON.stringify([state.step, state.applied, state.picks, room, hidesFuture, hidesOtherBranches]);
       if (last?.key !== key) {
         const shown = hidesOtherBranches ? onBranch(plan, now) : plan;
         last = { key, drawn: drawSheet(state, shown, room, hidesFuture ? 'past' : 'all') };

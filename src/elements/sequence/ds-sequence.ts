@@ -207,13 +207,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     const isSwitched = span !== undefined && isReadersRun(parts.session);
     const endUs = isSwitched ? toUs(endMs) : recorded.endOf(this, endMs, durationMs, story.concept.pace);
     if (!this.isNear && this.#waiting.length === 0) return false;
-    const replay = this.#background.request(
-      story,
-      notation,
-      span ? toUs(nowMs) : recorded.focusOf(this, nowMs),
-      endUs,
-      this.printing,
-    );
+    const focusUs = span ? toUs(nowMs) : recorded.focusOf(this, nowMs);
+    const replay = this.#background.request(story, notation, focusUs, endUs, this.printing);
     if (!replay) return false;
     const written = [this.from, this.until, this.nodes, this.types, this.routine];
     const inputs = [replay, replay.recording.untilUs, endUs, ...written, JSON.stringify(span)];

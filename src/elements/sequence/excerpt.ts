@@ -169,8 +169,8 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
   const arrows = window.request || isSparse ? new Set(window.messages) : chooseArrows(window, options.nowUs, maxArrows);
   const decisive = window.messages.filter((message) => isDecisive(message, recording, options));
   for (const message of decisive) arrows.add(message);
-  const talks = (id: string | undefined, messages: readonly RecordedMessage[]): boolean =>
-    !told || messages.some(({ from, to }) => from === id || to === id);
+  const talks = (id: string | undefined, among: readonly RecordedMessage[]): boolean =>
+    !told || among.some(({ from, to }) => from === id || to === id);
   // A figure has no room for clients that do nothing.
   const cast = all.filter(({ id }) => options.nodes.length > 0 || id !== 'clients' || talks(id, window.messages));
   const lifelines = options.nodes.length > 0 ? all : chooseLifelines(cast, window, arrows, maxLifelines);
@@ -179,6 +179,7 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
   const isFelt = (partition: Partition): boolean =>
     partition.severed.some((pair) => pair.every(isShown)) ||
     window.messages.some(({ loss, untilUs }) => loss === 'cut' && contains(partition, untilUs));
+  const messages = between(lifelines, window.messages);
   return {
     ...window,
     lifelines,
@@ -186,13 +187,8 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
     omitted: cast.length - lifelines.length,
     showsAll: lifelinesOf(replay, []).every(({ id }) => isShown(id) || !talks(id, recording.messages)),
     hidesClients: hiddenClients !== undefined && !isShown(hiddenClients) && talks(hiddenClients, recording.messages),
-    messages: between(lifelines, window.messages),
-    arrows: new Set(
-      between(
-        lifelines,
-        window.messages.filter((message) => arrows.has(message)),
-      ),
-    ),
+    messages,
+    arrows: new Set(messages.filter((message) => arrows.has(message))),
     decisive: new Set(decisive),
     remarks: remarks.filter((remark) => overlaps(remark, window) && (!remark.lane || isShown(remark.lane))),
     isAnnotated: recording.remarks.some(({ kind }) => kind === 'dot' || kind === 'bar'),

@@ -44,6 +44,7 @@ export function endOf({ from, until }: Overrides, endMs: number, durationMs: num
 }
 
 const wordsOf = (text: string): string[] => plain(text).match(/[^\s,;，、]+/g) ?? [];
+const listOf = (all: string[]): string => all.slice(0, maxNodes).join(', ') + (all.length > maxNodes ? ', …' : '');
 
 /** Reads ids or display names, separated by commas or spaces. Names may contain spaces too, so the longest match wins. */
 function readNodes(written: string, replay: Replay, skipsUnknown: boolean): readonly string[] {
@@ -61,16 +62,9 @@ function readNodes(written: string, replay: Replay, skipsUnknown: boolean): read
     while (count > 0 && !known.has(keyOf(words.slice(0, count)))) count -= 1;
     if (count === 0 && skipsUnknown) words.shift();
     else if (count === 0) {
-      const choices =
-        ids
-          .slice(0, maxNodes)
-          .map((id) => replay.nameOf(id))
-          .join(', ') + (ids.length > maxNodes ? ', …' : '');
-      throw problem('nodes', 'sequence.error.unknown-node', {
-        value: excerpt(written),
-        name: excerpt(words[0]!),
-        choices,
-      });
+      const choices = listOf(ids.map((id) => replay.nameOf(id)));
+      const name = excerpt(words[0]!);
+      throw problem('nodes', 'sequence.error.unknown-node', { value: excerpt(written), name, choices });
     } else nodes.add(known.get(keyOf(words.splice(0, count)))!);
   }
   if (nodes.size > maxNodes)
@@ -83,7 +77,7 @@ function checkType(name: string, { recording, notation }: Replay): void {
   const [, sender, type] = /^(?:(.+?):)?(.*)$/.exec(name)!;
   const types = new Set([...recording.messages.map(typeOf), ...wordsOf(notation.types ?? '')]);
   if (types.has(type!) && (!sender || recording.lifelines.has(sender))) return;
-  const [choices, ids] = [types, recording.lifelines].map((all) => [...all.keys()].slice(0, maxNodes).join(', '));
+  const [choices, ids] = [types, recording.lifelines].map((all) => listOf([...all.keys()]));
   throw problem('types', 'sequence.error.unknown-message', { name: excerpt(name), choices: choices!, ids: ids! });
 }
 

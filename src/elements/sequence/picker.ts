@@ -3,6 +3,7 @@ import { clamp } from '../../scene/clamp.ts';
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { stepsOf } from '../attached/scrubber.ts';
 import { vars } from '../base/style/vars.ts';
 import { describeMessage, endedBy } from './descriptions.ts';
 import type { Box } from './frame.ts';
@@ -18,19 +19,6 @@ export interface PickerHost {
   inspect(message: RecordedMessage | undefined): void;
   changed(): void;
 }
-
-const keySteps = new Map(
-  Object.entries({
-    ArrowRight: 1,
-    ArrowDown: 1,
-    ArrowLeft: -1,
-    ArrowUp: -1,
-    PageDown: 10,
-    PageUp: -10,
-    Home: -Infinity,
-    End: Infinity,
-  }),
-);
 
 function placeAt({ frame: { room } }: Sheet, { x, y, width, height }: Box): ReturnType<typeof vars> {
   return vars({
@@ -134,7 +122,7 @@ export class Picker {
     const active = this.activeIn(sheet);
     const atPlayhead =
       messages.find(({ untilUs }) => untilUs > this.#host.nowUs()) ?? messages.at(sheet.options.hidesFuture ? -1 : 0)!;
-    const steps = keySteps.get(event.key);
+    const steps = stepsOf(event.key, true);
     if (steps !== undefined) {
       const index = messages.indexOf(active ?? atPlayhead) + (active || Math.abs(steps) > 1 ? steps : 0);
       this.#activate(messages[clamp(index, 0, messages.length - 1)]);
