@@ -129,7 +129,6 @@ export abstract class DiagramSettings<Config extends object, State>
   /** @internal */
   abstract readonly engine: {
     readonly stage: { readonly size: { measureHost(): void }; readonly printing: { start(): void } };
-    prepare(): void;
   };
 
   /** A page can have dozens of scenes, so they wait even without the loader. */
@@ -156,9 +155,5 @@ export abstract class DiagramSettings<Config extends object, State>
     this.#early.clear();
     // The layout is up to date now, but not once the shadow root is attached.
     if (wasDormant) this.engine.stage.size.measureHost();
-  }
-
-  protected override prepareRender(): void {
-    this.engine.prepare();
   }
 }

@@ -156,6 +156,7 @@ export abstract class DsDiagram<
     super.attributeChangedCallback(attribute, before, now);
     for (const [name, spec] of this.settings.specs) {
       if (attributeOf(name, spec) !== attribute) continue;
+      this.#made?.session.playhead.seeking.hurry();
       if (before !== now) this.settings.writeText(name, now);
       this.#made?.session.markup.noteWrite(name, before !== now);
     }

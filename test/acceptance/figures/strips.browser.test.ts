@@ -109,6 +109,18 @@ describe('the strip of a two-phase-commit figure', () => {
   });
 });
 
+describe('a system figure that starts in short tasks', () => {
+  afterEach(clear);
+
+  for (const isUsedAtOnce of [true, false])
+    it(`is at its opening ${isUsedAtOnce ? 'as soon as a script uses it' : 'in its first frame'}`, async () => {
+      const markup = `<ds-system scenario="retry-storm" view="2d" paused ${distantAttribute}></ds-system>`;
+      const figure = put(markup, 358).querySelector('ds-system')!;
+      await (isUsedAtOnce ? figure.dormant : figure.firstFrame);
+      assert.equal(figure.currentTime, 5000);
+    });
+});
+
 describe('the marks of captions', () => {
   afterEach(clear);
 

@@ -109,12 +109,12 @@ export abstract class DeferredElement extends StyledElement {
 
   async #prepareSoon(): Promise<void> {
     await nextTask();
-    if (this.isConnected) this.prepareRender();
+    if (this.isConnected) await this.prepareRender();
     await nextTask();
   }
 
-  /** Does some of the first render's work ahead of it, in a task of its own. */
-  protected prepareRender(): void {}
+  /** Does some of the first render's work ahead of it, in tasks of its own. */
+  protected async prepareRender(): Promise<void> {}
 
   protected override getUpdateComplete(): Promise<boolean> {
     if (this.dormant && expected.has(this)) return this.dormant.then(() => super.getUpdateComplete());

@@ -30,6 +30,8 @@ const showProgressAfterMs = 500;
 const showEveryMs = 1000;
 
 export class Seeking {
+  /** While a figure starts and no script has used it, even a short seek is left to later tasks. */
+  isUnhurried = false;
   readonly #context: DiagramContext;
   readonly #session: AnySessionState;
   #way: PendingSeek | null = null;
@@ -69,9 +71,8 @@ export class Seeking {
     const session = this.#session;
     session.guard(() => session.run.enter(ms, branch));
     const fromMs = session.nowMs;
-    const isShort = (events: number): boolean =>
-      events < firstEvents || events * (ms - fromMs) <= shortEvents * (session.nowMs - fromMs);
-    if (this.#advance(ms, patient ? this.#slice() : isShort)) return Promise.resolve();
+    if (!this.isUnhurried && this.#advance(ms, patient ? this.#slice() : this.#whileShort(ms)))
+      return Promise.resolve();
     let end = (): void => undefined;
     const over = new Promise<void>((resolve) => {
       end = resolve;
@@ -81,6 +82,13 @@ export class Seeking {
     this.#shownAt = this.#context.ticker.now() + showProgressAfterMs - showEveryMs;
     this.wake();
     return over;
+  }
+
+  /** Finishes a short seek that `isUnhurried` has put off, so that a script cannot tell the difference. */
+  hurry(): void {
+    const way = this.isUnhurried && this.#way;
+    this.isUnhurried = false;
+    if (way && this.#advance(way.toMs, this.#whileShort(way.toMs))) this.#end();
   }
 
   /** Moves the target of the pending seek forward. */
@@ -108,10 +116,7 @@ export class Seeking {
   deferIfFar(work: () => void): boolean {
     while (this.#way) {
       const { toMs } = this.#way;
-      const fromMs = this.#session.nowMs;
-      const isNear = (events: number): boolean =>
-        events < sampledEvents || events * (toMs - fromMs) <= blockingEvents * (this.#session.nowMs - fromMs);
-      if (this.hasDeferred || !this.#advance(toMs, isNear)) {
+      if (this.hasDeferred || !this.#advance(toMs, this.#whileShort(toMs, sampledEvents, blockingEvents))) {
         this.#deferred.add(work);
         this.#waiting.push(work);
         return true;
@@ -150,6 +155,12 @@ export class Seeking {
    */
   #advance(ms: number, goesOn: (events: number) => boolean): boolean {
     return this.#session.guard(() => this.#session.run.runOn(ms, goesOn)) !== false;
+  }
+
+  /** Goes on for a sample of events, and then for as long as the whole seek seems to have no more than `most`. */
+  #whileShort(toMs: number, sample = firstEvents, most = shortEvents): (events: number) => boolean {
+    const fromMs = this.#session.nowMs;
+    return (events) => events < sample || events * (toMs - fromMs) <= most * (this.#session.nowMs - fromMs);
   }
 
   #slice(): () => boolean {
