@@ -3,6 +3,7 @@ import type { ReactiveController } from 'lit';
 import type { Change } from '../base/changes.ts';
 import type { Diagram } from '../base/linked-diagrams.ts';
 import type { PartsForCompanions } from '../base/parts.contract.ts';
+import { nextTask } from '../../story/run/slices.ts';
 import { storyLength } from '../../story/story.ts';
 import type { Story } from '../../story/story.ts';
 
@@ -30,7 +31,9 @@ export class Source {
       changed(change);
     };
     const stop = changes.listen(tell);
-    void host.firstFrame.then(() => {
+    void host.firstFrame.then(async () => {
+      // The first paint is a long task already.
+      await nextTask();
       this.isPainted = true;
       changed('frame');
     });

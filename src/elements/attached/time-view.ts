@@ -169,7 +169,9 @@ export abstract class TimeView extends Attached {
     const isMoving = sources[0]?.parts.session.clock.running;
     if (this.horizonMs < this.#describedMs || (!isMoving && this.horizonMs > this.#describedMs)) this.requestUpdate();
     this.#scrubber.update(sources, scene?.axis, zoom, this.text);
-    this.#replaceScrubbers(scene?.axis ? sources : []);
+    // A figure's own scrubber would otherwise appear for a moment, until its strip is drawn.
+    const isComing = !scene && isShown && natural > 0 && this.figureSpan && !sources[0]?.story.concept.scripted;
+    this.#replaceScrubbers(scene?.axis || isComing ? sources : []);
   }
 
   /** In the place of a picture, the text grows with the stage, as the picture's would. */
@@ -232,8 +234,7 @@ export abstract class TimeView extends Attached {
   }
 
   protected override render(): TemplateResult {
-    const { text } = this;
-    const { messages } = this;
+    const { text, messages } = this;
     const { title, summary, note } = this.describe();
     this.#describedMs = this.horizonMs;
     this.internals.label = String(this.readSetting('label')) || title;

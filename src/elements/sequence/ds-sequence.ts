@@ -23,7 +23,7 @@ import type { Replay } from './replay.ts';
 import { canFold, foldButton, reservedHeight, ScriptView, scriptViewStyles } from './script-view.ts';
 import { own } from './sequence.settings.ts';
 import type { Sheet } from './sheet.ts';
-import { nextTask } from '../../story/run/slices.ts';
+import { nextTask, sliceMs } from '../../story/run/slices.ts';
 import { toMs, toUs } from '../../story/run/time.ts';
 
 addDefaults('en', strings);
@@ -296,7 +296,12 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
 
   async #layOutInTasks(layout: ReturnType<typeof Sheet.choosing>): Promise<void> {
     this.#layout = layout;
-    for (await nextTask(); this.#layout === layout; await nextTask()) this.#continueLayout();
+    while (this.#layout === layout) {
+      await nextTask();
+      // One more step may take most of a slice, so only quick steps share a task.
+      const deadline = performance.now() + sliceMs / 4;
+      while (this.#layout === layout && performance.now() < deadline) this.#continueLayout();
+    }
   }
 
   #continueLayout(): void {

@@ -102,8 +102,8 @@ function cheapest(places: Place[], penaltyOf: (box: Box) => number): Box | undef
   return best.box;
 }
 
-/** `loss` weighs the labels that are left out, or are not in their best kind of place. */
-export function placeLabels(frame: Frame, all: readonly Annotation[], obstacles: readonly Box[], max: number) {
+/** Yields after each label. `loss` weighs the labels that are left out, or are not in their best kind of place. */
+export function* placeLabels(frame: Frame, all: readonly Annotation[], obstacles: readonly Box[], max: number) {
   const annotations = all.slice(0, 8 * max);
   const arrows = [...frame.excerpt.arrows].map((message) => ({ message, ...strokeOf(frame, frame.route(message)) }));
   const lifelines = [...frame.lanes.values()].map((across) =>
@@ -185,14 +185,11 @@ export function placeLabels(frame: Frame, all: readonly Annotation[], obstacles:
     (own.messages || own.isKey) && placed.some((label) => nameOf(label) === nameOf(own));
   for (const annotation of outside) {
     const width = widthOf(frame, annotation);
-    if (
-      placed.filter(({ isInside }) => !isInside).length >= max ||
-      isNamed(annotation) ||
-      width > frame.room.width - frame.start
-    )
-      continue;
+    const isFull = placed.filter(({ isInside }) => !isInside).length >= max;
+    if (isFull || isNamed(annotation) || width > frame.room.width - frame.start) continue;
     const box = (frame.isStrip ? inStrip : nearAnchor)(annotation, width);
     if (box) placed.push({ ...annotation, box });
+    yield;
   }
   const isMissing = (own: Annotation): boolean =>
     !placed.some((label) => (own.messages || own.isKey ? label.text === own.text : label.anchors === own.anchors));
@@ -204,11 +201,10 @@ export function placeLabels(frame: Frame, all: readonly Annotation[], obstacles:
     const atSender: Annotation = { ...own, lane, anchors: [[along, lane]], isMoment: true };
     const box = isFree(boxAt(along, lane + 1, 0), true) && inStrip(atSender, widthOf(frame, own));
     if (box) placed.push({ ...atSender, box });
+    yield;
   }
   const missing = outside.filter((own) => !own.isMinor && isMissing(own));
   const weights = new Map(missing.map(({ text, isEssential, isKey }) => [text, isEssential ? 6 : isKey ? 3 : 5]));
-  const displaced = placed.filter((each) =>
-    each.messages ? each.isMoment : each.mayBeInside && !each.isInside,
-  ).length;
-  return { labels: placed, loss: [...weights.values()].reduce((sum, weight) => sum + weight, 2 * displaced) };
+  const displaced = placed.filter((each) => (each.messages ? each.isMoment : each.mayBeInside && !each.isInside));
+  return { labels: placed, loss: [...weights.values()].reduce((sum, weight) => sum + weight, 2 * displaced.length) };
 }

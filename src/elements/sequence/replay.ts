@@ -1,13 +1,12 @@
 /** A hidden run of a story that is recorded ahead of the playhead, in bounded memory. */
 import type { Model } from '../../models/kernel/model.ts';
 import type { Networked, Notation } from '../../story/notation.ts';
-import { toUs } from '../../story/run/time.ts';
+import { toMs, toUs } from '../../story/run/time.ts';
 import { startRun } from '../../story/story.ts';
 import type { Story, StoryRun } from '../../story/story.ts';
 import { guaranteeTitle } from '../../story/text/titles.ts';
 import { Recorder } from './recorder.ts';
 import type { Recording } from './recording.ts';
-import { toMs } from '../../story/run/time.ts';
 import type { DisplayNames } from '../../story/text/names.ts';
 import { withNodeNames } from '../../story/text/names.ts';
 
@@ -59,7 +58,9 @@ export class Replay {
     while (!this.isComplete(focusUs, endUs)) {
       if (!hasTime()) return false;
       if (recorder.messages.length >= maxRecorded) recorder.forgetBefore(recorder.messages[maxRecorded / 4]!.fromUs);
-      this.run.runOn(toMs(this.endFor(endUs)), () => recorder.messages.length < maxRecorded && hasTime());
+      // A run checks the time only every few hundred events, which take several slices while the code is still cold.
+      const untilUs = Math.min(this.endFor(endUs), this.run.timeline.nowUs + 1 + Math.floor(endUs / 32));
+      this.run.runOn(toMs(untilUs), () => recorder.messages.length < maxRecorded && hasTime());
       recorder.untilUs = this.run.timeline.nowUs;
     }
     return true;

@@ -69,6 +69,10 @@ const clipped = (name: string, content: readonly Shape[], opacity?: number): Sha
 const lastTimeOf = ({ timeUs, messages = [] }: PlacedLabel): number =>
   Math.max(timeUs, ...messages.map(({ fromUs }) => fromUs));
 
+function finish<Result>(work: Generator<undefined, Result>): Result {
+  for (let step = work.next(); ; step = work.next()) if (step.done) return step.value;
+}
+
 export class Sheet {
   readonly replay: Replay;
   readonly options: SheetOptions;
@@ -79,7 +83,7 @@ export class Sheet {
   readonly overview: Overview | undefined;
   readonly #axis: Axis;
   readonly #handler: HandlerMark | undefined;
-  #placed: ReturnType<typeof placeLabels> | undefined;
+  #labels: readonly PlacedLabel[] | undefined;
   #fixed: readonly Shape[] | undefined;
   #labelShapes: readonly Shape[] | undefined;
 
@@ -95,18 +99,18 @@ export class Sheet {
       yield;
       // Placing the labels takes most of the time, so it is skipped for a sheet that cannot win.
       if (axisCost >= best.cost || (sheet !== unfolded && sheet.excerpt.time.folds.length === 0)) continue;
-      const cost = axisCost + sheet.#placement.loss;
-      if (cost < best.cost) best = { sheet, cost };
-      yield;
+      const { labels, loss } = yield* sheet.#placing();
+      sheet.#labels = labels;
+      if (axisCost + loss < best.cost) best = { sheet, cost: axisCost + loss };
     }
+    // The first drawing makes the shapes that all later ones reuse.
+    best.sheet.draw(options.nowUs);
+    yield;
     return best.sheet;
   }
 
   static of(replay: Replay, options: SheetOptions): Sheet {
-    const work = Sheet.choosing(replay, options);
-    let sheet: Sheet | undefined;
-    while (!sheet) sheet = work.next().value;
-    return sheet;
+    return finish(Sheet.choosing(replay, options));
   }
 
   constructor(replay: Replay, options: SheetOptions) {
@@ -131,11 +135,10 @@ export class Sheet {
   }
 
   get labels(): readonly PlacedLabel[] {
-    return this.#placement.labels;
+    return (this.#labels ??= finish(this.#placing()).labels);
   }
 
-  get #placement(): ReturnType<typeof placeLabels> {
-    if (this.#placed) return this.#placed;
+  #placing(): ReturnType<typeof placeLabels> {
     const { frame, words, replay } = this;
     const { room, excerpt } = frame;
     const obstacles = [
@@ -145,21 +148,19 @@ export class Sheet {
     ];
     const usual = excerpt.isInFigure ? 14 : room.width < phoneWidth && !room.vertical ? 4 : 7;
     const annotations = annotationsOf(frame, words, this.#handler);
-    return (this.#placed = placeLabels(frame, annotations, obstacles, replay.notation.maxLabels ?? usual));
+    return placeLabels(frame, annotations, obstacles, replay.notation.maxLabels ?? usual);
   }
 
   #drawMarks(): Shape[] {
     const { frame, excerpt, options } = this;
+    const arrows = [...excerpt.arrows].flatMap((message) => drawArrow(frame, message));
     const faint = options.oldFuture && !excerpt.isInFigure ? drawOldFuture(frame, options.oldFuture) : [];
     return [
       ...drawOutages(frame),
       ...drawPhases(frame),
       clipped('labels', [
         clipped('folds', [...drawHairlines(frame), ...faint, ...drawLifelines(frame), ...drawBars(frame)]),
-        clipped(
-          'folds',
-          [...excerpt.arrows].flatMap((message) => drawArrow(frame, message)),
-        ),
+        clipped('folds', arrows),
         ...(frame.isStrip ? drawBreaks(frame, [...frame.lanes.values()], 4) : []),
         ...drawLinesAcross(frame),
       ]),
@@ -182,14 +183,11 @@ export class Sheet {
   /** Lines are clipped around labels instead of being painted over, because the page's background colour is unknown. */
   #compose(marks: readonly Shape[]): Shape {
     const { frame, labels } = this;
+    const folds = frame.folds.map((fold) => this.#slice(...frame.range(fold)));
     const everything = { x: 0, y: 0, width: frame.room.width, height: frame.room.height };
     return group([
       clipPath('labels', everything, ...[...labels, ...this.#axis.foldLabels].map(({ box }) => box)),
-      clipPath(
-        'folds',
-        this.#slice(frame.start, frame.end),
-        ...frame.folds.map((fold) => this.#slice(...frame.range(fold))),
-      ),
+      clipPath('folds', this.#slice(frame.start, frame.end), ...folds),
       clipped('past', [group(marks, { id: 'sequence-marks' })]),
       ...(this.options.hidesFuture
         ? []
