@@ -169,9 +169,13 @@ export abstract class TimeView extends Attached {
     const isMoving = sources[0]?.parts.session.clock.running;
     if (this.horizonMs < this.#describedMs || (!isMoving && this.horizonMs > this.#describedMs)) this.requestUpdate();
     this.#scrubber.update(sources, scene?.axis, zoom, this.text);
-    // A figure's own scrubber would otherwise appear for a moment, until its strip is drawn.
-    const isComing = !scene && isShown && natural > 0 && this.figureSpan && !sources[0]?.story.concept.scripted;
-    this.#replaceScrubbers(scene?.axis || isComing ? sources : []);
+    this.#replaceScrubbers(isShown && this.#hasAxis ? sources : []);
+  }
+
+  /** A figure's strip counts before it is drawn, or the figure's own scrubber would appear for a moment. */
+  get #hasAxis(): boolean {
+    if (this.#scene) return this.#scene.axis !== undefined;
+    return !this.isBlocked && this.figureSpan !== undefined && !this.sources[0]?.story.concept.scripted;
   }
 
   /** In the place of a picture, the text grows with the stage, as the picture's would. */

@@ -192,15 +192,16 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
     // Redrawing stale lines takes priority over sweeps and over the diagram's own seek.
     const urgentMs = this.#view && !this.#chart?.progress ? showEveryMs : 0;
     let isComputed = false;
+    let isDue = false;
     const work = (hasTime: () => boolean): boolean => {
-      const isDue = performance.now() - (this.#staleSince ??= performance.now()) >= showEveryMs;
       // Drawing takes as long as a slice, so it has a task of its own.
-      if (isComputed) this.#enter('done');
-      else if (isDue) this.#show();
+      if (isComputed) return true;
+      if (isDue) this.#show();
       else isComputed = this.#compute(hasTime);
-      return this.#state === 'done';
+      isDue = performance.now() - (this.#staleSince ??= performance.now()) >= showEveryMs;
+      return false;
     };
-    void inSlices(work, this.#work.signal, urgentMs);
+    void inSlices(work, this.#work.signal, urgentMs).then((isDone) => isDone && this.#enter('done'));
   }
 
   /** Returns true when there is nothing left to do. */

@@ -165,6 +165,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
 
   #clear(): void {
     this.#prepared = this.#sheet = this.#layout = this.#script = undefined;
+    this.#scene = null;
     this.#preparedInputs = this.#rejectedInputs = [];
     this.#background?.stop();
     this.requestUpdate();
@@ -280,12 +281,15 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     }
     // A new run has already waited for its recording. Other changes, such as a new width, must show at once.
     const mayWait = prepared.figure && this.#sheet?.replay !== replay && !this.printing && !this.#isAwaited;
-    if (this.#layout && mayWait) return this.#sheet ? this.#scene : null;
+    if (this.#layout && mayWait) return this.#scene;
     while (this.#layout) this.#continueLayout();
-    const sheet = this.#sheet!;
+    return this.#sceneOf(this.#sheet!, source, selected);
+  }
+
+  #sceneOf(sheet: Sheet, source: Source, selected: string | undefined): Scene | null {
+    const nowUs = toUs(source.nowMs);
     const highlighted = this.#picker!.activeIn(sheet) ?? sheet.excerpt.messages.find(({ id }) => id === selected);
-    // During playback, skip repaints for moves of less than a pixel, except in a fold, where the thumb's time must keep
-    // updating.
+    // Playback skips moves of less than a pixel, except in a fold, where the thumb's time must keep updating.
     const isMoving = source.parts.session.clock.running && !sheet.frame.folds.some((fold) => contains(fold, nowUs));
     const sceneInputs = [sheet, highlighted, isMoving, isMoving ? Math.round(sheet.frame.along(nowUs)) : nowUs];
     if (!areSame(sceneInputs, this.#sceneInputs))

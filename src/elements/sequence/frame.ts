@@ -48,11 +48,8 @@ export function naturalHeight(lifelines: number, width: number, vertical: boolea
 /** How many lifelines fit. */
 export function capacityOf({ width, height, vertical }: Room, isInFigure: boolean): number {
   const free = isInFigure ? margins.inFigure.reduce((rest, margin) => rest - margin, height) : height - chrome;
-  return clamp(
-    1 + Math.floor(vertical ? (width - firstLaneX - 20) / 40 : free / (isInFigure ? 18 : 19)),
-    3,
-    maxLifelines,
-  );
+  const gaps = vertical ? (width - firstLaneX - 20) / 40 : free / (isInFigure ? 18 : 19);
+  return clamp(1 + Math.floor(gaps), 3, maxLifelines);
 }
 
 export class Frame {
@@ -90,11 +87,8 @@ export class Frame {
     const [first, last] = vertical
       ? [firstLaneX, width - clamp(0.56 * widest(names), 14, 36)]
       : [above, this.axis - below];
-    this.gap = clamp(
-      (last - first) / Math.max(1, lifelines.length - 1),
-      4,
-      vertical ? 160 : excerpt.isInFigure ? 80 : 64,
-    );
+    const widestGap = vertical ? 160 : excerpt.isInFigure ? 80 : 64;
+    this.gap = clamp((last - first) / Math.max(1, lifelines.length - 1), 4, widestGap);
     // Between close lifelines, two lines only fit if the name before has one.
     const isClose = this.gap < 28;
     this.isStrip = excerpt.isInFigure && !vertical && !isClose;

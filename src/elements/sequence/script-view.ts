@@ -114,8 +114,8 @@ export class ScriptView {
     const names = this.#names.value;
     if (names && (sheet !== this.#sheet || !names.firstChild)) {
       names.setAttribute('viewBox', `0 0 ${width} ${layout.header.height}`);
-      // This copy of the names is opaque, so it is clipped away until the page scrolls it off the original.
-      names.parentElement!.style.clipPath = `inset(${(100 * (layout.header.height + 2)) / height}% 0 0)`;
+      // This opaque copy covers the names in the drawing. A sequence that fits any screen does not need it.
+      names.toggleAttribute('hidden', height < 320);
       paint(names, layout.header.shapes);
     }
     return (this.#sheet = sheet);
@@ -123,7 +123,7 @@ export class ScriptView {
 
   /** A shortcut for pointers. Keys reach each step with the diagram's own buttons and slider. */
   render(isStrip: boolean): TemplateResult {
-    const names = isStrip ? nothing : html`<svg class="names" ${ref(this.#names)}></svg>`;
+    const names = isStrip ? nothing : html`<svg class="names" hidden ${ref(this.#names)}></svg>`;
     return html`<div class="rows-of-script" aria-hidden="true" @click=${this.#onClick}>${names}</div>`;
   }
 

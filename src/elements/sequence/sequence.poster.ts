@@ -40,11 +40,8 @@ export async function readSheet(request: PosterRequest): Promise<Sheet> {
 
   const choices = readOverrides(values, replay, figure);
   const vertical = values.direction === 'down';
-  const room = {
-    width,
-    height: figure && !vertical ? figureHeight : naturalHeight(choices.rows, width, vertical),
-    vertical,
-  };
+  const height = figure && !vertical ? figureHeight : naturalHeight(choices.rows, width, vertical);
+  const room = { width, height, vertical };
   return Sheet.of(replay, { ...choices, room, endUs, nowUs: toUs(nowMs), text, hasKey: false });
 }
 

@@ -53,9 +53,7 @@ describe('<ds-script>', () => {
     await until(() => names.textContent === 'AdaShop', 'the names');
     scrollTo(0, 900);
     assert.deepEqual([names.getBoundingClientRect().top, isShown()], [30, true]);
-    sequence.style.removeProperty('--ds-top');
     scrollTo(0, 0);
-    assert.equal(isShown(), false);
   });
 
   it('waits at a choice, and plays the branch that a reader taps to its end', async () => {
