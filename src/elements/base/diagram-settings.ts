@@ -6,6 +6,9 @@ import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingValue } from '../../models/kernel/settings.ts';
 import type { Concept } from '../../story/concept.ts';
 import { isScene, sceneAttribute } from './page/scene.ts';
+import { nextTask } from '../../story/run/slices.ts';
+import type { Seeking } from './playback/seeking.ts';
+import { distantAttribute } from './page/distant.ts';
 import { DeferredElement } from './page/deferred-element.ts';
 import type { Page } from './page/page.ts';
 import { pageOf } from './stage/painters.ts';
@@ -110,6 +113,7 @@ export abstract class DiagramSettings<Config extends object, State>
   protected readonly settings: WrittenSettings;
   /** Properties that were set before the tag was defined. */
   readonly #early = new Map<string, unknown>();
+  #opening: Seeking | undefined;
 
   constructor() {
     super();
@@ -129,6 +133,8 @@ export abstract class DiagramSettings<Config extends object, State>
   /** @internal */
   abstract readonly engine: {
     readonly stage: { readonly size: { measureHost(): void }; readonly printing: { start(): void } };
+    seekSlowly(): Seeking | undefined;
+    prepare(): void;
   };
 
   /** A page can have dozens of scenes, so they wait even without the loader. */
@@ -155,5 +161,23 @@ export abstract class DiagramSettings<Config extends object, State>
     this.#early.clear();
     // The layout is up to date now, but not once the shadow root is attached.
     if (wasDormant) this.engine.stage.size.measureHost();
+  }
+
+  /** @internal Every use by a script passes through here. */
+  override wake(isUnhurried = false): void {
+    this.#opening?.hurry();
+    super.wake(isUnhurried);
+  }
+
+  protected override createRenderRoot(): HTMLElement | DocumentFragment {
+    // The attribute is still there only if nothing is waiting for the first render.
+    if (this.hasAttribute(distantAttribute)) this.#opening = this.engine.seekSlowly();
+    return super.createRenderRoot();
+  }
+
+  protected override async prepareRender(): Promise<void> {
+    // The seek to a figure's opening takes a few slices. A much longer one must not hold up the first render.
+    for (let slices = 0; slices < 20 && this.#opening?.underway; slices++) await nextTask();
+    this.engine.prepare();
   }
 }

@@ -37,7 +37,7 @@ import { Stage } from './stage/stage.ts';
 import { TrailLoader } from './trail/trail-loader.ts';
 import { Shell } from './ui/shell.ts';
 import { liveWording } from './live-wording.ts';
-import { nextTask } from '../../story/run/slices.ts';
+import { namedFigure } from '../../story/figure/span.ts';
 import { fire } from './events.ts';
 
 /** What the element provides to its parts. */
@@ -185,12 +185,15 @@ export class DiagramParts<Config extends object, State> implements PartsForCompa
       host.addController(part);
   }
 
-  /** Builds the run, and reads the page's styles before the first render invalidates them. */
-  async prepare(): Promise<void> {
+  /** Lets a built-in figure seek to its opening in later tasks. */
+  seekSlowly() {
     const { seeking } = this.session.playhead;
-    // The seek to a figure's opening takes a few slices. A much longer one must not hold up the first render.
-    for (let slices = 0; slices < 20 && seeking.isUnhurried && seeking.underway; slices++) await nextTask();
-    seeking.hurry();
+    seeking.isUnhurried = namedFigure(this.session) !== undefined && !this.context.host.closest('ds-steps');
+    return seeking.isUnhurried ? seeking : undefined;
+  }
+
+  /** Builds the run, and reads the page's styles before the first render invalidates them. */
+  prepare(): void {
     this.session.guard(() => this.session.run);
     void this.stage.scheme;
   }

@@ -41,6 +41,7 @@ const write = (
 const tint = (written: string): ShapeAttributes => ({ fill: written || colour('link'), 'fill-opacity': 0.13 });
 
 function drawHeader({ names, lanes, boxes, hasTiers, titleHeight, headerHeight }: SheetPlan): Shape[] {
+  const stems = names.map(({ y, height }, at) => `M${lanes[at]},${y + height + 2}V${headerHeight}`);
   return [
     ...boxes.flatMap(({ left, right, title, colour: fill }) => [
       rectangle(left, 0, right, hasTiers ? titleHeight + 2 : headerHeight - 2, {
@@ -52,16 +53,7 @@ function drawHeader({ names, lanes, boxes, hasTiers, titleHeight, headerHeight }
       ...write(title, (left + right) / 2, 3, 'muted'),
     ]),
     ...names.flatMap((name) => write(name, name.x, name.y, 'text')),
-    ...(hasTiers
-      ? [
-          stroke(
-            names.map(({ y, height }, at) => `M${lanes[at]},${y + height + 2}V${headerHeight}`).join(''),
-            'link',
-            1,
-            { opacity: 0.6 },
-          ),
-        ]
-      : []),
+    ...(hasTiers ? [stroke(stems.join(''), 'link', 1, { opacity: 0.6 })] : []),
   ];
 }
 

@@ -100,24 +100,18 @@ export class Axis {
 
   #names(): Shape[] {
     const { lanes, room, start, gap } = this.#frame;
-    const style = { size: 13, weight: 600, token: 'text' };
+    const style = { size: 13, weight: 600, token: 'text', anchor: room.vertical ? 'middle' : 'end' } as const;
     const names = [...lanes.keys()].map((id) => this.#words.name(id));
     const isCrowded = names.some((name) => textWidth(name, 13, 600) > gap - 8);
-    return [...lanes].flatMap(([id, across], index) => {
-      const name = (width: number): string => fitName(this.#words.name(id), names, width / 1.1);
+    return [...lanes.values()].flatMap((across, index) => {
       if (!room.vertical)
         return this.#frame.names[index]!.map((line, at, { length }) =>
-          label(start - 9, across + 11 + 13 * (at - length / 2), fitName(line, names, (start - 9) / 1.1), {
-            ...style,
-            anchor: 'end',
-          }),
+          label(start - 9, across + 11 + 13 * (at - length / 2), fitName(line, names, (start - 9) / 1.1), style),
         );
       // Long names alternate between two rows.
       const y = isCrowded ? 11 + 13 * (index % 2) : 16;
-      return label(across, y, name(2 * Math.min(gap, across - 44, room.width - across)), {
-        ...style,
-        anchor: 'middle',
-      });
+      const width = 2 * Math.min(gap, across - 44, room.width - across);
+      return label(across, y, fitName(names[index]!, names, width / 1.1), style);
     });
   }
 

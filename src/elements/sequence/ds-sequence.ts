@@ -131,8 +131,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
   #sheetInputs: Inputs = [];
   /** The unfinished layout of the next sheet. */
   #layout: ReturnType<typeof Sheet.choosing> | undefined;
-  /** Whether this refresh resolves `ready`, and so has to finish the drawing. */
-  #isAwaited = false;
+  /** Whether a layout may take several tasks. Printing and `ready` need the drawing in the same refresh. */
+  #mayWait = false;
   #scene: Scene | null = null;
   #sceneInputs: Inputs = [];
   #isApart: boolean | undefined;
@@ -159,7 +159,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     const folds = source !== undefined && this.isStrip && !this.printing && !this.isBlocked && canFold(source);
     if (folds !== this.#canFold) this.requestUpdate();
     this.#canFold = folds;
-    this.#isAwaited = this.#waiting.length > 0;
+    this.#mayWait = this.#prepared?.figure !== undefined && !this.printing && this.#waiting.length === 0;
     if (isDone || this.isBlocked) for (const resolve of this.#waiting.splice(0)) resolve();
   }
 
@@ -280,8 +280,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
       void this.#layOutInTasks(recorded.Sheet.choosing(replay, options));
     }
     // A new run has already waited for its recording. Other changes, such as a new width, must show at once.
-    const mayWait = prepared.figure && this.#sheet?.replay !== replay && !this.printing && !this.#isAwaited;
-    if (this.#layout && mayWait) return this.#scene;
+    if (this.#layout && this.#mayWait && this.#sheet?.replay !== replay) return this.#scene;
     while (this.#layout) this.#continueLayout();
     return this.#sceneOf(this.#sheet!, source, selected);
   }
