@@ -33,3 +33,4 @@ await import('./html-data.mjs');
 const [status] = await bundled;
 if (status !== 0) process.exit(1);
 if (!options.package) await import('./wordpress.mjs');
+console.error('The build is complete. To host the library, copy cdn/ to your site.');

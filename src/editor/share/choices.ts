@@ -35,7 +35,7 @@ export const choices: readonly Choice[] = [
     name: 'HTML',
     kind: 'markup',
     form: reservingSpace(asHtml),
-    hint: 'Paste this into the HTML of your page. A page needs each script tag only once.',
+    hint: 'Paste this into the HTML of your page. A page needs each script tag only once. The style element is optional, and keeps your text in place while the figure loads.',
   },
   {
     destination: 'WordPress',
@@ -58,7 +58,7 @@ export const choices: readonly Choice[] = [
     name: 'Markdown',
     kind: 'markup',
     form: reservingSpace(asMarkdownPost, codeBlockStyles + stylesForTags(allKinds)),
-    hint: 'Paste this into your Markdown file. Some generators, such as Docusaurus, VitePress, Astro and MkDocs, also need a plugin or a setting. Only a plugin can reserve the exact height of a diagram, so that the text below it stays in place.',
+    hint: 'Paste this into your Markdown file. With ds-elements build, you need nothing else. Some generators, such as Docusaurus, VitePress, Astro and MkDocs, also need a plugin or a setting. Only a plugin can reserve the exact height of a diagram, so that the text below it stays in place.',
     help: 'markdown.html#recipes',
   },
   {

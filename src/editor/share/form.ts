@@ -16,15 +16,13 @@ export interface Shared {
  */
 export type Form = (post: Post, page: string) => Shared;
 
-export function localNotes(what: string, page: string): string[] {
+export function localNotes(what: string, page: string, cure = 'use a hosted copy of this site'): string[] {
   const { hostname } = new URL(page);
   const isLocal = /(?:^|\.)local(?:host)?$|^\[::1\]$|^(?:0|10|127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\.[\d.]+$/.test(
     hostname,
   );
   return isLocal
-    ? [
-        `${what} points to ${hostname}, which readers on the internet cannot reach. Use a hosted copy of this site before you publish.`,
-      ]
+    ? [`${what} points to ${hostname}, which readers on the internet cannot reach. Before you publish, ${cure}.`]
     : [];
 }
 

@@ -64,7 +64,8 @@ export function scriptsFor(post: Post, page: string, libraryAttributes = ''): { 
   ];
   const unknown = protocols.filter((tag) => !protocolScripts.has(tag)).map((tag) => `<${tag}>`);
   const usesSite = tags.length > 0 || sourcesIn(post).some((src) => src.startsWith(new URL('/', page).href));
-  const notes = usesSite ? localNotes('The script tag', page) : [];
+  const cure = 'copy the built cdn/ folder to your site, and change the address';
+  const notes = usesSite ? localNotes('The script tag', page, cure) : [];
   if (unknown.length > 0) notes.push(`Your page needs the script that defines ${listed(unknown)}.`);
   return { tags, notes: [...notes, ...fileNotes(post)] };
 }
