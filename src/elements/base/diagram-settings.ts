@@ -10,6 +10,7 @@ import { nextTask } from '../../story/run/slices.ts';
 import type { Seeking } from './playback/seeking.ts';
 import { distantAttribute } from './page/distant.ts';
 import { DeferredElement } from './page/deferred-element.ts';
+import { HeldSpace } from './page/held-space.ts';
 import type { Page } from './page/page.ts';
 import { pageOf } from './stage/painters.ts';
 import { common } from '../../story/settings/common-settings.ts';
@@ -114,6 +115,7 @@ export abstract class DiagramSettings<Config extends object, State>
   /** Properties that were set before the tag was defined. */
   readonly #early = new Map<string, unknown>();
   #opening: Seeking | undefined;
+  readonly #space = new HeldSpace(this);
 
   constructor() {
     super();
@@ -129,6 +131,9 @@ export abstract class DiagramSettings<Config extends object, State>
   abstract readSetting(name: string): SettingValue;
   /** @internal */
   abstract writeSetting(name: string, value: unknown): void;
+
+  /** @internal */
+  abstract readonly firstFrame: Promise<unknown>;
 
   /** @internal */
   abstract readonly engine: {
@@ -161,6 +166,7 @@ export abstract class DiagramSettings<Config extends object, State>
     this.#early.clear();
     // The layout is up to date now, but not once the shadow root is attached.
     if (wasDormant) this.engine.stage.size.measureHost();
+    if (wasDormant && this.concept.growth) this.#space.measure();
   }
 
   /** @internal Every use by a script passes through here. */
@@ -172,7 +178,9 @@ export abstract class DiagramSettings<Config extends object, State>
   protected override createRenderRoot(): HTMLElement | DocumentFragment {
     // The attribute is still there only if nothing is waiting for the first render.
     if (this.hasAttribute(distantAttribute)) this.#opening = this.engine.seekSlowly();
-    return super.createRenderRoot();
+    const root = super.createRenderRoot();
+    if (this.concept.growth) this.#space.hold(this.shadowRoot!, this.firstFrame);
+    return root;
   }
 
   protected override async prepareRender(): Promise<void> {

@@ -10,8 +10,6 @@ import type { FindViolationOptions, SearchResult } from '../../story/search/type
 import { DiagramSettings } from './diagram-settings.ts';
 import { branchDetailOf, detailOf } from './events.ts';
 import type { BranchDetail, EventWords, ModelEventDetail, NoteDetail, ReadyDetail } from './events.ts';
-import { distantAttribute } from './page/distant.ts';
-import { HeldSpace } from './page/held-space.ts';
 import { Internals } from './page/internals.ts';
 import { loadPart } from './page/load-part.ts';
 import { DiagramParts } from './parts.ts';
@@ -102,14 +100,6 @@ export abstract class DsDiagram<
   /** @internal As `ready`, but leaves an element that is off screen waiting. */
   readonly firstFrame = new Promise<ReadyDetail>((resolve) => (this.#resolveReady = resolve));
   #made: DiagramParts<Config, State> | null = null;
-  readonly #space = new HeldSpace(this);
-
-  constructor() {
-    super();
-    // The reservation ends with the upgrade, unless the element stays dormant.
-    if (!this.hasAttribute(distantAttribute)) this.#space.measure();
-    void this.firstFrame.then(() => this.#space.painted());
-  }
 
   /** Resolves when the element has drawn its first frame. Also starts an element that is off screen. */
   get ready(): Promise<ReadyDetail> {
@@ -170,17 +160,11 @@ export abstract class DsDiagram<
     this.requestUpdate();
   }
 
-  protected override beforeConnected(wasDormant: boolean): void {
-    if (wasDormant && this.concept.growth) this.#space.measure();
-    super.beforeConnected(wasDormant);
-  }
-
   /** Keeps an existing first picture visible until the diagram has drawn its first frame. */
   protected override createRenderRoot(): HTMLElement | DocumentFragment {
     this.#parts.stage.loading.firstPicture = this.shadowRoot?.querySelector<SVGElement>('.first-picture') ?? null;
     const root = super.createRenderRoot();
     this.#pageTranslation.start(root);
-    if (this.concept.growth) this.#space.hold(this.shadowRoot!);
     return root;
   }
 
@@ -203,8 +187,6 @@ export abstract class DsDiagram<
     this.#internals.state('reduced', context.preferences.reduced);
     this.#internals.state('fallback', stage.loading.fallbackReason !== null);
     this.#internals.state('error', context.problems.fatal);
-    // A diagram with a problem may never be painted, and its message must not be cut off.
-    if (context.problems.phrases.length > 0) this.#space.release();
     stage.rendered(shell);
   }
 

@@ -62,6 +62,8 @@ const inner =
   /^(constructor|.*Callback|render|update|updated|willUpdate|createRenderRoot|performUpdate|scheduleUpdate|readSetting|writeSetting|concept|watched|journey|measures|nameOf|idOf|readoutsAt|engine|wake|wait|canWait|startUp|hasStarted|beforeConnected|prepareRender|getUpdateComplete|_.*)$/;
 /** Custom properties that are not colours. */
 const plain = ['--ds-font', '--ds-mono', '--ds-radius', '--ds-type'];
+/** Only a diagram whose height depends on its text has these. */
+const heights = ['--ds-narrow-height', '--ds-wide-height'];
 
 const names = (entries: readonly Entry[]): string[] => entries.map(({ name }) => name).sort();
 
@@ -145,7 +147,8 @@ describe('the manifest', () => {
         for (const { name, description } of declaration[kind])
           assert.ok((description ?? '').length > 3, `${kind} ${name} has a description`);
       }
-      for (const { name, default: value } of declaration.cssProperties.filter((each) => !plain.includes(each.name))) {
+      const colours = declaration.cssProperties.filter(({ name }) => ![...plain, ...heights].includes(name));
+      for (const { name, default: value } of colours) {
         const token = name.slice('--ds-'.length);
         assert.ok(TOKENS.includes(token), name);
         assert.equal(value, defaults('dark')[token], name);
