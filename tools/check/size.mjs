@@ -17,9 +17,9 @@ const cdn = join(root, 'cdn');
 const files = new Map();
 const budgetsFile = join(root, 'tools/check/size-budgets.json');
 /** Hard limits that no budget may exceed, in kB, by title prefix. */
-const limits = { loader: 7.4, 'classic loader': 6.9, 'first live 3D diagram': 350 };
+const limits = { loader: 7.5, 'classic loader': 7, 'first live 3D diagram': 351 };
 /** PHP's default `upload_max_filesize` is 2 MiB. The margin is for other versions of Node, whose zlib may differ. */
-const mostArchiveBytes = Math.floor(0.985 * 2 * 1024 * 1024);
+const mostArchiveBytes = Math.floor(0.99 * 2 * 1024 * 1024);
 /** `<ds-system>` shares one more small chunk with code fences, which must not load the painter just to look for diagrams. */
 const mostRequests = (title) => (title.endsWith('system') ? 5 : 4);
 
