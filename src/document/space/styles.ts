@@ -59,5 +59,6 @@ export function stylesFor(
   const kinds = [...new Set([...allKinds, ...plainTags])].filter((kind) => root.querySelector(kind));
   const standIns = kinds.length > 0 && root.querySelector('[data-ds]') ? stylesForStandIns(kinds) : '';
   const spacing = root.querySelector('.ds-fence') ? fences + (root.querySelector('[sync]') ? pairs : '') : '';
-  return stylesForTags(kinds) + standIns + spacing;
+  // A page without the loader, such as a deck of slides, must not keep the loader's spacing.
+  return stylesForTags(kinds) + standIns + spacing.replaceAll('.ds-fence', '.ds-fence:has(>:not(:defined))');
 }
