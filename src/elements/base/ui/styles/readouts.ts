@@ -135,7 +135,7 @@ export const readoutStyles = css`
     flex: none;
     padding-inline: 16px;
   }
-  slot[name='strip'] > :not(:defined) {
+  slot[name='strip'] > :is(:not(:defined), [data-ds-distant]) {
     display: block;
   }
   .compact slot[name='strip'] {
