@@ -18,7 +18,7 @@ const diagrams = {
   'a short script': script(short),
   'a long script': script(long),
   'a tall flowchart': flowchart,
-  'a stand-in': `<div data-ds="script" data-ds-view="2d" data-ds-paused><pre>${short}</pre></div>`,
+  'a stand-in': `<div data-ds="script" data-ds-view="2d" data-ds-paused><pre>${short}</pre><div data-ds="sequence"></div></div>`,
 };
 /** Captions and readouts wrap differently with each system's fonts. */
 const twoLines = 45;

@@ -42,7 +42,7 @@ export class HeldSpace {
   }
 
   #painted(): void {
-    const strip = this.#host.querySelector<HTMLElement & { ready?: Promise<void> }>('ds-script > ds-sequence');
+    const strip = this.#host.querySelector<HTMLElement & { ready?: Promise<void> }>('ds-script ds-sequence');
     if (!this.#sheet || !strip?.getClientRects().length) return this.#release();
     // The picture and its controls are never cropped for the sake of the sequence.
     if (this.#host.shadowRoot!.querySelector('.base')!.clientHeight > this.#host.clientHeight) return this.#release();
