@@ -45,6 +45,7 @@ export const postOf = (
 <main style="max-width:720px;margin:auto;font:18px/1.5 sans-serif"><h1>A post</h1>
 ${figures.map((figure) => figure + text).join('\n')}</main>`;
 
+const { entries } = await importFile('src/story/catalogue/entries.ts');
 const { readPost } = await importFile('src/editor/post/post.ts');
 const { choices } = await importFile('src/editor/share/choices.ts');
 
@@ -56,13 +57,18 @@ export async function sharedFor(destination, source) {
   return { text: text.replaceAll(origin, ''), script: script?.replaceAll(origin, '') };
 }
 
-const pasted = async (slug) => (await sharedFor('Web page', figureOf(slug))).text;
+/** The gallery shares a figure with its summary as fallback text. */
+async function pasted(slug) {
+  const { summary } = entries.find(({ tag, scenario }) => tag === `ds-${slug}` && scenario === scenarios[slug]);
+  return (await sharedFor('Web page', figureOf(slug).replace('><', `>${summary}<`))).text;
+}
+
 const snippets = await Promise.all(Object.keys(scenarios).map(pasted));
 
 const counts = [1, 10];
 const pages = Object.fromEntries([
   ...Object.keys(scenarios).map((slug) => [`/${slug}.html`, postOf(ownScript, [figureOf(slug)])]),
-  ['/figures-alone.html', postOf('', [await pasted('system')], '')],
+  ['/figures-alone.html', postOf('', [(await sharedFor('Web page', figureOf('system'))).text], '')],
   ['/mermaid-alone.html', postOf(mermaidScript, [chart], '')],
   ...counts.flatMap((count) => [
     [`/figures-${count}.html`, postOf('', snippets.slice(0, count))],

@@ -3,17 +3,22 @@ import '../share/gallery.css';
 import '../share/share.css';
 import type { Diagram } from '../../authoring/story-lines.ts';
 import { withLineBreaks } from '../../document/source/line-breaks.ts';
+import { escapeText } from '../../scene/escape.ts';
 import { readPost } from '../post/post.ts';
 import { openShareMenu } from '../share/menu.ts';
 import { shownBy } from '../share/shown.ts';
 
 /** @param diagram - Its code may still be loading, which only the source and the pictures wait for. */
-export function share(diagram: Diagram, { id, title, markup }: Record<'id' | 'title' | 'markup', string>): void {
+export function share(
+  diagram: Diagram,
+  { id, title, summary, markup }: Record<'id' | 'title' | 'summary' | 'markup', string>,
+): void {
   const loaded = customElements.whenDefined(diagram.localName);
   // The moment must not pass while the author chooses.
   const wasPlaying = diagram.playing;
   if (wasPlaying) diagram.pause();
-  const post = readPost(markup);
+  // Fallback text fills the reserved space from the first paint, and is all that a reader without JavaScript gets.
+  const post = readPost(markup.replace(/^<ds-[^>]*>(?=<\/)/, (tag) => `${tag}\n  ${escapeText(summary)}\n`));
   async function source() {
     await loaded;
     const html = await diagram.toHtml({ source: true });
