@@ -16,9 +16,12 @@ export const scriptViewStyles = css`
     cursor: pointer;
     -webkit-tap-highlight-color: transparent;
   }
+  /* Firefox does not make an SVG element sticky. */
   .names {
     position: sticky;
     inset-block-start: var(--ds-top, 0);
+  }
+  .names > svg {
     display: block;
     background: var(--_surface);
     box-shadow: 0 1px var(--_hairline);
@@ -123,7 +126,7 @@ export class ScriptView {
 
   /** A shortcut for pointers. Keys reach each step with the diagram's own buttons and slider. */
   render(isStrip: boolean): TemplateResult {
-    const names = isStrip ? nothing : html`<svg class="names" hidden ${ref(this.#names)}></svg>`;
+    const names = isStrip ? nothing : html`<div class="names"><svg hidden ${ref(this.#names)}></svg></div>`;
     return html`<div class="rows-of-script" aria-hidden="true" @click=${this.#onClick}>${names}</div>`;
   }
 

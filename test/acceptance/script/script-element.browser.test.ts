@@ -170,7 +170,7 @@ describe('<ds-script>', () => {
     await tapOrClick(centreOf(fold));
     await until(() => fold.ariaExpanded === 'true' && drawnIn(sequence) !== '', 'the sequence');
     fold.focus();
-    await sendKeys({ press: 'Space' });
+    await sendKeys({ press: ' ' });
     await until(() => drawnIn(sequence) === '', 'the folded sequence');
     assert.equal(script.playing, false);
     script.style.width = '461px';
