@@ -231,6 +231,20 @@ describe('the preview', () => {
     await until(async () => !(await session.preview.call('isPlayedWith', 0)), 'the first branch');
   });
 
+  it('returns to the branch at the cursor when the author comes back from the picture', async () => {
+    const { session } = await openEditor(shop);
+    const isAtCursor = async () => (await session.preview.state(0)).time === 3600;
+    const from = shop.indexOf('0\n');
+    session.reveal(from);
+    await until(isAtCursor, 'the moment at the cursor');
+    await session.preview.call('showRow', 0, 0);
+    assert.equal(await isAtCursor(), false);
+    session.view.contentDOM.dispatchEvent(new FocusEvent('focus'));
+    session.view.dispatch({ selection: { anchor: from + 1 } });
+    await until(isAtCursor, 'the same moment again');
+    assert.ok(await session.preview.call('isPlayedWith', 0));
+  });
+
   for (const [kind, text] of Object.entries({
     'changes in place': shop,
     'is replaced': `${shop}<ds-value for="shop" name="DB.stock">?</ds-value>`,
