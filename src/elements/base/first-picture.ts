@@ -20,7 +20,7 @@ import { cancelPadding, expected } from './page/hand-over.ts';
 import { schemeOf } from './page/page-scheme.ts';
 import { isEnglish, isRightToLeft, languageOf, prefersReducedMotion } from './page/preferred.ts';
 import { element as elementOf, node, path, textOver } from '../../scene/flat/svg-elements.ts';
-import { HEADER, insetsAt, layoutAt } from '../../story/picture/breakpoints.ts';
+import { FOOTER, HEADER, insetsAt, layoutAt } from '../../story/picture/breakpoints.ts';
 import { importBodies, lacksBodies } from './stage/playful-bodies.ts';
 import { isCompact, isUnboxed } from './style/layout-variants.ts';
 import { openingTime } from '../../story/times.ts';
@@ -30,9 +30,6 @@ import { inSlices, nextTask } from '../../story/run/slices.ts';
 import { scenarioOf } from '../../story/settings/resolved-settings.ts';
 import { isFigure } from '../../story/figure/span.ts';
 import { loadWording, wordingOf } from '../../story/wording/load.ts';
-
-/** Height of the readouts and controls below the stage, as reserved by `loader/space-rules.ts`. */
-const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
 
 const none = { top: 0, right: 0, bottom: 0, left: 0 };
 
@@ -142,7 +139,7 @@ async function drawFirstPicture<Config extends object, State>(
   const hasCards = !unboxed && settings.get('panels') !== 'none' && !isFigure({ settings });
   const layout = layoutAt(width) === 'wide' && !hasCards ? 'middle' : layoutAt(width);
   const strip = parseFloat(getComputedStyle(element).getPropertyValue('--_strip')) || 0;
-  const footer = compact || bare ? 0 : below[unboxed ? 'unboxed' : layout] + strip;
+  const footer = compact || bare ? 0 : FOOTER[unboxed ? 'unboxed' : layout] + strip;
   if (width < 120 || element.clientHeight - footer < 120) return;
   if (!opensAtRest(element, firstPicture, settings, prefersReducedMotion())) return;
   addDefaults('en', firstPicture.strings);

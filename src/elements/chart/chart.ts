@@ -1,4 +1,5 @@
 /** Types and helpers shared by time charts and sweep charts. */
+import { FIGURE_STRIP } from '../../story/picture/breakpoints.ts';
 import type { SettingValue } from '../../models/kernel/settings.ts';
 import type { Scene, Size } from '../attached/time-view.ts';
 import type { Table } from '../../story/concept.ts';
@@ -89,7 +90,7 @@ export interface Chart {
 }
 
 /** Of a chart with one panel inside a figure, which the loader reserves. */
-export const figureHeight = 148;
+export const figureHeight = FIGURE_STRIP.chart;
 
 export const advice = defineMessages(chartMessages);
 export const problem = (attribute: string, id: keyof typeof chartMessages, values: PhraseValues = {}): BadAttribute =>

@@ -2,6 +2,7 @@
  * Layout in px. Positions are given along the time axis and across the lifelines, so the same code draws time running
  * rightwards or downwards.
  */
+import { FIGURE_STRIP } from '../../story/picture/breakpoints.ts';
 import { clamp } from '../../scene/clamp.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Excerpt } from './excerpt.ts';
@@ -34,7 +35,7 @@ export const overviewHeight = 36;
 const margins = { alone: [29, 36, 28], inFigure: [24, 35, 25] } as const;
 const chrome = margins.alone.reduce<number>((sum, margin) => sum + margin, overviewHeight);
 /** In a figure. It does not depend on the lifelines, so the loader can reserve it and the switch cannot change it. */
-export const figureHeight = 176;
+export const figureHeight = FIGURE_STRIP.sequence;
 /** In a vertical drawing, the x of the axis. */
 const axisX = 52;
 /** In a vertical drawing, the x of the first lifeline. */

@@ -13,6 +13,11 @@ export const HEADER = 44;
 /** Width in px of the strip beside the stage of a compact diagram. */
 export const STRIP = 46;
 
+/** Height in px of the readouts and controls below the stage, as reserved by `loader/space-rules.ts`. */
+export const FOOTER = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
+/** Heights in px of a figure's strip. They do not depend on the run, so that a page can reserve them. */
+export const FIGURE_STRIP = { chart: 148, sequence: 176 };
+
 export type Layout = 'wide' | 'middle' | 'phone';
 
 /** Layout at a container width in CSS px. */
