@@ -46,6 +46,8 @@ export class HeldSpace {
     if (!this.#sheet || !strip?.getClientRects().length) return this.#release();
     // The picture and its controls are never cropped for the sake of the sequence.
     if (this.#host.shadowRoot!.querySelector('.base')!.clientHeight > this.#host.clientHeight) return this.#release();
+    // From now on, a warning fits in the space of the sequence.
+    this.#host.removeEventListener('ds-error', this.#release);
     this.#sheet.deleteRule(1);
     setTimeout(this.#release, patienceMs);
     strip.ready?.then(this.#release, this.#release);
