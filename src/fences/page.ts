@@ -88,9 +88,8 @@ function show(code: HTMLElement): void {
   );
   if (!fence || awaitsProtocol(code, fence)) return;
   const view = render(fence);
-  // If the page's styles have reserved space for the block, a script keeps that until it knows its own height.
-  const { animationName, opacity } = getComputedStyle(code);
-  if (animationName === 'ds-fence' && opacity === '0')
+  // If the page has reserved space for the block, a script keeps that until it knows its own height.
+  if (code.getAnimations().some((each) => (each.id || (each as CSSAnimation).animationName) === 'ds-fence'))
     for (const column of ['narrow', 'wide']) view.style.setProperty(`--ds-${column}-height`, `${code.offsetHeight}px`);
   beforeLayoutChange(code);
   // Mermaid may have started on this block already, and would replace it with its own picture.

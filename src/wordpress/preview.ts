@@ -3,7 +3,7 @@ import type { Diagram } from '../authoring/story-lines.ts';
 import { treeOf } from '../editor/post/place.ts';
 import type { ErrorDetail } from '../elements/base/events.ts';
 import type { FenceNode } from '../fences/tree.ts';
-import { carriedHeights } from '../story/picture/carried-heights.ts';
+import { asStyle, carriedHeights } from '../story/picture/carried-heights.ts';
 import { inertContentOf } from './inert.ts';
 import { pluginScripts } from './markup.ts';
 import { pluginUrl, wp } from './wp.ts';
@@ -39,7 +39,7 @@ async function heightsOf(diagram: Diagram): Promise<string> {
   const { concept, moment } = diagram.engine.session;
   const { growth, scripted } = concept;
   const strip = diagram.querySelector('ds-chart,ds-sequence')?.localName;
-  return carriedHeights({ ...growth!, scripted, code: await scripted?.loadSheet(), strip }, moment);
+  return asStyle(carriedHeights({ ...growth!, scripted, code: await scripted?.loadSheet(), strip }, moment));
 }
 
 /** @param measured - Gets the style that carries the heights of the block's script or system, once it is drawn. */

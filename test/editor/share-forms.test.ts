@@ -308,6 +308,28 @@ describe('the space that a copy reserves', () => {
     assert.deepEqual(piecesOf(first), piecesOf(sequence));
   });
 
+  const fence = `~~~mermaid\n${sequence}\n~~~`;
+  for (const [name, text] of Object.entries({
+    'a script': sequence,
+    'a small flowchart': 'flowchart LR\n  a --> b',
+    'a flow': 'users > api > db',
+    'a flow with a caption': 'users > api > db\n<ds-note time="1s">Calm</ds-note>',
+    'a tag': `<ds-script><pre>${sequence}</pre></ds-script>`,
+    'a mermaid fence': `# Title\n\n${fence}\n`,
+    'a fence in a block quote': `# Title\n\n${fence.replace(/^/gm, '> ')}\n`,
+    'a post with Windows line endings': `# Title\n\n${fence}\n`.replaceAll('\n', '\r\n'),
+  }))
+    it(`is one comment in the Markdown of ${name}, however often it is shared`, async () => {
+      const first = await copy('Markdown site', text);
+      assert.equal(first.match(/%% Reserved height: \d{3}px narrow, \d{3}px wide/g)?.length, 1, first);
+      assert.equal(await copy('Markdown site', first), first);
+      assert.ok(!(await copy('Web page', first)).includes('Reserved'));
+      // The recipe comes first, and has the text with its comments.
+      const storyOf = async (source: string) =>
+        (await read(asFile(readPost(source)), checkMarkup)).diagrams[0]!.slice(1);
+      assert.deepEqual(await storyOf(first), await storyOf(text));
+    });
+
   it('comes before the style that the author wrote, on a tag and on a stand-in', async () => {
     for (const place of ['Web page', 'Rich-text editor'])
       assert.match(

@@ -10,7 +10,8 @@ import { sizedByText } from '../../loader/space-rules.ts';
 import { quoted } from '../../scene/escape.ts';
 import type { FirstPicture } from '../../story/concept.ts';
 import { openingMoment, settingsOf } from '../../story/opening.ts';
-import { carriedHeights } from '../../story/picture/carried-heights.ts';
+import { asStyle, carriedHeights } from '../../story/picture/carried-heights.ts';
+import type { CarriedHeight } from '../../story/picture/carried-heights.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { apply } from '../article/edits.ts';
 import { parseTree } from '../source/elements.ts';
@@ -23,10 +24,9 @@ function momentOf<Config extends object, State>(element: SourceElement, concept:
   return openingMoment(concept, settingsOf(element, concept), translator('en'), false);
 }
 
-/** The `style` that carries the heights of a script or a system. Empty if it needs none. */
-export function heightsOf(element: SourceElement): string {
+export function measure(element: SourceElement): CarriedHeight[] {
   // Reading steps decide the size of their stage.
-  if (element.closest('ds-steps')) return '';
+  if (element.closest('ds-steps')) return [];
   const strip = element.querySelector('ds-chart,ds-sequence')?.localName;
   try {
     return element.localName === 'ds-script'
@@ -34,9 +34,12 @@ export function heightsOf(element: SourceElement): string {
       : carriedHeights({ ...system.sizing!, strip }, momentOf(element, system));
   } catch {
     // The diagram reports its own mistake on the page.
-    return '';
+    return [];
   }
 }
+
+/** The `style` that carries the heights of a script or a system. Empty if it needs none. */
+export const heightsOf = (element: SourceElement): string => asStyle(measure(element));
 
 /** Writes each height at the start of the tag's `style`, so that the author's own declarations win. */
 export function withHeights(html: string): string {

@@ -4,7 +4,8 @@ export const styleTag = (css: string): string => css && `<style data-ds-space>${
 /** Removes what an earlier copy added, because an edit may have made it outdated. */
 export const withoutSpace = (text: string): string =>
   text
-    .replace(/<style data-ds-space(?:="")?>[^<]*<\/style>\n?/g, '')
+    .replace(/<(style|script) data-ds-space(?:="")?>[^<]*<\/\1>\n?/g, '')
+    .replace(/\r?\n[ \t>]*%% Reserved height: \d+px narrow, \d+px wide$/gm, '')
     .replace(
       / style="(?<=<[a-z][^<>]*)(?:--ds-(?:narrow|wide)-height: ?\d+px;? ?)+([^"]*)"/g,
       (_, rest: string) => rest && ` style="${rest}"`,

@@ -4,7 +4,7 @@ import { marker as markerLine } from '../../fences/fence.ts';
 import { escapeAttribute, reference } from '../../scene/escape.ts';
 import { markersIn } from './fence-places.ts';
 import { breakLike, lineBefore, newlineOf, removeSpan, replaceSpan, startsLine } from './lines.ts';
-import type { Edit, Part, Post, Span, WrittenAttribute } from './types.ts';
+import type { Edit, Fence, Part, Post, Span, WrittenAttribute } from './types.ts';
 
 /** Null removes an attribute. An empty string is a boolean attribute that is on. */
 export type Change = readonly [name: string, value: string | null];
@@ -68,12 +68,15 @@ function addToTag(text: string, part: Part, added: readonly string[]): Edit {
 }
 
 /** A new `%% ds` line comes last, because Mermaid's front matter must come first. */
-export function addMarker(text: string, { description, fence }: Part, attributes = ''): Edit {
-  const { to } = description!;
-  const indent = /^[ \t]*/.exec(lineBefore(text, to).slice(fence!.prefix.length))![0];
+export const addMarker = (text: string, { description, fence }: Part, attributes = ''): Edit =>
+  addComment(text, description!.to, fence!, `%% ds${attributes}`);
+
+/** Adds a line after the Mermaid text that ends at `to`. */
+export function addComment(text: string, to: number, { prefix }: Fence, comment: string): Edit {
+  const indent = /^[ \t]*/.exec(lineBefore(text, to).slice(prefix.length))![0];
   const end = to + /^[ \t]*/.exec(text.slice(to))![0].length;
-  const newline = newlineOf(text) + fence!.prefix + indent;
-  return insert(end, `${newline}%% ds${attributes}${text[end] === '<' ? newline : ''}`);
+  const newline = newlineOf(text) + prefix + indent;
+  return insert(end, newline + comment + (text[end] === '<' ? newline : ''));
 }
 
 function editMarkers(text: string, part: Part, changes: Map<string, string | null>, added: string[]): Edit[] {

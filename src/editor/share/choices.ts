@@ -1,4 +1,6 @@
 /** What the Share menu offers. */
+import { heightReaderTag } from '../../document/space/height-comment.ts';
+import { styleTag } from '../../document/space/style-tag.ts';
 import { allKinds, codeBlockStyles, stylesForStandIns, stylesForTags } from '../../document/space/styles.ts';
 import type { Form } from './form.ts';
 import { asHtml } from './html.ts';
@@ -49,7 +51,7 @@ export const choices: readonly Choice[] = [
     destination: 'Rich-text editor',
     name: 'HTML with data attributes',
     kind: 'markup',
-    form: reservingSpace(asStandIns, stylesForStandIns(allKinds)),
+    form: reservingSpace(asStandIns, styleTag(stylesForStandIns(allKinds))),
     hint: 'Paste this into the HTML view of your CMS: in TinyMCE, View → Source code. The editor shows only the text, and the published page shows the figure.',
     help: 'integrations.html#rich-text-editors',
   },
@@ -57,8 +59,8 @@ export const choices: readonly Choice[] = [
     destination: 'Markdown site',
     name: 'Markdown',
     kind: 'markup',
-    form: reservingSpace(asMarkdownPost, codeBlockStyles + stylesForTags(allKinds)),
-    hint: 'Paste this into your Markdown file. With ds-elements build, you need nothing else. Some generators, such as Docusaurus, VitePress, Astro and MkDocs, also need a plugin or a setting. Only a plugin can reserve the exact height of a diagram, so that the text below it stays in place.',
+    form: reservingSpace(asMarkdownPost, styleTag(codeBlockStyles + stylesForTags(allKinds)), heightReaderTag),
+    hint: 'Paste this into your Markdown file. With ds-elements build, you need nothing else. Some generators, such as Docusaurus, VitePress, Astro and MkDocs, also need a plugin or a setting. The tags marked data-ds-space are optional. Without a plugin, they keep your text in place while the figure loads.',
     help: 'markdown.html#recipes',
   },
   {

@@ -1,16 +1,16 @@
 /** The heights that the markup of a script or a system carries, so that a page can reserve them before any code runs. */
 import type { Growth, Moment } from '../concept.ts';
 import type { LayOutSheet, Scripted } from '../scripted.ts';
-import { HEADER } from './breakpoints.ts';
+import { FIGURE_STRIP, FOOTER, HEADER } from './breakpoints.ts';
 import { shows } from './layers.ts';
 
 /** A typical column of each kind: its width, a system's usual stage, and what lies below that stage, in px. */
 const columns = [
-  { property: '--ds-narrow-height', width: 358, stage: 358, below: 116, tall: true },
-  { property: '--ds-wide-height', width: 720, stage: 450, below: 93, tall: false },
+  { property: '--ds-narrow-height', width: 358, stage: 358, below: FOOTER.phone, tall: true },
+  { property: '--ds-wide-height', width: 720, stage: 450, below: FOOTER.middle, tall: false },
 ];
 /** In px: a script's line and controls, the controls alone, a folded sequence, and the padding of an open one. */
-const heights = { belowScript: 78, controls: 50, folded: 44, drawer: 16 };
+const heights = { belowScript: 78, controls: FOOTER.wide, folded: 44, drawer: 16 };
 
 export interface Measured<State> {
   readonly size: Growth<Moment<State>>['size'];
@@ -23,20 +23,30 @@ export interface Measured<State> {
 
 function stripHeight<State>({ scripted, code, strip }: Measured<State>, moment: Moment<State>, width: number): number {
   if (!strip || !shows(moment, 'strip')) return 0;
-  if (!code || strip === 'ds-chart') return strip === 'ds-chart' ? 148 : 176;
+  if (!code || strip === 'ds-chart') return FIGURE_STRIP[strip === 'ds-chart' ? 'chart' : 'sequence'];
   const isFolded = moment.tall && scripted?.showsOrder(moment.settings);
   return isFolded ? heights.folded : code.sheet(moment, width - 2 * heights.drawer).stripHeight + heights.drawer;
 }
 
-/** Returns the text of a `style` attribute. It leaves out a column in which a system has the usual height. */
-export const carriedHeights = <State>(diagram: Measured<State>, opening: Moment<State>): string =>
-  columns
-    .flatMap(({ property, width, stage, below, tall }) => {
-      const moment = { ...opening, tall };
-      const picture = (diagram.size(moment, width)?.height ?? 0) + HEADER;
-      if (!shows(moment, 'picture') || (!diagram.scripted && picture <= stage)) return [];
-      const footer =
-        (diagram.scripted ? heights.belowScript : below) - (moment.settings['noControls'] ? heights.controls : 0);
-      return `${property}: ${Math.ceil(picture + footer + stripHeight(diagram, moment, width))}px`;
-    })
-    .join('; ');
+export interface CarriedHeight {
+  readonly property: string;
+  readonly px: number;
+  /** Whether the page would reserve this height anyway. */
+  readonly isUsual: boolean;
+}
+
+/** Returns the heights in a narrow and a wide column, or none if the picture is hidden. */
+export const carriedHeights = <State>(diagram: Measured<State>, opening: Moment<State>): CarriedHeight[] =>
+  (shows(opening, 'picture') ? columns : []).map(({ property, width, stage, below, tall }) => {
+    const moment = { ...opening, tall };
+    const picture = (diagram.size(moment, width)?.height ?? 0) + HEADER;
+    const isUsual = !diagram.scripted && picture <= stage;
+    const footer =
+      (diagram.scripted ? heights.belowScript : below) - (moment.settings['noControls'] ? heights.controls : 0);
+    const px = Math.ceil((isUsual ? stage : picture) + footer + stripHeight(diagram, moment, width));
+    return { property, px, isUsual };
+  });
+
+/** Returns the text of a `style` attribute. A usual height is left out, because it follows the column's width. */
+export const asStyle = (carried: readonly CarriedHeight[]): string =>
+  carried.flatMap(({ property, px, isUsual }) => (isUsual ? [] : `${property}: ${px}px`)).join('; ');

@@ -1,7 +1,9 @@
 import { parseTree } from '../../../src/document/source/elements.ts';
-import { withHeights } from '../../../src/document/space/measure.ts';
+import { heightComment, heightReaderTag } from '../../../src/document/space/height-comment.ts';
+import { measure, withHeights } from '../../../src/document/space/measure.ts';
 import { styleTag } from '../../../src/document/space/style-tag.ts';
 import { stylesFor } from '../../../src/document/space/styles.ts';
+import { HeldSpace } from '../../../src/elements/base/page/held-space.ts';
 import { assert } from '../../assert.ts';
 import { frames, until } from '../../until.ts';
 
@@ -51,15 +53,45 @@ describe('markup that reserves its space', () => {
     await frames(3);
   }
 
+  async function assertSteady(columns: HTMLElement[]): Promise<void> {
+    const seen = columns.map((column) => [column.offsetHeight]);
+    const sizes = new ResizeObserver(() => columns.forEach((column, at) => seen[at]!.push(column.offsetHeight)));
+    for (const column of columns) sizes.observe(column);
+    await load();
+    sizes.disconnect();
+    for (const heights of seen) assert.ok(Math.max(...heights) - Math.min(...heights) <= twoLines, heights.join());
+  }
+
   for (const [name, html] of Object.entries(diagrams))
     it(`keeps the height of ${name} from the first paint until it is drawn, in a narrow and a wide column`, async () => {
       const columns = post([358, 720].map((width) => [width, withHeights(html)]));
-      const seen = columns.map((column) => [column.offsetHeight]);
-      const sizes = new ResizeObserver(() => columns.forEach((column, at) => seen[at]!.push(column.offsetHeight)));
-      for (const column of columns) sizes.observe(column);
-      await load();
-      sizes.disconnect();
-      for (const heights of seen) assert.ok(Math.max(...heights) - Math.min(...heights) <= twoLines, heights.join());
+      await assertSteady(columns);
+    });
+
+  for (const [language, html] of Object.entries({ ds: script(long), mermaid: flowchart }))
+    it(`gives a ${language} fence the height in its comment, until its diagram is drawn or its text appears`, async () => {
+      const diagram = parseTree(html, []).querySelector('[view]')!;
+      const heights = measure(diagram).map(({ px }) => px);
+      const text = `${diagram.textContent}\n%% ds view="2d" paused\n${heightComment(heights)}`;
+      const block = `<pre><code class="language-${language}">${text}</code></pre>`;
+      const last = `${block}<script data-ds-fences></script>${heightReaderTag}`;
+      const columns = post([
+        [358, block],
+        [720, block],
+        [100, last],
+      ]);
+      await new Promise((resolve) => frame.contentWindow!.requestAnimationFrame(resolve));
+      for (const animation of frame.contentDocument!.getAnimations()) animation.pause();
+      const abandoned = columns.pop()!.querySelector('pre')!;
+      assert.equal(getComputedStyle(abandoned).opacity, '0');
+      abandoned.getAnimations()[0]!.finish();
+      assert.equal(getComputedStyle(abandoned).opacity, '1');
+      abandoned.remove();
+      assert.deepEqual(
+        columns.map((column) => column.querySelector('pre')!.offsetHeight),
+        heights,
+      );
+      await assertSteady(columns);
     });
 
   for (const html of [script(short), flowchart])
@@ -70,6 +102,25 @@ describe('markup that reserves its space', () => {
       await load();
       await until(() => new Set(columns.map((column) => column.offsetHeight)).size === 1, 'the same height');
     });
+
+  it('keeps the space of a sequence that is still loading when the script shows a warning', async () => {
+    const host = post([[720, withHeights(script(short))]])[0]!.firstElementChild as HTMLElement;
+    const space = new HeldSpace(host);
+    const root = host.attachShadow({ mode: 'open' });
+    root.innerHTML = '<div class="base"></div><slot></slot>';
+    const isHeld = () => root.adoptedStyleSheets[0]!.cssRules.length > 0;
+    let draw = (): void => undefined;
+    Object.assign(host.lastElementChild!, { ready: new Promise<void>((resolve) => (draw = resolve)) }).append(
+      'Loading',
+    );
+    const painted = Promise.resolve();
+    space.hold(root, painted);
+    await painted;
+    host.dispatchEvent(new Event('ds-error'));
+    assert.ok(isHeld());
+    draw();
+    await until(() => !isHeld(), 'the end of the reservation');
+  });
 
   it('hides the source of a script at first, and shows all of it if the library never arrives', () => {
     const column = post([[358, withHeights(script(long))]])[0]!;
