@@ -45,8 +45,9 @@ const mayBeGuided = (diagram: Element): boolean =>
 export function preload(diagram: Element): void {
   if (mayBeGuided(diagram)) return;
   const requestAll = (): void => {
+    // Each request has a task of its own, because twenty of them together block a phone.
     for (const [selector, files] of preloadLists[diagram.localName] ?? [])
-      if (diagram.matches(selector)) files.forEach(request);
+      if (diagram.matches(selector)) for (const file of files) setTimeout(request, 0, file);
   };
   setTimeout(() => (globalThis.requestIdleCallback ?? setTimeout)(requestAll), headStartMs);
 }
