@@ -112,6 +112,28 @@ async function checkReservedSpace(page, url, count) {
     assert.ok(Math.abs(height - reserved[at]) < 70, `${reserved[at]} px were reserved for a script of ${height} px`);
 }
 
+/** Runs in the page. */
+function totalShift() {
+  const observer = new PerformanceObserver(() => undefined);
+  observer.observe({ type: 'layout-shift', buffered: true });
+  return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+}
+
+/** The post stays in place, although each of its files arrives late. */
+async function checkShift(page, url) {
+  await page.setCacheEnabled(false);
+  await page.emulateNetworkConditions({ download: -1, upload: -1, latency: 300 });
+  for (const width of [390, 1280]) {
+    await page.setViewport({ width, height: 1000 });
+    await page.goto(url);
+    await shows(page, nthScript(0));
+    await page.waitForNetworkIdle();
+    const shift = await page.evaluate(totalShift);
+    console.log(`  The post shifts by ${shift.toFixed(4)} at ${width} px.`);
+    assert.ok(shift <= 0.05, 'The layout shift must be at most 0.05');
+  }
+}
+
 async function checkBlocks(site, browser) {
   const scripts = [fromGallery, starter, punctuated];
   let id;
@@ -123,6 +145,7 @@ async function checkBlocks(site, browser) {
       scripts.map(() => [ourBlock, true]),
     );
   });
+  await withPage(browser, (page) => checkShift(page, `${site.address}/?p=${id}`));
   await withPage(browser, async (page) => {
     await checkReservedSpace(page, `${site.address}/?p=${id}`, scripts.length);
     await checkReader(page, `${site.address}/?p=${id}`, 'block', scripts);
