@@ -322,7 +322,8 @@ describe('the space that a copy reserves', () => {
     it(`is one comment in the Markdown of ${name}, however often it is shared`, async () => {
       const first = await copy('Markdown site', text);
       assert.equal(first.match(/%% Reserved height: \d{3}px narrow, \d{3}px wide/g)?.length, 1, first);
-      assert.equal(await copy('Markdown site', first), first);
+      for (const pasted of [first, first.replace('px wide', 'px wide  ')])
+        assert.equal(await copy('Markdown site', pasted), first);
       assert.ok(!(await copy('Web page', first)).includes('Reserved'));
       // The recipe comes first, and has the text with its comments.
       const storyOf = async (source: string) =>

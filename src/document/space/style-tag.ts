@@ -5,7 +5,7 @@ export const styleTag = (css: string): string => css && `<style data-ds-space>${
 export const withoutSpace = (text: string): string =>
   text
     .replace(/<(style|script) data-ds-space(?:="")?>[^<]*<\/\1>\n?/g, '')
-    .replace(/\r?\n[ \t>]*%% Reserved height: \d+px narrow, \d+px wide$/gm, '')
+    .replace(/\r?\n[ \t>]*%% Reserved height: \d+px narrow, \d+px wide[ \t]*$/gm, '')
     .replace(
       / style="(?<=<[a-z][^<>]*)(?:--ds-(?:narrow|wide)-height: ?\d+px;? ?)+([^"]*)"/g,
       (_, rest: string) => rest && ` style="${rest}"`,

@@ -178,6 +178,7 @@ describe('the gallery', () => {
     await until(() => page.querySelector('.share') !== null, 'the menu');
     const labelled = (name: string) => all('.share label').find(({ textContent }) => textContent.trim() === name);
     labelled('Markdown site')!.click();
+    await until(() => page.querySelector('#share-text') !== null, 'the measured fence');
     assert.ok(
       one<HTMLTextAreaElement>('#share-text').value.includes(`\n${one('#ds-script-write-skew pre').textContent}\n`),
     );
