@@ -47,11 +47,14 @@ describe('the guide on a phone', () => {
     const { page, one } = await visit(`${address}#cap-store-1`, { width: 320, height: 256 });
     await until(() => one('ds-steps').matches(':defined'), 'the steps');
     const text = one('#cap-store-1 > p');
-    text.scrollIntoView({ block: 'center', behavior: 'instant' });
-    await frames(3);
-    const { left, top, bottom, width } = text.getBoundingClientRect();
+    // The page may still scroll to the step in its address, so the text is centred in the task that checks it.
+    const centred = (): DOMRect => {
+      text.scrollIntoView({ block: 'center', behavior: 'instant' });
+      return text.getBoundingClientRect();
+    };
+    await until(() => centred().bottom <= one('#cap .stage').getBoundingClientRect().top, 'the stage below the text');
+    const { left, top, bottom, width } = centred();
     assert.ok(text.contains(page.elementFromPoint(left + width / 2, (top + bottom) / 2)));
-    assert.ok(one('#cap .stage').getBoundingClientRect().top >= bottom, 'the stage stands below the text');
   });
 });
 
