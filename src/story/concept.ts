@@ -2,7 +2,7 @@
  * What a concept provides to the base element: a model, a picture of it, and the text for both. Everything else
  * (playback, controls, keys, errors, painters) is shared and belongs to `DsDiagram`.
  */
-import type { Action as ModelAction, Model, ModelEvent, Plain } from '../models/kernel/model.ts';
+import type { Action as ModelAction, Command, Model, ModelEvent, Plain } from '../models/kernel/model.ts';
 import type { Protocol } from '../models/protocol/definition.ts';
 import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
@@ -24,6 +24,7 @@ import type { ActionSpec } from './action-spec.ts';
 import type { StringId } from './languages/words.ts';
 import type { common } from './settings/common-settings.ts';
 import type { Card, Fact, Inspection, Sentence, Table } from './panel-content.ts';
+import type { MainSetting } from './main-setting.ts';
 import type { Notation } from './notation.ts';
 import type { ParameterTargets } from './parameter.ts';
 import type { ImpliedPicture, Pictures } from './picture/picture-spec.ts';
@@ -104,6 +105,8 @@ export interface Moment<State, Id extends string = StringId, Settings = SettingV
   readonly stepPicture?: string;
   /** When free play began, or a reading step that has a start and an end. `follow` leaves out earlier answers. */
   readonly stepUs?: number;
+  /** What the reader has done up to now, oldest first. Absent before their first action, and with reading steps. */
+  readonly readerActions?: readonly Command[];
   /** Returns the latest event of a type, or null, for describing the past. Absent if only the state is available. */
   readonly last?: (type: string, matches?: (event: ModelEvent) => boolean) => ModelEvent | null;
 }
@@ -152,6 +155,8 @@ type OwnMoment<State, Own extends FirstNames> = MomentOf<State, Own['id'], Own['
 export interface Panels<At, Action extends string = string, Id extends string = StringId> {
   readonly cards: (moment: At) => readonly Card[];
   readonly table: (moment: At) => Table;
+  /** The two to four settings that matter most in the system's present mode. */
+  readonly mainSettings?: (moment: At) => readonly MainSetting<Id>[];
   /** Returns null for an unknown item. */
   readonly inspect?: (moment: At, kind: 'node' | 'link' | 'message' | 'entry', id: string) => Inspection<Action> | null;
   /** Lazy-loads `inspect` and its strings, if they are not bundled with the panels. */
@@ -321,8 +326,15 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
   readonly needsLegend?: boolean;
   /** The algorithm in a few sentences, which the menu lists. */
   readonly rules?: readonly string[] | undefined;
-  /** What follows a reader's action in a figure, so that there are requests to show its effect. */
+  /** What follows each of a reader's actions once the story has ended, so that there are requests to show its effect. */
   readonly freePlay?: (moment: OwnMoment<State, Own>) => readonly ModelAction[];
+  /** The pace once a reader has ended a story that was not a figure. Defaults to `pace`. */
+  freePace?(settings: ValuesOf<Own['settings']>): number;
+  /**
+   * The picture that shows the results of `readerActions`, if the story's own picture cannot. It never replaces a
+   * picture that the author chose.
+   */
+  readonly freePicture?: (moment: OwnMoment<State, Own>) => string | undefined;
   /** No scenario has a key moment, so with reduced motion it opens at the end of the author's story. */
   readonly restsAtEnd?: true;
   /** Text in the picture that belongs to no node or message, for screen readers. */
