@@ -7,6 +7,7 @@ import { countFact, lagInAll, membersOf } from './message-queue.words.ts';
 import type { Id, QueueMoment } from './message-queue.types.ts';
 
 export { captions } from './message-queue.captions.ts';
+export { mainSettings } from './message-queue.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/message-queue.ts';
 
 /** Minimum lag for a full bar, so that a single record does not look like a disaster. */

@@ -29,6 +29,7 @@ import type { Key, ObservingMoment } from './observability.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 
 export { captions } from './observability.captions.ts';
+export { mainSettings } from './observability.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/observability.ts';
 
 const rowsAtMost = 8;

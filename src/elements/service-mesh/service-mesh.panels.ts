@@ -21,6 +21,7 @@ import type { Key, MeshMoment } from './service-mesh.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 
 export { captions } from './service-mesh.captions.ts';
+export { mainSettings } from './service-mesh.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/service-mesh.ts';
 
 type Actions = Inspection<ServiceMeshAction>['actions'];

@@ -1,0 +1,22 @@
+/** The settings of a stream or queue that a reader can change. */
+import { settings } from '../../models/message-queue/settings.ts';
+import type { MainSetting } from '../../story/main-setting.ts';
+import type { Id, QueueMoment } from './message-queue.types.ts';
+
+export function mainSettings({ state: { config } }: QueueMoment): readonly MainSetting<Id>[] {
+  const rate: MainSetting<Id> = {
+    name: 'produceRate',
+    label: `message-queue.main.rate-${config.mode}`,
+    values: [0, 0.5, 1, 2, 4, 8, 16],
+  };
+
+  return [
+    ...(config.producers > 0 ? [rate] : []),
+    { name: 'processTime', label: 'message-queue.main.process-time', values: [100, 300, 500, 1000, 2000, 4000] },
+    {
+      name: 'delivery',
+      label: 'message-queue.delivery',
+      choices: settings.delivery.words.map((value) => [value, `message-queue.go.${value}`]),
+    },
+  ];
+}

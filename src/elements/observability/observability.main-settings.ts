@@ -1,0 +1,22 @@
+/** The settings of the observability diagram that a reader can change. */
+import { tailSamplings } from '../../models/observability/settings.ts';
+import type { MainSetting } from '../../story/main-setting.ts';
+import type { Id, ObservingMoment } from './observability.types.ts';
+
+const sampling: readonly MainSetting<Id>[] = [
+  { name: 'sampling', label: 'observability.main.sampling', values: [0, 0.01, 0.1, 0.25, 0.5, 1] },
+  {
+    name: 'tailSampling',
+    label: 'observability.main.tail',
+    choices: tailSamplings.map((kept) => [kept, `observability.main.tail-${kept}`]),
+  },
+];
+
+const traffic: readonly MainSetting<Id>[] = [
+  { name: 'requestRate', label: 'observability.main.rate', values: [8, 12, 20, 40, 60] },
+  { name: 'errorRate', label: 'observability.main.errors', values: [0, 0.02, 0.1, 0.25, 0.5] },
+];
+
+/** A recording brings its own requests. */
+export const mainSettings = ({ state }: ObservingMoment): readonly MainSetting<Id>[] =>
+  state.recording.length > 0 ? sampling : [...sampling, ...traffic];
