@@ -23,6 +23,7 @@ import { keyName } from '../../story/text/node-names.ts';
 import { isRenamed } from './renamed-key.ts';
 
 export { captions } from './hash-ring.captions.ts';
+export { mainSettings } from './hash-ring.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/hash-ring.ts';
 
 /** Maximum servers in the card. The table lists them all. */

@@ -12,6 +12,7 @@ import type { BalancingMoment, Key } from './load-balancer.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 
 export { captions } from './load-balancer.captions.ts';
+export { mainSettings } from './load-balancer.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/load-balancer.ts';
 
 const percentOf = (share: number | null | undefined, { text }: BalancingMoment): string =>

@@ -9,6 +9,7 @@ import { facts, inMs, members, committedOf } from './raft-cluster.words.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 export { captions } from './raft-cluster.captions.ts';
+export { mainSettings } from './raft-cluster.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/raft-cluster.ts';
 
 export function cards(moment: RaftMoment): readonly Card[] {

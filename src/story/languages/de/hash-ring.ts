@@ -134,6 +134,8 @@ export const strings: HashRingWords = {
   'hash-ring.empty-rest': 'Kein Schlüssel hat einen Besitzer, bis ein Server hinzukommt.',
   'hash-ring.error.too-many-tokens': 'höchstens 16.384 Token insgesamt',
   'hash-ring.follow.owns': 'Hält {key}',
+  'hash-ring.setting.algorithm': 'Verfahren',
+  'hash-ring.setting.replicas': 'Replikate',
   'hash-ring.share-circle': 'Anteil am Ring',
   'hash-ring.share-slots': 'Anteil an den Slots',
   'hash-ring.share-table': 'Anteil an der Tabelle',

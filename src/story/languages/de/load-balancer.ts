@@ -143,6 +143,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.error.layer-4-cookies': 'Schicht 4 sieht Adressen und Ports, keine Cookies',
   'load-balancer.follow.probe': 'Gesund?',
   'load-balancer.follow.served': '{what} von {name}',
+  'load-balancer.setting.rate': 'Anfragen pro Sekunde',
+  'load-balancer.setting.retries': 'Wiederholungen',
   'load-balancer.fail-backend': 'Backend abschalten',
   'load-balancer.restart': '{node} neu starten',
   'load-balancer.recover': 'Wiederherstellen',

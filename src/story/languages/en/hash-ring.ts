@@ -130,6 +130,8 @@ export const liveWords = {
 };
 
 export const panelWords = {
+  'hash-ring.setting.algorithm': 'Algorithm',
+  'hash-ring.setting.replicas': 'Replicas',
   'hash-ring.share-circle': 'Share of the ring',
   'hash-ring.share-slots': 'Share of the slots',
   'hash-ring.share-table': 'Share of the table',

@@ -140,6 +140,8 @@ export const liveWords = {
 };
 
 export const panelWords = {
+  'load-balancer.setting.rate': 'Requests per second',
+  'load-balancer.setting.retries': 'Retries',
   'load-balancer.fail-backend': 'Crash a backend',
   'load-balancer.restart': 'Restart {node}',
   'load-balancer.recover': 'Recover',

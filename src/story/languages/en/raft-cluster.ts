@@ -113,6 +113,10 @@ export const liveWords = {
 };
 
 export const panelWords = {
+  'raft-cluster.setting.loss': 'Message loss',
+  'raft-cluster.setting.latency': 'Network latency',
+  'raft-cluster.setting.rate': 'Writes per second',
+  'raft-cluster.setting.pre-vote': 'Pre-vote',
   'raft-cluster.crash-leader': 'Crash the leader',
   'raft-cluster.recover': 'Restart {node}',
   'raft-cluster.cut': 'Cut the network',

@@ -134,6 +134,8 @@ export const strings: HashRingWords = {
   'hash-ring.empty-rest': 'Ninguna clave tiene propietario hasta que llegue un servidor.',
   'hash-ring.error.too-many-tokens': '16\u00a0384 tokens en total como máximo',
   'hash-ring.follow.owns': 'Tiene {key}',
+  'hash-ring.setting.algorithm': 'Algoritmo',
+  'hash-ring.setting.replicas': 'Réplicas',
   'hash-ring.share-circle': 'Parte del anillo',
   'hash-ring.share-slots': 'Parte de los slots',
   'hash-ring.share-table': 'Parte de la tabla',

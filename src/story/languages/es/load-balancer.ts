@@ -140,6 +140,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.error.layer-4-cookies': 'la capa 4 ve direcciones y puertos, no cookies',
   'load-balancer.follow.probe': '¿Sano?',
   'load-balancer.follow.served': '{what} desde {name}',
+  'load-balancer.setting.rate': 'Peticiones por segundo',
+  'load-balancer.setting.retries': 'Reintentos',
   'load-balancer.fail-backend': 'Tumbar un backend',
   'load-balancer.restart': 'Reiniciar {node}',
   'load-balancer.recover': 'Recuperar',

@@ -127,6 +127,8 @@ export const strings: HashRingWords = {
   'hash-ring.empty-rest': '在有服务器加入之前，没有键有所有者。',
   'hash-ring.error.too-many-tokens': '总共最多 16,384 个令牌',
   'hash-ring.follow.owns': '负责 {key}',
+  'hash-ring.setting.algorithm': '算法',
+  'hash-ring.setting.replicas': '副本数',
   'hash-ring.share-circle': '占环份额',
   'hash-ring.share-slots': '占槽份额',
   'hash-ring.share-table': '占表份额',

@@ -135,6 +135,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.error.layer-4-cookies': '第 4 层看到地址和端口，看不到 Cookie',
   'load-balancer.follow.probe': '健康吗？',
   'load-balancer.follow.served': '{what}，来自 {name}',
+  'load-balancer.setting.rate': '每秒请求数',
+  'load-balancer.setting.retries': '重试次数',
   'load-balancer.fail-backend': '让后端崩溃',
   'load-balancer.restart': '重启 {node}',
   'load-balancer.recover': '恢复',
