@@ -1,21 +1,6 @@
 import { css, unsafeCSS } from 'lit';
+import { thumb, track } from '../base/style/range.ts';
 import { tokenRules } from '../base/style/tokens.ts';
-
-const track = css`
-  block-size: 4px;
-  border-radius: 2px;
-  background: linear-gradient(to var(--_end, right), var(--_accent) var(--filled), var(--_track) 0);
-`;
-
-const thumb = css`
-  appearance: none;
-  box-sizing: border-box;
-  inline-size: 20px;
-  block-size: 20px;
-  border: 2.5px solid var(--_accent);
-  border-radius: 50%;
-  background: var(--_page);
-`;
 
 export const sliderStyles = css`
   ${unsafeCSS(tokenRules())}

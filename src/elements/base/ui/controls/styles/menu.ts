@@ -1,0 +1,237 @@
+/** The contents of the ⋯ menu. */
+import { css } from 'lit';
+import { thumb, track } from '../../../style/range.ts';
+
+export const menuStyles = css`
+  .sheet.more {
+    --_row: 32px;
+    --_tint: color-mix(in srgb, var(--_accent) 9%, var(--_raised));
+    padding-block-end: 4px;
+    scroll-padding-block: 52px 8px;
+  }
+  .sheet.more .button,
+  .more :is(summary, .row, .field input) {
+    min-block-size: var(--_row);
+  }
+  .more .button {
+    max-inline-size: 100%;
+    border-radius: 9px;
+    line-height: 1.1;
+  }
+  .more :is(a, button).button {
+    white-space: normal;
+  }
+  .more .head {
+    padding-block: 4px;
+  }
+  .more .head p:empty {
+    display: none;
+  }
+  .more .restart {
+    margin-inline-start: -9px;
+    border-color: transparent;
+  }
+  .more .restart:not(:hover) {
+    background: none;
+  }
+  .more :is(.restart, .verb) svg {
+    color: var(--_accent);
+  }
+
+  .group,
+  .fold {
+    border-block-start: 1px solid var(--_hairline);
+  }
+  .group,
+  .fold > div,
+  .fold [role='group'] {
+    display: grid;
+    grid-template-columns: 100%;
+    gap: 5px;
+    padding-block-end: 8px;
+  }
+  .fold .group {
+    padding: 0;
+    border: 0;
+  }
+  .group > p {
+    margin: 7px 0 0;
+    color: var(--_muted);
+    font-size: calc(12 * var(--u));
+    font-weight: 600;
+    line-height: 1.2;
+  }
+  .fold summary {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    margin-inline: -6px;
+    padding-inline: 7px 12px;
+    border-radius: 9px;
+    font-weight: 550;
+    cursor: pointer;
+  }
+  .fold summary:hover {
+    background: var(--_tint);
+  }
+  .fold summary::-webkit-details-marker {
+    display: none;
+  }
+  .fold summary svg {
+    inline-size: calc(16 * var(--u));
+    fill: var(--_accent);
+    fill-rule: evenodd;
+  }
+  .fold summary::after {
+    content: '';
+    margin-inline-start: auto;
+    padding: 2.5px;
+    border: solid var(--_muted);
+    border-width: 0 1.5px 1.5px 0;
+    rotate: 45deg;
+  }
+  .fold[open] summary::after {
+    rotate: 225deg;
+  }
+
+  .tiles {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 5px;
+  }
+  .tiles:not(:has(*)) {
+    display: none;
+  }
+  .tiles > .button {
+    flex: 1 1 auto;
+    gap: 4px;
+    padding-inline: 7px;
+  }
+  .more :is(.tiles, .field) > button:not(:hover) {
+    background: var(--_tint);
+  }
+  .more .field input {
+    border-radius: 9px;
+  }
+
+  .more .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 3px 6px;
+    color: inherit;
+    font-size: calc(13 * var(--u));
+    line-height: 1.2;
+  }
+  .row > span {
+    flex: 1 1 0;
+  }
+  .more .row.pick {
+    flex-wrap: nowrap;
+  }
+  .more .row select {
+    block-size: var(--_row);
+  }
+  .row.pick select {
+    min-inline-size: 50%;
+    max-inline-size: 66%;
+    text-overflow: ellipsis;
+  }
+  .row b {
+    display: block;
+    color: var(--_accent);
+    font-weight: 650;
+  }
+  .more .switch {
+    flex: 1 1 auto;
+    flex-wrap: nowrap;
+    gap: 0;
+    padding: 0;
+    border-radius: 10px;
+  }
+  .more .switch .button {
+    flex: 1 1 auto;
+    padding-inline: 6px;
+  }
+  .more .switch .button[aria-pressed='true'] {
+    background: var(--_accent);
+    color: var(--_page);
+  }
+  .row > input {
+    appearance: none;
+    inline-size: 50%;
+    block-size: var(--_row);
+    margin: 0;
+    border-radius: 9px;
+    background: none;
+    cursor: pointer;
+    touch-action: pan-y;
+    forced-color-adjust: none;
+  }
+  .rtl .row {
+    --_end: left;
+  }
+  .row > ::-webkit-slider-runnable-track {
+    ${track}
+  }
+  .row > ::-moz-range-track {
+    ${track}
+  }
+  .row > ::-webkit-slider-thumb {
+    margin-block-start: -8px;
+    ${thumb}
+  }
+  .row > ::-moz-range-thumb {
+    ${thumb}
+  }
+
+  .more :is(.branch, [role='switch']) {
+    justify-content: space-between;
+    text-align: start;
+  }
+  .branch[aria-pressed='true'] {
+    border-color: var(--_accent);
+    border-inline-start-width: 4px;
+  }
+
+  /* The reverse of the rules by which the bar gives these controls up, so that each shows in one place. */
+  .more .playback,
+  .playback > .forward {
+    display: none;
+  }
+  .more .playback {
+    padding-block: 5px;
+    border-block-start: 1px solid var(--_hairline);
+  }
+  .time-row .step-back {
+    display: flex;
+  }
+  @container (max-width: 780px) {
+    .playback.beside-switch {
+      display: flex;
+    }
+  }
+  @container (max-width: 620px) {
+    .playback.spare {
+      display: flex;
+    }
+  }
+  @container (max-width: 520px) {
+    .playback.spare > .forward {
+      display: flex;
+    }
+  }
+  @container (max-width: 460px) {
+    .more .playback {
+      display: flex;
+    }
+    .sheet.more {
+      --_row: 40px;
+    }
+  }
+  @media (pointer: coarse) {
+    .sheet.more {
+      --_row: 40px;
+    }
+  }
+`;
