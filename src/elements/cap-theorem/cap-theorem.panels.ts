@@ -9,6 +9,7 @@ import { facts } from './cap-theorem.words.ts';
 import type { CapMoment, Key } from './cap-theorem.types.ts';
 
 export { captions } from './cap-theorem.captions.ts';
+export { mainSettings } from './cap-theorem.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/cap-theorem.ts';
 
 /** Maximum number of violations on a card. */

@@ -15,6 +15,7 @@ import { keyShown } from './drawing/tiles.ts';
 import type { PartitionMoment } from './network-partition.types.ts';
 
 export { captions } from './network-partition.captions.ts';
+export { mainSettings } from './network-partition.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/network-partition.ts';
 
 /** The distinct versions of a key across all nodes. */

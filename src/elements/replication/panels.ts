@@ -7,6 +7,7 @@ import * as peers from './peers.panels.ts';
 import * as log from './replication.panels.ts';
 import type { ReplicationMoment, PeersMoment } from './replication.types.ts';
 
+export { mainSettings } from './replication.main-settings.ts';
 export { panelWords as strings } from '../../story/languages/en/replication.ts';
 
 type Holds<State> = (moment: Moment<State>) => boolean;

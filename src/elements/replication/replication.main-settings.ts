@@ -1,0 +1,56 @@
+/** The settings of replication that a reader can change. The mode is a switch among its actions. */
+import type { MainSetting } from '../../story/main-setting.ts';
+import { byKind } from './kinds.ts';
+import type { AnyMoment, Id, PeersMoment, ReplicationMoment } from './replication.types.ts';
+
+/** Where the replicas are at different distances, the slider starts at the farthest, and shows the range. */
+function latency({ state, text }: AnyMoment): MainSetting<Id> {
+  const all = state.config.latencyUs.map((us) => us / 1000);
+  const [least, value] = [Math.min(...all), Math.max(...all)];
+  return {
+    name: 'latency',
+    label: 'replication.main.latency',
+    value,
+    values: [10, 50, 150, 300],
+    say: (ms) => text('replication.ms', { ms: ms === value && least < value ? `${least}–${ms}` : ms }),
+  };
+}
+
+const withPrimary = (moment: ReplicationMoment): readonly MainSetting<Id>[] => [
+  latency(moment),
+  {
+    name: 'readFrom',
+    label: 'replication.main.read-from',
+    choices: [
+      ['primary', 'role.primary'],
+      ['replica', 'role.replica'],
+      ['any', 'replication.main.any'],
+    ],
+  },
+  {
+    name: 'failover',
+    label: 'replication.main.failover',
+    choices: (['manual', 'auto'] as const).map((how) => [how, `replication.main.${how}`]),
+  },
+];
+
+function withPeers(moment: PeersMoment): readonly MainSetting<Id>[] {
+  const { config } = moment.state;
+  const quorums = (['readQuorum', 'writeQuorum'] as const).map((name): MainSetting<Id> => ({
+    name,
+    label: `replication.main.${name}`,
+    value: config[name],
+    values: Array.from({ length: config.servers }, (_, at) => at + 1),
+  }));
+
+  return [
+    ...(config.mode === 'leaderless' && config.servers > 1 ? quorums : [latency(moment)]),
+    {
+      name: 'resolve',
+      label: 'replication.main.resolve',
+      choices: (['lww', 'siblings'] as const).map((rule) => [rule, `replication.main.${rule}`]),
+    },
+  ];
+}
+
+export const mainSettings = byKind(withPrimary, withPeers);
