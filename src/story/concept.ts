@@ -101,7 +101,7 @@ export interface Moment<State, Id extends string = StringId, Settings = SettingV
   readonly chosenBody?: ((node: Pick<NodeMark, 'id'> & Partial<NodeMark>) => BodyName | undefined) | undefined;
   /** The layers and nodes that are not part of the chosen picture. `choosePicture` adds it. */
   readonly omitted?: ReadonlySet<string>;
-  /** The picture that the current reading step names. */
+  /** The picture that the current reading step names, or that the reader's actions need. */
   readonly stepPicture?: string;
   /** When free play began, or a reading step that has a start and an end. `follow` leaves out earlier answers. */
   readonly stepUs?: number;
@@ -328,7 +328,7 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
   readonly rules?: readonly string[] | undefined;
   /** What follows each of a reader's actions once the story has ended, so that there are requests to show its effect. */
   readonly freePlay?: (moment: OwnMoment<State, Own>) => readonly ModelAction[];
-  /** The pace once a reader has ended a story that was not a figure. Defaults to `pace`. */
+  /** The pace once a reader has ended a story that was not a figure. Defaults to the story's last pace. */
   freePace?(settings: ValuesOf<Own['settings']>): number;
   /**
    * The picture that shows the results of `readerActions`, if the story's own picture cannot. It never replaces a

@@ -1,6 +1,7 @@
 /** Builds the `Moment` that a concept's picture, sentences and readouts are made from. */
 import type { Mode } from '../models/kernel/scenario.ts';
-import type { Moment, SettingValues } from './concept.ts';
+import type { Concept, Moment, SettingValues } from './concept.ts';
+import { impliesPicture } from './picture/layers.ts';
 import { settingsAt } from './settings/current-settings.ts';
 import type { ResolvedSettings } from './settings/resolved-settings.ts';
 import type { NameOf } from './text/names.ts';
@@ -11,8 +12,15 @@ interface Source<State> {
   readonly timeline: Pick<Moment<State>, 'state' | 'nowUs' | 'last'>;
   readonly pace: number;
   readonly freePlayUs?: number | undefined;
+  readonly readerActions?: Moment<State>['readerActions'];
   readonly settings: SettingValues;
   readonly recipe?: { readonly mode?: Mode };
+}
+
+interface Told<State> {
+  readonly text: Translate;
+  readonly nameOf: NameOf<State>;
+  readonly concept?: Pick<Concept<object, State>, 'freePicture'>;
 }
 
 /** How a moment is viewed. None of this changes the run. */
@@ -44,16 +52,20 @@ function withStep(values: SettingValues, step: StepView): SettingValues {
   return result;
 }
 
+/** Whether a figure or the author has chosen the picture, so that a reader's action must not replace it. */
+const hasChosenPicture = ({ mode, textOf, written }: ResolvedSettings): boolean =>
+  mode === 'figure' || textOf('picture') !== null || impliesPicture(written.values);
+
 export function momentOf<State>(
-  { text, nameOf }: { readonly text: Translate; readonly nameOf: NameOf<State> },
+  { text, nameOf, concept }: Told<State>,
   run: Source<State>,
   { tall = false, selected = null, settings, step }: Viewing = {},
 ): Moment<State> {
-  const { timeline } = run;
+  const { timeline, freePlayUs, readerActions = [] } = run;
   const { state, nowUs } = timeline;
   const values = settings ? settingsAt(settings, run.settings) : run.settings;
-  const stepUs = typeof step?.untilMs === 'number' ? (step.timeMs ?? 0) * 1000 : (run.freePlayUs ?? 0);
-  return {
+  const stepUs = typeof step?.untilMs === 'number' ? (step.timeMs ?? 0) * 1000 : (freePlayUs ?? 0);
+  const moment: Moment<State> = {
     state,
     nowUs,
     tall,
@@ -68,4 +80,10 @@ export function momentOf<State>(
     mode: (settings ?? run.recipe)?.mode,
     ...(timeline.last && { last: timeline.last.bind(timeline) }),
   };
+  if (readerActions.length === 0) return moment;
+
+  const played = { ...moment, readerActions };
+  const stepPicture =
+    freePlayUs !== undefined && settings && !hasChosenPicture(settings) && concept?.freePicture?.(played);
+  return stepPicture ? { ...played, stepPicture } : played;
 }

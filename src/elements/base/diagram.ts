@@ -67,7 +67,7 @@ export type { BranchDetail };
  * @csspart handler - In your own protocol, the inspector for a handler, and the table of cells.
  * @csspart status - The latest status message.
  * @csspart hint - The hint in a reading step that nodes can be selected.
- * @csspart outcome - The answer to the reader's request in a reading step.
+ * @csspart outcome - The answer to the reader's request, which stays until their next action.
  * @csspart table - The data table.
  * @csspart error - Error messages.
  * @csspart caption - The caption.

@@ -68,7 +68,7 @@ export const intro: Scenario<Id> = {
     const effect = chosen.effect === 'all' && !chosen.clients ? 'some' : chosen.effect;
     return {
       picture,
-      ...(isOwnSystem(values) && mode !== 'plain' && { yields: true }),
+      ...(isOwnSystem(values) && mode !== 'plain' && { yieldsToScripts: true }),
       // A poster of the author's own architecture should not show it broken.
       ...(!isOwnSystem(values) && { stillMs: 7000 }),
       actions: [

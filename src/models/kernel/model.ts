@@ -25,6 +25,8 @@ export type ActedBy = 'user' | 'script' | 'scenario';
 export interface Command extends Action {
   readonly timeUs: number;
   readonly by: ActedBy;
+  /** It repeats what a reader did in a synchronized diagram. */
+  readonly isForReader?: true;
 }
 
 /**

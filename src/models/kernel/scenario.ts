@@ -29,8 +29,8 @@ export interface Scenario<Id extends string = string> {
   /** Overrides of the default settings. The author's attributes take precedence. */
   readonly settings?: { readonly [name: string]: Plain };
   readonly actions: readonly TimedAction[];
-  /** Its remaining actions are dropped once a reader or a script acts, so that they do not spoil the experiment. */
-  readonly yields?: true;
+  /** A script's action ends it, as a reader's action ends any scenario. */
+  readonly yieldsToScripts?: true;
   /** The end of the run in ms. By default, it has no end. */
   readonly untilMs?: number;
   /** The time at which it opens, so that the reader finds a working system. Defaults to 0. */

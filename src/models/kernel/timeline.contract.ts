@@ -10,6 +10,9 @@ export interface Branch {
   readonly label: string;
 }
 
+/** Whether to drop the scenario's later commands, or else a test for those to keep. */
+export type Apart = boolean | ((command: Command) => boolean);
+
 /** A run that supports seeking in both directions. */
 export interface TimelineContract<Config, State> {
   readonly nowUs: number;
@@ -35,7 +38,7 @@ export interface TimelineContract<Config, State> {
    *
    * @param apart - Always forks, and leaves the scenario's later commands out of the new branch.
    */
-  act(action: Action, by: ActedBy, apart?: boolean): ActionResult & { readonly events: readonly ModelEvent[] };
+  act(action: Action, by: ActedBy, apart?: Apart): ActionResult & { readonly events: readonly ModelEvent[] };
   /**
    * The time of the nth next model event (n > 0), or just before the nth previous (n < 0). Null if not within
    * `withinUs`.

@@ -1,7 +1,7 @@
 import type { Action, ActedBy, ActionResult, Command, ModelEvent } from './model.ts';
 import { Simulation } from './simulation.ts';
 import type { RunParameters, Snapshot } from './simulation.ts';
-import type { Branch, TimelineContract } from './timeline.contract.ts';
+import type { Apart, Branch, TimelineContract } from './timeline.contract.ts';
 
 export interface TimelineParameters<Config, State> extends RunParameters<Config, State> {
   /** Commands from the scenario and child elements, sorted by time. Ties are applied in array order. */
@@ -238,7 +238,7 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
     return low;
   }
 
-  act(action: Action, by: ActedBy, apart = false): ActionResult & { readonly events: readonly ModelEvent[] } {
+  act(action: Action, by: ActedBy, apart: Apart = false): ActionResult & { readonly events: readonly ModelEvent[] } {
     // A budget may have stopped partway through this microsecond. Finish it first, as a replay would.
     const events = this.#runTo(this.nowUs, Infinity);
     const before = this.#simulation.snapshot();
@@ -261,10 +261,11 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
     return this.#track.commands.slice(this.#applied).some((command) => command.by !== 'scenario');
   }
 
-  #fork(command: Command, nextEventSeq: number, apart: boolean): void {
+  #fork(command: Command, nextEventSeq: number, apart: Apart): void {
     const from = this.#track;
     const nowUs = this.nowUs;
-    const later = apart ? [] : from.commands.slice(this.#applied).filter(({ by }) => by === 'scenario');
+    const keeps = typeof apart === 'function' ? apart : () => !apart;
+    const later = from.commands.slice(this.#applied).filter((each) => each.by === 'scenario' && keeps(each));
     const handled = this.#simulation.handled;
     this.#track = {
       id: `b${this.#made}`,

@@ -13,6 +13,7 @@ import type { ReadingPlan, StepRequest } from './reading-plan.ts';
 import type { TimedChildren } from './timed-children.ts';
 import { hasWaits, placedChildren } from './placed-children.ts';
 import type { Waits } from '../run/timing.ts';
+import { isReaders, schedulingSettings } from '../run/yielding.ts';
 import { camelCase } from './commands.ts';
 
 /** The parsed markup of one diagram. */
@@ -68,8 +69,17 @@ export function waitsOf(markup: Markup): Waits | undefined {
 /** The recipe with more actions, such as those of the diagram that this one follows. */
 export const withScripted = (recipe: Recipe, more: readonly TimedAction[]): Recipe => ({
   ...recipe,
-  actions: [...recipe.actions, ...more.map((action) => ({ ...action, by: 'script' as const }))],
+  actions: [
+    ...recipe.actions,
+    ...more.map((action) => ({ ...action, by: 'script' as const, ...(isReaders(action) && { isForReader: true }) })),
+  ],
 });
+
+/** What a run must know about its page in order to yield. A saved run takes it from the page that opens it. */
+export function authorsPartOf({ settings, steps }: Markup): Pick<Recipe, 'hasSteps' | 'ownSchedule'> {
+  const ownSchedule = schedulingSettings.filter((name) => settings.textOf(name) !== null);
+  return { ...(steps.length > 0 && { hasSteps: true }), ...(ownSchedule.length > 0 && { ownSchedule }) };
+}
 
 /** The scenario's actions come first, then the children's and the steps'. Targets and times are as the author wrote them. */
 export function recipeOf(markup: Markup, plan = planOf(markup)): Recipe {
@@ -78,7 +88,7 @@ export function recipeOf(markup: Markup, plan = planOf(markup)): Recipe {
   const seed = String(values['seed']);
   const scenario = String(values['scenario']);
   const recipe = { settings: values, mode, seed, scenario, actions: timedActions(markup), ...(waits && { waits }) };
-  return withScripted(recipe, plan.actions);
+  return withScripted({ ...recipe, ...authorsPartOf(markup) }, plan.actions);
 }
 
 /** Filters a leader's actions to those that the follower supports. */

@@ -17,8 +17,9 @@ import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import { toMs, toUs } from './time.ts';
 import type { StringId } from '../languages/words.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
-import { onClock } from './timing.ts';
+import { isWritten, onClock } from './timing.ts';
 import type { Timing, Waits } from './timing.ts';
+import { cancellations, endsStory, isReaders, yieldedCommands, yieldOf } from './yielding.ts';
 
 /** Everything a run is made from; what `snapshot()` saves. */
 export interface Recipe {
@@ -30,6 +31,10 @@ export interface Recipe {
   readonly scenario: string;
   /** All actions in order, including the scenario's and the children's. */
   readonly actions: readonly (TimedAction & { readonly by?: ActedBy })[];
+  /** Set if reading steps tell the story. Not saved. */
+  readonly hasSteps?: boolean | undefined;
+  /** The settings with which the author has timed a cut or a heal. Not saved. */
+  readonly ownSchedule?: readonly string[] | undefined;
   /** Set if the story waits for events. Not saved. */
   readonly waits?: Waits;
   /** Set once `actions` have been moved by those waits. Not saved. */
@@ -84,6 +89,11 @@ export class Run<Config extends object, State> {
     const commands = systemActions
       .map(({ timeMs, by = 'scenario', ...action }): Command => ({ ...action, timeUs: toUs(timeMs), by }))
       .sort((a, b) => a.timeUs - b.timeUs);
+    return this.#start(commands);
+  }
+
+  #start(commands: readonly Command[]): TimelineContract<Config, State> {
+    const recipe = this.#recipe;
     this.#made = commands;
     return new Timeline<Config, State>({
       model: this.#concept.model,
@@ -133,21 +143,59 @@ export class Run<Config extends object, State> {
     if (JSON.stringify(actions) !== JSON.stringify(this.#recipe.actions)) this.restart({ ...this.#recipe, actions });
   }
 
+  /** Ends the story where the recipe repeats a reader's action on another diagram. Call before the run advances. */
+  yieldWithLeader(): void {
+    const commands = yieldedCommands(this.#concept, this);
+    if (!commands) return;
+    this.#timeline = this.#start([...commands].sort((a, b) => a.timeUs - b.timeUs));
+    this.#timeline.watch(this.#watcher);
+  }
+
   usePaces(paces: Recipe['paces']): void {
     if (paces !== this.#recipe.paces) this.#recipe = { ...this.#recipe, paces };
   }
 
-  /** The changes of pace, apart from `pace` commands. Once a reader has acted, a simulated figure keeps its last. */
+  /** The changes of pace, apart from `pace` commands. Those of a story were made for its plot, and end with it. */
   get paces(): readonly Pace[] {
-    const { paces } = this.#recipe;
-    if (!paces?.length) return this.scenario?.paces ?? [];
-    return this.freePlayUs === undefined ? paces : [{ fromMs: 0, pace: paces.at(-1)!.pace }];
+    const { paces: own, scenario } = this.#recipe;
+    const paces = own?.length ? own : (this.scenario?.paces ?? []);
+    const { freePlayUs } = this;
+    if (freePlayUs === undefined) return paces;
+    if (own?.length) return [{ fromMs: 0, pace: own.at(-1)!.pace }];
+
+    // Any other scenario has a subject of its own, which may take hours or microseconds.
+    const isGeneral = /^(?:intro|default$)/.test(scenario);
+    const pace = (isGeneral && this.#concept.freePace?.(this.settings)) || paces.at(-1)?.pace;
+    const fromMs = toMs(freePlayUs);
+    return pace ? [...paces.filter((each) => each.fromMs < fromMs), { fromMs, pace }] : paces;
   }
 
-  /** When the reader first acted, in a simulated figure. */
+  /** When the reader took over from a figure or a built-in story. Undefined while an author's own story goes on. */
   get freePlayUs(): number | undefined {
-    if (!this.#recipe.paces?.length || this.#concept.scripted) return undefined;
-    return this.#timeline.commands.find(({ by }) => by === 'user')?.timeUs;
+    const { commands } = this.#timeline;
+    const { mode, hasSteps, scenario, paces } = this.#recipe;
+    const first = commands.find(isReaders);
+    if (!first || this.#concept.scripted) return undefined;
+    if (mode === 'figure' || paces?.length) return first.timeUs;
+
+    const isAuthors = hasSteps || scenario === 'none' || this.#hasOwnActions;
+    return isAuthors ? undefined : first.timeUs;
+  }
+
+  get #hasOwnActions(): boolean {
+    return this.#recipe.actions.filter(isWritten).length > (this.scenario?.actions.length ?? 0);
+  }
+
+  /** What the reader has done up to now. Reading steps tell the results themselves. */
+  get readerActions(): readonly Command[] {
+    const { commands, nowUs } = this.#timeline;
+    return this.#recipe.hasSteps ? [] : commands.filter((each) => isReaders(each) && each.timeUs <= nowUs);
+  }
+
+  /** Whether the built-in story has ended on this branch, because it yielded to an action. */
+  get hasYielded(): boolean {
+    const { scenario } = this;
+    return this.#timeline.commands.some((each) => each.by !== 'scenario' && endsStory(each, scenario));
   }
 
   get recipe(): Recipe {
@@ -239,11 +287,21 @@ export class Run<Config extends object, State> {
     return timeline.nowUs >= target;
   }
 
-  /** @param apart - Acts on a new branch, without the remaining timed actions. */
-  act(action: Action, by: ActedBy, apart = false): ActionResult & { readonly events: readonly ModelEvent[] } {
-    const { commands, nowUs } = this.#timeline;
-    const yields = this.scenario?.yields && commands.some((each) => each.by === 'scenario' && each.timeUs > nowUs);
-    return this.#timeline.act(action, by, apart || yields);
+  /**
+   * Acts now. If that ends the story, the run goes on along a new branch, so that the story can be played again.
+   *
+   * @param hasSteps - Reading steps describe the current branch, so it must stay unchanged.
+   */
+  act(action: Omit<Command, 'timeUs' | 'by'>, by: ActedBy, hasSteps = false, isSynced = false) {
+    const timeline = this.#timeline;
+    if (!hasSteps && !endsStory({ ...action, by }, this.scenario)) return timeline.act(action, by);
+    if (hasSteps && !this.#recipe.hasSteps) this.#recipe = { ...this.#recipe, hasSteps };
+
+    const { mode } = this.#recipe;
+    const { survives, dropsAny } = yieldOf(this.#concept, this, { mode, hasSteps, isSynced });
+    const result = timeline.act(action, by, (hasSteps || dropsAny) && survives);
+    if (result.ok) for (const each of cancellations(this, this.nowMs)) timeline.act(each, 'script');
+    return result;
   }
 
   /**

@@ -1,5 +1,5 @@
 /** Saves a run as its recipe rather than its state. The result is small JSON, and only known keys are read back. */
-import type { Action, ActedBy, Plain } from '../../models/kernel/model.ts';
+import type { Action, ActedBy, Command, Plain } from '../../models/kernel/model.ts';
 import type { SettingValues } from '../concept.ts';
 import type { Recipe } from './run.ts';
 import { coerceSetting, fallbackOf, wordsOf } from '../../models/kernel/settings.ts';
@@ -45,7 +45,7 @@ interface Saved {
   readonly tag: string;
   readonly specs: SettingSpecs;
   readonly recipe: Recipe;
-  readonly actions: readonly (Action & { readonly timeMs: number; readonly by: ActedBy })[];
+  readonly actions: readonly (Omit<Command, 'timeUs'> & { readonly timeMs: number })[];
   readonly timeMs: number;
   readonly branch: string;
   readonly hash: string;
@@ -69,7 +69,7 @@ export function takeSnapshot({ revision, tag, specs, recipe, actions, timeMs, br
     config,
     seed: recipe.seed,
     scenario: recipe.scenario,
-    actions: actions.map(({ timeMs: time, ...action }) => ({ time, ...action })),
+    actions: actions.map(({ timeMs: time, isForReader: _, ...action }) => ({ time, ...action })),
     time: timeMs,
     branch,
     hash,

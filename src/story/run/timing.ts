@@ -68,7 +68,7 @@ export function movedAction<Action extends TimedAction>(action: Action, delays: 
 }
 
 /** Whether it comes from the scenario or a child, rather than from a step, a script or a reader. */
-export const isWritten = ({ by = 'scenario' }: Actions[number]): boolean => by === 'scenario';
+export const isWritten = ({ by = 'scenario' }: { readonly by?: ActedBy }): boolean => by === 'scenario';
 
 /** The recipe with its written times again. */
 export function unsettled<Recipe extends { readonly actions: Actions; readonly timing?: Timing | undefined }>(

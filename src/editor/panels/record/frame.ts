@@ -51,7 +51,7 @@ function watch(diagram: Diagram, by: ActedBy): () => Addition {
   const { run, scenario, nowMs } = diagram.engine.session;
   const { writtenMs, attributes, ...place } = placeIn(diagram);
   // The action ends such an introduction. Writing out its name would bring back a crash that the author never saw.
-  const dropsScenario = scenario?.yields && scenario.actions.every(({ timeMs }) => timeMs > nowMs);
+  const dropsScenario = scenario?.yieldsToScripts && scenario.actions.every(({ timeMs }) => timeMs > nowMs);
   const before = new Set(run.timeline.commands);
   return () => ({
     ...place,

@@ -76,8 +76,16 @@ export class Actions<Config extends object, State> {
   /**
    * Runs an action at the target of any pending seek. For scripts, a short seek finishes synchronously; otherwise the
    * action is deferred. Both a `ds-act` listener and the system can reject it.
+   *
+   * @param isForReader - It repeats what a reader did in a synchronized diagram.
    */
-  act(action: string, target: string | undefined, args: ActionArguments | undefined, by: ActedBy): ActionResult {
+  act(
+    action: string,
+    target: string | undefined,
+    args: ActionArguments | undefined,
+    by: ActedBy,
+    isForReader = false,
+  ): ActionResult {
     const { host, language } = this.#context;
     this.#context.problems.clear('deferred action');
     const refused = (why: KeyIn<StringId, 'refused.'>): ActionResult => ({
@@ -97,10 +105,14 @@ export class Actions<Config extends object, State> {
     const asked = { action, ...(target !== undefined && { target }), ...(args && { args }) };
     if (!fire(host, 'ds-act', { ...asked, by })) return refused('page');
     const { concept, descriptions } = this.#session;
-    if (isSetting(concept.model, asked)) return this.#setByAction(args, by);
+    if (isSetting(concept.model, asked)) return this.#setByAction(args, by, isForReader);
     const spec = by === 'user' ? concept.actions.find((each) => each.action === action) : undefined;
     const defaults = spec?.defaults?.(this.#session.run.timeline.state);
-    return this.#apply(descriptions.withIds(defaults ? { ...asked, args: { ...defaults, ...args } } : asked), by);
+    return this.#apply(
+      descriptions.withIds(defaults ? { ...asked, args: { ...defaults, ...args } } : asked),
+      by,
+      isForReader,
+    );
   }
 
   /** The caller of a deferred action already has its result, so a rejection is reported on the diagram. */
@@ -130,12 +142,12 @@ export class Actions<Config extends object, State> {
     )
       return false;
     const { over } = this.#session.clock;
-    const { ok } = leader.act(action, target && descriptions.idOf(target), args, 'script');
+    const { ok } = leader.act(action, target && descriptions.idOf(target), args, 'script', true);
     if (ok) this.#session.clock.goOn(over);
     return ok;
   }
 
-  #setByAction(args: ActionArguments | undefined, by: ActedBy): ActionResult {
+  #setByAction(args: ActionArguments | undefined, by: ActedBy, isForReader: boolean): ActionResult {
     const { host, settings } = this.#context;
     const { descriptions } = this.#session;
     const reject = (id: MessageId, values: PhraseValues): ActionResult => ({
@@ -148,25 +160,24 @@ export class Actions<Config extends object, State> {
     if (spec?.change !== 'live') return reject('command.fixed-setting', { name: name.slice(0, 40) });
     const value = coerceSetting(args?.['value'], spec)?.value;
     if (value === undefined) return reject('command.invalid-value', { name, allowed: allowedOf(spec) });
-    const result = this.set(name, value, by);
+    const result = this.set(name, value, by, isForReader);
     if (result.ok && by === 'user') fire(host, 'ds-change', { name, value });
     return result.ok ? { ok: true, value: this.#session.inForce(name) } : result;
   }
 
   /** Changes a live setting from the current time on. */
-  set(name: string, value: SettingValue, by: ActedBy): ActionResult {
-    return this.#apply({ action: 'set', args: { name, value: value === Infinity ? 'never' : value } }, by);
+  set(name: string, value: SettingValue, by: ActedBy, isForReader = false): ActionResult {
+    return this.#apply({ action: 'set', args: { name, value: value === Infinity ? 'never' : value } }, by, isForReader);
   }
 
-  #apply(action: Action, by: ActedBy): ActionResult {
+  #apply(action: Action, by: ActedBy, isForReader: boolean): ActionResult {
     const { language, announcer } = this.#context;
     // Leave the branch that the reading steps describe unchanged.
     const apart = by === 'user' && this.#session.steps.length > 0;
     const { over } = this.#session.clock;
-    const { figure, touched } = this.#session;
-    // A figure's script would spoil the reader's experiment.
-    const isFreePlay = by === 'user' && figure.yields;
-    const result = this.#session.guard(() => this.#session.run.act(action, by, apart || (isFreePlay && !touched)));
+    const { figure, isSynced } = this.#session;
+    const command = { ...action, ...(isForReader && { isForReader }) };
+    const result = this.#session.guard(() => this.#session.run.act(command, by, apart, isSynced));
     if (!result) return { ok: false, id: 'refused.stopped', reason: language.text('refused.stopped') };
     if (!result.ok) {
       // The reason may quote arbitrary input, so truncate it.
@@ -178,9 +189,9 @@ export class Actions<Config extends object, State> {
     if (by === 'user') this.#session.clock.goOn(over);
     else if (over) this.#playhead.isExtended = true;
     if (by === 'user') this.#looks.follow(result.events);
-    if (apart) this.#session.outcome.await(action, result.events);
+    if (by === 'user' || isForReader) this.#session.outcome.await(action, result.events);
     this.#events.report(result.events, 'act', by === 'user');
-    if (isFreePlay) this.#addRequests();
+    if (by === 'user' && !isSynced) this.#addRequests();
     if (by === 'user' && this.#maySkip && this.#context.preferences.reduced) {
       if (apart) this.#skipToOutcome();
       else if (figure.span && !this.#session.concept.scripted) this.#skipAhead();
@@ -190,9 +201,15 @@ export class Actions<Config extends object, State> {
 
   #addRequests(): void {
     const session = this.#session;
+    const { settings, figure, run } = session;
+    if (run.freePlayUs === undefined) return;
+
+    // Outside a figure, a rate that the author wrote is part of the system, and not of the story.
+    const isAuthors = ({ action, args }: Action): boolean =>
+      !figure.isFigure && action === 'set' && settings.textOf(String(args?.['name'])) !== null;
     session.guard(() => {
       for (const action of session.concept.freePlay?.(session.moment) ?? [])
-        this.#events.report(session.run.act(action, 'script').events, 'act');
+        if (!isAuthors(action)) this.#events.report(run.act(action, 'script').events, 'act');
     });
   }
 

@@ -30,7 +30,7 @@ export class CameraLooks<Config extends object, State> {
       done: this.#done,
       step: this.#step,
       pointed: this.#pointed,
-      timed: timed && !this.#session.isScriptSuspended ? { atMs: timed.timeMs, look: timed.target ?? '' } : null,
+      timed: timed && this.#session.yielded !== 'all' ? { atMs: timed.timeMs, look: timed.target ?? '' } : null,
     };
   }
 

@@ -1,5 +1,6 @@
 /** Keeps a diagram in sync with the one it follows. */
 import type { TimedAction } from '../../../models/kernel/scenario.ts';
+import { isReaders } from '../../../story/run/yielding.ts';
 import type { DiagramContext } from '../context.ts';
 import type { AnySession } from './session.ts';
 
@@ -43,14 +44,15 @@ export class Follower {
   repeat(fresh: readonly TimedAction[], done: readonly TimedAction[]): void {
     const { playhead, actions } = this.#session;
     this.#session.repeated = done;
-    for (const { timeMs, action, target, args } of fresh) {
+    for (const each of fresh) {
+      const { timeMs, action, target, args } = each;
       this.jump(timeMs, null);
       if (playhead.seeking.underway) {
         // The seek is still pending, so restart it with the actions included.
         this.jump(timeMs, done);
         return;
       }
-      if (playhead.nowMs === timeMs) actions.act(action, target, args, 'script');
+      if (playhead.nowMs === timeMs) actions.act(action, target, args, 'script', isReaders(each));
     }
   }
 }

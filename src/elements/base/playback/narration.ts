@@ -51,8 +51,8 @@ export class Narration<Config extends object, State> {
 
   /** The current caption. */
   get caption(): Caption | null {
-    if (this.narrated || this.#session.isScriptSuspended) return null;
-    const { scenario, descriptions, figure } = this.#session;
+    const { scenario, descriptions, figure, yielded } = this.#session;
+    if (this.narrated || yielded === 'all') return null;
     const sources = {
       figure: figure.hasCaptions ? () => figure.caption : null,
       notes: this.#own,
@@ -60,7 +60,8 @@ export class Narration<Config extends object, State> {
       scenario,
       guards: descriptions.panels.captions,
     };
-    return this.#session.guard(() => chooseCaption(sources, this.#session.moment)) ?? null;
+    const caption = this.#session.guard(() => chooseCaption(sources, this.#session.moment)) ?? null;
+    return caption?.builtIn && yielded === 'built-in' ? null : caption;
   }
 
   /** Recent events, oldest first. */

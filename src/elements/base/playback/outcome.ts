@@ -1,4 +1,4 @@
-/** The response to a reader's request during a reading step. It stays on screen until they act again or move on. */
+/** The response to a reader's request. It stays on screen until they act again or move on. */
 import type { Action, ModelEvent } from '../../../models/kernel/model.ts';
 import type { Concept } from '../../../story/concept.ts';
 import { isAnswerTo, requestOf } from '../../../story/run/requests.ts';

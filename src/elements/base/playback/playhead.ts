@@ -49,8 +49,7 @@ export class Playhead {
     const result = session.guard(() => session.run.advance(toMs, deadline));
     this.#events.report(result?.events ?? [], 'frame');
     for (const cue of session.run.cues(from, this.nowMs))
-      if (!/^(?:pace|play|look)$/.test(cue.action) && !session.isScriptSuspended)
-        runViewCommand(session, cue, 'author');
+      if (!/^(?:pace|play|look)$/.test(cue.action) && session.yielded !== 'all') runViewCommand(session, cue, 'author');
     return result?.arrived ?? true;
   }
 

@@ -69,8 +69,10 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly halted: boolean;
   /** A reader acted on this branch. */
   readonly touched: boolean;
-  /** The reader acted during a reading step, so the author's timed actions and captions wait until the next step. */
-  readonly isScriptSuspended: boolean;
+  /** It follows another diagram, or another follows it. */
+  readonly isSynced: boolean;
+  /** Which timed actions and captions have ended on this branch, by the rule in `story/run/yielding.ts`. */
+  readonly yielded: 'nothing' | 'built-in' | 'all';
   readonly state: State;
   readonly nowMs: number;
   /** Current simulated ms per second of playback at speed 1. */

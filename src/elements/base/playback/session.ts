@@ -15,9 +15,10 @@ import type { SettingValue } from '../../../models/kernel/settings.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
 import { Run } from '../../../story/run/run.ts';
 import type { Recipe } from '../../../story/run/run.ts';
+import { yieldsWhole } from '../../../story/run/yielding.ts';
 import { foundRunEnd, storyEnd } from '../../../story/times.ts';
 import type { Outline } from '../../../story/markup/outline.ts';
-import { withScripted } from '../../../story/markup/script.ts';
+import { authorsPartOf, withScripted } from '../../../story/markup/script.ts';
 import { startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
 import type { ResolvedSettings } from '../../../story/settings/resolved-settings.ts';
@@ -173,8 +174,14 @@ export class Session<Config extends object, State> implements SessionState<Confi
     return this.run.timeline.commands.some(({ by }) => by === 'user');
   }
 
-  get isScriptSuspended(): boolean {
-    return this.steps.length > 0 && this.touched;
+  get isSynced(): boolean {
+    return this.leader !== null || this.figure.followers.size > 0;
+  }
+
+  get yielded(): 'nothing' | 'built-in' | 'all' {
+    if (!this.#run?.hasYielded) return 'nothing';
+    const telling = { mode: this.#run.recipe.mode, hasSteps: this.steps.length > 0, isSynced: this.isSynced };
+    return this.touched && yieldsWhole(this.concept, telling) ? 'all' : 'built-in';
   }
 
   get naming(): Naming {
@@ -225,6 +232,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     const run = startWithIds(this.#storyOf(this.recipe));
     const recipe = this.figure.withTiming(this.reader.vary(this.#storyOf(run.recipe) as Story));
     if (recipe !== run.recipe) run.restart(recipe);
+    run.yieldWithLeader();
     run.watch(() => this.onInstant?.());
     return run;
   }
@@ -356,7 +364,8 @@ export class Session<Config extends object, State> implements SessionState<Confi
   /** Replaces the current run with a saved one. */
   restore(recipe: Recipe, timeMs: number, isAuthors = false): void {
     const from = this.hasRun ? this.nowMs : 0;
-    this.#run = new Run(this.concept, this.settings.specs, this.markup.adopt(recipe, isAuthors));
+    const adopted = this.markup.adopt(recipe, isAuthors);
+    this.#run = new Run(this.concept, this.settings.specs, { ...adopted, ...authorsPartOf(this) });
     this.#run.watch(() => this.onInstant?.());
     this.playhead.enter(timeMs, from);
   }

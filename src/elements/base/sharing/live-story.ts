@@ -1,6 +1,7 @@
 /** The parts of a live diagram's story that exports need. */
 import { loadConditions } from '../../../story/figure/conditions.ts';
 import { rehearse } from '../../../story/figure/rehearse.ts';
+import { isReaders } from '../../../story/run/yielding.ts';
 import { loadCaptions } from '../../../story/still/captions.ts';
 import type { FilmSource } from '../../../story/still/film.ts';
 import { loadChosenFacts } from '../../../story/still/readouts.ts';
@@ -24,8 +25,9 @@ export async function withNarration<Config extends object, State>(
     textOf: (note, moment) => readTimedChildren(host, concept.readouts(moment)).notes[notes.indexOf(note)]?.text ?? '',
     rehearsal,
   });
-  // A figure's captions do not describe what follows a reader's action.
-  const leftMs = (rehearsal && recipe.actions.find(({ by }) => by === 'user')?.timeMs) ?? Infinity;
+  // The captions of a figure or a built-in story do not describe what follows a reader's action.
+  const hasOwnCaptions = !rehearsal && notes.length > 0;
+  const leftMs = hasOwnCaptions ? Infinity : (recipe.actions.find(isReaders)?.timeMs ?? Infinity);
   return {
     ...source,
     story: { ...source.story, recipe: { ...recipe, paces: rehearsal?.paces } },

@@ -178,6 +178,12 @@ function contentOf<Config extends object, State>(host: Element, { concept, child
   return { tag: host.localName, text: fallbackText(host, concept.children?.selector), lines, hasStrip };
 }
 
+/** Keeps the present pace in a copy that has no scenario to set it. */
+function paceCommands<Config extends object, State>({ run, concept }: Session<Config, State>): TimedAction[] {
+  const pace = run.paces.at(-1)?.pace ?? concept.pace;
+  return pace === concept.pace ? [] : [{ timeMs: 0, action: 'pace', target: String(Number(pace.toPrecision(3))) }];
+}
+
 async function runMarkup<Config extends object, State>(
   host: Element,
   session: Session<Config, State>,
@@ -186,13 +192,21 @@ async function runMarkup<Config extends object, State>(
   const { actions } = run;
   const story = { ...session.story, recipe: { ...run.recipe, actions } } as Story;
   const playhead = { timeMs: run.nowMs, playing: clock.playing };
-  // A scenario that has yielded would bring back the actions that it dropped.
-  const hasYielded = run.scenario?.yields && actions.some(({ by }) => by !== 'scenario');
+  // A scenario that has yielded would bring back the actions and captions that it dropped.
+  const { actions: planned = [], notes = [] } = run.scenario ?? {};
+  const hasYielded = run.hasYielded && !figure.isFigure && planned.length + notes.length > 0;
   const recipe = hasYielded ? { ...run.recipe, scenario: 'none' } : run.recipe;
   // The copy has a `time`, so only a figure is still staged.
   const isStaged = figure.isFigure || concept.scenarios.get(recipe.scenario)?.figure !== undefined;
   const scenario = scenarioFor(concept, { ...recipe, mode: isStaged ? 'figure' : 'plain' });
-  const settings = settingsAt(written, recipe.settings);
+  const given = settingsAt(written, run.recipe.settings);
+  const { stepPicture, readerActions } = session.moment;
+  const settings: SettingValues = {
+    ...given,
+    ...(hasYielded && (await concept.spellOut?.(given))),
+    // In the copy, the reader's actions are the author's, and choose no picture.
+    ...(readerActions && stepPicture && { picture: stepPicture }),
+  };
   const ownActions = (scenario?.actions ?? []).map((action) =>
     movedAction(session.descriptions.withIds(action), recipe.timing?.builtIn ?? []),
   );
@@ -216,7 +230,7 @@ async function runMarkup<Config extends object, State>(
     notes: children.notes,
     control: children.question ? control : null,
     needsTime: Boolean(scenario?.openMs || isStaged || (recipe.scenario === 'default' && hasIntro)),
-    actions,
+    actions: [...(hasYielded ? paceCommands(session) : []), ...actions],
     ownChildren: concept.children,
     settings: { ...settings, seed: recipe.seed, scenario: recipe.scenario },
     ownActions,

@@ -18,8 +18,6 @@ export interface FigureState {
   /** In a synced group whose stories wait for different times, the slowest pace that one of them needs now. */
   readonly sharedPace: number | undefined;
   readonly hasWaited: boolean;
-  /** Whether a reader's action ends the script. In a synced pair it does not, so that both get the same requests. */
-  readonly yields: boolean;
   /** Whether `caption` applies. If the figure's code fails to load, the author's plain captions do. */
   readonly hasCaptions: boolean;
   /** Not set until the story has been rehearsed. */

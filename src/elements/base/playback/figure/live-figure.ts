@@ -95,11 +95,6 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     return gapMs < Infinity ? gapMs : undefined;
   }
 
-  get yields(): boolean {
-    const { concept, leader } = this.#session;
-    return this.isFigure && !concept.scripted && !leader && this.followers.size === 0;
-  }
-
   get isPreparing(): boolean {
     return this.#preparation?.isDone === false;
   }
@@ -144,12 +139,9 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
       .sort((a, b) => a - b);
   }
 
-  /** The story no longer describes a run in which the reader has acted. */
   get caption(): Caption | null {
     const session = this.#session;
-    return session.touched && this.yields
-      ? null
-      : (session.guard(() => this.rehearsal?.captionAt(session.moment)) ?? null);
+    return session.guard(() => this.rehearsal?.captionAt(session.moment)) ?? null;
   }
 
   /** A value in a caption is only known for the present moment. */
@@ -166,10 +158,10 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
 
   /** Whether a caption will follow before the reader could finish the element's own sentence. */
   get isBetweenCaptions(): boolean {
-    const { nowMs, touched, clock } = this.#session;
+    const { nowMs, yielded, clock } = this.#session;
     const hasMore =
       nowMs >= (this.beats[0]?.fromMs ?? 0) && this.beats.some((beat) => beat.text && beat.lastMs > nowMs);
-    return this.isFigure && !touched && (this.isPreparing || (hasMore && clock.playing));
+    return this.isFigure && yielded === 'nothing' && (this.isPreparing || (hasMore && clock.playing));
   }
 
   holds(when: string | undefined): boolean {

@@ -26,11 +26,9 @@ export class StoryControls<Config extends object, State> implements StoryView {
 
   get isOffStory(): boolean {
     const { figure, clock } = this.#session;
-    return (
-      figure.isFigure &&
-      (clock.goesOn || this.#session.playhead.destinationMs > figure.span!.endMs) &&
-      !clock.isAtEnding
-    );
+    if (!figure.span || clock.isAtEnding) return false;
+    if (!figure.isFigure) return this.#session.touched;
+    return clock.goesOn || this.#session.playhead.destinationMs > figure.span.endMs;
   }
 
   get stepsByCaption(): boolean {

@@ -11,7 +11,7 @@ export async function useTiming(context: DiagramContext, session: FigureSession,
   const { story, restored, playhead, figure } = session;
   const { recipe } = await (restored ? settleSaved(session, story, isWanted) : settle(story, isWanted));
   // A reader who was quicker has ended the script.
-  if (!recipe.timing || !isWanted() || (!restored && session.touched && figure.yields)) return false;
+  if (!recipe.timing || !isWanted() || (!restored && session.yielded === 'all')) return false;
   const { run } = session;
   const landmarks = () => [openingTime(session, context.preferences.reduced), figure.span?.openMs, figure.span?.endMs];
   const fromMs = playhead.destinationMs;
@@ -28,6 +28,7 @@ export async function useTiming(context: DiagramContext, session: FigureSession,
   const others = run.actions.filter((action) => !isWritten(action));
   const hasMore = others.length > recipe.actions.filter((action) => !isWritten(action)).length;
   run.restart(hasMore ? { ...recipe, actions: [...recipe.actions.filter(isWritten), ...others] } : recipe);
+  if (leader && !restored) run.yieldWithLeader();
   context.changes.emit('restart');
   playhead.enter(leader?.playhead.destinationMs ?? landmarks()[landmark] ?? fromMs, fromMs);
   if (showsEnding) void session.clock.seek(leader.figure.span!.endMs);

@@ -1,0 +1,109 @@
+/**
+ * The rule by which a story yields to its reader, so that it never undoes or spoils their experiment. The reader's
+ * first action ends the built-in story. The author's own timed actions end with it only in a figure or beside reading
+ * steps, where they are the story.
+ */
+import type { Action, Command } from '../../models/kernel/model.ts';
+import type { Mode, Scenario } from '../../models/kernel/scenario.ts';
+import type { Concept, SettingValues } from '../concept.ts';
+import { toMs, toUs } from './time.ts';
+import { isWritten, onClock } from './timing.ts';
+import type { Timing } from './timing.ts';
+
+/** The settings through which a story schedules a cut or a heal. */
+export const schedulingSettings: readonly string[] = ['partitionAt', 'healAt'];
+
+/** How a story is told, as far as that decides what a reader's action ends. */
+interface Telling {
+  readonly mode?: Mode | undefined;
+  readonly hasSteps?: boolean | undefined;
+  /** It shares its clock with another diagram, so both must keep getting the same requests. */
+  readonly isSynced?: boolean | undefined;
+}
+
+/** What the rule reads from a run. */
+interface Running {
+  readonly scenario: Scenario | undefined;
+  readonly settings: SettingValues;
+  readonly recipe: Telling & {
+    readonly timing?: Timing | undefined;
+    readonly ownSchedule?: readonly string[] | undefined;
+  };
+  readonly timeline: { readonly commands: readonly Command[]; readonly nowUs: number };
+}
+
+type Told = Pick<Concept<object, unknown>, 'events' | 'protocol'> & {
+  readonly freePlay?: unknown;
+  readonly scripted?: unknown;
+};
+
+/** Whether a reader made this command, here or in a diagram that this one is synchronized with. */
+export const isReaders = ({ by, isForReader }: Partial<Command>): boolean => by === 'user' || isForReader === true;
+
+/** Whether the author's actions and captions end too. A reader who picks a branch of a script is still in its story. */
+export const yieldsWhole = ({ scripted }: Told, { mode, hasSteps, isSynced }: Telling): boolean =>
+  hasSteps === true || (mode === 'figure' && !scripted && !isSynced);
+
+/** Whether an action ends the built-in story. */
+export const endsStory = (command: Partial<Command>, scenario: Scenario | undefined): boolean =>
+  isReaders(command) || scenario?.yieldsToScripts === true;
+
+/** The commands that come from the scenario. Targets are not compared, because a run has resolved the names in them. */
+function builtInCommands({ scenario, recipe, timeline }: Running): ReadonlySet<Command> {
+  const found = new Set<Command>();
+  for (const { timeMs, action } of scenario?.actions ?? []) {
+    const timeUs = toUs(onClock(timeMs, recipe.timing?.builtIn));
+    const command = timeline.commands.find(
+      (each) => isWritten(each) && each.timeUs === timeUs && each.action === action && !found.has(each),
+    );
+    if (command) found.add(command);
+  }
+  return found;
+}
+
+const isRequest = ({ events, protocol }: Told, { action }: Action): boolean =>
+  protocol?.commands.has(action) === true || [...events.values()].some(({ answers }) => answers?.includes(action));
+
+/** Which timed commands still run after the story has ended, and whether any that are still to come do not. */
+export function yieldOf(concept: Told, run: Running, telling: Telling) {
+  const builtIn = builtInCommands(run);
+  // Where `freePlay` does not supply requests, the story's own must keep flowing.
+  const keepsRequests = !telling.hasSteps && (telling.isSynced === true || !concept.freePlay);
+  const survives = (command: Command): boolean =>
+    builtIn.has(command) ? keepsRequests && isRequest(concept, command) : !yieldsWhole(concept, telling);
+
+  const { commands, nowUs } = run.timeline;
+  return { survives, dropsAny: commands.some((each) => each.timeUs > nowUs && isWritten(each) && !survives(each)) };
+}
+
+/** The actions that call off the story's cut and heal, if they are still to come at this time. */
+export function cancellations(run: Running, nowMs: number): Action[] {
+  const { settings, recipe, timeline } = run;
+  const builtIn = builtInCommands(run);
+  // A figure's waits postpone these times with commands that its scenario does not list.
+  const isStorys = (command: Command): boolean =>
+    builtIn.has(command) || (recipe.mode === 'figure' && isWritten(command));
+  const isChosen = (name: string): boolean =>
+    recipe.ownSchedule?.includes(name) === true ||
+    timeline.commands.some((each) => each.args?.['name'] === name && !isStorys(each));
+
+  return schedulingSettings
+    .filter((name) => Number.isFinite(settings[name]) && Number(settings[name]) >= nowMs && !isChosen(name))
+    .map((name) => ({ action: 'set', args: { name, value: 'never' } }));
+}
+
+/**
+ * The commands of a follower's new run, in which the story ends where a reader acted on its leader. Undefined if no
+ * reader did.
+ */
+export function yieldedCommands(concept: Told, run: Running): readonly Command[] | undefined {
+  const { commands } = run.timeline;
+  const timeUs = commands.find(isReaders)?.timeUs;
+  if (timeUs === undefined) return undefined;
+
+  const { survives } = yieldOf(concept, run, { isSynced: true });
+  return [
+    ...commands.filter((each) => each.timeUs <= timeUs || survives(each)),
+    ...cancellations(run, toMs(timeUs)).map((action): Command => ({ ...action, timeUs, by: 'script' })),
+  ];
+}
