@@ -1,5 +1,5 @@
 /** The checkout is a protocol like an author's, with scenarios and translated words added. */
-import { checkout, SHOP } from '../../models/checkout/protocol.ts';
+import { checkout, SHOP, STOCK } from '../../models/checkout/protocol.ts';
 import type { Message } from '../../models/checkout/protocol.ts';
 import { checkoutScenarios } from '../../models/checkout/scenarios.ts';
 import { isRunning } from '../../models/protocol/state.ts';
@@ -115,6 +115,8 @@ export const concept: ProtocolConcept = {
     state.readouts['notes'] === 0 && isRunning(state.members.get(SHOP)!)
       ? [{ action: 'order', args: nextOrder(state) }]
       : [],
+  // The story's picture leaves out the stock service.
+  freePicture: ({ readerActions }) => (readerActions?.some(({ target }) => target === STOCK) ? 'exchange' : undefined),
   // Everything in the picture has a label.
   legend: () => [],
   facts,

@@ -36,6 +36,10 @@ export function facts(moment: OverviewMoment): readonly Fact[] {
       value: text('{count}', { count: requestsServed }),
       note: text('overview.failed', { count: requestsFailed }),
     },
+    // A limit shows in the picture only once a machine exceeds it.
+    ...(moment.readerActions && state.capacity > 0
+      ? [{ label: text('overview.capacity-limit'), value: text('{count}', { count: state.capacity }) }]
+      : []),
   ];
   // An introduction follows one request. Uptime is an average over a long run, which its picture does not show.
   if (String(settings.scenario).startsWith('intro')) return drawn;

@@ -1,7 +1,7 @@
 /** Actions for any model with a network: cut, heal, drop and delay. */
 import type { ActionArguments, ActionResult, World } from './model.ts';
 import type { Addressed, NetworkState } from './network-state.ts';
-import { addRule, cutGroups, cutLink, delayMessage, directions, dropMessage, heal } from './network.ts';
+import { addRule, cancelRules, cutGroups, cutLink, delayMessage, directions, dropMessage, heal } from './network.ts';
 import { done, refused } from './refusal.ts';
 import { combined, wholeSides } from './sides.ts';
 import type { Sides } from './sides.ts';
@@ -28,9 +28,14 @@ const maxRules = 256;
 
 const linksOf = ({ links, target = '' }: NetworkCall<Addressed>): readonly string[] => links ?? directions(target);
 
-/** Drops or delays `count` messages of a `type` on the target link, starting with the `nth`. */
+/** Drops or delays `count` messages of a `type` on the target link, starting with the `nth`. `cancel` calls that off. */
 function onLink(call: NetworkCall<Addressed>, byUs: number | null): ActionResult {
   const { state, target = '', args, world } = call;
+  if (String(args['cancel']) === 'true') {
+    cancelRules(state.network, target);
+    return done;
+  }
+
   const type = args['type'] === undefined ? undefined : String(args['type']);
   const nth = Number(args['nth'] ?? 1);
   const count = Number(args['count'] ?? 1);

@@ -135,6 +135,11 @@ function applyRule<Message extends Addressed>(
   return { ...rule, count: rule.count - 1, hasActed: true };
 }
 
+/** Removes the rules that are still waiting for messages on a link. */
+export function cancelRules(network: NetworkState<Addressed>, target: string): void {
+  keepRules(network, network.rules?.filter((rule) => rule.target !== target) ?? []);
+}
+
 /** Applies a rule to the messages in flight, oldest first, and then to those that are sent later. */
 export function addRule<Message extends Addressed>(
   network: NetworkState<Message>,

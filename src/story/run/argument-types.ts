@@ -34,7 +34,7 @@ const list: SettingSpec = { kind: 'list', change, fallback: '' };
 const whole = quantity('integer');
 const count = quantity('integer', 1);
 
-const messages = { message: text, type: text, nth: count, count };
+const messages = { message: text, type: text, nth: count, count, cancel: flag };
 const entry = { node: text, key: text, value: text };
 
 /** The faults that many models have. A model's own entry replaces the one here. */

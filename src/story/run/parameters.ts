@@ -86,17 +86,19 @@ export function findParameter(
   });
 }
 
+type Named = Pick<Parameter, 'name' | 'spec'>;
+
 /** Null for a setting that is not a number. */
-export function unitOf({ name, spec: { kind } }: Parameter): Unit | null {
+export function unitOf({ name, spec: { kind } }: Named): Unit | null {
   if (kind === 'number') return /(^|-)rate$|^limit$/.test(name) ? 'per-second' : 'ratio';
   return kind === 'duration' ? 'ms' : kind === 'share' ? 'share' : kind === 'integer' ? 'count' : null;
 }
 
 /** A default below the allowed range lets the model decide. It is set by omitting the attribute. */
-export const isAutomatic = ({ spec }: Parameter, value: SettingValue): boolean =>
+export const isAutomatic = ({ spec }: Named, value: SettingValue): boolean =>
   'min' in spec && value === spec.fallback && Number(value) < spec.min!;
 
-export function settingText(parameter: Parameter, value: SettingValue, text: Translate): string {
+export function settingText(parameter: Named, value: SettingValue, text: Translate): string {
   const unit = unitOf(parameter);
   if (typeof value === 'boolean') return text(value ? 'parameter.on' : 'parameter.off');
   if (isAutomatic(parameter, value)) return text('parameter.auto');

@@ -19,7 +19,7 @@ import type { StringId } from '../languages/words.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { isWritten, onClock } from './timing.ts';
 import type { Timing, Waits } from './timing.ts';
-import { cancellations, endsStory, isReaders, yieldedCommands, yieldOf } from './yielding.ts';
+import { cancellations, endsStory, isReaders, messageCancellations, yieldedCommands, yieldOf } from './yielding.ts';
 
 /** Everything a run is made from; what `snapshot()` saves. */
 export interface Recipe {
@@ -300,7 +300,11 @@ export class Run<Config extends object, State> {
     const { mode } = this.#recipe;
     const { survives, dropsAny } = yieldOf(this.#concept, this, { mode, hasSteps, isSynced });
     const result = timeline.act(action, by, (hasSteps || dropsAny) && survives);
-    if (result.ok) for (const each of cancellations(this, this.nowMs)) timeline.act(each, 'script');
+    if (!result.ok) return result;
+
+    // A step's button may send the very message that its story is waiting to lose.
+    const waiting = hasSteps ? [] : messageCancellations(this);
+    for (const each of [...cancellations(this, this.nowMs), ...waiting]) timeline.act(each, 'script');
     return result;
   }
 

@@ -4,6 +4,7 @@
  * steps, where they are the story.
  */
 import type { Action, Command } from '../../models/kernel/model.ts';
+import type { Addressed, NetworkState } from '../../models/kernel/network-state.ts';
 import type { Mode, Scenario } from '../../models/kernel/scenario.ts';
 import type { Concept, SettingValues } from '../concept.ts';
 import { toMs, toUs } from './time.ts';
@@ -29,7 +30,7 @@ interface Running {
     readonly timing?: Timing | undefined;
     readonly ownSchedule?: readonly string[] | undefined;
   };
-  readonly timeline: { readonly commands: readonly Command[]; readonly nowUs: number };
+  readonly timeline: { readonly commands: readonly Command[]; readonly nowUs: number; readonly state: unknown };
 }
 
 type Told = Pick<Concept<object, unknown>, 'events' | 'protocol'> & {
@@ -90,6 +91,21 @@ export function cancellations(run: Running, nowMs: number): Action[] {
   return schedulingSettings
     .filter((name) => Number.isFinite(settings[name]) && Number(settings[name]) >= nowMs && !isChosen(name))
     .map((name) => ({ action: 'set', args: { name, value: 'never' } }));
+}
+
+/** The actions that call off the story's drops and delays that are still waiting for a message on their link. */
+export function messageCancellations(run: Running): Action[] {
+  const { network } = run.timeline.state as { readonly network?: NetworkState<Addressed> };
+  const builtIn = builtInCommands(run);
+  const links = new Set(network?.rules?.map(({ target }) => target));
+  const isStorys = (link: string): boolean => {
+    const armed = run.timeline.commands.filter(
+      ({ action, target }) => /^(?:drop|delay)$/.test(action) && target === link,
+    );
+    return armed.length > 0 && armed.every((each) => builtIn.has(each));
+  };
+
+  return [...links].filter(isStorys).map((target) => ({ action: 'drop', target, args: { cancel: true } }));
 }
 
 /**

@@ -147,6 +147,7 @@ export function drawRegions(moment: OverviewMoment, picture: PictureBuilder): vo
       ...(hop >= 0 &&
         place.scale >= ROUTE_SCALE &&
         wordsOf(moment, id, hop, status === 'down', callout?.node === node)),
+      ...(state.network.slow.has(id) && status !== 'down' && { strain: 'slow' }),
       word: text('role.server'),
       spoken,
       selected: selected === id,

@@ -86,7 +86,11 @@ export function drawParticipant(
   progress: Progress,
   picture: PictureBuilder,
 ): void {
-  const { participant, status, caption, needsCaption } = progress;
+  const { participant, status } = progress;
+  // A story announces its own no vote, but a reader's would stay hidden until the next transaction.
+  const willVoteNo = participant.votesNo && moment.readerActions !== undefined;
+  const caption = willVoteNo ? moment.text('two-phase-commit.will-vote-no') : progress.caption;
+  const needsCaption = willVoteNo || progress.needsCaption;
   const { id, up, frozen, locks } = participant;
   const isRunning = up && !frozen;
   picture.node({

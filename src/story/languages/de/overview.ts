@@ -76,6 +76,7 @@ export const strings: OverviewWords = {
   'overview.recover-all': 'Alle neu starten',
   'overview.heal': 'Verbinden',
   'overview.request': 'Anfrage senden',
+  'overview.capacity-limit': 'Kapazität je Maschine',
   'overview.capacity': 'Kapazität einstellen',
   'overview.legend.request': 'Anfrage',
   'overview.legend.refused': 'Ablehnung',

@@ -122,6 +122,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.recover': 'Alle wiederherstellen',
   'two-phase-commit.restart': '{node} neu starten',
 
+  'two-phase-commit.will-vote-no': 'Wird mit Nein stimmen',
   'two-phase-commit.vote-no': 'Nächstes Mal Nein',
   'two-phase-commit.resolve': 'Von Hand abbrechen',
   'two-phase-commit.say.begin': '{node} beginnt {transaction}.',

@@ -75,6 +75,7 @@ export const liveWords = {
   'overview.recover-all': 'Recover all',
   'overview.heal': 'Heal',
   'overview.request': 'Send a request',
+  'overview.capacity-limit': 'Machine capacity',
   'overview.capacity': 'Set machine capacity',
   'overview.legend.request': 'Request',
   'overview.legend.refused': 'Rejection',

@@ -120,6 +120,7 @@ export const panelWords = {
   'two-phase-commit.crash': 'Crash coordinator',
   'two-phase-commit.recover': 'Recover all',
   'two-phase-commit.restart': 'Restart {node}',
+  'two-phase-commit.will-vote-no': 'Will vote no',
   'two-phase-commit.vote-no': 'Vote no next',
   'two-phase-commit.resolve': 'Abort manually',
 

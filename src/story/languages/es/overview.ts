@@ -76,6 +76,7 @@ export const strings: OverviewWords = {
   'overview.recover-all': 'Recuperar todas',
   'overview.heal': 'Restablecer la red',
   'overview.request': 'Enviar una petición',
+  'overview.capacity-limit': 'Capacidad por máquina',
   'overview.capacity': 'Ajustar la capacidad',
   'overview.legend.request': 'Petición',
   'overview.legend.refused': 'Rechazo',

@@ -122,6 +122,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.recover': 'Recuperar todos',
   'two-phase-commit.restart': 'Reiniciar {node}',
 
+  'two-phase-commit.will-vote-no': 'Votará no',
   'two-phase-commit.vote-no': 'Votar no la próxima vez',
   'two-phase-commit.resolve': 'Abortar a mano',
   'two-phase-commit.say.begin': '{node} empieza {transaction}.',

@@ -74,6 +74,7 @@ export const strings: OverviewWords = {
   'overview.recover-all': '全部恢复',
   'overview.heal': '恢复网络',
   'overview.request': '发送请求',
+  'overview.capacity-limit': '单机容量',
   'overview.capacity': '设置容量',
   'overview.legend.request': '请求',
   'overview.legend.refused': '拒绝',

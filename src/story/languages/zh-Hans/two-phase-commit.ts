@@ -115,6 +115,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.recover': '全部恢复',
   'two-phase-commit.restart': '重启 {node}',
 
+  'two-phase-commit.will-vote-no': '将投反对票',
   'two-phase-commit.vote-no': '下次投反对票',
   'two-phase-commit.resolve': '手动中止',
   'two-phase-commit.say.begin': '{node} 开始 {transaction}。',

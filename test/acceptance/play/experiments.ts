@@ -1,0 +1,82 @@
+/** Plays with a diagram in Node, as its reader would with the bar, the menu and the inspector. */
+import { offeredActions } from '../../../src/story/action-spec.ts';
+import type { ActionSpec } from '../../../src/story/action-spec.ts';
+import type { Session } from '../../../src/elements/base/playback/session.ts';
+import type { Action } from '../../../src/models/kernel/model.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { BareDiagram } from '../../base/bare-diagram.ts';
+import { conceptOf } from '../../golden.ts';
+
+export type Played = Session<object, unknown>;
+
+export async function opened(slug: string, attributes = '', children = ''): Promise<Played> {
+  const diagram = new BareDiagram(await conceptOf(slug), `<ds-${slug} ${attributes}>${children}</ds-${slug}>`);
+  const { session } = diagram;
+  await diagram.settled();
+  await session.descriptions.loadPanels();
+  await session.descriptions.loadInspector();
+  await session.concept.growth?.load(session.moment);
+  return session;
+}
+
+export const press = (session: Played, { action, target, args }: Action) =>
+  session.actions.act(action, target, args, 'user');
+
+/** Advances by seconds of playback. */
+export function play(session: Played, seconds: number): void {
+  for (let quarters = 0; quarters < seconds * 4; quarters += 1)
+    session.playhead.advance(session.nowMs + session.pace / 4);
+}
+
+/** An action with the arguments that its control gives it. A field sends its example. */
+function sentBy({ state, moment }: Played, spec: ActionSpec, target?: string): Action {
+  const { action, input } = spec;
+  const example = input?.example ? moment.text(input.example) : '1';
+  const args = input ? (input.read?.(example) ?? { [input.argument]: example }) : spec.controlArgs?.(state);
+  return { action, ...(target && { target }), ...(args && { args }) };
+}
+
+function inspectorOffers(session: Played): Action[] {
+  const { concept, moment, descriptions } = session;
+  const { packets, links } = pictureOf(concept, moment);
+  const items = [
+    ...concept.nodes(moment.state).map((id) => ['node', id] as const),
+    ...links.map(({ id }) => ['link', id] as const),
+    ...packets.map(({ id }) => ['message', id] as const),
+  ];
+
+  return items.flatMap(([kind, id]) => {
+    const inspection = descriptions.panels.inspect?.(moment, kind, id);
+    return concept.actions
+      .filter(({ action, needs }) => needs && inspection?.actions.includes(action))
+      .map((spec) => sentBy(session, spec, inspection?.target === null ? undefined : id));
+  });
+}
+
+/** Every other choice of each main setting, and the far end of each slider. */
+function settingOffers({ descriptions, moment, run }: Played): Action[] {
+  return (descriptions.panels.mainSettings?.(moment) ?? []).flatMap((setting) => {
+    const { name } = setting;
+    const now = run.settings[name];
+    const values =
+      'choices' in setting
+        ? setting.choices.map(([value]) => value).filter((value) => value !== now)
+        : [setting.values.at(setting.values.at(-1) === now ? 0 : -1)!];
+    return values.map((value) => ({ action: 'set', args: { name, value } }));
+  });
+}
+
+/** Everything that the controls offer now. */
+export function offersOf(session: Played): Action[] {
+  const specs = offeredActions(session.concept.actions, session.moment);
+  const inBar = specs.flatMap(({ action, verb, controlArgs }): Action[] => {
+    if (!verb || verb.choice?.inForce(session.state)) return [];
+    const { target, args = controlArgs?.(session.state) } = verb;
+    return [{ action, ...(target && { target }), ...(args && { args }) }];
+  });
+  const inMenu = session.concept.actions
+    .filter(({ needs, verb }) => needs === 'text' || (needs === 'nothing' && !verb))
+    .map((spec) => sentBy(session, spec));
+
+  return [...inBar, ...inMenu, ...inspectorOffers(session), ...settingOffers(session)];
+}

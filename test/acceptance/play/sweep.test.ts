@@ -1,0 +1,130 @@
+/** Tries every kind of action that each element offers, during its story and at the end of it. */
+import { parseSeed } from '../../../src/models/kernel/fnv.ts';
+import type { Action, ModelEvent } from '../../../src/models/kernel/model.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { assert } from '../../assert.ts';
+import { useIdleObservers } from '../../base/bare-diagram.ts';
+import { slugs } from '../../golden.ts';
+import { isDeep } from '../../options.ts';
+import { offersOf, opened, play, press } from './experiments.ts';
+import type { Played } from './experiments.ts';
+
+/** A number from 0 to 1 that is always the same for these words. */
+const seeded = (...words: unknown[]): number => (parseSeed(JSON.stringify(words)) % 1000) / 1000;
+
+const faultsAmong = (events: readonly ModelEvent[]): string[] =>
+  events.filter(({ type }) => type.startsWith('fault.')).map(({ type, timeUs }) => `${type} at ${timeUs / 1000} ms`);
+
+/** When the story plays, and the faults and repairs that it makes if it is left alone. */
+function plotOf(session: Played) {
+  const { run, figure, scenario } = session;
+  const times = [...run.actions.map(({ timeMs }) => timeMs), Number(run.settings['healAt']), scenario!.stillMs];
+  const lastMs = Math.max(...times.filter(Number.isFinite));
+  const { openMs, endMs } = figure.span ?? { openMs: scenario!.openMs ?? 0, endMs: Math.max(0, lastMs - 0.001) };
+  return { openMs, endMs, lastMs, faults: faultsAmong(run.advance(lastMs, () => false).events) };
+}
+
+function returnTo(session: Played, timeMs: number): void {
+  session.run.restart();
+  session.run.seek(timeMs);
+}
+
+/** What a sighted reader sees at once, and then during five seconds of playback. */
+function* framesOf(session: Played) {
+  for (let halves = 0; halves <= 10; halves += 1) {
+    const { concept, moment, run, nowMs, descriptions } = session;
+    const notices = run.events(nowMs, nowMs + 0.001).map((event) => descriptions.describe(event));
+    yield {
+      picture: JSON.stringify(pictureOf(concept, moment), (key, value) => (key === 'spoken' ? '' : value)),
+      words: JSON.stringify([concept.subtitle(moment), concept.facts(moment), concept.sentence(moment), notices]),
+    };
+    play(session, 0.5);
+  }
+}
+
+/** A picture moves by itself, so it is compared with that of a reader who ends the story but changes nothing. */
+function idleFrames(session: Played, timeMs: number, hasRequests: boolean) {
+  returnTo(session, timeMs);
+  const { run, settings } = session;
+  const isPlain = (name: string) => typeof run.settings[name] === 'number' && !/(?:At|Rate)$/.test(name);
+  const [name] = [...settings.specs].find(([each, { change }]) => change === 'live' && isPlain(each)) ?? [];
+  // The parts of a system have settings, but the system has none.
+  const nothing = name
+    ? { action: 'set', args: { name, value: run.settings[name]! } }
+    : { action: 'slow', target: session.concept.nodes(session.state).at(-1)!, args: { factor: 1 } };
+
+  assert.ok((hasRequests ? press(session, nothing) : run.act(nothing, 'user')).ok);
+  return [...framesOf(session)];
+}
+
+/** A limit or a policy, such as the number of retries, matters only once something fails. Until then, the text shows it. */
+function isSeen({ action }: Action, idle: ReturnType<typeof idleFrames>, session: Played): boolean {
+  const isPolicy = action === 'set' || action === 'capacity';
+  let at = 0;
+  for (const { picture, words } of framesOf(session)) {
+    const without = idle[at++]!;
+    if (picture !== without.picture || (isPolicy && words !== without.words)) return true;
+  }
+  return false;
+}
+
+/** The ways in which the story still interferes after a reader's action. */
+function interference(session: Played, plot: ReturnType<typeof plotOf>, actedMs: number): string[] {
+  const { run, concept, narration } = session;
+  const isRequest = ({ action }: Action) => concept.protocol?.commands.has(action) || action === 'request';
+  const actions = run.actions.filter((each) => each.by === 'scenario' && each.timeMs > actedMs && !isRequest(each));
+  const { caption } = narration;
+
+  run.seek(actedMs);
+  const faults = faultsAmong(run.advance(Math.max(actedMs, plot.lastMs), () => false).events);
+  return [
+    ...faults.filter((fault) => plot.faults.includes(fault)).map((fault) => `the story makes a ${fault}`),
+    ...actions.map(({ action }) => `the story goes on with "${action}"`),
+    ...(caption ? [`the story still says "${caption.text}"`] : []),
+  ];
+}
+
+function sweep(session: Played, plot: ReturnType<typeof plotOf>, timeMs: number): string[] {
+  returnTo(session, timeMs);
+  const offers = offersOf(session).sort((a, b) => seeded(a, timeMs) - seeded(b, timeMs));
+  const idle = idleFrames(session, timeMs, true);
+  // The reader's request takes the place of one that free play would send.
+  const automatic = session.run.actions.filter(({ by, action }) => by === 'script' && action !== 'set');
+  const silent = automatic.length > 0 ? idleFrames(session, timeMs, false) : idle;
+  const tried = new Set<string>();
+
+  const problems = offers.flatMap((offer) => {
+    // One target stands for all of an action's targets.
+    const kind = JSON.stringify(isDeep ? offer : [offer.action, offer.args]);
+    if (tried.has(kind)) return [];
+    returnTo(session, timeMs);
+    // The diagram tells the reader why it rejects an action, and the story goes on.
+    if (!press(session, offer).ok) return [];
+    tried.add(kind);
+
+    const actedMs = session.nowMs;
+    const isAutomatic = automatic.some(({ action }) => action === offer.action);
+    const unseen = isSeen(offer, isAutomatic ? silent : idle, session) ? [] : ['the picture does not change'];
+    const found = [...unseen, ...interference(session, plot, actedMs), ...(session.halted ? ['the run stops'] : [])];
+    return found.map((problem) => `After ${JSON.stringify(offer)} at ${timeMs} ms, ${problem}.`);
+  });
+
+  assert.ok(tried.size > 0, 'No action was accepted.');
+  return problems;
+}
+
+describe("a reader's action", () => {
+  useIdleObservers();
+
+  // A script has branches to choose from, but no system to break.
+  for (const slug of slugs.filter((each) => each !== 'script'))
+    for (const attributes of ['', 'scenario="default"'])
+      it(`ends the story of <ds-${`${slug} ${attributes}`.trim()}> and changes its picture`, async () => {
+        const session = await opened(slug, attributes);
+        const plot = plotOf(session);
+        const duringMs = Math.round(plot.openMs + 0.6 * seeded(slug, attributes) * (plot.endMs - plot.openMs));
+
+        const problems = [duringMs, plot.endMs].flatMap((timeMs) => sweep(session, plot, timeMs));
+        assert.ok(problems.length === 0, problems.join('\n'));
+      });
+});

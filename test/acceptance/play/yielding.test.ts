@@ -1,0 +1,155 @@
+/** What a reader's action ends, and what it leaves alone. */
+import { markupOf } from '../../../src/elements/base/sharing/run-markup.ts';
+import { choosePicture } from '../../../src/story/picture/choose-picture.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { assert } from '../../assert.ts';
+import { useIdleObservers } from '../../base/bare-diagram.ts';
+import { elementIn } from '../../parsed-page.ts';
+import { opened, play, press } from './experiments.ts';
+import type { Played } from './experiments.ts';
+
+/** The faults and repairs from now until a time. */
+const faultsUntil = ({ run }: Played, ms: number): string[] =>
+  run.advance(ms, () => false).events.flatMap(({ type }) => (type.startsWith('fault.') ? type.slice(6) : []));
+
+const pictureName = ({ concept, moment }: Played): string => choosePicture(concept, moment).name;
+const write = { action: 'write', args: { command: 'x=7' } };
+
+describe('a built-in story', () => {
+  useIdleObservers();
+
+  it('leaves a Raft leader down that the reader crashes at its end, and returns with Replay', async () => {
+    const session = await opened('raft-cluster');
+    const planned = session.run.actions;
+    await session.clock.seek(session.figure.span!.endMs);
+    press(session, { action: 'crash', target: 'leader' });
+    assert.deepEqual(faultsUntil(session, 5000), []);
+
+    session.clock.replay('opening');
+    await session.playhead.seeking.arrived();
+    assert.deepEqual(session.run.actions, planned);
+    assert.ok(session.narration.caption);
+  });
+
+  it('ends at the earlier action if the reader rewinds and acts again', async () => {
+    const session = await opened('cap-theorem');
+    await session.clock.seek(1000);
+    press(session, { action: 'crash', target: 'n2' });
+    await session.clock.seek(400);
+    press(session, { action: 'crash', target: 'n3' });
+    assert.deepEqual(faultsUntil(session, 3000), []);
+  });
+
+  it("goes on after a rejected action, and after a script's action", async () => {
+    const session = await opened('cap-theorem');
+    assert.ok(!press(session, { action: 'heal' }).ok);
+    assert.ok(session.actions.act('crash', 'n2', undefined, 'script').ok);
+    assert.deepEqual(faultsUntil(session, 3000), ['cut', 'heal']);
+  });
+
+  it("leaves the author's own actions and captions in place", async () => {
+    const children = '<ds-at time="3s" do="freeze n2"></ds-at><ds-note time="3s">It pauses.</ds-note>';
+    const session = await opened('raft-cluster', '', children);
+    press(session, { action: 'crash', target: 'n1' });
+    assert.deepEqual(faultsUntil(session, 3001), ['freeze']);
+    assert.equal(session.narration.caption?.text, 'It pauses.');
+  });
+
+  for (const slug of ['cap-theorem', 'network-partition'])
+    it(`of ${slug} leaves the cut and the heal that the author timed`, async () => {
+      const session = await opened(slug, 'partition-at="3s" heal-at="5s"');
+      press(session, { action: 'crash', target: 'n2' });
+      assert.deepEqual(faultsUntil(session, 6000), ['cut', 'heal']);
+    });
+
+  it('adds no traffic where the author has turned it off', async () => {
+    const session = await opened('load-balancer', 'request-rate="0"');
+    press(session, { action: 'crash', target: 'b1' });
+    assert.equal(session.run.settings['requestRate'], 0);
+  });
+
+  it("gives up its picture for a write, but the author's picture stays", async () => {
+    const sessions = [await opened('raft-cluster'), await opened('raft-cluster', 'picture="failover"')];
+    for (const session of sessions) press(session, write);
+    assert.deepEqual(
+      sessions.map((session) => pictureName(session) === 'failover'),
+      [false, true],
+    );
+  });
+
+  it("keeps the answer to the reader's request until their next action", async () => {
+    const session = await opened('hash-ring');
+    press(session, { action: 'lookup', args: { key: 'user:42' } });
+    play(session, 30);
+    assert.match(session.outcome.text, /user:42/);
+    press(session, { action: 'add' });
+    assert.equal(session.outcome.text, '');
+  });
+
+  it('replays a saved run whole, although it has a repair after the action of a reader', async () => {
+    const session = await opened('raft-cluster');
+    const { recipe } = session.run;
+    const acted = { timeMs: 10, action: 'slow', target: 'n1', by: 'user' } as const;
+    session.restore({ ...recipe, actions: [acted, ...recipe.actions] }, 20);
+    assert.deepEqual(faultsUntil(session, 3000), ['crash', 'recover']);
+  });
+
+  it('ends in a follower too, also if its run is built again', async () => {
+    const [leader, follower] = [await opened('cap-theorem'), await opened('cap-theorem')];
+    press(leader, { action: 'crash', target: 'n2' });
+    follower.follow(
+      leader,
+      leader.run.actions.filter(({ by }) => by === 'user'),
+    );
+    await follower.playhead.seeking.arrived();
+    assert.deepEqual(faultsUntil(follower, 3000), []);
+  });
+
+  for (const [slug, action] of [
+    ['raft-cluster', write],
+    ['cap-theorem', { action: 'set', args: { name: 'readQuorum', value: 3 } }],
+    ['hash-ring', { action: 'set', args: { name: 'vnodes', value: 32 } }],
+    ['load-balancer', { action: 'set', args: { name: 'algorithm', value: 'least-connections' } }],
+    ['service-mesh', { action: 'set', args: { name: 'retries', value: 0 } }],
+    ['replication', { action: 'crash', target: 'r1' }],
+    ['network-partition', { action: 'cut' }],
+    ['observability', { action: 'slow', target: 's2' }],
+    ['message-queue', { action: 'crash', target: 'b1' }],
+    ['chandy-lamport', { action: 'crash', target: 'n1' }],
+  ] as const)
+    it(`of ${slug} stays ended in copied HTML, which has the reader's run and picture`, async () => {
+      const session = await opened(slug);
+      play(session, 1);
+      assert.ok(press(session, action).ok);
+      play(session, 2);
+
+      const host = elementIn(`<ds-${slug}></ds-${slug}>`);
+      const html = await markupOf({ host } as never, session, false, false);
+      const [, attributes, children] = /^<[\w-]+([^>]*)>(.*)<\/[\w-]+>$/s.exec(html.trim())!;
+      const copy = await opened(slug, attributes, children);
+      assert.equal(pictureName(copy), pictureName(session));
+      for (const { run } of [session, copy]) run.seek(15_000);
+      assert.equal(copy.run.timeline.hash(), session.run.timeline.hash());
+    });
+});
+
+describe('an action that takes effect later', () => {
+  useIdleObservers();
+
+  it('shows the capacity that the reader gave the machines of the overview', async () => {
+    const session = await opened('overview');
+    press(session, { action: 'capacity', args: { requests: 7 } });
+    assert.deepEqual(session.concept.facts(session.moment).at(-1), { label: 'Machine capacity', value: '7' });
+  });
+
+  it('says that a participant in two-phase-commit will vote no, until it has', async () => {
+    const session = await opened('two-phase-commit', 'scenario="none" transaction-rate="0"');
+    const isSaid = () =>
+      pictureOf(session.concept, session.moment).nodes.some(({ caption }) => caption === 'Will vote no');
+    press(session, { action: 'vote-no', target: 'p1' });
+    assert.ok(isSaid());
+    press(session, { action: 'begin' });
+    session.run.seek(session.nowMs + 2000);
+    assert.ok(!isSaid());
+  });
+});
