@@ -47,6 +47,7 @@ export function faultButton<State, Name extends OnNode | 'cut' | 'heal', Id exte
 const sharedSay = eventSentences<SharedId, Fault | 'heal-link'>('fault');
 /** Distinguishes healing everything from healing one link, which a partition may still block. */
 const healed = sharedSay(({ data }) => (data['link'] === undefined ? 'heal' : 'heal-link'));
+const slowed = sharedSay(({ data }) => (data['factor'] === 1 ? 'recover' : 'slow'));
 
 /**
  * The event specs for all faults.
@@ -62,7 +63,7 @@ export function faultEvents<Id extends string, Own extends Fault = never, Action
   return (Object.keys(ticks) as Fault[]).map((fault) => {
     const tick = ticks[fault];
     const ownFault = own.find((each) => each === fault);
-    const shared = fault === 'heal' ? healed : sharedSay(fault);
+    const shared = fault === 'heal' ? healed : fault === 'slow' ? slowed : sharedSay(fault);
     return [
       `fault.${fault}`,
       {
