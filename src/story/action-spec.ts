@@ -20,13 +20,15 @@ export interface ListedAction<State = unknown, Name extends string = string, Id 
   readonly appears?: undefined;
   /** The input that it needs. Actions on a message are offered only in that message's inspector. */
   readonly needs: 'nothing' | 'node' | 'link' | 'groups' | 'text' | 'message';
+  /** Few readers need it, so the menu folds it away, except while its verb applies. */
+  readonly isRare?: true;
   /** With `needs: 'groups'`: the ids that can be on a side. Defaults to all nodes. */
   sides?(state: State): readonly string[];
   /** With `needs: 'text'`, or a `'node'` action that takes text. */
   readonly input?: {
     /** The argument that receives the text. */
     readonly argument: string;
-    /** The field's placeholder. */
+    /** The field's placeholder, which an empty field sends. */
     readonly example?: Id | Literal;
     /** Parses the text into all of the action's arguments. */
     readonly read?: (text: string) => ActionArguments;

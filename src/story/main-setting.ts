@@ -6,6 +6,8 @@ interface Offered<Id extends string> {
   /** The property name of a live setting. */
   readonly name: string;
   readonly label: Id;
+  /** The value in force, if an action can change it without changing the setting. */
+  readonly value?: SettingValue;
 }
 
 /** A number or a duration, which the reader changes with a slider. */

@@ -205,6 +205,9 @@ export class FakeViewModel implements ViewModel {
       input: { argument: 'command', example: 'fake.write.example' as StringId },
     },
   ];
+  allows = (): boolean => true;
+  mainSettings: ViewModel['mainSettings'] = [];
+  isCut = false;
   chosen = '';
   isChosen({ verb }: ActionSpec): boolean {
     return verb?.label === this.chosen;
@@ -218,9 +221,11 @@ export class FakeViewModel implements ViewModel {
   update: () => void = () => undefined;
 
   get inspection(): Inspection | null {
-    if (!this.selection) return null;
+    return this.selection && this.inspect('node', this.selection.id);
+  }
+  inspect(_kind: 'node', id: string): Inspection {
     return {
-      title: `${this.nameOf(this.selection.id)} · Leader`,
+      title: `${this.nameOf(id)} · Leader`,
       actions: ['crash', 'recover', 'freeze'],
       fields: [
         { label: 'Term', value: '4' },

@@ -5,7 +5,7 @@ import type { Branch } from '../../models/kernel/timeline.contract.ts';
 import { offeredActions, subjectOf, type ActionSpec, type Verb } from '../../story/action-spec.ts';
 import type { Card, Fact, Inspection, Moment, Sentence, Table } from '../../story/concept.ts';
 import { reportMissingControls } from '../../story/checks/report-bad-input.ts';
-import { cutArguments } from './cut-arguments.ts';
+import { cutArguments, isCut } from './cut-arguments.ts';
 import { fire, type NoteDetail, type SelectDetail, type SelectionKind } from './events.ts';
 import { parseList } from '../../models/kernel/grammar.ts';
 import type { ViewModel, NodePlace, Tick, Turn } from './view-model.ts';
@@ -15,6 +15,7 @@ import { LastInspection } from './last-inspection.ts';
 import { scrubberEnd, ScrubberTicks } from './playback/scrubber.ts';
 import { StoryControls } from './playback/figure/story-controls.ts';
 import { Lesson } from './playback/lesson.ts';
+import { wouldAccept } from './playback/would-accept.ts';
 import type { Expectations } from './playback/expectations.ts';
 import type { Session } from './playback/session.ts';
 import type { RunExport } from './sharing/run-export.ts';
@@ -261,6 +262,9 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     const cut = this.#session.concept.actions.find(({ needs }) => needs === 'groups');
     return this.#say(({ state }) => cut?.sides?.(state), undefined) ?? this.nodeIds;
   }
+  get isCut(): boolean {
+    return this.#say(({ state }) => isCut(state), false);
+  }
   nameOf(id: string): string {
     return this.#session.descriptions.names(id);
   }
@@ -268,6 +272,22 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     const { actions, concept, state } = this.#session;
     const args = given ?? concept.actions.find((each) => each.action === action)?.controlArgs?.(state);
     return actions.act(action, target, action === 'cut' ? cutArguments(state, args) : args, 'user');
+  }
+  allows(action: string, target: string): boolean {
+    const { concept, state, run } = this.#session;
+    const spec = concept.actions.find((each) => each.action === action);
+    const args = { ...spec?.defaults?.(state), ...spec?.controlArgs?.(state) };
+    return wouldAccept(concept.model, run.timeline, { action, target, args });
+  }
+  get mainSettings(): ViewModel['mainSettings'] {
+    if (this.readonlyMode) return [];
+
+    const session = this.#session;
+    return this.#say((moment) => session.descriptions.panels.mainSettings?.(moment) ?? [], []).map((setting) => ({
+      ...setting,
+      spec: this.#context.settings.specs.get(setting.name)!,
+      value: setting.value ?? session.inForce(setting.name),
+    }));
   }
 
   // Text
@@ -357,7 +377,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#parts.stage.places;
   }
   drawn(kind: SelectionKind): readonly string[] {
-    return this.#parts.stage.drawn(kind).filter((id) => this.#inspect(kind, id) !== null);
+    return this.#parts.stage.drawn(kind).filter((id) => this.inspect(kind, id) !== null);
   }
   spotOf(kind: SelectionKind, id: string): { readonly x: number; readonly y: number } | null {
     return this.#parts.stage.spotOf(kind, id);
@@ -389,10 +409,10 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   get inspection(): Inspection | null {
     const { selection } = this;
-    return selection && this.#lastInspection.resolve(selection, this.#inspect(selection.kind, selection.id), this.text);
+    return selection && this.#lastInspection.resolve(selection, this.inspect(selection.kind, selection.id), this.text);
   }
 
-  #inspect(kind: SelectionKind, id: string): Inspection | null {
+  inspect(kind: SelectionKind, id: string): Inspection | null {
     return this.#say((moment) => this.#session.descriptions.panels.inspect?.(moment, kind, id) ?? null, null);
   }
 }

@@ -4,10 +4,12 @@
  * as the reader's (`by: 'user'`), unlike the element's public methods of the same names.
  */
 import type { ActionResult, ActionArguments, ModelEvent } from '../../models/kernel/model.ts';
+import type { SettingSpec, SettingValue } from '../../models/kernel/settings.ts';
 import type { Branch } from '../../models/kernel/timeline.contract.ts';
 import type { Role } from '../../scene/picture.ts';
 import type { ActionSpec, Verb } from '../../story/action-spec.ts';
 import type { Card, Concept, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
+import type { MainSetting } from '../../story/main-setting.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 
@@ -84,6 +86,12 @@ export interface StoryView {
   /** What a figure prints in place of the table. */
   readonly captionsSoFar: readonly string[];
   readonly switch: SwitchView | null;
+}
+
+/** What the diagram adds to a main setting: its declaration, and its value at the current time. */
+export interface InForce {
+  readonly spec: SettingSpec;
+  readonly value: SettingValue;
 }
 
 export interface ViewModel {
@@ -175,8 +183,14 @@ export interface ViewModel {
   proposals(spec: ActionSpec, node: string): readonly string[];
   /** The nodes that a partition divides. */
   readonly sides: readonly string[];
+  /** Whether any link of the network is cut. */
+  readonly isCut: boolean;
   nameOf(id: string): string;
   act(action: string, target?: string, args?: ActionArguments): ActionResult;
+  /** Whether the system would accept an action on a node or a zone now. */
+  allows(action: string, target: string): boolean;
+  /** Empty in a `readonly` diagram, and until the panels have loaded. */
+  readonly mainSettings: readonly (MainSetting & InForce)[];
 
   // On-screen text
   readonly subtitle: string;
@@ -201,6 +215,8 @@ export interface ViewModel {
   select(kind: 'node' | 'link' | 'message' | 'entry', id: string): void;
   deselect(): void;
   readonly inspection: Inspection | null;
+  /** What the inspector would show for a node, whether or not it is selected. */
+  inspect(kind: 'node', id: string): Inspection | null;
   /** Loads the inspector content. Rejects on failure, and can be retried. */
   loadInspector(): Promise<void>;
   /** The nearest item under a point (CSS px from the stage's top-left corner). Null for an empty spot. */

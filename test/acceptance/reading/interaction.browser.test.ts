@@ -1,6 +1,7 @@
 /** Direct interaction with a diagram: inspecting, acting, drawing a cut, switching branches and copying the run. */
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
+import { unfold } from '../../base/menu.ts';
 import { conceptOf, protocolSlugs, runOf } from '../../golden.ts';
 import {
   clear,
@@ -199,13 +200,14 @@ describe('a reader', () => {
       const other = await show(`<ds-${slug} scenario="default" paused view="2d"></ds-${slug}>`);
       other.seek(other.pace * 2);
       press(other, 'More actions');
+      await unfold(inside(other));
       await frames();
       const far = groups.split('|')[1]!.split(',');
-      const boxes = inside(other).querySelectorAll<HTMLElement>('.sheet.more fieldset label.check input');
+      const boxes = inside(other).querySelectorAll<HTMLElement>('.sheet.more label.check input');
       for (const id of far) boxes[sides.indexOf(id)]!.click();
       await frames();
       const sheet = inside(other).querySelector('.sheet.more')!;
-      [...sheet.querySelectorAll<HTMLButtonElement>('fieldset button')]
+      [...sheet.querySelectorAll<HTMLButtonElement>('.fold .group button')]
         .find((each) => each.textContent.trim() === 'Cut')!
         .click();
       // Links to nodes that belong to neither side are cut individually.
@@ -223,6 +225,7 @@ describe('a reader', () => {
     const hashes = new Map([[figure.branch, figure.snapshot().hash]]);
     await frames();
     press(figure, 'More actions');
+    await unfold(inside(figure));
     await frames();
     const rows = (): HTMLElement[] => [...inside(figure).querySelectorAll<HTMLElement>('.branch')];
     assert.equal(rows().length, figure.branches.length);
@@ -255,6 +258,7 @@ describe('a reader', () => {
         assert.ok(figure.act('crash', node).ok, tag);
         figure.seek(figure.pace * 5 + 0.001);
         press(figure, 'More actions');
+        await unfold(inside(figure));
         await frames();
         texts.length = 0;
         assert.ok(press(figure, 'Copy HTML') && press(figure, 'Copy link'), tag);
@@ -346,6 +350,7 @@ describe('a reader with a low window', () => {
           );
         key(figure, 'Escape');
         press(figure, 'More actions');
+        await unfold(inside(figure));
         await frames();
         const sheet = apart('the sheet');
         if (style === '') assertFitsThumb(sheet, tag);

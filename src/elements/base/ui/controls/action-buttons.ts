@@ -7,6 +7,8 @@ import { icon } from '../icons.ts';
 import { ICONS } from './icons.ts';
 import type { StringId } from '../../../../story/languages/words.ts';
 
+export type Act = ViewModel['act'];
+
 type WithVerb = ActionSpec & { readonly verb: Verb };
 
 /** A set of choices, one of which is active. */
@@ -57,11 +59,15 @@ export function verbsOf(view: ViewModel): Verbs {
 }
 
 /** Renders a verb or a switch, for the bar or the sheet. */
-export const offerOf = (view: ViewModel, offer: Offer, className = ''): TemplateResult =>
-  isSwitch(offer) ? switchOf(view, offer, className) : verbButton(view, offer, className);
+export const offerOf = (
+  view: ViewModel,
+  offer: Offer,
+  className = '',
+  act: Act = view.act.bind(view),
+): TemplateResult => (isSwitch(offer) ? switchOf(view, offer, className) : verbButton(view, offer, className, act));
 
 /** A button that runs a verb on its preset target. */
-function verbButton(view: ViewModel, { action, verb }: WithVerb, className: string): TemplateResult {
+function verbButton(view: ViewModel, { action, verb }: WithVerb, className: string, act: Act): TemplateResult {
   const subject = view.subjectOf(verb);
   const [before, after] = view.text(verb.label).split('{node}');
   // Only the name is shortened to fit, because some languages put the verb after it.
@@ -70,7 +76,7 @@ function verbButton(view: ViewModel, { action, verb }: WithVerb, className: stri
   return html`<button
     type="button"
     class="button verb ${after === undefined ? '' : 'named'} ${className}"
-    @click=${() => view.act(action, verb.target, verb.args)}
+    @click=${() => act(action, verb.target, verb.args)}
   >
     ${verb.icon ? icon(ICONS[verb.icon]) : nothing}${label}
   </button>`;

@@ -3,6 +3,7 @@ import { wordsOf } from '../../../../../test/visible-text.ts';
 import { violations } from '../../../../../test/axe.ts';
 import { until } from '../../../../../test/until.ts';
 import { withRingWords, FakeViewModel } from '../../../../../test/base/fake-view-model.ts';
+import { pick, unfold } from '../../../../../test/base/menu.ts';
 import { mountDiagram, withControls } from '../../../../../test/base/mount.ts';
 import type { MountedDiagram } from '../../../../../test/base/mount.ts';
 import { spacedTicks } from './transport.ts';
@@ -179,7 +180,7 @@ describe('the controls', () => {
     const long = await mount(view, 700);
     assert.equal(shows(long, 'exactly once'), false);
     button(long, 'More actions').click();
-    assert.ok(shows(long, 'exactly once'));
+    assert.match(long.find('.more .group select').textContent, /exactly once/);
   });
 
   it('keep one action in a narrow bar, and move the other to the sheet', async () => {
@@ -204,14 +205,18 @@ describe('the controls', () => {
   it('crash a node, send text and partition the system from the actions sheet', async () => {
     const view = new FakeViewModel();
     const figure = await mount(view);
-    button(figure, 'More actions').click();
-    const node = figure.find('.pick select') as HTMLSelectElement;
-    node.value = 'n4';
-    node.dispatchEvent(new Event('change'));
+    const open = (): Promise<void> => {
+      button(figure, 'More actions').click();
+      return unfold(figure.root);
+    };
+    await open();
+    pick(figure.find('.pick select') as HTMLSelectElement, 'S4');
     button(figure, 'Crash').click();
+    await open();
     const field = figure.find('.field input') as HTMLInputElement;
     field.value = ' y=2 ';
     button(figure, 'Write').click();
+    await open();
     const cut = button(figure, 'Cut in two') as HTMLButtonElement;
     assert.ok(cut.disabled, 'one side is empty');
     for (const box of [...figure.root.querySelectorAll<HTMLInputElement>('.check input')].slice(3)) box.click();
@@ -274,7 +279,7 @@ describe('the controls', () => {
     const figure = await mount(view);
     assert.throws(() => button(figure, 'Crash leader'));
     button(figure, 'More actions').click();
-    assert.equal(figure.root.querySelector('.faults'), null);
+    assert.equal(figure.root.querySelector('.more :is(.verb, .field, .pick, .check)'), null);
     assert.throws(() => button(figure, 'Freeze'));
   });
 
@@ -286,6 +291,7 @@ describe('the controls', () => {
     ];
     const figure = await mount(view);
     button(figure, 'More actions').click();
+    await unfold(figure.root);
     button(figure, 'crash n1 at 200\u202fms').click();
     assert.deepEqual(view.asked, ['seek 300 b1']);
   });
@@ -309,6 +315,7 @@ describe('the controls', () => {
     for (const width of [1000, 640, 360]) {
       const figure = await mount(new FakeViewModel(), width);
       button(figure, 'More actions').click();
+      await unfold(figure.root);
       for (const target of figure.root.querySelectorAll<HTMLElement>(
         'button, select, input:not([type=checkbox]), label.check',
       )) {
@@ -348,7 +355,8 @@ describe('the controls', () => {
       });
       seen.add(inBar.join());
       button(figure, 'More actions').click();
-      for (const name of offered) button(figure, name);
+      const options = [...figure.root.querySelectorAll('.more .group option')].map(wordsOf);
+      for (const name of offered) if (!options.includes(name)) button(figure, name);
       button(figure, 'Close').click();
     }
     assert.ok(seen.size >= 3, [...seen].join(' | '));

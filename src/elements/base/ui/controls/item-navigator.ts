@@ -1,7 +1,7 @@
 /** Cycles through messages, log entries and links, as the keyboard and button equivalent of clicking them. */
-import { html, nothing } from 'lit';
-import type { TemplateResult } from 'lit';
 import type { ViewModel } from '../../view-model.ts';
+import { button, group, tiles } from './menu-parts.ts';
+import type { Part } from './menu-parts.ts';
 
 export type ItemKind = 'message' | 'entry' | 'link';
 export const ITEM_KINDS: readonly ItemKind[] = ['message', 'entry', 'link'];
@@ -33,17 +33,14 @@ export class ItemNavigator {
   }
 
   /** A button for each kind that has any items. */
-  buttons(go: (kind: ItemKind) => void): TemplateResult | typeof nothing {
+  buttons(go: (kind: ItemKind) => void): Part {
     const { text } = this.#view;
     const counts = ITEM_KINDS.map((kind) => [kind, this.#view.drawn(kind).length] as const).filter(
       ([, count]) => count > 0,
     );
-    if (counts.length === 0) return nothing;
-    return html`<fieldset>
-      <legend>${text('ui.look')}</legend>
-      <div class="wrap">
-        ${counts.map(([kind, count]) => html`<button type="button" class="button" @click=${() => go(kind)}>${text('ui.count', { what: text(`ui.look.${kind}`), count })}</button>`)}
-      </div>
-    </fieldset>`;
+    const buttons = counts.map(([kind, count]) =>
+      button(text('ui.count', { what: text(`ui.look.${kind}`), count }), () => go(kind)),
+    );
+    return group(text('ui.look'), tiles(...buttons));
   }
 }

@@ -37,8 +37,12 @@ export function sheetHead(
   more: TemplateResult | typeof nothing = nothing,
 ): TemplateResult {
   return html`<div class="head">
-    <p>${title.split(' · ').map(isolated).join(' · ')}</p>
-    ${more}<button type="button" class="button close" aria-label=${text('ui.close')} @click=${close}>
+    ${title ? html`<p>${title.split(' · ').map(isolated).join(' · ')}</p>` : nothing} ${more}<button
+      type="button"
+      class="button close"
+      aria-label=${text('ui.close')}
+      @click=${close}
+    >
       ${icon(CLOSE)}
     </button>
   </div>`;

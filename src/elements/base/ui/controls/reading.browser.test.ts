@@ -2,6 +2,7 @@ import { assert } from '../../../../../test/assert.ts';
 import { violations } from '../../../../../test/axe.ts';
 import { until } from '../../../../../test/until.ts';
 import { FakeViewModel } from '../../../../../test/base/fake-view-model.ts';
+import { unfold } from '../../../../../test/base/menu.ts';
 import { mountDiagram, withControls } from '../../../../../test/base/mount.ts';
 import type { MountedDiagram } from '../../../../../test/base/mount.ts';
 import { cutBy } from './cut-line.ts';
@@ -33,7 +34,10 @@ describe('the diagram UI beyond the transport bar', () => {
     figures.push(figure);
     return withControls(figure, view);
   }
-  const open = (figure: MountedDiagram): void => figure.find('.more-button').click();
+  function open(figure: MountedDiagram): Promise<void> {
+    figure.find('.more-button').click();
+    return unfold(figure.root);
+  }
   function button(figure: MountedDiagram, name: string): HTMLElement {
     const found = [...figure.root.querySelectorAll<HTMLElement>('button')].find(
       (each) => each.offsetParent && (each.getAttribute('aria-label') ?? each.textContent).trim() === name,
@@ -61,7 +65,7 @@ describe('the diagram UI beyond the transport bar', () => {
     });
     const view = new RecordingView();
     const figure = await mount(view);
-    open(figure);
+    await open(figure);
     button(figure, 'Copy HTML').click();
     button(figure, 'Copy link').click();
     await until(() => texts.length === 2 && view.asked.length === 2, 'both are copied and told');
@@ -73,7 +77,7 @@ describe('the diagram UI beyond the transport bar', () => {
   it('falls back to a text field if clipboard access is denied', async () => {
     restore = asClipboard({ write: () => Promise.reject(new DOMException('no', 'NotAllowedError')) });
     const figure = await mount();
-    open(figure);
+    await open(figure);
     button(figure, 'Copy HTML').click();
     await until(() => figure.root.activeElement?.localName === 'textarea', 'a field to copy from');
     const field = figure.find('textarea') as HTMLTextAreaElement;
@@ -82,7 +86,7 @@ describe('the diagram UI beyond the transport bar', () => {
     assert.equal(field.selectionEnd - field.selectionStart, field.value.length);
     assert.deepEqual(await violations(figure.element), []);
     key(field, 'Escape');
-    open(figure);
+    await open(figure);
     assert.equal(figure.root.querySelector('textarea'), null, 'gone when the sheet is opened again');
   });
 
@@ -90,7 +94,7 @@ describe('the diagram UI beyond the transport bar', () => {
     const view = new RecordingView();
     view.link = null;
     const figure = await mount(view);
-    open(figure);
+    await open(figure);
     assert.throws(() => button(figure, 'Copy link'));
     button(figure, 'Copy HTML');
   });
@@ -117,7 +121,7 @@ describe('the diagram UI beyond the transport bar', () => {
   it('cycles through messages with the buttons in the sheet and the inspector', async () => {
     const view = new RecordingView();
     const figure = await mount(view);
-    open(figure);
+    await open(figure);
     button(figure, 'Messages (3)').click();
     assert.equal(figure.root.querySelector('.sheet.more'), null, 'the sheet gives way');
     assert.ok(figure.root.activeElement === figure.find('.inspector'), 'focus is on the inspector');
@@ -213,7 +217,7 @@ describe('the diagram UI beyond the transport bar', () => {
     const figure = await mount(view);
     stroke(figure, [200, 5], [200, 350], 'touch');
     assert.deepEqual(view.asked, []);
-    open(figure);
+    await open(figure);
     button(figure, 'Draw the cut').click();
     await until(() => figure.find('.nodes').classList.contains('cutting'), 'a finger that draws');
     assert.equal(getComputedStyle(figure.find('.nodes')).touchAction, 'none');
@@ -262,7 +266,7 @@ describe('the diagram UI beyond the transport bar', () => {
 
   it('cancels a pending cut on Escape', async () => {
     const figure = await mount();
-    open(figure);
+    await open(figure);
     button(figure, 'Draw the cut').click();
     await until(() => figure.find('.nodes').classList.contains('cutting'), 'a finger that draws');
     assert.ok(figure.root.activeElement === figure.find('.more-button'), 'focus is where the button was reached from');
@@ -291,7 +295,7 @@ describe('the diagram UI beyond the transport bar', () => {
     };
     assert.equal(document.fullscreenEnabled, true);
     assert.ok(key(figure.find('.node'), 'f'));
-    open(figure);
+    await open(figure);
     button(figure, 'Full screen').click();
     await until(() => view.asked.length > 0, 'an answer');
     assert.equal(asked, 2);
@@ -304,7 +308,7 @@ describe('the diagram UI beyond the transport bar', () => {
     view.lagging = true;
     const figure = await mount(view);
     assert.equal(figure.find('.lagging').getAttribute('aria-label'), 'This device is too slow for the chosen speed');
-    open(figure);
+    await open(figure);
     assert.match(figure.find('.sheet.more').textContent, /Showing 2D: this device is too slow/);
     view.flatBecause = 'no WebGL 2';
     figure.draw();

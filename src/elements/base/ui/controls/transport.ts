@@ -50,6 +50,13 @@ export function speedSelect(view: ViewModel, className: string): TemplateResult 
   </select>`;
 }
 
+/** The class of the playback controls that give way to the bar's main button. They then show in the menu. */
+export function spareClass(view: ViewModel): string {
+  const { main, bar } = verbsOf(view);
+  if (!main && !view.story.switch && !view.story.isFigure) return '';
+  return bar[0] && isSwitch(bar[0]) ? 'spare beside-switch' : 'spare';
+}
+
 export class Transport {
   readonly #view: ViewModel;
   readonly #requests: { toggleMore(): void };
@@ -72,8 +79,7 @@ export class Transport {
     const view = this.#view;
     const { main, bar } = verbsOf(view);
     const question = view.story.switch;
-    const spare =
-      main || question || view.story.isFigure ? `spare ${bar[0] && isSwitch(bar[0]) ? 'beside-switch' : ''}` : '';
+    const spare = spareClass(view);
     return html`${
         view.compact
           ? nothing

@@ -10,7 +10,7 @@ export const menuStyles = css`
     scroll-padding-block: 52px 8px;
   }
   .sheet.more .button,
-  .more :is(summary, .row, .field input) {
+  .more :is(summary, .setting, .field input) {
     min-block-size: var(--_row);
   }
   .more .button {
@@ -22,17 +22,10 @@ export const menuStyles = css`
     white-space: normal;
   }
   .more .head {
-    padding-block: 4px;
+    padding-block: 6px;
   }
-  .more .head p:empty {
-    display: none;
-  }
-  .more .restart {
-    margin-inline-start: -9px;
-    border-color: transparent;
-  }
-  .more .restart:not(:hover) {
-    background: none;
+  .more > .restart {
+    margin-block-end: 6px;
   }
   .more :is(.restart, .verb) svg {
     color: var(--_accent);
@@ -43,8 +36,7 @@ export const menuStyles = css`
     border-block-start: 1px solid var(--_hairline);
   }
   .group,
-  .fold > div,
-  .fold [role='group'] {
+  .fold > div {
     display: grid;
     grid-template-columns: 100%;
     gap: 5px;
@@ -99,13 +91,17 @@ export const menuStyles = css`
     flex-wrap: wrap;
     gap: 5px;
   }
-  .tiles:not(:has(*)) {
-    display: none;
-  }
   .tiles > .button {
-    flex: 1 1 auto;
+    flex: 1 1 40%;
     gap: 4px;
-    padding-inline: 7px;
+    min-inline-size: min-content;
+    padding-inline: 6px;
+  }
+  .tiles > .named {
+    min-inline-size: 0;
+  }
+  .tiles > .check {
+    flex: 0 1 auto;
   }
   .more :is(.tiles, .field) > button:not(:hover) {
     background: var(--_tint);
@@ -114,7 +110,7 @@ export const menuStyles = css`
     border-radius: 9px;
   }
 
-  .more .row {
+  .more .setting {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
@@ -123,28 +119,28 @@ export const menuStyles = css`
     font-size: calc(13 * var(--u));
     line-height: 1.2;
   }
-  .row > span {
+  .setting > span {
     flex: 1 1 0;
   }
-  .more .row.pick {
+  .more .setting.pick {
     flex-wrap: nowrap;
   }
-  .more .row select {
+  .more .setting select {
     block-size: var(--_row);
   }
-  .row.pick select {
+  .setting.pick select {
     min-inline-size: 50%;
     max-inline-size: 66%;
     text-overflow: ellipsis;
   }
-  .row b {
+  .setting b {
     display: block;
     color: var(--_accent);
     font-weight: 650;
   }
   .more .switch {
-    flex: 1 1 auto;
-    flex-wrap: nowrap;
+    min-inline-size: 50%;
+    align-self: center;
     gap: 0;
     padding: 0;
     border-radius: 10px;
@@ -157,7 +153,7 @@ export const menuStyles = css`
     background: var(--_accent);
     color: var(--_page);
   }
-  .row > input {
+  .setting > input {
     appearance: none;
     inline-size: 50%;
     block-size: var(--_row);
@@ -168,20 +164,20 @@ export const menuStyles = css`
     touch-action: pan-y;
     forced-color-adjust: none;
   }
-  .rtl .row {
+  .rtl .setting {
     --_end: left;
   }
-  .row > ::-webkit-slider-runnable-track {
+  .setting > ::-webkit-slider-runnable-track {
     ${track}
   }
-  .row > ::-moz-range-track {
+  .setting > ::-moz-range-track {
     ${track}
   }
-  .row > ::-webkit-slider-thumb {
+  .setting > ::-webkit-slider-thumb {
     margin-block-start: -8px;
     ${thumb}
   }
-  .row > ::-moz-range-thumb {
+  .setting > ::-moz-range-thumb {
     ${thumb}
   }
 

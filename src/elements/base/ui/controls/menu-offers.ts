@@ -1,0 +1,41 @@
+/** Decides which settings and actions the ⋯ menu opens on, so that each has one home. */
+import { listedActions } from '../../../../story/action-spec.ts';
+import type { ActionSpec, ListedAction } from '../../../../story/action-spec.ts';
+import type { ViewModel } from '../../view-model.ts';
+import { isSwitch, verbsOf } from './action-buttons.ts';
+
+/** The name of the setting that an action changes, or else the action's own name. */
+const subjectOf = ({ action, verb }: ActionSpec): unknown =>
+  action === 'set' ? verb?.args?.['name'] : action.replace(/^set-/, '');
+
+export type MenuOffers = ReturnType<typeof menuOffers>;
+
+/** @param inBar - How many of the bar's actions fit in it. */
+export function menuOffers(view: ViewModel, inBar: number) {
+  const { all, main, bar } = verbsOf(view);
+  const shown = view.compact ? [] : [main, ...bar.slice(0, inBar)];
+  const rest = all.filter((each) => !shown.includes(each));
+
+  const switched = all.filter(isSwitch).flatMap(({ of, choices }) => [of, subjectOf(choices[0]!)]);
+  const settings = view.mainSettings.filter(({ name, label }) => !switched.includes(name) && !switched.includes(label));
+
+  const taken = [...switched, ...settings.flatMap(({ name, label }) => [name, label])];
+  const isNew = (spec: ActionSpec): boolean => !taken.includes(subjectOf(spec)) && !taken.includes(spec.label);
+
+  // An action can be both listed and a verb of its own, under the same words.
+  const verbLabels = view.actions.map(({ verb }) => verb && view.text(verb.label));
+  const isButton = ({ needs, verb, label }: ListedAction): boolean =>
+    needs === 'nothing' && !verb && !verbLabels.includes(view.text(label));
+  const untargeted = listedActions(view.actions).filter(
+    (spec) => isNew(spec) && (spec.needs === 'text' || isButton(spec)),
+  );
+  const isFolded = ({ action, isRare }: ListedAction): boolean => isRare ?? (action === 'heal' && !view.isCut);
+
+  return {
+    settings,
+    switches: rest.filter(isSwitch),
+    verbs: rest.filter((each) => !isSwitch(each) && isNew(each)),
+    usual: untargeted.filter((spec) => !isFolded(spec)),
+    rare: untargeted.filter(isFolded),
+  };
+}
