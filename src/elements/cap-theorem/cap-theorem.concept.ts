@@ -1,5 +1,4 @@
 /** Extends the store's first picture with the full model, its actions and its narration. */
-import { keyShown } from '../../models/cap-theorem/service.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { capTheorem } from '../../models/cap-theorem/model.ts';
 import type { CapState, Replica } from '../../models/cap-theorem/state.ts';
@@ -20,6 +19,8 @@ import type { CapTheoremAction } from '../../models/cap-theorem/actions.ts';
 import type { settings } from '../../models/cap-theorem/settings.ts';
 import type { CapMoment, Id, Key } from './cap-theorem.types.ts';
 import { valueName } from '../../story/text/node-names.ts';
+import { drawHandicaps } from '../../story/picture/handicaps.ts';
+import { freePace, freePlay, requestDefaults } from './cap-theorem.free-play.ts';
 
 type Own = ConceptOf<
   CapConfig,
@@ -48,8 +49,6 @@ const switchVerb = (corner: 'cp' | 'ap'): Own['actions'][number] =>
       state.corner !== corner &&
       state.config.choose === (hasCuts(state) ? state.corner : corner),
   });
-
-const shownKey = (state: CapState) => ({ key: keyShown(state) });
 
 const actions: Own['actions'] = [
   switchVerb('cp'),
@@ -81,11 +80,11 @@ const actions: Own['actions'] = [
   cornerVerb('cp'),
   cornerVerb('ap'),
   cornerVerb('ca'),
-  { action: 'read', label: 'action.read', needs: 'node', defaults: shownKey },
+  { action: 'read', label: 'action.read', needs: 'node', defaults: requestDefaults },
   {
     action: 'write',
     label: 'action.write',
-    defaults: shownKey,
+    defaults: requestDefaults,
     needs: 'text',
     input: { argument: 'value', example: 'cap-theorem.write-example' },
   },
@@ -149,16 +148,6 @@ function legend({ text }: CapMoment): ReturnType<Own['legend']> {
   ];
 }
 
-/** Background traffic would bring keys of its own, so the idle clients in the picture read the story's key instead. */
-function freePlay({ state }: CapMoment) {
-  if (state.config.readRate > 0) return [];
-  const busy = [...state.outstanding.values()].map(({ node }) => node);
-  const anchors = new Set(state.clients.filter(({ id }) => id === 'c1' || id === 'c3').map(({ anchor }) => anchor));
-  return [...anchors]
-    .filter((node) => !busy.includes(node))
-    .map((target) => ({ action: 'read', target, args: shownKey(state) }));
-}
-
 export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
@@ -166,9 +155,13 @@ export const concept: Own = {
   model: capTheorem(),
   actions,
   freePlay,
+  freePace,
   events: new Map([...Object.entries(events), ...faultEvents(say, ['crash', 'recover', 'slow'])]),
   legend,
-  drawLive,
+  drawLive(moment, picture, layout) {
+    drawLive(moment, picture, layout);
+    drawHandicaps('cap-theorem', moment, picture, (id) => moment.state.replicas.get(id)?.clockOffsetUs);
+  },
   following,
   facts,
   sentence,

@@ -68,7 +68,7 @@ function inspectCopy(moment: CapMoment, replica: Replica): Inspection<CapTheorem
     actions: !up
       ? ['recover', 'wipe']
       : frozen
-        ? ['thaw', 'crash']
+        ? ['thaw', 'crash', 'wipe']
         : ['read', 'write', 'crash', 'freeze', 'slow', 'skew', 'wipe'],
   };
 }

@@ -9,36 +9,87 @@ import { allOf } from '../../story/text/lists.ts';
 import { keyName, valueName } from '../../story/text/node-names.ts';
 import type { CapMoment, Id, Key } from './cap-theorem.types.ts';
 import { consistencyOf } from '../../models/kernel/history-state.ts';
+import { isEarlier } from '../../story/reader-actions.ts';
+import { latest } from '../../story/picture/answers.ts';
+import { agreedCopy, recentFailure, settledSentence } from './cap-theorem.present.ts';
 
 const isConsistent = ({ history }: CapState): boolean => history.first === null;
 const isUndecided = ({ history }: CapState): boolean => consistencyOf(history) === null;
 const isAvailable = ({ stats: { live } }: CapState): boolean => live.answered === live.asked;
 
-export function facts({ state, text }: CapMoment): readonly Fact[] {
+const lampOf = (holds: boolean) => (holds ? 'lamp-lit' : 'lamp-dark');
+
+/** The running nodes that cannot reach a quorum. */
+function shortOfQuorum(state: CapState): readonly Replica[] {
+  const { read, write } = neededFor(state);
+  return [...state.replicas.values()].filter(
+    (each) => isRunning(each) && reachOf(state, each.id) < Math.max(read, write),
+  );
+}
+
+/** Whether writes were lost, and the reader has changed nothing since. */
+const hasNewLoss = (moment: CapMoment): boolean =>
+  moment.state.stats.lostWrites > 0 &&
+  !isEarlier(
+    moment,
+    latest(moment, ['cap.resolved', 'fault.wipe'], ({ data }) => Boolean(data['lost'])),
+  );
+
+function consistentFact({ state, text, readerActions }: CapMoment): Fact {
+  const label = text('cap-theorem.holds.c');
+  if (isUndecided(state)) return { label, value: text('cap-theorem.undecided') };
+  if (!isConsistent(state))
+    return {
+      label,
+      value: text(`cap-theorem.${readerActions && agreedCopy(state) ? 'not-always' : 'no'}`),
+      role: lampOf(false),
+    };
+  if (state.stats.live.asked === 0) return { label, value: '–' };
+
+  const isPromised = state.replicas.size === 1 || isLinearizable(state) || (state.corner === 'ca' && !hasCuts(state));
+  return { label, value: text(`cap-theorem.${readerActions && !isPromised ? 'so-far' : 'yes'}`), role: lampOf(true) };
+}
+
+function availableFact({ state, text, readerActions }: CapMoment): Fact {
   const { live } = state.stats;
-  const yesNo = (is: boolean): string => text(is ? 'cap-theorem.yes' : 'cap-theorem.no');
-  const lampOf = (is: boolean) => (is ? 'lamp-lit' : 'lamp-dark');
-  const { latencyP50, staleReads, lostWrites } = readoutsOf(state);
+  const label = text('cap-theorem.holds.a');
+  // CAP asks only running nodes to answer, but a "yes" beside a dead store would mislead.
+  if (live.asked === 0 || ![...state.replicas.values()].some(isRunning)) return { label, value: '–' };
+
+  const rejects = readerActions && state.corner === 'cp' && shortOfQuorum(state).length > 0;
+  const verdict = rejects ? 'no' : isAvailable(state) ? 'yes' : hasCuts(state) && !readerActions ? 'no' : 'not-always';
+  return {
+    label,
+    value: text(`cap-theorem.${verdict}`),
+    role: lampOf(verdict === 'yes'),
+    note: rejects && isAvailable(state) ? '' : text('cap-theorem.answered-of', { ...live }),
+  };
+}
+
+/** A median would take minutes to follow a reader's change, so they get the latency of the latest answer since then. */
+function latencyOf(moment: CapMoment): number | null {
+  if (!moment.readerActions) return readoutsOf(moment.state).latencyP50;
+  const answer = moment.last?.('cap.response');
+  const ms = Number(answer?.data['latency']);
+  return answer && !isEarlier(moment, { timeUs: answer.timeUs - Math.round(1000 * ms) }) ? ms : null;
+}
+
+export function facts(moment: CapMoment): readonly Fact[] {
+  const { state, text } = moment;
+  const { staleReads } = state.history;
+  const { lostWrites } = state.stats;
+  const latency = latencyOf(moment);
+  const lost = hasNewLoss(moment) ? 'lost-writes' : 'lost-earlier';
   return [
-    isUndecided(state)
-      ? { label: text('cap-theorem.holds.c'), value: text('cap-theorem.undecided') }
-      : { label: text('cap-theorem.holds.c'), value: yesNo(isConsistent(state)), role: lampOf(isConsistent(state)) },
-    // CAP asks only running nodes to answer, but a "yes" beside a dead store would mislead.
-    ![...state.replicas.values()].some(isRunning)
-      ? { label: text('cap-theorem.holds.a'), value: '–' }
-      : {
-          label: text('cap-theorem.holds.a'),
-          value: isAvailable(state) || hasCuts(state) ? yesNo(isAvailable(state)) : text('cap-theorem.not-always'),
-          role: lampOf(isAvailable(state)),
-          note: live.asked === 0 ? '' : text('cap-theorem.answered-of', { ...live }),
-        },
+    consistentFact(moment),
+    availableFact(moment),
     {
       label: text('cap-theorem.latency'),
-      value: latencyP50 === null ? '–' : text('cap-theorem.ms', { ms: Math.round(latencyP50) }),
+      value: latency === null ? '–' : text('cap-theorem.ms', { ms: Math.round(latency) }),
       note: staleReads === 0 ? '' : text('cap-theorem.stale-count', { count: staleReads }),
     },
     ...(lostWrites > 0
-      ? [{ label: text('cap-theorem.lost-writes'), value: String(lostWrites), role: 'fail' as const }]
+      ? [{ label: text(`cap-theorem.${lost}`), value: String(lostWrites), role: 'fail' as const }]
       : []),
   ];
 }
@@ -86,8 +137,7 @@ function refusalSentence(moment: CapMoment, short: readonly Replica[]): Sentence
 
 function cpSentence(moment: CapMoment, running: readonly Replica[]): Sentence {
   const { state } = moment;
-  const { read, write } = neededFor(state);
-  const short = running.filter(({ id }) => reachOf(state, id) < Math.max(read, write));
+  const short = shortOfQuorum(state);
   if (short.length > 0) return refusalSentence(moment, short);
   const sides = state.network.groups;
   if (!meetsWrites(state))
@@ -123,9 +173,9 @@ function lostSentence({ state, text, last }: CapMoment): Sentence {
 
 function apSentence(moment: CapMoment): Sentence {
   const { state, text } = moment;
-  const { live, unanswered, lostWrites } = state.stats;
+  const { live, unanswered } = state.stats;
   const last = unanswered.at(-1);
-  if (!isAvailable(state) && last !== undefined)
+  if (!isAvailable(state) && last !== undefined && !moment.readerActions)
     return {
       strong: text('cap-theorem.ap-unanswered', { count: live.asked - live.answered, asked: live.asked }),
       rest: text('cap-theorem.ap-unanswered-rest', { reason: text(reasonKey(last)) }),
@@ -135,7 +185,7 @@ function apSentence(moment: CapMoment): Sentence {
     const key = isConsistent(state) ? 'silent' : stale > 0 ? 'stale' : 'parted';
     return { strong: text(`cap-theorem.ap-${key}`), rest: text(`cap-theorem.ap-${key}-rest`, { stale }) };
   }
-  if (lostWrites > 0) return lostSentence(moment);
+  if (hasNewLoss(moment)) return lostSentence(moment);
   const isAlone = state.readQuorum === 1 && state.writeQuorum === 1;
   return quorumSentence(moment, isAlone ? 'whole.ap' : 'ap-waits', isAlone ? 'whole-rest.ap' : 'ap-waits-rest');
 }
@@ -154,12 +204,21 @@ function caSentence(moment: CapMoment, running: readonly Replica[]): Sentence {
     };
   }
   if (silent.length > 0) return { strong: text('cap-theorem.ca-disagree'), rest: text('cap-theorem.ca-disagree-rest') };
-  if (state.stats.lostWrites > 0) return lostSentence(moment);
+  if (hasNewLoss(moment)) return lostSentence(moment);
   return quorumSentence(moment, 'whole.ca', 'whole-rest.ca');
 }
 
 /** Describes the current state and its cause. */
 export function sentence(moment: CapMoment): Sentence {
+  const { state, text, name, readerActions } = moment;
+  // Without a quorum, the usual sentence explains the failures.
+  const failure =
+    readerActions && (state.corner !== 'cp' || shortOfQuorum(state).length === 0) && recentFailure(moment);
+  if (!failure) return settledSentence(moment, cornerSentence(moment));
+  return { strong: text('cap-theorem.failed', { name: name(failure.node!) }), rest: text('cap-theorem.too-slow') };
+}
+
+function cornerSentence(moment: CapMoment): Sentence {
   const { state, text } = moment;
   const running = [...state.replicas.values()].filter(isRunning);
   if (running.length === 0)

@@ -23,6 +23,9 @@ import type { NetworkPartitionAction } from '../../models/network-partition/acti
 import type { settings } from '../../models/network-partition/settings.ts';
 import type { PartitionMoment, Id } from './network-partition.types.ts';
 import { valueName } from '../../story/text/node-names.ts';
+import { drawHandicaps } from '../../story/picture/handicaps.ts';
+import { freePace, freePlay } from './network-partition.free-play.ts';
+import { latestChange } from '../../story/reader-actions.ts';
 
 type Own = ConceptOf<
   PartitionConfig,
@@ -91,7 +94,7 @@ const actions: Own['actions'] = [
   {
     action: 'skew',
     label: 'action.skew',
-    needs: 'text',
+    needs: 'node',
     input: { argument: 'by', example: 'network-partition.skew-example' },
   },
   ...faultActions('wipe', 'drop', 'delay'),
@@ -173,10 +176,15 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: networkPartition(),
   actions,
-  freePlay: ({ state }) =>
-    state.config.writeRate > 0 ? [] : [{ action: 'set', args: { name: 'writeRate', value: 0.5 } }],
+  freePlay,
+  freePace,
+  // The timeout sets how often heartbeats are sent, and only the whole picture shows them beside the clients.
+  freePicture: (moment) => (latestChange(moment)?.args?.['name'] === 'detectTimeout' ? 'whole' : undefined),
   events: new Map([...Object.entries(events), ...faultEvents(say, ['crash', 'freeze', 'slow'])]),
-  drawLive: drawMessages,
+  drawLive(moment, picture, layout) {
+    drawMessages(moment, picture, layout);
+    drawHandicaps('network-partition', moment, picture, (id) => moment.state.nodes.get(id)?.offsetUs);
+  },
   following,
   legend,
   facts,

@@ -60,7 +60,7 @@ function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection<N
     actions: !node.up
       ? ['recover', 'wipe']
       : node.frozen
-        ? ['thaw', 'crash']
+        ? ['thaw', 'fence', 'crash', 'wipe']
         : [
             'write',
             ...(node.volatile.role === 'primary' ? [] : [takeOver]),

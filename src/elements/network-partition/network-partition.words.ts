@@ -13,10 +13,12 @@ import { allOf } from '../../story/text/lists.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { keyShown } from './drawing/tiles.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
+import { isEarlier, latestChange } from '../../story/reader-actions.ts';
 
 const nodesOf = ({ nodes }: PartitionState): readonly PartitionNode[] => [...nodes.values()];
 
-export function facts({ state, text }: PartitionMoment): readonly Fact[] {
+export function facts(moment: PartitionMoment): readonly Fact[] {
+  const { state, text, readerActions } = moment;
   const { conflicts, lostUpdates, tokensRefused } = state.stats;
   const primaries = primariesOf(state).length;
   return [
@@ -29,12 +31,14 @@ export function facts({ state, text }: PartitionMoment): readonly Fact[] {
     state.config.policy === 'fencing-token'
       ? { label: text('network-partition.tokens-refused'), value: text('{tokensRefused}', { tokensRefused }) }
       : {
-          label: text('network-partition.conflicts'),
+          label: text(`network-partition.${readerActions ? 'conflicts-so-far' : 'conflicts'}`),
           value: text('{conflicts}', { conflicts }),
           role: conflicts > 0 ? 'warn' : 'text',
         },
     {
-      label: text('network-partition.lost'),
+      label: text(
+        `network-partition.${lostUpdates > 0 && isEarlier(moment, latestLoss(moment)) ? 'lost-earlier' : 'lost'}`,
+      ),
       value: text('{lostUpdates}', { lostUpdates }),
       role: lostUpdates > 0 ? 'fail' : 'text',
     },
@@ -127,10 +131,13 @@ function countGone(state: PartitionState): number {
 /** The number of writes that a wipe or a merge lost. */
 const lostIn = ({ data: { lost } }: ModelEvent): number => (Array.isArray(lost) ? lost.length : Number(lost));
 
+const latestLoss = (moment: PartitionMoment): ModelEvent | undefined =>
+  latest(moment, ['fault.wipe', 'partition.merge'], (event) => lostIn(event) > 0);
+
 /** The sentence for lost writes, with the cause of the latest loss if the run still remembers it. */
 function lostSentence(moment: PartitionMoment, count: number): Sentence {
   const { text } = moment;
-  const loss = latest(moment, ['fault.wipe', 'partition.merge'], (event) => lostIn(event) > 0);
+  const loss = latestLoss(moment);
   return {
     strong: text(`network-partition.lost-${count === 1 ? 'one' : 'several'}`, { count }),
     rest: loss
@@ -153,12 +160,27 @@ function healedSentence(moment: PartitionMoment, running: readonly PartitionNode
       rest: text('network-partition.undecided-rest', { count: siblings, key: keyName(moment.name, key ?? '') }),
     };
   const gone = countGone(state);
-  if (gone > 0) return lostSentence(moment, gone);
+  if (gone > 0 && !isEarlier(moment, latestLoss(moment))) return lostSentence(moment, gone);
   const isJoined =
     state.config.resolve === 'crdt' &&
     (last?.('partition.merge') ?? null) !== null &&
+    !isEarlier(moment, last?.('partition.merge')) &&
     new Set(running.map(({ durable }) => clockText(durable.store.context))).size === 1;
   return isJoined ? { strong: text('network-partition.joined'), rest: text('network-partition.joined-rest') } : null;
+}
+
+/** The sentence for a service that the policy needs, once a reader finds it down. */
+function outageSentence({ state, text, name, readerActions }: PartitionMoment): Sentence | null {
+  const { config, fencer, lock, storage } = state;
+  const id =
+    config.policy === 'fencing-token'
+      ? (!storage.up && 's1') || (!lock.up && 'l1')
+      : config.policy === 'stonith' && !fencer.up && 'f1';
+  if (!readerActions || !id) return null;
+  return {
+    strong: text('network-partition.service-down', { name: name(id) }),
+    rest: text(`network-partition.service-down.${id}`),
+  };
 }
 
 /** Describes the current state and its cause. */
@@ -172,6 +194,8 @@ export function sentence(moment: PartitionMoment): Sentence {
       strong: text(nodes.some(({ up }) => up) ? 'network-partition.none-runs' : 'network-partition.all-down'),
       rest: text('network-partition.all-down-rest'),
     };
+  const outage = outageSentence(moment);
+  if (outage) return outage;
   if (policy === 'fencing-token') return tokenSentence(moment);
   const able = nodes.filter((node) => canAccept(state, node));
   if (able.length > 1) return splitSentence(moment, able);
@@ -206,7 +230,10 @@ export function sentence(moment: PartitionMoment): Sentence {
   return isHeard
     ? {
         strong: text('network-partition.whole', { name: name(one.id) }),
-        rest: text(`network-partition.whole-rest.${policy}`),
+        rest:
+          latestChange(moment)?.args?.['name'] === 'detectTimeout'
+            ? text('network-partition.timeout-rest', { ms: Math.round(detectTimeoutUs / 1000) })
+            : text(`network-partition.whole-rest.${policy}`),
       }
     : partedSentence(moment, running, one, policy);
 }

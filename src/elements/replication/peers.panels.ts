@@ -95,7 +95,16 @@ function inspectPeer(moment: PeersMoment, peer: Peer): Inspection<ReplicationAct
     actions: !peer.up
       ? ['recover', 'wipe']
       : peer.frozen
-        ? ['thaw', 'crash']
-        : ['write', 'read', 'crash', 'freeze', 'slow', 'skew', 'cut'],
+        ? ['thaw', 'crash', 'wipe']
+        : [
+            'write',
+            'read',
+            'crash',
+            'freeze',
+            'slow',
+            'skew',
+            'wipe',
+            ...(reachOfPeer(state, peer) > 1 ? (['cut'] as const) : []),
+          ],
   };
 }

@@ -13,8 +13,11 @@ import { allOf } from '../../story/text/lists.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import type { PeersMoment } from './replication.types.ts';
 import { valueOf } from '../../models/replication/peers/versions.ts';
-import { dataBreaches, troubleFact } from './replication.words.ts';
+import { dataBreaches, isLatencyEarlier, troubleFact } from './replication.words.ts';
 import { valueWords } from './values.ts';
+import { isEarlier, latestChange } from '../../story/reader-actions.ts';
+import { eventsOf } from '../../story/past-events.ts';
+import { latest } from '../../story/picture/answers.ts';
 
 /** How long a lost write is reported, in simulated µs. */
 const LOSS_SHOWN_US = 1_000_000;
@@ -32,20 +35,30 @@ export function subtitle({ state, text }: Pick<PeersMoment, 'state' | 'text'>): 
   });
 }
 
-export function facts({ state, text }: PeersMoment): readonly Fact[] {
-  const { conflicts, lostInAll, staleReads, reads, writeLatencyP50 } = peerReadouts(state);
-  const stale = {
-    ...troubleFact(text, 'stale-reads', staleReads),
-    note: text('replication.of-reads', { count: reads }),
+const isLossEarlier = (moment: PeersMoment): boolean =>
+  isEarlier(moment, latest(moment, ['replication.discarded', 'fault.wipe']));
+
+/** Counts from the reader's latest setting, so that other quorums are not blamed for earlier reads. */
+function staleFact(moment: PeersMoment): Fact {
+  const { state, text } = moment;
+  const set = latestChange(moment, ({ action }) => action === 'set');
+  const reads = set && eventsOf(moment, 'replication.answer').filter(({ timeUs }) => timeUs >= set.timeUs);
+  return {
+    ...troubleFact(text, 'stale-reads', reads?.filter(({ data }) => data['stale']).length ?? state.stats.staleReads),
+    note: text('replication.of-reads', { count: reads?.length ?? state.stats.reads }),
   };
+}
+
+export function facts(moment: PeersMoment): readonly Fact[] {
+  const { state, text, readerActions } = moment;
+  const { conflicts, lostInAll, writeLatencyP50 } = peerReadouts(state);
+  const conflict = troubleFact(text, readerActions ? 'conflicts-so-far' : 'conflicts', conflicts);
+  const lost = troubleFact(text, lostInAll > 0 && isLossEarlier(moment) ? 'lost-earlier' : 'lost-writes', lostInAll);
+  const isKnown = writeLatencyP50 !== null && !isLatencyEarlier(moment, 'replication.agreed');
+  const ms = readerActions ? state.stats.latenciesUs.at(-1)! / 1000 : writeLatencyP50;
   return [
-    ...(state.config.mode === 'leaderless'
-      ? [stale, troubleFact(text, 'conflicts', conflicts)]
-      : [troubleFact(text, 'conflicts', conflicts), troubleFact(text, 'lost-writes', lostInAll)]),
-    {
-      label: text('replication.p50'),
-      value: writeLatencyP50 === null ? '–' : text('replication.ms', { ms: Math.round(writeLatencyP50) }),
-    },
+    ...(state.config.mode === 'leaderless' ? [staleFact(moment), conflict] : [conflict, lost]),
+    { label: text('replication.p50'), value: isKnown ? text('replication.ms', { ms: Math.round(ms!) }) : '–' },
   ];
 }
 
@@ -63,7 +76,9 @@ function cutSentence({ state, text, name }: PeersMoment, running: readonly Peer[
 }
 
 /** The sentence for a confirmed write that recently lost to a concurrent one. */
-function lostSentence({ state, text, name, last, nowUs }: PeersMoment): Sentence | null {
+function lostSentence(moment: PeersMoment): Sentence | null {
+  const { state, text, name, last, nowUs } = moment;
+  if (isLossEarlier(moment)) return null;
   const event = last?.('replication.discarded');
   if (!event || state.stats.lost === 0 || event.data['confirmed'] !== true || nowUs - event.timeUs > LOSS_SHOWN_US)
     return null;
@@ -125,11 +140,13 @@ export function sentence(moment: PeersMoment): Sentence {
   const behind = behindSentence(moment, running);
   if (behind !== null) return behind;
   const { lost: count } = state.stats;
-  if (count > 0)
+  if (count > 0 && !isLossEarlier(moment))
     return { strong: text('replication.lost-so-far', { count }), rest: text('replication.peers.level-remaining') };
   const how = servers === 1 ? 'alone' : mode === 'leaderless' ? 'level-quorums' : 'level-leaders';
   return {
-    strong: text(haveSeenAll(state, running) ? 'replication.peers.level' : 'replication.peers.level-remaining'),
+    strong: text(
+      count === 0 && haveSeenAll(state, running) ? 'replication.peers.level' : 'replication.peers.level-remaining',
+    ),
     rest: text(`replication.peers.${how}`, { read, write, servers }),
   };
 }

@@ -27,6 +27,9 @@ import type { ReplicationAction } from '../../models/replication/actions.ts';
 import type { settings } from '../../models/replication/settings.ts';
 import type { Id, Key, PeersMoment, ReplicationMoment } from './replication.types.ts';
 import { valueWords } from './values.ts';
+import { drawHandicaps } from '../../story/picture/handicaps.ts';
+import { freePace, freePlay } from './replication.free-play.ts';
+import { valueOf } from '../../models/replication/peers/versions.ts';
 
 type Own = ConceptOf<
   StrategyConfig,
@@ -128,6 +131,13 @@ const say = eventSentences<Id>('replication', {
 const sayWithValue = (what: 'write' | 'read' | 'stale-read') =>
   say(({ data }) => ('key' in data ? `${what}-value` : what));
 
+/** The request that a peer has just taken. */
+function latestOfPeers(state: StrategyState) {
+  if (!isPeers(state)) return null;
+  const [request] = [...state.peers.values()].flatMap(({ requests }) => requests.get(state.nextRequest - 1) ?? []);
+  return request ? { op: request.op, key: request.key, value: request.version && valueOf(request.version) } : null;
+}
+
 const events: EventTable<Own> = {
   'replication.write': { say: sayWithValue('write') },
   'replication.ship': { say: say('ship') },
@@ -152,7 +162,7 @@ const events: EventTable<Own> = {
   },
   'replication.lag': { say: say(({ data }) => (data['entries'] === 0 ? 'caught-up' : 'lag')) },
   'replication.read': { answers: ['read'], say: sayWithValue('read') },
-  'replication.stale-read': { say: sayWithValue('stale-read') },
+  'replication.stale-read': { answers: ['read'], say: sayWithValue('stale-read') },
   'replication.failover': {
     milestone: true,
     tick: 'primary',
@@ -163,9 +173,18 @@ const events: EventTable<Own> = {
   'replication.fence': { tick: 'warn', say: say('fence') },
   'replication.rewind': { tick: 'replica', say: say('rewind') },
   'replication.taken': { say: say('taken') },
-  'replication.agreed': { say: say(({ data }) => (data['acks'] === 1 ? 'agreed-alone' : 'agreed')) },
-  'replication.answer': { say: say(({ data }) => (data['stale'] === true ? 'answer-stale' : 'answer')) },
+  'replication.agreed': {
+    answers: ['write'],
+    say: say(({ data }) => (data['acks'] === 1 ? 'agreed-alone' : 'agreed')),
+  },
+  'replication.answer': {
+    answers: ['read'],
+    identify: () => ({ own: true }),
+    say: say(({ data }) => (data['stale'] === true ? 'answer-stale' : 'answer')),
+  },
   'replication.refused': {
+    answers: ['read', 'write'],
+    identify: latestOfPeers,
     milestone: true,
     tick: 'warn',
     say: say(({ data }) => `refused-${data['op'] as Key<'say.refused-'>}`),
@@ -207,8 +226,8 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: strategies(),
   configure: strategyConfig,
-  freePlay: ({ state }) =>
-    state.config.writeRate === 0 ? [{ action: 'set', args: { name: 'writeRate', value: 2 } }] : [],
+  freePlay,
+  freePace,
   following,
   // The first picture never shows peers, so it does not load their drawing.
   pictures: Object.fromEntries(
@@ -217,7 +236,10 @@ export const concept: Own = {
       { ...spec, draw: byKind(spec.draw, name === 'outcomes' ? drawOutcomes : drawPeers) },
     ]),
   ) as Own['pictures'],
-  drawLive: byKind(drawMessages, () => {}),
+  drawLive(moment, picture, layout) {
+    byKind(drawMessages, () => {})(moment, picture, layout);
+    drawHandicaps('replication', moment, picture, (id) => all(moment.state).find((each) => each.id === id)?.skewUs);
+  },
   subtitle: byKind(subtitle, peers.subtitle),
   nodes: (state) => all(state).map(({ id }) => id),
   actions,

@@ -1,18 +1,19 @@
 /** Inspector details for a server, message, record, link or the client. */
-import { findEnvelope, inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
+import { findEnvelope, inFlightBetween, isCut, isSevered } from '../../models/kernel/network-state.ts';
 import { lagOf } from '../../models/replication/lag.ts';
 import { endOf, lastTimeline, recordAt } from '../../models/replication/log.ts';
-import type { Server } from '../../models/replication/state.ts';
-import { clientId } from '../../models/replication/state.ts';
+import type { ReplicationState, Server } from '../../models/replication/state.ts';
+import { clientId, currentPrimary } from '../../models/replication/state.ts';
 import type { Inspection } from '../../story/concept.ts';
 import type { Field } from '../../story/text/format.ts';
-import { divergent, isDeposed, ownUpTo, statusOf } from './lanes.ts';
+import { divergent, ownUpTo, statusOf } from './lanes.ts';
 import { carried } from './message-sentence.ts';
 import { inMs, ruleWords } from './replication.words.ts';
 import type { ReplicationAction } from '../../models/replication/actions.ts';
 import type { Key, ReplicationMoment } from './replication.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { entryWords, valuesOn, valueWords } from './values.ts';
+import { needsRejoin } from '../../models/replication/failover.ts';
 
 export function inspect(moment: ReplicationMoment, kind: string, id: string): Inspection<ReplicationAction> | null {
   if (kind === 'message') return inspectMessage(moment, id);
@@ -33,7 +34,6 @@ const fieldOf =
 function inspectServer(moment: ReplicationMoment, server: Server): Inspection<ReplicationAction> {
   const { state, text, name, nowUs } = moment;
   const field = fieldOf(moment);
-  const isPrimary = server.role === 'primary';
   const { entries, ms } = lagOf(state, server, nowUs);
   const tail = divergent(state, server);
   return {
@@ -65,14 +65,19 @@ function inspectServer(moment: ReplicationMoment, server: Server): Inspection<Re
         value: text('replication.value.acked', { ...acked }),
       })),
     ],
-    actions: actionsOn(server, isPrimary, server.diverged || isDeposed(state, server)),
+    actions: actionsOn(state, server),
   };
 }
 
-function actionsOn({ up, frozen }: Server, isPrimary: boolean, parted: boolean): readonly ReplicationAction[] {
+function actionsOn(state: ReplicationState, server: Server): readonly ReplicationAction[] {
+  const { id, up, frozen, role, upstream } = server;
   if (!up) return ['recover', 'wipe'];
-  if (frozen) return ['thaw', 'crash'];
-  const own: ReplicationAction[] = parted ? ['rejoin'] : isPrimary ? [] : ['promote', 'follow'];
+  if (frozen) return ['thaw', 'crash', 'wipe'];
+
+  const own: ReplicationAction[] = [role === 'primary' ? 'write' : 'promote'];
+  const reachesPrimary = currentPrimary(state)?.frozen === false && !isSevered(state, id, state.primary);
+  if (reachesPrimary && needsRejoin({ state }, server)) own.unshift('rejoin');
+  if (role === 'standby' && id !== state.primary && upstream !== state.primary) own.push('follow');
   return [...own, 'read', 'crash', 'freeze', 'slow', 'skew', 'wipe'];
 }
 

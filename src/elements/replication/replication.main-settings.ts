@@ -6,7 +6,8 @@ import type { AnyMoment, Id, PeersMoment, ReplicationMoment } from './replicatio
 /** Where the replicas are at different distances, the slider starts at the farthest, and shows the range. */
 function latency({ state, text }: AnyMoment): MainSetting<Id> {
   const all = state.config.latencyUs.map((us) => us / 1000);
-  const [least, value] = [Math.min(...all), Math.max(...all)];
+  const least = Math.min(...all);
+  const value = Math.max(...all);
   return {
     name: 'latency',
     label: 'replication.main.latency',

@@ -5,13 +5,14 @@ import { nextPrimary, readoutsOf } from '../../models/replication/readouts.ts';
 import { endOf, recordsAfter } from '../../models/replication/log.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
 import { confirmedAfter, sharedUpTo, standbysOf } from '../../models/replication/state.ts';
-import { latencyQuantile } from '../../models/replication/stats.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { atRiskRange, isDeposed, isOver } from './lanes.ts';
-import type { Key, ReplicationMoment } from './replication.types.ts';
+import type { AnyMoment, Key, ReplicationMoment } from './replication.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { isRead, latestRequest, recordWords, valueWords } from './values.ts';
+import { isEarlier, latestChange } from '../../story/reader-actions.ts';
+import { hasCuts } from '../../models/kernel/network-state.ts';
 
 /** How long the status sentence describes a fenced primary. */
 const fencedShownUs = 600_000;
@@ -69,18 +70,41 @@ export const troubleFact = (text: ReplicationMoment['text'], key: Key<''>, count
   ...(count > 0 && { role: 'fail' }),
 });
 
+/** Whether the latest confirmation is of a write from before the reader's latest change. */
+export function isLatencyEarlier(moment: AnyMoment, type: string): boolean {
+  const event = moment.last?.(type);
+  return isEarlier(moment, event && { timeUs: event.timeUs - Math.round(1000 * Number(event.data['latency'])) });
+}
+
+/** The latency of the latest write. A median would describe the previous mode long after a change. */
+function latencyWords(moment: ReplicationMoment): string {
+  const { state, text, nowUs, readerActions } = moment;
+  const { latenciesUs, nextLatency } = state.stats;
+  const latency = latenciesUs.at(nextLatency - 1);
+  const [oldest] = primaryOf(state).waiting;
+  if (readerActions && oldest?.blocked)
+    return text('replication.over-ms', { ms: Math.floor((nowUs - oldest.atUs) / 10_000) * 10 });
+  if (latency === undefined || isLatencyEarlier(moment, 'replication.confirm')) return '–';
+  return text('replication.ms', { ms: inMs(latency) });
+}
+
+/** Whether the writes were lost before the reader's latest change, which must not seem to be the cause. */
+const isLossEarlier = (moment: ReplicationMoment): boolean =>
+  [...moment.state.servers.values()].every(({ deposedAcks }) => deposedAcks === 0) &&
+  isEarlier(
+    moment,
+    moment.last?.('replication.failover', ({ data }) => data['lost'] !== 0),
+  );
+
 export function facts(moment: ReplicationMoment): readonly Fact[] {
   const { state, text } = moment;
   const risk = atRisk(state);
-  const latency = latencyQuantile(state.stats, 0.5);
+  const lost = isLossEarlier(moment) ? 'lost-earlier' : 'lost-writes';
   return [
     { ...troubleFact(text, 'rpo', risk), note: text(risk === 1 ? 'replication.write' : 'replication.writes') },
-    {
-      label: text('replication.p50'),
-      value: latency === null ? '–' : text('replication.ms', { ms: inMs(latency) }),
-    },
+    { label: text('replication.p50'), value: latencyWords(moment) },
     lagFact(moment),
-    ...(lostInAll(state) > 0 ? [troubleFact(text, 'lost-writes', lostInAll(state))] : []),
+    ...(lostInAll(state) > 0 ? [troubleFact(text, lost, lostInAll(state))] : []),
   ];
 }
 
@@ -126,7 +150,8 @@ function downSentence({ state, text, name, nowUs }: ReplicationMoment): Sentence
 }
 
 /** The sentence for the aftermath of a failover, until the old primary rejoins. Null if there is nothing to report. */
-function afterFailover({ state, text, name, last, nowUs }: ReplicationMoment): Sentence | null {
+function afterFailover(moment: ReplicationMoment): Sentence | null {
+  const { state, text, name, last, nowUs } = moment;
   const servers = [...state.servers.values()];
   const values = { primary: name(state.primary), count: state.stats.lastLost ?? 0 };
   const old = servers.find((server) => server.up && isDeposed(state, server));
@@ -141,7 +166,11 @@ function afterFailover({ state, text, name, last, nowUs }: ReplicationMoment): S
       strong: text('replication.parted', { old: name(parted.id) }),
       rest: text('replication.parted-rest', { ...values, old: name(parted.id) }),
     };
-  if (values.count > 0 && servers.some((server) => isDeposed(state, server) || server.fenced)) {
+  if (
+    values.count > 0 &&
+    !isLossEarlier(moment) &&
+    servers.some((server) => isDeposed(state, server) || server.fenced)
+  ) {
     const { held = 0, holders = '' } = last?.('replication.failover')?.data ?? {};
     const strong = text(values.count === 1 ? 'replication.gone-one' : 'replication.gone', values);
     if (Number(held) === 0)
@@ -207,6 +236,28 @@ export function sentence(moment: ReplicationMoment): Sentence {
   };
 }
 
+/**
+ * Explains the reader's settings while writes flow through a healthy system. A sentence about each write would change
+ * too fast to read.
+ */
+function steadySentence(moment: ReplicationMoment): Sentence | null {
+  const { state, text, readerActions, mode } = moment;
+  const { writeRate, readFrom, failover, failoverAfterUs } = state.config;
+  const isHealthy = !hasCuts(state) && [...state.servers.values()].every(({ up, frozen }) => up && !frozen);
+  if (!readerActions || mode === 'figure' || writeRate === 0 || !isHealthy) return null;
+
+  const strong = text('replication.waits-rest-remaining', { rule: ruleWords(moment) });
+  const setting = latestChange(moment)?.args?.['name'];
+  if (setting === 'failover')
+    return { strong, rest: text(`replication.fails-over.${failover}`, { ms: inMs(failoverAfterUs) }) };
+  if (setting === 'readFrom')
+    return { strong, rest: text(`replication.reads.${readFrom === 'primary' ? 'primary' : 'replica'}`) };
+  return {
+    strong,
+    rest: text(`replication.${ruleFor(state, primaryOf(state)).count > 0 ? 'round-trip' : 'copies-later'}`),
+  };
+}
+
 function systemSentence(moment: ReplicationMoment): Sentence {
   const { state, text, name } = moment;
   const primary = primaryOf(state);
@@ -222,6 +273,8 @@ function systemSentence(moment: ReplicationMoment): Sentence {
   if (state.servers.size === 1) return { strong: text('replication.alone'), rest: text('replication.alone-rest') };
   if ([...state.servers.values()].every(({ role }) => role === 'primary'))
     return { strong: text('replication.no-heir', { name: name(primary.id) }), rest: text('replication.no-heir-rest') };
+  const steady = steadySentence(moment);
+  if (steady) return steady;
   const risk = atRiskRange(state);
   if (risk !== null && atRisk(state) > 0)
     return {
@@ -229,7 +282,7 @@ function systemSentence(moment: ReplicationMoment): Sentence {
       rest: text('replication.risk-rest', { writes: range(moment, risk.from, risk.to) }),
     };
   if (primary.waiting.length > 0 && ruleFor(state, primary).count > 0) return waitingSentence(moment, primary);
-  const lost = lostInAll(state);
+  const lost = isLossEarlier(moment) ? 0 : lostInAll(state);
   return {
     strong: lost > 0 ? text('replication.lost-so-far', { count: lost }) : text(qualified(state, 'replication.safe')),
     rest: replicasSentence(moment),

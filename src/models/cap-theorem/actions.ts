@@ -9,7 +9,7 @@ import { hasCuts } from '../kernel/network-state.ts';
 import { done } from '../kernel/refusal.ts';
 import { cutGroups, directions, heal } from '../kernel/network.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
-import { clientFor, request } from './clients.ts';
+import { clientFor, firstClients, request } from './clients.ts';
 import { armHandoff, catchUp } from './node.ts';
 import { refused } from './reasons.ts';
 import type { Rules } from './rules.ts';
@@ -155,13 +155,15 @@ function ask(op: 'read' | 'write'): Verb {
     if (chosen.length > 0 && state.corner === 'ca') return refused('cap-theorem.error.no-quorums', { argument });
     const node = listed[0]!;
     const only = chosen.length > 0 ? quorumWith(state, op, listed) : undefined;
-    const client = clientFor(state, node);
+    const repeats = String(args['repeat']) === 'true';
+    const client = clientFor(state, node, repeats ? firstClients(state) : state.clients);
     if (client === undefined) return refused('cap-theorem.error.unreachable', { node });
     const { key = keys[0], value } = args;
     if (!state.history.keys.has(String(key).slice(0, 16)) && state.history.keys.size >= 16)
       return refused('cap-theorem.error.too-many-keys');
     const text = typeof value === 'string' || typeof value === 'number' ? String(value).slice(0, 64) : null;
     const sent = request(state, client, node, op, String(key).slice(0, 16), text === '' ? null : text, world, only);
+    if (sent && repeats) state.repeatedKey = String(key).slice(0, 16);
     return sent ? done : refused('cap-theorem.error.too-many-requests');
   };
 }

@@ -15,6 +15,7 @@ import { keys } from './state.ts';
 import { countAcknowledged, countEnd, countUnanswered } from './stats.ts';
 import type { Version } from './version.ts';
 import type { World } from './world.ts';
+import { isRunning } from './service.ts';
 
 /** Maximum number of outstanding requests. */
 const OUTSTANDING = 64;
@@ -25,14 +26,24 @@ export function onTick(
   world: World,
 ): void {
   if (state.ticks[data.op] !== data.tick) return;
-  const random = world.random(`${data.op} requests`);
+  if (data.op === 'read' && state.repeatedKey !== undefined) readInTurn(state, state.repeatedKey, world);
+  else requestAtRandom(state, data.op, world);
+  scheduleTick(state, data.op, world);
+}
+
+function readInTurn(state: CapState, key: string, world: World): void {
+  const clients = firstClients(state);
+  const client = clients[state.ticks.read % clients.length]!;
+  request(state, client, nodeFor(state, client), 'read', key, null, world);
+}
+
+function requestAtRandom(state: CapState, op: 'read' | 'write', world: World): void {
+  const random = world.random(`${op} requests`);
   const client = state.clients[random.integer(0, state.clients.length - 1)];
   const key = keys[random.chance(0.75) ? 0 : 1];
-  if (client !== undefined) {
-    const near = reachable(state, client);
-    request(state, client, near[random.integer(0, near.length - 1)] ?? client.anchor, data.op, key, null, world);
-  }
-  scheduleTick(state, data.op, world);
+  if (client === undefined) return;
+  const near = reachable(state, client);
+  request(state, client, near[random.integer(0, near.length - 1)] ?? client.anchor, op, key, null, world);
 }
 
 /** The client's nearby nodes that are on its side of the partition. */
@@ -42,13 +53,21 @@ export function reachable(state: CapState, client: Client): readonly string[] {
 }
 
 /** Picks the client that sends a reader's request to this node. */
-export function clientFor(state: CapState, node: string): Client | undefined {
+export function clientFor(state: CapState, node: string, preferred = state.clients): Client | undefined {
   return (
-    state.clients.find((client) => client.anchor === node) ??
-    state.clients.find((client) => reachable(state, client).includes(node)) ??
+    preferred.find((client) => client.anchor === node) ??
+    preferred.find((client) => reachable(state, client).includes(node)) ??
     state.clients.find((client) => !isCut(state.network, client.id, node))
   );
 }
+
+/** The first of the two clients on each side. */
+export const firstClients = ({ clients }: CapState): readonly Client[] => clients.filter((_, at) => at % 2 === 0);
+
+/** The closest running node that a client can reach, or else its own. */
+export const nodeFor = ({ replicas, network }: CapState, { id, anchor, near }: Client): string =>
+  [anchor, ...near, ...replicas.keys()].find((node) => isRunning(replicas.get(node)!) && !isCut(network, id, node)) ??
+  anchor;
 
 /** Sends a request, or returns false if too many are outstanding. A write's value defaults to the next number. */
 export function request(
@@ -152,7 +171,7 @@ export function onTimeout(state: CapState, id: number, world: World): void {
 function unanswered(state: CapState, outstanding: Outstanding, reason: string, world: World): void {
   const { call, node } = outstanding;
   giveUp(state.history, operationOf(outstanding, call.value, null));
-  if (isAlive(state, outstanding))
+  if (isJudged(state, outstanding))
     countUnanswered(state.stats, {
       request: call.request,
       client: call.client,
@@ -175,13 +194,15 @@ function unanswered(state: CapState, outstanding: Outstanding, reason: string, w
   });
 }
 
-/** Whether the target node has been running ever since the request was sent. */
-function isAlive(state: CapState, { node, sentUs }: Outstanding): boolean {
+/** Whether a request counts for availability: its node has been running ever since it was sent. */
+function isJudged(state: CapState, { node, sentUs }: Outstanding): boolean {
+  // Repeated reads are always in flight, and a rejection by the previous corner must not count against the new one.
+  if (state.repeatedKey !== undefined && sentUs < state.history.sinceUs) return false;
   const replica = state.replicas.get(node);
   return replica !== undefined && replica.up && !replica.frozen && replica.aliveSinceUs <= sentUs;
 }
 
 function end(state: CapState, outstanding: Outstanding, answered: boolean): void {
   state.outstanding.delete(outstanding.call.request);
-  if (isAlive(state, outstanding)) countEnd(state.stats, outstanding.node, answered);
+  if (isJudged(state, outstanding)) countEnd(state.stats, outstanding.node, answered);
 }

@@ -99,6 +99,8 @@ export interface CapState {
   steady: boolean;
   /** Set once a write has left out some replicas, which then need not converge. */
   isPartial?: true;
+  /** Set by a request with `repeat`. The first client on each side then reads this key in turn. */
+  repeatedKey?: string;
   journal: Journal;
   history: History;
   stats: Stats;

@@ -222,8 +222,17 @@ const writeTo: Verb = (call) => {
     clients.find(({ id }) => node !== undefined && sideOf(state, id) === sideOf(state, node.id)) ?? clients[0];
   if (client === undefined) return refused('network-partition.error.no-such-client');
   if (node !== undefined) client.target = node.id;
+  const key = String(args['key'] ?? 'x').slice(0, 16);
+  if (String(args['repeat']) === 'true') {
+    state.repeatedKey = key;
+    // A story numbers its own values, and one that came back would look like a stale value.
+    state.nextValue = Math.max(
+      state.nextValue,
+      clients.reduce((sum, { next }) => sum + next - 1, 1),
+    );
+  }
   const text = String(args['value'] ?? nextValue(state)).slice(0, 64);
-  write(state, client, requestFor(state, String(args['key'] ?? 'x').slice(0, 16), text), world);
+  write(state, client, requestFor(state, key, text), world);
   return done;
 };
 

@@ -29,7 +29,7 @@ export function onClientTick(state: PartitionState, id: string, world: World): v
 /** Generates a random write to one of three keys, suited to the value type. */
 function drawRequest(state: PartitionState, { id }: Client, world: World): Request {
   const random = world.random(`values ${id}`);
-  const key = backgroundKeys[random.integer(0, 2)]!;
+  const key = state.repeatedKey ?? backgroundKeys[random.integer(0, 2)]!;
   const letter = 'abcdef'[random.integer(0, 5)]!;
   const remove = random.chance(0.3);
   const amount = random.integer(1, 3);

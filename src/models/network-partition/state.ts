@@ -141,6 +141,8 @@ export interface PartitionState {
   healDueUs: number;
   /** The next generated write value. */
   nextValue: number;
+  /** Set by a write with `repeat`. Background writes then all go to this key. */
+  repeatedKey?: string;
   stats: Stats;
   witness: Invariants;
   readonly counters: typeof initialCounters;

@@ -1,0 +1,58 @@
+/** What holds in the store now, as opposed to the verdicts on its whole history. */
+import { copiesOf } from '../../models/cap-theorem/readouts.ts';
+import type { CopyView } from '../../models/cap-theorem/readouts.ts';
+import { isRunning, keyShown } from '../../models/cap-theorem/service.ts';
+import type { CapState } from '../../models/cap-theorem/state.ts';
+import type { ModelEvent } from '../../models/kernel/model.ts';
+import { hasCuts } from '../../models/kernel/network-state.ts';
+import type { Sentence } from '../../story/concept.ts';
+import { isEarlier } from '../../story/reader-actions.ts';
+import { valueName } from '../../story/text/node-names.ts';
+import type { CapMoment } from './cap-theorem.types.ts';
+import { copyWords } from './drawing/replicas.ts';
+import { valueOf } from './drawing/stock.ts';
+
+/** A failure describes the present until this many more requests have been sent. */
+const RECENT = 6;
+
+/** The failure of a recent request to a running node, unless the reader has changed the system since it was sent. */
+export function recentFailure(moment: CapMoment): ModelEvent | null | undefined {
+  const { state, last } = moment;
+  const request = state.stats.unanswered.at(-1)?.request ?? -Infinity;
+  const isIts = ({ data }: ModelEvent): boolean => data['request'] === request;
+  if (state.nextRequest - request > RECENT || isEarlier(moment, last?.('cap.request', isIts))) return null;
+  return last?.('cap.refused', isIts);
+}
+
+/** The value in the picture, if the network is whole and all running replicas hold it. */
+export function agreedCopy(state: CapState): CopyView | undefined {
+  const copies = copiesOf(state).filter(
+    ({ key, node }) => key === keyShown(state) && isRunning(state.replicas.get(node)!),
+  );
+  const values = new Set(copies.map(({ versions }) => valueOf(versions)));
+  return !hasCuts(state) && values.size === 1 && copies[0]!.versions.length > 0 ? copies[0] : undefined;
+}
+
+/** After a reader's repair, says which value the replicas have settled on, and why. */
+export function settledSentence(moment: CapMoment, usual: Sentence): Sentence {
+  const { state, text, name, last, readerActions } = moment;
+  const copy = readerActions && state.replicas.size > 1 && agreedCopy(state);
+  if (!copy) return usual;
+
+  const entry = copyWords(moment, copy.key, copy);
+  const resolved = last?.('cap.resolved', ({ data }) => data['key'] === copy.key);
+  const { kept, lost, by } = resolved?.data ?? {};
+  if (lost && kept === valueOf(copy.versions) && (by === 'lww' || by === 'order') && !isEarlier(moment, resolved))
+    return {
+      strong: text('cap-theorem.won', { entry, lost: valueName(name, lost) }),
+      rest: text(`cap-theorem.lost-rest.${by}`),
+    };
+
+  const isRepaired = ['heal', 'recover', 'thaw'].includes(readerActions.at(-1)!.action);
+  const hasSeveral = copy.versions.flatMap(({ writes }) => writes).length > 1;
+  if (!isRepaired && !hasSeveral) return usual;
+  return {
+    strong: text('cap-theorem.agree', { entry }),
+    rest: hasSeveral ? text('cap-theorem.all-kept') : usual.strong,
+  };
+}

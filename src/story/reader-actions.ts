@@ -1,0 +1,30 @@
+/** What the diagrams of stores ask about a reader's actions, to choose their traffic and to describe the present. */
+import type { Action, Command } from '../models/kernel/model.ts';
+import type { Moment } from './concept.ts';
+
+type Played = Pick<Moment<unknown>, 'readerActions'>;
+
+export const isRequest = ({ action }: Action): boolean => action === 'read' || action === 'write';
+
+/** The reader's latest action that matches. By default, that is their latest fault, repair or change of a setting. */
+export const latestChange = (
+  { readerActions = [] }: Played,
+  matches = (each: Command): boolean => !isRequest(each),
+): Command | undefined => readerActions.filter(matches).at(-1);
+
+/** Whether the reader has changed the system since an event, which then says nothing about their experiment. */
+export const isEarlier = (moment: Played, event: { readonly timeUs: number } | null | undefined): boolean =>
+  (event?.timeUs ?? 0) < (latestChange(moment)?.timeUs ?? 0);
+
+export const hasWritten = ({ readerActions = [] }: Played): boolean =>
+  readerActions.some(({ action }) => action === 'write');
+
+/** The action that gives a rate this value, unless it has that value or the reader has chosen another. */
+export function rateChange(moment: Played & { readonly settings: object }, name: string, value: number): Action[] {
+  const isChosen = latestChange(moment, ({ args }) => args?.['name'] === name);
+  return isChosen || Reflect.get(moment.settings, name) === value ? [] : [{ action: 'set', args: { name, value } }];
+}
+
+/** The rate at which a request starts once in so many seconds of playback. */
+export const rateFor = (seconds: number, pace: number): number =>
+  Math.min(50, Number((1000 / (seconds * pace)).toPrecision(2)));
