@@ -38,7 +38,7 @@ export interface ListedAction<State = unknown, Name extends string = string, Id 
   /** The arguments that a reader's action gets if it does not give them, such as the key that the picture shows. */
   defaults?(state: State): ActionArguments;
   /** The arguments that the diagram's own controls give it. Unlike `defaults`, they do not apply to an author's button. */
-  controlArgs?(state: State): ActionArguments;
+  controlArgs?(state: State, target?: string): ActionArguments;
   readonly verb?: Verb<State, Id>;
 }
 

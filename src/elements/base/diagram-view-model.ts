@@ -270,13 +270,14 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   act(action: string, target?: string, given?: ActionArguments): ActionResult {
     const { actions, concept, state } = this.#session;
-    const args = given ?? concept.actions.find((each) => each.action === action)?.controlArgs?.(state);
+    const own = concept.actions.find((each) => each.action === action)?.controlArgs?.(state, target);
+    const args = own ? { ...own, ...given } : given;
     return actions.act(action, target, action === 'cut' ? cutArguments(state, args) : args, 'user');
   }
   allows(action: string, target: string): boolean {
     const { concept, state, run } = this.#session;
     const spec = concept.actions.find((each) => each.action === action);
-    const args = { ...spec?.defaults?.(state), ...spec?.controlArgs?.(state) };
+    const args = { ...spec?.defaults?.(state), ...spec?.controlArgs?.(state, target) };
     return wouldAccept(concept.model, run.timeline, { action, target, args });
   }
   get mainSettings(): ViewModel['mainSettings'] {

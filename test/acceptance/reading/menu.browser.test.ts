@@ -31,7 +31,9 @@ async function opened(tag: string, attributes = '', width = 720): Promise<Figure
 
 function actionsOf(figure: Figure): unknown[] {
   const done: unknown[] = [];
-  figure.addEventListener('ds-act', ({ detail }) => done.push(detail.args ?? `${detail.action} ${detail.target}`));
+  figure.addEventListener('ds-act', ({ detail }) =>
+    done.push(detail.target ? `${detail.action} ${detail.target}` : detail.args),
+  );
   return done;
 }
 
@@ -102,20 +104,25 @@ describe('the menu', () => {
     assert.ok(inside(figure).activeElement?.matches('.inspector'));
   });
 
-  it('crashes and recovers a node that is not drawn', async () => {
-    const figure = await opened('ds-raft-cluster', 'hide="picture"');
+  it('offers the actions that apply to a node that is not drawn', async () => {
+    const figure = await opened('ds-message-queue');
     const done = actionsOf(figure);
-    for (const [offered, other] of [
-      ['Crash', 'Recover'],
-      ['Recover', 'Crash'],
-    ] as const) {
-      await unfold(inside(figure));
-      await frames();
-      assert.ok(!buttonsOf(figure).includes(other));
-      await press(figure, offered);
-      await press(figure, 'More actions');
-    }
-    assert.deepEqual(done, ['crash n1', 'recover n1']);
+    await unfold(inside(figure));
+    await frames();
+    assert.ok(!buttonsOf(figure).includes('Thaw'));
+    await press(figure, 'Freeze');
+    assert.deepEqual(done, ['freeze p1']);
+    assert.ok(!isOpen(figure));
+  });
+
+  it('offers the actions of every node while a chart replaces the picture', async () => {
+    await import('../../../src/elements/chart/ds-chart.ts');
+    const figure = await show(
+      '<ds-raft-cluster paused view="2d" hide="picture"><ds-chart></ds-chart></ds-raft-cluster>',
+    );
+    await press(figure, 'More actions');
+    await unfold(inside(figure));
+    await until(() => buttonsOf(figure).includes('Crash'), 'the actions');
   });
 
   it('has a switch for the camera', async () => {

@@ -127,7 +127,6 @@ export const strings: BaseWords = {
   'ui.faults': 'Fehler und Aktionen',
   'ui.faults.more': 'Weitere Fehler',
   'ui.settings': 'Einstellungen',
-  'ui.playback': 'Wiedergabe',
   'ui.view': 'Ansehen und untersuchen',
   'ui.share': 'Teilen',
   'ui.on': 'An',

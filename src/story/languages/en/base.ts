@@ -140,7 +140,6 @@ export const sheetWords = {
   'ui.faults': 'Faults and actions',
   'ui.faults.more': 'More faults',
   'ui.settings': 'Settings',
-  'ui.playback': 'Playback',
   'ui.view': 'View and inspect',
   'ui.share': 'Share',
   'ui.on': 'Target',

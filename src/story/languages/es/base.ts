@@ -127,7 +127,6 @@ export const strings: BaseWords = {
   'ui.faults': 'Fallos y acciones',
   'ui.faults.more': 'Más fallos',
   'ui.settings': 'Ajustes',
-  'ui.playback': 'Reproducción',
   'ui.view': 'Ver e inspeccionar',
   'ui.share': 'Compartir',
   'ui.on': 'En',

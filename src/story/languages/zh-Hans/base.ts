@@ -127,7 +127,6 @@ export const strings: BaseWords = {
   'ui.faults': '故障与操作',
   'ui.faults.more': '更多故障',
   'ui.settings': '设置',
-  'ui.playback': '播放',
   'ui.view': '查看与检查',
   'ui.share': '分享',
   'ui.on': '对象',

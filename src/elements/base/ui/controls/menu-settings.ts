@@ -13,6 +13,9 @@ import { choiceRow } from './menu-parts.ts';
 /** How long a dragged thumb must rest before its value applies, in ms. The run records every value that applies. */
 const restMs = 150;
 
+/** Some labels also appear within sentences, and so are in lower case. A name such as mTLS stays as it is. */
+const capitalised = (label: string): string => label.replace(/^.(?!\p{Lu})/u, (first) => first.toUpperCase());
+
 export class MenuSettings {
   readonly #view: ViewModel;
   /** The unlisted value that each setting last had. It stays on offer, so that the reader can return to it. */
@@ -40,7 +43,7 @@ export class MenuSettings {
     return choiceRow(
       text(label),
       this.#withUnlisted(name, value, [...labels.keys()]).map((each) => ({
-        label: labels.has(each) ? text(labels.get(each)!) : String(each),
+        label: labels.has(each) ? capitalised(text(labels.get(each)!)) : String(each),
         isChosen: each === value,
         choose: () => this.#set(name, each),
       })),

@@ -8,6 +8,11 @@ export const menuStyles = css`
     --_tint: color-mix(in srgb, var(--_accent) 9%, var(--_raised));
     padding-block-end: 4px;
     scroll-padding-block: 52px 8px;
+    /* A glow at the foot shows that there is more. The first layer scrolls, and covers it at the end. */
+    background:
+      linear-gradient(transparent, var(--_raised) 40%) bottom / 100% 48px no-repeat local,
+      linear-gradient(transparent, color-mix(in srgb, var(--_accent) 30%, transparent)) bottom / 100% 20px no-repeat
+        var(--_raised);
   }
   .sheet.more .button,
   .more :is(summary, .setting, .field input) {

@@ -189,6 +189,8 @@ export const transportStyles = css`
   .in-bar.away {
     position: absolute;
     visibility: hidden;
+    /* Otherwise a long switch would widen a phone's page. */
+    scale: 0;
   }
   select.button {
     /* With only a minimum height, Firefox 115 puts the text at the top. */
