@@ -18,6 +18,8 @@ export interface Seen<State, Ledger> {
    * Applies the actions to a copy of the run and returns the events of the next `forMs` ms. `set` takes setting names.
    */
   readonly tryOut: (actions: readonly Action[], forMs: number) => readonly ModelEvent[];
+  /** When the latest action was taken. */
+  readonly actedUs?: number | undefined;
   /** Whether the chosen picture has a node. */
   readonly isShown?: (id: string) => boolean;
 }
@@ -85,6 +87,8 @@ export interface Oracle<State, Ledger> {
   readonly note?: (ledger: Ledger, step: Step<State>) => void;
   /** Checks for sentences, captions and events, by message id. */
   readonly claims: { readonly [key: string]: Claim<State, Ledger> | typeof part };
+  /** The sentence depends on `readerActions`, so it is checked again as if a reader had taken every action. */
+  readonly hasReactions?: true;
   /** Whether each `expect` verdict is violated. The diagram must report it exactly when it is. */
   readonly verdicts?: { readonly [verdict: string]: (seen: Seen<State, Ledger>) => boolean };
   /**

@@ -14,7 +14,7 @@ import { resolveSettings } from '../../../../src/story/settings/resolve-settings
 import { addStrings, translator } from '../../../../src/story/text/strings.ts';
 import type { PhraseValues, Translate } from '../../../../src/story/text/strings.ts';
 import { parseSeed } from '../../../../src/models/kernel/fnv.ts';
-import type { Action, ModelEvent, Plain } from '../../../../src/models/kernel/model.ts';
+import type { Action, Command, ModelEvent, Plain } from '../../../../src/models/kernel/model.ts';
 import type { NetworkState } from '../../../../src/models/kernel/network-state.ts';
 import { Stream } from '../../../../src/models/kernel/random.ts';
 import { Simulation } from '../../../../src/models/kernel/simulation.ts';
@@ -113,6 +113,7 @@ class Verifier {
   #figureCaptions: readonly Caption[];
   readonly #written: string;
   readonly #done: string[] = [];
+  readonly #commands: Command[] = [];
   readonly #ledger: unknown;
   readonly #untrueReadout: ReturnType<typeof readoutChecker>;
   /** The settings that each config was built from. */
@@ -194,6 +195,7 @@ class Verifier {
       state,
       nowUs,
       ledger: this.#ledger,
+      actedUs: this.#commands.at(-1)?.timeUs,
       tryOut: (actions, forMs) => this.#tryOut(actions, forMs),
       isShown: (id) => showsNode(choosePicture(this.#concept, this.#moment(this.#english)).moment, id),
     };
@@ -229,6 +231,7 @@ class Verifier {
       this.#done.push(
         `${nowUs / 1000} ms ${action.action} ${action.target ?? ''} ${action.args ? JSON.stringify(action.args) : ''}`,
       );
+    if (result.ok) this.#commands.push({ ...action, timeUs: nowUs, by: 'user' });
     return this.#note(result.ok ? action : null);
   }
 
@@ -404,6 +407,8 @@ class Verifier {
   #checkMoment(): void {
     const moment = this.#moment(this.#listener(null));
     this.#concept.sentence(moment);
+    if (this.#oracle.hasReactions && this.#commands.length > 0)
+      this.#concept.sentence({ ...moment, readerActions: this.#commands });
     this.#concept.subtitle(moment);
     this.#checkCaption(moment);
     this.#checkFollowing();
