@@ -16,12 +16,13 @@ import { groupRole } from './drawing/groups.ts';
 import { laneValues } from './lane-names.ts';
 import { impliedPicture, pictures } from './pictures/index.ts';
 import { firstPicture } from './message-queue.first-picture.ts';
-import { facts, lossOf, membersOf, readouts, sentence, verdicts } from './message-queue.words.ts';
+import { facts, lossOf, membersOf, readouts, verdicts } from './message-queue.words.ts';
 import { following } from './message-queue.following.ts';
 import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
 import type { settings } from '../../models/message-queue/settings.ts';
 import type { Id, Key, QueueMoment } from './message-queue.types.ts';
 import { MOST_LANES } from './drawing/layout.ts';
+import { freePicture, freePlay, freeSentence } from './message-queue.free-play.ts';
 
 type Own = ConceptOf<
   QueueConfig,
@@ -52,19 +53,24 @@ const deliveryVerb = (value: Key<'go.'>): Own['actions'][number] =>
   });
 
 const actions: Own['actions'] = [
+  barButton('elect-unclean', { label: 'message-queue.elect-unclean', icon: 'bolt', when: canElect }),
   {
-    action: 'elect-unclean',
-    label: 'message-queue.elect-unclean',
-    needs: 'nothing',
-    verb: { label: 'message-queue.elect-unclean', icon: 'bolt', when: canElect },
+    ...faultButton<QueueState, 'recover', Id>('recover', {
+      label: 'message-queue.recover',
+      icon: 'heal',
+      args: { slow: true },
+      when: (state) => down(state).length > 1 || (down(state).length === 0 && state.network.slow.size > 0),
+    }),
+    controlArgs: () => ({ slow: true }),
   },
   barButton('recover', {
     label: 'message-queue.restart',
     icon: 'heal',
+    // It names one node, so it must leave the others as slow as they are.
+    args: {},
     when: (state) => down(state).length === 1,
     subjects: down,
   }),
-  faultButton('recover', { label: 'message-queue.recover', icon: 'heal', when: (state) => down(state).length > 1 }),
   faultButton('heal', { label: 'message-queue.heal', icon: 'heal', when: hasCuts }),
   faultButton('crash', {
     label: 'message-queue.crash-worker',
@@ -91,7 +97,7 @@ const actions: Own['actions'] = [
   {
     action: 'seek-offset',
     label: 'message-queue.replay',
-    needs: 'nothing',
+    needs: 'node',
     verb: {
       label: 'message-queue.replay',
       args: { offset: 0 },
@@ -136,7 +142,7 @@ const events: EventTable<Own> = {
   'mq.produced': {
     answers: ['produce'],
     identify: ({ nextRecord }: QueueState) => ({ id: `r${nextRecord - 1}` }),
-    say: say('produced'),
+    say: (event, text, name, values) => say(values?.['mode'] === 'queue' ? 'enqueued' : 'produced')(event, text, name),
   },
   'mq.duplicate-refused': { say: say('duplicate-refused') },
   'mq.replicated': { say: say('replicated') },
@@ -192,7 +198,7 @@ export const concept: Own = {
   following,
   legend,
   facts: (moment) => facts(choosePicture(concept, moment as Moment<QueueState>).moment as QueueMoment),
-  sentence,
+  sentence: freeSentence,
   readouts,
   measures: () => import('./message-queue.measures.ts').then(({ measures }) => measures),
   notation: () => import('./message-queue.sequence.ts').then(({ notation }) => notation),
@@ -209,8 +215,10 @@ export const concept: Own = {
       available: mode === 'stream' ? 'unreachable' : null,
     };
   },
-  freePlay: ({ state }) =>
-    state.config.produceRate > 0 ? [] : [{ action: 'set', args: { name: 'produceRate', value: 0.5 } }],
+  freePlay,
+  freePicture,
+  // Timeouts and rebalances take seconds.
+  freePace: () => 1000,
   workload: ['produce'],
   verdicts,
   panels: () => import('./message-queue.panels.ts'),

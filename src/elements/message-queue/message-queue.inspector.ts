@@ -34,11 +34,16 @@ const fieldsOf = ({ text }: QueueMoment, values: Values): readonly Field[] =>
 
 const partitionsOf = ({ name }: QueueMoment, parts: Iterable<{ readonly partition: number }>): string =>
   [...parts].map(({ partition }) => laneName(name, partition)).join(', ');
-const faults = (
-  node: { readonly up: boolean; readonly frozen: boolean },
+
+/** What a reader can do to a node. A running one also offers `more`. */
+function faults(
+  { state }: QueueMoment,
+  { id, up, frozen }: Broker | Member | Producer,
   more: readonly MessageQueueAction[],
-): readonly MessageQueueAction[] =>
-  !node.up ? ['recover'] : node.frozen ? ['thaw', 'crash'] : ['crash', 'freeze', 'slow', ...more];
+): readonly MessageQueueAction[] {
+  if (!up) return ['recover'];
+  return frozen ? ['thaw', 'crash'] : ['crash', 'freeze', state.network.slow.has(id) ? 'recover' : 'slow', ...more];
+}
 
 function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQueueAction> {
   const { state, name, text } = moment;
@@ -69,7 +74,8 @@ function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQ
             coordinates: groups.join(text.comma),
           },
     ),
-    actions: faults(broker, ['wipe']),
+    // A queue is modelled without disks.
+    actions: [...faults(moment, broker, []), ...(isQueue || (!broker.up && broker.newDisk) ? [] : (['wipe'] as const))],
   };
 }
 
@@ -97,7 +103,7 @@ function inspectMember(moment: QueueMoment, member: Member): Inspection<MessageQ
             ...(processed.length > 0 ? { uncommitted: processed.length } : {}),
           }),
     }),
-    actions: [...faults(member, isQueue ? [] : ['seek-offset']), 'add-member', 'remove-member'],
+    actions: [...faults(moment, member, isQueue ? [] : ['seek-offset']), 'add-member', 'remove-member'],
   };
 }
 
@@ -116,7 +122,7 @@ function inspectProducer(moment: QueueMoment, producer: Producer): Inspection<Me
       acks: effectiveAcks(state.config),
       ...(state.config.delivery === 'exactly-once' ? { 'producer-id': producerId } : {}),
     }),
-    actions: [...faults(producer, []), 'produce'],
+    actions: faults(moment, producer, ['produce']),
   };
 }
 

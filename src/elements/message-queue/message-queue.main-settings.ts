@@ -6,7 +6,7 @@ import type { Id, QueueMoment } from './message-queue.types.ts';
 export function mainSettings({ state: { config } }: QueueMoment): readonly MainSetting<Id>[] {
   const rate: MainSetting<Id> = {
     name: 'produceRate',
-    label: `message-queue.main.rate-${config.mode}`,
+    label: 'message-queue.main.rate',
     values: [0, 0.5, 1, 2, 4, 8, 16],
   };
 

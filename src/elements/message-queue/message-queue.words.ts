@@ -12,6 +12,7 @@ import { isRebalancing, isStuck } from './drawing/groups.ts';
 import { laneName, laneValues } from './lane-names.ts';
 import type { Key, QueueMoment, SentenceKey } from './message-queue.types.ts';
 import { doubleHold } from './handover.ts';
+import { topicOf } from '../../story/text/reaction.ts';
 
 /** How long a loss or duplicate counts as recent, in µs. */
 export const FRESH_US = 1_500_000;
@@ -63,10 +64,26 @@ export const countFact = ({ text }: QueueMoment, key: Key<''>, count: number, ro
   ...(role && count > 0 && { role }),
 });
 
+/** The losses and duplicates since the reader chose the delivery guarantee. Earlier ones would seem to break it. */
+export function mishaps({ state: { ledger }, readerActions, last }: QueueMoment) {
+  const choice = readerActions?.filter((each) => topicOf(each).endsWith('delivery')).at(-1);
+  const since = (type: string, total: number): number => {
+    if (!choice) return total;
+    let count = 0;
+    last?.(type, ({ timeUs }) => {
+      if (timeUs >= choice.timeUs) count += 1;
+      return timeUs < choice.timeUs;
+    });
+    // A record that counted as lost may have turned up.
+    return Math.min(count, total);
+  };
+  return { losses: since('mq.lost', ledger.losses), duplicates: since('mq.duplicate', ledger.duplicates) };
+}
+
 export function facts(moment: QueueMoment): readonly Fact[] {
   const { state, text } = moment;
   const { ledger, queue, config } = state;
-  const { duplicates, losses } = ledger;
+  const { duplicates, losses } = mishaps(moment);
   const trouble = [
     ...(losses > 0 ? [countFact(moment, 'lost', losses, 'fail')] : []),
     ...(duplicates > 0 ? [countFact(moment, 'twice', duplicates, 'warn')] : []),
@@ -189,17 +206,19 @@ function withDown(moment: QueueMoment, { strong, rest }: Sentence, named = 0): S
   return { strong, rest: downMembers(moment.state).length > named ? `${rest} ${whoIsDown(moment)}` : rest };
 }
 
+/** The names of a few partitions, or the number of many. */
+export const ownedWords = ({ text, name }: QueueMoment, partitions: readonly number[]): string =>
+  partitions.length > 4
+    ? text('message-queue.owned', { count: partitions.length })
+    : partitions.map((partition) => laneName(name, partition)).join(text.comma);
+
 function groupTrouble(moment: QueueMoment): Sentence | null {
   const { state, name, text } = moment;
   for (const group of state.groups.values()) {
     const members = membersOf(state, group.name);
     const gone = members.find(({ id, up }) => !up && (group.members.get(id)?.assigned.length ?? 0) > 0);
     if (gone) {
-      const { assigned } = group.members.get(gone.id)!;
-      const owned =
-        assigned.length > 4
-          ? text('message-queue.owned', { count: assigned.length })
-          : assigned.map((partition) => laneName(name, partition)).join(text.comma);
+      const owned = ownedWords(moment, group.members.get(gone.id)!.assigned);
       const values = { name: name(gone.id), owned, seconds: seconds(state.config.sessionTimeoutUs) };
       return withDown(moment, say(moment, 'gone', values), 1);
     }
@@ -255,7 +274,8 @@ function queueSentence(moment: QueueMoment): Sentence {
   }
   const down = shortHanded(moment);
   if (down) return down;
-  if (ledger.deadLetters > 0) return say(moment, 'set-aside', { count: ledger.deadLetters });
+  // A reader who goes on to something else needs to see the backlog, and not an old dead letter.
+  if (ledger.deadLetters > 0 && !moment.readerActions) return say(moment, 'set-aside', { count: ledger.deadLetters });
   if (queue.ready.length > 3) return say(moment, 'backlog', { count: queue.ready.length });
   return {
     strong: text('message-queue.takes'),
@@ -266,7 +286,7 @@ function queueSentence(moment: QueueMoment): Sentence {
 }
 
 /** The text key for when offsets are committed and the resulting guarantee. */
-function guaranteeKey({ delivery, commit }: QueueConfig): Key<'how.'> {
+export function guaranteeKey({ delivery, commit }: QueueConfig): Key<'how.'> {
   if (delivery === 'exactly-once') return delivery;
   return commit === 'before' && delivery === 'at-most-once' ? delivery : commit === 'after' ? 'at-least-once' : commit;
 }

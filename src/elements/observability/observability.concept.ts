@@ -12,7 +12,7 @@ import { faultActions, faultButton, faultEvents } from '../../story/text/faults.
 import { liveWords } from '../../story/languages/en/observability.ts';
 import { drawMessages } from './drawing/messages.ts';
 import { firstPicture } from './observability.first-picture.ts';
-import { facts, readouts, sentence } from './observability.words.ts';
+import { facts, readouts } from './observability.words.ts';
 import { shortId } from './short-id.ts';
 import { following } from './observability.following.ts';
 import type { ObservabilityAction } from '../../models/observability/actions.ts';
@@ -22,6 +22,7 @@ import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { hasCollector, hasServices, lanesInFocus } from './drawing/layout.ts';
 import { roleOfLane } from './drawing/columns.ts';
 import { keyName } from '../../story/text/node-names.ts';
+import { freePicture, freePlay, freeSentence } from './observability.free-play.ts';
 
 type Own = ConceptOf<
   ObservabilityConfig,
@@ -146,11 +147,13 @@ export const concept: Own = {
   events: new Map([...Object.entries(events), ...faultEvents(say, ['crash'], ['slow'])]),
   drawLive: drawMessages,
   following,
-  freePlay: ({ state: { config, recording } }) =>
-    config.requestRate > 0 || recording.length > 0 ? [] : [{ action: 'set', args: { name: 'requestRate', value: 8 } }],
+  freePlay,
+  freePicture,
+  // The metrics cover one second, which then takes about three to play.
+  freePace: () => 300,
   legend,
   facts,
-  sentence,
+  sentence: freeSentence,
   panels: () => import('./observability.panels.ts'),
   readouts,
   measures: () => import('./observability.measures.ts').then(({ measures }) => measures),

@@ -2,6 +2,7 @@
 import { tailSamplings } from '../../models/observability/settings.ts';
 import type { MainSetting } from '../../story/main-setting.ts';
 import type { Id, ObservingMoment } from './observability.types.ts';
+import { showsTraces } from './observability.words.ts';
 
 const sampling: readonly MainSetting<Id>[] = [
   { name: 'sampling', label: 'observability.main.sampling', values: [0, 0.01, 0.1, 0.25, 0.5, 1] },
@@ -17,6 +18,8 @@ const traffic: readonly MainSetting<Id>[] = [
   { name: 'errorRate', label: 'observability.main.errors', values: [0, 0.02, 0.1, 0.25, 0.5] },
 ];
 
-/** A recording brings its own requests. */
-export const mainSettings = ({ state }: ObservingMoment): readonly MainSetting<Id>[] =>
-  state.recording.length > 0 ? sampling : [...sampling, ...traffic];
+export const mainSettings = (moment: ObservingMoment): readonly MainSetting<Id>[] => [
+  ...(showsTraces(moment) ? sampling : []),
+  // A recording brings its own requests.
+  ...(moment.state.recording.length > 0 ? [] : traffic),
+];

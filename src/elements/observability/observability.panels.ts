@@ -22,7 +22,7 @@ import { clientId } from './drawing/layout.ts';
 import { BUCKETS, exemplarBucket } from './drawing/metrics.ts';
 import { roleOf } from './drawing/services.ts';
 import { waterfallOf } from './drawing/traces.ts';
-import { inMs, percent } from './observability.words.ts';
+import { inMs, keptShare, percent } from './observability.words.ts';
 import { shortId } from './short-id.ts';
 import type { ObservabilityAction } from '../../models/observability/actions.ts';
 import type { Key, ObservingMoment } from './observability.types.ts';
@@ -152,7 +152,7 @@ export function cards(moment: ObservingMoment): readonly Card[] {
     kind: 'facts',
     facts: [
       { label: text('observability.series'), value: text('{count}', { count: read.activeSeries }) },
-      { label: text('observability.kept'), value: percent(read.tracesKeptShare, moment) },
+      { label: text('observability.kept'), value: keptShare(moment) },
     ],
   };
   const latency = histogram(moment, followed);
@@ -238,11 +238,15 @@ type Actions = readonly ObservabilityAction[];
 const actionsFor = ({ up, frozen }: Pick<Service, 'up' | 'frozen'>, own: Actions, hasFault: boolean): Actions =>
   !up ? ['recover'] : frozen ? ['thaw', 'crash'] : hasFault ? [...own, 'recover'] : own;
 
+/** Slowing a slow node would replace its factor, and might even speed it up. */
+const slowing = (factor: number): Actions => (factor === 1 ? ['slow'] : []);
+
 function inspectService(moment: ObservingMoment, service: Service): Inspection<ObservabilityAction> {
   const { name, text } = moment;
   const { id, number, sdk, strips, failShare, slow } = service;
   const mean = sdk.histogram.count === 0 ? null : sdk.histogram.sumUs / sdk.histogram.count / 1000;
   const strip: Actions = number === 1 || strips ? [] : ['strip-context'];
+  const fail: Actions = failShare === null ? ['fail'] : [];
   const ails = strips || failShare !== null || slow.factor !== 1;
   return {
     title: `${name(id)} · ${stateOf(moment, service)}`,
@@ -256,7 +260,7 @@ function inspectService(moment: ObservingMoment, service: Service): Inspection<O
       unsent: sdk.spans.length + sdk.logs.length,
       restarted: inMs(sdk.startUs / 1000, moment),
     }),
-    actions: actionsFor(service, ['crash', 'fail', 'slow', ...strip, 'freeze'], ails),
+    actions: actionsFor(service, ['crash', ...fail, ...slowing(slow.factor), ...strip, 'freeze'], ails),
   };
 }
 
@@ -280,7 +284,11 @@ function inspectCollector(moment: ObservingMoment): Inspection<ObservabilityActi
       series: read.activeSeries,
       sampling: percent(state.config.sampling, moment),
     }),
-    actions: actionsFor(state.collector, ['crash', 'slow', 'freeze'], state.collector.slow !== 1),
+    actions: actionsFor(
+      state.collector,
+      ['crash', ...slowing(state.collector.slow), 'freeze'],
+      state.collector.slow !== 1,
+    ),
   };
 }
 

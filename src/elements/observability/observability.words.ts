@@ -12,6 +12,8 @@ import type { Fact, Sentence } from '../../story/concept.ts';
 import { followedIn } from './drawing/columns.ts';
 import { shortId } from './short-id.ts';
 import type { ObservingMoment, SentenceKey } from './observability.types.ts';
+import { topicOf } from '../../story/text/reaction.ts';
+import { exportUs } from '../../models/observability/start.ts';
 
 /** Formats ms, such as `62 ms`, or a dash if unknown. */
 export const inMs = (ms: number | null, { text }: Pick<ObservingMoment, 'text'>): string =>
@@ -19,6 +21,55 @@ export const inMs = (ms: number | null, { text }: Pick<ObservingMoment, 'text'>)
 
 export const percent = (share: number | null, { text }: Pick<ObservingMoment, 'text'>): string =>
   share === null ? '–' : text('observability.percent', { percent: Math.round(share * 100) });
+
+export const samplingSettings = ['sampling', 'tailSampling'];
+
+/** How many of the latest requests kept their trace, among those that the present sampling has decided on. */
+function latestTraces({ state: { finished, stores, collector, config }, readerActions = [] }: ObservingMoment) {
+  const changedUs = readerActions.filter((each) => samplingSettings.includes(topicOf(each))).at(-1)?.timeUs;
+  // The collector learns of a request only with the next export.
+  const sinceUs = (changedUs ?? -Infinity) + exportUs + config.latencyUs + config.jitterUs;
+  const decided = finished.filter(
+    ({ traceId, atUs, durationUs }) => atUs - durationUs >= sinceUs && !collector.pending.has(traceId),
+  );
+  // The store forgets old traces, which must not look as if sampling had dropped them.
+  const kept = decided.filter(
+    ({ traceId, sampled }) =>
+      stores.traces.has(traceId) || (sampled && (collector.decided.get(traceId) ?? 'kept') === 'kept'),
+  );
+  return { kept: kept.length, all: decided.length };
+}
+
+export function keptLately(moment: ObservingMoment): string {
+  const counts = latestTraces(moment);
+  return counts.all > 0 ? moment.text('observability.now.kept', counts) : '';
+}
+
+/** Once a reader has acted, the total of the whole run would hide a change of the sampling. */
+export function keptShare(moment: ObservingMoment): string {
+  if (!moment.readerActions) return percent(observabilityReadouts(moment.state, moment.nowUs).tracesKeptShare, moment);
+  const { kept, all } = latestTraces(moment);
+  return percent(all === 0 ? null : kept / all, moment);
+}
+
+/** Names the busiest service of the trace shown, if that is complete, succeeded, and lasted longer than `leastUs`. */
+export function slowestSpan(moment: ObservingMoment, leastUs = 0): string | undefined {
+  const { state, selected, text } = moment;
+  const followed = followedIn(state, selected);
+  if (!followed?.trace || !showsTraces(moment)) return undefined;
+
+  const { failed, slowest, ownUs, durationUs } = diagnose(followed.trace.spans);
+  if (failed || durationUs <= leastUs || !culpritOf(state, followed, () => slowest)) return undefined;
+  const values = {
+    name: serviceName(slowest, moment),
+    own: Math.round(ownUs / 1000),
+    ms: Math.round(durationUs / 1000),
+  };
+  return text('observability.now.slowest', values);
+}
+
+export const showsTraces = ({ settings: { signals } }: ObservingMoment): boolean =>
+  signals !== 'logs' && signals !== 'metrics';
 
 export function facts(moment: ObservingMoment): readonly Fact[] {
   const { state, nowUs, text } = moment;
@@ -43,13 +94,13 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
   return [
     ...latencies,
     followed === null
-      ? { label: text('observability.kept'), value: percent(read.tracesKeptShare, moment) }
+      ? { label: text('observability.kept'), value: keptShare(moment) }
       : { label: text('observability.followed'), value: shortId(followed.traceId), role: 'span' },
   ];
 }
 
 /** The sentence for a fault in the services or the collector. */
-function faultSentence({ state, nowUs, name, text }: ObservingMoment): Sentence | null {
+export function faultSentence({ state, nowUs, name, text }: ObservingMoment): Sentence | null {
   const { collector, stats, services } = state;
   const say = (key: SentenceKey, values: { readonly [name: string]: string | number } = {}): Sentence => ({
     strong: text(`observability.${key}`, values),
@@ -109,15 +160,22 @@ function signalSentence(moment: ObservingMoment): Sentence | null {
   const followed = followedIn(state, moment.selected);
   const diagnosis = followed?.trace && diagnose(followed.trace.spans);
   if (diagnosis?.culprit) return causeSentence(moment, followed!, diagnosis);
+  // The alert estimates its p95 from buckets, so it also fires for requests that are not quite slow.
+  const span = read.alerts.includes('HighLatency') && slowestSpan(moment, slowTraceUs / 2);
+  if (span) return { strong: text('observability.alert'), rest: span };
   const { sampling, tailSampling } = state.config;
   if (read.alerts.includes('HighLatency') && sampling > 0 && sampling < 1 && tailSampling === 'none')
     return say('unseen', { times: Math.round(1 / sampling) });
+  if (read.alerts.length > 0 && moment.readerActions)
+    return { strong: text('observability.alert'), rest: text('observability.now.window') };
   if (read.alerts.length > 0) return say('alert', { kept: read.tracesKept, all: read.tracesStarted });
   if (followed?.trace && state.recording.length > 0) return succeeded(moment, followed.trace.spans);
   if (tailSampling === 'none') return null;
   return {
     strong: text('observability.tail'),
-    rest: text(`observability.tail-${tailSampling}-rest`, { kept: read.tracesKept, all: read.tracesStarted }),
+    rest: moment.readerActions
+      ? keptLately(moment)
+      : text(`observability.tail-${tailSampling}-rest`, { kept: read.tracesKept, all: read.tracesStarted }),
   };
 }
 
@@ -193,7 +251,9 @@ function plain(moment: ObservingMoment): Sentence {
     ? { strong: text('observability.steady'), rest: text('observability.steady-rest') }
     : {
         strong: text('observability.calm'),
-        rest: text('observability.calm-rest', { kept: state.counters.tracesKept, all: stats.traces }),
+        rest: moment.readerActions
+          ? keptLately(moment)
+          : text('observability.calm-rest', { kept: state.counters.tracesKept, all: stats.traces }),
       };
 }
 

@@ -15,12 +15,13 @@ import { liveWords } from '../../story/languages/en/service-mesh.ts';
 import { nameBeside } from './drawing/hosts.ts';
 import { drawLive } from './drawing/live.ts';
 import { firstPicture } from './service-mesh.first-picture.ts';
-import { facts, readouts, sentence, verdicts } from './service-mesh.words.ts';
+import { facts, readouts, verdicts } from './service-mesh.words.ts';
 import { following } from './service-mesh.following.ts';
 import type { ServiceMeshAction } from '../../models/service-mesh/actions.ts';
 import type { settings } from '../../models/service-mesh/settings.ts';
 import type { Id, Key, MeshMoment } from './service-mesh.types.ts';
 import { withNodeNames } from '../../story/text/names.ts';
+import { freePicture, freePlay, freeSentence } from './service-mesh.free-play.ts';
 
 type Own = ConceptOf<
   ServiceMeshConfig,
@@ -29,16 +30,25 @@ type Own = ConceptOf<
 >;
 
 /** A sidecar has the id of its host, and crashes with it. */
-const faulty = ({ plane, hosts, proxies }: ServiceMeshState): readonly string[] => [
+const faulty = ({ plane, hosts, proxies, network }: ServiceMeshState): readonly string[] => [
   ...new Set([
     ...(plane.up ? [] : ['p1']),
-    ...[...hosts.values()].filter(({ up, failing }) => !up || failing !== null).map(({ id }) => id),
+    ...[...hosts.values()].filter(({ up, failing, slow }) => !up || failing !== null || slow !== 1).map(({ id }) => id),
     ...downIds(proxies.values()),
+    ...network.slow.keys(),
   ]),
 ];
 
 const actions: Own['actions'] = [
-  faultButton('recover', { label: 'service-mesh.recover', icon: 'heal', ...actingOn(faulty) }),
+  {
+    ...faultButton('recover', {
+      label: 'service-mesh.recover',
+      icon: 'heal',
+      args: { slow: true },
+      ...actingOn(faulty),
+    }),
+    controlArgs: () => ({ slow: true }),
+  },
   faultButton('heal', { label: 'service-mesh.heal', icon: 'heal', when: hasCuts }),
   // Without traffic, a broken host would change nothing.
   barButton('request', {
@@ -94,7 +104,11 @@ const say = eventSentences<Id>('service-mesh', {
 });
 
 const events: EventTable<Own> = {
-  'mesh.request': { answers: ['request'], say: say('request') },
+  'mesh.request': {
+    answers: ['request'],
+    identify: ({ next }) => ({ id: `r${next.request - 1}` }),
+    say: say('request'),
+  },
   'mesh.handshake': { say: say(({ data }) => (data['ok'] === true ? 'handshake' : 'handshake-failed')) },
   'mesh.retry': { say: say('retry') },
   'mesh.retry-denied': { say: say('retry-denied') },
@@ -136,7 +150,7 @@ export const concept: Own = {
   legend,
   facts,
   sentence: (moment) =>
-    sentence({
+    freeSentence({
       ...moment,
       name: withNodeNames(moment.name, (id) =>
         nameBeside(choosePicture(firstPicture, moment as Moment<ServiceMeshState>).moment, id),
@@ -148,11 +162,10 @@ export const concept: Own = {
   notation: () => import('./service-mesh.sequence.ts').then(({ notation }) => notation),
   expects: ['available'],
   unpromised: () => ({ available: 'unreachable' }),
-  // A reader's own request would get lost among others.
-  freePlay: ({ state, nowUs }) =>
-    state.config.requestRate > 0 || [...state.requests.values()].some(({ startUs }) => startUs === nowUs)
-      ? []
-      : [{ action: 'set', args: { name: 'requestRate', value: 10 } }],
+  freePlay,
+  freePicture,
+  // A hop lasts long enough to be drawn as a message.
+  freePace: ({ latency }) => Math.max(160, 4 * latency),
   workload: ['request'],
   verdicts,
   strings: { ...firstPicture.strings, ...liveWords },

@@ -19,6 +19,7 @@ import { facts, percentOf } from './service-mesh.words.ts';
 import type { ServiceMeshAction } from '../../models/service-mesh/actions.ts';
 import type { Key, MeshMoment } from './service-mesh.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
+import { presentReadouts } from './present-readouts.ts';
 
 export { captions } from './service-mesh.captions.ts';
 export { mainSettings } from './service-mesh.main-settings.ts';
@@ -141,8 +142,19 @@ function countersOf(clusters: readonly Cluster[]) {
 }
 
 /** What a reader can do to a node. A running one offers `own`. */
-const actionsFor = ({ frozen }: MeshMoment['state'], id: string, up: boolean, own: Actions): Actions =>
-  !up ? ['recover'] : frozen.has(id) ? ['thaw', 'crash'] : own;
+function actionsFor({ frozen, hosts, network }: MeshMoment['state'], id: string, up: boolean, own: Actions): Actions {
+  if (!up) return ['recover'];
+  if (frozen.has(id)) return ['thaw', 'crash'];
+
+  const isSlow = (hosts.get(id)?.slow ?? network.slow.get(id) ?? 1) !== 1;
+  const repair: Actions = isSlow || hosts.get(id)?.failing ? ['recover'] : [];
+  return [...repair, ...own.filter((action) => !isSlow || action !== 'slow')];
+}
+
+const certificateActions = ({ state, nowUs }: MeshMoment, id: string): Actions => [
+  ...((certificateOf(state, id, nowUs)?.leftUs ?? 0) > 0 ? (['expire-cert'] as const) : []),
+  ...(state.identities.has(id) && proxyOf(state, id)!.up ? (['rotate-cert'] as const) : []),
+];
 
 function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshAction> {
   const { state, nowUs, name, text } = moment;
@@ -151,8 +163,7 @@ function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshActi
   const ejection = ejectionOf(state, id);
   const proxy = proxyOf(state, id);
   const held = mostAt(moment, host, 'multiplier');
-  const cure = failing === null ? 'fail' : 'recover';
-  const read = serviceMeshReadouts(state, nowUs);
+  const read = presentReadouts(moment);
   const ms = (value: number | null): string =>
     value === null ? '–' : text('service-mesh.ms', { ms: Math.round(value) });
   const clusters = state.config.mode === 'sidecar' ? [...(proxy?.clusters.values() ?? [])] : [];
@@ -177,12 +188,11 @@ function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshActi
       real: text('service-mesh.real'),
     }),
     actions: actionsFor(state, id, up, [
-      cure,
+      ...(failing ? [] : (['fail'] as const)),
       'crash',
       'slow',
       'freeze',
-      ...(state.identities.get(id)!.certificate ? (['expire-cert'] as const) : []),
-      ...(proxyOf(state, id)!.up ? (['rotate-cert'] as const) : []),
+      ...certificateActions(moment, id),
     ]),
   };
 }
@@ -202,12 +212,13 @@ function inspectPlane({ state, name, text }: MeshMoment): Inspection<ServiceMesh
   };
 }
 
-function inspectProxy({ state, name, text }: MeshMoment, id: string): Inspection<ServiceMeshAction> {
+function inspectProxy(moment: MeshMoment, id: string): Inspection<ServiceMeshAction> {
+  const { state, name, text } = moment;
   const { up, version, clusters } = state.proxies.get(id)!;
   return {
     title: name(id),
     fields: fieldsOf(text, { config: version ?? '–', ...(id === 'w1' && countersOf([...clusters.values()])) }),
-    actions: actionsFor(state, id, up, ['crash', 'freeze']),
+    actions: actionsFor(state, id, up, ['crash', 'freeze', 'slow', ...certificateActions(moment, id)]),
   };
 }
 

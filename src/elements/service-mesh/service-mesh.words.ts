@@ -3,6 +3,7 @@ import {
   ejectionOf,
   failingAt,
   insideTotals,
+  isUnrouted,
   overdueWaits,
   serviceMeshReadouts,
 } from '../../models/service-mesh/readouts.ts';
@@ -16,6 +17,7 @@ import { statusOf } from './drawing/hosts.ts';
 import type { Key, MeshMoment } from './service-mesh.types.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
 import { keyName } from '../../story/text/node-names.ts';
+import { latestRequests, presentReadouts } from './present-readouts.ts';
 
 export const percentOf = (share: number | null | undefined, { text }: Pick<MeshMoment, 'text'>, digits = 0): string => {
   if (share === null || share === undefined) return '–';
@@ -27,8 +29,8 @@ export const decimal = (value: number | null, text: MeshMoment['text']): string 
   value === null ? '–' : text('{value}', { value: Math.round(value * 100) / 100 });
 
 export function facts(moment: MeshMoment): readonly Fact[] {
-  const { state, nowUs, text } = moment;
-  const { insideSuccessShare: success, attemptsPerRequest, ejectedHosts, hosts } = serviceMeshReadouts(state, nowUs);
+  const { text } = moment;
+  const { insideSuccessShare: success, attemptsPerRequest, ejectedHosts, hosts } = presentReadouts(moment);
   return [
     {
       label: text('service-mesh.success'),
@@ -101,22 +103,28 @@ function circuitTrouble({ state, nowUs, name }: MeshMoment, say: Say): Sentence 
   );
 }
 
-function ejected({ state, nowUs, name }: MeshMoment, say: Say): Sentence | null {
+function ejected(moment: MeshMoment, say: Say): Sentence | null {
+  const { state, nowUs, name, readerActions } = moment;
   const host = [...state.hosts.values()].find(({ id }) => ejectionOf(state, id) !== null);
   if (host === undefined) return null;
   const seconds = secondsLeft(ejectionOf(state, host.id)!.untilUs, nowUs);
-  return say(
+  const said = say(
     'out',
     { name: name(host.id), seconds },
     seconds === 0 ? 'out-due' : othersOf(state, host).length === 0 ? 'out-alone' : undefined,
   );
+  // That other hosts take its share would sound as if no request had failed.
+  const hasFailures = readerActions && latestRequests(moment).some(({ ok }) => !ok);
+  return hasFailures ? { ...said, rest: served(moment, say).strong } : said;
 }
 
 /** The sentence for a host whose last response was an error, and its consequences. */
-function failing({ state, name }: MeshMoment, say: Say): Sentence | null {
+function failing({ state, name, readerActions }: MeshMoment, say: Say): Sentence | null {
   const all = [...state.hosts.values()].filter(({ id }) => failingAt(state, id));
   const [host] = all;
   if (host === undefined || all.length > 1) return null;
+  // The last call to a version that the reader has withdrawn stays its last for ever.
+  if (readerActions && isUnrouted(state, host)) return null;
   const { policy, clusters } = [...state.proxies.values()].find((proxy) =>
     [...proxy.clusters.values()].some(({ views }) => (views.get(host.id)?.errors ?? 0) > 0),
   )!;
@@ -158,8 +166,9 @@ function serviceFaultSentence(moment: MeshMoment, say: Say): Sentence | null {
   );
 }
 
-function storm({ state, nowUs, text }: MeshMoment, say: Say): Sentence | null {
-  const { attemptsPerRequest } = serviceMeshReadouts(state, nowUs);
+function storm(moment: MeshMoment, say: Say): Sentence | null {
+  const { state, text } = moment;
+  const { attemptsPerRequest } = presentReadouts(moment);
   const busy = [...state.calls.values()].filter(({ retrying }) => retrying).length;
   return policiesOf(state).every(({ budget }) => budget === null) &&
     attemptsPerRequest !== null &&
@@ -225,8 +234,20 @@ function policySentence({ name: nameOf, state, text }: MeshMoment, say: Say): Se
   return null;
 }
 
-/** Describes the current state and its cause. */
-export function sentence(moment: MeshMoment): Sentence {
+/** How the latest requests have ended. */
+function served(moment: MeshMoment, say: Say): Sentence {
+  const ended = latestRequests(moment);
+  if (ended.length === 0) return { strong: '', rest: '' };
+  const ms = Math.round(Math.max(...ended.map((each) => each.ms)));
+  return say('now.served', { ok: ended.filter(({ ok }) => ok).length, count: ended.length, ms });
+}
+
+/**
+ * Describes the current state and its cause.
+ *
+ * @param followsResult - It follows the result of a reader's action, so it tells the effect on requests.
+ */
+export function sentence(moment: MeshMoment, followsResult = false): Sentence {
   const { state, text } = moment;
   const say: Say = (key: Key<''>, values: PhraseValues = {}, rest: Key<'', '-rest'> = key as Key<'', '-rest'>) => ({
     strong: text(`service-mesh.${key}`, values),
@@ -238,15 +259,24 @@ export function sentence(moment: MeshMoment): Sentence {
     overdue(moment, say) ??
     stale(moment, say) ??
     policySentence(moment, say) ??
-    outage(moment, say);
+    outage(moment, say) ??
+    (followsResult ? served(moment, say) : null);
   if (special !== null) return special;
   if (state.config.mode === 'ambient') return say('ambient-steady');
   const connections = [...state.connections.values()];
-  if (connections.length === 0 || connections.some(({ open, plain }) => !open || plain)) return say('opening');
+  // Connections are renewed all the time, and a reader would take each handshake for a result of their action.
+  const isOpening = connections.some(({ open, plain }) => plain || (!open && !moment.readerActions));
+  if (connections.length === 0 || isOpening) return say('opening');
+  return { strong: text('service-mesh.steady'), rest: splitSentence(moment, 'steady-rest') };
+}
+
+/** The share of the calls that goes to the newest version. */
+export function splitSentence(moment: MeshMoment, key: 'steady-rest' | 'now.split'): string {
+  const { state, text } = moment;
   const { split } = state.plane.policy;
   const whole = split.reduce((sum, { weight }) => sum + weight, 0) || 1;
   const last = split.at(-1)!;
-  return say('steady', {
+  return text(`service-mesh.${key}`, {
     name: keyName(moment.name, splitService(state).name),
     percent: Math.round((last.weight / whole) * 100),
     version: keyName(moment.name, last.version),

@@ -77,7 +77,8 @@ export function onQueueWork(context: Context, member: Member): void {
     const ok = done.payload.value !== POISON;
     if (ok) sawProcessed(state, member, done, world);
     member.askedUs = world.nowUs;
-    const settles = effectiveAcks(state.config) !== '0';
+    // A message that was delivered before acknowledgements were turned off still needs one.
+    const settles = effectiveAcks(state.config) !== '0' || state.queue.messages.get(done.message)?.member === member.id;
     if (settles)
       post(context, member.id, {
         kind: 'settle',

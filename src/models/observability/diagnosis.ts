@@ -65,6 +65,8 @@ export interface Diagnosis {
   readonly durationUs: number;
   /** Where the error began, or the longest span of the service that made the request slow; otherwise null. */
   readonly culprit: Span | null;
+  /** The longest span of the busiest service, however fast the request was. */
+  readonly slowest: Span;
   /** How much of the duration the busiest service took. */
   readonly ownUs: number;
 }
@@ -86,5 +88,11 @@ export const diagnose = memoized((spans: readonly Span[]): Diagnosis => {
   const durationUs = lengthOf([period]);
   const children = groupBy(nodes.slice(1), ({ parent }) => parent ?? root);
   const origin = root.error && originOf(root, (parent) => children.get(parent)?.map(({ span }) => span) ?? []);
-  return { failed: root.error, durationUs, ownUs, culprit: origin || (durationUs > slowTraceUs ? slowest : null) };
+  return {
+    failed: root.error,
+    durationUs,
+    slowest,
+    ownUs,
+    culprit: origin || (durationUs > slowTraceUs ? slowest : null),
+  };
 });

@@ -71,9 +71,9 @@ export function isArriving({ services, collector }: ObservabilityState, { trace,
 }
 
 /** A request's root cause, unless missing spans could shift the blame: the wait for a call would look like the caller's work. */
-export function culpritOf(state: ObservabilityState, column: Column | null): Span | null {
+export function culpritOf(state: ObservabilityState, column: Column | null, suspectIn = rootCauseOf): Span | null {
   if (!column?.trace) return null;
-  const span = rootCauseOf(column.trace);
+  const span = suspectIn(column.trace);
   if (!span || isArriving(state, column)) return null;
   // Only a simulated span that succeeded is known to have made all of its service's calls.
   if (span.error || state.recording.length > 0) return span;

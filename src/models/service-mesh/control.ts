@@ -32,6 +32,11 @@ export function pushMissing(context: Context): void {
   } = context;
   plane.timer += 1;
   if (!plane.up) return;
+  if (context.state.frozen.has('p1')) {
+    // The timer waits for the thaw.
+    world.schedule(0, 'push-again', plane.timer);
+    return;
+  }
   const missing = [...proxies.values()].filter(({ id, up }) => up && plane.answers.get(id)?.version !== plane.version);
   for (const { id } of missing)
     send(context, {

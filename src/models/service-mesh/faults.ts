@@ -17,6 +17,7 @@ import { proxyOf } from './state.ts';
 import type { Call } from './targets.ts';
 import { absent, ambientProxy, hostFor, isPlane } from './targets.ts';
 import { recordProxyGone } from './invariants.ts';
+import { restoringSpeed } from '../kernel/restore-speed.ts';
 
 /** Kills a proxy. Its state is lost, and its calls and connections are reset. */
 function stopProxy(call: Call, proxy: Proxy): void {
@@ -54,8 +55,8 @@ function runDeferredTimers({ state, world }: Call, id: string): void {
 const faultsWith = <Node extends { up: boolean }>(
   id: (node: Node) => string,
   hooks: Pick<FaultHooks<Node, Call>, 'ailments' | 'crash' | 'recover' | 'slow'>,
-): Faults<Node, Call> =>
-  faultsOf<Node, Call>({
+): Faults<Node, Call> => {
+  const faults = faultsOf<Node, Call>({
     ...hooks,
     id,
     condition: (node, { state }) => (!node.up ? 'down' : state.frozen.has(id(node)) ? 'frozen' : 'up'),
@@ -73,6 +74,11 @@ const faultsWith = <Node extends { up: boolean }>(
         if (host.tunnel === id(node) && !state.frozen.has(host.id)) release(state.network, host.id, world);
     },
   });
+  return restoringSpeed(
+    faults,
+    (node, { state }) => (state.hosts.get(id(node))?.slow ?? state.network.slow.get(id(node)) ?? 1) !== 1,
+  );
+};
 
 const planeFaults = faultsWith<Plane>(() => 'p1', { recover: (_, call) => pushMissing(call) });
 
@@ -114,8 +120,8 @@ function onFault(fault: Fault, call: Call): ActionResult {
   if (fault === 'slow' && factorOf(call) === null) return refused('refusal.invalid-factor');
   if (isPlane(target)) {
     if (fault === 'crash' && !state.plane.up) return refused('service-mesh.error.control-plane-down');
-    if (fault === 'recover' && state.plane.up) return refused('service-mesh.error.control-plane-healthy');
-    return planeFaults[fault](state.plane, call);
+    const result = planeFaults[fault](state.plane, call);
+    return fault === 'recover' && !result.ok ? refused('service-mesh.error.control-plane-healthy') : result;
   }
   const proxy = ambientProxy(call);
   if (proxy !== undefined) return proxyFaults[fault](proxy, call);

@@ -4,7 +4,8 @@ import { ejectionOf, isUnrouted } from './views.ts';
 
 const kept = 10;
 
-export function noteResult({ results }: ServiceMeshState, host: string, result: Result): void {
+export function noteResult({ results, outside }: ServiceMeshState, host: string, result: Result): void {
+  if (result.from === 'o1' && result.ok) outside.servedBy = host;
   const latest = results.get(host)?.slice(1 - kept) ?? [];
   latest.push(result);
   results.set(host, latest);

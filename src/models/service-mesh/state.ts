@@ -173,7 +173,7 @@ export interface ServiceMeshState {
   /** Attempts that failed before they could be sent. Like the counters, they are not hashed. */
   readonly unsent: Recent;
   /** The requests of the caller without a certificate, which `stats` and `requests` include. Not hashed. */
-  readonly outside: Recent & { readonly open: Set<string> };
+  readonly outside: Recent & { readonly open: Set<string>; servedBy: string | null };
   /** The latest attempts on each host. They are not hashed either. */
   readonly results: Map<string, readonly Result[]>;
 }
@@ -281,7 +281,7 @@ export function makeState(config: ServiceMeshConfig): ServiceMeshState {
     witness: makeInvariants(),
     counters: { ...initialCounters },
     unsent: { seconds: [] },
-    outside: { seconds: [], open: new Set() },
+    outside: { seconds: [], open: new Set(), servedBy: null },
     results: new Map(),
   };
 }
@@ -320,7 +320,7 @@ export function copyState(state: ServiceMeshState): ServiceMeshState {
     stats: copyStats(state.stats),
     witness: copyInvariants(state.witness),
     unsent: copyRecent(state.unsent),
-    outside: { ...copyRecent(state.outside), open: new Set(state.outside.open) },
+    outside: { ...state.outside, ...copyRecent(state.outside), open: new Set(state.outside.open) },
     results: new Map(state.results),
   };
 }

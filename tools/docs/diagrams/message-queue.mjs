@@ -13,7 +13,7 @@ export const actions = {
   wipe: 'Crashes the target broker and erases its logs.',
   ...networkActions({
     delayMs: 250,
-    slow: 'Multiplies the latency of the target’s messages by `factor` (1–100; default 3). A consumer’s work takes as long as before: for longer jobs, use `set process-time=45s`.',
+    slow: 'Multiplies the latency of the target’s messages by `factor` (1–100; default 3). A consumer’s work takes as long as before: for longer jobs, use `set process-time=45s`. `recover slow=true` cancels it.',
     cut: 'Only brokers can be partitioned or isolated.',
   }),
 };

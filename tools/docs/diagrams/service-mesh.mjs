@@ -11,7 +11,7 @@ export const actions = {
   ...networkActions({
     delayMs: 200,
     slow: 'Slows down the target by `factor` (above 0, up to 1,000; default 4).',
-    recover: 'Also cancels `fail`.',
+    recover: 'Also cancels `fail`. With `slow=true`, it cancels `slow` too.',
   }),
 };
 

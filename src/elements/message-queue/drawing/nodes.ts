@@ -29,12 +29,13 @@ export function drawNodes(scene: Scene, captions: Captions = ['producer', 'broke
   }
 }
 
-const nodeOf = ({ name, tall, selected }: QueueMoment, layout: Layout, id: string) => ({
+const nodeOf = ({ state, name, tall, selected }: QueueMoment, layout: Layout, id: string) => ({
   id,
   ...placeOf(layout, id),
   inlay: name(id),
   needsCaption: !tall || layout.hasSideNames === true,
   ...(layout.nameSides?.[id] && { nameSide: layout.nameSides[id] }),
+  ...(state.network.slow.has(id) && { strain: 'slow' as const }),
   ...(selected === id && { selected: true }),
 });
 

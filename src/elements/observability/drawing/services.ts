@@ -114,7 +114,7 @@ export function drawCollector(moment: ObservingMoment, { collector }: Layout, pi
     x,
     z,
     body: 'funnel',
-    strain: isOverloaded(state) ? 'overloaded' : undefined,
+    strain: isOverloaded(state) ? 'overloaded' : state.collector.slow > 1 ? 'slow' : undefined,
     inlay: name(collectorId),
     caption: (tall && up) || word === name(collectorId) ? '' : word,
     spoken: text('observability.spoken-collector', { count: waiting }),

@@ -13,7 +13,9 @@ export function viewsInFocus(moment: ObservingMoment): readonly LaneView[] {
   const lanes = lanesInFocus(moment);
   const hasRoomFor = (layer: string): boolean => lanes.length === 1 && includes(moment, layer);
   const views = [hasRoomFor('lines') ? logLines(4) : logPages, hasRoomFor('histogram') ? lowHistogram : metricPins];
-  return [...views, traceBars()].filter(({ lane }) => lanes.includes(lane));
+  // With a reader's sampling, traces come and go, and the picture would change its size each time.
+  const keepsBoard = moment.readerActions !== undefined;
+  return [...views, traceBars({ keepsBoard })].filter(({ lane }) => lanes.includes(lane));
 }
 
 export const diagnosis: ObservingPicture = {

@@ -88,6 +88,7 @@ export function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBu
     id: 'p1',
     role: !up ? 'crashed' : state.frozen.has('p1') ? 'frozen' : 'control-plane',
     body: 'tower',
+    ...(state.network.slow.has('p1') && { strain: 'slow' }),
     ...layout.places.get('p1')!,
     inlay: name('p1'),
     caption: up ? '' : text('role.crashed'),

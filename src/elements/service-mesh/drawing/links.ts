@@ -131,6 +131,7 @@ export function drawTunnels(moment: MeshMoment, layout: Layout, picture: Picture
       id,
       role,
       body: 'ball',
+      ...(state.network.slow.has(id) && { strain: 'slow' }),
       ...place,
       scale: place.scale * scaleAs('sidecar', role),
       inlay: name(id),

@@ -11,13 +11,11 @@ const id = 'o1';
 /** How long it stays visible after its response, in ms of playback. */
 const lingerMs = 4000;
 
-/** The host that served it at this time, unless its proxy would refuse it by now. */
-const openHost = (state: MeshMoment['state'], servedUs: number): string | undefined =>
-  [...state.hosts.keys()].find(
-    (host) =>
-      proxyOf(state, host)?.policy?.mtls !== 'strict' &&
-      state.results.get(host)?.some(({ from, ok, atUs }) => from === id && ok && atUs === servedUs),
-  );
+/** The host that served it last, unless its proxy would refuse it by now. */
+function openHost(state: MeshMoment['state']): string | undefined {
+  const host = state.outside.servedBy;
+  return host && proxyOf(state, host)?.policy?.mtls !== 'strict' ? host : undefined;
+}
 
 /** Whether it is in the picture, and the host that served or refused it last. */
 function visitOf({ state, nowUs, usPerViewingMs, last }: MeshMoment, { outsider }: Layout) {
@@ -29,7 +27,7 @@ function visitOf({ state, nowUs, usPerViewingMs, last }: MeshMoment, { outsider 
   // An earlier refusal no longer applies once the caller has been served.
   const isServed = Number(answered.data['status']) < 400 && answered.timeUs > (asked?.timeUs ?? 0);
   if (!isServed) return { isThere, refusedBy: asked?.peer };
-  return { isThere, servedBy: openHost(state, answered.timeUs) };
+  return { isThere, servedBy: openHost(state) };
 }
 
 export function drawOutsider(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {

@@ -10,6 +10,7 @@ import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { includes } from '../../../story/picture/layers.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import type { Layout } from './layout.ts';
+import { hasTried } from '../../../story/text/reaction.ts';
 
 const perRow = 5;
 /** A host keeps its calls waiting once one has taken several times as long as a healthy one. */
@@ -146,7 +147,8 @@ export function drawBounces({ state }: MeshMoment, { ends, hasBounceRoom }: Layo
 }
 
 /** Says what the ball beside the caller is, and what it does about a failing host. */
-export function nameProxy({ state, last, text }: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
+export function nameProxy(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
+  const { state, last, text } = moment;
   const host = last?.('mesh.retry')?.peer ?? '';
   const { policy } = state.proxies.get('h1')!;
   const retries =
@@ -159,7 +161,10 @@ export function nameProxy({ state, last, text }: MeshMoment, { ends }: Layout, p
   picture.label({
     id: 'proxy',
     at: { ...ends.get('h1')!, y: 0.6 },
-    text: text(retries ? 'service-mesh.proxy-retries' : avoids ? 'service-mesh.proxy-avoids' : 'service-mesh.proxy'),
+    text:
+      policy && hasTried(moment, 'retries')
+        ? text('service-mesh.now.proxy', { count: policy.retries })
+        : text(retries ? 'service-mesh.proxy-retries' : avoids ? 'service-mesh.proxy-avoids' : 'service-mesh.proxy'),
     role: 'text',
     ...causeLook,
   });

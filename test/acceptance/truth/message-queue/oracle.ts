@@ -33,7 +33,7 @@ const orphan = ({ name, id }: Parameters<Says>[0], { state }: Sight) =>
 const isLastDelivery = (values: Parameters<Says>[0], seen: Sight): boolean =>
   orphan(values, seen).attempts >= seen.state.config.maxDeliveries;
 const isDown = ({ state }: Sight, id: unknown): boolean =>
-  (state.members.get(String(id)) ?? state.brokers.get(String(id)))?.up === false;
+  (state.members.get(String(id)) ?? state.brokers.get(String(id)) ?? state.producers.get(String(id)))?.up === false;
 const lastLoss: Says = ({ id }, { ledger }) => ledger.lost.has(String(id));
 const because =
   (reason: string): Says =>
@@ -198,6 +198,35 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
       'gave-up',
     ].map((reason) => [`loses.${reason}`, causedBy('mq.lost', reason)]),
   ),
+};
+
+const isLoad: Says = ({ rate, ms }, { state: { config } }) =>
+  config.produceRate === rate && config.processTimeUs / 1000 === ms;
+const isAcknowledged: Says = (_, seen) => seen.state.config.mode === 'queue' && acks(seen) !== '0';
+
+/** The results of a reader's actions. */
+const reactions: { readonly [key: string]: Says } = {
+  joining: ({ name }, seen) => !isDown(seen, name) && seen.state.members.get(String(name))!.phase !== 'stable',
+  reads({ name, owned }, { state }) {
+    const claims = [...state.members.get(String(name))!.claims.keys()];
+    return owned === (claims.length > 4 ? `${claims.length} partitions` : claims.map((each) => `P${each}`).join(', '));
+  },
+  competes: ({ name }, seen) => seen.state.config.mode === 'queue' && !isDown(seen, name),
+  running: ({ count }, { state }) => [...state.members.values()].filter(({ up }) => up).length === count,
+  'load-stream': isLoad,
+  'load-queue': isLoad,
+  'at-most-once': (_, seen) => acks(seen) === '0',
+  'at-least-once': isAcknowledged,
+  'exactly-once': isAcknowledged,
+  key: (_, { state }) => state.config.mode === 'stream',
+  poison: ({ count }, { state: { queue } }) =>
+    queue.messages.get(queue.ready[Number(count)]!)!.payload.value === 'poison',
+  reset: ({ group }, { state }) => state.groups.has(String(group)) && !state.ledger.pure,
+  unacked: ({ name }, { state }) =>
+    [...state.queue.messages.values()].some(
+      ({ id, member }) =>
+        member === name && !state.members.get(String(name))!.hand.some(({ message }) => message === id),
+    ),
 };
 
 const isFull =
@@ -384,6 +413,7 @@ const events: { readonly [key: string]: Says } = {
   produced: ({ offset }, seen, event) =>
     seen.state.config.mode === 'queue' ||
     (log(seen, event!.node, event!.data['partition'])?.log.endOffset ?? 0) > Number(offset),
+  enqueued: (_, { state }) => state.config.mode === 'queue',
   'duplicate-refused': rule,
   replicated: ({ offset }, seen, event) =>
     (log(seen, event!.node, event!.data['partition'])?.log.endOffset ?? 0) > Number(offset),
@@ -419,10 +449,12 @@ const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof p
 export const oracle: Oracle<QueueState, Ledger> = {
   begin,
   note,
+  hasReactions: true,
   claims: {
     ...keyed('', sentences),
     ...keyed('', pictureWords),
     ...keyed('note.', captions),
+    ...keyed('now.', reactions),
     ...keyed('say.', events),
   },
   ...checks,

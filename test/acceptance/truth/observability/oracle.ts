@@ -79,8 +79,8 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'subtitle-failed': ({ services }, seen) => services === seen.state.services.size && traces(seen).some(hasError),
   'collector-down': (_, { state }) => !state.collector.up,
   'collector-down-rest': (_, { state }) => !state.collector.up,
-  'way-in-down': ({ name }, seen) => name === 's1' && !service(seen, 's1').up,
-  'way-in-down-rest': (_, seen) => !service(seen, 's1').up,
+  'way-in-down': ({ name }, seen) => !service(seen, name).up,
+  'way-in-down-rest': ({ name }, seen) => name === 's1' && !service(seen, 's1').up,
   torn: ({ name }, seen) => service(seen, name).strips,
   'torn-rest': (_, { state }) => [...state.services.values()].some(({ strips }) => strips),
   overdue: ({ count }, { state: { stats } }) => Number(count) <= stats.requests - stats.answered - stats.refused,
@@ -132,6 +132,26 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'tail-errors-rest': decides('errors'),
   'tail-slow-rest': decides('slow'),
   'tail-errors-and-slow-rest': decides('errors-and-slow'),
+};
+
+/** The results of a reader's actions. */
+const reactions: { readonly [key: string]: Says } = {
+  counted: ({ count, errors }, seen) =>
+    Number(count) <= seen.state.stats.answered &&
+    Math.round((100 * Number(errors)) / (Number(count) || 1)) === errorPercent(seen),
+  head: ({ percent }, { state }) => Math.abs(Number(percent) - 100 * state.config.sampling) <= 0.05,
+  'tail-errors': decides('errors'),
+  'tail-slow': decides('slow'),
+  'tail-errors-and-slow': decides('errors-and-slow'),
+  kept({ kept, all }, { state, ledger }) {
+    const stored = state.finished.filter(({ traceId }) => ledger.traces.get(traceId) === 'kept').length;
+    return Number(kept) <= stored && Number(all) - Number(kept) <= state.finished.length - stored;
+  },
+  queued: ({ count }, { state: { collector } }) =>
+    collector.up && !collector.frozen && count === collector.queue.length,
+  slowest: sentences['slow-one-rest'] as Says,
+  window: (_, seen) => fires(seen),
+  lags: (_, seen) => fires(seen) && seen.nowUs - seen.actedUs! < 1.5e6,
 };
 
 const ails = (id: string, how: (service: Service) => boolean): Says => {
@@ -283,7 +303,7 @@ const events: { readonly [key: string]: Says } = {
   alert: (_, seen, event) => fires(seen, String(event!.data['name'])),
   'alert-ends': (_, seen, event) => !fires(seen, String(event!.data['name'])),
   'propagation-lost': (_, seen, event) => service(seen, event!.node).strips,
-  fail: (_, seen, event) => service(seen, event!.node).failShare === event!.data['share'],
+  fail: ({ node, share }, seen) => Math.round(100 * service(seen, node).failShare!) === share,
   'fail-ends': (_, seen, event) => service(seen, event!.node).failShare === null,
   crash: (_, { state }, event) => !(state.services.get(event!.node!) ?? state.collector).up,
 };
@@ -294,11 +314,13 @@ const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof p
 export const oracle: Oracle<ObservabilityState, Ledger> = {
   begin,
   note,
+  hasReactions: true,
   claims: {
     ...keyed('alert.', { HighLatency: part, HighErrorRate: part, TooManySeries: part }),
     ...keyed('', sentences),
     ...keyed('', pictureWords),
     ...keyed('note.', captions),
+    ...keyed('now.', reactions),
     ...keyed('say.', events),
   },
   facts,

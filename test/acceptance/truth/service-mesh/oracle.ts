@@ -147,6 +147,28 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     name === splits(seen) && everywhere(seen, (policy) => isPercent(percent, share(policy, version))),
 };
 
+/** The requests from inside the mesh that began after the latest action. */
+const sinceAction = ({ ledger, actedUs = 0 }: Sight) =>
+  ledger.inside.ended.filter(({ endUs, latencyUs }) => endUs - latencyUs >= actedUs).slice(-100);
+
+/** The results of a reader's actions. */
+const reactions: { readonly [key: string]: Says | typeof part } = {
+  split: sentences['steady-rest']!,
+  strict: (_, seen) => everywhere(seen, ({ mtls }) => mtls === 'strict'),
+  permissive: (_, seen) => everywhere(seen, ({ mtls }) => mtls !== 'strict'),
+  pushed: ({ version }, { ledger }) => [...ledger.proxies.values()].every((each) => each.version === version),
+  retries: ({ count }, seen) => everywhere(seen, ({ retries }) => retries === count),
+  'no-retries': (_, seen) => everywhere(seen, ({ retries }) => retries === 0),
+  proxy: ({ count }, { state }) => state.proxies.get('h1')!.policy?.retries === count,
+  rotated: ({ name }, seen) => isCertified(seen, name) && certificate(seen, name)!.notBeforeUs >= seen.actedUs!,
+  failing: ({ names, count }, seen) =>
+    failing(seen).length === count && failing(seen).every(({ id }) => String(names).includes(id)),
+  served: ({ ok, count }, seen) =>
+    sinceAction(seen).length === count && sinceAction(seen).filter((each) => each.ok).length === ok,
+  'served-rest': ({ ms }, seen) =>
+    Math.round(Math.max(...sinceAction(seen).map(({ latencyUs }) => latencyUs)) / 1000) === ms,
+};
+
 const isRetried: Says = (_, seen) =>
   failing(seen).some(({ id }) => helpers(seen, id).length > 0) &&
   everywhere(seen, ({ retries, breaker }) => retries > 0 && breaker === 'envoy');
@@ -331,6 +353,7 @@ const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof p
 export const oracle: Oracle<ServiceMeshState, Ledger> = {
   begin,
   note,
+  hasReactions: true,
   claims: {
     ...Object.fromEntries(
       ['strict', 'permissive', 'off'].map((mode): [string, Says] => [
@@ -350,6 +373,7 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
         !ledger.requests.ended.some(({ ok, endUs }) => ok && nowUs - endUs < Number(seconds) * 1e6),
     }),
     ...keyed('note.', captions),
+    ...keyed('now.', reactions),
     ...keyed('say.', events),
   },
   ...checks,

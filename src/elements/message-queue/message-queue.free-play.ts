@@ -1,0 +1,129 @@
+/** The records, picture and sentence that show a reader what their action has done to a stream or queue. */
+import type { Action } from '../../models/kernel/model.ts';
+import { memberState } from '../../models/message-queue/lanes.ts';
+import { POISON } from '../../models/message-queue/queue-rules.ts';
+import type { Sentence } from '../../story/concept.ts';
+import { hasTried, lastingFault, leadWith, topicOf } from '../../story/text/reaction.ts';
+import type { QueueMoment } from './message-queue.types.ts';
+import { guaranteeKey, ownedWords, sentence } from './message-queue.words.ts';
+import { hasCuts } from '../../models/kernel/network-state.ts';
+import { queueHost } from '../../models/message-queue/queue.ts';
+import { openDeliveries } from '../../models/message-queue/queue-ledger.ts';
+import { effectiveAcks } from '../../models/message-queue/cluster.ts';
+
+export const freePlay = (moment: QueueMoment): readonly Action[] =>
+  moment.state.config.produceRate > 0 || hasTried(moment, 'produceRate')
+    ? []
+    : [{ action: 'set', args: { name: 'produceRate', value: 0.5 } }];
+
+/** The stories' pictures show what happens to consumers. Producers, brokers and dead letters need the whole one. */
+export function freePicture({ state, settings, readerActions }: QueueMoment): string | undefined {
+  if (settings.picture !== 'takeover' && settings.picture !== 'redelivery') return undefined;
+
+  const isShown = (each: Action): boolean => {
+    const isOnConsumer = /^(?:g\d|member)/.test(each.target ?? '');
+    // The queue's picture goes on pointing at a redelivery, whatever else the consumers do.
+    if (state.config.mode === 'queue') return each.action === 'recover' || (each.action === 'crash' && isOnConsumer);
+    return isOnConsumer || ['recover', 'add-member', 'seek-offset', 'processTime'].includes(topicOf(each));
+  };
+  return readerActions!.every(isShown) ? undefined : 'whole';
+}
+
+/** What a consumer that was added or restarted does now. */
+function newcomer(moment: QueueMoment, id = ''): string | undefined {
+  const { state, text, name } = moment;
+  const member = state.members.get(id);
+  if (!member?.up || member.frozen) return undefined;
+  if (state.config.mode === 'queue') return text('message-queue.now.competes', { name: name(id) });
+
+  if (memberState(state, member) === 'joining') return text('message-queue.now.joining', { name: name(id) });
+  if (member.claims.size === 0) return text('message-queue.idles', { name: name(id) });
+  return text('message-queue.now.reads', { name: name(id), owned: ownedWords(moment, [...member.claims.keys()]) });
+}
+
+function guarantee({ state: { config }, text }: QueueMoment): string {
+  if (config.mode === 'stream') return text(`message-queue.how.${guaranteeKey(config)}`);
+  return text(`message-queue.now.${effectiveAcks(config) === '0' ? 'at-most-once' : config.delivery}`);
+}
+
+/** A poison message does nothing until it is delivered. */
+function poisonResult({ state: { queue }, text, last }: QueueMoment, sinceUs: number): string | undefined {
+  const count = queue.ready.findIndex((id) => queue.messages.get(id)?.payload.value === POISON);
+  if (count > 0) return text('message-queue.now.poison', { count });
+
+  const dead = last?.('mq.dead-letter');
+  return dead && dead.timeUs >= sinceUs
+    ? text('message-queue.say.dead-letter', { id: String(dead.data['id']) })
+    : undefined;
+}
+
+function latestResult(moment: QueueMoment): string | undefined {
+  const { state, text, last, readerActions } = moment;
+  const { config } = state;
+  const latest = readerActions!.at(-1)!;
+  const caused = (type: string) => last?.(type, ({ timeUs }) => timeUs === latest.timeUs);
+
+  switch (topicOf(latest)) {
+    case 'produceRate':
+    case 'processTime':
+      return text(`message-queue.now.load-${config.mode}`, {
+        rate: config.produceRate,
+        ms: config.processTimeUs / 1000,
+      });
+    case 'delivery':
+    case 'set-delivery':
+      return guarantee(moment);
+    case 'add-member':
+      return newcomer(moment, caused('mq.member-added')?.node);
+    case 'recover':
+      return newcomer(moment, caused('fault.recover')?.node);
+    case 'remove-member':
+      return text('message-queue.now.running', { count: [...state.members.values()].filter(({ up }) => up).length });
+    case 'seek-offset': {
+      const { group, offset } = caused('mq.committed')?.data ?? {};
+      return typeof group === 'string' ? text('message-queue.now.reset', { group, offset: Number(offset) }) : undefined;
+    }
+    case 'produce':
+      return latest.args?.['key'] && config.mode === 'stream'
+        ? text('message-queue.now.key')
+        : poisonResult(moment, latest.timeUs);
+    default:
+      return undefined;
+  }
+}
+
+/** The node that the reader has just crashed, or else a fault that the status may not name. */
+function otherFault(moment: QueueMoment): string | undefined {
+  const { state, text, name, readerActions } = moment;
+  const { brokers, producers, members, network, controller, config } = state;
+  const all = [...brokers.values(), ...producers.values(), ...members.values()];
+  const nodes = all.filter(({ up }) => up).map(({ id, frozen }) => ({ id, frozen, factor: network.slow.get(id) ?? 1 }));
+  const links = [...brokers.keys()].flatMap((broker) => all.map(({ id }) => [broker, id] as const));
+  const lasting = lastingFault(moment, nodes, links);
+
+  // A crash may name a role, so its event tells the node.
+  const crash = moment.last?.('fault.crash', ({ timeUs }) => timeUs === readerActions!.at(-1)!.timeUs);
+  const crashed = all.find(({ id, up }) => !up && id === crash?.node);
+  const gone = crashed ?? (lasting ? undefined : all.find(({ id, up }) => !up && !members.has(id)));
+  if (!gone) return lasting;
+
+  const isLeader = config.mode === 'stream' && controller.parts.some(({ leader }) => leader === gone.id);
+  return text(`message-queue.${isLeader ? 'silent' : 'gone'}`, { name: name(gone.id) });
+}
+
+/** A lost acknowledgement blocks a healthy consumer for seconds, with no cause in the picture. */
+function blockedConsumer({ state, text, name }: QueueMoment): string | undefined {
+  const host = state.brokers.get(queueHost(state))!;
+  if (state.config.mode !== 'queue' || !host.up || host.frozen || hasCuts(state)) return undefined;
+
+  const open = new Set(openDeliveries(state).map(({ message }) => message));
+  const lost = [...state.queue.messages.values()].find(
+    ({ id, member }) => state.members.get(member ?? '')?.up && !open.has(id),
+  );
+  return lost && text('message-queue.now.unacked', { name: name(lost.member!) });
+}
+
+export function freeSentence(moment: QueueMoment): Sentence {
+  const result = moment.readerActions && (blockedConsumer(moment) ?? latestResult(moment) ?? otherFault(moment));
+  return leadWith(result, sentence(moment));
+}

@@ -1,0 +1,17 @@
+/** `recover slow=true`, for models whose plain `recover` leaves a node slow. Saved runs rely on that. */
+import type { Faults } from './faults.ts';
+import type { ActionArguments } from './model.ts';
+
+export function restoringSpeed<Node, Call extends { readonly args: ActionArguments }>(
+  faults: Faults<Node, Call>,
+  isSlow: (node: Node, call: Call) => boolean,
+): Faults<Node, Call> {
+  return {
+    ...faults,
+    recover(node, call) {
+      const result = faults.recover(node, call);
+      const isAsked = call.args['slow'] === true || call.args['slow'] === 'true';
+      return isAsked && isSlow(node, call) ? faults.slow(node, { ...call, args: { factor: 1 } }) : result;
+    },
+  };
+}
