@@ -1,4 +1,5 @@
 /** How the controls offer a concept's actions. */
+import type { Mode } from '../models/kernel/scenario.ts';
 import type { ActionArguments } from '../models/kernel/model.ts';
 import type { SettingValue } from '../models/kernel/settings.ts';
 import { memoized } from '../models/kernel/memoized.ts';
@@ -36,7 +37,10 @@ export interface ListedAction<State = unknown, Name extends string = string, Id 
     proposals?(state: State, node: string): readonly string[];
   };
   /** The arguments that a reader's action gets if it does not give them, such as the key that the picture shows. */
-  defaults?(state: State): ActionArguments;
+  defaults?(
+    state: State,
+    moment?: { readonly settings: SettingValues; readonly mode?: Mode | undefined },
+  ): ActionArguments;
   /** The arguments that the diagram's own controls give it. Unlike `defaults`, they do not apply to an author's button. */
   controlArgs?(state: State, target?: string): ActionArguments;
   readonly verb?: Verb<State, Id>;

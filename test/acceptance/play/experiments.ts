@@ -32,8 +32,8 @@ export function play(session: Played, seconds: number): void {
 function sentBy({ state, moment }: Played, spec: ActionSpec, target?: string): Action {
   const { action, input } = spec;
   const example = input?.example ? moment.text(input.example) : '1';
-  const args = input ? (input.read?.(example) ?? { [input.argument]: example }) : spec.controlArgs?.(state);
-  return { action, ...(target && { target }), ...(args && { args }) };
+  const typed = input && (input.read?.(example) ?? { [input.argument]: example });
+  return { action, ...(target && { target }), args: { ...spec.controlArgs?.(state, target), ...typed } };
 }
 
 function inspectorOffers(session: Played): Action[] {
@@ -57,7 +57,7 @@ function inspectorOffers(session: Played): Action[] {
 function settingOffers({ descriptions, moment, run }: Played): Action[] {
   return (descriptions.panels.mainSettings?.(moment) ?? []).flatMap((setting) => {
     const { name } = setting;
-    const now = run.settings[name];
+    const now = setting.value ?? run.settings[name];
     const values =
       'choices' in setting
         ? setting.choices.map(([value]) => value).filter((value) => value !== now)
@@ -71,8 +71,8 @@ export function offersOf(session: Played): Action[] {
   const specs = offeredActions(session.concept.actions, session.moment);
   const inBar = specs.flatMap(({ action, verb, controlArgs }): Action[] => {
     if (!verb || verb.choice?.inForce(session.state)) return [];
-    const { target, args = controlArgs?.(session.state) } = verb;
-    return [{ action, ...(target && { target }), ...(args && { args }) }];
+    const { target, args } = verb;
+    return [{ action, ...(target && { target }), args: { ...controlArgs?.(session.state, target), ...args } }];
   });
   const inMenu = session.concept.actions
     .filter(({ needs, verb }) => needs === 'text' || (needs === 'nothing' && !verb))

@@ -107,7 +107,7 @@ export class Actions<Config extends object, State> {
     const { concept, descriptions } = this.#session;
     if (isSetting(concept.model, asked)) return this.#setByAction(args, by, isForReader);
     const spec = by === 'user' ? concept.actions.find((each) => each.action === action) : undefined;
-    const defaults = spec?.defaults?.(this.#session.run.timeline.state);
+    const defaults = spec?.defaults?.(this.#session.state, this.#session.moment);
     return this.#apply(
       descriptions.withIds(defaults ? { ...asked, args: { ...defaults, ...args } } : asked),
       by,
