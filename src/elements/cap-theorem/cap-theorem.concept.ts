@@ -54,11 +54,14 @@ const actions: Own['actions'] = [
   switchVerb('cp'),
   switchVerb('ap'),
   faultButton('heal', { label: 'cap-theorem.heal', icon: 'heal', when: hasCuts }),
-  faultButton('recover', {
-    label: 'cap-theorem.recover',
-    icon: 'heal',
-    ...actingOn((state: CapState) => downIds(nodes(state))),
-  }),
+  {
+    ...faultButton('recover', {
+      label: 'cap-theorem.recover',
+      icon: 'heal',
+      ...actingOn((state: CapState) => downIds(nodes(state))),
+    }),
+    controlArgs: () => ({ slow: true }),
+  },
   faultButton('cut', { label: 'cap-theorem.cut', icon: 'cut', when: (state) => !hasCuts(state) && hasSides(state) }),
   // With `partition="none"`, a cut has to say where.
   barButton('cut', {
@@ -156,7 +159,11 @@ export const concept: Own = {
   actions,
   freePlay,
   freePace,
-  events: new Map([...Object.entries(events), ...faultEvents(say, ['crash', 'recover', 'slow'])]),
+  events: new Map([
+    ...Object.entries(events),
+    ...faultEvents(say, ['crash', 'recover']),
+    ['fault.slow', { tick: 'warn', say: say(({ data }) => (data['factor'] === 1 ? 'full-speed' : 'slow')) }],
+  ]),
   legend,
   drawLive(moment, picture, layout) {
     drawLive(moment, picture, layout);

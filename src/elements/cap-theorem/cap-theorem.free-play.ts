@@ -52,6 +52,8 @@ export function freePlay(moment: CapMoment): readonly Action[] {
   const isGeneral = /^(?:intro|default)/.test(String(settings.scenario));
   const [near, far] = firstClients(state).map((client) => nodeFor(state, client));
   const args = { key: keyShown(state), repeat: true };
+  // A rule for conflicts needs two concurrent writes to show itself.
+  const writers = readerActions.at(-1)!.args?.['name'] === 'resolve' ? [near!, far!] : [far!];
   const isReading = state.repeatedKey !== undefined && (state.outstanding.size > 0 || isRequest(readerActions.at(-1)!));
 
   return [
@@ -59,7 +61,7 @@ export function freePlay(moment: CapMoment): readonly Action[] {
       ? rateChange(moment, 'readRate', rateFor(1.7, freePace(settings)))
       : []),
     ...(isGeneral || hasWritten(moment) ? rateChange(moment, 'writeRate', 0) : []),
-    ...(needsWrite(moment) ? [{ action: 'write', target: far!, args }] : []),
+    ...(needsWrite(moment) ? writers.map((target) => ({ action: 'write', target, args })) : []),
     ...(isReading ? [] : [{ action: 'read', target: near!, args }]),
   ];
 }

@@ -69,7 +69,7 @@ function inspectCopy(moment: CapMoment, replica: Replica): Inspection<CapTheorem
       ? ['recover', 'wipe']
       : frozen
         ? ['thaw', 'crash', 'wipe']
-        : ['read', 'write', 'crash', 'freeze', 'slow', 'skew', 'wipe'],
+        : ['read', 'write', 'crash', 'freeze', state.network.slow.has(id) ? 'recover' : 'slow', 'skew', 'wipe'],
   };
 }
 

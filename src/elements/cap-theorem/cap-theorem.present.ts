@@ -6,7 +6,7 @@ import type { CapState } from '../../models/cap-theorem/state.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import type { Sentence } from '../../story/concept.ts';
-import { isEarlier } from '../../story/reader-actions.ts';
+import { isEarlier, latestChange } from '../../story/reader-actions.ts';
 import { valueName } from '../../story/text/node-names.ts';
 import type { CapMoment } from './cap-theorem.types.ts';
 import { copyWords } from './drawing/replicas.ts';
@@ -15,14 +15,24 @@ import { valueOf } from './drawing/stock.ts';
 /** A failure describes the present until this many more requests have been sent. */
 const RECENT = 6;
 
-/** The failure of a recent request to a running node, unless the reader has changed the system since it was sent. */
-export function recentFailure(moment: CapMoment): ModelEvent | null | undefined {
-  const { state, last } = moment;
-  const request = state.stats.unanswered.at(-1)?.request ?? -Infinity;
+/** The latest failed request to a running node, if it was sent since the reader took over or last changed the system. */
+export function newFailure(moment: CapMoment): ModelEvent | null | undefined {
+  const { state, last, readerActions } = moment;
+  const request = Math.max(...state.stats.unanswered.map((each) => each.request));
   const isIts = ({ data }: ModelEvent): boolean => data['request'] === request;
-  if (state.nextRequest - request > RECENT || isEarlier(moment, last?.('cap.request', isIts))) return null;
-  return last?.('cap.refused', isIts);
+  const sinceUs = (latestChange(moment) ?? readerActions?.[0])?.timeUs ?? 0;
+  const sent = request > 0 && last?.('cap.request', isIts);
+  return sent && sent.timeUs >= sinceUs ? last?.('cap.refused', isIts) : null;
 }
+
+export function recentFailure(moment: CapMoment): ModelEvent | null {
+  const failure = newFailure(moment);
+  return failure && moment.state.nextRequest - Number(failure.data['request']) <= RECENT ? failure : null;
+}
+
+/** Whether the latest read was stale. */
+export const readsStale = ({ last }: CapMoment): boolean =>
+  last?.('cap.response', ({ data }) => data['op'] === 'read')?.data['stale'] === true;
 
 /** The value in the picture, if the network is whole and all running replicas hold it. */
 export function agreedCopy(state: CapState): CopyView | undefined {
@@ -31,6 +41,14 @@ export function agreedCopy(state: CapState): CopyView | undefined {
   );
   const values = new Set(copies.map(({ versions }) => valueOf(versions)));
   return !hasCuts(state) && values.size === 1 && copies[0]!.versions.length > 0 ? copies[0] : undefined;
+}
+
+/** Whether the two latest versions are equal in what decides between them. */
+function isTie({ journal }: CapState, { key }: CopyView, by: 'lww' | 'order'): boolean {
+  const [one, other] = (journal.versions.get(key) ?? [])
+    .slice(-2)
+    .map((each) => (by === 'lww' ? each.timestampUs : each.counter));
+  return one === other;
 }
 
 /** After a reader's repair, says which value the replicas have settled on, and why. */
@@ -45,7 +63,7 @@ export function settledSentence(moment: CapMoment, usual: Sentence): Sentence {
   if (lost && kept === valueOf(copy.versions) && (by === 'lww' || by === 'order') && !isEarlier(moment, resolved))
     return {
       strong: text('cap-theorem.won', { entry, lost: valueName(name, lost) }),
-      rest: text(`cap-theorem.lost-rest.${by}`),
+      rest: text(`cap-theorem.lost-rest.${isTie(state, copy, by) ? 'tie' : by}`),
     };
 
   const isRepaired = ['heal', 'recover', 'thaw'].includes(readerActions.at(-1)!.action);

@@ -11,7 +11,7 @@ import type { CapMoment, Id, Key } from './cap-theorem.types.ts';
 import { consistencyOf } from '../../models/kernel/history-state.ts';
 import { isEarlier } from '../../story/reader-actions.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { agreedCopy, recentFailure, settledSentence } from './cap-theorem.present.ts';
+import { agreedCopy, newFailure, readsStale, recentFailure, settledSentence } from './cap-theorem.present.ts';
 
 const isConsistent = ({ history }: CapState): boolean => history.first === null;
 const isUndecided = ({ history }: CapState): boolean => consistencyOf(history) === null;
@@ -35,13 +35,14 @@ const hasNewLoss = (moment: CapMoment): boolean =>
     latest(moment, ['cap.resolved', 'fault.wipe'], ({ data }) => Boolean(data['lost'])),
   );
 
-function consistentFact({ state, text, readerActions }: CapMoment): Fact {
+function consistentFact(moment: CapMoment): Fact {
+  const { state, text, readerActions } = moment;
   const label = text('cap-theorem.holds.c');
   if (isUndecided(state)) return { label, value: text('cap-theorem.undecided') };
   if (!isConsistent(state))
     return {
       label,
-      value: text(`cap-theorem.${readerActions && agreedCopy(state) ? 'not-always' : 'no'}`),
+      value: text(`cap-theorem.${readerActions && agreedCopy(state) && !readsStale(moment) ? 'not-always' : 'no'}`),
       role: lampOf(false),
     };
   if (state.stats.live.asked === 0) return { label, value: '–' };
@@ -50,19 +51,27 @@ function consistentFact({ state, text, readerActions }: CapMoment): Fact {
   return { label, value: text(`cap-theorem.${readerActions && !isPromised ? 'so-far' : 'yes'}`), role: lampOf(true) };
 }
 
-function availableFact({ state, text, readerActions }: CapMoment): Fact {
+/** Judges the system as the reader has left it, without the failures from before their latest change. */
+function availabilityNow(moment: CapMoment): 'yes' | 'no' | 'not-always' | null {
+  if (moment.state.corner === 'cp' && shortOfQuorum(moment.state).length > 0) return 'no';
+  if (newFailure(moment)) return 'not-always';
+  return latencyOf(moment) === null ? null : 'yes';
+}
+
+function availableFact(moment: CapMoment): Fact {
+  const { state, text, readerActions } = moment;
   const { live } = state.stats;
   const label = text('cap-theorem.holds.a');
+  const ofRun = isAvailable(state) ? 'yes' : hasCuts(state) ? 'no' : 'not-always';
+  const verdict = readerActions ? availabilityNow(moment) : live.asked > 0 && ofRun;
   // CAP asks only running nodes to answer, but a "yes" beside a dead store would mislead.
-  if (live.asked === 0 || ![...state.replicas.values()].some(isRunning)) return { label, value: '–' };
+  if (!verdict || ![...state.replicas.values()].some(isRunning)) return { label, value: '–' };
 
-  const rejects = readerActions && state.corner === 'cp' && shortOfQuorum(state).length > 0;
-  const verdict = rejects ? 'no' : isAvailable(state) ? 'yes' : hasCuts(state) && !readerActions ? 'no' : 'not-always';
   return {
     label,
     value: text(`cap-theorem.${verdict}`),
     role: lampOf(verdict === 'yes'),
-    note: rejects && isAvailable(state) ? '' : text('cap-theorem.answered-of', { ...live }),
+    note: readerActions ? '' : text('cap-theorem.answered-of', { ...live }),
   };
 }
 
@@ -211,6 +220,15 @@ function caSentence(moment: CapMoment, running: readonly Replica[]): Sentence {
 /** Describes the current state and its cause. */
 export function sentence(moment: CapMoment): Sentence {
   const { state, text, name, readerActions } = moment;
+  if (
+    readerActions &&
+    isLinearizable(state) &&
+    !isConsistent(state) &&
+    readsStale(moment) &&
+    !isEarlier(moment, moment.last?.('cap.response'))
+  )
+    return { strong: text('cap-theorem.missed'), rest: text('cap-theorem.missed-rest') };
+
   // Without a quorum, the usual sentence explains the failures.
   const failure =
     readerActions && (state.corner !== 'cp' || shortOfQuorum(state).length === 0) && recentFailure(moment);

@@ -25,7 +25,6 @@ import type { PartitionMoment, Id } from './network-partition.types.ts';
 import { valueName } from '../../story/text/node-names.ts';
 import { drawHandicaps } from '../../story/picture/handicaps.ts';
 import { freePace, freePlay } from './network-partition.free-play.ts';
-import { latestChange } from '../../story/reader-actions.ts';
 
 type Own = ConceptOf<
   PartitionConfig,
@@ -60,11 +59,14 @@ const actions: Own['actions'] = [
       when: (state) => isParted(state) && primariesOf(state).length > 1,
     },
   },
-  faultButton('recover', {
-    label: 'network-partition.recover',
-    icon: 'heal',
-    ...actingOn((state: PartitionState) => downIds([...services(state), ...nodes(state)])),
-  }),
+  {
+    ...faultButton('recover', {
+      label: 'network-partition.recover',
+      icon: 'heal',
+      ...actingOn((state: PartitionState) => downIds([...services(state), ...nodes(state)])),
+    }),
+    controlArgs: () => ({ slow: true }),
+  },
   faultButton('thaw', {
     label: 'network-partition.thaw',
     target: 'frozen',
@@ -83,7 +85,10 @@ const actions: Own['actions'] = [
   { action: 'cut', label: 'action.cut', needs: 'groups' },
   {
     action: 'write',
-    defaults: (state: PartitionState) => ({ key: keyShown(state) ?? 'x' }),
+    defaults: (state: PartitionState) => ({
+      key: keyShown(state) ?? 'x',
+      ...(state.repeatedKey !== undefined && { repeat: true }),
+    }),
     label: 'action.write',
     needs: 'text',
     input: { argument: 'value', example: 'network-partition.write-example' },
@@ -94,6 +99,7 @@ const actions: Own['actions'] = [
   {
     action: 'skew',
     label: 'action.skew',
+    isRare: true,
     needs: 'node',
     input: { argument: 'by', example: 'network-partition.skew-example' },
   },
@@ -178,9 +184,11 @@ export const concept: Own = {
   actions,
   freePlay,
   freePace,
-  // The timeout sets how often heartbeats are sent, and only the whole picture shows them beside the clients.
-  freePicture: (moment) => (latestChange(moment)?.args?.['name'] === 'detectTimeout' ? 'whole' : undefined),
-  events: new Map([...Object.entries(events), ...faultEvents(say, ['crash', 'freeze', 'slow'])]),
+  events: new Map([
+    ...Object.entries(events),
+    ...faultEvents(say, ['crash', 'freeze']),
+    ['fault.slow', { tick: 'warn', say: say(({ data }) => (data['factor'] === 1 ? 'full-speed' : 'slow')) }],
+  ]),
   drawLive(moment, picture, layout) {
     drawMessages(moment, picture, layout);
     drawHandicaps('network-partition', moment, picture, (id) => moment.state.nodes.get(id)?.offsetUs);

@@ -82,6 +82,12 @@ function nodeAnswers(moment: PartitionMoment, layout: Layout): readonly Answer[]
   return all.filter((answer) => answer === all.find((each) => gistOf(each) === gistOf(answer)));
 }
 
+/** Whether a client's last answer is from before the reader's own writes, and could be taken for their result. */
+function isSuperseded({ readerActions, last }: PartitionMoment, client: string): boolean {
+  const own = readerActions?.find(({ action }) => action === 'write');
+  return own !== undefined && (last?.('partition.write', ({ peer }) => peer === client)?.timeUs ?? 0) < own.timeUs;
+}
+
 export const following: Following<PartitionMoment, Message, Layout> = {
   label,
   answers(moment, layout) {
@@ -89,7 +95,7 @@ export const following: Following<PartitionMoment, Message, Layout> = {
     if (layout.isOutcome) return [];
     const ofNodes = nodeAnswers(moment, layout);
     const ofClients = [...moment.state.clients.keys()]
-      .filter((id) => showsNode(moment, id))
+      .filter((id) => showsNode(moment, id) && !isSuperseded(moment, id))
       .flatMap((id) => clientAnswer(moment, id));
     // The votes of three nodes leave no room on the cliff, and a phone has none beside facing rows.
     const isCrowded = layout.isFacing ? moment.tall : moment.state.nodes.size === 3;

@@ -67,7 +67,7 @@ function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection<N
             'fence',
             'freeze',
             'crash',
-            'slow',
+            state.network.slow.has(node.id) ? 'recover' : 'slow',
             'skew',
             'wipe',
           ],

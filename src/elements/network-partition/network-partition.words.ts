@@ -13,7 +13,8 @@ import { allOf } from '../../story/text/lists.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { keyShown } from './drawing/tiles.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
-import { isEarlier, latestChange } from '../../story/reader-actions.ts';
+import { isEarlier } from '../../story/reader-actions.ts';
+import { experimentSentence } from './network-partition.experiment.ts';
 
 const nodesOf = ({ nodes }: PartitionState): readonly PartitionNode[] => [...nodes.values()];
 
@@ -108,6 +109,13 @@ function partedSentence(
 ): Sentence {
   const { state, text, name } = moment;
   const away = running.filter(({ id }) => isSevered(state, one.id, id));
+  const isStillHeard = away.length > 0 && away.every(({ id }) => !isCut(state.network, one.id, id));
+  if (moment.readerActions && policy === 'dual-primary' && isStillHeard)
+    return {
+      strong: text('network-partition.one-side', { name: name(one.id) }),
+      rest: text('network-partition.still-heard'),
+    };
+
   const isRule =
     away.length === 0 || (policy === 'dual-primary' && away.some(({ volatile }) => volatile.primary !== one.id));
   return {
@@ -169,22 +177,13 @@ function healedSentence(moment: PartitionMoment, running: readonly PartitionNode
   return isJoined ? { strong: text('network-partition.joined'), rest: text('network-partition.joined-rest') } : null;
 }
 
-/** The sentence for a service that the policy needs, once a reader finds it down. */
-function outageSentence({ state, text, name, readerActions }: PartitionMoment): Sentence | null {
-  const { config, fencer, lock, storage } = state;
-  const id =
-    config.policy === 'fencing-token'
-      ? (!storage.up && 's1') || (!lock.up && 'l1')
-      : config.policy === 'stonith' && !fencer.up && 'f1';
-  if (!readerActions || !id) return null;
-  return {
-    strong: text('network-partition.service-down', { name: name(id) }),
-    rest: text(`network-partition.service-down.${id}`),
-  };
-}
-
 /** Describes the current state and its cause. */
 export function sentence(moment: PartitionMoment): Sentence {
+  const usual = systemSentence(moment);
+  return moment.readerActions ? experimentSentence(moment, usual) : usual;
+}
+
+function systemSentence(moment: PartitionMoment): Sentence {
   const { state, text, name } = moment;
   const { policy, detectTimeoutUs } = state.config;
   const nodes = nodesOf(state);
@@ -194,8 +193,6 @@ export function sentence(moment: PartitionMoment): Sentence {
       strong: text(nodes.some(({ up }) => up) ? 'network-partition.none-runs' : 'network-partition.all-down'),
       rest: text('network-partition.all-down-rest'),
     };
-  const outage = outageSentence(moment);
-  if (outage) return outage;
   if (policy === 'fencing-token') return tokenSentence(moment);
   const able = nodes.filter((node) => canAccept(state, node));
   if (able.length > 1) return splitSentence(moment, able);
@@ -230,10 +227,7 @@ export function sentence(moment: PartitionMoment): Sentence {
   return isHeard
     ? {
         strong: text('network-partition.whole', { name: name(one.id) }),
-        rest:
-          latestChange(moment)?.args?.['name'] === 'detectTimeout'
-            ? text('network-partition.timeout-rest', { ms: Math.round(detectTimeoutUs / 1000) })
-            : text(`network-partition.whole-rest.${policy}`),
+        rest: text(`network-partition.whole-rest.${policy}`),
       }
     : partedSentence(moment, running, one, policy);
 }

@@ -101,7 +101,7 @@ function inspectPeer(moment: PeersMoment, peer: Peer): Inspection<ReplicationAct
             'read',
             'crash',
             'freeze',
-            'slow',
+            state.network.slow.has(peer.id) ? 'recover' : 'slow',
             'skew',
             'wipe',
             ...(reachOfPeer(state, peer) > 1 ? (['cut'] as const) : []),

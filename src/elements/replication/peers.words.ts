@@ -18,6 +18,7 @@ import { valueWords } from './values.ts';
 import { isEarlier, latestChange } from '../../story/reader-actions.ts';
 import { eventsOf } from '../../story/past-events.ts';
 import { latest } from '../../story/picture/answers.ts';
+import { hasCuts } from '../../models/kernel/network-state.ts';
 
 /** How long a lost write is reported, in simulated µs. */
 const LOSS_SHOWN_US = 1_000_000;
@@ -110,6 +111,21 @@ function behindSentence({ state, text, name }: PeersMoment, running: readonly Pe
   };
 }
 
+/** Explains the reader's settings while writes flow. A sentence about each write would change too fast to read. */
+function steadySentence({ state, text, name, readerActions, mode: telling }: PeersMoment): Sentence | null {
+  const { mode, readQuorum: read, writeQuorum: write, servers, writeRate, resolve } = state.config;
+  if (!readerActions || telling === 'figure' || writeRate === 0 || servers === 1 || hasCuts(state)) return null;
+
+  const values = { read, write, servers };
+  const strong = text(`replication.peers.level-${mode === 'leaderless' ? 'quorums' : 'leaders'}`, values);
+  const stopped = [...state.peers.values()].filter((peer) => !runs(peer)).map(({ id }) => name(id));
+  if (stopped.length > 0) return { strong, rest: text('replication.without', { names: allOf(stopped, text) }) };
+
+  const isAboutConflicts = mode === 'multi-leader' || readerActions.at(-1)!.args?.['name'] === 'resolve';
+  const rule = isAboutConflicts ? (`rule-${resolve}` as const) : overlaps(state) ? 'behind-overlap' : 'behind-apart';
+  return { strong, rest: text(`replication.peers.${rule}`, values) };
+}
+
 /** Describes the current state and its cause. */
 export function sentence(moment: PeersMoment): Sentence {
   const { state, text } = moment;
@@ -137,7 +153,7 @@ export function sentence(moment: PeersMoment): Sentence {
       }),
       rest: text('replication.peers.siblings-rest'),
     };
-  const behind = behindSentence(moment, running);
+  const behind = steadySentence(moment) ?? behindSentence(moment, running);
   if (behind !== null) return behind;
   const { lost: count } = state.stats;
   if (count > 0 && !isLossEarlier(moment))

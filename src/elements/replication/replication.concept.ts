@@ -72,11 +72,14 @@ const actions: Own['actions'] = [
     needs: 'node',
     verb: { label: 'replication.promote-next', when: canPromote },
   },
-  faultButton('recover', {
-    label: 'replication.recover',
-    icon: 'heal',
-    ...actingOn((state: StrategyState) => downIds(all(state))),
-  }),
+  {
+    ...faultButton('recover', {
+      label: 'replication.recover',
+      icon: 'heal',
+      ...actingOn((state: StrategyState) => downIds(all(state))),
+    }),
+    controlArgs: () => ({ slow: true }),
+  },
   faultButton('heal', { label: 'replication.heal', icon: 'heal', when: hasCuts }),
   {
     action: 'rejoin',
@@ -179,7 +182,7 @@ const events: EventTable<Own> = {
   },
   'replication.answer': {
     answers: ['read'],
-    identify: () => ({ own: true }),
+    identify: (state) => (isPeers(state) ? { request: state.nextRequest - 1 } : null),
     say: say(({ data }) => (data['stale'] === true ? 'answer-stale' : 'answer')),
   },
   'replication.refused': {
@@ -246,7 +249,10 @@ export const concept: Own = {
   events: new Map([
     ...Object.entries(events),
     ...faultEvents(say, ['crash', 'recover']),
-    ['fault.slow', { say: say(({ data }) => (data['link'] === undefined ? 'slow' : 'slow-link')) }],
+    [
+      'fault.slow',
+      { say: say(({ data }) => (data['link'] ? 'slow-link' : data['factor'] === 1 ? 'full-speed' : 'slow')) },
+    ],
   ]),
   legend: byKind(legend, legendOfPeers),
   facts: byKind(facts, peers.facts),

@@ -78,7 +78,7 @@ function actionsOn(state: ReplicationState, server: Server): readonly Replicatio
   const reachesPrimary = currentPrimary(state)?.frozen === false && !isSevered(state, id, state.primary);
   if (reachesPrimary && needsRejoin({ state }, server)) own.unshift('rejoin');
   if (role === 'standby' && id !== state.primary && upstream !== state.primary) own.push('follow');
-  return [...own, 'read', 'crash', 'freeze', 'slow', 'skew', 'wipe'];
+  return [...own, 'read', 'crash', 'freeze', state.network.slow.has(id) ? 'recover' : 'slow', 'skew', 'wipe'];
 }
 
 function inspectClient(moment: ReplicationMoment): Inspection<ReplicationAction> {

@@ -45,7 +45,8 @@ function withPeers(moment: PeersMoment): readonly MainSetting<Id>[] {
   }));
 
   return [
-    ...(config.mode === 'leaderless' && config.servers > 1 ? quorums : [latency(moment)]),
+    ...(config.mode === 'leaderless' && config.servers > 1 ? quorums : []),
+    latency(moment),
     {
       name: 'resolve',
       label: 'replication.main.resolve',

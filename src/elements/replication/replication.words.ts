@@ -4,15 +4,15 @@ import { degradesAtUs, ruleFor } from '../../models/replication/mode.ts';
 import { nextPrimary, readoutsOf } from '../../models/replication/readouts.ts';
 import { endOf, recordsAfter } from '../../models/replication/log.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
-import { confirmedAfter, sharedUpTo, standbysOf } from '../../models/replication/state.ts';
+import { confirmedAfter, currentPrimary, sharedUpTo, standbysOf } from '../../models/replication/state.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { atRiskRange, isDeposed, isOver } from './lanes.ts';
 import type { AnyMoment, Key, ReplicationMoment } from './replication.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { isRead, latestRequest, recordWords, valueWords } from './values.ts';
-import { isEarlier, latestChange } from '../../story/reader-actions.ts';
-import { hasCuts } from '../../models/kernel/network-state.ts';
+import { isEarlier } from '../../story/reader-actions.ts';
+import { isSevered } from '../../models/kernel/network-state.ts';
 
 /** How long the status sentence describes a fenced primary. */
 const fencedShownUs = 600_000;
@@ -151,7 +151,7 @@ function downSentence({ state, text, name, nowUs }: ReplicationMoment): Sentence
 
 /** The sentence for the aftermath of a failover, until the old primary rejoins. Null if there is nothing to report. */
 function afterFailover(moment: ReplicationMoment): Sentence | null {
-  const { state, text, name, last, nowUs } = moment;
+  const { state, text, name, last } = moment;
   const servers = [...state.servers.values()];
   const values = { primary: name(state.primary), count: state.stats.lastLost ?? 0 };
   const old = servers.find((server) => server.up && isDeposed(state, server));
@@ -178,12 +178,16 @@ function afterFailover(moment: ReplicationMoment): Sentence | null {
     const names = allOf(String(holders).split(',').map(name), text);
     return { strong, rest: text('replication.gone-rest-held', { ...values, names, held: Number(held) }) };
   }
+  return fencedSentence(moment);
+}
+
+function fencedSentence({ state, text, name, last, nowUs }: ReplicationMoment): Sentence | null {
   const failover = last?.('replication.failover');
   const fenced = state.servers.get(String(failover?.data['from']));
   if (failover && fenced?.fenced && nowUs - failover.timeUs < fencedShownUs)
     return {
       strong: text('replication.fenced', { old: name(fenced.id) }),
-      rest: text('replication.fenced-rest', values),
+      rest: text('replication.fenced-rest', { primary: name(state.primary) }),
     };
   return null;
 }
@@ -194,10 +198,13 @@ function waitingSentence(moment: ReplicationMoment, primary: Server): Sentence {
   const due = degradesAtUs(state);
   const rule = ruleWords(moment);
   if (primary.waiting.some(({ blocked }) => blocked)) {
-    const rest = text(due === null ? 'replication.blocked-rest' : 'replication.blocked-due', {
-      rule,
-      ms: due === null ? 0 : inMs(due - nowUs),
-    });
+    const rest =
+      moment.readerActions && due === null && standbysOf(state, primary).length === 0
+        ? text('replication.blocked-alone')
+        : text(due === null ? 'replication.blocked-rest' : 'replication.blocked-due', {
+            rule,
+            ms: due === null ? 0 : inMs(due - nowUs),
+          });
     const count = primary.waiting.length;
     return { strong: text(count === 1 ? 'replication.blocked-one' : 'replication.blocked', { count }), rest };
   }
@@ -223,7 +230,8 @@ function replicasSentence(moment: ReplicationMoment): string {
 /** Describes the current state and its cause, after the value that the client has just read. */
 export function sentence(moment: ReplicationMoment): Sentence {
   const { state, text, name } = moment;
-  const system = systemSentence(moment);
+  const usual = systemSentence(moment);
+  const system = { ...usual, rest: settingWords(moment) ?? usual.rest };
   const read = state.keys && latestRequest(moment);
   if (!read || !isRead(read) || !('key' in read.data)) return system;
   const { key, value, saved } = read.data;
@@ -237,25 +245,42 @@ export function sentence(moment: ReplicationMoment): Sentence {
 }
 
 /**
- * Explains the reader's settings while writes flow through a healthy system. A sentence about each write would change
+ * Explains the reader's settings while writes flow through enough replicas. A sentence about each write would change
  * too fast to read.
  */
 function steadySentence(moment: ReplicationMoment): Sentence | null {
-  const { state, text, readerActions, mode } = moment;
-  const { writeRate, readFrom, failover, failoverAfterUs } = state.config;
-  const isHealthy = !hasCuts(state) && [...state.servers.values()].every(({ up, frozen }) => up && !frozen);
-  if (!readerActions || mode === 'figure' || writeRate === 0 || !isHealthy) return null;
+  const { state, text, name, readerActions, mode } = moment;
+  const replicas = standbysOf(state, primaryOf(state));
+  const away = replicas.filter(({ id, up, frozen }) => !up || frozen || isSevered(state, id, state.primary));
+  const { count } = ruleFor(state, primaryOf(state));
+  const hasEnough = replicas.length - away.length >= Math.max(1, count);
+  if (!readerActions || mode === 'figure' || state.config.writeRate === 0 || !hasEnough) return null;
 
-  const strong = text('replication.waits-rest-remaining', { rule: ruleWords(moment) });
-  const setting = latestChange(moment)?.args?.['name'];
-  if (setting === 'failover')
-    return { strong, rest: text(`replication.fails-over.${failover}`, { ms: inMs(failoverAfterUs) }) };
-  if (setting === 'readFrom')
-    return { strong, rest: text(`replication.reads.${readFrom === 'primary' ? 'primary' : 'replica'}`) };
+  const names = allOf(
+    away.map(({ id }) => name(id)),
+    text,
+  );
   return {
-    strong,
-    rest: text(`replication.${ruleFor(state, primaryOf(state)).count > 0 ? 'round-trip' : 'copies-later'}`),
+    strong: text('replication.waits-rest-remaining', { rule: ruleWords(moment) }),
+    rest: names
+      ? text('replication.without', { names })
+      : text(`replication.${count > 0 ? 'round-trip' : 'copies-later'}`),
   };
+}
+
+/** Explains a setting that the reader has just changed, if it only matters for reads or in a later failure. */
+function settingWords({ state, text, readerActions }: ReplicationMoment): string | undefined {
+  const { readFrom, failover, failoverAfterUs } = state.config;
+  const args = readerActions?.at(-1)?.args;
+  if (!args || currentPrimary(state)?.frozen !== false) return undefined;
+
+  const hasReplica = nextPrimary(state) !== null;
+  if (args['name'] === 'readFrom' && readFrom === 'primary') return text('replication.reads.primary');
+  if (args['name'] === 'readFrom') return text(hasReplica ? 'replication.reads.replica' : 'replication.reads.nobody');
+  if (args['name'] !== 'failover') return undefined;
+  return text(hasReplica ? `replication.fails-over.${failover}` : 'replication.down-nobody', {
+    ms: inMs(failoverAfterUs),
+  });
 }
 
 function systemSentence(moment: ReplicationMoment): Sentence {

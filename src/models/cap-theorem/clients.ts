@@ -197,7 +197,7 @@ function unanswered(state: CapState, outstanding: Outstanding, reason: string, w
 /** Whether a request counts for availability: its node has been running ever since it was sent. */
 function isJudged(state: CapState, { node, sentUs }: Outstanding): boolean {
   // Repeated reads are always in flight, and a rejection by the previous corner must not count against the new one.
-  if (state.repeatedKey !== undefined && sentUs < state.history.sinceUs) return false;
+  if (state.repeatedKey !== undefined && sentUs < (state.history.sinceUs ?? 0)) return false;
   const replica = state.replicas.get(node);
   return replica !== undefined && replica.up && !replica.frozen && replica.aliveSinceUs <= sentUs;
 }

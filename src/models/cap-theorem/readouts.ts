@@ -81,7 +81,7 @@ export function copiesOf(state: CapState): readonly CopyView[] {
       const isBehind = stored.some((other) =>
         here && keepsSiblings(state)
           ? replica.copies.get(key)!.some(({ clock }) => compareClocks(clock, other.clock) === 'before')
-          : here === null || versionRules.isNewer(other, here),
+          : here === null || versionRules[conflictRuleOf(state) === 'lww' ? 'winsLast' : 'isNewer'](other, here),
       );
       return {
         node: replica.id,

@@ -8,7 +8,7 @@ import { messageActions, withAdd } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { directions } from '../kernel/network.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
-import { nextValue, write } from './client.ts';
+import { nextValue, retarget, write } from './client.ts';
 import { serviceIds, sidesFrom } from './config.ts';
 import { cutSides, heal, setLinks } from './cuts.ts';
 import type { Request } from './messages.ts';
@@ -28,6 +28,7 @@ import { allAccepted, rememberIn, wasAccepted } from './stats.ts';
 import type { Store } from './stored.ts';
 import { emptyStore, versionsOf } from './stored.ts';
 import { kindOf } from './partition.ts';
+import { withFullSpeed } from '../kernel/full-speed.ts';
 
 type Call = ActionCall<Context>;
 
@@ -225,6 +226,7 @@ const writeTo: Verb = (call) => {
   const key = String(args['key'] ?? 'x').slice(0, 16);
   if (String(args['repeat']) === 'true') {
     state.repeatedKey = key;
+    if (node === undefined) retarget(state, client);
     // A story numbers its own values, and one that came back would look like a stale value.
     state.nextValue = Math.max(
       state.nextValue,
@@ -292,7 +294,7 @@ function acquire(node: PartitionNode, call: Call): ActionResult {
 
 const actions = [
   ...faultActions<Call>({
-    each: onFault,
+    each: withFullSpeed(onFault),
     ids: ({ state }) => [...serviceIds, ...state.nodes.keys()],
     nobody: refused('network-partition.error.nothing-down'),
   }),

@@ -7,6 +7,7 @@ import type { ClientReply, Request } from './messages.ts';
 import { scheduleWrite } from './start.ts';
 import type { Client, PartitionState } from './state.ts';
 import type { World } from './world.ts';
+import { isSevered } from '../kernel/network-state.ts';
 
 /** Maximum outstanding writes per client. */
 const maxOutstanding = 64;
@@ -22,8 +23,17 @@ export function clientTimeoutUs({ config }: PartitionState): number {
 export function onClientTick(state: PartitionState, id: string, world: World): void {
   const client = state.clients.get(id);
   if (client === undefined || client.tickUs !== world.nowUs) return;
+  if (state.repeatedKey !== undefined) retarget(state, client);
   write(state, client, drawRequest(state, client, world), world);
   scheduleWrite(state, client, world);
+}
+
+/** Turns to a running node that the client can reach, and to a primary if there is one, without waiting for a timeout. */
+export function retarget(state: PartitionState, client: Client): void {
+  const reached = [client.target, client.home, ...state.nodes.keys()]
+    .map((id) => state.nodes.get(id)!)
+    .filter(({ id, up, frozen }) => up && !frozen && !isSevered(state, client.id, id));
+  client.target = (reached.find(({ volatile }) => volatile.role === 'primary') ?? reached[0])?.id ?? client.target;
 }
 
 /** Generates a random write to one of three keys, suited to the value type. */
@@ -31,7 +41,8 @@ function drawRequest(state: PartitionState, { id }: Client, world: World): Reque
   const random = world.random(`values ${id}`);
   const key = state.repeatedKey ?? backgroundKeys[random.integer(0, 2)]!;
   const letter = 'abcdef'[random.integer(0, 5)]!;
-  const remove = random.chance(0.3);
+  // Most removals from a small set would be rejected, and leave nothing to merge.
+  const remove = random.chance(0.3) && (state.repeatedKey === undefined || state.config.crdt !== 'or-set');
   const amount = random.integer(1, 3);
   const { resolve, crdt } = state.config;
   if (resolve === 'crdt' && crdt === 'or-set') return { key, value: letter, remove, amount: 1 };

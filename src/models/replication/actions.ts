@@ -19,6 +19,7 @@ import type { Server } from './state.ts';
 import type { Context } from './context.ts';
 import { stop } from './stop.ts';
 import { observe, reset } from './invariants.ts';
+import { withFullSpeed } from '../kernel/full-speed.ts';
 
 type Call = ActionCall<Context>;
 
@@ -184,7 +185,7 @@ const actions = [
   ['rejoin', rejoinServer],
   ['follow', followServer],
   ...faultActions<Call>({
-    each: (fault) => (fault === 'slow' ? slow : onServer(faults[fault])),
+    each: withFullSpeed((fault) => (fault === 'slow' ? slow : onServer(faults[fault]))),
     ids: ({ state }) => [...state.servers.keys()],
     nobody: refused('refusal.no-server-down'),
   }),

@@ -55,6 +55,11 @@ export const strings: CapTheoremWords = {
   'cap-theorem.won': '{entry} gewinnt, und {lost} wird verworfen.',
   'cap-theorem.all-kept': 'Die Schreibvorgänge waren nebenläufig, also bleiben ihre Werte, bis ein neuer sie ersetzt.',
   'cap-theorem.failed': 'Eine Anfrage an {name} ist gescheitert.',
+  'cap-theorem.missed': 'Ein Lesevorgang hat einen bestätigten Schreibvorgang verpasst.',
+  'cap-theorem.missed-rest':
+    'Die Quoren überlappen jetzt, aber das schützt nicht, was mit früheren Einstellungen oder auf eine verlorene Platte geschrieben wurde.',
+  'cap-theorem.lost-rest.tie':
+    'Die Schreibvorgänge waren nebenläufig und gleichrangig, also entschied die ID des Knotens.',
   'cap-theorem.too-slow': 'Nachrichten gingen verloren oder kamen zu spät.',
   'cap-theorem.not-always': 'nicht immer',
   'cap-theorem.answered-of': '{answered} von {asked}',
@@ -163,7 +168,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.switch.cp': 'Zu CP wechseln',
   'cap-theorem.write-example': '5',
   'cap-theorem.main.latency': 'Netzwerklatenz',
-  'cap-theorem.main.resolve': 'Nebenläufige Schreibvorgänge',
+  'cap-theorem.main.resolve': 'Konflikte',
   'cap-theorem.main.lww': 'Der letzte gewinnt',
   'cap-theorem.main.siblings': 'Siblings behalten',
   'cap-theorem.main.merge': 'Zusammenführen',
@@ -261,6 +266,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.say.verdict-neither': 'Weder konsistent noch verfügbar.',
   'cap-theorem.say.crash': '{node} stürzt ab. Was gespeichert ist, bleibt auf der Platte.',
   'cap-theorem.say.recover': '{node} ist zurück, mit dem, was auf seiner Platte ist.',
+  'cap-theorem.say.full-speed': '{node} läuft mit voller Geschwindigkeit.',
   'cap-theorem.say.slow': 'Nachrichten von {node} brauchen {factor}-mal so lange.',
   'cap-theorem.note.together': 'Alle Replikate erreichen einander.',
   'cap-theorem.note.cut':

@@ -74,6 +74,10 @@ export const strings: ReplicationWords = {
   'replication.fails-over.manual': 'Fällt der Primary aus, muss ein Replikat von Hand befördert werden.',
   'replication.copies-later': 'Die Replikate erhalten ihn später, also kann er bei einem Failover verloren gehen.',
   'replication.round-trip': 'Das kostet den Client einen Roundtrip zu einem Replikat.',
+  'replication.without': 'Also wird ohne {names} weitergeschrieben.',
+  'replication.blocked-alone':
+    'Der Primary wartet auf ein Replikat, hat aber keines, bis ein anderer Server wieder beitritt.',
+  'replication.reads.nobody': 'Kein Replikat kann jetzt Lesevorgänge bedienen.',
   'replication.running': 'Laufende Replikate',
   'replication.worst': 'Rückstand',
   'replication.legend.ship': 'Datensatz',
@@ -207,6 +211,8 @@ export const strings: ReplicationWords = {
     'Jeder Leader bestätigt einen Schreibvorgang allein und sendet ihn dann an die anderen.',
   'replication.peers.level-quorums':
     '{write} von {servers} Servern bestätigen einen Schreibvorgang, und Lesen fragt {read}.',
+  'replication.peers.rule-lww': 'Von zwei nebenläufigen Schreibvorgängen bleibt nur der spätere Zeitstempel.',
+  'replication.peers.rule-siblings': 'Nebenläufige Schreibvorgänge bleiben als Siblings erhalten.',
   'replication.peers.alone': 'Es gibt nur einen Server.',
   'replication.error.invalid-standbys': 'all, oder first oder any mit einer Zahl, etwa any 2',
   'replication.error.too-many-acks':
@@ -230,7 +236,7 @@ export const strings: ReplicationWords = {
   'replication.go.sync': 'Sync',
   'replication.go.semi-sync': 'Semi-sync',
   'replication.main.latency': 'Netzwerklatenz',
-  'replication.main.resolve': 'Nebenläufige Schreibvorgänge',
+  'replication.main.resolve': 'Konflikte',
   'replication.main.lww': 'Der letzte gewinnt',
   'replication.main.siblings': 'Siblings behalten',
   'replication.main.readQuorum': 'Lese-Quorum',
@@ -337,6 +343,7 @@ export const strings: ReplicationWords = {
     '{node} schneidet ab {from} {count} {count|Datensatz|Datensätze} vom Log ab und folgt {peer}.',
   'replication.say.crash': '{node} stürzt ab. Was auf Platte war, bleibt dort.',
   'replication.say.recover': '{node} ist zurück, mit dem, was auf Platte ist.',
+  'replication.say.full-speed': '{node} läuft mit voller Geschwindigkeit.',
   'replication.say.slow': '{node} und alle seine Nachrichten brauchen {factor}-mal so lange.',
   'replication.say.slow-link': 'Nachrichten auf {sides} brauchen {factor}-mal so lange.',
   'replication.note.async':

@@ -74,6 +74,10 @@ export const strings: ReplicationWords = {
   'replication.fails-over.manual': 'Si el primario falla, hay que promover una réplica a mano.',
   'replication.copies-later': 'Las réplicas la reciben después, así que una conmutación puede perderla.',
   'replication.round-trip': 'Eso le cuesta al cliente una ida y vuelta a una réplica.',
+  'replication.without': 'Así que las escrituras siguen sin {names}.',
+  'replication.blocked-alone':
+    'El primario espera a una réplica, pero no tiene ninguna hasta que otro servidor se reincorpore.',
+  'replication.reads.nobody': 'Ninguna réplica puede atender lecturas ahora.',
   'replication.running': 'Réplicas activas',
   'replication.worst': 'Retraso',
   'replication.legend.ship': 'Registro',
@@ -207,6 +211,8 @@ export const strings: ReplicationWords = {
   'replication.peers.level-leaders': 'Cada líder confirma una escritura por sí mismo y luego la envía a los demás.',
   'replication.peers.level-quorums':
     'Una escritura la confirman {write} de {servers} servidores, y una lectura pregunta a {read}.',
+  'replication.peers.rule-lww': 'De dos escrituras concurrentes, solo queda la de marca de tiempo posterior.',
+  'replication.peers.rule-siblings': 'Las escrituras concurrentes se conservan como hermanas.',
   'replication.peers.alone': 'Solo hay un servidor.',
   'replication.error.invalid-standbys': 'all, o first o any con un número, como any 2',
   'replication.error.too-many-acks': 'Las escrituras se bloquean: se piden {acks} acuses y hay {replicas} réplicas',
@@ -228,7 +234,7 @@ export const strings: ReplicationWords = {
   'replication.go.sync': 'Sync',
   'replication.go.semi-sync': 'Semi-sync',
   'replication.main.latency': 'Latencia de red',
-  'replication.main.resolve': 'Escrituras concurrentes',
+  'replication.main.resolve': 'Conflictos',
   'replication.main.lww': 'Gana la última',
   'replication.main.siblings': 'Conservar todas',
   'replication.main.readQuorum': 'Quórum de lectura',
@@ -336,6 +342,7 @@ export const strings: ReplicationWords = {
     '{node} recorta {count} {count|registro|registros} de su log desde {from} y sigue a {peer}.',
   'replication.say.crash': '{node} cae. Lo que estaba en disco allí queda.',
   'replication.say.recover': '{node} ha vuelto, con lo que hay en su disco.',
+  'replication.say.full-speed': '{node} funciona a velocidad normal.',
   'replication.say.slow': '{node} y todos sus mensajes tardan {factor} veces más.',
   'replication.say.slow-link': 'Los mensajes en {sides} tardan {factor} veces más.',
   'replication.note.async':

@@ -268,6 +268,7 @@ export const oracle: Oracle<CapState, Ledger> = {
     'cap-theorem.say.verdict-neither': (_, seen) => isConsistent(seen) !== true,
     'cap-theorem.say.crash': (_, { state }, event) => state.replicas.get(event?.node ?? '')?.up === false,
     'cap-theorem.say.recover': (_, { state }, event) => state.replicas.get(event?.node ?? '')?.up === true,
+    'cap-theorem.say.full-speed': (_, { state }, event) => !state.network.slow.has(event?.node ?? ''),
     'cap-theorem.say.slow': part,
     'cap-theorem.note.together': both(whole, (_, seen) => running(seen).length === nodes(seen).length),
     'cap-theorem.note.cut': cut,
@@ -386,10 +387,10 @@ export const oracle: Oracle<CapState, Ledger> = {
   facts: {
     Consistent: ({ value }, seen) => {
       const consistent = isConsistent(seen);
-      return consistent === null || value === (consistent ? 'yes' : 'no');
+      return consistent === null || value === (!consistent ? 'no' : counted(seen).length > 0 ? 'yes' : '–');
     },
     Available: ({ value }, seen) =>
-      running(seen).length === 0
+      running(seen).length === 0 || counted(seen).length === 0
         ? value === '–'
         : value ===
           (counted(seen).every(({ outcome }) => outcome === 'ok') ? 'yes' : isParted(seen) ? 'no' : 'not always'),

@@ -378,6 +378,7 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.say.merge-lost': part,
     'network-partition.say.crash': part,
     'network-partition.say.freeze': (_, { state }, event) => state.nodes.get(event!.node!)?.frozen === true,
+    'network-partition.say.full-speed': (_, { state }, event) => !state.network.slow.has(event?.node ?? ''),
     'network-partition.say.slow': part,
     'network-partition.note.agree': both(
       calm,

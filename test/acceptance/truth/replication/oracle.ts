@@ -339,6 +339,7 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.say.rewind': part,
     'replication.say.crash': ({ node }, { state }) => !state.servers.get(String(node))!.up,
     'replication.say.recover': ({ node }, { state }) => state.servers.get(String(node))!.up,
+    'replication.say.full-speed': (_, { state }, event) => !state.network.slow.has(event?.node ?? ''),
     'replication.say.slow': part,
     'replication.say.slow-link': part,
     'replication.note.async': alone,
@@ -495,6 +496,12 @@ export const oracle: Oracle<Any, Ledgers> = {
   },
   claims: claimsOf(),
   facts: {
+    'Write latency': ({ value }, seen) => {
+      const us = asLog(seen).ledger.totals.latenciesUs.at(-1);
+      return (
+        isPeers(seen.state) || value.replace(/\s/, ' ') === (us === undefined ? '–' : `${Math.round(us / 1000)} ms`)
+      );
+    },
     'Running replicas': ({ value }, seen) => standbys(asLog(seen)).filter(({ up }) => up).length === Number(value),
     'Worst lag': (_, seen) => standbys(asLog(seen)).some(({ up }) => up),
   },

@@ -1,0 +1,93 @@
+/** What the diagram says after a reader's action agrees with the events that follow it. */
+import { assert } from '../../../assert.ts';
+import { useIdleObservers } from '../../../base/bare-diagram.ts';
+import { readerOf } from '../support/store-reader.ts';
+
+describe('the CAP theorem in a reader’s hands', () => {
+  useIdleObservers();
+
+  it('gives up only consistency after a switch to AP during the partition', async () => {
+    const { session, act, wait, fact, seen } = await readerOf('cap-theorem', '', 700);
+    act('choose', 'ap', {}, 0);
+    assert.equal(fact('Consistent') + fact('Available') + fact('Latency'), '–––');
+
+    wait(5);
+    assert.ok(seen('cap.response', 'stale').includes(true));
+    assert.equal(fact('Consistent'), 'no');
+    assert.equal(fact('Available'), 'yes');
+    assert.equal(session.readouts['available'], 1);
+  });
+
+  it('keeps reading the reader’s value, and promises no more than it has seen', async () => {
+    const { session, act, fact, seen } = await readerOf('cap-theorem');
+    act('write', 'n3', { value: '42' });
+    assert.match(session.outcome.text, /confirms x=42 to Client 2/);
+
+    act('cut');
+    assert.equal(fact('Available'), 'no');
+    assert.ok(seen('cap.refused', 'reason').length > 0);
+
+    act('choose', 'ap', {}, 20);
+    assert.deepEqual([...new Set(seen('cap.response', 'value'))], ['42']);
+    assert.equal(fact('Consistent'), 'so far');
+  });
+
+  it('says which value won after a heal', async () => {
+    const { act, says, fact, labels, seen } = await readerOf('cap-theorem', 'choose="ap"');
+    act('cut');
+    act('write', 'n1', { value: '42' });
+    assert.ok(labels().some((text) => text.startsWith('Replica 2 is stale')));
+
+    act('heal');
+    says('x=42 wins, and 3 is discarded.');
+    assert.equal(seen('cap.response', 'value').at(-1), '42');
+    assert.equal(fact('Writes lost'), '1');
+
+    act('choose', 'cp');
+    assert.equal(fact('Writes lost earlier'), '1');
+  });
+
+  it('shows each rule for conflicts on two concurrent writes', async () => {
+    const { set, says, seen } = await readerOf('cap-theorem', 'choose="ap"');
+    set('resolve', 'siblings');
+    says(`now holds x=${seen('cap.response', 'value').at(-1)}. The writes were concurrent`);
+
+    set('resolve', 'lww');
+    says(`x=${seen('cap.response', 'value').at(-1)} wins`);
+    says('broke the tie');
+  });
+
+  it('blames a stale read under CP on the earlier choice', async () => {
+    const { act, says, seen } = await readerOf('cap-theorem', 'choose="ap"');
+    act('cut');
+    act('write', 'n1', { value: '42' });
+    act('choose', 'cp');
+    says('A read missed a confirmed write.');
+    assert.ok(seen('cap.response', 'stale').includes(true));
+  });
+
+  it('judges availability and latency since the latest change', async () => {
+    const { act, set, says, fact, seen } = await readerOf('cap-theorem');
+    act('crash', 'n3');
+    assert.equal(seen('cap.refused', 'reason').length, 0);
+    assert.equal(fact('Available'), 'yes');
+
+    set('latency', 10);
+    assert.equal(fact('Latency'), '40 ms');
+
+    act('slow', 'n2');
+    assert.ok(seen('cap.refused', 'reason').length > 0);
+    assert.equal(fact('Available'), 'not always');
+    says('failed. Messages were lost or came too late.');
+  });
+
+  it('labels a wrong clock, and a slow node until it recovers', async () => {
+    const { act, labels } = await readerOf('cap-theorem', '', 0);
+    act('slow', 'n2');
+    act('skew', 'n2', { by: -300 });
+    assert.ok(labels().includes('4× slower · Clock −300 ms'));
+
+    act('recover', 'n2', { slow: true });
+    assert.ok(labels().includes('Clock −300 ms'));
+  });
+});

@@ -1,0 +1,96 @@
+/** What the diagram says after a reader's action agrees with the events that follow it. */
+import { assert } from '../../../assert.ts';
+import { useIdleObservers } from '../../../base/bare-diagram.ts';
+import { readerOf } from '../support/store-reader.ts';
+
+describe('a partition in a reader’s hands', () => {
+  useIdleObservers();
+
+  it('writes on both sides of a cut, and keeps the conflict in view after a heal', async () => {
+    const { act, says, fact, seen } = await readerOf('network-partition');
+    act('cut', undefined, {}, 6);
+    says('Split brain');
+    assert.deepEqual([...new Set(seen('partition.write', 'key'))], ['x']);
+
+    act('heal', undefined, {}, 20);
+    says('2 versions of x');
+    assert.equal(fact('Conflicts so far'), '2');
+  });
+
+  it('takes the reader’s write to the new primary, and leaves it alone', async () => {
+    const { session, act, says, seen } = await readerOf('network-partition');
+    act('crash', 'primary');
+    act('write', undefined, { value: '42' }, 20);
+    assert.match(session.outcome.text, /accepts x=42/);
+    assert.equal(seen('partition.write', 'value').at(-1), '42');
+
+    act('crash', 'primary');
+    act('write', undefined, { value: '7' });
+    says('The write timed out');
+    assert.equal(seen('partition.write', 'value').length, 0);
+  });
+
+  it('promotes no node that still hears the primary', async () => {
+    const { act, says, seen } = await readerOf('network-partition');
+    act('cut', undefined, { kind: 'one-way' }, 20);
+    says('no node there takes over');
+    assert.equal(seen('partition.promote', 'epoch').length, 0);
+  });
+
+  it('waits as long as the new timeout says', async () => {
+    const { act, set, wait, says, fact, seen } = await readerOf('network-partition', 'resolve="lww"');
+    set('detectTimeout', 2000);
+    says('After 2,000 ms of silence');
+    assert.equal(fact('Writes lost earlier'), '1');
+
+    act('cut', undefined, {}, 2);
+    assert.equal(seen('partition.suspect', 'by').length, 0);
+    wait(3);
+    assert.ok(seen('partition.suspect', 'by').length > 0);
+  });
+
+  it('says that an election is in progress until it has a winner', async () => {
+    const { act, wait, says, fact } = await readerOf('network-partition', 'policy="quorum"');
+    act('cut');
+    act('heal', undefined, {}, 1.5);
+    says('An election is in progress');
+    wait(20);
+    assert.equal(fact('Primaries now'), '1');
+  });
+
+  it('still fences without the device', async () => {
+    const { act, says, seen } = await readerOf('network-partition', 'policy="stonith"', 0);
+    act('crash', 'f1');
+    says('power switches');
+    act('cut', undefined, {}, 10);
+    assert.ok(seen('partition.fence', 'ok').includes(true));
+  });
+
+  it('explains the lease, and what stops without each service', async () => {
+    const { act, wait, says, fact, seen } = await readerOf('network-partition', 'policy="fencing-token"');
+    act('crash', 'primary', {}, 1);
+    says('must wait until the lease expires. Each renewal lasts 3,000 ms');
+    assert.equal(fact('Primaries now'), '0');
+    wait(5);
+    assert.equal(fact('Primaries now'), '1');
+
+    act('crash', 's1');
+    says('No write can be stored');
+    assert.equal(seen('partition.token', 'token').length, 0);
+
+    act('recover');
+    act('crash', 'l1', {}, 10);
+    says('No node can acquire the lock');
+    assert.equal(fact('Primaries now'), '0');
+  });
+
+  it('labels a wrong clock, and a slow node until it recovers', async () => {
+    const { act, labels } = await readerOf('network-partition', '', 0);
+    act('slow', 'n2');
+    act('skew', 'n2', { by: -300 });
+    assert.ok(labels().includes('4× slower · Clock −300 ms'));
+
+    act('recover', 'n2', { slow: true });
+    assert.ok(labels().includes('Clock −300 ms'));
+  });
+});

@@ -1,0 +1,120 @@
+/** What the diagram says after a reader's action agrees with the events that follow it. */
+import { assert } from '../../../assert.ts';
+import { useIdleObservers } from '../../../base/bare-diagram.ts';
+import { readerOf } from '../support/store-reader.ts';
+
+describe('replication in a reader’s hands', () => {
+  useIdleObservers();
+
+  it('shows the latency of the new mode', async () => {
+    const { act, set, says, fact, seen } = await readerOf('replication', '', 100);
+    act('write', undefined, {}, 20);
+    says('Replicas get it later');
+    assert.equal(fact('Write latency'), '10 ms');
+
+    set('mode', 'sync');
+    says('a round trip');
+    assert.equal(seen('replication.confirm', 'latency').at(-1), 320);
+    assert.equal(fact('Write latency'), '320 ms');
+  });
+
+  it('explains what the story’s faults do to new settings', async () => {
+    const { act, set, says, fact, seen } = await readerOf('replication');
+    set('readFrom', 'replica');
+    says('No replica can serve reads');
+    assert.equal(seen('replication.read', 'lsn').length, 0);
+
+    set('mode', 'sync');
+    says('has none until another server rejoins');
+    assert.equal(seen('replication.confirm', 'lsn').length, 0);
+    assert.match(fact('Write latency'), /^over \d+ ms/);
+    assert.equal(fact('Writes lost earlier'), '1');
+
+    for (const repair of ['recover', 'heal', 'rejoin']) act(repair);
+    assert.ok(seen('replication.confirm', 'lsn').length > 0);
+  });
+
+  it('reads where it says, and keeps the answer to a stale read', async () => {
+    const { session, act, set, says, seen } = await readerOf('replication', '', 100);
+    act('slow', 'r1');
+    set('readFrom', 'replica');
+    says('A read on a replica is stale');
+    assert.ok(seen('replication.stale-read', 'lsn').length > 0);
+
+    set('readFrom', 'primary');
+    says('Reads go to the primary');
+    assert.equal(seen('replication.stale-read', 'lsn').length, 0);
+
+    act('read', 'r1');
+    assert.match(session.outcome.text, /though its client has written/);
+  });
+
+  it('fails over as it says', async () => {
+    const { act, set, says, seen } = await readerOf('replication', 'replicas="2"', 100);
+    act('crash', 'r2');
+    says('writes continue without Server 3');
+    assert.ok(seen('replication.confirm', 'lsn').length > 0);
+
+    set('failover', 'auto');
+    says('silent for 1,000 ms, a replica takes over');
+    act('crash', 'primary');
+    assert.equal(seen('replication.failover', 'lost').length, 1);
+
+    act('recover');
+    set('failover', 'manual');
+    says('you must promote');
+    act('crash', 'primary', {}, 20);
+    assert.equal(seen('replication.failover', 'lost').length, 0);
+  });
+
+  it('answers the reader on peers, and leaves their value alone', async () => {
+    const { session, act } = await readerOf('replication', 'mode="leaderless"');
+    act('write', 'r1', { value: '42' }, 20);
+    assert.match(session.outcome.text, /confirms x=42/);
+    act('read', 'r2');
+    assert.match(session.outcome.text, /x=42/);
+
+    act('cut', 'r1');
+    act('write', 'r1', { value: '7' }, 6);
+    assert.match(session.outcome.text, /cannot confirm x=7/);
+  });
+
+  it('counts stale reads since the quorums changed', async () => {
+    const { set, wait, says, fact } = await readerOf(
+      'replication',
+      'mode="leaderless" latency="300ms" read-quorum="1"',
+    );
+    set('writeQuorum', 1);
+    wait(10);
+    says('a read may miss it');
+    assert.ok(Number(fact('Stale reads')) > 0);
+
+    set('readQuorum', 3);
+    says('a read still finds it');
+    assert.equal(fact('Stale reads'), '0');
+  });
+
+  it('resolves conflicts by the rule that it names', async () => {
+    const { act, says, seen } = await readerOf('replication', 'mode="multi-leader"');
+    for (const [rule, words] of [
+      ['siblings', 'kept as siblings'],
+      ['lww', 'only the later timestamp stays'],
+    ] as const) {
+      act('set', undefined, { name: 'resolve', value: rule }, 0);
+      says(words);
+      act('cut', 'l1', {}, 20);
+      act('heal', undefined, {}, 30);
+      assert.equal(seen('replication.discarded', 'key').length > 0, rule === 'lww');
+    }
+  });
+
+  it('labels a wrong clock, and a slow node until it recovers', async () => {
+    const { act, labels } = await readerOf('replication', '', 0);
+    act('slow', 'r1');
+    act('skew', 'r1', { by: -300 });
+    assert.ok(labels().includes('4× slower · Clock −300 ms'));
+
+    act('recover', 'r1', { slow: true });
+    assert.ok(labels().includes('Clock −300 ms'));
+  });
+});
