@@ -3,16 +3,13 @@
  * every five seconds. A response is also shown long enough to read, then stays in the live region, visually hidden.
  */
 import type { ReactiveController } from 'lit';
+import { asSentence } from '../../story/text/as-sentence.ts';
 import type { Ticker } from './page/frame-loop.ts';
 import type { Updates } from './page/updates.ts';
 
 const quietMs = 5000;
 /** How long the response to a reader's action stays visible, in ms. */
 const answerShownMs = 6000;
-
-/** A refusal has no full stop, which it needs beside another message. */
-const asSentence = (message: string): string =>
-  /[.!?…。！？]$/.test(message) ? message : message + (/\p{sc=Han}/u.test(message) ? '。' : '.');
 
 export class Announcer implements ReactiveController {
   /** Set during a press whose result the page itself shows. */

@@ -40,7 +40,10 @@ export class GrowingStage {
     if (this.#loading === 'no') this.#waitFor(growth.load(moment));
     const stage = shell?.stage;
     if (this.#loading === 'yes' || !stage) return false;
-    const size = growth.size(moment, this.room.width);
+    // The stage keeps its height while a panel is open, or the bar would move away from the pointer.
+    const { panelWidth, unit } = this.#size;
+    const resting = panelWidth ? { ...moment, tall: false } : moment;
+    const size = growth.size(resting, this.room.width + panelWidth / unit);
     this.#size.fitContent(size);
     if (!size) this.dispose();
     else

@@ -146,6 +146,8 @@ export class Shots<Config extends object, State> {
   }
 
   #measure(): void {
+    // A panel changes the picture's layout without resizing the stage.
+    this.#session.tall = this.#size.tall;
     if (this.#size.known) return;
     const { resized, relaid } = this.#size.measure();
     this.#session.tall = this.#size.tall;

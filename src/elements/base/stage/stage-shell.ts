@@ -32,6 +32,14 @@ export interface NodeButtons {
   update(places: readonly NodePlace[]): void;
 }
 
+/** The parts of the stage that the picture must leave free, in px. */
+export interface Covered {
+  /** The column of an open menu or inspector. */
+  readonly side: number;
+  /** The notices. */
+  readonly foot: number;
+}
+
 /** The elements and layers are null before the first render. */
 export interface StageShell {
   readonly root: HTMLElement | null;
@@ -42,6 +50,7 @@ export interface StageShell {
   readonly type: Labels | null;
   readonly nodes: NodeButtons | null;
   readonly hasCards: boolean;
+  readonly covered?: Covered | undefined;
   loadControls(words: Promise<void>): Promise<void>;
   tick(): void;
   toggleFullScreen(): void;

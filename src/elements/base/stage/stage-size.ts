@@ -2,6 +2,7 @@
  * Measures a stage in layout px. Transforms, zoom and animations affect only the resolution at which the picture is
  * drawn.
  */
+import { freeSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Frame } from '../../../scene/view.ts';
 import { fitToParent } from '../page/styled-element.ts';
@@ -67,9 +68,15 @@ export class StageSize {
     return this.#size.width;
   }
 
-  /** Phone layout. */
+  /** The px at the side of the stage that an open panel takes from the picture. */
+  get panelWidth(): number {
+    return this.#onPaper ? 0 : (this.#shell?.covered?.side ?? 0);
+  }
+
+  /** Whether the picture has its phone layout, which also suits the narrow space beside a panel. */
   get tall(): boolean {
-    return this.#hostWidth > 0 && layoutAt(this.#hostWidth) === 'phone';
+    const width = this.panelWidth ? freeSize(this.frame(false)).width : this.#hostWidth;
+    return width > 0 && layoutAt(width) === 'phone';
   }
 
   /** Whether the compact layout is used. See `isCompact`. */
@@ -102,11 +109,17 @@ export class StageSize {
       };
     const column = this.#framed && this.#shell?.hasCards !== false;
     const inset = insetsAt(this.#hostWidth || this.#size.width, rightToLeft, column, this.#compact);
+    const end = rightToLeft ? 'left' : 'right';
     return {
       ...this.#size,
       enlarged: this.#enlarged,
       hasFreeTop: this.#isHeaderEmpty,
-      inset: { ...inset, top: Math.max(0, inset.top + this.#lines), bottom: this.footer },
+      inset: {
+        ...inset,
+        [end]: inset[end] + this.panelWidth,
+        top: Math.max(0, inset.top + this.#lines),
+        bottom: this.footer + (this.#shell?.covered?.foot ?? 0),
+      },
     };
   }
 
@@ -188,7 +201,8 @@ export class StageSize {
     if (!(width >= 1 && height >= 1)) return;
     this.#size = { width, height };
     const { clientHeight } = this.#element;
-    if (height < Math.min(leastBesideStrip, parseFloat(laid.flexBasis) - 1))
+    // A panel below the bar only borrows its height.
+    if (root.dataset['panel'] !== 'below' && height < Math.min(leastBesideStrip, parseFloat(laid.flexBasis) - 1))
       this.#squeezedAt = Math.max(this.#squeezedAt, clientHeight);
     root.toggleAttribute('data-squeezed', clientHeight <= this.#squeezedAt);
     // A frameless diagram hides its header, and its readouts too.

@@ -321,6 +321,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#dirty = false;
     this.shots.painted();
     const painter = medium.paint(canvas, shot);
+    this.#shell?.stage?.classList.toggle('in-3d', painter.view === '3d');
     this.#openOverlay()?.show(shot, this.#session.naming, this.size, now);
     this.#shell?.tick();
     this.onPaint?.();

@@ -64,7 +64,7 @@ export class LiveTrail<Config extends object, State> implements TrailLayer {
     const isFigure = moment.mode === 'figure';
     // The picture has the same words. A figure also has a caption, and a step on a phone has no height to spare.
     const isSeen = !isFigure && (isOnPaper || moment.stepUs === undefined || layoutAt(width) !== 'phone');
-    const listed = [isWanted, isSeen, trail, isOnPaper, size.width, size.unit, size.compact];
+    const listed = [isWanted, isSeen, trail, isOnPaper, size.width, size.panelWidth, size.unit, size.compact];
     if (!isSame(listed, this.#listed)) {
       this.#listed = listed;
       const list = (this.#list ??= new TrailList(host.shadowRoot!));

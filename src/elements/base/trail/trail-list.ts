@@ -30,7 +30,7 @@ const styles = css`
   .trail .fault {
     color: var(--_fail-text);
   }
-  .trail:not(.vh) ~ .footnote {
+  .trail:not(.vh) ~ :is(.footnote, .notices) {
     margin-block-end: calc(44 * var(--u));
   }
   /* The play button lies over a corner of the stage. */

@@ -131,9 +131,15 @@ export function header(view: ViewModel, hasRoom: boolean, facts: TemplateResult 
   </div>`;
 }
 
-/** The response to the reader's request, or else a hint that they can make one. */
-export function footnote({ lesson, text, statusLook }: ViewModel): TemplateResult | typeof nothing {
-  const { outcome } = lesson;
-  if (outcome) return html`<p class="footnote outcome" part="outcome">${outcome}</p>`;
-  return lesson.hasHint && !statusLook ? html`<p class="footnote" part="hint">${text('ui.hint')}</p>` : nothing;
+/**
+ * The answer to the reader's request, and the live region, which shows the response to their latest action.
+ *
+ * @param hangs - Whether they go below the diagram instead of taking room from the picture.
+ */
+export function notices({ lesson: { outcome }, status, statusLook }: ViewModel, hangs: boolean): TemplateResult {
+  const isRepeated = outcome && status.includes(outcome);
+  return html`<div class="notices ${hangs ? 'hanging' : ''}">
+    ${outcome ? html`<p class="outcome" part="outcome">${outcome}</p>` : nothing}
+    <div class="status ${isRepeated ? '' : statusLook}" part="status" role="status">${status}</div>
+  </div>`;
 }

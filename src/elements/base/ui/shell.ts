@@ -7,7 +7,7 @@ import type { TemplateResult } from 'lit';
 import { shellWords } from '../../../story/languages/en/base.ts';
 import { nextTask } from '../../../story/run/slices.ts';
 import type { Table } from '../../../story/concept.ts';
-import type { StageShell } from '../stage/stage-shell.ts';
+import type { Covered, StageShell } from '../stage/stage-shell.ts';
 import type { ViewModel } from '../view-model.ts';
 import { loadPart } from '../page/load-part.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
@@ -20,7 +20,7 @@ import { problemList } from './problem-list.ts';
 import { SteadyHeight } from './steady-height.ts';
 import { SteadyText } from './steady-text.ts';
 import { TextLayer } from './text-layer.ts';
-import { description, factLine, footnote, header } from './legend-and-facts.ts';
+import { description, factLine, header, notices } from './legend-and-facts.ts';
 
 addDefaults('en', shellWords);
 
@@ -48,7 +48,7 @@ export class Shell implements StageShell {
   #rendered = false;
   readonly #found: Record<string, HTMLElement | null> = {};
 
-  /** @param root - Returns the shadow root. Called only after the first render. */
+  /** @param root - Returns the shadow root. Called from the first render on. */
   constructor(view: ViewModel, root: () => ParentNode) {
     this.#view = view;
     this.#root = root;
@@ -87,6 +87,10 @@ export class Shell implements StageShell {
   get hasCards(): boolean {
     const { allowsCards, width } = this.#view;
     return allowsCards && (width === 0 || layoutAt(width) === 'wide');
+  }
+
+  get covered(): Covered | undefined {
+    return this.#controls?.covered;
   }
 
   /** Where painters put their surface. Lit leaves its children alone. */
@@ -178,7 +182,7 @@ export class Shell implements StageShell {
     >
       ${problemList(problems, text, false)}
       <div
-        class="base ${view.noControls ? 'bare' : ''} ${outcome || hasHint || view.statusLook ? 'with-footnote' : ''} ${outcome ? 'with-outcome' : ''} ${isListed ? 'listed' : ''}"
+        class="base ${view.noControls ? 'bare' : ''} ${outcome || hasHint || view.statusLook ? 'with-footnote' : ''} ${isListed ? 'listed' : ''}"
         part="base"
         aria-busy=${view.busy}
       >
@@ -196,12 +200,12 @@ export class Shell implements StageShell {
             aria-describedby="help"
           ></div>
           ${header(view, layout !== 'phone' || view.keepsLegend, factsInHeader ? this.#facts() : nothing)}
-          ${footnote(view)} ${hasCards ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
+          ${this.#hint()} ${notices(view, compact && this.#isAboveSteps)}
+          ${hasCards ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
           ${hasPicture ? nothing : strip}
         </div>
         ${factsInHeader || (hasCards && layout === 'wide') ? nothing : this.#facts()}
         ${hasPicture && !isStripLast ? strip : nothing} ${this.#bar()} ${this.#controls?.sheets() ?? nothing}
-        <div class="status ${view.statusLook}" part="status" role="status">${view.status}</div>
         ${
           isListed
             ? html`<ol class="story">
@@ -216,6 +220,18 @@ export class Shell implements StageShell {
         <slot name="caption" @slotchange=${this.#onCaption}></slot>
       </div>
     </div>`;
+  }
+
+  get #isAboveSteps(): boolean {
+    return Boolean((this.#root() as ShadowRoot).host.closest('ds-steps,[data-ds=steps]'));
+  }
+
+  /** How to select a node or turn the scene. A notice needs the same place. */
+  #hint(): TemplateResult | typeof nothing {
+    const { lesson, statusLook, text } = this.#view;
+    if (lesson.outcome || statusLook) return nothing;
+    if (lesson.hasHint) return html`<p class="footnote" part="hint">${text('ui.hint')}</p>`;
+    return this.#controls?.turnHint() ?? nothing;
   }
 
   #facts(): TemplateResult {

@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { controlWords } from '../../../../story/languages/en/base.ts';
+import type { Covered } from '../../stage/stage-shell.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { addDefaults } from '../../../../story/text/strings.ts';
 import { SteadyHeight } from '../steady-height.ts';
@@ -11,10 +12,12 @@ import { cardColumn, fitCards } from './cards.ts';
 import { FullScreen } from './full-screen.ts';
 import type { ItemKind } from './item-navigator.ts';
 import { LateSheets } from './lazy-sheets.ts';
+import { NoticeRoom } from './notice-room.ts';
 import { SeekProgress } from './seek-progress.ts';
 import type { Open, SheetRequests } from './sheets.ts';
 import { controlStyles } from './styles.ts';
 import { Transport } from './transport.ts';
+import { turnHint } from './turn-hint.ts';
 
 addDefaults('en', controlWords);
 
@@ -25,6 +28,7 @@ export type ShellRequests = Pick<SheetRequests, 'openTable' | 'returnFocus'>;
 const KINDS: { readonly [key: string]: ItemKind } = { m: 'message', e: 'entry', l: 'link' };
 
 export class Controls {
+  covered: Covered = { side: 0, foot: 0 };
   readonly #view: ViewModel;
   readonly #root: () => ParentNode;
   readonly #shell: ShellRequests;
@@ -42,6 +46,7 @@ export class Controls {
   /** The element that had focus before the last render. */
   #focused: Element | null = null;
   readonly #words = new SteadyHeight();
+  readonly #notices = new NoticeRoom();
 
   constructor(view: ViewModel, root: () => ParentNode, shell: ShellRequests) {
     this.#view = view;
@@ -70,6 +75,10 @@ export class Controls {
     return cardColumn(this.#view, () => this.#toggle('readouts'));
   }
 
+  turnHint(): TemplateResult | typeof nothing {
+    return turnHint(this.#view);
+  }
+
   /** The open sheet and the inspector. */
   sheets(): TemplateResult {
     const root = this.#root();
@@ -88,6 +97,18 @@ export class Controls {
     this.#rendered = false;
     this.#fit();
     this.#keepFocus();
+    this.#measureCovered();
+  }
+
+  /** Has the picture drawn again if a panel or a notice needs a different part of the stage. */
+  #measureCovered(): void {
+    this.#notices.measure(this.#root(), this.#view);
+    const side = this.#late.now?.columnWidth ?? 0;
+    const foot = this.#notices.height;
+    if (side === this.covered.side && foot === this.covered.foot) return;
+
+    this.covered = { side, foot };
+    this.#view.requestUpdate();
   }
 
   /** Fits the cards and the bar to the available space. Called only after renders. */

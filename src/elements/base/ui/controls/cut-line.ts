@@ -8,7 +8,9 @@ import type { TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { ViewModel } from '../../view-model.ts';
+import { asSentence } from '../../../../story/text/as-sentence.ts';
 import { swallowClick } from './swallow-click.ts';
+import { howToTurn } from './turn-hint.ts';
 
 export interface Place extends Spot {
   readonly id: string;
@@ -196,15 +198,23 @@ export class CutLine {
     }
     this.#end();
     swallowClick(this.#root());
-    if (Math.hypot(to.x - from.x, to.y - from.y) >= SHORTEST) this.#do(cutBy(from, to, this.#cuttable));
+    if (Math.hypot(to.x - from.x, to.y - from.y) < SHORTEST) return;
+
+    const cut = cutBy(from, to, this.#cuttable);
+    if (cut) this.#do(cut);
+    else this.#explainMiss(event);
   };
 
-  #do(cut: Cut | null): void {
+  /** A reader whose drag cuts nothing may have wanted to turn the scene. */
+  #explainMiss({ pointerType }: PointerEvent): void {
     const view = this.#view;
-    if (!cut) {
-      view.answer(view.text('ui.cut.nothing'));
-      return;
-    }
+    const canTurn = this.#root().querySelector('.in-3d:not(.pans)');
+    const hint = canTurn ? ` ${asSentence(howToTurn(view, pointerType === 'touch'))}` : '';
+    view.answer(view.text('ui.cut.nothing') + hint);
+  }
+
+  #do(cut: Cut): void {
+    const view = this.#view;
     if (cut.groups !== null) view.act('cut', undefined, { groups: cut.groups });
     for (const id of cut.links) view.act('cut', id);
   }

@@ -4,6 +4,7 @@ import type { TemplateResult } from 'lit';
 import type { ViewModel } from '../../view-model.ts';
 import { loadPart } from '../../page/load-part.ts';
 import type { CutLine } from './cut-line.ts';
+import { dragCuts } from './turn-hint.ts';
 
 export class CutTool {
   readonly #view: ViewModel;
@@ -22,7 +23,7 @@ export class CutTool {
 
   /** Whether a cut can be drawn here. */
   get offered(): boolean {
-    return this.#view.actions.some(({ action, needs }) => action === 'cut' && (needs === 'groups' || needs === 'link'));
+    return dragCuts(this.#view);
   }
 
   /** Treats the next drag as a cut, including with touch. */

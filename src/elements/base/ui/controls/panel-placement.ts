@@ -1,15 +1,24 @@
 /**
- * Positions an open panel when it does not fit over the picture: below it, or beside it in a short viewport. This keeps
- * the effects of the reader's actions visible.
+ * Gives the open panel a place where it hides neither the picture, nor the sentence, nor the bar. On a wide stage that is
+ * a column, which the picture makes room for. Otherwise it is below the bar, or beside the diagram in a short viewport.
  */
+import { COLUMN as CARDS, HEADER, layoutAt } from '../../../../story/picture/breakpoints.ts';
 import { panesOf, parentOf, scrollNow, viewOf, visibleRange } from '../../place/view.ts';
+import type { ViewModel } from '../../view-model.ts';
 
 /** Gap in px between the panel, the picture and the viewport edges. */
 const EDGE = 8;
 /** Size limits for a panel, in px. */
 const LOW = 200;
+const ROOMY = 280;
 const NARROW = 240;
 const WIDEST = 348;
+/** The width of a panel in the stage's column, in px. */
+const COLUMN = 276;
+/** The least width and height that a panel leaves to the stage, in px. The smallest phones have about as much. */
+const LEAST_STAGE = 288;
+/** The largest fraction of its height that a stage lends to a panel. */
+const MOST_LENT = 0.45;
 /** Px from the centre of the selection to a panel over the picture. */
 const CLEARANCE = 56;
 /** Fraction of the space below the picture that the inspector may take from reading steps. */
@@ -27,81 +36,153 @@ function isCut(figure: Element, within: Element = figure.ownerDocument.body): bo
   return false;
 }
 
-function hostOf(element: Element): Element | null {
-  const root = element.getRootNode();
-  return root instanceof ShadowRoot ? root.host : null;
+/** Sets custom properties to lengths in px. */
+function setLengths({ style }: HTMLElement, lengths: Record<string, number>): void {
+  for (const [name, px] of Object.entries(lengths)) style.setProperty(`--${name}`, `${px}px`);
 }
 
-export class PanelPlacement {
-  readonly #root: () => ParentNode;
-  #placed = '';
-  #panel: Element | null = null;
+/** Gives a panel its position within the diagram, its width and its greatest height. */
+function put(panel: HTMLElement, left: number, top: number, wide: number, most: number): void {
+  panel.classList.add('beside');
+  setLengths(panel, { left: Math.round(left), top: Math.round(top), wide, most: Math.floor(most) });
+}
 
-  constructor(root: () => ParentNode) {
-    this.#root = root;
+/** Where a panel is. A full column also takes its width from the header. */
+type Place = 'column' | 'full-column' | 'below' | 'outside' | 'over';
+
+export class PanelPlacement {
+  /** The px at the side of the stage that the panel takes from the picture. */
+  columnWidth = 0;
+  readonly #view: ViewModel;
+  readonly #root: ShadowRoot;
+  readonly #outer: HTMLElement;
+  readonly #base: HTMLElement;
+  readonly #stage: HTMLElement;
+  #panel: HTMLElement | null = null;
+  #place: Place | undefined;
+  /** The sizes for which the panel was placed. */
+  #placedFor = '';
+
+  constructor(view: ViewModel, root: () => ParentNode) {
+    this.#view = view;
+    this.#root = root() as ShadowRoot;
+    this.#outer = this.#find('.root')!;
+    this.#base = this.#find('.base')!;
+    this.#stage = this.#find('.stage')!;
   }
 
   /**
    * Call after each render.
    *
-   * @param small - The picture is too small for a panel over it.
-   * @param selectedY - The selection's y position on the stage, in px.
+   * @param mayCover - The panel closes before it changes the picture, so it may lie over a narrow one.
    */
-  place(small: boolean, selectedY = 0): void {
-    const root = this.#root();
-    const outer = root.querySelector<HTMLElement>('.root');
-    const panels = root.querySelectorAll<HTMLElement>('.sheet, .table[open]');
-    const panel = panels[panels.length - 1];
-    const stage = root.querySelector<HTMLElement>('.stage');
-    const base = stage?.parentElement;
-    // A stage taller than the viewport has no visible edge to dock the inspector to.
-    const isTall =
-      panel?.matches('.inspector') &&
-      stage?.style.getPropertyValue('--_content') &&
-      stage.offsetHeight > viewOf(stage).height - LOW;
-    if (stage && panel && isTall && (small || root.querySelector('.spot'))) {
-      if (panel !== this.#panel) this.#standInWindow((this.#panel = panel), stage, selectedY);
-      return;
+  place(mayCover: boolean): void {
+    if (this.#view.printing) return;
+
+    const panel = this.#find('.sheet:not(.inspector)') ?? this.#find('.table[open]') ?? this.#find('.inspector');
+    const isNew = panel !== this.#panel;
+    if (isNew || (panel && this.#sizes(panel) !== this.#placedFor)) {
+      // Without its greatest height, a panel would lose its scroll position, and the page might too.
+      if (isNew) this.#panel?.classList.remove('beside');
+      this.#panel = panel;
+      this.#giveRoomBack();
+      this.#place = panel ? this.#choose(panel, mayCover, isNew) : undefined;
+      if (this.#place) this.#outer.dataset['panel'] = this.#place;
+      if (panel) this.#placedFor = this.#sizes(panel);
     }
-    if (!small && outer && base && panel?.matches('.inspector') && this.#standOverText(panel, base))
-      return outer.classList.add('spills');
-    if (!outer || !base || !panel || !small || !(root instanceof ShadowRoot) || isCut(root.host)) {
-      this.#panel = null;
-      outer?.classList.remove('spills');
-      panel?.classList.remove('beside');
-      return;
-    }
+
     // Each render may reset the classes.
-    outer.classList.add('spills');
-    panel.classList.add('beside');
-    const key = `${innerWidth} ${innerHeight} ${base.offsetWidth} ${base.offsetHeight}`;
-    if (panel === this.#panel && key === this.#placed) return;
-    this.#panel = panel;
-    this.#placed = key;
-    const sparesText = panel.matches('.inspector') && root.host.closest('ds-steps,[data-ds=steps]') !== null;
-    this.#stand(panel, stage, base, sparesText);
+    this.#outer.classList.toggle('spills', this.#place === 'below' || this.#place === 'outside');
   }
 
-  /**
-   * Beside reading steps, the inspector uses their column, above or below the current step's text, so that the whole picture
-   * stays visible. Returns false if there is no such column.
-   */
-  #standOverText(panel: HTMLElement, base: HTMLElement): boolean {
-    const host = hostOf(base);
-    const steps = host?.closest('ds-steps');
+  #find(selector: string): HTMLElement | null {
+    return this.#root.querySelector(selector);
+  }
+
+  #sizes(panel: HTMLElement): string {
+    const { offsetWidth, offsetHeight } = this.#stage;
+    const contents = this.#place === 'outside' && panel.scrollHeight;
+    return [innerWidth, innerHeight, this.#view.width, offsetWidth, offsetHeight, contents].join();
+  }
+
+  #giveRoomBack(): void {
+    this.columnWidth = 0;
+    delete this.#outer.dataset['panel'];
+    for (const name of ['panel', 'held', 'lent', 'strip-order']) this.#base.style.removeProperty(`--_${name}`);
+  }
+
+  /** The edges of what the reader can see, from the diagram's corner. They are in layout px, since it may be scaled. */
+  get #sight() {
+    const box = this.#base.getBoundingClientRect();
+    const scale = box.width / this.#base.offsetWidth || 1;
+    const { top, bottom } = visibleRange(this.#base);
+    const [pane] = panesOf(this.#base);
+    const { left, right } = pane?.getBoundingClientRect() ?? { left: 0, right: innerWidth };
+    // This is how a page says that its own header covers the top of the window.
+    const padding = parseFloat(getComputedStyle(pane ?? document.documentElement).scrollPaddingTop) || 0;
+    return {
+      top: (top + padding - box.top) / scale,
+      bottom: (bottom - box.top) / scale - EDGE,
+      left: (left - box.left) / scale,
+      right: (right - box.left) / scale,
+      scroll: (px: number) => scrollNow(px * scale, pane),
+    };
+  }
+
+  /** Where the bar ends, in px from the top of the diagram. A compact diagram has its bar on the stage. */
+  get #barBottom(): number {
+    const last = this.#find('.controls') ?? this.#base;
+    return last === this.#base
+      ? last.offsetHeight - parseFloat(getComputedStyle(last).paddingBottom)
+      : last.offsetTop + last.offsetHeight;
+  }
+
+  /** Puts the panel in the first place that suits it. */
+  #choose(panel: HTMLElement, mayCover: boolean, isNew: boolean): Place {
+    const { compact, width } = this.#view;
+    const { host } = this.#root;
+    const isSmall = compact || layoutAt(width) === 'phone';
+    const isInspector = panel.matches('.inspector');
+    const isConfined = isCut(host) || host.matches(':fullscreen');
+
+    // The table and the list of readouts stand in for what they cover.
+    const isForReading = panel.matches('.table, .readouts');
+    if (compact ? isConfined : isSmall ? mayCover || (isForReading && isConfined) : isForReading) {
+      panel.classList.remove('beside');
+      return 'over';
+    }
+
+    const beside = !isSmall && ((isInspector && this.#standOverText(panel)) || this.#standInColumn(panel, isNew));
+    if (beside) return beside;
+
+    // The foot of a stage that is taller than the viewport may be far from the selection.
+    if (isInspector && this.#hasOwnHeight && this.#stage.offsetHeight > viewOf(host).height - LOW / 2)
+      return isNew ? this.#standInWindow(panel) : 'over';
+
+    if (isConfined) return this.#standInside(panel);
+    return this.#standInMargin(panel) ?? this.#standBelow(panel, isNew);
+  }
+
+  /** Whether the stage grows to fit its picture. */
+  get #hasOwnHeight(): boolean {
+    return this.#stage.style.getPropertyValue('--_content') !== '';
+  }
+
+  /** Beside reading steps, the inspector uses their column, above or below the current step's text. */
+  #standOverText(panel: HTMLElement): Place | undefined {
+    const { host } = this.#root;
+    const steps = host.closest('ds-steps');
     const step = steps?.querySelector('[aria-current=step]');
-    if (!host || !steps || !step || !steps.firstElementChild?.contains(host) || host.matches(':fullscreen'))
-      return false;
-    const key = `${innerWidth} ${innerHeight} ${panel.scrollHeight}`;
-    if (panel === this.#panel && key === this.#placed) return true;
-    const box = base.getBoundingClientRect();
+    if (!steps || !step || !steps.firstElementChild?.contains(host) || host.matches(':fullscreen')) return undefined;
+
+    const box = this.#base.getBoundingClientRect();
     const column = step.getBoundingClientRect();
-    const isBefore = column.right <= box.left;
-    if (!(isBefore || column.left >= box.right) || column.width < NARROW || isCut(host, steps)) return false;
-    const set = (name: string, px: number): void => panel.style.setProperty(name, `${Math.round(px)}px`);
+    const isBeside = column.right <= box.left || column.left >= box.right;
+    if (!isBeside || column.width < NARROW || isCut(host, steps)) return undefined;
+
+    // The panel's height depends on its width.
     panel.classList.add('beside');
-    set('--left', column.left - box.left);
-    set('--wide', column.width);
+    setLengths(panel, { wide: column.width });
     const range = step.ownerDocument.createRange();
     range.selectNodeContents(step);
     const text = range.getBoundingClientRect();
@@ -109,59 +190,118 @@ export class PanelPlacement {
     const top = Math.max(seen.top, box.top) + EDGE;
     const above = text.top - top - EDGE;
     const below = seen.bottom - text.bottom - 2 * EDGE;
+
     const isBelow = below >= Math.min(above, panel.scrollHeight);
     const most = Math.max(LOW, isBelow ? below : above);
     const height = Math.min(most, panel.scrollHeight);
     const wanted = isBelow ? text.bottom + EDGE : text.top - EDGE - height;
-    set('--most', most);
-    set('--top', Math.max(top, Math.min(wanted, seen.bottom - EDGE - height)) - box.top);
-    this.#panel = panel;
-    this.#placed = `${innerWidth} ${innerHeight} ${panel.scrollHeight}`;
-    return true;
+    const inSight = Math.max(top, Math.min(wanted, seen.bottom - EDGE - height));
+    put(panel, column.left - box.left, inSight - box.top, column.width, most);
+    return 'outside';
+  }
+
+  /** Takes a column from the picture, at the end of the stage or before the cards. */
+  #standInColumn(panel: HTMLElement, isNew: boolean): Place | undefined {
+    const { offsetWidth: width, offsetHeight: height } = this.#stage;
+    const { rightToLeft, unboxed } = this.#view;
+    const end = EDGE + (this.#find('.cards')?.offsetWidth ? CARDS : 0);
+    const rest = width - end - COLUMN;
+    if (rest < LEAST_STAGE || height < LOW) return undefined;
+
+    // A low stage has no height to spare for the header, which wraps instead. That would resize a stage that grows.
+    const isFull = layoutAt(width) !== 'wide' && !unboxed && !this.#hasOwnHeight;
+    let top = isFull ? EDGE : Math.max(EDGE, this.#find('.header')!.offsetHeight);
+    let bottom = height - 2;
+
+    // Of a stage that is taller than the viewport, only the part in sight is of use.
+    const sight = this.#sight;
+    if (height > sight.bottom - sight.top) {
+      top = Math.max(top, Math.min(sight.top + EDGE, bottom - LOW));
+      bottom = Math.min(bottom, Math.max(sight.bottom, top + LOW));
+    } else if (isNew && sight.top > top && sight.top < height) sight.scroll(-sight.top);
+
+    put(panel, rightToLeft ? end : rest, top, COLUMN, bottom - top);
+    this.columnWidth = COLUMN + EDGE;
+    setLengths(this.#base, { _panel: this.columnWidth });
+    return isFull ? 'full-column' : 'column';
   }
 
   /** Uses the half of the viewport that does not contain the selection. */
-  #standInWindow(panel: HTMLElement, stage: HTMLElement, selectedY: number): void {
+  #standInWindow(panel: HTMLElement): Place {
+    const stage = this.#stage;
+    const { kind, id } = this.#view.selection!;
+    const y = (this.#view.places.find((place) => place.id === id) ?? this.#view.spotOf(kind, id))?.y ?? 0;
     const view = viewOf(stage);
     const height = Math.max(LOW, view.height / 2 - CLEARANCE - EDGE);
-    const isLow = stage.getBoundingClientRect().top + selectedY > view.top + view.height / 2;
-    const isAbove = selectedY > height + CLEARANCE && (isLow || selectedY + CLEARANCE + height > stage.offsetHeight);
-    const top = isAbove ? selectedY - CLEARANCE - height : selectedY + CLEARANCE;
     const width = Math.min(WIDEST, stage.offsetWidth - 2 * EDGE);
-    panel.classList.add('beside');
-    for (const [name, px] of Object.entries({ left: (stage.offsetWidth - width) / 2, top, wide: width, most: height }))
-      panel.style.setProperty(`--${name}`, `${Math.round(px)}px`);
+
+    const isLow = stage.getBoundingClientRect().top + y > view.top + view.height / 2;
+    const isAbove = y > height + CLEARANCE && (isLow || y + CLEARANCE + height > stage.offsetHeight);
+    put(panel, (stage.offsetWidth - width) / 2, isAbove ? y - CLEARANCE - height : y + CLEARANCE, width, height);
     panel.scrollIntoView({ block: 'nearest' });
+    return 'over';
   }
 
-  #stand(panel: HTMLElement, stage: HTMLElement, base: HTMLElement, sparesText: boolean): void {
-    const box = base.getBoundingClientRect();
-    const seen = stage.getBoundingClientRect();
-    // Convert to layout px, since the diagram may be scaled on screen.
-    const scale = box.width / base.offsetWidth || 1;
-    const { top, bottom } = visibleRange(base);
-    const [pane] = panesOf(base);
-    const { left, right } = pane?.getBoundingClientRect() ?? { left: 0, right: innerWidth };
-    const below = (bottom - seen.bottom) / scale - EDGE;
-    const before = (box.left - left) / scale - 2 * EDGE;
-    const after = (right - box.right) / scale - 2 * EDGE;
-    const side = Math.min(WIDEST, Math.max(before, after));
-    const set = (name: string, px: number): void => panel.style.setProperty(name, `${Math.round(px)}px`);
-    if (below < LOW && side >= NARROW) {
-      set('--left', before >= after ? -side - EDGE : base.offsetWidth + EDGE);
-      set('--top', 0);
-      set('--wide', side);
-      set('--most', (bottom - box.top) / scale - EDGE);
-      return;
-    }
-    set('--left', 0);
+  /** In a short viewport, uses the wider margin of the page. */
+  #standInMargin(panel: HTMLElement): Place | undefined {
+    const { left, right, bottom } = this.#sight;
+    const { offsetWidth } = this.#base;
+    const after = right - offsetWidth;
+    const width = Math.min(WIDEST, Math.max(-left, after) - 2 * EDGE);
+    if (bottom - this.#barBottom >= LOW || width < NARROW) return undefined;
+
+    put(panel, -left >= after ? -width - EDGE : offsetWidth + EDGE, 0, width, Math.max(LOW, bottom));
+    return 'outside';
+  }
+
+  /** Where nothing can hang out of the diagram, the stage lends the panel all of its room. */
+  #standInside(panel: HTMLElement): Place {
+    this.#raiseBar(this.#base.offsetHeight - LOW, 0);
+    const top = this.#barBottom;
+    put(panel, 0, top, this.#base.offsetWidth, this.#base.offsetHeight - top);
+    return 'below';
+  }
+
+  /** Hangs the panel below the bar, and scrolls so that both it and the picture are in sight. */
+  #standBelow(panel: HTMLElement, isNew: boolean): Place {
+    const { compact } = this.#view;
+    const isAboveSteps = this.#root.host.closest('ds-steps,[data-ds=steps]') !== null;
+    const sight = this.#sight;
+    // The heading may scroll out of sight.
+    const pictureTop = compact || isAboveSteps ? 0 : Math.min(HEADER, this.#find('.header')!.offsetHeight);
+    if (!compact) this.#raiseBar(pictureTop + sight.bottom - sight.top - LOW, LEAST_STAGE);
+
+    const top = this.#barBottom;
+    const below = sight.bottom - top;
     // The inspector sits at the bottom of the viewport, and the current step stays readable above it.
-    const spared = sparesText && below >= LOW ? below * (1 - STEPS_SHARE) : 0;
-    set('--top', (seen.bottom - box.top) / scale + spared);
-    set('--wide', base.offsetWidth);
-    set('--most', Math.max(LOW, below) - spared);
-    // Scroll to make room, as long as the whole picture stays visible.
-    const short = Math.min((LOW - below) * scale, seen.top - top);
-    if (short > 0) scrollNow(short, pane);
+    const spared = isAboveSteps && panel.matches('.inspector') && below >= LOW ? below * (1 - STEPS_SHARE) : 0;
+
+    // Scrolling further than this hides some of the picture. Above steps, it would also change the step.
+    const farthest = pictureTop - sight.top;
+    const wanted = Math.min(Math.max(0, ROOMY - below), farthest);
+    const distance = !isNew
+      ? 0
+      : compact || isAboveSteps
+        ? Math.max(0, Math.min(LOW - below, farthest))
+        : Math.max(wanted, LOW / 2 - below);
+    put(panel, 0, top + spared, this.#base.offsetWidth, Math.max(LOW, below + distance) - spared);
+
+    // The page may only be long enough to scroll once the panel hangs out of the diagram.
+    this.#outer.classList.add('spills');
+    if (distance) sight.scroll(distance);
+    return 'below';
+  }
+
+  /** Moves the bar up until it ends at `limit`: first above a strip, and then by shrinking the stage down to `least`. */
+  #raiseBar(limit: number, least: number): void {
+    const base = this.#base;
+    this.#outer.dataset['panel'] = 'below';
+    // The reader may have picked a message in the strip.
+    if (this.#barBottom > limit && this.#view.selection?.kind !== 'message')
+      base.style.setProperty('--_strip-order', '1');
+
+    const height = this.#stage.offsetHeight;
+    const lent = Math.min(this.#barBottom - limit, height - least, height * MOST_LENT);
+    setLengths(base, { _held: parseFloat(getComputedStyle(base).height), _lent: Math.max(0, Math.ceil(lent)) });
   }
 }

@@ -4,7 +4,6 @@ import type { TemplateResult } from 'lit';
 import { sheetWords } from '../../../../story/languages/en/base.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { addDefaults } from '../../../../story/text/strings.ts';
-import { layoutAt } from '../../../../story/picture/breakpoints.ts';
 import { adopt } from './adopt-styles.ts';
 import { cardSheet } from './card-sheet.ts';
 import { CopyButtons } from './copy-buttons.ts';
@@ -20,6 +19,7 @@ import { searchSheet } from './search-item.ts';
 import { ownSheets } from './custom-sheet.ts';
 import type { OwnSheet, OwnSheetContent } from './custom-sheet.ts';
 import { PanelPlacement } from './panel-placement.ts';
+import { placementStyles } from './styles/placement.ts';
 import { sheetStyles } from './styles/sheets.ts';
 
 addDefaults('en', sheetWords);
@@ -57,14 +57,16 @@ export class Sheets {
   readonly #loaded = new Map<OwnSheet, OwnSheetContent>();
   #ownContent: OwnSheetContent | null = null;
   #open: Open = null;
+  #selection: ViewModel['selection'];
 
   constructor(view: ViewModel, root: () => ParentNode, requests: SheetRequests) {
     this.#view = view;
     this.#requests = requests;
+    this.#selection = view.selection;
     const cut = (this.#cut = new CutTool(view, root));
     this.#around = new LookAround(view, root, () => cut.offered);
     this.#copy = new CopyButtons(view);
-    this.#beside = new PanelPlacement(root);
+    this.#beside = new PanelPlacement(view, root);
     this.#look = new ItemNavigator(view, () => this.#inspector.takeFocus());
     const { host } = root() as ShadowRoot;
     this.#own = [ownSheets.get(host) ?? [], searchSheet(host)].flat();
@@ -77,6 +79,7 @@ export class Sheets {
       go: (kind, by) => this.lookAt(kind, by),
     });
     adopt(root(), sheetStyles);
+    adopt(root(), placementStyles);
   }
 
   #moreSheet(): MoreSheet {
@@ -151,16 +154,20 @@ export class Sheets {
     }
   }
 
+  /** The px at the side of the stage that the open panel takes from the picture. */
+  get columnWidth(): number {
+    return this.#beside.columnWidth;
+  }
+
   /** Positions the panels. Called after every render, and in every frame during playback. */
   tick(rendered: boolean): void {
-    const { compact, width, selection, places } = this.#view;
-    if (rendered) {
-      const selected =
-        selection && (places.find(({ id }) => id === selection.id) ?? this.#view.spotOf(selection.kind, selection.id));
-      const covers = this.#open === 'own' && this.#ownContent?.coversPicture && !selection;
-      this.#beside.place(compact || (width > 0 && layoutAt(width) === 'phone' && !covers), selected?.y);
-    }
-    this.#inspector.tick();
+    const { selection } = this.#view;
+    // The inspector of a new selection takes the place of the open sheet.
+    if (this.#open && selection && selection !== this.#selection) this.#requests.show(null);
+    this.#selection = selection;
+
+    if (rendered) this.#beside.place(this.#open === 'own' && this.#ownContent?.coversPicture === true);
+    if (!this.#open || !selection) this.#inspector.tick();
   }
 
   /** Moves to the next or previous message, entry or link. */

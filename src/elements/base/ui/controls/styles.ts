@@ -2,9 +2,10 @@
 import { css } from 'lit';
 import { transportStyles } from './styles/transport.ts';
 import { cardStyles } from './styles/cards.ts';
+import { noticeStyles } from './styles/notices.ts';
 import { tableStyles } from './styles/table.ts';
 import { controlLayoutStyles } from './styles/layouts.ts';
 
 export const controlStyles = css`
-  ${transportStyles} ${cardStyles} ${tableStyles} ${controlLayoutStyles}
+  ${transportStyles} ${cardStyles} ${noticeStyles} ${tableStyles} ${controlLayoutStyles}
 `;

@@ -89,26 +89,14 @@ export const controlBarStyles = css`
       0 0 0 6px var(--_focus-gap);
   }
 
-  .status {
+  /* The other styles of notices load with the controls. */
+  .notices {
     position: absolute;
-    z-index: 10;
-    inset-block-end: 62px;
-    inset-inline: 12px;
-    margin-inline: auto;
-    inline-size: fit-content;
-    max-inline-size: min(56ch, 100% - 24px);
-    pointer-events: none;
+    inset-block-end: 0;
   }
   .status:not(.answer) {
+    position: absolute;
     ${visuallyHidden}
-  }
-  .status.answer:not(:empty) {
-    padding: 7px 13px;
-    border-radius: 11px;
-    background: var(--_text);
-    color: var(--_pill);
-    font-weight: 550;
-    box-shadow: 0 6px 20px #0004;
   }
 
   /*

@@ -42,12 +42,6 @@ export const layoutStyles = css`
       padding-inline: 14px;
     }
   }
-  /* Keep status messages from covering the line of text below the picture. */
-  @container (max-width: 860px) {
-    .status {
-      inset-block: 46px auto;
-    }
-  }
   @container (max-width: 460px) {
     .stage {
       --usual: calc(100cqi - var(--grown, 0px));
@@ -118,29 +112,12 @@ export const layoutStyles = css`
   .compact .base.with-footnote {
     overflow: visible;
   }
-  .compact :is(.footnote, .status.answer:not(:empty)) {
+  .compact .footnote {
     inset-block: calc(100% + 4px) auto;
     inset-inline: 2px;
-    max-inline-size: none;
     padding: 2px 8px;
     font-size: calc(12 * var(--u));
     line-height: 1.25;
-  }
-  /* A refused action has no result to show, so the reason takes the readouts' place and leaves the text clear. */
-  .compact .status.answer.refusal:not(:empty) {
-    inset-block: 4px auto;
-    inset-inline: 6px 56px;
-    inline-size: auto;
-    padding-block: 6px;
-  }
-  /* The outcome has that place, so the response is only read out. */
-  .compact .base.with-outcome > .status:not(.refusal) {
-    clip-path: inset(50%);
-  }
-  .compact .footnote.outcome {
-    padding-block: 4px;
-    background: var(--_pill);
-    font-size: calc(13 * var(--u));
   }
   .compact .controls {
     position: absolute;
@@ -166,10 +143,6 @@ export const layoutStyles = css`
     .base,
     .button {
       background: Canvas;
-    }
-    .status.answer:not(:empty) {
-      border: 1px solid CanvasText;
-      forced-color-adjust: none;
     }
     .button.play {
       background: ButtonText;
@@ -241,7 +214,7 @@ export const layoutStyles = css`
     .table > summary,
     .listed .told,
     .float,
-    .status {
+    .notices {
       display: none !important;
     }
     .story {

@@ -88,11 +88,6 @@ export const readoutStyles = css`
     font-size: calc(14 * var(--u));
     pointer-events: none;
   }
-  .footnote.outcome {
-    box-shadow: 0 0 0 1.5px var(--_accent);
-    color: var(--_text);
-    font-weight: 550;
-  }
   .line p {
     margin: 0;
     flex: 1 1 32ch;

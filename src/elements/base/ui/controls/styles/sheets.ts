@@ -1,5 +1,6 @@
-/** Styles for sheets (actions, inspector, shortcuts), lines drawn over the stage, and panels beside small pictures. */
+/** Styles for sheets (actions, inspector, shortcuts) and lines drawn over the stage. */
 import { css } from 'lit';
+import { menuStyles } from './menu.ts';
 
 export const sheetStyles = css`
   .sheet {
@@ -56,15 +57,6 @@ export const sheetStyles = css`
     flex-direction: column;
     gap: 6px;
   }
-  .own {
-    margin-block: 2px 8px;
-  }
-  .faults {
-    display: flex;
-    flex-direction: column;
-    gap: 10px;
-    margin-block-start: 2px;
-  }
   .sheet .legend {
     display: none;
     margin: 12px 0;
@@ -80,27 +72,11 @@ export const sheetStyles = css`
     min-block-size: 34px;
     font-weight: 550;
   }
-  .sheet .switch {
-    flex-wrap: wrap;
-    box-sizing: border-box;
-    max-inline-size: 100%;
-  }
-  .sheet .phone-row {
-    display: none;
-  }
-  .sheet :is(.phone-row, .time-row) {
-    margin-block-start: 12px;
-  }
   .sheet .line {
     display: flex;
     min-block-size: 0;
     margin-block-start: 12px;
     padding: 0;
-  }
-  .foot {
-    margin-block-start: 12px;
-    padding-block-start: 12px;
-    border-block-start: 1px solid var(--_hairline);
   }
   fieldset {
     border: 0;
@@ -157,16 +133,6 @@ export const sheetStyles = css`
     block-size: 15px;
     margin: 0;
   }
-  :is(.branch, .toggle) {
-    white-space: normal;
-    text-align: start;
-    justify-content: flex-start;
-    padding-block: 6px;
-  }
-  :is(.branch, .toggle)[aria-pressed='true'] {
-    border-color: var(--_accent);
-    border-inline-start-width: 4px;
-  }
   .field {
     display: flex;
     gap: 6px;
@@ -207,21 +173,6 @@ export const sheetStyles = css`
     text-align: end;
     font-weight: 600;
     overflow-wrap: anywhere;
-  }
-  .inspector {
-    inline-size: min(268px, 100% - 20px);
-    z-index: 5;
-  }
-  .inspector:not(.free) {
-    inset: auto;
-    left: var(--left, 8px);
-    top: var(--top, 8px);
-  }
-  .inspector.free.above {
-    inset-block: 8px auto;
-  }
-  .inspector.free {
-    max-block-size: min(var(--most, 100%), 100% - 70px);
   }
   .inspector .wrap {
     margin-block-end: 10px;
@@ -323,14 +274,8 @@ export const sheetStyles = css`
     border-radius: 6px;
     font: 500 calc(12 * var(--u))/1.4 var(--_mono);
   }
-  @container (max-width: 780px) {
-    .sheet .phone-row {
-      display: flex;
-    }
-  }
   @container (max-width: 460px) {
-    .sheet,
-    .inspector {
+    .sheet {
       inset-inline: 8px;
       inline-size: auto;
       inset-block-end: 60px;
@@ -343,29 +288,8 @@ export const sheetStyles = css`
       min-block-size: 40px;
     }
   }
-  .compact .sheet :is(.legend, .phone-row) {
+  .compact .sheet .legend {
     display: flex;
-  }
-  /* Beside the picture, not over it. */
-  .root.spills {
-    position: relative;
-    z-index: 5;
-  }
-  .spills .base {
-    overflow: visible;
-  }
-  .spills .base::after {
-    z-index: 7;
-  }
-  .root .beside.beside {
-    inset: auto;
-    left: var(--left);
-    top: var(--top);
-    inline-size: var(--wide);
-    max-block-size: var(--most);
-  }
-  .root .table.beside {
-    block-size: var(--most);
   }
   @media (pointer: coarse) {
     .sheet .button,
@@ -382,4 +306,5 @@ export const sheetStyles = css`
       inline-size: calc(60 * var(--u));
     }
   }
+  ${menuStyles}
 `;

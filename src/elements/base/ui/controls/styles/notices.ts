@@ -1,0 +1,91 @@
+/** The foot of the stage: notices, the answer to the reader's request, and the hint for turning the scene. */
+import { css } from 'lit';
+
+export const noticeStyles = css`
+  .notices,
+  .turn-hint {
+    --start: 16px;
+    --end: 16px;
+    inset-inline: var(--start) calc(var(--end) + var(--_panel, 0px));
+    pointer-events: none;
+  }
+  .notices {
+    z-index: 6;
+    display: grid;
+    justify-items: start;
+  }
+  .notices > :is(.outcome, .answer) {
+    margin: 2px 0;
+    padding: 3px 9px;
+    border: 1px solid var(--_pill-edge);
+    border-radius: 9px;
+    background: var(--_pill);
+    font-weight: 550;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  .notices > .outcome {
+    border-color: var(--_accent);
+    box-shadow: 0 0 0 0.5px var(--_accent);
+  }
+  .notices > .refusal {
+    border-color: var(--_warn);
+  }
+  .unboxed .notices {
+    justify-items: center;
+    font-size: calc(14 * var(--u));
+  }
+  @container (min-width: 861px) {
+    .carded :is(.notices, .turn-hint) {
+      --end: 296px;
+    }
+    .carded .bare .notices {
+      --start: 60px;
+    }
+  }
+  @container (max-width: 460px) {
+    .notices {
+      --start: 8px;
+      --end: 8px;
+      font-size: calc(12 * var(--u));
+    }
+  }
+  /* The play button lies over a corner of the stage. */
+  .compact .notices {
+    --end: 52px;
+  }
+  :is(.compact, .unboxed) .bare .notices {
+    --start: 60px;
+  }
+  /* Above reading steps, the picture has no room to spare. Notices hang below it, unless a panel is there. */
+  .root:not([data-panel='below']) .hanging {
+    display: contents;
+  }
+  .root:not([data-panel='below']) .hanging > :is(.outcome, .answer) {
+    position: absolute;
+    z-index: 6;
+    inset: calc(100% + 2px) 2px auto;
+    inline-size: fit-content;
+    margin-inline: auto;
+  }
+  /* A notice that has no result to show takes the readouts' place, and leaves the text and the answer clear. */
+  .root:not([data-panel='below']) .hanging > :is(.refusal, .outcome + .answer) {
+    inset-block-start: 2px;
+    inset-inline: 6px 56px;
+    inline-size: auto;
+  }
+  .turn-hint {
+    display: none;
+    position: absolute;
+    inset-block-end: 0;
+    margin: 0;
+    color: var(--_muted);
+    font-size: calc(12 * var(--u));
+    line-height: 1.2;
+  }
+  /* A drag moves a picture that pans, and a trail lists its steps in this place. */
+  .root:not(.strip-only, [data-panel]) .in-3d:not(.pans) > .turn-hint:not(.trail:not(.vh) ~ *) {
+    display: flex;
+    justify-content: end;
+  }
+`;
