@@ -28,3 +28,12 @@ export function rateChange(moment: Played & { readonly settings: object }, name:
 /** The rate at which a request starts once in so many seconds of playback. */
 export const rateFor = (seconds: number, pace: number): number =>
   Math.min(50, Number((1000 / (seconds * pace)).toPrecision(2)));
+
+/** What an action is about: the setting that it changes, or else its own name. */
+export const topicOf = ({ action, args }: Action): string => (action === 'set' ? String(args?.['name']) : action);
+
+/** The topics of the reader's actions, oldest first. */
+export const topicsOf = ({ readerActions = [] }: Pick<Moment<unknown>, 'readerActions'>): readonly string[] =>
+  readerActions.map(topicOf);
+
+export const hasTried = (moment: Played, topic: string): boolean => topicsOf(moment).includes(topic);

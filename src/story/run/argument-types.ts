@@ -73,6 +73,7 @@ export const modelTypes: { readonly [slug: string]: ActionTypes } = {
     'add-member': { group: text },
     'elect-unclean': { partition: whole },
     produce: { key: text, value: text },
+    recover: { slow: flag },
     'remove-member': { group: text },
     'seek-offset': { group: text, partition: whole, offset: whole },
     'set-delivery': { value: 'delivery' },
@@ -113,6 +114,7 @@ export const modelTypes: { readonly [slug: string]: ActionTypes } = {
   'service-mesh': {
     fail: { share, status: quantity('integer', 500, 599) },
     'push-config': { bad: flag },
+    recover: { slow: flag },
     request: { header: text, plain: flag, count },
   },
   system: {
