@@ -15,6 +15,7 @@ import { letteredPattern, mostTold, ownerRole, usualPattern } from './drawing/ra
 import { impliedPicture, pictures } from './pictures/index.ts';
 import { firstPicture } from './hash-ring.first-picture.ts';
 import { facts, readouts, sentence } from './hash-ring.words.ts';
+import { freePicture, freePlay } from './hash-ring.free-play.ts';
 import { following } from './hash-ring.following.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
@@ -51,8 +52,19 @@ const actions: Own['actions'] = [
     verb: { label: 'hash-ring.add-verb', icon: 'plus', when: ({ servers }) => servers.length < serverLimit },
   },
   { action: 'remove', label: 'hash-ring.remove', needs: 'node' },
-  { action: 'lookup', label: 'hash-ring.lookup', needs: 'text' },
-  { action: 'add-key', label: 'hash-ring.add-key', needs: 'text' },
+  {
+    action: 'lookup',
+    label: 'hash-ring.lookup',
+    needs: 'text',
+    input: { argument: 'key', example: 'hash-ring.lookup-example' },
+  },
+  {
+    action: 'add-key',
+    label: 'hash-ring.add-key',
+    needs: 'text',
+    input: { argument: 'key', example: 'hash-ring.add-key-example' },
+    isRare: true,
+  },
 ];
 
 /** Prefers the name in the event, because a server that has left no longer has the name that `add` gave it. */
@@ -77,11 +89,20 @@ const events: EventTable<Own> = {
   },
   'ring.leave': { milestone: true, tick: 'owner-4', say: say('leave') },
   'ring.lookup': {
-    answers: ['lookup'],
+    answers: ['lookup', 'add-key'],
     identify: ({ walks }: HashRingState) => ({ key: walks.at(-1)?.key ?? '' }),
     say: (event, text, name) => say(event.node ? 'lookup' : 'unowned')(event, text, name),
   },
-  'ring.rebuild': { tick: 'muted', say: say('rebuild') },
+  'ring.rebuild': {
+    tick: 'muted',
+    // In the introduction, a change of hash may follow at once and move other keys.
+    say: (event, text, name, settings) =>
+      say(settings?.['scenario'] === 'intro' && event.data['reason'] === 'vnodes' ? 'tokens' : 'rebuild')(
+        event,
+        text,
+        name,
+      ),
+  },
   'ring.overflow': { say: say('overflow') },
   'fault.crash': { tick: 'fail', say: say('crash') },
   'fault.recover': { tick: 'ok', say: say('recover') },
@@ -112,11 +133,8 @@ export const concept: Own = {
   actions,
   events: new Map(Object.entries(events)),
   following,
-  // The latest key is looked up again, to show where it is now.
-  freePlay: ({ state: { config, walks, lastLookup } }) =>
-    config.lookupRate === 0 && lastLookup && walks.every(({ arrived }) => arrived)
-      ? [{ action: 'lookup', target: lastLookup.key }]
-      : [],
+  freePlay,
+  freePicture,
   legend,
   facts,
   sentence,

@@ -6,7 +6,7 @@ const storyboard = storyboardOf('hash-ring');
 const first = { server: 's1' };
 
 /** The picture in which the author's settings make a visible difference. */
-function pictureFor({ algorithm, compare, weights, keySkew, servers }: SettingValues): string {
+export function pictureFor({ algorithm, compare, weights, keySkew, servers }: SettingValues): string {
   if (compare !== 'none') return 'comparison';
   if (Number(servers) > 12) return 'whole';
   if (algorithm === 'ring' && weights === '1' && keySkew === 0) return 'rebalancing';

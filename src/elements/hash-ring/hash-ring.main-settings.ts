@@ -7,7 +7,7 @@ import type { Id, RingMoment } from './hash-ring.types.ts';
 const vnodes: MainSetting<Id> = {
   name: 'vnodes',
   label: 'hash-ring.figure.virtual-nodes',
-  values: [1, 2, 4, 8, 16, 32, 64, 128, 256],
+  values: [1, 8, 16, 64, 128, 256],
 };
 
 export const mainSettings = ({ state }: RingMoment): readonly MainSetting<Id>[] => [

@@ -18,6 +18,7 @@ import { ownerRole } from './drawing/racks.ts';
 import { changeShownUs, facts, movedBy, percentOf, position } from './hash-ring.words.ts';
 import type { HashRingAction } from '../../models/hash-ring/model.ts';
 import type { Key, RingMoment } from './hash-ring.types.ts';
+import { walksAt } from './hash-ring.free-play.ts';
 import { namedKeys, ownerName, showsNamedKeys } from './named-keys.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { isRenamed } from './renamed-key.ts';
@@ -260,7 +261,7 @@ function keyFields({ state, text, name }: RingMoment, key: string): Field[] {
 /** Inspects a key that is being looked up, or is moving between servers after a change. */
 function inspectKey(moment: RingMoment, id: string): Inspection<HashRingAction> | null {
   const { state, text, name } = moment;
-  const walk = state.walks.find((each) => each.id === id);
+  const walk = walksAt(moment).find((each) => each.id === id);
   const handed = handedOver(state, id);
   const key = walk?.key ?? (handed && state.placement.keys.names[handed.key]);
   if (key === undefined) return null;

@@ -12,6 +12,7 @@ import { liveServers, serverId, turnOf } from '../../models/hash-ring/state.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { ownerRole } from './drawing/racks.ts';
+import { isReadersChange, isRehashed, readersWalk, walksAt } from './hash-ring.free-play.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 import { moveSentence, namedKeys, showsNamedKeys, serverWords } from './named-keys.ts';
 import { keyName } from '../../story/text/node-names.ts';
@@ -106,7 +107,19 @@ function changeSentence(moment: RingMoment): Sentence | null {
   const { state, nowUs, text } = moment;
   const { lastChange, lastMove } = state;
   const { algorithm } = state.config;
-  if (!lastChange || !lastMove || lastChange.kind === 'rebuild' || nowUs - lastChange.atUs > changeShownUs) return null;
+  if (!lastChange || !lastMove || readersWalk(moment)) return null;
+
+  const isReaders = isReadersChange(moment);
+  if (lastChange.kind === 'rebuild') {
+    if (!isReaders || moment.readerActions?.at(-1)?.action !== 'set') return null;
+    const strong = text(isRehashed(moment) ? 'hash-ring.rehashed' : 'hash-ring.rebuilt', {
+      count: lastMove.count,
+      keys: keysAt(lastMove),
+    });
+    return { ...quietSentence(moment), strong };
+  }
+  if (!isReaders && nowUs - lastChange.atUs > changeShownUs) return null;
+
   const values = {
     name: lastChange.name ?? serverWords(moment, lastChange.server),
     count: lastMove.count,
@@ -159,12 +172,12 @@ function reason({ state, text, name }: RingMoment, walk: Walk, arrived: boolean)
 
 function walkSentence(moment: RingMoment): Sentence | null {
   const { state, nowUs, text, name } = moment;
-  const walk = state.walks.filter(({ forgetUs }) => nowUs < forgetUs).at(-1);
+  const walk = walksAt(moment).at(-1);
   if (!walk || walk.owner === 0) return null;
   const arrived = nowUs >= walk.endUs;
   // The key's owner may have changed since it arrived.
   if (arrived && findKey(state, walk.key).owners[0] !== walk.owner) return null;
-  const owners = arrived && state.lastLookup?.key === walk.key ? state.lastLookup.owners : [];
+  const owners = arrived ? findKey(state, walk.key).owners.map(serverId) : [];
   const values = {
     key: keyName(name, walk.key),
     owner: name(serverId(walk.owner)),

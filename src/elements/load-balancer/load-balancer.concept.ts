@@ -11,7 +11,8 @@ import { faultActions, faultButton, faultEvents } from '../../story/text/faults.
 import { liveWords } from '../../story/languages/en/load-balancer.ts';
 import { firstPicture } from './load-balancer.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './load-balancer.words.ts';
-import { following } from './load-balancer.following.ts';
+import { freePace, freePicture, freePlay } from './load-balancer.free-play.ts';
+import { drawOwnRequest, following } from './load-balancer.following.ts';
 import type { LoadBalancerAction } from '../../models/load-balancer/actions.ts';
 import { settings } from '../../models/load-balancer/settings.ts';
 import type { BalancingMoment, Id, Key } from './load-balancer.types.ts';
@@ -76,7 +77,14 @@ const actions: Own['actions'] = [
   { action: 'drain', label: 'load-balancer.drain', needs: 'node' },
   { action: 'remove', label: 'load-balancer.remove', needs: 'node' },
   { action: 'fail-probe', label: 'load-balancer.fail-probe', needs: 'node' },
-  ...faultActions('slow', 'freeze', 'thaw'),
+  {
+    action: 'slow',
+    label: 'action.slow',
+    needs: 'node',
+    // With its many slots, a backend hides a smaller slowdown.
+    controlArgs: ({ backends }, target = '') => (backends.has(target) ? { factor: 10 } : {}),
+  },
+  ...faultActions('freeze', 'thaw'),
   {
     action: 'cut',
     label: 'action.cut',
@@ -103,9 +111,9 @@ const events: EventTable<Own> = {
   'lb.pick': { say: say('pick') },
   'lb.retry': { say: say(({ data }) => (data['after'] === data['backend'] ? 'retry-same' : 'retry')) },
   'lb.response': { answers: ['request'], say: say('response') },
-  'lb.drop': { say: say('drop') },
-  'lb.queue-full': { say: say('queue-full') },
-  'lb.no-backend': { say: say('no-backend') },
+  'lb.drop': { answers: ['request'], say: say('drop') },
+  'lb.queue-full': { answers: ['request'], say: say('queue-full') },
+  'lb.no-backend': { answers: ['request'], say: say('no-backend') },
   'lb.probe': { say: say(({ data }) => (data['ok'] === true ? 'probe-ok' : 'probe-failed')) },
   'lb.fail-probe': { tick: 'fail', say: say(({ data }) => (Number(data['count']) < 0 ? 'fail-probes' : 'fail-probe')) },
   'lb.down': {
@@ -137,8 +145,10 @@ export const concept: Own = {
   actions,
   events: new Map([...Object.entries(events), ...faultEvents(say, ['freeze'])]),
   following,
-  freePlay: ({ state }) =>
-    state.config.requestRate > 0 ? [] : [{ action: 'set', args: { name: 'requestRate', value: 2 } }],
+  drawLive: drawOwnRequest,
+  freePlay,
+  freePace,
+  freePicture,
   legend,
   facts,
   sentence,

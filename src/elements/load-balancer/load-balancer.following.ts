@@ -1,7 +1,10 @@
 /** Labels for `follow`: requests, probes and the last response. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { Message } from '../../models/load-balancer/state.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest, statusWords } from '../../story/picture/answers.ts';
+import { placeOf } from './drawing/layout.ts';
 import type { Layout } from './drawing/layout.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
@@ -14,10 +17,9 @@ function label(message: Message, moment: BalancingMoment, layout: Layout): strin
   return message.path.length > 1 ? keyName(moment.name, message.path) : moment.text('follow.request');
 }
 
-/** Only the last response, because the clients stand too close together to tell whose each label is. */
-function lastAnswer(moment: BalancingMoment): Answer[] {
+/** How a request ended, for its client. */
+function answerOf(moment: BalancingMoment, event: ModelEvent | undefined): Answer[] {
   const { text, name, last } = moment;
-  const event = latest(moment, ['lb.response', 'lb.drop']);
   const node = event?.node;
   if (!node) return [];
   const { id, status } = event.data;
@@ -35,6 +37,41 @@ function lastAnswer(moment: BalancingMoment): Answer[] {
     },
   ];
 }
+
+/** The event that began the reader's request, if sending one was their latest action. */
+function ownRequest({ readerActions, last }: BalancingMoment): ModelEvent | null | undefined {
+  const asked = readerActions?.at(-1);
+  return asked?.action === 'request' ? last?.('lb.request', ({ timeUs }) => timeUs === asked.timeUs) : null;
+}
+
+/** Labels the client of the reader's request in any picture, since the request itself looks like all others. */
+export function drawOwnRequest(moment: BalancingMoment, picture: PictureBuilder, layout: Layout): void {
+  const { node, data } = ownRequest(moment) ?? {};
+  if (!node || !layout.places.has(node)) return;
+
+  const endings = ['lb.response', 'lb.drop', 'lb.queue-full', 'lb.no-backend'];
+  const [answer] = answerOf(
+    moment,
+    latest(moment, endings, (event) => event.data['id'] === data?.['id']),
+  );
+  const brief = answer?.text ?? moment.text('load-balancer.follow.waiting');
+  picture.label({
+    id: `${node}/answer`,
+    node,
+    at: { ...placeOf(layout, node), y: 0 },
+    text: moment.text('load-balancer.follow.own', { answer: brief }),
+    brief,
+    role: answer?.outcome ?? 'warn',
+    priority: 'answer',
+    side: 'above',
+    ground: 'pill',
+    strong: true,
+  });
+}
+
+/** Only the last response, because the clients stand too close together to tell whose each label is. */
+const lastAnswer = (moment: BalancingMoment): Answer[] =>
+  ownRequest(moment) ? [] : answerOf(moment, latest(moment, ['lb.response', 'lb.drop']));
 
 export const following: Following<BalancingMoment, Message, Layout> = {
   label,

@@ -14,9 +14,10 @@ export function mainSettings({ state }: BalancingMoment): readonly MainSetting<I
     {
       name: 'algorithm',
       label: 'load-balancer.column.algorithm',
+      value: state.algorithm,
       choices: offered.map((each) => [each, `load-balancer.by.${each}`]),
     },
     { name: 'requestRate', label: 'load-balancer.setting.rate', values: [0, 2, 6, 10, 20, 40, 80, 120, 160, 200] },
-    { name: 'retries', label: 'load-balancer.setting.retries', values: [0, 1, 2, 3] },
+    { name: 'clients', label: 'load-balancer.setting.clients', values: [1, 2, 3, 4, 6, 8, 12] },
   ];
 }

@@ -6,6 +6,7 @@ import type { Backend } from '../../models/load-balancer/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { labelledFields } from '../../story/text/format.ts';
 import { statusOf } from './drawing/backends.ts';
+import { presentReadouts } from './load-balancer.free-play.ts';
 import { facts, seconds } from './load-balancer.words.ts';
 import type { LoadBalancerAction } from '../../models/load-balancer/actions.ts';
 import type { BalancingMoment, Key } from './load-balancer.types.ts';
@@ -20,7 +21,7 @@ const percentOf = (share: number | null | undefined, { text }: BalancingMoment):
 
 export function cards(moment: BalancingMoment): readonly Card[] {
   const { state, nowUs, name, text } = moment;
-  const read = loadBalancerReadouts(state, nowUs);
+  const read = presentReadouts(moment);
   const rate = read.requestsPerSecond;
   const weighted = [...state.backends.values()].some(
     ({ number }) => itemFor(state.config.weights, number, 1) !== itemFor(state.config.weights, 1, 1),
@@ -131,11 +132,9 @@ const fieldsOf = labelledFields((key: Key<'column.'>) => `load-balancer.column.$
 
 function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection<LoadBalancerAction> {
   const { state, nowUs, name, text } = moment;
-  const { id, number, up, frozenSinceUs, draining, failingProbes, slow } = backend;
+  const { id, number, slow } = backend;
   const read = loadBalancerReadouts(state, nowUs);
   const view = viewOf(state, backend);
-  const own: LoadBalancerAction[] = draining === null ? ['drain'] : [];
-  if (draining !== null || failingProbes !== 0) own.push('recover');
   return {
     title: `${name(id)} · ${stateOf(moment, backend)}`,
     fields: fieldsOf(text, {
@@ -152,12 +151,24 @@ function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection<L
       ...(view?.peak ? { peak: seconds(view.peak.us / 1000, moment) } : {}),
       ...(slow === 1 ? {} : { slow: text('load-balancer.short.slow', { factor: slow }) }),
     }),
-    actions: !up
-      ? ['recover', 'remove']
-      : frozenSinceUs !== null
-        ? ['thaw', 'crash']
-        : ['crash', ...own, 'slow', 'freeze', 'fail-probe', 'remove'],
+    actions: actionsOn(backend),
   };
+}
+
+/** The actions that the model accepts for this backend now, and that would change something. */
+function actionsOn({ up, frozenSinceUs, draining, failingProbes, slow }: Backend): LoadBalancerAction[] {
+  const runs = up && frozenSinceUs === null;
+  const applies = {
+    thaw: up && !runs,
+    crash: up,
+    recover: !up || draining !== null || failingProbes !== 0,
+    drain: up && draining === null,
+    slow: runs && slow === 1,
+    freeze: runs,
+    'fail-probe': runs && failingProbes >= 0,
+    remove: !draining?.thenRemove,
+  };
+  return (Object.keys(applies) as (keyof typeof applies)[]).filter((action) => applies[action]);
 }
 
 function inspectBalancer({ state, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> {
@@ -169,7 +180,13 @@ function inspectBalancer({ state, name, text }: BalancingMoment, id: string): In
       layer: state.config.layer,
       open: open.size,
     }),
-    actions: !up ? ['recover'] : frozen ? ['thaw', 'crash'] : ['crash', 'freeze', 'slow'],
+    actions: !up
+      ? ['recover']
+      : frozen
+        ? ['thaw', 'crash']
+        : state.network.slow.has(id)
+          ? ['crash', 'freeze']
+          : ['crash', 'freeze', 'slow'],
   };
 }
 

@@ -11,6 +11,8 @@ import {
 } from '../../models/load-balancer/readouts.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { statusOf } from './drawing/backends.ts';
+import { experimentSentence, how } from './experiment-sentence.ts';
+import { presentReadouts } from './load-balancer.free-play.ts';
 import type { BalancingMoment, Key } from './load-balancer.types.ts';
 
 /** Formats ms as seconds, such as `0.15 s`, or as a dash if unknown. */
@@ -20,12 +22,13 @@ export const seconds = (ms: number | null, { text }: Pick<BalancingMoment, 'text
     : text('load-balancer.seconds', { seconds: ms < 10_000 ? Math.round(ms / 10) / 100 : Math.round(ms / 100) / 10 });
 
 export function facts(moment: BalancingMoment): readonly Fact[] {
-  const { state, nowUs, text } = moment;
-  const { healthy, backends, latencyP50, latencyP99 } = loadBalancerReadouts(state, nowUs);
+  const { text } = moment;
+  const { healthy, backends, latencyP50, latencyP99 } = presentReadouts(moment);
   return [
     {
       label: text('load-balancer.rotation'),
-      value: text('load-balancer.of', { healthy, backends }),
+      // Only a running balancer has a rotation.
+      value: balancersUp(moment.state).length === 0 ? '–' : text('load-balancer.of', { healthy, backends }),
       role: healthy < backends ? 'warn' : 'backend',
     },
     { label: text('load-balancer.p50'), value: seconds(latencyP50, moment) },
@@ -109,13 +112,17 @@ const ramping: ReadonlySet<string> = new Set([
   'two-choices',
 ]);
 
-function troubled(moment: BalancingMoment): Sentence | null {
-  const { state, nowUs, name, text } = moment;
-  const all = [...state.backends.values()];
-  const say: Say = (key, backend, more = {}, rest = key) => {
+const sayAt =
+  ({ name, text }: BalancingMoment): Say =>
+  (key, backend, more = {}, rest = key) => {
     const values = { name: name(backend.id), ...more };
     return { strong: text(`load-balancer.${key}`, values), rest: text(`load-balancer.${rest}-rest`, values) };
   };
+
+function troubled(moment: BalancingMoment): Sentence | null {
+  const { state, nowUs } = moment;
+  const all = [...state.backends.values()];
+  const say = sayAt(moment);
   const draining = all.find((backend) => backend.draining !== null);
   return (
     faultyBackendSentence(moment, all, say) ??
@@ -159,12 +166,17 @@ export function sentence(moment: BalancingMoment): Sentence {
       strong: text(backends.length === 0 ? 'load-balancer.none' : 'load-balancer.nobody'),
       rest: text('load-balancer.nobody-rest'),
     };
-  const { layer, routes, sticky } = state.config;
-  const byContent = layer === 7 && (routes.length > 0 ? 'routes' : sticky && 'cookie');
+
+  if (moment.readerActions)
+    return experimentSentence(
+      moment,
+      () => troubled(moment),
+      () => waits(moment, backends, sayAt(moment)),
+    );
   return (
     troubled(moment) ?? {
       strong: text('load-balancer.steady', { backends: state.backends.size }),
-      rest: text(`load-balancer.how.${byContent || state.algorithm}`),
+      rest: how(moment),
     }
   );
 }

@@ -16,6 +16,7 @@ import { drawMessages } from './drawing/messages.ts';
 import { roleOf } from './drawing/roles.ts';
 import { firstPicture } from './raft-cluster.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './raft-cluster.words.ts';
+import { freePace, freePicture, freePlay, recipient } from './raft-cluster.free-play.ts';
 import { following } from './raft-cluster.following.ts';
 import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
 import type { settings } from '../../models/raft-cluster/settings.ts';
@@ -55,13 +56,14 @@ const actions: Own['actions'] = [
   { action: 'add', label: 'raft-cluster.add', needs: 'nothing' },
   { action: 'remove', label: 'action.remove', needs: 'node' },
   ...faultActions('wipe', 'drop', 'delay'),
-  { action: 'align-timers', label: 'raft-cluster.align', needs: 'nothing' },
-  { action: 'spread-timers', label: 'raft-cluster.spread', needs: 'nothing' },
+  { action: 'align-timers', label: 'raft-cluster.align', needs: 'nothing', isRare: true },
+  { action: 'spread-timers', label: 'raft-cluster.spread', needs: 'nothing', isRare: true },
   {
     action: 'write',
     label: 'raft-cluster.write',
     needs: 'text',
     input: { argument: 'command', example: 'raft-cluster.write-example' },
+    controlArgs: recipient,
   },
 ];
 
@@ -131,11 +133,9 @@ export const concept: Own = {
     ...faultEvents(say, ['crash', 'recover', 'wipe', 'slow']),
     ['fault.skew', { say: say(({ data }) => (Number(data['by']) < 0 ? 'skew-back' : 'skew-ahead')) }],
   ]),
-  // A picture of elections has no use for writes, and its story sends none.
-  freePlay: ({ state, last }) =>
-    state.config.clientRate === 0 && (state.client.outstanding.size > 0 || last?.('raft.client'))
-      ? [{ action: 'set', args: { name: 'clientRate', value: 5 } }]
-      : [],
+  freePlay,
+  freePace,
+  freePicture,
   following,
   legend,
   facts,

@@ -4,6 +4,7 @@ import { clientId, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import type { Member, Message } from '../../models/raft-cluster/cluster.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { includes } from '../../story/picture/layers.ts';
+import { shownRequest } from './drawing/client.ts';
 import { lastTruncation } from './drawing/commands.ts';
 import type { ClusterLayout } from './drawing/layout.ts';
 import { isCrowded } from './drawing/servers.ts';
@@ -48,15 +49,15 @@ function label(message: Message, moment: RaftMoment, { records, isQuiet }: Clust
   }
 }
 
-function clientAnswer({ state, text, name, last }: RaftMoment): Omit<Answer, 'node'> | undefined {
-  const waiting = [...state.client.outstanding.values()].at(-1);
+function clientAnswer(moment: RaftMoment): Omit<Answer, 'node'> | undefined {
+  const { text, name } = moment;
+  const { waiting, answer: data } = shownRequest(moment);
   if (waiting)
     return {
       text: text('raft-cluster.follow.waiting', { command: keyName(name, waiting.command) }),
       brief: text('raft-cluster.follow.waiting-short'),
       outcome: 'warn',
     };
-  const data = last?.('raft.client')?.data;
   if (!data) return undefined;
   const value = String(data['value'] ?? '–');
   if (data['failure'] === 'sold-out')

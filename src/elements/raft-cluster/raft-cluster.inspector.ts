@@ -1,8 +1,10 @@
 /** Inspector details for a server, message, entry or link. */
 import { findEnvelope, inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
-import type { Member } from '../../models/raft-cluster/cluster.ts';
-import { quorumNow } from '../../models/raft-cluster/cluster.ts';
+import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
+import { leaderOf, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
+import { removalRefusal, toleratesDiskLoss } from '../../models/raft-cluster/operator.ts';
+import { mayCampaign } from '../../models/raft-cluster/node.ts';
 import type { RaftNode } from '../../models/raft-cluster/node.ts';
 import type { Inspection } from '../../story/concept.ts';
 import type { Field } from '../../story/text/format.ts';
@@ -28,7 +30,7 @@ export function inspect(moment: RaftMoment, kind: string, id: string): Inspectio
 
 function inspectServer(moment: RaftMoment, member: Member): Inspection<RaftClusterAction> {
   const { state, text, name } = moment;
-  const { node, up, frozen } = member;
+  const { node, up } = member;
   const { id, durable, volatile } = node;
   const number = (value: number): string => text('{value}', { value });
   const field = (key: Key<'field.'>, value: string): Field => ({ label: text(`raft-cluster.field.${key}`), value });
@@ -63,14 +65,31 @@ function inspectServer(moment: RaftMoment, member: Member): Inspection<RaftClust
         }),
       })),
     ],
-    actions: !up
-      ? ['recover', 'wipe']
-      : frozen
-        ? ['thaw', 'crash']
-        : volatile.role === 'leader'
-          ? ['crash', 'freeze', 'read', 'skew', 'slow', 'remove', 'wipe']
-          : ['crash', 'freeze', 'timeout', 'transfer', 'read', 'skew', 'slow', 'remove', 'wipe'],
+    actions: actionsOn(state, member),
   };
+}
+
+/** The actions that the model accepts for this server now, and that would change something. */
+function actionsOn(state: ClusterState, { node, up, frozen }: Member): RaftClusterAction[] {
+  const { id } = node;
+  const runs = up && !frozen;
+  const leader = leaderOf(state);
+  const mayTakeOver = runs && mayCampaign(node) && node.volatile.role !== 'leader';
+  const applies = {
+    recover: !up,
+    thaw: frozen,
+    crash: up,
+    freeze: runs,
+    timeout: mayTakeOver,
+    transfer: mayTakeOver && leader?.frozen === false && leader.node.membership.voters.includes(id),
+    read: runs,
+    skew: runs,
+    slow: runs && !state.network.slow.has(id),
+    remove: removalRefusal(state, id) === null,
+    wipe: (up || node.durable.log.lastIndex > 0 || node.durable.voter) && toleratesDiskLoss(state, id),
+    write: runs,
+  };
+  return (Object.keys(applies) as (keyof typeof applies)[]).filter((action) => applies[action]);
 }
 
 /** The voters in this server's latest configuration. */

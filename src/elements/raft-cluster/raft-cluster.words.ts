@@ -12,6 +12,7 @@ import { includes } from '../../story/picture/layers.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { isCommitted } from './drawing/lanes.ts';
 import { isDeposed, nextToTimeOut } from './drawing/roles.ts';
+import { experimentSentence, explained, networkSentence } from './experiment-sentence.ts';
 import { firstPicture } from './raft-cluster.first-picture.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
@@ -88,6 +89,10 @@ function electionSentence(moment: RaftMoment): Sentence {
       rest: text('raft-cluster.no-majority-rest', { quorum }),
     };
   }
+
+  const hindered = networkSentence(moment);
+  if (hindered) return hindered;
+
   const candidates = up.filter(({ node, frozen }) => node.volatile.role === 'candidate' && !frozen);
   const term = Math.max(0, ...candidates.map(({ node }) => node.durable.currentTerm));
   const newest = candidates.filter(({ node }) => node.durable.currentTerm === term);
@@ -215,9 +220,19 @@ export function sentence(moment: RaftMoment): Sentence {
       strong: text('raft-cluster.deposed-strong', { old: name(old.node.id) }),
       rest: text('raft-cluster.deposed-rest', { ...values, old: name(old.node.id) }),
     };
-  const change = changeSentence(moment, leader);
+  const change = changeSentence(moment, leader) ?? (works ? experimentSentence(moment) : null);
   if (change !== null) return change;
   if (volatile.commitIndex < durable.log.lastIndex) return entrySentence(moment, leader);
+
+  if (moment.readerActions && works) {
+    const { client, config } = state;
+    if (config.clientRate > 0 && state.members.get(client.leader)?.up === false)
+      return explained(moment, 'misdirected', { name: name(client.leader) });
+
+    const wiped = members(state).find(({ up, node }) => up && !node.durable.voter);
+    if (wiped) return { strong: text('raft-cluster.say.wipe', { node: name(wiped.node.id) }), rest: '' };
+    if (reach < servers) return explained(moment, 'reaches', values);
+  }
   return {
     // Authors' translations may have the count.
     strong: text('raft-cluster.quiet', { count: volatile.commitIndex }),

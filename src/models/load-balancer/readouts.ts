@@ -65,15 +65,17 @@ export function overdueWaits({ config, pending }: LoadBalancerState, nowUs: numb
   );
 }
 
-export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number) {
+/** @param sinceUs - If given, the latencies are those of requests sent since then, and answered lately or overdue. */
+export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number, sinceUs?: number) {
   const all = [...state.backends.values()];
   const by = <Value>(of: (backend: Backend) => Value): { readonly [backend: string]: Value } =>
     Object.fromEntries(all.map((backend) => [backend.id, of(backend)]));
   const expected = expectedShares(state, nowUs);
   const up = all.filter((backend) => backend.up);
   const overdue = overdueWaits(state, nowUs);
-  const finished = recentLatencies(state.stats, nowUs);
-  const latency = (quantile: number): number | null => withOverdue((us) => quantileOf(us, quantile), finished, overdue);
+  const finished = recentLatencies(state.stats, nowUs, sinceUs);
+  const waits = overdue.filter((us) => nowUs - us >= (sinceUs ?? 0));
+  const latency = (quantile: number): number | null => withOverdue((us) => quantileOf(us, quantile), finished, waits);
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
   const busy = (backend: Backend): number => backend.serving.length / capacityOf(state, backend);
   return {

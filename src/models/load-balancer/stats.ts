@@ -83,8 +83,14 @@ export function recentPicks(stats: Stats, nowUs: number): ReadonlyMap<string, nu
 }
 
 /** Recent successful latencies, in µs. Empty after 5 s without a success, because they would be stale. */
-export const recentLatencies = ({ answered }: Stats, nowUs: number): readonly number[] =>
-  answered.some(({ atUs }) => nowUs - atUs <= 5_000_000) ? answered.map(({ latencyUs }) => latencyUs) : [];
+export function recentLatencies({ answered }: Stats, nowUs: number, sinceUs?: number): readonly number[] {
+  const isFresh = ({ atUs }: Answered): boolean => nowUs - atUs <= 5_000_000;
+  const counted =
+    sinceUs === undefined
+      ? answered
+      : answered.filter((each) => isFresh(each) && each.atUs - each.latencyUs >= sinceUs);
+  return counted.some(isFresh) ? counted.map(({ latencyUs }) => latencyUs) : [];
+}
 
 /** A backend's share of recent picks, or null if there were none. */
 export function shareOf(stats: Stats, backend: string, nowUs: number): number | null {

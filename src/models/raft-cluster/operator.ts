@@ -54,13 +54,21 @@ export function removeServer(
   world: World,
   rules: Rules,
 ): ActionResult {
+  const refusal = removalRefusal(state, id);
+  if (refusal) return refusal;
+
+  const left = votersToBe(state).filter((voter) => voter !== id);
+  changeVoters(state, left, joint, world, rules);
+  return done;
+}
+
+/** Why a server cannot be removed now, or null if it can. */
+export function removalRefusal(state: ClusterState, id: string): ActionResult | null {
   const voters = votersToBe(state);
   const left = voters.filter((voter) => voter !== id);
   if (left.length === voters.length) return refused('raft-cluster.error.already-non-voter', { id });
   if (left.length === 0) return refused('raft-cluster.error.last-server');
-  if (!hasMajority(state, left, null)) return refused('raft-cluster.error.too-few-disks');
-  changeVoters(state, left, joint, world, rules);
-  return done;
+  return hasMajority(state, left, null) ? null : refused('raft-cluster.error.too-few-disks');
 }
 
 /** Whether a majority of these voters would still have their disks if `lost` were wiped. */

@@ -6,7 +6,9 @@ import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import { flightsOf, shareOf } from './flights.ts';
 import { loadOf, ownerRole } from './racks.ts';
-import { drawCount } from './moved.ts';
+import { readersWalk } from '../hash-ring.free-play.ts';
+import { drawAnswer } from './lookups.ts';
+import { drawCount, isComparable } from './moved.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
 import { mostNamed, namedKeys } from '../named-keys.ts';
 import type { NamedKey } from '../named-keys.ts';
@@ -170,16 +172,17 @@ export function drawBins(moment: RingMoment, layout: BinsLayout, picture: Pictur
     drawKeyTags(moment, named, { radius: 0, aside: 1.5, taken, keys }, picture);
   }
   // Without a ring or remainders, only the comparison shows what the algorithm saves.
-  const isCompared = state.config.algorithm !== 'modulo' && !named[0];
+  const isCompared = isComparable(moment) && !named[0];
   drawCount(moment, front + 0.9, picture, isCompared ? 'hash-ring.moved-or-modulo' : 'hash-ring.moved');
 }
 
 /** Each key that is being looked up flies to its owner. */
-export function drawLookups(
-  { state, nowUs, name, text }: RingMoment,
-  { places, front }: BinsLayout,
-  picture: PictureBuilder,
-): void {
+export function drawLookups(moment: RingMoment, { places, front }: BinsLayout, picture: PictureBuilder): void {
+  const { state, nowUs, name, text } = moment;
+  const own = readersWalk(moment);
+  const home = own?.arrived && places.get(own.owner);
+  if (own && home) drawAnswer(moment, own, { x: home.x, y: 0, z: front + 0.9 }, picture);
+
   for (const walk of state.walks) {
     const { id, owner, endUs } = walk;
     const key = keyName(name, walk.key);

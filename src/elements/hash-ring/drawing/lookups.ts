@@ -3,9 +3,10 @@ import { findKey } from '../../../models/hash-ring/lookups.ts';
 import { circle, tokenAt } from '../../../models/hash-ring/ring.ts';
 import type { HashRingState, Walk } from '../../../models/hash-ring/state.ts';
 import { serverId, turnOf, schemeOf } from '../../../models/hash-ring/state.ts';
-import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { currentLookup } from '../hash-ring.following.ts';
+import { readersWalk, restingWalk } from '../hash-ring.free-play.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
 import { shareOf } from './flights.ts';
 import type { OwnersLayout } from './owners-layout.ts';
@@ -20,28 +21,30 @@ import { isRenamed } from '../renamed-key.ts';
 /** Outside the rail, so that a key at the end of its walk does not cover the token. */
 const walkRadius = radii.plate;
 
-export const walksAt = ({ state, nowUs }: RingMoment): readonly Walk[] =>
-  state.walks.filter(({ forgetUs }) => nowUs < forgetUs);
-
 /** The last lookup as a completed walk. */
-export function lastWalk({ state }: RingMoment): readonly Walk[] {
-  const lookup = currentLookup(state);
-  if (!lookup) return [];
-  const { key, position: from, token, owners } = lookup;
-  const to = token === null ? from : token < from ? token + 1 : token;
-  return [
-    {
-      id: 'last',
-      key,
-      from,
-      to,
-      owner: Number(owners[0]!.slice(1)),
-      startUs: -1,
-      endUs: 0,
-      forgetUs: Infinity,
-      arrived: true,
-    },
-  ];
+export function lastWalk(moment: RingMoment): readonly Walk[] {
+  const lookup = currentLookup(moment.state);
+  return lookup ? [restingWalk(moment, lookup.key)] : [];
+}
+
+/** Names all the servers that hold the reader's key. Unlike a packet's label, it does not give way to others. */
+export function drawAnswer(
+  { state, name, text }: RingMoment,
+  { key, owner }: Walk,
+  place: Point,
+  picture: PictureBuilder,
+): void {
+  const names = findKey(state, key).owners.map((number) => name(serverId(number)));
+  picture.label({
+    id: 'lookup/answer',
+    at: place,
+    text: text('hash-ring.to', { key: keyName(name, key), owner: names.join(text.comma) || text('hash-ring.nobody') }),
+    role: owner ? 'ok' : 'fail',
+    priority: 'answer',
+    side: 'above',
+    ground: 'pill',
+    strong: true,
+  });
 }
 
 function keyOf({ nowUs, name, text }: RingMoment, walk: Walk) {
@@ -57,7 +60,11 @@ function keyOf({ nowUs, name, text }: RingMoment, walk: Walk) {
 export function drawWalk(moment: RingMoment, walk: Walk, { first }: RackRows, picture: PictureBuilder): void {
   const { places, scale } = first;
   const { id, from, to, owner } = walk;
-  const key = keyOf(moment, walk);
+  const own = readersWalk(moment);
+  const isAnswer = walk.arrived && own?.key === walk.key;
+  const key = { ...keyOf(moment, walk), ...(isAnswer && { label: '' }) };
+  if (isAnswer) drawAnswer(moment, walk, { ...at(to, radii.rail), y: 0.5 }, picture);
+
   const role = ownerRole(owner);
   const radius = radii.rail;
   if (!schemeOf(moment.state).tokens) {

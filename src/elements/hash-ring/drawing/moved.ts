@@ -4,15 +4,18 @@ import type { MoveReport } from '../../../models/hash-ring/moves.ts';
 import { turnOf } from '../../../models/hash-ring/state.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
+import { isReadersChange, isRehashed, readersWalk } from '../hash-ring.free-play.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
 import { flightsOf } from './flights.ts';
 import { ownerRole } from './racks.ts';
 import { radii } from './ring.ts';
 
-/** The keys that moved when a server last joined or left, if keys are drawn. */
+/** The keys that moved when a server last joined or left, or the reader changed a setting, if keys are drawn. */
 function moveOf(moment: RingMoment) {
   const { lastChange, lastMove } = moment.state;
-  return lastChange && lastChange.kind !== 'rebuild' && shows(moment, 'keys') ? lastMove : null;
+  // Beside the answer to a lookup, the count would seem to be its result.
+  if (!lastChange || !shows(moment, 'keys') || readersWalk(moment)) return null;
+  return lastChange.kind !== 'rebuild' || (isReadersChange(moment) && !isRehashed(moment)) ? lastMove : null;
 }
 
 export function circleMoved(moment: RingMoment, picture: PictureBuilder): void {
@@ -54,13 +57,17 @@ export function drawCount(
   if (label) picture.label({ ...label, ground: 'plain', strong: true });
 }
 
+/** Hash mod N is an alternative only for a change of servers. */
+export const isComparable = ({ state }: RingMoment): boolean =>
+  state.config.algorithm !== 'modulo' && state.lastChange?.kind !== 'rebuild';
+
 /** How many keys hash mod N would have moved. */
 const byModulo = (move: MoveReport): number => Math.round(move.modulo * keysAt(move));
 
 /** Writes the number of keys that moved, beside that of hash mod N, at a height above the far edge. */
 export function drawSavings(moment: RingMoment, y: number, picture: PictureBuilder): void {
   const move = moveOf(moment);
-  if (!move) return;
+  if (!move || moment.state.lastChange?.kind === 'rebuild') return;
   const text = moment.text('hash-ring.moved-or-modulo', {
     count: move.count,
     keys: keysAt(move),
@@ -76,6 +83,6 @@ export function drawComparedCount(moment: RingMoment, picture: PictureBuilder): 
   const label = countLabel(moment, countZ(moment), tall ? 'hash-ring.moved-short' : 'hash-ring.moved');
   if (!label) return;
   const modulo = text('{count}', { count: byModulo(state.lastMove!) });
-  const badge = state.config.algorithm !== 'modulo' && { badge: `mod N: ${modulo}` };
+  const badge = isComparable(moment) && { badge: `mod N: ${modulo}` };
   picture.label({ ...label, ...badge, ground: 'pill', small: true });
 }

@@ -1,5 +1,6 @@
 /** What happens at the racks: moving keys, the details of some algorithms, and the comparison row. */
 import { ranked } from '../../../models/hash-ring/algorithms/rendezvous.ts';
+import { findKey } from '../../../models/hash-ring/lookups.ts';
 import { measures } from '../../../models/hash-ring/measures.ts';
 import { serverId, turnOf } from '../../../models/hash-ring/state.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
@@ -8,6 +9,7 @@ import type { Floor, PictureBuilder, Point, Role } from '../../../scene/picture.
 import { ROLES } from '../../../scene/roles.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { formatNumber } from '../../../story/text/format.ts';
+import { walksAt } from '../hash-ring.free-play.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
 import { shareOf } from './flights.ts';
 import { drawRacks, ownerRole } from './racks.ts';
@@ -21,12 +23,9 @@ export function topOf({ nodes }: Racks, server: number): Point {
 }
 
 /** Rendezvous: each server's score for the current key, with the winner in its own colour. */
-export function drawScores(
-  { state, nowUs, tall, text: { tag } }: RingMoment,
-  places: Racks,
-  picture: PictureBuilder,
-): void {
-  const walk = state.walks.filter(({ forgetUs }) => nowUs < forgetUs).at(-1);
+export function drawScores(moment: RingMoment, places: Racks, picture: PictureBuilder): void {
+  const { state, tall, text } = moment;
+  const walk = walksAt(moment).at(-1);
   if (!walk || state.config.algorithm !== 'rendezvous' || state.servers.length > 12) return;
   ranked(state.placement.members, walk.key).forEach(({ number, score }, rank) => {
     const place = places.places.get(number)!;
@@ -46,7 +45,7 @@ export function drawScores(
         id: `score ${number}`,
         at: topOf(places, number),
         node: serverId(number),
-        text: formatNumber(score, tag, 3),
+        text: formatNumber(score, text.tag, 3),
         role,
         priority: rank === 0 ? 'note' : 'hint',
         side: 'above',
@@ -60,13 +59,15 @@ function circleRack(id: string, at: Floor, { scale }: Racks, role: Role, picture
 }
 
 /** Circles the rack of each server that holds a replica of the last key to arrive. */
-export function drawReplicas({ state, nowUs }: RingMoment, places: Racks, picture: PictureBuilder): void {
-  const arrived = state.walks.filter(({ endUs }) => endUs <= nowUs).at(-1);
-  if (!arrived || state.config.replicas < 2 || state.lastLookup?.key !== arrived.key) return;
-  for (const id of state.lastLookup.owners) {
-    const number = Number(id.slice(1));
+export function drawReplicas(moment: RingMoment, places: Racks, picture: PictureBuilder): void {
+  const { state, nowUs } = moment;
+  const arrived = walksAt(moment)
+    .filter(({ endUs }) => endUs <= nowUs)
+    .at(-1);
+  if (!arrived || state.config.replicas < 2) return;
+  for (const number of findKey(state, arrived.key).owners) {
     const place = places.places.get(number);
-    if (place) circleRack(`replica ${id}`, place, places, ownerRole(number), picture);
+    if (place) circleRack(`replica ${serverId(number)}`, place, places, ownerRole(number), picture);
   }
 }
 

@@ -1,6 +1,7 @@
 /** The latest key's way from its hash to its owner, which stays in view until the next lookup. */
 import { rankOf } from '../../../models/hash-ring/keys.ts';
-import { drawWalk, explainWalk, lastWalk, walksAt } from '../drawing/lookups.ts';
+import { drawWalk, explainWalk, lastWalk } from '../drawing/lookups.ts';
+import { walksAt } from '../hash-ring.free-play.ts';
 import { ownersLayout } from '../drawing/owners-layout.ts';
 import type { RingPicture } from '../hash-ring.types.ts';
 import { drawOwners } from './ownership.ts';
@@ -15,7 +16,7 @@ export const lookup: RingPicture = {
     const layout = { ...owners, slices: [], nameRank: 'note', explained } as const;
     drawOwners(moment, layout, picture, () => {
       for (const walk of shown) {
-        const isLatest = walk.key === (moment.state.walks.at(-1) ?? walk).key;
+        const isLatest = walk.key === shown.at(-1)!.key;
         (isLatest && layout.hasCauses ? explainWalk : drawWalk)(moment, walk, layout, picture);
       }
     });

@@ -2,7 +2,8 @@
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { drawTaken, letteredArcs } from '../drawing/causes.ts';
 import { drawLargeKeys } from '../drawing/large-keys.ts';
-import { drawWalk, walksAt } from '../drawing/lookups.ts';
+import { drawWalk } from '../drawing/lookups.ts';
+import { walksAt } from '../hash-ring.free-play.ts';
 import { circleMoved, drawCount } from '../drawing/moved.ts';
 import { ownersLayout } from '../drawing/owners-layout.ts';
 import type { OwnersLayout } from '../drawing/owners-layout.ts';
@@ -26,7 +27,7 @@ export function drawOwners(
   drawFull(moment, first, picture);
   drawTaken(moment, layout, picture);
   drawCompared(moment, layout, picture);
-  if (!second && !layout.hasCauses) circleMoved(moment, picture);
+  if (!second && (!layout.hasCauses || moment.state.lastChange?.kind === 'rebuild')) circleMoved(moment, picture);
   if (!second && countZ !== undefined) drawCount(moment, countZ, picture);
   drawLookups();
   drawScores(moment, first, picture);

@@ -1,5 +1,6 @@
 /** How few keys a change moves on the ring, beside the number that hash mod N would have moved. */
-import { drawWalk, walksAt } from '../drawing/lookups.ts';
+import { drawWalk } from '../drawing/lookups.ts';
+import { walksAt } from '../hash-ring.free-play.ts';
 import { drawSavings } from '../drawing/moved.ts';
 import { ownersLayout } from '../drawing/owners-layout.ts';
 import type { RingPicture } from '../hash-ring.types.ts';

@@ -1,6 +1,7 @@
 /** The ring with its keys, its lookups and the latest change, at any size. */
 import { drawLargeKeys } from '../drawing/large-keys.ts';
-import { drawWalk, walksAt } from '../drawing/lookups.ts';
+import { drawWalk } from '../drawing/lookups.ts';
+import { isReadersChange, walksAt } from '../hash-ring.free-play.ts';
 import { circleMoved, drawComparedCount } from '../drawing/moved.ts';
 import { drawCompared, drawFull, drawHandOvers, drawReplicas, drawScores } from '../drawing/rack-marks.ts';
 import { drawStill } from '../drawing/ring.ts';
@@ -19,7 +20,7 @@ export const whole: RingPicture = {
     drawLargeKeys(moment, { pins, hasLargeKeys: false }, picture);
     drawFull(moment, first, picture);
     drawCompared(moment, layout, picture);
-    if (!second && state.lastChange && nowUs - state.lastChange.atUs <= changeShownUs) {
+    if (!second && state.lastChange && (nowUs - state.lastChange.atUs <= changeShownUs || isReadersChange(moment))) {
       circleMoved(moment, picture);
       drawComparedCount(moment, picture);
     }

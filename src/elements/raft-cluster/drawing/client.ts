@@ -15,6 +15,21 @@ export const showsClient = (moment: RaftMoment): boolean => shows(moment, 'clien
 export const groundOf = (moment: RaftMoment, layout: ClusterLayout): ClusterLayout =>
   showsClient(moment) ? layout : { ...layout, islands: layout.islands.filter(({ id }) => id !== `${clientId}/pillar`) };
 
+/** The request that the client shows, while it waits or once it is answered. A reader's own comes before any other. */
+export function shownRequest({ state, last, readerActions }: RaftMoment) {
+  const own = readerActions?.at(-1);
+  const isShown = (sentUs: number, op: unknown): boolean =>
+    !own || !/^(?:read|write)$/.test(own.action) || (sentUs === own.timeUs && op === own.action);
+
+  const waiting = [...state.client.outstanding.values()].filter(({ sentUs, op }) => isShown(sentUs, op)).at(-1);
+  const event = waiting
+    ? null
+    : last?.('raft.client', ({ timeUs, data }) =>
+        isShown(timeUs - Math.round(1000 * Number(data['latency'])), data['op']),
+      );
+  return { waiting, answer: event?.data };
+}
+
 /** The server that has the client's latest request, or that will get its next. */
 function contactOf({ state: { client, network }, last }: RaftMoment): string {
   for (const { message } of network.inFlight.values())
@@ -44,7 +59,7 @@ export function drawClient(moment: RaftMoment, layout: ClusterLayout, picture: P
       road: 0,
       ...(isOnPillar && { trim: 0.5 }),
     });
-  const answer = moment.state.client.outstanding.size === 0 ? moment.last?.('raft.client')?.data : undefined;
+  const { answer } = shownRequest(moment);
   if (answer?.['ok'] && answer['op'] === 'write')
     picture.prop({
       id: `${clientId}/confirmed`,

@@ -42,8 +42,15 @@ export const termBadges =
     return shows(moment, 'terms') && !isInStep ? write(moment, term) : undefined;
   };
 
-function textOf(moment: RaftMoment, member: Member, badge: string | undefined) {
+/** A story may slow a server only to order its messages, so such faults are marked once a reader has acted. */
+const showsFaults = (moment: RaftMoment, { up }: Member): boolean =>
+  up && !!moment.readerActions && shows(moment, 'faults');
+
+function textOf(moment: RaftMoment, member: Member, termBadge: string | undefined) {
   const { state, text } = moment;
+  const skew =
+    showsFaults(moment, member) && member.skewUs && text('raft-cluster.value.ms', { ms: member.skewUs / 1000 });
+  const badge = [termBadge, skew].filter(Boolean).join(' · ');
   const { durable, volatile } = member.node;
   const term = durable.currentTerm;
   const role = roleOf(member);
@@ -79,6 +86,7 @@ export function drawServers(
       ...layout.nameOf(id, talking.length > 0 && !talking.includes(member)),
       ...(isLearner(member.node) && { body: 'short-rack' }),
       ...(timer && { timer: { ...timer, ...(layout.timerSize && { size: layout.timerSize }) } }),
+      ...(showsFaults(moment, member) && (state.network.slow.get(id) ?? 1) > 1 && { strain: 'slow' }),
       ...(isLit && { pool: true }),
       ...(selected === id && { selected: true }),
     });

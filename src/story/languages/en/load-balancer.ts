@@ -120,6 +120,15 @@ export const liveWords = {
   'load-balancer.verdict.failed': '{count} {count|request|requests} failed',
   'load-balancer.overdue': '{count} {count|request is|requests are} overdue.',
   'load-balancer.overdue-rest': 'The longest wait so far is {seconds}\u00a0s.',
+  'load-balancer.lags': '{name} is slow, and got {count} of the last {total} requests to the backends.',
+  'load-balancer.traffic': 'About {rate} requests arrive per second.',
+  'load-balancer.traffic-rest': 'The backends can serve about {most}. Any more must queue or fail.',
+  'load-balancer.idle': 'The traffic is switched off.',
+  'load-balancer.pool': '{count} {count|backend is|backends are} in rotation.',
+  'load-balancer.severed': '{name} is cut off from {balancer}.',
+  'load-balancer.severed-rest': 'Requests between them get no response.',
+  'load-balancer.follow.waiting': 'waiting',
+  'load-balancer.follow.own': 'Your request: {answer}',
   'load-balancer.steady': 'Every backend is keeping up.',
   'load-balancer.how.round-robin': 'They take turns, however busy each one is.',
   'load-balancer.how.weighted-round-robin': 'They take turns by weight, evenly interleaved.',
@@ -140,8 +149,8 @@ export const liveWords = {
 };
 
 export const panelWords = {
-  'load-balancer.setting.rate': 'Requests per second',
-  'load-balancer.setting.retries': 'Retries',
+  'load-balancer.setting.rate': 'Traffic',
+  'load-balancer.setting.clients': 'Clients',
   'load-balancer.fail-backend': 'Crash a backend',
   'load-balancer.restart': 'Restart {node}',
   'load-balancer.recover': 'Recover',

@@ -83,6 +83,8 @@ export const strings: HashRingWords = {
   'hash-ring.back': '{name} ha vuelto: se han mudado {count} de {keys} claves.',
   'hash-ring.left': 'Se fue {name}: se han mudado {count} de {keys} claves.',
   'hash-ring.crashed': '{name} ha caído: se han mudado {count} de {keys} claves.',
+  'hash-ring.rebuilt': 'El nuevo ajuste ha movido {count} de {keys} claves.',
+  'hash-ring.rehashed': 'Se ha recalculado el hash de claves y tokens.',
   'hash-ring.retokened':
     'Entre todos se alcanzaron 16\u00a0384 tokens, así que se recalcularon los de cada servidor y se mudaron también otras claves. Con hash mod N serían {modulo}.',
   'hash-ring.left-own-rest': 'Solo las suyas. Con hash mod N serían {modulo}.',
@@ -199,6 +201,8 @@ export const strings: HashRingWords = {
   'hash-ring.restart': 'Reiniciar {node}',
   'hash-ring.remove': 'Quitar',
   'hash-ring.lookup': 'Buscar una clave',
+  'hash-ring.lookup-example': 'user:42',
+  'hash-ring.add-key-example': 'cart:7',
   'hash-ring.add-key': 'Añadir clave',
   'hash-ring.say.join':
     '{name} llegó con {tokens} {tokens|token|tokens}; {moved|se ha|se han} mudado {moved} {moved|clave|claves}.',
@@ -206,7 +210,8 @@ export const strings: HashRingWords = {
   'hash-ring.say.leave': '{name} se fue; {moved|se ha|se han} mudado {moved} {moved|clave|claves}.',
   'hash-ring.say.lookup': '{key} es de {name}.',
   'hash-ring.say.unowned': '{key} no tiene propietario: el anillo está vacío.',
-  'hash-ring.say.rebuild': 'Todo se ha repartido de nuevo; {moved|se ha|se han} mudado {moved} {moved|clave|claves}.',
+  'hash-ring.say.tokens': 'El número de tokens ha cambiado.',
+  'hash-ring.say.rebuild': 'Se ha recalculado el reparto; {moved|se ha|se han} mudado {moved} {moved|clave|claves}.',
   'hash-ring.say.overflow': '{name} está lleno; {key} sigue adelante.',
   'hash-ring.say.crash': '{name} ha caído.',
   'hash-ring.say.recover': '{name} ha vuelto.',

@@ -1,4 +1,5 @@
 /** Checks claims about the ring against key ownership before and after a change, and against the current tokens. */
+import { findKey, positionOf } from '../../../../src/models/hash-ring/lookups.ts';
 import { tableSize } from '../../../../src/models/kernel/maglev.ts';
 import type { HashRingState, Server, Walk } from '../../../../src/models/hash-ring/state.ts';
 import { signAmong } from '../../../../src/scene/layout/names.ts';
@@ -22,6 +23,11 @@ interface Ledger {
   movedKeys: readonly string[];
   arcsBefore: ReadonlyMap<number, number>;
   ringBefore: Ring;
+  /** The last setting that rebuilt the placement, and how many keys that moved. */
+  setting: unknown;
+  movedBySetting: number;
+  /** The keys that were ever looked up. */
+  readonly asked: Set<string>;
   movedBeside: number;
   keys: number;
   /** Key owners under hash mod N. */
@@ -56,6 +62,13 @@ function clockwise({ placement: { ring } }: HashRingState, from: number): { toke
   const tokens = [...ring.positions].map((position, at) => ({ token: position / 2 ** 32, owner: ring.owners[at]! }));
   const next = tokens.filter(({ token }) => token >= from - 1e-9).sort((a, b) => a.token - b.token)[0];
   return next ?? tokens.sort((a, b) => a.token - b.token)[0]!;
+}
+
+/** An answer outlasts its walk, so it must name the present owner. */
+function ownerNow(state: HashRingState, key: string): number | undefined {
+  const { owners, keys } = state.placement;
+  if (state.config.algorithm === 'ring') return clockwise(state, positionOf(state, key) / 2 ** 32).owner;
+  return owners[keys.names.indexOf(key)] ?? findKey(state, key).owners[0];
 }
 
 type Ring = HashRingState['placement']['ring'];
@@ -135,6 +148,8 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
       `${from},${to}`,
   recent: ({ count }, { ledger }) => count === ledger.recent.length,
   nobody: part,
+  rebuilt: ({ count }, { ledger }) => count === ledger.movedBySetting,
+  rehashed: (_, { ledger }) => ledger.setting === 'hash',
   joined: moves,
   back: moves,
   left: moves,
@@ -167,10 +182,13 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'walking-slots': ({ slot, owner }, seen) => seen.state.placement.table[Number(slot)] === server(seen, owner)?.number,
   'passed-rest': by('bounded'),
   arrived: ({ key, owner }, seen) =>
-    seen.state.walks.some((walk) => walk.key === key && walk.owner === server(seen, owner)?.number) &&
+    seen.ledger.asked.has(String(key)) &&
+    ownerNow(seen.state, String(key)) === server(seen, owner)?.number &&
     server(seen, owner)!.up,
-  'arrived-rest': ({ token, position }, { state }) =>
-    state.walks.some(({ from }) => near(position, from) && near(token, clockwise(state, from % 1).token)),
+  'arrived-rest': ({ token, position }, { state, ledger }) =>
+    [...ledger.asked]
+      .map((key) => positionOf(state, key) / 2 ** 32)
+      .some((from) => near(position, from) && near(token, clockwise(state, from % 1).token)),
   'replicas-rest': onCircle,
   'replicas-order-rest': (_, { state }) => state.config.replicas > 1,
   'quiet-circle': most(circled),
@@ -332,6 +350,7 @@ const events: { readonly [key: string]: Says } = {
   lookup: (_, { state }) => alive(state).length > 0,
   unowned: (_, { state }) => alive(state).length === 0,
   rebuild: ({ moved }) => Number(moved) >= 0,
+  tokens: (_, { ledger }) => ledger.setting === 'vnodes',
   overflow: by('bounded'),
   crash: (_, seen, event) => server(seen, event!.node)?.up === false,
   recover: (_, seen, event) => server(seen, event!.node)?.up === true,
@@ -356,6 +375,9 @@ export const oracle: Oracle<HashRingState, Ledger> = {
     movedKeys: [],
     arcsBefore: new Map(),
     ringBefore: state.placement.ring,
+    setting: '',
+    movedBySetting: 0,
+    asked: new Set(),
     movedBeside: 0,
     keys: state.placement.owners.length,
     movedByModulo: 0,
@@ -375,9 +397,14 @@ export const oracle: Oracle<HashRingState, Ledger> = {
       if (walk.owner) ledger.reached.push(walk.owner);
       if (walk.owner) ledger.recent = [...ledger.recent.slice(-5), walk];
     }
+    for (const { key } of state.walks) ledger.asked.add(key);
     if (before === state.placement) return;
     const now = picture(state);
     ledger.movedKeys = now.names.filter((_, key) => now.owners[key] !== ledger.owners[key]);
+    if (step.events.some(({ type }) => type === 'ring.rebuild')) {
+      ledger.setting = step.action?.args?.['name'];
+      if (now.names === ledger.names) ledger.movedBySetting = ledger.movedKeys.length;
+    }
     ledger.arcsBefore = arcsOf(before.ring);
     ledger.ringBefore = before.ring;
     const [other, ...others] = [
@@ -397,6 +424,7 @@ export const oracle: Oracle<HashRingState, Ledger> = {
     }
     Object.assign(ledger, now);
   },
+  hasReactions: true,
   claims: {
     ...keyed('', sentences),
     ...keyed('', pictureWords),

@@ -1,4 +1,5 @@
 /** Checks load balancer claims and readouts against backend state, probe results, routing decisions and request outcomes. */
+import { isCut } from '../../../../src/models/kernel/network-state.ts';
 import type {
   Backend,
   LoadBalancerConfig,
@@ -43,6 +44,8 @@ interface Ledger {
   readonly attempts: Map<string, { readonly backend: string; isRefused: boolean }>;
   /** Requests that were sent to the same backend again after it refused them, and how often. */
   readonly repeats: Map<string, number>;
+  /** The first backend that each request was sent to. */
+  readonly picked: string[];
   /** Every request that a balancer forwarded, except for those repeats. */
   readonly forwarded: { readonly backend: string; readonly second: number }[];
 }
@@ -65,6 +68,7 @@ const begin = ({ config, backends }: LoadBalancerState): Ledger => ({
   outcomes: new Tally(),
   attempts: new Map(),
   repeats: new Map(),
+  picked: [],
   forwarded: [],
 });
 
@@ -105,11 +109,15 @@ function noteHealth(ledger: Ledger, { state, nowUs, events, action }: Step<LoadB
   ledger.backends = [...state.backends.keys()];
 }
 
-function noteAttempts({ attempts, repeats, forwarded }: Ledger, { state, nowUs, sent }: Step<LoadBalancerState>): void {
+function noteAttempts(
+  { attempts, repeats, picked, forwarded }: Ledger,
+  { state, nowUs, sent }: Step<LoadBalancerState>,
+): void {
   for (const { kind, id, from, to } of sent as readonly Message[]) {
     const last = attempts.get(id);
     if (kind === 'answer' && last?.backend === from) last.isRefused = state.backends.get(from)?.up === false;
     if (kind !== 'forward') continue;
+    if (!last) picked.push(to);
     if (last?.backend === to && last.isRefused) repeats.set(id, (repeats.get(id) ?? 0) + 1);
     else forwarded.push({ backend: to, second: Math.floor(nowUs / 1e6) });
     attempts.set(id, { backend: to, isRefused: false });
@@ -229,8 +237,9 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     seen.state.config.retryBackend !== 'same',
   'unseen-same-rest': ({ name, retries }, seen) =>
     isUsed(seen, String(name)) && retries === seen.state.config.retries && seen.state.config.retryBackend === 'same',
-  still: ({ name }, seen) => backend(seen, name).frozenSinceUs !== null,
-  'still-rest': ({ name }, seen) => backend(seen, name).up,
+  still: ({ name }, seen) =>
+    seen.state.balancers.get(String(name))?.frozen ?? backend(seen, name).frozenSinceUs !== null,
+  'still-rest': ({ name }, seen) => (seen.state.balancers.get(String(name)) ?? backend(seen, name)).up,
   drains: ({ name }, seen) => backend(seen, name).draining !== null,
   'drains-rest': ({ name, open }, seen) =>
     open === backend(seen, name).serving.length + waiting(backend(seen, name)) && !isUsed(seen, String(name)),
@@ -258,6 +267,22 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     [...seen.state.backends.values()].every(
       (each) => each.up && each.frozenSinceUs === null && waiting(each) === 0 && each.draining === null,
     ),
+  lags: ({ name, count, total }, seen) =>
+    backend(seen, name).slow > 1 &&
+    seen.ledger.picked.slice(-Number(total)).filter((id) => id === name).length === count,
+  traffic: ({ rate }, { state }) => rate === state.config.requestRate,
+  'traffic-rest'({ most }, seen) {
+    const { capacity, serviceTimeUs, longLived } = seen.state.config;
+    const own = (values: readonly number[], { number }: Backend): number => values[number - 1] ?? values.at(-1)!;
+    const serving = pool(seen).filter((each) => each.up && each.frozenSinceUs === null && each.draining === null);
+    const short = sum(serving, (each) => (1e6 * own(capacity, each)) / own(serviceTimeUs, each) / each.slow);
+    return Math.abs(short / (1 - longLived + 20 * longLived) - Number(most)) <= 0.51;
+  },
+  idle: (_, { state }) => state.config.requestRate === 0,
+  pool: ({ count }, seen) => count === inRotation(seen).length,
+  severed: ({ name, balancer }, { state: { network } }) =>
+    isCut(network, String(name), String(balancer)) || isCut(network, String(balancer), String(name)),
+  'severed-rest': part,
   'how.cookie': (_, seen) => seen.state.config.sticky && !isRouted(seen),
   'how.routes': (_, seen) => isRouted(seen),
   ...Object.fromEntries(
@@ -520,6 +545,7 @@ const percentile = (percent: number, seen: Sight): number | null =>
 export const oracle: Oracle<LoadBalancerState, Ledger> = {
   begin,
   note,
+  hasReactions: true,
   claims: {
     ...keyed('by.', Object.fromEntries(algorithms.map((name) => [name, part]))),
     ...keyed(

@@ -198,6 +198,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       }
     }
   },
+  hasReactions: true,
   claims: {
     'raft-cluster.subtitle': part,
     'raft-cluster.subtitle-one': part,
@@ -284,6 +285,30 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       termOf(chief(seen)!) === term,
     'raft-cluster.quiet': (_, seen) => commits(chief(seen)!) === chief(seen)!.node.durable.log.lastIndex,
     'raft-cluster.quiet-rest': both(leading, (_, seen) => canCommit(seen, chief(seen))),
+    'raft-cluster.reaches': both(
+      leading,
+      ({ reach, servers }, seen) =>
+        partners(seen, chief(seen)!).length >= Number(reach) && Number(reach) < Number(servers),
+    ),
+    'raft-cluster.reaches-rest': (_, seen) => canCommit(seen, chief(seen)),
+    'raft-cluster.lossy': ({ percent }, { state }) => percent === 100 * state.config.loss,
+    'raft-cluster.lossy-rest': part,
+    'raft-cluster.too-lossy': noLeader,
+    'raft-cluster.distant': ({ ms }, { state: { config } }) =>
+      Math.abs(500 * Number(ms) - config.latencyUs) <= config.jitterUs + 1,
+    'raft-cluster.distant-rest': (_, { state }) => state.members.size > 1,
+    'raft-cluster.too-distant': both(noLeader, (_, { state: { config } }) =>
+      config.electionTimeoutUs.every((us) => us <= 2 * config.latencyUs),
+    ),
+    'raft-cluster.pre-vote-on': (_, { state }) => state.config.preVote,
+    'raft-cluster.pre-vote-off': (_, { state }) => !state.config.preVote,
+    'raft-cluster.pre-vote-rest': part,
+    'raft-cluster.skewed': ({ name, ms }, { state }) => Math.abs(state.members.get(String(name))!.skewUs) / 1000 === ms,
+    'raft-cluster.skewed-rest': part,
+    'raft-cluster.timers-reset': ({ name }, seen) => chief(seen)?.node.id === name && runs(chief(seen)!),
+    'raft-cluster.timers-reset-rest': part,
+    'raft-cluster.misdirected': ({ name }, seen) => seen.state.client.leader === name && down(seen, String(name)),
+    'raft-cluster.misdirected-rest': (_, { state }) => state.config.clientRate > 0,
     'raft-cluster.alone': (_, seen) => chief(seen)!.node.membership.voters.length === 1,
     'raft-cluster.verdict.leaders': part,
     'raft-cluster.verdict.stale': part,

@@ -1,0 +1,103 @@
+/** Explains what a reader has done to the system, before or without any sign of it in the queues and probes. */
+import { isSevered } from '../../models/kernel/network-state.ts';
+import { longFactor } from '../../models/load-balancer/clients.ts';
+import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
+import type { Backend, LoadBalancerState } from '../../models/load-balancer/state.ts';
+import { isInRotation } from '../../models/load-balancer/views.ts';
+import type { Sentence } from '../../story/concept.ts';
+import { topicsOf } from '../../story/reader-actions.ts';
+import { changedUs } from './load-balancer.free-play.ts';
+import type { BalancingMoment } from './load-balancer.types.ts';
+
+/** How a backend is chosen. */
+export function how({ state, text }: BalancingMoment): string {
+  const { layer, routes, sticky } = state.config;
+  const byContent = layer === 7 && (routes.length > 0 ? 'routes' : sticky && 'cookie');
+  return text(`load-balancer.how.${byContent || state.algorithm}`);
+}
+
+const working = ({ backends }: LoadBalancerState): readonly Backend[] =>
+  [...backends.values()].filter(({ up, frozenSinceUs, draining }) => up && frozenSinceUs === null && !draining);
+
+/** The requests per second that the working backends can serve together. */
+function throughputOf(state: LoadBalancerState): number {
+  const { serviceTimeUs, longLived } = state.config;
+  const meanUs = ({ number, slow }: Backend): number =>
+    itemFor(serviceTimeUs, number, 0) * slow * (1 + longLived * (longFactor - 1));
+  return working(state).reduce((sum, backend) => sum + (1e6 * capacityOf(state, backend)) / meanUs(backend), 0);
+}
+
+/** A frozen balancer, or a cut that its probes have not dealt with. */
+function blockage({ state, name, text }: BalancingMoment): Sentence | null {
+  const used = working(state).filter((backend) => isInRotation(state, backend));
+  for (const { id, up, frozen } of state.balancers.values()) {
+    const lost = up && [...used, ...state.clients.values()].find((each) => isSevered(state, id, each.id));
+    if (!frozen && !lost) continue;
+
+    const key = lost ? 'severed' : 'still';
+    const values = { name: name(lost ? lost.id : id), balancer: name(id) };
+    return { strong: text(`load-balancer.${key}`, values), rest: text(`load-balancer.${key}-rest`, values) };
+  }
+  return null;
+}
+
+/** How many of the latest requests show a backend's share. */
+const counted = { least: 3, most: 30 };
+
+/** The slowed node and, for a backend, its part of the requests since the last change. */
+function slowdown(moment: BalancingMoment): Sentence | undefined {
+  const { state, name, text, last, readerActions } = moment;
+  const slowed = (id: string, factor: number): Sentence => ({
+    strong: text('fault.say.slow', { node: name(id), factor }),
+    rest: '',
+  });
+  const slow = working(state).filter((backend) => backend.slow > 1 && isInRotation(state, backend));
+  const backend = slow.find(({ id }) => id === readerActions?.at(-1)?.target) ?? slow[0];
+  if (!backend) {
+    const [balancer] = state.network.slow;
+    return balancer && slowed(...balancer);
+  }
+
+  const sinceUs = changedUs(moment) ?? 0;
+  const picks: unknown[] = [];
+  last?.('lb.pick', ({ timeUs, peer }) => timeUs < sinceUs || picks.push(peer) >= counted.most);
+  if (picks.length < counted.least) return slowed(backend.id, backend.slow);
+
+  const count = picks.filter((id) => id === backend.id).length;
+  return {
+    strong: text('load-balancer.lags', { name: name(backend.id), count, total: picks.length }),
+    rest: how(moment),
+  };
+}
+
+/**
+ * The sentence in free play. A lasting fault does not hide the answer to a later change.
+ *
+ * @param trouble - Describes a fault, such as a backend that is out of rotation.
+ * @param queues - Describes the longest queue.
+ */
+export function experimentSentence(
+  moment: BalancingMoment,
+  trouble: () => Sentence | null,
+  queues: () => Sentence | null,
+): Sentence {
+  const { state, text } = moment;
+  const topic = topicsOf(moment).at(-1)!;
+  const isAboutLoad = /^(?:slow|add|remove|clients|requestRate)$|algorithm/.test(topic);
+  const fault = blockage(moment) ?? (isAboutLoad ? null : trouble());
+  if (fault) return fault;
+
+  const rate = state.config.requestRate;
+  if (rate === 0) return queues() ?? { strong: text('load-balancer.idle'), rest: '' };
+
+  const most = Math.round(throughputOf(state));
+  const traffic = (): Sentence => ({
+    strong: text('load-balancer.traffic', { rate }),
+    rest: text('load-balancer.traffic-rest', { most }),
+  });
+  if (rate >= most) return traffic();
+  if (topic === 'requestRate' && Number.isFinite(most)) return queues() ?? traffic();
+
+  const count = [...state.backends.values()].filter((backend) => isInRotation(state, backend)).length;
+  return slowdown(moment) ?? { strong: queues()?.strong ?? text('load-balancer.pool', { count }), rest: how(moment) };
+}

@@ -1,0 +1,39 @@
+import { assert } from '../../assert.ts';
+import { useIdleObservers } from '../../base/bare-diagram.ts';
+import { readerOf } from './reader.ts';
+
+describe('a reader of the hash ring', () => {
+  useIdleObservers();
+
+  it('keeps their lookup among others, until their next action', async () => {
+    const reader = await readerOf('hash-ring', 'scenario="default"');
+    reader.act('lookup', undefined, { key: 'user:42' });
+    reader.wait(20);
+    assert.equal(reader.label('lookup/answer'), 'user:42 → E');
+    assert.match(reader.sentence(), /^user:42 belongs to E/);
+
+    reader.act('crash', 's3');
+    assert.equal(reader.label('lookup/answer'), '');
+  });
+
+  it('sees the shares and the moved keys after a change of virtual nodes', async () => {
+    const reader = await readerOf('hash-ring', 'servers="4" vnodes="8"');
+    reader.set('vnodes', 64);
+    reader.wait(20);
+    assert.equal(reader.label('moved'), '27 of 48 keys moved');
+    assert.ok(reader.picture().nodes.every(({ carries }) => carries?.text?.endsWith('%')));
+  });
+
+  it('evens out the shares of a bare tag with virtual nodes', async () => {
+    const reader = await readerOf('hash-ring');
+    reader.set('vnodes', 256);
+    assert.equal(reader.fact('Imbalance'), '±4%');
+    assert.match(reader.sentence(), /hashed anew/);
+  });
+
+  it('sees every replica of a key, also without a ring', async () => {
+    const reader = await readerOf('hash-ring', 'algorithm="modulo"');
+    reader.set('replicas', 2);
+    assert.equal(reader.label('lookup/answer'), 'order:470 → C, D');
+  });
+});

@@ -1,0 +1,61 @@
+import { assert } from '../../assert.ts';
+import { useIdleObservers } from '../../base/bare-diagram.ts';
+import { readerOf } from './reader.ts';
+
+describe('a reader of the Raft cluster', () => {
+  useIdleObservers();
+
+  it('reads back their own write, although the first leader is down', async () => {
+    const reader = await readerOf('raft-cluster');
+    reader.act('write', undefined, { command: 'x=7' });
+    assert.equal(reader.label('c1/answer'), 'Confirmed: x=7');
+
+    reader.wait(20);
+    reader.act('read', 'n3');
+    assert.equal(reader.label('c1/answer'), 'x=7');
+  });
+
+  it('sees a write stay uncommitted with three servers down', async () => {
+    const reader = await readerOf('raft-cluster');
+    reader.act('crash', 'n3');
+    reader.act('crash', 'n4');
+    reader.act('write', undefined, { command: 'x=7' });
+    assert.equal(reader.label('c1/answer'), 'Waiting: x=7');
+    assert.equal(reader.fact('Committed'), '2 of 3');
+  });
+
+  it('keeps their answer among other writes', async () => {
+    const reader = await readerOf('raft-cluster', 'scenario="default"');
+    reader.act('write', undefined, { command: 'y=7' });
+    reader.wait(20);
+    assert.equal(reader.label('c1/answer'), 'Confirmed: y=7');
+  });
+
+  it('can switch the writes off for good', async () => {
+    const reader = await readerOf('raft-cluster', 'scenario="default"');
+    reader.set('clientRate', 0);
+    reader.act('crash', 'n3');
+    assert.equal(reader.session.run.settings['clientRate'], 0);
+  });
+
+  it('sees lost messages, and learns why a distant cluster has no leader', async () => {
+    const reader = await readerOf('raft-cluster');
+    reader.act('recover');
+    reader.set('loss', 0.7);
+    assert.ok(reader.picture().packets.some(({ lost }) => lost !== undefined));
+
+    reader.set('latency', 200);
+    reader.wait(10);
+    assert.match(reader.sentence(), /time out before their votes arrive/);
+  });
+
+  it('is offered only the actions that apply to a server', async () => {
+    const reader = await readerOf('raft-cluster');
+    assert.deepEqual(reader.offers('n1'), ['recover', 'remove', 'wipe']);
+    assert.ok(reader.offers('n2').includes('write'));
+
+    reader.act('crash', 'n3');
+    reader.act('crash', 'n2');
+    assert.ok(!reader.offers('n4').includes('transfer'));
+  });
+});
