@@ -91,18 +91,8 @@ const actions: Own['actions'] = [
     needs: 'text',
     input: { argument: 'value', example: 'cap-theorem.write-example' },
   },
-  {
-    action: 'quorum',
-    label: 'cap-theorem.read-quorum',
-    needs: 'text',
-    input: { argument: 'read', example: 'cap-theorem.quorum-example' },
-  },
-  {
-    action: 'quorum',
-    label: 'cap-theorem.write-quorum',
-    needs: 'text',
-    input: { argument: 'write', example: 'cap-theorem.quorum-example' },
-  },
+  // Authors can use this action, but readers have the sliders of the main settings instead.
+  barButton('quorum', { label: 'cap-theorem.quorums', when: () => false }),
   ...faultActions('crash', 'freeze', 'thaw', 'slow', 'skew', 'wipe', 'drop', 'delay'),
 ];
 

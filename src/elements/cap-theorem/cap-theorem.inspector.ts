@@ -177,5 +177,7 @@ function inspectLink(moment: CapMoment, id: string): Inspection<CapTheoremAction
     title: text('cap-theorem.link', { from: name(from), to: name(to) }),
     fields: [labelled(moment)('ways', text(`cap-theorem.ways.${open as 0 | 1 | 2}`))],
     actions: open === 2 ? ['cut'] : ['heal'],
+    // A partition can only heal as a whole.
+    ...(open < 2 && state.network.groups && { target: null }),
   };
 }

@@ -192,5 +192,7 @@ function inspectLink(moment: PartitionMoment, id: string): Inspection<NetworkPar
     title: text('network-partition.link', ends),
     fields: [labelled(moment)('ways', ways)],
     actions: there && back ? ['cut'] : ['heal'],
+    // A partition can only heal as a whole.
+    ...(!(there && back) && state.wall && { target: null }),
   };
 }

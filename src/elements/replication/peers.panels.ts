@@ -75,6 +75,8 @@ export function inspect(moment: PeersMoment, kind: string, id: string): Inspecti
     title: `${name(from)} – ${name(to)}`,
     fields: [],
     actions: isSevered(state, from, to) ? ['heal'] : ['cut', 'slow'],
+    // A partition can only heal as a whole.
+    ...(isSevered(state, from, to) && state.network.groups && { target: null }),
   };
 }
 

@@ -164,5 +164,7 @@ function inspectLink(moment: ReplicationMoment, id: string): Inspection<Replicat
     title: text('replication.link-title', { from: name(from), to: name(to) }),
     fields: [field('passes', text(passes ? 'replication.yes' : 'replication.no')), field('in-flight', count)],
     actions: passes ? ['cut'] : ['heal'],
+    // A partition can only heal as a whole.
+    ...(!passes && state.network.groups && { target: null }),
   };
 }

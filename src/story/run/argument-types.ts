@@ -51,8 +51,9 @@ export const modelTypes: { readonly [slug: string]: ActionTypes } = {
   'cap-theorem': {
     choose: { corner: oneOf('cp', 'ap', 'ca') },
     quorum: { read: count, write: count },
-    read: { ...entry, from: text },
-    write: { ...entry, to: text },
+    read: { ...entry, from: text, repeat: flag },
+    recover: { slow: flag },
+    write: { ...entry, to: text, repeat: flag },
   },
   'hash-ring': {
     // A slider on a whole weight has whole steps. A written fraction does not fit this type, and so gets decimals.
@@ -81,8 +82,9 @@ export const modelTypes: { readonly [slug: string]: ActionTypes } = {
   'network-partition': {
     cut: { groups: text, add: flag, kind: 'kind' },
     fence: { by: text },
+    recover: { slow: flag },
     skew: { by: duration, drift: whole },
-    write: entry,
+    write: { ...entry, repeat: flag },
   },
   observability: {
     fail: { share },
@@ -109,6 +111,7 @@ export const modelTypes: { readonly [slug: string]: ActionTypes } = {
     follow: { upstream: text },
     promote: { from: text },
     read: { node: text, key: text },
+    recover: { slow: flag },
     write: entry,
   },
   'service-mesh': {

@@ -10,7 +10,11 @@ export const actions = {
     'Writes `value` to `key` on the target or `node`. `to=n1,n2` chooses the write set: the first replica is the default target, its neighbours complete the quorum if the list is too short, and the others miss the write. The store holds up to 16 keys of 16 characters, and values of up to 64 characters.',
   wipe: 'Crashes the target and erases its data and hints.',
   'skew(by)': 'Moves the target’s clock. `by` is in ms, up to a day in either direction, and defaults to 1,000.',
-  ...networkActions({ delayMs: 50, cut: 'Defaults to the sides in the `partition` attribute.' }),
+  ...networkActions({
+    recover: 'With `slow=true`, it cancels `slow` on a running target.',
+    delayMs: 50,
+    cut: 'Defaults to the sides in the `partition` attribute.',
+  }),
 };
 
 export const layers = {

@@ -9,7 +9,7 @@ export const actions = {
   wipe: 'Crashes the target and erases its disk. With `policy="quorum"`, a majority of disks must remain.',
   'skew(by, drift)':
     'Moves the target’s clock. `by` is in ms, up to a day, and `drift` is in parts per million, up to 500,000. Both can be negative.',
-  ...networkActions({ delayMs: 500 }),
+  ...networkActions({ recover: 'With `slow=true`, it cancels `slow` on a running target.', delayMs: 500 }),
   'cut(groups, kind, add)': `Partitions the network into \`groups\`, or cuts the target link. \`groups\` and \`kind\` default to the \`partition\` and \`kind\` attributes. ${addedCuts}`,
 };
 

@@ -14,6 +14,7 @@ export const actions = {
   wipe: 'Crashes the target and erases its disk.',
   'skew(by)': 'Sets the target’s clock offset. `by` is in ms, up to an hour in either direction, and defaults to 500.',
   ...networkActions({
+    recover: 'With `slow=true`, it cancels `slow` on a running target.',
     delayMs: 200,
     slow: 'Multiplies the latency of the target server or link by `factor` (above 0, up to 1,000; default 4).',
     cut: 'By default, isolates the primary, or the first server if there is none.',

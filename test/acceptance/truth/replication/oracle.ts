@@ -497,10 +497,9 @@ export const oracle: Oracle<Any, Ledgers> = {
   claims: claimsOf(),
   facts: {
     'Write latency': ({ value }, seen) => {
+      if (isPeers(seen.state)) return true;
       const us = asLog(seen).ledger.totals.latenciesUs.at(-1);
-      return (
-        isPeers(seen.state) || value.replace(/\s/, ' ') === (us === undefined ? '–' : `${Math.round(us / 1000)} ms`)
-      );
+      return value.replace(/\s/, ' ') === (us === undefined ? '–' : `${Math.round(us / 1000)} ms`);
     },
     'Running replicas': ({ value }, seen) => standbys(asLog(seen)).filter(({ up }) => up).length === Number(value),
     'Worst lag': (_, seen) => standbys(asLog(seen)).some(({ up }) => up),
