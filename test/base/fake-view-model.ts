@@ -98,7 +98,6 @@ export class FakeViewModel implements ViewModel {
   readonly language = 'en';
   readonly nodeIds: readonly string[] = ['n1', 'n2', 'n3', 'n4', 'n5'];
   sides: readonly string[] = this.nodeIds;
-  zones: readonly string[] = [];
   proposals = (): readonly string[] => [];
   readonly asked: string[] = [];
   heading = 'Raft cluster';
@@ -205,9 +204,7 @@ export class FakeViewModel implements ViewModel {
       input: { argument: 'command', example: 'fake.write.example' as StringId },
     },
   ];
-  allows = (): boolean => true;
-  mainSettings: ViewModel['mainSettings'] = [];
-  isCut = false;
+  menu: ViewModel['menu'] = { settings: [], zones: [], isCut: false, allows: () => true };
   chosen = '';
   isChosen({ verb }: ActionSpec): boolean {
     return verb?.label === this.chosen;

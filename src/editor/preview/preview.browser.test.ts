@@ -1,4 +1,5 @@
 import { assert } from '../../../test/assert.ts';
+import { unfold } from '../../../test/base/menu.ts';
 import { closeEditors, openEditor } from '../../../test/editor/page.ts';
 import { closePreviews, openPreview } from '../../../test/editor/preview.ts';
 import { frames, until } from '../../../test/until.ts';
@@ -188,9 +189,9 @@ describe('the preview', () => {
     assert.ok(box('.stage').height > 150 && box('.line').height > 20 && box('.line').bottom <= 260);
     await until(() => !!root.querySelector('[aria-label^=More]'), 'the controls');
     root.querySelector<HTMLElement>('[aria-label^=More]')!.click();
-    await until(() => !!root.querySelector('.foot'), 'the menu');
-    const { innerText } = root.querySelector<HTMLElement>('.foot')!;
-    assert.ok(innerText !== '' && !/Copy|Save/.test(innerText), innerText);
+    await unfold(root);
+    const { innerText } = root.querySelector<HTMLElement>('.more')!;
+    assert.ok(innerText !== '' && !/Copy|Save|Share/.test(innerText), innerText);
   });
 
   it('says once on a phone that a script is not a simulation', async () => {

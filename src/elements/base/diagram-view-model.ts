@@ -5,17 +5,17 @@ import type { Branch } from '../../models/kernel/timeline.contract.ts';
 import { offeredActions, subjectOf, type ActionSpec, type Verb } from '../../story/action-spec.ts';
 import type { Card, Fact, Inspection, Moment, Sentence, Table } from '../../story/concept.ts';
 import { reportMissingControls } from '../../story/checks/report-bad-input.ts';
-import { cutArguments, isCut } from './cut-arguments.ts';
+import { cutArguments } from './cut-arguments.ts';
 import { fire, type NoteDetail, type SelectDetail, type SelectionKind } from './events.ts';
 import { parseList } from '../../models/kernel/grammar.ts';
 import type { ViewModel, NodePlace, Tick, Turn } from './view-model.ts';
 import type { DiagramContext } from './context.ts';
 import { figureCaptionOf } from './figure-caption.ts';
 import { LastInspection } from './last-inspection.ts';
+import { menuView } from './menu-view-model.ts';
 import { scrubberEnd, ScrubberTicks } from './playback/scrubber.ts';
 import { StoryControls } from './playback/figure/story-controls.ts';
 import { Lesson } from './playback/lesson.ts';
-import { wouldAccept } from './playback/would-accept.ts';
 import type { Expectations } from './playback/expectations.ts';
 import type { Session } from './playback/session.ts';
 import type { RunExport } from './sharing/run-export.ts';
@@ -39,6 +39,7 @@ interface ViewModelParts<Config extends object, State> {
 export class DiagramViewModel<Config extends object, State> implements ViewModel, ReactiveController {
   readonly lesson: Lesson<Config, State>;
   readonly story: StoryControls<Config, State>;
+  readonly menu: ViewModel['menu'];
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
   readonly #parts: ViewModelParts<Config, State>;
@@ -56,6 +57,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     this.#ticks = new ScrubberTicks(session);
     this.lesson = new Lesson(context, session);
     this.story = new StoryControls(context, session);
+    this.menu = menuView(session, this.#say.bind(this));
   }
 
   /** Invalidates the moment cached for the last render. */
@@ -252,18 +254,12 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get nodeIds(): readonly string[] {
     return this.#say((moment) => this.#session.concept.nodes(moment.state), []);
   }
-  get zones(): readonly string[] {
-    return this.#say(({ state }) => this.#session.concept.zones?.(state) ?? [], []);
-  }
   proposals({ input }: ActionSpec, node: string): readonly string[] {
     return this.#say(({ state }) => input?.proposals?.(state, node) ?? [], []);
   }
   get sides(): readonly string[] {
     const cut = this.#session.concept.actions.find(({ needs }) => needs === 'groups');
     return this.#say(({ state }) => cut?.sides?.(state), undefined) ?? this.nodeIds;
-  }
-  get isCut(): boolean {
-    return this.#say(({ state }) => isCut(state), false);
   }
   nameOf(id: string): string {
     return this.#session.descriptions.names(id);
@@ -273,22 +269,6 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     const own = concept.actions.find((each) => each.action === action)?.controlArgs?.(state, target);
     const args = own ? { ...own, ...given } : given;
     return actions.act(action, target, action === 'cut' ? cutArguments(state, args) : args, 'user');
-  }
-  allows(action: string, target: string): boolean {
-    const { concept, state, run } = this.#session;
-    const spec = concept.actions.find((each) => each.action === action);
-    const args = { ...spec?.defaults?.(state), ...spec?.controlArgs?.(state, target) };
-    return wouldAccept(concept.model, run.timeline, { action, target, args });
-  }
-  get mainSettings(): ViewModel['mainSettings'] {
-    if (this.readonlyMode) return [];
-
-    const session = this.#session;
-    return this.#say((moment) => session.descriptions.panels.mainSettings?.(moment) ?? [], []).map((setting) => ({
-      ...setting,
-      spec: this.#context.settings.specs.get(setting.name)!,
-      value: setting.value ?? session.inForce(setting.name),
-    }));
   }
 
   // Text

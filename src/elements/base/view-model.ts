@@ -94,7 +94,20 @@ export interface InForce {
   readonly value: SettingValue;
 }
 
+/** What only the ⋯ menu needs. */
+export interface MenuView {
+  /** Empty in a `readonly` diagram, and until the panels have loaded. */
+  readonly settings: readonly (MainSetting & InForce)[];
+  /** Groups of nodes that can be acted on as one. */
+  readonly zones: readonly string[];
+  /** Whether any link of the network is cut. */
+  readonly isCut: boolean;
+  /** Whether the system would accept an action on a node or a zone now. */
+  allows(action: string, target: string): boolean;
+}
+
 export interface ViewModel {
+  readonly menu: MenuView;
   readonly story: StoryView;
   readonly lesson: LessonView;
   readonly text: Translate;
@@ -177,20 +190,12 @@ export interface ViewModel {
   /** What a button acts on, such as a node's name. Empty if its label does not say. */
   subjectOf(verb: Verb): string;
   readonly nodeIds: readonly string[];
-  /** Groups of nodes that can be acted on as one. */
-  readonly zones: readonly string[];
   /** Suggestions for an action's input field. */
   proposals(spec: ActionSpec, node: string): readonly string[];
   /** The nodes that a partition divides. */
   readonly sides: readonly string[];
-  /** Whether any link of the network is cut. */
-  readonly isCut: boolean;
   nameOf(id: string): string;
   act(action: string, target?: string, args?: ActionArguments): ActionResult;
-  /** Whether the system would accept an action on a node or a zone now. */
-  allows(action: string, target: string): boolean;
-  /** Empty in a `readonly` diagram, and until the panels have loaded. */
-  readonly mainSettings: readonly (MainSetting & InForce)[];
 
   // On-screen text
   readonly subtitle: string;

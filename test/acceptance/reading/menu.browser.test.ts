@@ -125,6 +125,13 @@ describe('the menu', () => {
     await until(() => buttonsOf(figure).includes('Crash'), 'the actions');
   });
 
+  it('has Heal in sight only while the network is cut', async () => {
+    const figure = await opened('ds-gossip', 'scenario="default"');
+    assert.ok(!buttonsOf(figure).includes('Heal'));
+    assert.ok(figure.act('cut', 'n1-n2').ok);
+    await until(() => buttonsOf(figure).includes('Heal'), 'the button');
+  });
+
   it('has a switch for the camera', async () => {
     const figure = await opened('ds-hash-ring');
     await unfold(inside(figure));

@@ -5,7 +5,7 @@ import { emit } from './port.ts';
 
 /** The frame can neither download nor copy, and a link to it would be empty. The editor's Share menu does all that. */
 const adaptations = new CSSStyleSheet();
-adaptations.replaceSync('.button.export{display:none!important}');
+adaptations.replaceSync('.export{display:none!important}');
 
 function use({ target }: Event): void {
   const figure = figureOf(target as Node);

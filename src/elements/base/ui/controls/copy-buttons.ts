@@ -33,7 +33,7 @@ export class CopyButtons {
   buttons(): TemplateResult {
     const { text } = this.#view;
     const button = (what: CopyFormat): TemplateResult =>
-      html`<button type="button" class="button export" @click=${() => void this.#copy(what)}>
+      html`<button type="button" class="button" @click=${() => void this.#copy(what)}>
         ${text(`ui.copy.${what}`)}
       </button>`;
     const source = this.#view.hasSource ? button('source') : nothing;

@@ -70,12 +70,12 @@ export class MenuFaults {
     const drawn = new Set(view.lesson.shows('picture') ? view.places.map(({ id }) => id) : []);
     const usual =
       nodeIds.find((id) => id === view.selection?.id) ?? nodeIds.find((id) => !drawn.has(id)) ?? nodeIds[0]!;
-    const [picker, node] = this.#picker('ui.on', usual, view.zones);
+    const [picker, node] = this.#picker('ui.on', usual, view.menu.zones);
     if (!isOpen) return picker;
 
     const inspection = drawn.has(node) ? view.inspect('node', node) : null;
     const rest = specs.filter(({ action }) => !inspection?.actions.includes(action));
-    const allowed = rest.filter(({ action, input }) => !input && view.allows(action, node));
+    const allowed = rest.filter(({ action, input }) => !input && view.menu.allows(action, node));
     const inspect = inspection ? button(view.text('keys.inspect'), (event) => this.#inspect(node, event)) : nothing;
     return html`${picker}${tiles(inspect, ...this.#buttons(allowed, node))}
     ${rest.filter(({ input }) => input).map((spec) => textAction(view, spec, node, this.#act))}`;

@@ -17,7 +17,9 @@ export function menuOffers(view: ViewModel, inBar: number) {
   const rest = all.filter((each) => !shown.includes(each));
 
   const switched = all.filter(isSwitch).flatMap(({ of, choices }) => [of, subjectOf(choices[0]!)]);
-  const settings = view.mainSettings.filter(({ name, label }) => !switched.includes(name) && !switched.includes(label));
+  const settings = view.menu.settings.filter(
+    ({ name, label }) => !switched.includes(name) && !switched.includes(label),
+  );
 
   const taken = [...switched, ...settings.flatMap(({ name, label }) => [name, label])];
   const isNew = (spec: ActionSpec): boolean => !taken.includes(subjectOf(spec)) && !taken.includes(spec.label);
@@ -29,7 +31,7 @@ export function menuOffers(view: ViewModel, inBar: number) {
   const untargeted = listedActions(view.actions).filter(
     (spec) => isNew(spec) && (spec.needs === 'text' || isButton(spec)),
   );
-  const isFolded = ({ action, isRare }: ListedAction): boolean => isRare ?? (action === 'heal' && !view.isCut);
+  const isFolded = ({ action, isRare }: ListedAction): boolean => isRare ?? (action === 'heal' && !view.menu.isCut);
 
   return {
     settings,

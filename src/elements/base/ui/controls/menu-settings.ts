@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { attributeOf } from '../../../../models/kernel/settings.ts';
 import type { SettingValue } from '../../../../models/kernel/settings.ts';
-import type { MainChoice, MainSlider } from '../../../../story/main-setting.ts';
+import type { MainChoice, MainSetting, MainSlider } from '../../../../story/main-setting.ts';
 import { settingText } from '../../../../story/run/parameters.ts';
 import { vars } from '../../style/vars.ts';
 import type { InForce, ViewModel } from '../../view-model.ts';
@@ -28,7 +28,7 @@ export class MenuSettings {
     this.#view = view;
   }
 
-  render(setting: ViewModel['mainSettings'][number]): TemplateResult {
+  render(setting: MainSetting & InForce): TemplateResult {
     return 'choices' in setting ? this.#choice(setting) : this.#slider(setting);
   }
 
@@ -85,7 +85,7 @@ export class MenuSettings {
     clearTimeout(this.#timer);
     this.#dragged = undefined;
 
-    if (view.mainSettings.some((each) => each.name === name && each.value !== value))
+    if (view.menu.settings.some((each) => each.name === name && each.value !== value))
       view.act('set', undefined, { name, value: value === Infinity ? 'never' : value });
     view.requestUpdate();
   }

@@ -192,7 +192,12 @@ export class MoreSheet {
   #fold(label: keyof typeof FOLDS, ...parts: readonly Part[]): Part {
     if (isEmpty(parts)) return nothing;
 
-    return html`<details class="fold" data-label=${label} @toggle=${this.#onToggle}>
+    // The editor has its own Share menu, and hides whatever has the class `export`.
+    return html`<details
+      class="fold ${label === 'ui.share' ? 'export' : ''}"
+      data-label=${label}
+      @toggle=${this.#onToggle}
+    >
       <summary>${icon(FOLDS[label])}${this.#view.text(label)}</summary>
       <div>${parts}</div>
     </details>`;

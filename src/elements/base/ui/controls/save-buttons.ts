@@ -33,8 +33,8 @@ export class SaveButtons {
   render(): TemplateResult {
     const { text } = this.#view;
     const saved = this.#saved;
-    return html`<button type="button" class="button export" @click=${this.#saveImage}>${text('ui.save.image')}</button
-      ><button type="button" class="button export" @click=${this.#saveAnimation}>
+    return html`<button type="button" class="button" @click=${this.#saveImage}>${text('ui.save.image')}</button
+      ><button type="button" class="button" @click=${this.#saveAnimation}>
         ${this.#rendering ? text('ui.save.cancel', { percent: this.#percent }) : text('ui.save.animation')}</button
       >${saved ? html`<a class="button" href=${saved.href} download=${saved.download}>${text('ui.save.link', { name: saved.download })}</a>` : nothing}`;
   }

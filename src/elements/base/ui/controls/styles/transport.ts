@@ -189,8 +189,10 @@ export const transportStyles = css`
   .in-bar.away {
     position: absolute;
     visibility: hidden;
-    /* Otherwise a long switch would widen a phone's page. */
-    scale: 0;
+  }
+  /* Otherwise a long switch that is away would widen a phone's page. */
+  .spills:not(.compact) .controls {
+    overflow-x: clip;
   }
   select.button {
     /* With only a minimum height, Firefox 115 puts the text at the top. */

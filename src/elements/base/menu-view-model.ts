@@ -1,0 +1,38 @@
+/** What only the ⋯ menu asks of a diagram. */
+import type { Moment } from '../../story/concept.ts';
+import { isCut } from './cut-arguments.ts';
+import type { Session } from './playback/session.ts';
+import { wouldAccept } from './playback/would-accept.ts';
+import type { MenuView } from './view-model.ts';
+
+/** Reads the moment that is being rendered, or returns `otherwise` if the run has stopped with an error. */
+type Read<State> = <Value>(from: (moment: Moment<State>) => Value, otherwise: Value) => Value;
+
+export function menuView<Config extends object, State>(session: Session<Config, State>, read: Read<State>): MenuView {
+  return {
+    get settings() {
+      if (session.actions.readonly) return [];
+
+      return read((moment) => session.descriptions.panels.mainSettings?.(moment) ?? [], []).map((setting) => ({
+        ...setting,
+        spec: session.settings.specs.get(setting.name)!,
+        value: setting.value ?? session.inForce(setting.name),
+      }));
+    },
+
+    get zones() {
+      return read(({ state }) => session.concept.zones?.(state) ?? [], []);
+    },
+
+    get isCut() {
+      return read(({ state }) => isCut(state), false);
+    },
+
+    allows(action, target) {
+      const { concept, state, run } = session;
+      const spec = concept.actions.find((each) => each.action === action);
+      const args = { ...spec?.defaults?.(state), ...spec?.controlArgs?.(state, target) };
+      return wouldAccept(concept.model, run.timeline, { action, target, args });
+    },
+  };
+}
