@@ -61,7 +61,8 @@ export class MenuSettings {
 
     const stopOf = ({ target }: Event): SettingValue => stops[(target as HTMLInputElement).valueAsNumber]!;
     return html`<label class="setting"
-      ><span>${text(label)}<b aria-hidden="true">${words}</b></span
+      ><span
+        >${text(label)}<b aria-hidden="true"><bdi>${words}</bdi></b></span
       ><input
         type="range"
         max=${last}

@@ -1,11 +1,13 @@
-/** The contents of the ⋯ menu. */
+/** The contents of the ⋯ menu, and the inspector's buttons, which match them. */
 import { css } from 'lit';
 import { thumb, track } from '../../../style/range.ts';
 
 export const menuStyles = css`
+  .sheet {
+    --_tint: color-mix(in srgb, var(--_accent) 9%, var(--_raised));
+  }
   .sheet.more {
     --_row: 32px;
-    --_tint: color-mix(in srgb, var(--_accent) 9%, var(--_raised));
     padding-block-end: 4px;
     scroll-padding-block: 52px 8px;
     /* A glow at the foot shows that there is more. The first layer scrolls, and covers it at the end. */
@@ -100,7 +102,7 @@ export const menuStyles = css`
     flex: 1 1 40%;
     gap: 4px;
     min-inline-size: min-content;
-    padding-inline: 6px;
+    padding: 3px 6px;
   }
   .tiles > .named {
     min-inline-size: 0;
@@ -108,7 +110,10 @@ export const menuStyles = css`
   .tiles > .check {
     flex: 0 1 auto;
   }
-  .more :is(.tiles, .field) > button:not(:hover) {
+  .inspector .wrap > .button {
+    flex-grow: 1;
+  }
+  .sheet :is(.tiles, .field, .inspector .wrap) > button:not(:hover) {
     background: var(--_tint);
   }
   .more .field input {
