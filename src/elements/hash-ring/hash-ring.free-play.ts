@@ -26,7 +26,10 @@ export function freePicture(moment: RingMoment): string | undefined {
   if (!isChanged || !String(settings.scenario).startsWith('intro')) return undefined;
 
   const picture = pictureFor({ ...settings, servers: state.servers.length });
-  return picture === 'rebalancing' ? 'ownership' : picture;
+  if (picture !== 'rebalancing' && picture !== 'ownership') return picture;
+
+  // On a phone, large keys around the ring leave the shares too small to read.
+  return moment.tall ? 'whole' : 'ownership';
 }
 
 /** Whether the reader caused the last change of the placement, and has asked for nothing else since. */

@@ -31,20 +31,25 @@ const hasFault = (state: LoadBalancerState): boolean =>
 const hasCrash = ({ backends }: LoadBalancerState): boolean => [...backends.values()].some(({ up }) => !up);
 
 const actions: Own['actions'] = [
-  barButton('recover', {
-    label: 'load-balancer.restart',
-    target: 'crashed',
-    icon: 'heal',
-    when: hasCrash,
-    subjects: ({ backends }) => downIds(backends.values()).slice(0, 1),
-  }),
+  {
+    ...faultButton('recover', {
+      label: 'load-balancer.restart',
+      target: 'crashed',
+      icon: 'heal',
+      when: hasCrash,
+      subjects: ({ backends }: LoadBalancerState) => downIds(backends.values()).slice(0, 1),
+    }),
+    // The bar's buttons name no node, so they leave a figure's slow backend as it is.
+    controlArgs: ({ backends, balancers }, target = '') =>
+      backends.has(target) || balancers.has(target) ? { slow: true } : {},
+  },
   faultButton('crash', {
     label: 'load-balancer.fail-backend',
     target: 'random',
     icon: 'bolt',
     when: (state) => [...state.backends.values()].some(({ up }) => up),
   }),
-  faultButton('recover', {
+  barButton('recover', {
     label: 'load-balancer.recover',
     icon: 'heal',
     when: (state) => hasFault(state) && !hasCrash(state),

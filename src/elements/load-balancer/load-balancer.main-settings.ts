@@ -18,6 +18,6 @@ export function mainSettings({ state }: BalancingMoment): readonly MainSetting<I
       choices: offered.map((each) => [each, `load-balancer.by.${each}`]),
     },
     { name: 'requestRate', label: 'load-balancer.setting.rate', values: [0, 2, 6, 10, 20, 40, 80, 120, 160, 200] },
-    { name: 'clients', label: 'load-balancer.setting.clients', values: [1, 2, 3, 4, 6, 8, 12] },
+    { name: 'clients', label: 'load-balancer.setting.clients', values: [1, 2, 3, 4, 5, 6] },
   ];
 }

@@ -161,7 +161,7 @@ function actionsOn({ up, frozenSinceUs, draining, failingProbes, slow }: Backend
   const applies = {
     thaw: up && !runs,
     crash: up,
-    recover: !up || draining !== null || failingProbes !== 0,
+    recover: !up || draining !== null || failingProbes !== 0 || (runs && slow !== 1),
     drain: up && draining === null,
     slow: runs && slow === 1,
     freeze: runs,
@@ -185,7 +185,7 @@ function inspectBalancer({ state, name, text }: BalancingMoment, id: string): In
       : frozen
         ? ['thaw', 'crash']
         : state.network.slow.has(id)
-          ? ['crash', 'freeze']
+          ? ['crash', 'freeze', 'recover']
           : ['crash', 'freeze', 'slow'],
   };
 }

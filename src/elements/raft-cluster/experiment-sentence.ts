@@ -54,13 +54,16 @@ export function experimentSentence(moment: RaftMoment): Sentence | null {
           }
         : null;
     case 'align-timers':
-    case 'spread-timers': {
-      // If the timers have led to an election, they had their effect.
-      const elected = moment.last?.('raft.leader');
-      const isUnchallenged = elected && elected.timeUs <= readerActions!.at(-1)!.timeUs;
-      return isUnchallenged ? explained(moment, 'timers-reset', { name: name(leaderOf(state)!.node.id) }) : null;
-    }
+    case 'spread-timers':
+      return timersSentence(moment);
     default:
       return null;
   }
+}
+
+/** Why the timers that the reader set had no effect, unless they have led to an election. */
+function timersSentence(moment: RaftMoment): Sentence | null {
+  const { state, name, last, readerActions } = moment;
+  const hasElected = (last?.('raft.leader')?.timeUs ?? 0) > readerActions!.at(-1)!.timeUs;
+  return hasElected ? null : explained(moment, 'timers-reset', { name: name(leaderOf(state)!.node.id) });
 }

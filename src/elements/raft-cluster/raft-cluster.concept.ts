@@ -32,10 +32,13 @@ const isWaiting = ({ members }: ClusterState): boolean =>
   [...members.values()].every((member) => /follower|learner/.test(roleOf(member)));
 
 const actions: Own['actions'] = [
-  faultButton('recover', {
-    label: 'raft-cluster.recover',
-    ...actingOn(({ members }: ClusterState) => [...members].filter(([, { up }]) => !up).map(([id]) => id)),
-  }),
+  {
+    ...faultButton('recover', {
+      label: 'raft-cluster.recover',
+      ...actingOn(({ members }: ClusterState) => [...members].filter(([, { up }]) => !up).map(([id]) => id)),
+    }),
+    controlArgs: ({ network }, target = '') => (network.slow.has(target) ? { slow: true } : {}),
+  },
   faultButton('heal', { label: 'raft-cluster.heal', when: hasCuts }),
   faultButton('crash', {
     label: 'raft-cluster.crash-leader',
@@ -130,7 +133,8 @@ export const concept: Own = {
   actions,
   events: new Map([
     ...Object.entries(events),
-    ...faultEvents(say, ['crash', 'recover', 'wipe', 'slow']),
+    ...faultEvents(say, ['crash', 'recover', 'wipe']),
+    ['fault.slow', { tick: 'warn', say: say(({ data }) => (data['factor'] === 1 ? 'full-speed' : 'slow')) }],
     ['fault.skew', { say: say(({ data }) => (Number(data['by']) < 0 ? 'skew-back' : 'skew-ahead')) }],
   ]),
   freePlay,

@@ -76,7 +76,7 @@ function actionsOn(state: ClusterState, { node, up, frozen }: Member): RaftClust
   const leader = leaderOf(state);
   const mayTakeOver = runs && mayCampaign(node) && node.volatile.role !== 'leader';
   const applies = {
-    recover: !up,
+    recover: !up || (runs && state.network.slow.has(id)),
     thaw: frozen,
     crash: up,
     freeze: runs,

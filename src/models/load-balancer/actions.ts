@@ -5,6 +5,7 @@ import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
+import { restoringSpeed } from '../kernel/restore-speed.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
 import { resume, stop, serveQueue } from './backends.ts';
 import { expireOverdueRequests, stopBalancer } from './balancing.ts';
@@ -213,7 +214,11 @@ const actions = [
   ['nat', nat],
   ['warm-up', warmUp],
   ...faultActions<Call>({
-    each: (fault) => onNode(backendFaults[fault], balancerFaults[fault]),
+    each: (fault) =>
+      onNode(
+        restoringSpeed(backendFaults, ({ slow }) => slow !== 1)[fault],
+        restoringSpeed(balancerFaults, ({ id }, { state }) => state.network.slow.has(id))[fault],
+      ),
     ids: ({ state }) => nodesOf(state),
     nobody: refused('refusal.all-healthy'),
   }),

@@ -10,6 +10,7 @@ import { request } from './client.ts';
 import type { ClusterConfig, ClusterState, Member, Operation } from './cluster.ts';
 import { leaderOf, settingsOf } from './cluster.ts';
 import { restartWindow } from '../kernel/history-live.ts';
+import { restoringSpeed } from '../kernel/restore-speed.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
 import { addServer, toleratesDiskLoss, removeServer, resize } from './operator.ts';
 import { loseDisk, loseVolatileState } from './node.ts';
@@ -169,7 +170,7 @@ function setDeadlines(spread: boolean): Verb {
 
 const actions = [
   ...faultActions<Call>({
-    each: (fault) => onServer(faults[fault]),
+    each: (fault) => onServer(restoringSpeed(faults, ({ node }, { state }) => state.network.slow.has(node.id))[fault]),
     ids: ({ state }) => [...state.members.keys()],
     nobody: refused('refusal.no-server-down'),
   }),

@@ -49,4 +49,14 @@ describe('a reader of the load balancer', () => {
     assert.equal(reader.label('c1/answer'), 'Your request: Error');
     assert.match(reader.session.outcome.text, /503/);
   });
+
+  it('can undo a slowdown', async () => {
+    const reader = await readerOf('load-balancer');
+    const hasSnail = () => reader.picture().nodes.some(({ strain }) => strain === 'slow');
+    reader.act('slow', 'b2');
+    assert.ok(hasSnail() && reader.offers('b2').includes('recover'));
+
+    reader.act('recover', 'b2');
+    assert.ok(!hasSnail());
+  });
 });

@@ -58,4 +58,14 @@ describe('a reader of the Raft cluster', () => {
     reader.act('crash', 'n2');
     assert.ok(!reader.offers('n4').includes('transfer'));
   });
+
+  it('can undo a slowdown', async () => {
+    const reader = await readerOf('raft-cluster');
+    const hasSnail = () => reader.picture().nodes.some(({ strain }) => strain === 'slow');
+    reader.act('slow', 'n3');
+    assert.ok(hasSnail() && reader.offers('n3').includes('recover'));
+
+    reader.act('recover', 'n3');
+    assert.ok(!hasSnail());
+  });
 });

@@ -15,7 +15,7 @@ export const actions = {
   ...networkActions({
     delayMs: 200,
     slow: 'Multiplies a backend’s service time, or a balancer’s message latency, by `factor` (above 0, up to 1,000; default 4).',
-    recover: 'Also cancels `drain` and `fail-probe`.',
+    recover: 'Also cancels `drain` and `fail-probe`. With `slow=true`, it cancels `slow` too.',
   }),
 };
 

@@ -15,7 +15,11 @@ export const actions = {
   wipe: 'Crashes the target and erases its disk. A majority of disks must remain.',
   'skew(by)':
     'Moves the target’s clock, which affects leases and `check-quorum`. `by` is in ms, up to an hour in either direction, and defaults to −200.',
-  ...networkActions({ delayMs: 50, cut: 'By default, puts the leader in a minority.' }),
+  ...networkActions({
+    delayMs: 50,
+    cut: 'By default, puts the leader in a minority.',
+    recover: 'With `slow=true`, it cancels `slow` too.',
+  }),
 };
 
 export const layers = {

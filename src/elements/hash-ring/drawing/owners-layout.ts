@@ -2,6 +2,7 @@
 import { schemeOf } from '../../../models/hash-ring/state.ts';
 import type { ArcMark, Floor, LabelMark, Priority } from '../../../scene/picture.ts';
 import { includes } from '../../../story/picture/layers.ts';
+import { readersWalk } from '../hash-ring.free-play.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
 import { countZ } from './moved.ts';
 import { letteredPattern } from './racks.ts';
@@ -61,7 +62,7 @@ export function ownersLayout(moment: RingMoment): OwnersLayout {
   const hasCauses = includes(moment, 'cause') && schemeOf(state).tokens;
   const hasLargeKeys = hasCauses && hasKeys && state.placement.owners.length <= most.largeKeys;
   const pins = pinned(moment, ring.arcs, most.pins);
-  const taken = hasCauses && includes(moment, 'changes') ? takenIn(state) : [];
+  const taken = hasCauses && includes(moment, 'changes') && !readersWalk(moment) ? takenIn(state) : [];
   // Without keys that move, even a single arc has to say where a crashed server's share went.
   const fewest = !hasKeys && state.lastChange?.kind === 'crash' ? 1 : 2;
   const slices = pins.length > 0 && taken.length >= fewest ? taken : [];

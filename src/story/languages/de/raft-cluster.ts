@@ -275,6 +275,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.say.crash': '{node} stürzt ab. Log, Term und Stimme bleiben auf der Platte.',
   'raft-cluster.say.recover': '{node} ist mit seinem Log zurück und wartet auf einen Leader.',
   'raft-cluster.say.wipe': '{node} hat seine Platte verloren. Er darf folgen, aber nicht abstimmen.',
+  'raft-cluster.say.full-speed': '{node} läuft mit voller Geschwindigkeit.',
   'raft-cluster.say.slow': 'Nachrichten von {node} brauchen {factor}-mal so lange.',
   'raft-cluster.note.waiting':
     'Jeder Server wartet eine zufällige Zeit auf einen Leader. Die Stoppuhr zeigt, was davon übrig ist.',

@@ -270,6 +270,7 @@ export const panelWords = {
   'raft-cluster.say.crash': '{node} crashes. Its log, term and vote stay on its disk.',
   'raft-cluster.say.recover': '{node} recovers with its log and waits for a leader.',
   'raft-cluster.say.wipe': '{node} lost its disk. It can follow, but not vote.',
+  'raft-cluster.say.full-speed': '{node} runs at full speed.',
   'raft-cluster.say.slow': '{node}’s messages take {factor} times as long.',
   'raft-cluster.note.waiting':
     'Each server waits a random time for a leader. The stopwatch shows what is left of that election timeout.',

@@ -278,6 +278,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.say.crash': '{node} cae. Su registro, su mandato y su voto quedan en el disco.',
   'raft-cluster.say.recover': '{node} ha vuelto, con su registro, y espera a un líder.',
   'raft-cluster.say.wipe': '{node} ha perdido su disco. Puede seguir, pero no votar.',
+  'raft-cluster.say.full-speed': '{node} funciona a velocidad normal.',
   'raft-cluster.say.slow': 'Los mensajes de {node} tardan {factor} veces más.',
   'raft-cluster.note.waiting':
     'Cada servidor espera a un líder un tiempo aleatorio. El cronómetro muestra lo que queda.',

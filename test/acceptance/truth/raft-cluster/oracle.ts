@@ -376,6 +376,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.say.crash': ({ node }, seen) => down(seen, String(node)),
     'raft-cluster.say.recover': ({ node }, seen) => !down(seen, String(node)),
     'raft-cluster.say.wipe': ({ node }, seen) => !of(seen, node).node.durable.voter,
+    'raft-cluster.say.full-speed': ({ node }, { state }) => !state.network.slow.has(String(node)),
     'raft-cluster.say.slow': part,
     'raft-cluster.note.waiting': both(noLeader, (_, seen) => hasRandomTimeouts(seen)),
     'raft-cluster.note.election': (_, seen) => votersOf(seen) === 5,
