@@ -12,7 +12,7 @@ import { isRebalancing, isStuck } from './drawing/groups.ts';
 import { laneName, laneValues } from './lane-names.ts';
 import type { Key, QueueMoment, SentenceKey } from './message-queue.types.ts';
 import { doubleHold } from './handover.ts';
-import { topicOf } from '../../story/text/reaction.ts';
+import { topicOf } from '../../story/reader-actions.ts';
 
 /** How long a loss or duplicate counts as recent, in µs. */
 export const FRESH_US = 1_500_000;

@@ -4,7 +4,8 @@ import { recentMetrics, windowUs } from '../../models/observability/alerts.ts';
 import { collectorId } from '../../models/observability/state.ts';
 import { callerOf } from '../../models/observability/topology.ts';
 import type { Sentence } from '../../story/concept.ts';
-import { hasTried, lastingFault, leadWith, topicOf } from '../../story/text/reaction.ts';
+import { hasTried, topicOf } from '../../story/reader-actions.ts';
+import { lastingFault, leadWith } from '../../story/text/reaction.ts';
 import type { ObservingMoment } from './observability.types.ts';
 import { faultSentence, keptLately, samplingSettings, sentence, slowestSpan } from './observability.words.ts';
 

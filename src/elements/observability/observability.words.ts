@@ -12,7 +12,7 @@ import type { Fact, Sentence } from '../../story/concept.ts';
 import { followedIn } from './drawing/columns.ts';
 import { shortId } from './short-id.ts';
 import type { ObservingMoment, SentenceKey } from './observability.types.ts';
-import { topicOf } from '../../story/text/reaction.ts';
+import { topicOf } from '../../story/reader-actions.ts';
 import { exportUs } from '../../models/observability/start.ts';
 
 /** Formats ms, such as `62 ms`, or a dash if unknown. */

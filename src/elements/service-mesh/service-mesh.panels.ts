@@ -152,7 +152,9 @@ function actionsFor({ frozen, hosts, network }: MeshMoment['state'], id: string,
 }
 
 const certificateActions = ({ state, nowUs }: MeshMoment, id: string): Actions => [
-  ...((certificateOf(state, id, nowUs)?.leftUs ?? 0) > 0 ? (['expire-cert'] as const) : []),
+  ...(state.plane.policy.mtls !== 'off' && (certificateOf(state, id, nowUs)?.leftUs ?? 0) > 0
+    ? (['expire-cert'] as const)
+    : []),
   ...(state.identities.has(id) && proxyOf(state, id)!.up ? (['rotate-cert'] as const) : []),
 ];
 

@@ -43,7 +43,7 @@ export { queueConfig } from './config.ts';
 export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, QueueState> {
   return withCounters({
     slug: 'message-queue',
-    revision: 5,
+    revision: 6,
     create: startQueue,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act({ state, world, rules }, action),

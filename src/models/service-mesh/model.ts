@@ -41,7 +41,7 @@ export { serviceMeshConfig } from './config.ts';
 export function serviceMesh(rules: Rules = meshRules): Model<ServiceMeshConfig, ServiceMeshState> {
   return withCounters({
     slug: 'service-mesh',
-    revision: 3,
+    revision: 4,
     create: startMesh,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act({ state, world, rules }, action),

@@ -1,5 +1,4 @@
 /** Puts the result of a reader's action ahead of a diagram's status, in which an older fault would often hide it. */
-import type { Action } from '../../models/kernel/model.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { Cuts } from '../../models/kernel/network-state.ts';
 import type { Moment, Sentence } from '../concept.ts';
@@ -10,17 +9,10 @@ type Played = Pick<Moment<{ readonly network: Cuts }, SharedId>, 'state' | 'text
 /** About three lines beside the readouts. */
 const mostLetters = 150;
 
-/** The name of an action or, for `set`, that of its setting. */
-export const topicOf = ({ action, args }: Action): string => (action === 'set' ? String(args?.['name']) : action);
-
-/** Whether the reader has taken this action, or changed this setting. */
-export const hasTried = ({ readerActions = [] }: Pick<Played, 'readerActions'>, topic: string): boolean =>
-  readerActions.some((each) => topicOf(each) === topic);
-
 /** The result, followed by the status. The status loses its explanation if both would not fit. */
 export function leadWith(result: string | undefined, status: Sentence): Sentence {
-  // The status may begin with the same words, apart from the full stop.
-  if (!result || status.strong.startsWith(result.slice(0, -1))) return status;
+  // The status may say the same already, perhaps as the start of a longer sentence.
+  if (!result || status.strong.startsWith(result.slice(0, -1)) || status.rest.includes(result)) return status;
   const whole = `${status.strong} ${status.rest}`.trim();
   return { strong: result, rest: result.length + whole.length > mostLetters ? status.strong : whole };
 }

@@ -10,6 +10,8 @@ import type { Packet } from '../../../story/picture/packets.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import type { Lane, Layout } from './layout.ts';
 import { page } from './logs.ts';
+import { isSevered } from '../../../models/kernel/network-state.ts';
+import { callerOf } from '../../../models/observability/topology.ts';
 
 const signals: { readonly [lane in Lane]: Pick<PacketMark, 'role' | 'shape' | 'body' | 'scale'> } = {
   logs: { role: 'log', shape: 'card', body: page, scale: 0.7 },
@@ -23,13 +25,38 @@ const carries = ({ logs, point, spans }: Batch): Readonly<Record<Lane, boolean>>
   traces: spans.length > 0,
 });
 
+const hasFastHops = (moment: ObservingMoment): boolean =>
+  isQuick(moment.state.config.latencyUs + moment.state.config.jitterUs, moment);
+
+/** Free play is too fast for single calls, so a flow shows which links still carry any. */
+function drawFlows(
+  { state, usPerViewingMs }: ObservingMoment,
+  { places, serviceScale }: Layout,
+  picture: PictureBuilder,
+): void {
+  const flow = (state.config.requestRate * usPerViewingMs) / 1000;
+  if (flow === 0) return;
+
+  const reached = new Set<string>();
+  for (const { id, number, up, frozen } of state.services.values()) {
+    const caller = `s${callerOf(number, state.callers)}`;
+    if (!up || frozen || (number > 1 && (!reached.has(caller) || isSevered(state, caller, id)))) continue;
+    reached.add(id);
+    if (number === 1) continue;
+
+    const look = { state: 'live', role: 'service', flow, road: 0, trim: 0.72 * serviceScale } as const;
+    picture.link({ id: `${caller}-${id}`, from: places.get(caller)!, to: places.get(id)!, ...look });
+  }
+}
+
 /** Telemetry moves in single file from its service to the road, and along that to the collector. */
 function drawTelemetry(moment: ObservingMoment, layout: Layout, lanes: readonly Lane[], picture: PictureBuilder): void {
   const { name, text } = moment;
   const { x, z, inlet } = layout.collector!;
+  const isFast = hasFastHops(moment);
   for (const envelope of moment.state.network.inFlight.values()) {
     const { id, message } = envelope;
-    if (message.kind !== 'export') continue;
+    if (message.kind !== 'export' || (isFast && isQuick(envelope.dueUs - envelope.sentUs, moment))) continue;
     const has = carries(message.batch);
     const spoken = text('observability.message.export', { from: name(message.from), to: name(message.to) });
     for (const [index, lane] of lanes.filter((each) => has[each]).entries()) {
@@ -44,14 +71,18 @@ function drawTelemetry(moment: ObservingMoment, layout: Layout, lanes: readonly 
 }
 
 export function drawMessages(moment: ObservingMoment, picture: PictureBuilder, layout: Layout): void {
-  const { latencyUs, jitterUs } = moment.state.config;
-  if (isQuick(latencyUs + jitterUs, moment)) return;
+  const isFast = hasFastHops(moment);
+  if (isFast && !moment.readerActions) return;
+  if (isFast) drawFlows(moment, layout, picture);
+
   const lanes = layout.views.map(({ lane }) => lane).filter((lane) => layout.filled.includes(lane));
   const hasTelemetry = lanes.length > 0 && shows(moment, 'collector') && showsNode(moment, collectorId);
   if (hasTelemetry) drawTelemetry(moment, layout, lanes, picture);
   drawPackets(moment, picture, {
-    packetOf: ({ message }, isLost) =>
-      message.kind === 'export-answer' || (message.kind === 'export' && !(isLost && hasTelemetry))
+    packetOf: ({ message, sentUs, dueUs }, isLost) =>
+      (isFast && !isLost && isQuick(dueUs - sentUs, moment)) ||
+      message.kind === 'export-answer' ||
+      (message.kind === 'export' && !(isLost && hasTelemetry))
         ? null
         : packetOf(moment, layout, message),
     lostLabel: moment.text('observability.lost'),

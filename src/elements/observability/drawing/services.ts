@@ -70,7 +70,9 @@ export function drawService(
     inlay: name(id),
     caption: '',
     scale,
-    strain: shows(moment, 'faults') && slow.factor > 1 && slow.share === 1 ? 'slow' : undefined,
+    // A story lets the signals reveal an occasional slowdown, but a reader who takes over needs to know of it.
+    strain:
+      shows(moment, 'faults') && slow.factor > 1 && (slow.share === 1 || moment.readerActions) ? 'slow' : undefined,
     selected: selected === id,
     ...(badge === null || !up ? {} : { badge }),
     // The lanes are in front. Above a front-row service, the name would cover the calls behind it.

@@ -75,13 +75,23 @@ export type Tag = (
 ) => { badge: string; caption: string; role?: Role };
 
 /** Its status, with the number that belongs to it. */
-export const statusTag: Tag = ({ state, nowUs, text }, host, status) => {
+export const statusTag: Tag = ({ state, nowUs, text, readerActions }, host, status) => {
   const caption = status === 'ok' ? '' : text(`service-mesh.state.${status}`);
   if (status === 'failing') return { caption, badge: String(host.failing!.status) };
   if (status === 'slow') return { caption, badge: text('service-mesh.times', { factor: host.slow }) };
   if (status !== 'ejected') return { caption, badge: '' };
   const seconds = Math.max(0, Math.round((ejectionOf(state, host.id)!.untilUs - nowUs) / 100_000) / 10);
-  return { caption, badge: text('service-mesh.seconds', { seconds }) };
+  // An ejected host gets no calls, so nothing else would show a reader whether it is still broken.
+  const faults = [
+    host.failing && 'failing',
+    host.slow > 1 && 'slow',
+    state.identities.get(host.id)!.stuck && 'expired-short',
+  ] as const;
+  const words = [
+    caption,
+    ...faults.flatMap((each) => (readerActions && each ? text(`service-mesh.state.${each}`) : [])),
+  ].join(' · ');
+  return { caption: words, badge: text('service-mesh.seconds', { seconds }) };
 };
 
 /** Greys a running host whose version gets no calls. */

@@ -10,7 +10,7 @@ import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { includes } from '../../../story/picture/layers.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import type { Layout } from './layout.ts';
-import { hasTried } from '../../../story/text/reaction.ts';
+import { hasTried } from '../../../story/reader-actions.ts';
 
 const perRow = 5;
 /** A host keeps its calls waiting once one has taken several times as long as a healthy one. */
