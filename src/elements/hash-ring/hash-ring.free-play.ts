@@ -26,10 +26,7 @@ export function freePicture(moment: RingMoment): string | undefined {
   if (!isChanged || !String(settings.scenario).startsWith('intro')) return undefined;
 
   const picture = pictureFor({ ...settings, servers: state.servers.length });
-  if (picture !== 'rebalancing' && picture !== 'ownership') return picture;
-
-  // On a phone, large keys around the ring leave the shares too small to read.
-  return moment.tall ? 'whole' : 'ownership';
+  return picture === 'rebalancing' ? 'ownership' : picture;
 }
 
 /** Whether the reader caused the last change of the placement, and has asked for nothing else since. */

@@ -55,6 +55,9 @@ function namesOf(taken: readonly Taken[], hasLargeKeys: boolean): Named[] {
   });
 }
 
+/** The labels of an earlier change would compete with the answer to a reader's lookup. */
+const hasChanges = (moment: RingMoment): boolean => includes(moment, 'changes') && !readersWalk(moment);
+
 export function ownersLayout(moment: RingMoment): OwnersLayout {
   const { state } = moment;
   const ring = ringLayout(moment, letteredPattern(moment));
@@ -62,7 +65,7 @@ export function ownersLayout(moment: RingMoment): OwnersLayout {
   const hasCauses = includes(moment, 'cause') && schemeOf(state).tokens;
   const hasLargeKeys = hasCauses && hasKeys && state.placement.owners.length <= most.largeKeys;
   const pins = pinned(moment, ring.arcs, most.pins);
-  const taken = hasCauses && includes(moment, 'changes') && !readersWalk(moment) ? takenIn(state) : [];
+  const taken = hasCauses && hasChanges(moment) ? takenIn(state) : [];
   // Without keys that move, even a single arc has to say where a crashed server's share went.
   const fewest = !hasKeys && state.lastChange?.kind === 'crash' ? 1 : 2;
   const slices = pins.length > 0 && taken.length >= fewest ? taken : [];

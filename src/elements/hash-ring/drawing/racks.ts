@@ -113,9 +113,12 @@ export interface RackRows {
 
 const racksMade = new RunMemo<RackRows>();
 
+/** On a phone, notices and settings take room from the picture, and the shares would become too small to write. */
+const isCramped = (moment: RingMoment): boolean => moment.tall && !!moment.readerActions && includes(moment, 'shares');
+
 export function rackRows(moment: RingMoment, patternOf: PatternOf): RackRows {
   const { state, text, selected, tall, settings } = moment;
-  const looks = [text, selected, tall, settings['names'], includes(moment, 'shares'), patternOf];
+  const looks = [text, selected, tall, settings['names'], includes(moment, 'shares'), patternOf, isCramped(moment)];
   return racksMade.for(state, [state.placement, state.servers, state.config.compare, ...looks], () =>
     placeRacks(moment, patternOf),
   );
@@ -130,7 +133,8 @@ function placeRacks(moment: RingMoment, patternOf: PatternOf): RackRows {
     ({ upTo }) => servers.length <= upTo,
   )!;
   const perRow = Math.max(1, Math.ceil((servers.length * (pairs ? 2 : 1)) / rows));
-  const pitch = Math.min(1.3, span / perRow);
+  const growth = rows === 1 && isCramped(moment) ? 1.12 : 1;
+  const pitch = Math.min(1.3, (growth * span) / perRow);
   // The two halves of a comparison leave room for a title between them.
   const between = pairs && rows > 2 ? 0.3 : 0;
   const place = (n: number, firstRow: number): Floor => {
@@ -145,7 +149,7 @@ function placeRacks(moment: RingMoment, patternOf: PatternOf): RackRows {
     };
   };
   const racksFrom = (firstRow: number, compared: Algorithm | null): Racks => {
-    const scale = Math.min(rows === 1 ? 0.8 : 0.5, pitch * 0.7);
+    const scale = growth * Math.min(rows === 1 ? 0.8 : 0.5, pitch * 0.7);
     const places = new Map(servers.map(({ number }, n) => [number, place(n, firstRow)]));
     const racks = { rows, pitch, scale, tallest, places };
     return { ...racks, nodes: makeRacks(moment, racks, patternOf, compared) };
