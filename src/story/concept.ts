@@ -7,16 +7,7 @@ import type { Protocol } from '../models/protocol/definition.ts';
 import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
-import type {
-  ArcMark,
-  LabelMark,
-  NodeMark,
-  PacketShape,
-  Picture,
-  PictureBuilder,
-  Plate,
-  Role,
-} from '../scene/picture.ts';
+import type { ArcMark, NodeMark, PacketShape, Picture, PictureBuilder, Plate, Role } from '../scene/picture.ts';
 import type { Frame, Pose } from '../scene/view.ts';
 import type { Mode, Scenario, ScenarioNote } from '../models/kernel/scenario.ts';
 import type { SettingTable, SettingValue, SettingsOf } from '../models/kernel/settings.ts';
@@ -27,6 +18,7 @@ import type { Card, Fact, Inspection, Sentence, Table } from './panel-content.ts
 import type { MainSetting } from './main-setting.ts';
 import type { Notation } from './notation.ts';
 import type { ParameterTargets } from './parameter.ts';
+import type { Following } from './picture/following.ts';
 import type { ImpliedPicture, Pictures } from './picture/picture-spec.ts';
 import type { Viewport, ViewportHost } from './picture/viewport.ts';
 import type { Scripted } from './scripted.ts';
@@ -37,6 +29,7 @@ import type { MarkupElement } from './markup/element.ts';
 import type { DisplayNames } from './text/names.ts';
 
 export type * from './panel-content.ts';
+export type * from './picture/following.ts';
 export type * from './picture/picture-spec.ts';
 
 /** Effective settings by camelCase name: numbers, strings and booleans, durations in ms, `never` = Infinity. */
@@ -190,28 +183,6 @@ export interface Growth<At> {
   /** Where the viewport starts. */
   firstPose(picture: Picture, frame: Frame): Pose | undefined;
   viewport(host: ViewportHost): Viewport | undefined;
-}
-
-/** The last response that a node received. */
-export interface Answer {
-  readonly node: string;
-  readonly text: string;
-  /** Shown if `text` does not fit. */
-  readonly brief?: string;
-  readonly outcome: 'ok' | 'warn' | 'fail' | 'text';
-  /** The preferred side of the node. Defaults to `below`. */
-  readonly side?: LabelMark['side'];
-  /** The point that it describes, if that is an object apart from the node. */
-  readonly at?: LabelMark['at'] | undefined;
-}
-
-/** What `follow` adds to the picture. */
-export interface Following<At, Message = never, Layout = never> {
-  /** A few words for a message in flight. Undefined keeps the label that the picture gave it. */
-  readonly label?: (message: Message, moment: At, layout: Layout) => string | undefined;
-  /** As `label`, for a packet that is not one of the network's messages, such as a hop of a traced request. */
-  readonly packetLabel?: (id: string, moment: At, layout: Layout) => string | undefined;
-  readonly answers?: (moment: At, layout: Layout) => readonly Answer[];
 }
 
 export type Opening = (home: Pose, frame: Frame, plate: Plate, ms: number) => Pose | null;

@@ -35,7 +35,10 @@ export function isAnswerTo(request: ReaderRequest, event: ModelEvent, specs: Spe
   const { data, timeUs } = event;
   const identity = request.identities.get(event.type);
   if (identity !== undefined)
-    return identity !== null && Object.entries(identity).every(([name, value]) => data[name] === value);
+    return (
+      identity !== null &&
+      Object.entries(identity).every(([name, value]) => (name === 'node' ? event.node : data[name]) === value)
+    );
   const sent = request.events[0]?.data ?? {};
   const field = idFields.find((name) => name in sent && name in data);
   if (field) return data[field] === sent[field];

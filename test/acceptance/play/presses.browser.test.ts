@@ -67,7 +67,7 @@ describe('a reader who presses', () => {
     await leader.seek(earlyMs);
     await until(() => follower.currentTime === earlyMs, 'the follower');
 
-    await press(follower, '.verb', /^Crash leader$/);
+    await press(follower, '.verb', /^Crash the leader$/);
     await until(() => follower.readouts['leader'] === null, 'the crash');
     for (const figure of [leader, follower]) {
       const later = figure.snapshot().actions.filter(({ time }) => time > earlyMs);

@@ -1,5 +1,6 @@
 /** Keeps the outline of a diagram's markup up to date, and the run and the clock in step with it. */
 import type { ReactiveController } from 'lit';
+import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
 import { changeBetween } from '../../../story/markup/change.ts';
 import type { RunChange, RunState } from '../../../story/markup/change.ts';
 import { outlineOf } from '../../../story/markup/outline.ts';
@@ -10,6 +11,7 @@ import type { Recipe } from '../../../story/run/run.ts';
 import type { WrittenSettings } from '../../../story/settings/settings.ts';
 import { storyLength } from '../../../story/story.ts';
 import { openingTime } from '../../../story/times.ts';
+import { readTimedChildren } from '../children/child-elements.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Actions } from './actions.ts';
 import { checkNames } from './check-names.ts';
@@ -96,6 +98,21 @@ export class LiveMarkup<Config extends object, State> implements MarkupState<Con
     if (this.shown.settings !== last.shown.settings) this.#context.host.requestUpdate();
     // A caption with a value changes all the time, and must not queue up behind dependencies that are loading.
     if (written || this.#applied === last.shown) this.#apply(written);
+  }
+
+  /** Reads the timed children again, and reports the mistakes in them. */
+  readChildren(written?: string): void {
+    const { host, problems, changes } = this.#context;
+    const children = readTimedChildren(host);
+    const isSame = JSON.stringify(children) === JSON.stringify(this.authored.children);
+    if (written || !isSame) this.update(written, isSame ? {} : { children });
+    if (isSame) return;
+    const page = host.ownerDocument;
+    // The parser may be in the middle of a child.
+    if (page.readyState !== 'loading') reportBadChildren(problems, children.problems);
+    else if (children.problems.length > 0)
+      page.addEventListener('DOMContentLoaded', () => reportBadChildren(problems, readTimedChildren(host).problems));
+    changes.emit('words');
   }
 
   /** Call when the page has written a setting. A new value replaces the reader's. */

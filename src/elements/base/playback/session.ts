@@ -39,7 +39,6 @@ import { Selection } from './selection.ts';
 import { StepDriver } from './step-driver.ts';
 import type { HandlerStepping, SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
-import { readTimedChildren } from '../children/child-elements.ts';
 import type { StringId } from '../../../story/languages/words.ts';
 import { scenarioFor } from '../../../models/kernel/scenario.ts';
 import { placedChildren } from '../../../story/markup/placed-children.ts';
@@ -314,17 +313,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
 
   /** @param written - The setting that other children have just written, if any. */
   readChildren(written?: string): void {
-    const { host, problems, changes } = this.#context;
-    const children = readTimedChildren(host);
-    const isSame = JSON.stringify(children) === JSON.stringify(this.markup.authored.children);
-    if (written || !isSame) this.markup.update(written, isSame ? {} : { children });
-    if (isSame) return;
-    const page = host.ownerDocument;
-    // The parser may be in the middle of a child.
-    if (page.readyState !== 'loading') reportBadChildren(problems, children.problems);
-    else if (children.problems.length > 0)
-      page.addEventListener('DOMContentLoaded', () => reportBadChildren(problems, readTimedChildren(host).problems));
-    changes.emit('words');
+    this.markup.readChildren(written);
   }
 
   /** Sets the reading steps. Their actions become part of the run. */
