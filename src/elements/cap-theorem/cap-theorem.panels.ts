@@ -7,6 +7,7 @@ import { requestWords, witnessWords } from './request-words.ts';
 import { copyWords } from './drawing/replicas.ts';
 import { facts } from './cap-theorem.words.ts';
 import type { CapMoment, Key } from './cap-theorem.types.ts';
+import { newFailure } from './cap-theorem.present.ts';
 
 export { captions } from './cap-theorem.captions.ts';
 export { mainSettings } from './cap-theorem.main-settings.ts';
@@ -18,7 +19,7 @@ const LISTED = 3;
 function breaches(moment: CapMoment): readonly Card[] {
   const { state, text } = moment;
   const { witness, unanswered, asked, answered } = readoutsOf(state);
-  const refusals = unanswered
+  const refusals = (moment.readerActions && !newFailure(moment) ? [] : unanswered)
     .slice(-LISTED)
     .map((each) => `${requestWords(moment, each)} ${text(`cap-theorem.short.${each.reason as Key<'short.'>}`)}`);
   const operations = witness.slice(-LISTED).map((each) => witnessWords(moment, each));
@@ -45,25 +46,31 @@ export function cards(moment: CapMoment): readonly Card[] {
       value: `${answered}/${asked}`,
     })),
   };
+  const costs: Card = {
+    kind: 'facts',
+    facts: [
+      moment.readerActions
+        ? facts(moment)[2]!
+        : {
+            label: text('cap-theorem.latency-both'),
+            value: inMs(latencyP50),
+            note: latencyP99 === null ? '' : text('cap-theorem.p99', { ms: Math.round(latencyP99) }),
+          },
+      {
+        label: text('cap-theorem.quorums'),
+        value: `${readQuorum} / ${writeQuorum}`,
+        note: text('cap-theorem.of', { copies: state.replicas.size }),
+      },
+    ],
+  };
+
   return [
     { kind: 'facts', facts: facts(moment).slice(0, 2) },
+    // A change of the latency shows nowhere else, and the last cards may have no room.
+    ...(moment.readerActions ? [costs] : []),
     ...breaches(moment),
     ...(sinceCut.length === 0 ? [] : [answers]),
-    {
-      kind: 'facts',
-      facts: [
-        {
-          label: text('cap-theorem.latency-both'),
-          value: inMs(latencyP50),
-          note: latencyP99 === null ? '' : text('cap-theorem.p99', { ms: Math.round(latencyP99) }),
-        },
-        {
-          label: text('cap-theorem.quorums'),
-          value: `${readQuorum} / ${writeQuorum}`,
-          note: text('cap-theorem.of', { copies: state.replicas.size }),
-        },
-      ],
-    },
+    ...(moment.readerActions ? [] : [costs]),
   ];
 }
 

@@ -18,7 +18,7 @@ export function freePlay(moment: PartitionMoment): readonly Action[] {
 
   const { action, args } = latestChange(moment) ?? {};
   const isQuiet = hasWritten(moment) || (action === 'heal' && policy === 'dual-primary');
-  const rate = isQuiet ? 0 : writeRate || rateFor(2.2, freePace(settings));
+  const rate = isQuiet ? 0 : writeRate || rateFor(2, freePace(settings));
   const flows = args?.['name'] === 'writeRate' ? writeRate > 0 : !isQuiet;
   const first = { action: 'write', args: { key: keyShown(state) ?? 'x', repeat: true } };
   return [...rateChange(moment, 'writeRate', rate), ...(flows && state.repeatedKey === undefined ? [first] : [])];

@@ -30,6 +30,7 @@ import { valueWords } from './values.ts';
 import { drawHandicaps } from '../../story/picture/handicaps.ts';
 import { freePace, freePlay } from './replication.free-play.ts';
 import { valueOf } from '../../models/replication/peers/versions.ts';
+import type { ModelEvent } from '../../models/kernel/model.ts';
 
 type Own = ConceptOf<
   StrategyConfig,
@@ -141,6 +142,16 @@ function latestOfPeers(state: StrategyState) {
   return request ? { op: request.op, key: request.key, value: request.version && valueOf(request.version) } : null;
 }
 
+/** The server and key of the read that a peer has just taken. A single server has already finished it. */
+function latestReadOfPeers(state: StrategyState): ModelEvent['data'] {
+  if (!isPeers(state)) return {};
+  for (const { id, requests } of state.peers.values()) {
+    const request = requests.get(state.nextRequest - 1);
+    if (request) return { node: id, key: request.key };
+  }
+  return {};
+}
+
 const events: EventTable<Own> = {
   'replication.write': { say: sayWithValue('write') },
   'replication.ship': { say: say('ship') },
@@ -182,7 +193,7 @@ const events: EventTable<Own> = {
   },
   'replication.answer': {
     answers: ['read'],
-    identify: (state) => (isPeers(state) ? { request: state.nextRequest - 1 } : null),
+    identify: latestReadOfPeers,
     say: say(({ data }) => (data['stale'] === true ? 'answer-stale' : 'answer')),
   },
   'replication.refused': {

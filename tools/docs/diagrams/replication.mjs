@@ -102,7 +102,7 @@ export const events = {
   'replication.agreed':
     'Multi-leader or leaderless: `node` confirmed the write of `value` to `key` after `latency` ms, with `acks` acknowledgements.',
   'replication.answer':
-    'Multi-leader or leaderless: `node` returned `value` for `key`, with siblings separated by `|`. `stale` is true if it missed a confirmed write, and `own` if the key is one of yours. The answer to a `read` action has its number in `request`.',
+    'Multi-leader or leaderless: `node` returned `value` for `key`, with siblings separated by `|`. `stale` is true if it missed a confirmed write, and `own` if the key is one of yours.',
   'replication.refused':
     '`node` rejected operation `op` on `key` because it got `answers` of the `needed` replies. `value` is the value to write.',
   'replication.repair': 'Read repair: `node` sent the missing `value` of `key` to `peer`.',

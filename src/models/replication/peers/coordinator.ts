@@ -152,10 +152,9 @@ function emitRead(context: PeerContext, { id }: Peer, request: Request): void {
   const read = { node: id, key: request.key, atUs: world.nowUs, values, stale };
   state.client.reads = [...state.client.reads, read].slice(-SHOWN_READS);
   const value = versions.map(valueOf).join(' | ') || null;
-  const asked = state.askedReads?.includes(request.id) && { request: request.id };
-  if (asked) state.lastRead = { node: id, atUs: world.nowUs, value };
+  if (state.askedReads?.includes(request.id)) state.lastRead = { node: id, atUs: world.nowUs, value };
   const own = state.keys?.includes(request.key);
-  world.emit('replication.answer', { node: id, key: request.key, value, stale, ...(own && { own }), ...asked });
+  world.emit('replication.answer', { node: id, key: request.key, value, stale, ...(own && { own }) });
 }
 
 /** Read repair: sends each replying server the versions that it lacks. */
