@@ -22,7 +22,7 @@ import { countDropped, noTally } from './stats.ts';
 import type { Version } from './version.ts';
 import { hasSeen } from './version.ts';
 import type { World } from './world.ts';
-import { withFullSpeed } from '../kernel/full-speed.ts';
+import { restoringSpeed, isSlowOnNetwork } from '../kernel/restore-speed.ts';
 
 type Context = ModelContext<CapState, World, Rules>;
 type Call = ActionCall<Context>;
@@ -215,7 +215,7 @@ function quorum({ state, args, world }: Call): ActionResult {
 
 const actions = [
   ...faultActions<Call>({
-    each: withFullSpeed((fault) => onNode(faults[fault])),
+    each: (fault) => onNode(restoringSpeed(faults, isSlowOnNetwork)[fault]),
     ids: ({ state }) => [...state.replicas.keys()],
     nobody: refused('refusal.no-node-down'),
   }),

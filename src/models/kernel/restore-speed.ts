@@ -2,6 +2,11 @@
 import type { Faults } from './faults.ts';
 import type { ActionArguments } from './model.ts';
 
+export const isSlowOnNetwork = (
+  { id }: { readonly id: string },
+  { state }: { readonly state: { readonly network: { readonly slow: ReadonlyMap<string, number> } } },
+): boolean => state.network.slow.has(id);
+
 export function restoringSpeed<Node, Call extends { readonly args: ActionArguments }>(
   faults: Faults<Node, Call>,
   isSlow: (node: Node, call: Call) => boolean,

@@ -5,7 +5,7 @@ import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
-import { restoringSpeed } from '../kernel/restore-speed.ts';
+import { isSlowOnNetwork, restoringSpeed } from '../kernel/restore-speed.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
 import { resume, stop, serveQueue } from './backends.ts';
 import { expireOverdueRequests, stopBalancer } from './balancing.ts';
@@ -217,7 +217,7 @@ const actions = [
     each: (fault) =>
       onNode(
         restoringSpeed(backendFaults, ({ slow }) => slow !== 1)[fault],
-        restoringSpeed(balancerFaults, ({ id }, { state }) => state.network.slow.has(id))[fault],
+        restoringSpeed(balancerFaults, isSlowOnNetwork)[fault],
       ),
     ids: ({ state }) => nodesOf(state),
     nobody: refused('refusal.all-healthy'),

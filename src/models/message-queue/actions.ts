@@ -19,7 +19,7 @@ import { makeMember, makeReplica, scheduleProduce } from './start.ts';
 import type { Context } from './transport.ts';
 import { post } from './transport.ts';
 import { countUnretriedLoss } from './unretried.ts';
-import { restoringSpeed } from '../kernel/restore-speed.ts';
+import { isSlowOnNetwork, restoringSpeed } from '../kernel/restore-speed.ts';
 
 type Node = Broker | Member | Producer;
 
@@ -249,7 +249,7 @@ const electUncleanly: Verb = (call) => {
 
 const actions = [
   ...faultActions<Call>({
-    each: (fault) => onNode(restoringSpeed(faults, ({ id }, { state }) => state.network.slow.has(id))[fault]),
+    each: (fault) => onNode(restoringSpeed(faults, isSlowOnNetwork)[fault]),
     ids: ({ state }) => nodesOf(state).map(({ id }) => id),
     nobody: refused('message-queue.error.nothing-down'),
   }),

@@ -28,7 +28,7 @@ import { allAccepted, rememberIn, wasAccepted } from './stats.ts';
 import type { Store } from './stored.ts';
 import { emptyStore, versionsOf } from './stored.ts';
 import { kindOf } from './partition.ts';
-import { withFullSpeed } from '../kernel/full-speed.ts';
+import { restoringSpeed, isSlowOnNetwork } from '../kernel/restore-speed.ts';
 
 type Call = ActionCall<Context>;
 
@@ -100,7 +100,7 @@ const nodeFaults = faultsOf<PartitionNode, Call>({
 
 /** Services can only crash and recover. All other faults apply to nodes. */
 function onFault(fault: Fault): Verb {
-  const verb = onNode(nodeFaults[fault]);
+  const verb = onNode(restoringSpeed(nodeFaults, isSlowOnNetwork)[fault]);
   if (fault !== 'crash' && fault !== 'recover') return verb;
   return (call) => {
     const service = serviceOf(call.state, call.target);
@@ -294,7 +294,7 @@ function acquire(node: PartitionNode, call: Call): ActionResult {
 
 const actions = [
   ...faultActions<Call>({
-    each: withFullSpeed(onFault),
+    each: onFault,
     ids: ({ state }) => [...serviceIds, ...state.nodes.keys()],
     nobody: refused('network-partition.error.nothing-down'),
   }),

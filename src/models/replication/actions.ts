@@ -19,7 +19,7 @@ import type { Server } from './state.ts';
 import type { Context } from './context.ts';
 import { stop } from './stop.ts';
 import { observe, reset } from './invariants.ts';
-import { withFullSpeed } from '../kernel/full-speed.ts';
+import { restoringSpeed, isSlowOnNetwork } from '../kernel/restore-speed.ts';
 
 type Call = ActionCall<Context>;
 
@@ -185,7 +185,7 @@ const actions = [
   ['rejoin', rejoinServer],
   ['follow', followServer],
   ...faultActions<Call>({
-    each: withFullSpeed((fault) => (fault === 'slow' ? slow : onServer(faults[fault]))),
+    each: (fault) => (fault === 'slow' ? slow : onServer(restoringSpeed(faults, isSlowOnNetwork)[fault])),
     ids: ({ state }) => [...state.servers.keys()],
     nobody: refused('refusal.no-server-down'),
   }),

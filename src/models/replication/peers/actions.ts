@@ -18,7 +18,7 @@ import type { Peer, PeerContext } from './state.ts';
 import { KEPT, keys, keysOf, runs } from './state.ts';
 import { withEntry, withKey } from '../arguments.ts';
 import { addKey } from '../entries.ts';
-import { withFullSpeed } from '../../kernel/full-speed.ts';
+import { restoringSpeed, isSlowOnNetwork } from '../../kernel/restore-speed.ts';
 
 type Call = ActionCall<PeerContext>;
 type Verb = (call: Call) => ActionResult;
@@ -114,7 +114,7 @@ const actions = [
   ['rejoin', noLeader],
   ['follow', noLeader],
   ...faultActions<Call>({
-    each: withFullSpeed((fault) => (fault === 'slow' ? slow : onPeer(faults[fault]))),
+    each: (fault) => (fault === 'slow' ? slow : onPeer(restoringSpeed(faults, isSlowOnNetwork)[fault])),
     ids: ({ state }) => [...state.peers.keys()],
     nobody: refused('refusal.no-server-down'),
   }),

@@ -306,7 +306,7 @@ class Verifier {
     const buttons = offeredActions(actions, this.#moment(this.#english)).flatMap(({ action, verb }) => {
       if (!verb || verb.choice?.inForce(simulation.state)) return [];
       const spec = actions.find((each) => each.action === action);
-      const defaults = (spec?.controlArgs ?? spec?.defaults)?.(simulation.state);
+      const defaults = { ...spec?.defaults?.(simulation.state), ...spec?.controlArgs?.(simulation.state, verb.target) };
       const args = { ...defaults, ...verb.args };
       return { label: verb.label, action: { action, args, ...(verb.target && { target: verb.target }) } };
     });

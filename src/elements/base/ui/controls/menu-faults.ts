@@ -17,7 +17,7 @@ export interface FaultRequests {
   close(): void;
 }
 
-export class MenuFaults {
+export class FaultControls {
   readonly #view: ViewModel;
   readonly #requests: FaultRequests;
   readonly #act: Act;

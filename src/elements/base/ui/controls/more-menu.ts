@@ -14,7 +14,7 @@ import type { Act } from './action-buttons.ts';
 import type { CopyButtons } from './copy-buttons.ts';
 import { ICONS } from './icons.ts';
 import { sheetHead } from './keys.ts';
-import { MenuFaults } from './menu-faults.ts';
+import { FaultControls } from './menu-faults.ts';
 import type { FaultRequests } from './menu-faults.ts';
 import { menuOffers } from './menu-offers.ts';
 import type { MenuOffers } from './menu-offers.ts';
@@ -62,7 +62,7 @@ export class MoreSheet {
   readonly #view: ViewModel;
   readonly #requests: MoreRequests;
   readonly #settings: MenuSettings;
-  readonly #faults: MenuFaults;
+  readonly #faults: FaultControls;
   readonly #save: SaveButtons;
   readonly #sheet = createRef<HTMLElement>();
   #choice: CameraChoice | null = null;
@@ -71,7 +71,7 @@ export class MoreSheet {
     this.#view = view;
     this.#requests = requests;
     this.#settings = new MenuSettings(view);
-    this.#faults = new MenuFaults(view, requests, this.#act);
+    this.#faults = new FaultControls(view, requests, this.#act);
     this.#save = new SaveButtons(view);
     // Normally already loaded, since it animates the picture.
     loadPart(() => import('../../stage/motion.ts')).then(
