@@ -17,7 +17,7 @@ import { SeekProgress } from './seek-progress.ts';
 import type { Open, SheetRequests } from './sheets.ts';
 import { controlStyles } from './styles.ts';
 import { Transport } from './transport.ts';
-import { turnHint } from './turn-hint.ts';
+import { placeTurnHint, turnHint } from './turn-hint.ts';
 
 addDefaults('en', controlWords);
 
@@ -93,6 +93,8 @@ export class Controls {
     this.#transport.tick(this.#rendered);
     this.#late.now?.tick(this.#rendered);
     this.#way.tick();
+    // A paused picture may still glide, without a render.
+    if (this.#rendered || !this.#view.playing) placeTurnHint(this.#root());
     if (!this.#rendered) return;
     this.#rendered = false;
     this.#fit();
@@ -102,8 +104,8 @@ export class Controls {
 
   /** Has the picture drawn again if a panel or a notice needs a different part of the stage. */
   #measureCovered(): void {
-    this.#notices.measure(this.#root(), this.#view);
     const side = this.#late.now?.columnWidth ?? 0;
+    this.#notices.measure(this.#root(), this.#view, side);
     const foot = this.#notices.height;
     if (side === this.covered.side && foot === this.covered.foot) return;
 

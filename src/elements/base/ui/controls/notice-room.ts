@@ -8,8 +8,8 @@ export class NoticeRoom {
   #shownAtMs = 0;
 
   /** Call after each render. A replay, a reading step or another layout gives the room back to the picture. */
-  measure(root: ParentNode, view: ViewModel): void {
-    const layout = `${view.width} ${view.edition}`;
+  measure(root: ParentNode, view: ViewModel, panelWidth: number): void {
+    const layout = `${view.width} ${panelWidth} ${view.edition}`;
     if (layout !== this.#layout || view.compact || view.narrated || view.currentTime < this.#shownAtMs) this.height = 0;
     this.#layout = layout;
     if (!view.statusLook && !view.lesson.outcome) return;

@@ -24,16 +24,16 @@ const CLEARANCE = 56;
 /** Fraction of the space below the picture that the inspector may take from reading steps. */
 const STEPS_SHARE = 0.4;
 
-/** Whether an ancestor would clip content that overflows the diagram. */
-function isCut(figure: Element, within: Element = figure.ownerDocument.body): boolean {
+/** How far content can hang below the diagram before an ancestor clips it, in px. Infinity if none clips. */
+function roomBelow(figure: Element, within: Element = figure.ownerDocument.body): number {
   const [pane] = panesOf(figure);
-  for (let at: Element | undefined = figure; at; at = parentOf(at)) {
-    // A pane is the viewport of what it scrolls.
-    if (at === within || at === pane) return false;
+  // A pane is the viewport of what it scrolls.
+  for (let at: Element | undefined = figure; at && at !== within && at !== pane; at = parentOf(at)) {
     const { overflowX, overflowY } = getComputedStyle(at);
-    if (/hidden|clip/.test(overflowX + overflowY)) return true;
+    if (/hidden|clip/.test(overflowX + overflowY) || at.matches(':fullscreen'))
+      return at.getBoundingClientRect().bottom - figure.getBoundingClientRect().bottom;
   }
-  return false;
+  return Infinity;
 }
 
 /** Sets custom properties to lengths in px. */
@@ -45,6 +45,20 @@ function setLengths({ style }: HTMLElement, lengths: Record<string, number>): vo
 function put(panel: HTMLElement, left: number, top: number, wide: number, most: number): void {
   panel.classList.add('beside');
   setLengths(panel, { left: Math.round(left), top: Math.round(top), wide, most: Math.floor(most) });
+}
+
+/**
+ * How far to scroll for a panel below the bar, in px.
+ *
+ * @param below - The room that the panel has now.
+ * @param above - The room above the picture. Negative if its top is out of sight.
+ * @param isSparing - Scrolls as little as possible, because that may change the reading step.
+ */
+function distanceToScroll(below: number, above: number, isSparing: boolean): number {
+  if (isSparing) return Math.max(0, Math.min(LOW - below, above));
+
+  // If the two do not fit together, the reader must at least see that the panel has opened.
+  return Math.max(Math.min(Math.max(0, ROOMY - below), above), LOW / 2 - below);
 }
 
 /** Where a panel is. A full column also takes its width from the header. */
@@ -82,8 +96,6 @@ export class PanelPlacement {
     const panel = this.#find('.sheet:not(.inspector)') ?? this.#find('.table[open]') ?? this.#find('.inspector');
     const isNew = panel !== this.#panel;
     if (isNew || (panel && this.#sizes(panel) !== this.#placedFor)) {
-      // Without its greatest height, a panel would lose its scroll position, and the page might too.
-      if (isNew) this.#panel?.classList.remove('beside');
       this.#panel = panel;
       this.#giveRoomBack();
       this.#place = panel ? this.#choose(panel, mayCover, isNew) : undefined;
@@ -102,7 +114,8 @@ export class PanelPlacement {
   #sizes(panel: HTMLElement): string {
     const { offsetWidth, offsetHeight } = this.#stage;
     const contents = this.#place === 'outside' && panel.scrollHeight;
-    return [innerWidth, innerHeight, this.#view.width, offsetWidth, offsetHeight, contents].join();
+    const header = this.#find('.header')!.offsetHeight;
+    return [innerWidth, innerHeight, this.#view.width, offsetWidth, offsetHeight, header, contents].join();
   }
 
   #giveRoomBack(): void {
@@ -143,7 +156,7 @@ export class PanelPlacement {
     const { host } = this.#root;
     const isSmall = compact || layoutAt(width) === 'phone';
     const isInspector = panel.matches('.inspector');
-    const isConfined = isCut(host) || host.matches(':fullscreen');
+    const isConfined = roomBelow(host) < LOW;
 
     // The table and the list of readouts stand in for what they cover.
     const isForReading = panel.matches('.table, .readouts');
@@ -152,7 +165,11 @@ export class PanelPlacement {
       return 'over';
     }
 
-    const beside = !isSmall && ((isInspector && this.#standOverText(panel)) || this.#standInColumn(panel, isNew));
+    const beside =
+      !isSmall &&
+      ((isInspector && this.#standOverText(panel)) ||
+        (!isConfined && !mayCover && this.#standAroundChart(panel, isNew)) ||
+        this.#standInColumn(panel, isNew));
     if (beside) return beside;
 
     // The foot of a stage that is taller than the viewport may be far from the selection.
@@ -160,7 +177,8 @@ export class PanelPlacement {
       return isNew ? this.#standInWindow(panel) : 'over';
 
     if (isConfined) return this.#standInside(panel);
-    return this.#standInMargin(panel) ?? this.#standBelow(panel, isNew);
+    const isShort = this.#sight.bottom - this.#barBottom < LOW;
+    return (isShort && this.#standInMargin(panel)) || this.#standBelow(panel, isNew);
   }
 
   /** Whether the stage grows to fit its picture. */
@@ -178,7 +196,7 @@ export class PanelPlacement {
     const box = this.#base.getBoundingClientRect();
     const column = step.getBoundingClientRect();
     const isBeside = column.right <= box.left || column.left >= box.right;
-    if (!isBeside || column.width < NARROW || isCut(host, steps)) return undefined;
+    if (!isBeside || column.width < NARROW || roomBelow(host, steps) < Infinity) return undefined;
 
     // The panel's height depends on its width.
     panel.classList.add('beside');
@@ -198,6 +216,16 @@ export class PanelPlacement {
     const inSight = Math.max(top, Math.min(wanted, seen.bottom - EDGE - height));
     put(panel, column.left - box.left, inSight - box.top, column.width, most);
     return 'outside';
+  }
+
+  /** The text of a flowchart or a script cannot shrink much, so the panel stays outside if the viewport has room. */
+  #standAroundChart(panel: HTMLElement, isNew: boolean): Place | undefined {
+    const isChart = this.#hasOwnHeight && this.#root.host.matches('ds-system,ds-script');
+    if (!isChart || this.#view.unboxed) return undefined;
+
+    const { top, bottom } = this.#sight;
+    const fitsBelow = layoutAt(this.#view.width) !== 'wide' && this.#barBottom - HEADER + LOW <= bottom - top;
+    return this.#standInMargin(panel) ?? (fitsBelow ? this.#standBelow(panel, isNew) : undefined);
   }
 
   /** Takes a column from the picture, at the end of the stage or before the cards. */
@@ -242,15 +270,16 @@ export class PanelPlacement {
     return 'over';
   }
 
-  /** In a short viewport, uses the wider margin of the page. */
+  /** Uses the wider margin of the page. */
   #standInMargin(panel: HTMLElement): Place | undefined {
-    const { left, right, bottom } = this.#sight;
+    const { left, right, top, bottom } = this.#sight;
     const { offsetWidth } = this.#base;
     const after = right - offsetWidth;
     const width = Math.min(WIDEST, Math.max(-left, after) - 2 * EDGE);
-    if (bottom - this.#barBottom >= LOW || width < NARROW) return undefined;
+    if (width < NARROW || roomBelow(this.#root.host) < Infinity) return undefined;
 
-    put(panel, -left >= after ? -width - EDGE : offsetWidth + EDGE, 0, width, Math.max(LOW, bottom));
+    const start = Math.max(0, Math.min(top + EDGE, this.#barBottom - LOW));
+    put(panel, -left >= after ? -width - EDGE : offsetWidth + EDGE, start, width, Math.max(LOW, bottom - start));
     return 'outside';
   }
 
@@ -268,7 +297,8 @@ export class PanelPlacement {
     const isAboveSteps = this.#root.host.closest('ds-steps,[data-ds=steps]') !== null;
     const sight = this.#sight;
     // The heading may scroll out of sight.
-    const pictureTop = compact || isAboveSteps ? 0 : Math.min(HEADER, this.#find('.header')!.offsetHeight);
+    const heading = compact || isAboveSteps ? null : this.#find('.header:not(.untitled, .with-facts)');
+    const pictureTop = Math.min(HEADER, heading?.offsetHeight ?? 0);
     if (!compact) this.#raiseBar(pictureTop + sight.bottom - sight.top - LOW, LEAST_STAGE);
 
     const top = this.#barBottom;
@@ -276,15 +306,9 @@ export class PanelPlacement {
     // The inspector sits at the bottom of the viewport, and the current step stays readable above it.
     const spared = isAboveSteps && panel.matches('.inspector') && below >= LOW ? below * (1 - STEPS_SHARE) : 0;
 
-    // Scrolling further than this hides some of the picture. Above steps, it would also change the step.
-    const farthest = pictureTop - sight.top;
-    const wanted = Math.min(Math.max(0, ROOMY - below), farthest);
-    const distance = !isNew
-      ? 0
-      : compact || isAboveSteps
-        ? Math.max(0, Math.min(LOW - below, farthest))
-        : Math.max(wanted, LOW / 2 - below);
-    put(panel, 0, top + spared, this.#base.offsetWidth, Math.max(LOW, below + distance) - spared);
+    const distance = isNew ? distanceToScroll(below, pictureTop - sight.top, compact || isAboveSteps) : 0;
+    const most = Math.min(Math.max(LOW, below + distance) - spared, roomBelow(this.#root.host));
+    put(panel, 0, top + spared, this.#base.offsetWidth, most);
 
     // The page may only be long enough to scroll once the panel hangs out of the diagram.
     this.#outer.classList.add('spills');

@@ -207,6 +207,7 @@ export const layoutStyles = css`
     .badge2d,
     .legend-menu,
     .footnote,
+    .turn-hint,
     .type,
     .nodes,
     .log,

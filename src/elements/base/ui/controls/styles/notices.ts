@@ -86,6 +86,14 @@ export const noticeStyles = css`
   /* A drag moves a picture that pans, and a trail lists its steps in this place. */
   .root:not(.strip-only, [data-panel]) .in-3d:not(.pans) > .turn-hint:not(.trail:not(.vh) ~ *) {
     display: flex;
-    justify-content: end;
+  }
+  .turn-hint:not(.left) > span {
+    margin-left: auto;
+  }
+  .turn-hint.left > span {
+    margin-right: auto;
+  }
+  .turn-hint.crowded {
+    visibility: hidden;
   }
 `;

@@ -6,8 +6,8 @@ export const placementStyles = css`
   .sheet ~ :is(.inspector, .spot) {
     display: none;
   }
-  .sheet.inspector:not(.beside) {
-    z-index: 5;
+  .inspector:has(~ .table[open]) {
+    display: none;
   }
   .root.spills {
     position: relative;
@@ -19,7 +19,7 @@ export const placementStyles = css`
   .spills .base::after {
     z-index: 7;
   }
-  .root .beside.beside:is(.sheet, .table) {
+  .root .beside.beside:is(.sheet, .table[open]) {
     inset: auto;
     left: var(--left);
     top: var(--top);
@@ -27,7 +27,7 @@ export const placementStyles = css`
     max-block-size: var(--most);
     scroll-padding-block: 52px 8px;
   }
-  .root .table.beside {
+  .root .table[open].beside {
     block-size: var(--most);
   }
   .root[data-panel$='column'] .sheet {
@@ -36,6 +36,9 @@ export const placementStyles = css`
   @media screen {
     [data-panel='full-column'] .header {
       inset-inline-end: var(--_panel);
+    }
+    .strip-only .stage > slot[name='strip'] {
+      margin-inline-end: var(--_panel, 0);
     }
     /* The diagram keeps its height, so the stage shrinks by as much as it lends to the panel. */
     [data-panel='below'] .base {

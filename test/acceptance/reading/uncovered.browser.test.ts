@@ -1,0 +1,191 @@
+/** No menu, inspector or notice hides the result of a reader's action. The presses are real. */
+import { sendKeys, sendMouse, setViewport } from '@web/test-runner-commands';
+import { assert } from '../../assert.ts';
+import { emulateMedia } from '../../driver.ts';
+import { clear, frames, inside, show, until } from '../support.ts';
+import type { Figure } from '../support.ts';
+
+const screens = [
+  { width: 1232, height: 800 },
+  { width: 752, height: 800 },
+  { width: 390, height: 664 },
+];
+const mainTags = [
+  'raft-cluster',
+  'hash-ring',
+  'load-balancer',
+  'cap-theorem',
+  'replication',
+  'network-partition',
+  'observability',
+  'service-mesh',
+  'message-queue',
+];
+
+const COVERS = '.sheet, .status.answer, .outcome';
+const RESULTS = '.node, .type > :not(i), .base > .line :is(p, dd), .cards .words p, .cards .list, .play, .more-button';
+
+const boxOf = (element: Element): DOMRect => element.getBoundingClientRect();
+
+const shown = (figure: Figure, selector: string): HTMLElement[] =>
+  [...inside(figure).querySelectorAll<HTMLElement>(selector)].filter((each) => boxOf(each).width > 1);
+
+const nameOf = (element: HTMLElement): string => `${element.className} ${element.dataset['id'] ?? element.localName}`;
+
+function overlap(one: DOMRect, other: DOMRect): boolean {
+  const across = Math.min(one.right, other.right) - Math.max(one.left, other.left);
+  const down = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top);
+  return across > 1 && down > 1;
+}
+
+/** Lists what is covered or outside the window. */
+function hiddenIn(figure: Figure): string[] {
+  const covers = shown(figure, COVERS);
+  return [...covers, ...shown(figure, RESULTS)].flatMap((each) => {
+    const box = boxOf(each);
+    if (box.top < -1 || box.bottom > innerHeight + 1) return `${nameOf(each)} is outside the window`;
+
+    const over = covers.filter((cover) => cover !== each && overlap(boxOf(cover), box));
+    return over.map((cover) => `${nameOf(cover)} covers ${nameOf(each)}`);
+  });
+}
+
+async function assertUncovered(figure: Figure, cover: string): Promise<void> {
+  await until(() => shown(figure, cover).length > 0 && !figure.engine.session.clock.underway, cover, 240);
+  // The cover is measured after it renders, and the picture after that.
+  await frames(5);
+  assert.deepEqual(hiddenIn(figure), [], cover);
+}
+
+async function press(figure: Figure, selector: string, label = /(?:)/): Promise<void> {
+  const control = shown(figure, selector).find((each) => label.test(each.textContent));
+  assert.ok(control, `${selector} ${label}`);
+  control.scrollIntoView({ block: 'nearest' });
+
+  const { x, y, width, height } = boxOf(control);
+  await sendMouse({ type: 'click', position: [Math.round(x + width / 2), Math.round(y + height / 2)] });
+}
+
+/** Opens the inspector and then the menu, and checks the diagram with each. */
+async function tryPanels(figure: Figure): Promise<void> {
+  const height = figure.offsetHeight;
+
+  await press(figure, '.node:not(.crowded)');
+  await assertUncovered(figure, '.inspector');
+
+  await press(figure, '.more-button');
+  await assertUncovered(figure, '.sheet.more');
+  const [menu] = shown(figure, '.sheet');
+  assert.ok(menu!.offsetHeight >= Math.min(199, menu!.scrollHeight), 'enough of the menu shows');
+  assert.equal(figure.offsetHeight, height, 'the text after the diagram stays in place');
+}
+
+describe('panels and notices', () => {
+  // Without glides, the picture is in its final place at once.
+  before(() => emulateMedia({ reducedMotion: 'reduce' }));
+  after(() => emulateMedia({ reducedMotion: 'no-preference' }));
+  after(() => setViewport({ width: 800, height: 600 }));
+  afterEach(clear);
+
+  for (const screen of screens)
+    describe(`in a window of ${screen.width} × ${screen.height}`, () => {
+      const open = (slug: string, attributes = ''): Promise<Figure> =>
+        show(`<ds-${slug} paused view="2d" ${attributes}></ds-${slug}>`, screen.width - 32);
+      before(() => setViewport(screen));
+
+      for (const slug of [...mainTags, 'system'])
+        it(`leave the nodes, sentence, readouts and Pause of ${slug} in sight`, async () =>
+          tryPanels(await open(slug)));
+
+      for (const attributes of [
+        'dir="rtl"',
+        'scenario="default"',
+        'style="--ds-compact:1;height:260px"',
+        'style="--ds-unboxed:1;height:440px"',
+      ])
+        it(`cover nothing with ${attributes}`, async () => tryPanels(await open('raft-cluster', attributes)));
+
+      it('cover nothing in a figure with a strip', async () =>
+        tryPanels(await open('system', 'scenario="rate-limited"')));
+
+      it('report a crash without moving the bar or the inspector', async () => {
+        const figure = await open('raft-cluster', 'scenario="default"');
+        const tops = (): number[] => shown(figure, '.play, .inspector').map((each) => Math.round(boxOf(each).top));
+        await press(figure, '.node');
+        await assertUncovered(figure, '.inspector');
+        const before = tops();
+
+        await press(figure, '.inspector button', /Crash/);
+        await assertUncovered(figure, '.status.answer');
+        assert.deepEqual(tops(), before);
+      });
+
+      it('keep the picture in view while a setting is moved', async () => {
+        const figure = await open('hash-ring');
+        const changes: unknown[] = [];
+        figure.addEventListener('ds-change', ({ detail }) => changes.push(detail));
+        await press(figure, '.more-button');
+        await assertUncovered(figure, '.sheet [type=range]');
+
+        await press(figure, '.sheet [type=range]');
+        await until(() => changes.length > 0, 'the change', 240);
+        await assertUncovered(figure, '.sheet.more');
+      });
+
+      it('show the answer to a request once, along with the sentence', async () => {
+        const figure = await open('hash-ring');
+        await press(figure, '.more-button');
+        await assertUncovered(figure, '.sheet.more');
+
+        await press(figure, '.sheet button', /Look up/);
+        await assertUncovered(figure, '.outcome');
+        assert.equal(shown(figure, '.status').length, 0);
+        assert.equal(shown(figure, '.base > .line p, .cards .now').length, 1);
+      });
+
+      it('replace the menu with the inspector of a node, and give the room back once it closes', async () => {
+        const figure = await open('raft-cluster');
+        const places = (): string[] => shown(figure, '.node').map(({ style }) => style.cssText);
+        const before = places();
+        await press(figure, '.more-button');
+        await assertUncovered(figure, '.sheet.more');
+
+        await press(figure, '.node');
+        await assertUncovered(figure, '.inspector:focus');
+        await sendKeys({ press: 'Escape' });
+        await until(() => places().join() === before.join(), 'the picture as it was', 120);
+      });
+    });
+});
+
+describe('the hint for turning the scene', () => {
+  afterEach(clear);
+
+  /** Drags along the edge of the stage, where there are no links, and returns the notice. */
+  async function dragInVain(figure: Figure): Promise<string> {
+    await sendMouse({ type: 'move', position: [20, 100] });
+    await until(() => inside(figure).querySelector('.cutline') !== null, 'a line to draw with', 240);
+    await sendMouse({ type: 'down' });
+    await sendMouse({ type: 'move', position: [20, 160] });
+    await sendMouse({ type: 'up' });
+
+    await until(() => shown(figure, '.status').length > 0, 'the notice', 240);
+    return shown(figure, '.status')[0]!.textContent;
+  }
+
+  it('names Shift only where a plain drag cuts, and follows a drag that cuts nothing', async () => {
+    const figure = await show('<ds-raft-cluster paused view="3d" readonly></ds-raft-cluster>', 720);
+    const hint = () => shown(figure, '.turn-hint:not(.crowded)')[0]?.textContent.trim();
+    await until(() => hint() === 'Drag to rotate', 'the hint', 900);
+
+    figure.removeAttribute('readonly');
+    await until(() => hint() === 'Shift-drag to rotate', 'the hint with Shift', 240);
+    assert.equal(await dragInVain(figure), 'The line does not cross any link. Shift-drag to rotate.');
+  });
+
+  it('is absent in 2D', async () => {
+    const figure = await show('<ds-raft-cluster paused view="2d"></ds-raft-cluster>', 720);
+    assert.equal(shown(figure, '.turn-hint').length, 0);
+    assert.equal(await dragInVain(figure), 'The line does not cross any link.');
+  });
+});
