@@ -247,7 +247,7 @@ function withLines(layout: Layout, lost: readonly Wish[], ground: Ground): Layou
 export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOptions = {}): Layout {
   const { width, height, inset, hasFreeTop } = camera.frame;
   const stage = {
-    left: 2,
+    left: inset.left + 2,
     top: hasFreeTop ? 2 : Math.max(2, inset.top - 4),
     right: width - inset.right - 2,
     bottom: height - inset.bottom - 2,

@@ -131,6 +131,12 @@ export function header(view: ViewModel, hasRoom: boolean, facts: TemplateResult 
   </div>`;
 }
 
+/** How to select a node, or else the other hint. A notice needs the same place. */
+export function hint({ lesson, statusLook, text }: ViewModel, other: TemplateResult | typeof nothing = nothing) {
+  if (lesson.outcome || statusLook) return nothing;
+  return lesson.hasHint ? html`<p class="footnote" part="hint">${text('ui.hint')}</p>` : other;
+}
+
 /**
  * The answer to the reader's request, and the live region, which shows the response to their latest action.
  *

@@ -20,7 +20,7 @@ import { problemList } from './problem-list.ts';
 import { SteadyHeight } from './steady-height.ts';
 import { SteadyText } from './steady-text.ts';
 import { TextLayer } from './text-layer.ts';
-import { description, factLine, header, notices } from './legend-and-facts.ts';
+import { description, factLine, header, hint, notices } from './legend-and-facts.ts';
 
 addDefaults('en', shellWords);
 
@@ -200,7 +200,7 @@ export class Shell implements StageShell {
             aria-describedby="help"
           ></div>
           ${header(view, layout !== 'phone' || view.keepsLegend, factsInHeader ? this.#facts() : nothing)}
-          ${this.#hint()} ${notices(view, compact && this.#isAboveSteps)}
+          ${hint(view, this.#controls?.turnHint())} ${notices(view, compact && this.#isAboveSteps)}
           ${hasCards ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
           ${hasPicture ? nothing : strip}
         </div>
@@ -224,14 +224,6 @@ export class Shell implements StageShell {
 
   get #isAboveSteps(): boolean {
     return Boolean((this.#root() as ShadowRoot).host.closest('ds-steps,[data-ds=steps]'));
-  }
-
-  /** How to select a node or turn the scene. A notice needs the same place. */
-  #hint(): TemplateResult | typeof nothing {
-    const { lesson, statusLook, text } = this.#view;
-    if (lesson.outcome || statusLook) return nothing;
-    if (lesson.hasHint) return html`<p class="footnote" part="hint">${text('ui.hint')}</p>`;
-    return this.#controls?.turnHint() ?? nothing;
   }
 
   #facts(): TemplateResult {

@@ -249,8 +249,8 @@ export class PanelPlacement {
     } else if (isNew && sight.top > top && sight.top < height) sight.scroll(-sight.top);
 
     put(panel, rightToLeft ? end : rest, top, COLUMN, bottom - top);
-    this.columnWidth = COLUMN + EDGE;
-    setLengths(this.#base, { _panel: this.columnWidth });
+    this.columnWidth = COLUMN + 2 * EDGE;
+    setLengths(this.#base, { _panel: COLUMN + EDGE });
     return isFull ? 'full-column' : 'column';
   }
 
