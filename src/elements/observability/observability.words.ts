@@ -32,12 +32,11 @@ function latestTraces({ state: { finished, stores, collector, config }, readerAc
   const decided = finished.filter(
     ({ traceId, atUs, durationUs }) => atUs - durationUs >= sinceUs && !collector.pending.has(traceId),
   );
-  // The store forgets old traces, which must not look as if sampling had dropped them.
-  const kept = decided.filter(
-    ({ traceId, sampled }) =>
-      stores.traces.has(traceId) || (sampled && (collector.decided.get(traceId) ?? 'kept') === 'kept'),
+  // The store forgets old traces, and a crashed collector its verdicts. A trace whose fate is unknown does not count.
+  const verdicts = decided.flatMap(({ traceId, sampled }) =>
+    stores.traces.has(traceId) ? 'kept' : sampled ? (collector.decided.get(traceId) ?? []) : 'out',
   );
-  return { kept: kept.length, all: decided.length };
+  return { kept: verdicts.filter((verdict) => verdict === 'kept').length, all: verdicts.length };
 }
 
 export function keptLately(moment: ObservingMoment): string {
