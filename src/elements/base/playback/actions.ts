@@ -216,7 +216,11 @@ export class Actions<Config extends object, State> {
   /** With reduced motion, shows what an action leads to. It waits for the other actions of the same press. */
   #skipAhead(): void {
     const { nowMs, run, clock } = this.#session;
-    queueMicrotask(() => void clock.seek(nowMs + effectSeconds * run.paceAt(Infinity), undefined, true));
+    queueMicrotask(() => {
+      // A seek reports no events, so it would pass the answer unnoticed.
+      this.#skipToOutcome();
+      void clock.seek(Math.max(run.nowMs, nowMs + effectSeconds * run.paceAt(Infinity)), undefined, true);
+    });
   }
 
   /** With reduced motion, playback would not reach the response to a request, so skip to it. */

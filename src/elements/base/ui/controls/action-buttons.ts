@@ -12,7 +12,7 @@ export type Act = ViewModel['act'];
 type WithVerb = ActionSpec & { readonly verb: Verb };
 
 /** A set of choices, one of which is active. */
-interface Switch {
+export interface Switch {
   /** String id of the switch's label. */
   readonly of: StringId;
   readonly choices: readonly WithVerb[];
