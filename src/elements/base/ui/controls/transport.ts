@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
+import { layoutAt } from '../../../../story/picture/breakpoints.ts';
 import type { ViewModel, Tick } from '../../view-model.ts';
 import { formatNumber } from '../../../../story/text/format.ts';
 import { icon, REPLAY } from '../icons.ts';
@@ -80,10 +81,12 @@ export class Transport {
     const { main, bar } = verbsOf(view);
     const question = view.story.switch;
     const spare = spareClass(view);
+    // On a phone, an introduction's scrubber needs the room, and its menu starts with the same command.
+    const hasReplay = view.story.isOffStory && (view.story.isFigure || layoutAt(view.width) !== 'phone');
     return html`${
         view.compact
           ? nothing
-          : html`${view.story.isOffStory ? this.#replay() : nothing}${this.time(spare)}
+          : html`${hasReplay ? this.#replay() : nothing}${this.time(spare)}
             ${speedSelect(view, `wide-only ${spare}`)}
             ${question ? figureSwitch(question) : nothing}${main ? offerOf(view, main, 'main') : nothing}
             ${bar.map((each) => offerOf(view, each, 'in-bar away'))}`
