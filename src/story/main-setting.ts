@@ -1,9 +1,9 @@
-/** The live settings that a diagram's menu offers to its reader. */
+/** The settings that a diagram's menu offers to its reader. */
 import type { SettingValue } from '../models/kernel/settings.ts';
 import type { StringId } from './languages/words.ts';
 
 interface Offered<Id extends string> {
-  /** The property name of a live setting. */
+  /** Its property name. A setting that is not live replays the story. */
   readonly name: string;
   readonly label: Id;
   /** The value in force, if an action can change it without changing the setting. */

@@ -204,7 +204,7 @@ export class FakeViewModel implements ViewModel {
       input: { argument: 'command', example: 'fake.write.example' as StringId },
     },
   ];
-  menu: ViewModel['menu'] = { settings: [], zones: [], isCut: false, allows: () => true };
+  menu: ViewModel['menu'] = { settings: [], zones: [], isCut: false, allows: () => true, replayWith: () => undefined };
   chosen = '';
   isChosen({ verb }: ActionSpec): boolean {
     return verb?.label === this.chosen;

@@ -13,12 +13,17 @@ export function menuView<Config extends object, State>(session: Session<Config, 
     get settings() {
       if (session.actions.readonly) return [];
 
-      return read((moment) => session.descriptions.panels.mainSettings?.(moment) ?? [], []).map((setting) => ({
+      const all = read((moment) => session.descriptions.panels.mainSettings?.(moment) ?? [], []).map((setting) => ({
         ...setting,
         spec: session.settings.specs.get(setting.name)!,
         value: setting.value ?? session.inForce(setting.name),
       }));
+      // A page's own story or text is about one particular system.
+      const mayRebuild = session.settings.mode === 'standalone';
+      return all.filter(({ spec }) => spec.change === 'live' || mayRebuild);
     },
+
+    replayWith: (name, value) => session.actions.replayWith(name, value),
 
     get zones() {
       return read(({ state }) => session.concept.zones?.(state) ?? [], []);

@@ -98,6 +98,8 @@ export interface InForce {
 export interface MenuView {
   /** Empty in a `readonly` diagram, and until the panels have loaded. */
   readonly settings: readonly (MainSetting & InForce)[];
+  /** Changes a setting that is not live, and plays the story again. */
+  replayWith(name: string, value: SettingValue): void;
   /** Groups of nodes that can be acted on as one. */
   readonly zones: readonly string[];
   /** Whether any link of the network is cut. */

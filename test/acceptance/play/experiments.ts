@@ -54,9 +54,12 @@ function inspectorOffers(session: Played): Action[] {
 }
 
 /** Every other choice of each main setting, and the far end of each slider. */
-function settingOffers({ descriptions, moment, run }: Played): Action[] {
+function settingOffers({ descriptions, moment, run, settings }: Played): Action[] {
   return (descriptions.panels.mainSettings?.(moment) ?? []).flatMap((setting) => {
     const { name } = setting;
+    // The others replay the story instead of ending it.
+    if (settings.specs.get(name)!.change !== 'live') return [];
+
     const now = setting.value ?? run.settings[name];
     const values =
       'choices' in setting

@@ -86,6 +86,23 @@ describe('a built-in story', () => {
     assert.equal(session.outcome.text, '');
   });
 
+  it("plays again with a setting that is not live, and keeps the reader's other settings", async () => {
+    const session = await opened('replication');
+    press(session, { action: 'set', args: { name: 'mode', value: 'leaderless' } });
+    session.actions.replayWith('replicas', 4);
+    await session.playhead.seeking.arrived();
+
+    assert.ok(session.clock.playing && session.narration.caption);
+    const html = await markupOf(
+      { host: elementIn('<ds-replication></ds-replication>') } as never,
+      session,
+      false,
+      false,
+    );
+    assert.match(html, /mode="leaderless"/);
+    assert.match(html, /replicas="4"/);
+  });
+
   it('replays a saved run whole, although it has a repair after the action of a reader', async () => {
     const session = await opened('raft-cluster');
     const { recipe } = session.run;

@@ -180,12 +180,12 @@ describe('the hint for turning the scene', () => {
 
     figure.removeAttribute('readonly');
     await until(() => hint() === 'Shift-drag to rotate', 'the hint with Shift', 240);
-    assert.equal(await dragInVain(figure), 'The line does not cross any link. Shift-drag to rotate.');
+    assert.equal(await dragInVain(figure), 'The line does not cross a link that can be cut. Shift-drag to rotate.');
   });
 
   it('is absent in 2D', async () => {
     const figure = await show('<ds-raft-cluster paused view="2d"></ds-raft-cluster>', 720);
     assert.equal(shown(figure, '.turn-hint').length, 0);
-    assert.equal(await dragInVain(figure), 'The line does not cross any link.');
+    assert.equal(await dragInVain(figure), 'The line does not cross a link that can be cut.');
   });
 });

@@ -47,7 +47,8 @@ describe('a new optional setting', () => {
         run.seek(read.timeMs);
         assert.equal(run.timeline.hash(), read.hash);
 
-        const set = (value: string) => assert.ok(run.act({ action: 'set', args: { name: 'added', value } }, 'user').ok);
+        const set = (value: string) =>
+          assert.ok(run.act({ action: 'set', args: { name: 'added', value } }, 'script').ok);
         set('5ms');
         assert.equal(addedUs(run), 5000);
         set('100ms');

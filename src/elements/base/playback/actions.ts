@@ -170,6 +170,21 @@ export class Actions<Config extends object, State> {
     return this.#apply({ action: 'set', args: { name, value: value === Infinity ? 'never' : value } }, by, isForReader);
   }
 
+  /** Plays the story again with a setting that a running system cannot change. The reader's other settings stay. */
+  replayWith(name: string, value: SettingValue): void {
+    const session = this.#session;
+    const { run, reader, markup, clock } = session;
+    for (const { action, args } of run.readerActions)
+      if (action === 'set') reader.settings.set(String(args?.['name']), args?.['value']);
+
+    markup.writeForReader(name, value);
+    // A saved run would outlast a value that the markup has too.
+    session.restart();
+    clock.replay('outcome');
+    this.#context.announcer.add(this.#context.language.text('ui.replayed'));
+    fire(this.#context.host, 'ds-change', { name, value });
+  }
+
   #apply(action: Action, by: ActedBy, isForReader: boolean): ActionResult {
     const { language, announcer } = this.#context;
     // Leave the branch that the reading steps describe unchanged.

@@ -33,6 +33,8 @@ export interface MarkupState<Config extends object = object, State = unknown> {
   readonly shown: Outline<Config, State>;
   /** Set while a saved run replaces the markup's. `authors` is the one that the page has opened, if any. */
   readonly saved: { readonly authors: Recipe | undefined; readonly isOtherStory: boolean } | undefined;
+  /** Changes a setting for the reader. */
+  writeForReader(name: string, value: unknown): void;
 }
 
 export interface SessionState<Config extends object, State> extends Markup, ViewControls {

@@ -192,11 +192,10 @@ export class CutLine {
     const from = this.#from;
     const drawn = this.#drawing;
     const to = spotOf(event);
-    if (!from || !drawn) {
-      this.#from = null;
-      return;
-    }
+    if (!from) return;
+    // A tap cancels, because a phone has no Escape key.
     this.#end();
+    if (!drawn) return;
     swallowClick(this.#root());
     if (Math.hypot(to.x - from.x, to.y - from.y) < SHORTEST) return;
 

@@ -11,6 +11,7 @@ import { ICONS } from './icons.ts';
 import { sheetHead } from './keys.ts';
 import { isItemKind } from './item-navigator.ts';
 import type { ItemKind } from './item-navigator.ts';
+import { steadyOrder } from './steady-order.ts';
 import { textAction } from './text-action.ts';
 import { listedActions } from '../../../../story/action-spec.ts';
 import type { StringId } from '../../../../story/languages/words.ts';
@@ -31,6 +32,7 @@ export class Inspector {
   #focusedFor: string | null = null;
   #takesFocus = false;
   /** Why the last action on the selection was rejected. */
+  #offered: { readonly id: string; readonly names: readonly string[] } | undefined;
   #refused: { readonly id: string; readonly why: string } | null = null;
 
   constructor(view: ViewModel, root: () => ParentNode, requests: InspectorRequests) {
@@ -98,7 +100,8 @@ export class Inspector {
   #actions({ actions: names, target }: Inspection, id: string): TemplateResult | typeof nothing {
     const view = this.#view;
     const on = target === null ? undefined : id;
-    const specs = names
+    this.#offered = { id, names: steadyOrder(this.#offered?.id === id ? this.#offered.names : [], names) };
+    const specs = this.#offered.names
       .map((name) => listedActions(view.actions).find((spec) => spec.action === name))
       .filter((spec) => spec !== undefined);
     if (view.readonlyMode || specs.length === 0) return nothing;

@@ -86,8 +86,10 @@ export class MenuSettings {
     clearTimeout(this.#timer);
     this.#dragged = undefined;
 
-    if (view.menu.settings.some((each) => each.name === name && each.value !== value))
+    const changed = view.menu.settings.find((each) => each.name === name && each.value !== value);
+    if (changed?.spec.change === 'live')
       view.act('set', undefined, { name, value: value === Infinity ? 'never' : value });
+    else if (changed) view.menu.replayWith(name, value);
     view.requestUpdate();
   }
 }

@@ -209,7 +209,7 @@ describe('the diagram UI beyond the transport bar', () => {
     stroke(figure, [200, 5], [200, 350], 'mouse', 'pointercancel');
     assert.deepEqual(view.asked, []);
     stroke(figure, [500, 5], [500, 350]);
-    assert.deepEqual(view.asked, ['say The line does not cross any link.']);
+    assert.deepEqual(view.asked, ['say The line does not cross a link that can be cut.']);
   });
 
   it('draws a cut by touch only after the button is pressed, since swiping scrolls', async () => {
