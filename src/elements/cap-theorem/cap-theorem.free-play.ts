@@ -1,10 +1,12 @@
 /** The requests that show what a reader's action has done to the store. */
 import { firstClients, nodeFor } from '../../models/cap-theorem/clients.ts';
-import { keyShown } from '../../models/cap-theorem/service.ts';
+import { isRunning, keyShown } from '../../models/cap-theorem/service.ts';
 import type { CapState } from '../../models/cap-theorem/state.ts';
 import type { Action, ActionArguments } from '../../models/kernel/model.ts';
 import { hasWritten, isRequest, rateChange, rateFor } from '../../story/reader-actions.ts';
 import type { CapMoment } from './cap-theorem.types.ts';
+import { isCut } from '../../models/kernel/network-state.ts';
+import { isRepair } from '../../story/own-write.ts';
 
 /** The pace is the same across the latency slider, so that a slower network looks slower. */
 export function freePace({ latency, jitter }: CapMoment['settings']): number {
@@ -32,16 +34,27 @@ function readOnce(state: CapState): Action[] {
 function needsWrite(moment: CapMoment): boolean {
   const { state, readerActions } = moment;
   const last = readerActions!.at(-1)!;
-  const isRepair = ['heal', 'recover', 'thaw'].includes(last.action);
   const isWriting = [...state.outstanding.values()].some(({ call }) => call.op === 'write');
   // A write that is in flight at a cut may already have reached both sides.
   return (
     keyShown(state) === 'x' &&
     !hasWritten(moment) &&
     !isRequest(last) &&
-    !isRepair &&
+    !isRepair(last) &&
     (!isWriting || last.action === 'cut')
   );
+}
+
+/**
+ * The first node at full speed that the second side's client reaches. The higher id wins a tie, so a write on this node
+ * gives way to one that the reader sends while it is in flight.
+ */
+function yieldingWriter(state: CapState): string | undefined {
+  const { replicas, network } = state;
+  const client = firstClients(state)[1]!;
+  return [...replicas.values()].find(
+    (each) => isRunning(each) && !network.slow.has(each.id) && !isCut(network, client.id, each.id),
+  )?.id;
 }
 
 /** One side writes once, and both sides keep reading. */
@@ -53,7 +66,7 @@ export function freePlay(moment: CapMoment): readonly Action[] {
   const [near, far] = firstClients(state).map((client) => nodeFor(state, client));
   const args = { key: keyShown(state), repeat: true };
   // A rule for conflicts needs two concurrent writes to show itself.
-  const writers = readerActions.at(-1)!.args?.['name'] === 'resolve' ? [near!, far!] : [far!];
+  const writers = readerActions.at(-1)!.args?.['name'] === 'resolve' ? [near!, far!] : [yieldingWriter(state) ?? far!];
   const isReading = state.repeatedKey !== undefined && (state.outstanding.size > 0 || isRequest(readerActions.at(-1)!));
 
   return [

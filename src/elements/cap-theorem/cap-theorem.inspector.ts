@@ -1,7 +1,7 @@
 /** Inspector details for a replica, client, corner, message or link. */
 import { findEnvelope, hasCuts, isCut } from '../../models/kernel/network-state.ts';
 import { copiesOf, progressOf, readoutsOf } from '../../models/cap-theorem/readouts.ts';
-import { reachOf } from '../../models/cap-theorem/service.ts';
+import { isRunning, reachOf } from '../../models/cap-theorem/service.ts';
 import type { Replica } from '../../models/cap-theorem/state.ts';
 import type { Inspection } from '../../story/concept.ts';
 import type { Field } from '../../story/text/format.ts';
@@ -12,6 +12,7 @@ import { kindOf } from './message-sentence.ts';
 import type { CapTheoremAction } from '../../models/cap-theorem/actions.ts';
 import type { CapMoment, Key } from './cap-theorem.types.ts';
 import { requestWords, witnessWords } from './request-words.ts';
+import { stoppedEnds } from '../../story/text/stopped-ends.ts';
 
 export function inspect(moment: CapMoment, kind: string, id: string): Inspection<CapTheoremAction> | null {
   const { state } = moment;
@@ -34,9 +35,10 @@ function inspectCopy(moment: CapMoment, replica: Replica): Inspection<CapTheorem
   const { state, text, name } = moment;
   const field = labelled(moment);
   const { id, up, frozen } = replica;
+  const runs = isRunning(replica);
   const owed = [...replica.hints].filter(([, versions]) => versions.size > 0);
   return {
-    title: `${name(id)} · ${up && !frozen ? text('cap-theorem.legend.copy') : text(up ? 'role.frozen' : 'role.crashed')}`,
+    title: `${name(id)} · ${runs ? text('cap-theorem.legend.copy') : text(up ? 'role.frozen' : 'role.crashed')}`,
     fields: [
       ...copiesOf(state)
         .filter((copy) => copy.node === id)
@@ -44,12 +46,15 @@ function inspectCopy(moment: CapMoment, replica: Replica): Inspection<CapTheorem
           label: text('cap-theorem.column.key', { key: keyName(name, copy.key) }),
           value: `${copyWords(moment, copy.key, copy)}${copy.old ? ` (${text('cap-theorem.old')})` : ''}${copy.versions.map(({ clock }) => ` [${clock}]`).join('')}`,
         })),
-      field('reaches', text('cap-theorem.value.reaches', { reach: reachOf(state, id), copies: state.replicas.size })),
+      field(
+        'reaches',
+        runs ? text('cap-theorem.value.reaches', { reach: reachOf(state, id), copies: state.replicas.size }) : '–',
+      ),
       ...owed.map(([peer, versions]) =>
         field('hints', text('cap-theorem.value.hints', { name: name(peer), count: versions.size })),
       ),
       ...progressOf(state)
-        .filter(({ node }) => node === id)
+        .filter(({ node }) => runs && node === id)
         .map((task) =>
           field(
             'works',
@@ -60,7 +65,9 @@ function inspectCopy(moment: CapMoment, replica: Replica): Inspection<CapTheorem
             }),
           ),
         ),
-      ...(replica.suspects.size === 0 ? [] : [field('suspects', [...replica.suspects].map(name).join(text.comma))]),
+      ...(!up || replica.suspects.size === 0
+        ? []
+        : [field('suspects', [...replica.suspects].map(name).join(text.comma))]),
       ...(replica.clockOffsetUs === 0
         ? []
         : [field('clock', text('cap-theorem.ms', { ms: replica.clockOffsetUs / 1000 }))]),
@@ -93,7 +100,7 @@ function inspectClient(moment: CapMoment, id: string): Inspection<CapTheoremActi
         ),
       ),
     ],
-    actions: [],
+    actions: ['read', 'write'],
   };
 }
 
@@ -108,7 +115,7 @@ function inspectCorner(moment: CapMoment, id: string): Inspection<CapTheoremActi
         actions: [],
         fields: [
           field(
-            'verdict',
+            'so-far',
             text(`cap-theorem.${consistent === null ? 'undecided' : consistent ? 'holds.c' : 'given-up.c'}`),
           ),
           field('means', text('cap-theorem.means.c')),
@@ -120,7 +127,7 @@ function inspectCorner(moment: CapMoment, id: string): Inspection<CapTheoremActi
         title: text('cap-theorem.corner.a'),
         actions: [],
         fields: [
-          field('verdict', text(answered === asked ? 'cap-theorem.holds.a' : 'cap-theorem.given-up.a')),
+          field('so-far', text(answered === asked ? 'cap-theorem.holds.a' : 'cap-theorem.given-up.a')),
           field('means', text('cap-theorem.means.a')),
           field('answered', `${answered}/${asked}`),
           ...unanswered.map((each) => field('unanswered', `${requestWords(moment, each)}: ${text(reasonKey(each))}`)),
@@ -175,7 +182,10 @@ function inspectLink(moment: CapMoment, id: string): Inspection<CapTheoremAction
   const open = Number(!isCut(state.network, from, to)) + Number(!isCut(state.network, to, from));
   return {
     title: text('cap-theorem.link', { from: name(from), to: name(to) }),
-    fields: [labelled(moment)('ways', text(`cap-theorem.ways.${open as 0 | 1 | 2}`))],
+    fields: [
+      labelled(moment)('ways', text(`cap-theorem.ways.${open as 0 | 1 | 2}`)),
+      ...stoppedEnds(moment, state.replicas, [from, to]),
+    ],
     actions: open === 2 ? ['cut'] : ['heal'],
     // A partition can only heal as a whole.
     ...(open < 2 && state.network.groups && { target: null }),

@@ -1,6 +1,6 @@
 /** The store's cards and table, and a loader for the inspector. Lazy-loaded after the first render. */
 import { copiesOf, readoutsOf } from '../../models/cap-theorem/readouts.ts';
-import { reachOf } from '../../models/cap-theorem/service.ts';
+import { isRunning, reachOf } from '../../models/cap-theorem/service.ts';
 import type { Card, Table } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { requestWords, witnessWords } from './request-words.ts';
@@ -90,8 +90,8 @@ export function table(moment: CapMoment): Table {
       const since = state.stats.sinceCut.get(id);
       return [
         name(id),
-        text(up && !replica.frozen ? 'cap-theorem.up' : up ? 'role.frozen' : 'role.crashed'),
-        up ? text('{count}', { count: reachOf(state, id) }) : '–',
+        text(isRunning(replica) ? 'cap-theorem.up' : up ? 'role.frozen' : 'role.crashed'),
+        isRunning(replica) ? text('{count}', { count: reachOf(state, id) }) : '–',
         ...known.map((key) => {
           const copy = copies.find((each) => each.node === id && each.key === key);
           return `${copyWords(moment, key, copy)}${copy?.old === true ? ` (${text('cap-theorem.old')})` : ''}`;

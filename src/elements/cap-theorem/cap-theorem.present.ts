@@ -11,6 +11,8 @@ import { valueName } from '../../story/text/node-names.ts';
 import type { CapMoment } from './cap-theorem.types.ts';
 import { copyWords } from './drawing/replicas.ts';
 import { valueOf } from './drawing/stock.ts';
+import { hasSeen } from '../../models/cap-theorem/version.ts';
+import { isRepair, ownConfirmation } from '../../story/own-write.ts';
 
 /** A failure describes the present until this many more requests have been sent. */
 const RECENT = 6;
@@ -51,11 +53,32 @@ function isTie({ journal }: CapState, { key }: CopyView, by: 'lww' | 'order'): b
   return one === other;
 }
 
+/** Says that the node which confirmed the reader's write holds another value now. */
+function replacedSentence(moment: CapMoment, usual: Sentence): Sentence | null {
+  const { state, text, name, last } = moment;
+  const own = ownConfirmation(moment, (write) => {
+    const sent = last?.('cap.request', ({ timeUs, data }) => timeUs === write.timeUs && data['op'] === 'write');
+    return sent && last?.('cap.response', ({ data }) => data['request'] === sent.data['request']);
+  });
+  if (!own) return null;
+
+  const { key, value, request } = own.data;
+  const written = state.journal.versions.get(String(key))?.find(({ writes }) => writes.includes(Number(request)));
+  const held = state.replicas.get(own.node!)!.copies.get(String(key)) ?? [];
+  // Under CA, a node that forwarded the write may not have received it yet.
+  const hasArrived = held.some((version) => !written || hasSeen(version, written));
+  if (!hasArrived || held.some((version) => version.value === value)) return null;
+
+  const values = { value: valueName(name, value), kept: valueName(name, valueOf(held)) };
+  return { strong: text('cap-theorem.own-replaced', values), rest: usual.strong };
+}
+
 /** After a reader's repair, says which value the replicas have settled on, and why. */
 export function settledSentence(moment: CapMoment, usual: Sentence): Sentence {
   const { state, text, name, last, readerActions } = moment;
   const copy = readerActions && state.replicas.size > 1 && agreedCopy(state);
-  if (!copy) return usual;
+  const replaced = replacedSentence(moment, usual);
+  if (!copy) return replaced ?? usual;
 
   const entry = copyWords(moment, copy.key, copy);
   const resolved = last?.('cap.resolved', ({ data }) => data['key'] === copy.key);
@@ -65,10 +88,10 @@ export function settledSentence(moment: CapMoment, usual: Sentence): Sentence {
       strong: text('cap-theorem.won', { entry, lost: valueName(name, lost) }),
       rest: text(`cap-theorem.lost-rest.${isTie(state, copy, by) ? 'tie' : by}`),
     };
+  if (replaced) return replaced;
 
-  const isRepaired = ['heal', 'recover', 'thaw'].includes(readerActions.at(-1)!.action);
   const hasSeveral = copy.versions.flatMap(({ writes }) => writes).length > 1;
-  if (!isRepaired && !hasSeveral) return usual;
+  if (!isRepair(readerActions.at(-1)!) && !hasSeveral) return usual;
   return {
     strong: text('cap-theorem.agree', { entry }),
     rest: hasSeveral ? text('cap-theorem.all-kept') : usual.strong,

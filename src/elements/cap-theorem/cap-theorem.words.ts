@@ -232,8 +232,12 @@ export function sentence(moment: CapMoment): Sentence {
   // Without a quorum, the usual sentence explains the failures.
   const failure =
     readerActions && (state.corner !== 'cp' || shortOfQuorum(state).length === 0) && recentFailure(moment);
-  if (!failure) return settledSentence(moment, cornerSentence(moment));
-  return { strong: text('cap-theorem.failed', { name: name(failure.node!) }), rest: text('cap-theorem.too-slow') };
+  if (failure)
+    return { strong: text('cap-theorem.failed', { name: name(failure.node!) }), rest: text('cap-theorem.too-slow') };
+
+  const usual = settledSentence(moment, cornerSentence(moment));
+  if (readerActions?.at(-1)?.args?.['name'] !== 'latency') return usual;
+  return { ...usual, rest: text('cap-theorem.latency-rest', { ms: Number(moment.settings.latency) }) };
 }
 
 function cornerSentence(moment: CapMoment): Sentence {

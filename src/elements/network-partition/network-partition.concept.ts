@@ -150,7 +150,8 @@ const events: EventTable<Own> = {
   'partition.fence': {
     milestone: true,
     tick: 'fail',
-    say: say(({ data }) => (data['ok'] === true ? 'fence' : 'fence-late')),
+    // The model credits a manual fence to the device, which most pictures do not have.
+    say: say(({ data }) => (data['ok'] !== true ? 'fence-late' : data['by'] === 'f1' ? 'fence-manual' : 'fence')),
   },
   'partition.token': { say: say(({ data }) => (data['accepted'] === true ? 'token' : 'token-refused')) },
   'partition.conflict': { milestone: true, tick: 'warn', say: say('conflict') },

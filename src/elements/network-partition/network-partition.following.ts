@@ -55,8 +55,8 @@ function nodeAnswer(
 ): Answer[] {
   const { state, text, name } = moment;
   if (!up)
-    // Among many nodes on a phone, its caption has to say it.
-    return fencedBy === null || (moment.tall && state.nodes.size > 5)
+    // Among many nodes on a phone, its caption has to say it. So it does after a manual fence, which no node asked for.
+    return fencedBy === null || fencedBy === 'f1' || (moment.tall && state.nodes.size > 5)
       ? []
       : [{ node, text: text('network-partition.follow.fenced', { name: name(fencedBy) }), outcome: 'fail' }];
   const loss = lossAt(moment, node);
@@ -101,6 +101,9 @@ export const following: Following<PartitionMoment, Message, Layout> = {
     const isCrowded = layout.isFacing ? moment.tall : moment.state.nodes.size === 3;
     // Only a single answer becomes the callout, so a value in the bin goes first, and then a refusal without room.
     const first = ofNodes.find(({ at }) => at) ?? ofClients.find(({ outcome }) => isCrowded && outcome === 'fail');
-    return first ? [first] : [...onCliff(ofClients, layout), ...ofNodes];
+    if (first) return [first];
+
+    // Answers that come and go must stay beside their clients.
+    return [...(moment.readerActions ? ofClients : onCliff(ofClients, layout)), ...ofNodes];
   },
 };

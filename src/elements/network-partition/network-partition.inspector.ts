@@ -11,6 +11,7 @@ import { sideName } from './drawing/ground.ts';
 import { roleIdOf, roleOf } from './drawing/nodes.ts';
 import type { NetworkPartitionAction } from '../../models/network-partition/actions.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
+import { stoppedEnds } from '../../story/text/stopped-ends.ts';
 
 export function inspect(moment: PartitionMoment, kind: string, id: string): Inspection<NetworkPartitionAction> | null {
   const { state } = moment;
@@ -47,10 +48,18 @@ function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection<N
             field('epoch', view.epoch),
             field('accepts', text(view.accepts ? 'network-partition.yes' : 'network-partition.no')),
           ]),
-      field('primary', view.primary === null ? '–' : name(view.primary)),
-      field('suspects', view.suspects.map(name).join(text.comma) || '–'),
-      ...(view.fencedBy === null ? [] : [field('fenced-by', name(view.fencedBy))]),
-      ...(view.leaseLeft === null ? [] : [field('lease', inMs(moment, view.leaseLeft))]),
+      ...(node.up
+        ? [
+            field('primary', view.primary === null ? '–' : name(view.primary)),
+            field('suspects', view.suspects.map(name).join(text.comma) || '–'),
+          ]
+        : []),
+      ...(view.fencedBy === null || view.fencedBy === 'f1' ? [] : [field('fenced-by', name(view.fencedBy))]),
+      ...(view.leaseLeft === null
+        ? []
+        : [
+            field('lease', view.leaseLeft > 0 ? inMs(moment, view.leaseLeft) : text('network-partition.lease-expired')),
+          ]),
       ...(Math.round(view.clockError) === 0 ? [] : [field('clock', inMs(moment, view.clockError))]),
       ...view.tiles.map(({ key, value, clockText, timestamp }): Field => ({
         label: keyName(name, key),
@@ -90,7 +99,7 @@ function inspectClient(moment: PartitionMoment, id: string): Inspection<NetworkP
       field('unanswered', unanswered),
       field('without', inMs(moment, withoutServiceUs / 1000)),
     ],
-    actions: [],
+    actions: ['write', [...state.links].some((way) => way.split('>').includes(id)) ? 'heal' : 'cut'],
   };
 }
 
@@ -107,7 +116,7 @@ function inspectService(moment: PartitionMoment, id: string): Inspection<Network
   if (lock === null) return null;
   if (id === 'l1')
     return service('lock', lock.lockUp, [
-      field('holder', lock.holder === null ? '–' : name(lock.holder)),
+      field('holder', lock.holder === null || lock.leaseLeft === 0 ? '–' : name(lock.holder)),
       field('epoch', lock.token),
       field('lease', inMs(moment, lock.leaseLeft)),
     ]);
@@ -190,7 +199,7 @@ function inspectLink(moment: PartitionMoment, id: string): Inspection<NetworkPar
       : text('network-partition.ways.one', there ? ends : { from: ends.to, to: ends.from });
   return {
     title: text('network-partition.link', ends),
-    fields: [labelled(moment)('ways', ways)],
+    fields: [labelled(moment)('ways', ways), ...stoppedEnds(moment, state.nodes, [from, to])],
     actions: there && back ? ['cut'] : ['heal'],
     // A partition can only heal as a whole.
     ...(!(there && back) && state.wall && { target: null }),

@@ -22,6 +22,8 @@ export function facts(moment: PartitionMoment): readonly Fact[] {
   const { state, text, readerActions } = moment;
   const { conflicts, lostUpdates, tokensRefused } = state.stats;
   const primaries = primariesOf(state).length;
+  // A reader's faults also lose requests on their way, and those do not count.
+  const lost = readerActions ? 'lost-confirmed' : 'lost';
   return [
     {
       label: text('network-partition.primaries'),
@@ -38,7 +40,7 @@ export function facts(moment: PartitionMoment): readonly Fact[] {
         },
     {
       label: text(
-        `network-partition.${lostUpdates > 0 && isEarlier(moment, latestLoss(moment)) ? 'lost-earlier' : 'lost'}`,
+        `network-partition.${lostUpdates > 0 && isEarlier(moment, latestLoss(moment)) ? 'lost-earlier' : lost}`,
       ),
       value: text('{lostUpdates}', { lostUpdates }),
       role: lostUpdates > 0 ? 'fail' : 'text',

@@ -1,7 +1,7 @@
 /** Converts logs to cells for the picture and the table. */
 import { isSevered } from '../../models/kernel/network-state.ts';
 import { commonPoint } from '../../models/replication/history.ts';
-import { bestCopy, LAG_US, lagOf } from '../../models/replication/lag.ts';
+import { bestCopy, LAG_US } from '../../models/replication/lag.ts';
 import type { Lag } from '../../models/replication/lag.ts';
 import { endOf } from '../../models/replication/log.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
@@ -78,8 +78,6 @@ export function statusOf(
 
 /** Whether the lag has reached the model's reporting threshold. */
 export const isOver = ({ entries, ms }: Lag): boolean => entries > 0 && ms * 1000 >= LAG_US;
-
-export const lagNow = (state: ReplicationState, server: Server, nowUs: number): Lag => lagOf(state, server, nowUs);
 
 /** The confirmed positions that are at risk. Null if there are none. */
 export function atRiskRange(state: ReplicationState): { readonly from: number; readonly to: number } | null {

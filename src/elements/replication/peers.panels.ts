@@ -3,13 +3,14 @@ import { findEnvelope, isSevered } from '../../models/kernel/network-state.ts';
 import { clockText } from '../../models/kernel/vector-clock.ts';
 import { hintsOf, reachOfPeer } from '../../models/replication/peers/readouts.ts';
 import type { Peer } from '../../models/replication/peers/state.ts';
-import { copyOf } from '../../models/replication/peers/state.ts';
+import { copyOf, runs } from '../../models/replication/peers/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { copyWords, messageOf, roleOfPeer, shownKeys } from './drawing/peers.ts';
 import { facts } from './peers.words.ts';
 import type { ReplicationAction } from '../../models/replication/actions.ts';
 import type { PeersMoment } from './replication.types.ts';
+import { stoppedEnds } from '../../story/text/stopped-ends.ts';
 
 export { captions } from './peers.captions.ts';
 
@@ -50,7 +51,7 @@ export function table(moment: PeersMoment): Table {
     rows: [...state.peers.values()].map((peer) => [
       name(peer.id),
       standing(moment, peer),
-      peer.up ? text('{count}', { count: reachOfPeer(state, peer) }) : '–',
+      runs(peer) ? text('{count}', { count: reachOfPeer(state, peer) }) : '–',
       ...shownKeys(state).map((key) => copyIn(moment, peer, key)),
       text('{count}', { count: hintsOf(peer) }),
     ]),
@@ -73,7 +74,7 @@ export function inspect(moment: PeersMoment, kind: string, id: string): Inspecti
   if (!state.peers.has(from) || !state.peers.has(to)) return null;
   return {
     title: `${name(from)} – ${name(to)}`,
-    fields: [],
+    fields: stoppedEnds(moment, state.peers, [from, to]),
     actions: isSevered(state, from, to) ? ['heal'] : ['cut', 'slow'],
     // A partition can only heal as a whole.
     ...(isSevered(state, from, to) && state.network.groups && { target: null }),
@@ -86,7 +87,7 @@ function inspectPeer(moment: PeersMoment, peer: Peer): Inspection<ReplicationAct
   return {
     title: `${name(peer.id)} · ${standing(moment, peer)}`,
     fields: [
-      { label: text('replication.column.reaches'), value: peer.up ? String(reachOfPeer(state, peer)) : '–' },
+      { label: text('replication.column.reaches'), value: runs(peer) ? String(reachOfPeer(state, peer)) : '–' },
       { label: text('replication.column.hints'), value: String(hintsOf(peer)) },
       ...versions.map(({ key, version }) => ({
         label: text('replication.column.clock', { copy: copyWords(moment, key, [version]) }),

@@ -13,12 +13,13 @@ import { allOf } from '../../story/text/lists.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import type { PeersMoment } from './replication.types.ts';
 import { valueOf } from '../../models/replication/peers/versions.ts';
-import { dataBreaches, isLatencyEarlier, troubleFact } from './replication.words.ts';
+import { dataBreaches, isLatencyEarlier, newLatency, troubleFact } from './replication.words.ts';
 import { valueWords } from './values.ts';
 import { isEarlier, latestChange } from '../../story/reader-actions.ts';
 import { eventsOf } from '../../story/past-events.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
+import { ownConfirmation } from '../../story/own-write.ts';
 
 /** How long a lost write is reported, in simulated µs. */
 const LOSS_SHOWN_US = 1_000_000;
@@ -126,8 +127,42 @@ function steadySentence({ state, text, name, readerActions, mode: telling }: Pee
   return { strong, rest: text(`replication.peers.${rule}`, values) };
 }
 
-/** Describes the current state and its cause. */
+/** Says that the server which confirmed the reader's write holds another value now. */
+function replacedWords(moment: PeersMoment): string | undefined {
+  const { state, text, last } = moment;
+  const own = ownConfirmation(moment, (write) => {
+    const taken = last?.('replication.taken', ({ timeUs }) => timeUs === write.timeUs);
+    return last?.(
+      'replication.agreed',
+      ({ timeUs, data }) =>
+        timeUs >= write.timeUs && ['key', 'value'].every((field) => data[field] === taken?.data[field]),
+    );
+  });
+  const peer = state.peers.get(own?.node ?? '');
+  if (!own || !peer) return undefined;
+
+  const value = valueWords(moment, own.data['value']);
+  const held = copyOf(peer, String(own.data['key'])).map((version) => valueWords(moment, valueOf(version)));
+  if (held.length === 0 || held.includes(value)) return undefined;
+  return text('replication.own-replaced', { value, kept: allOf(held, text) });
+}
+
+/** Describes the current state and its cause, and what has become of the reader's latest action. */
 export function sentence(moment: PeersMoment): Sentence {
+  const { state, text, readerActions } = moment;
+  const { servers, writeQuorum } = state.config;
+  const usual = systemSentence(moment);
+  const replaced = replacedWords(moment);
+  if (replaced) return lostSentence(moment) ?? { strong: replaced, rest: usual.strong };
+  if (readerActions && servers === 1 && [...state.peers.values()].every(runs))
+    return { strong: text('replication.peers.alone'), rest: text('replication.add-replicas') };
+
+  const ms = newLatency(moment);
+  if (ms === undefined) return usual;
+  return { ...usual, rest: text(`replication.latency-${writeQuorum > 1 ? 'waits' : 'lags'}`, { ms }) };
+}
+
+function systemSentence(moment: PeersMoment): Sentence {
   const { state, text } = moment;
   const { mode, readQuorum: read, writeQuorum: write, servers } = state.config;
   const running = [...state.peers.values()].filter(runs);

@@ -1,11 +1,11 @@
 /** The condition under which each scenario caption is true, by key. The reader may have changed the planned run. */
 import { isCut, isSevered } from '../../models/kernel/network-state.ts';
-import { atRisk } from '../../models/replication/lag.ts';
+import { atRisk, lagOf } from '../../models/replication/lag.ts';
 import { endOf } from '../../models/replication/log.ts';
 import { degradesAtUs, ruleFor } from '../../models/replication/mode.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
 import { confirmedAfter, sharedUpTo, standbysOf } from '../../models/replication/state.ts';
-import { divergent, isDeposed, lagNow, statusOf } from './lanes.ts';
+import { divergent, isDeposed, statusOf } from './lanes.ts';
 import { primaryOf } from './replication.words.ts';
 import type { Key, ReplicationMoment } from './replication.types.ts';
 import { latest } from '../../story/picture/answers.ts';
@@ -18,7 +18,7 @@ const leads = (state: ReplicationState): boolean => statusOf(state, primaryOf(st
 const isWhole = ({ network }: ReplicationState): boolean => network.groups === null && network.cutLinks.size === 0;
 const isBehind = ({ state, nowUs }: ReplicationMoment, id: string): boolean => {
   const server = state.servers.get(id);
-  return server !== undefined && statusOf(state, server) === 'replica' && lagNow(state, server, nowUs).entries > 0;
+  return server !== undefined && statusOf(state, server) === 'replica' && lagOf(state, server, nowUs).entries > 0;
 };
 /** How many standbys the primary waits for, such as `any 2 of 3`. */
 function rule(state: ReplicationState): string {

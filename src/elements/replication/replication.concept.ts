@@ -31,6 +31,7 @@ import { drawHandicaps } from '../../story/picture/handicaps.ts';
 import { freePace, freePlay } from './replication.free-play.ts';
 import { valueOf } from '../../models/replication/peers/versions.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
+import { drawReceiptsNote } from './drawing/receipts-note.ts';
 
 type Own = ConceptOf<
   StrategyConfig,
@@ -65,6 +66,12 @@ const modeVerb = (mode: Key<'go.'>): Own['actions'][number] =>
     args: { name: 'mode', value: mode },
     choice: { of: 'replication.go', inForce: (state) => state.config.mode === mode },
   });
+
+/** A read from the client's inspector has no target, and goes where `read-from` says. */
+function clientRead(state: StrategyState, target?: string) {
+  const node = !target && !isPeers(state) && state.config.readFrom === 'replica' && nextPrimary(state);
+  return node ? { node } : {};
+}
 
 const actions: Own['actions'] = [
   {
@@ -116,7 +123,7 @@ const actions: Own['actions'] = [
     },
   },
   { action: 'write', label: 'replication.write-one', needs: 'nothing' },
-  { action: 'read', label: 'replication.read', needs: 'node' },
+  { action: 'read', label: 'replication.read', needs: 'node', controlArgs: clientRead },
   { action: 'follow', label: 'replication.follow', needs: 'node' },
   ...faultActions('freeze', 'thaw', 'slow', 'skew', 'wipe', 'drop', 'delay'),
 ];
@@ -128,8 +135,12 @@ const say = eventSentences<Id>('replication', {
       : /^(?:value|saved|kept|versions)$/.test(field)
         ? valueWords({ name }, value)
         : undefined,
-  // A key that was never written has no value.
-  more: ({ event: { data } }) => (data['value'] === null ? { value: '–' } : undefined),
+  more({ event: { type, data } }): Record<string, string | number> | undefined {
+    // The event has the last position that stays, but the sentence names the first that goes.
+    if (type === 'replication.rewind') return { from: Number(data['from']) + 1 };
+    // A key that was never written has no value.
+    return data['value'] === null ? { value: '–' } : undefined;
+  },
 });
 
 const sayWithValue = (what: 'write' | 'read' | 'stale-read') =>
@@ -252,6 +263,7 @@ export const concept: Own = {
   ) as Own['pictures'],
   drawLive(moment, picture, layout) {
     byKind(drawMessages, () => {})(moment, picture, layout);
+    drawReceiptsNote(moment, picture);
     drawHandicaps('replication', moment, picture, (id) => all(moment.state).find((each) => each.id === id)?.skewUs);
   },
   subtitle: byKind(subtitle, peers.subtitle),

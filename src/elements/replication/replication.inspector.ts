@@ -14,6 +14,7 @@ import type { Key, ReplicationMoment } from './replication.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { entryWords, valuesOn, valueWords } from './values.ts';
 import { needsRejoin } from '../../models/replication/failover.ts';
+import { stoppedEnds } from '../../story/text/stopped-ends.ts';
 
 export function inspect(moment: ReplicationMoment, kind: string, id: string): Inspection<ReplicationAction> | null {
   if (kind === 'message') return inspectMessage(moment, id);
@@ -46,15 +47,18 @@ function inspectServer(moment: ReplicationMoment, server: Server): Inspection<Re
       field('received', endOf(server.log)),
       field('flushed', server.flushed),
       field('applied', server.applied),
-      field('timeline', lastTimeline(server.log)),
-      ...(server.id === state.primary
+      field('timeline', server.role === 'primary' ? server.history.at(-1)!.timeline : lastTimeline(server.log)),
+      ...(server.id === state.primary && server.up
         ? [
             field('rule', ruleWords(moment)),
             field('waiting', server.waiting.length),
             field('degraded', text(server.degraded ? 'replication.yes' : 'replication.no')),
           ]
+        : []),
+      ...(server.id === state.primary
+        ? []
         : [
-            field('follows', server.upstream === null ? '–' : name(server.upstream)),
+            field('follows', server.upstream === null || !server.up ? '–' : name(server.upstream)),
             field('lag', entries),
             field('ms', Math.round(ms)),
           ]),
@@ -100,7 +104,7 @@ function inspectClient(moment: ReplicationMoment): Inspection<ReplicationAction>
       field('stale', staleReads),
       ...(lastRead === undefined ? [] : [field('last-read', lastRead)]),
     ],
-    actions: ['write'],
+    actions: ['write', 'read'],
     target: null,
   };
 }
@@ -136,6 +140,7 @@ function inspectRecord(moment: ReplicationMoment, id: string): Inspection<Replic
   const field = fieldOf(moment);
   const holders = [...state.servers.values()].filter(({ log }) => recordAt(log, lsn)?.timeline === timeline);
   const standing = lsn > ownUpTo(state, server) ? 'tail' : lsn <= state.ledger.confirmed ? 'confirmed' : 'waits';
+  const isUnanswered = standing !== 'tail' && state.ledger.skipped.includes(lsn);
   const level = lsn <= server.applied ? 'applied' : lsn <= server.flushed ? 'flushed' : 'received';
   return {
     title: text('replication.record-title', { lsn, name: name(at) }),
@@ -146,7 +151,7 @@ function inspectRecord(moment: ReplicationMoment, id: string): Inspection<Replic
       field('written', write),
       field('made', inMs(clockUs)),
       field('state', text(`replication.level.${level}`)),
-      field('client', text(`replication.value.${standing}`)),
+      field('client', text(`replication.value.${isUnanswered ? 'unanswered' : standing}`)),
       field('on', holders.map((each) => name(each.id)).join(text.comma)),
     ],
     actions: [],
@@ -162,7 +167,11 @@ function inspectLink(moment: ReplicationMoment, id: string): Inspection<Replicat
   const count = inFlightBetween(state.network, from, to).length;
   return {
     title: text('replication.link-title', { from: name(from), to: name(to) }),
-    fields: [field('passes', text(passes ? 'replication.yes' : 'replication.no')), field('in-flight', count)],
+    fields: [
+      field('passes', text(passes ? 'replication.yes' : 'replication.no')),
+      ...stoppedEnds(moment, state.servers, [from, to]),
+      field('in-flight', count),
+    ],
     actions: passes ? ['cut'] : ['heal'],
     // A partition can only heal as a whole.
     ...(!passes && state.network.groups && { target: null }),

@@ -3,6 +3,14 @@ import type { MainSetting } from '../../story/main-setting.ts';
 import { byKind } from './kinds.ts';
 import type { AnyMoment, Id, PeersMoment, ReplicationMoment } from './replication.types.ts';
 
+const replicas: MainSetting<Id> = { name: 'replicas', label: 'replication.main.replicas', values: [1, 2, 3, 4, 5] };
+
+const resolve: MainSetting<Id> = {
+  name: 'resolve',
+  label: 'replication.main.resolve',
+  choices: (['lww', 'siblings'] as const).map((rule) => [rule, `replication.main.${rule}`]),
+};
+
 /** Where the replicas are at different distances, the slider starts at the farthest, and shows the range. */
 function latency({ state, text }: AnyMoment): MainSetting<Id> {
   const all = state.config.latencyUs.map((us) => us / 1000);
@@ -18,6 +26,7 @@ function latency({ state, text }: AnyMoment): MainSetting<Id> {
 }
 
 const withPrimary = (moment: ReplicationMoment): readonly MainSetting<Id>[] => [
+  replicas,
   latency(moment),
   {
     name: 'readFrom',
@@ -44,15 +53,7 @@ function withPeers(moment: PeersMoment): readonly MainSetting<Id>[] {
     values: Array.from({ length: config.servers }, (_, at) => at + 1),
   }));
 
-  return [
-    ...(config.mode === 'leaderless' && config.servers > 1 ? quorums : []),
-    latency(moment),
-    {
-      name: 'resolve',
-      label: 'replication.main.resolve',
-      choices: (['lww', 'siblings'] as const).map((rule) => [rule, `replication.main.${rule}`]),
-    },
-  ];
+  return [replicas, latency(moment), ...(config.mode === 'leaderless' && config.servers > 1 ? quorums : [resolve])];
 }
 
 export const mainSettings = byKind(withPrimary, withPeers);

@@ -244,6 +244,9 @@ export function sentence(moment: ReplicationMoment): Sentence {
   };
 }
 
+const isAway = (state: ReplicationState, { id, up, frozen }: Server): boolean =>
+  !up || frozen || isSevered(state, id, state.primary);
+
 /**
  * Explains the reader's settings while writes flow through enough replicas. A sentence about each write would change
  * too fast to read.
@@ -251,7 +254,7 @@ export function sentence(moment: ReplicationMoment): Sentence {
 function steadySentence(moment: ReplicationMoment): Sentence | null {
   const { state, text, name, readerActions, mode } = moment;
   const replicas = standbysOf(state, primaryOf(state));
-  const away = replicas.filter(({ id, up, frozen }) => !up || frozen || isSevered(state, id, state.primary));
+  const away = replicas.filter((replica) => isAway(state, replica));
   const { count } = ruleFor(state, primaryOf(state));
   const hasEnough = replicas.length - away.length >= Math.max(1, count);
   if (!readerActions || mode === 'figure' || state.config.writeRate === 0 || !hasEnough) return null;
@@ -268,11 +271,28 @@ function steadySentence(moment: ReplicationMoment): Sentence | null {
   };
 }
 
-/** Explains a setting that the reader has just changed, if it only matters for reads or in a later failure. */
-function settingWords({ state, text, readerActions }: ReplicationMoment): string | undefined {
+/** Whether the network's latency delays the client, only the replicas, or nothing at all. */
+function latencyEffect(state: ReplicationState) {
+  const primary = primaryOf(state);
+  if (standbysOf(state, primary).every((replica) => isAway(state, replica))) return 'unused';
+  return ruleFor(state, primary).count > 0 && !primary.degraded ? 'waits' : 'lags';
+}
+
+/** The latency in ms, if the reader has just set it to one value for all replicas. */
+export function newLatency({ state, readerActions }: AnyMoment): number | undefined {
+  const [us, other] = new Set(state.config.latencyUs);
+  return readerActions?.at(-1)?.args?.['name'] === 'latency' && other === undefined ? inMs(us!) : undefined;
+}
+
+/** Explains a setting that the reader has just changed. */
+function settingWords(moment: ReplicationMoment): string | undefined {
+  const { state, text, readerActions } = moment;
   const { readFrom, failover, failoverAfterUs } = state.config;
   const args = readerActions?.at(-1)?.args;
   if (!args || currentPrimary(state)?.frozen !== false) return undefined;
+
+  const ms = newLatency(moment);
+  if (ms !== undefined) return text(`replication.latency-${latencyEffect(state)}`, { ms });
 
   const hasReplica = nextPrimary(state) !== null;
   if (args['name'] === 'readFrom' && readFrom === 'primary') return text('replication.reads.primary');

@@ -9,7 +9,7 @@ import { hasCuts } from '../kernel/network-state.ts';
 import { done } from '../kernel/refusal.ts';
 import { cutGroups, directions, heal } from '../kernel/network.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
-import { clientFor, firstClients, request } from './clients.ts';
+import { clientFor, firstClients, nodeFor, request } from './clients.ts';
 import { armHandoff, catchUp } from './node.ts';
 import { refused } from './reasons.ts';
 import type { Rules } from './rules.ts';
@@ -150,14 +150,16 @@ function ask(op: 'read' | 'write'): Verb {
   return ({ state, target, args, world }) => {
     const argument = op === 'read' ? 'from' : 'to';
     const chosen = args[argument] === undefined ? [] : String(args[argument]).split(',');
-    const listed = [String(args['node'] ?? target ?? chosen[0] ?? 'n1'), ...chosen].map((id) => idOf(state, id.trim()));
+    const sender = state.clients.find(({ id }) => id === target);
+    const first = sender ? (chosen[0] ?? nodeFor(state, sender)) : (target ?? chosen[0] ?? 'n1');
+    const listed = [String(args['node'] ?? first), ...chosen].map((id) => idOf(state, id.trim()));
     const unknown = listed.find((id) => !state.replicas.has(id));
     if (unknown !== undefined) return refused('refusal.no-such-node', { target: unknown });
     if (chosen.length > 0 && state.corner === 'ca') return refused('cap-theorem.error.no-quorums', { argument });
     const node = listed[0]!;
     const only = chosen.length > 0 ? quorumWith(state, op, listed) : undefined;
     const repeats = String(args['repeat']) === 'true';
-    const client = clientFor(state, node, repeats ? firstClients(state) : state.clients);
+    const client = sender ?? clientFor(state, node, repeats ? firstClients(state) : state.clients);
     if (client === undefined) return refused('cap-theorem.error.unreachable', { node });
     const { key = keys[0], value } = args;
     if (!state.history.keys.has(String(key).slice(0, 16)) && state.history.keys.size >= 16)

@@ -177,15 +177,19 @@ function skew(node: PartitionNode, { args, world }: Call): ActionResult {
 const isEnd = ({ nodes, clients }: PartitionState, id: string): boolean =>
   nodes.has(id) || clients.has(id) || serviceIds.includes(id);
 
+/** Both directions between a client and every node, or else the directions of a link. */
+const waysOf = ({ nodes, clients }: PartitionState, target: string): readonly string[] =>
+  clients.has(target) ? [...nodes.keys()].flatMap((id) => directions(`${target}-${id}`)) : directions(target);
+
 const cut: Verb = withAdd((call, isAdded) => {
   const { state, target, args, world } = call;
   const text = args['groups'] ?? (target?.includes('|') === true ? target : undefined);
   if (text === undefined && target !== undefined) {
-    const ways = directions(target);
+    const ways = waysOf(state, target);
     if (ways.length === 0 || !ways.every((way) => way.split('>').every((id) => isEnd(state, id))))
       return refused('refusal.no-such-link', { target });
     setLinks(call, [...state.links, ...ways]);
-    world.emit('fault.cut', { link: target });
+    world.emit('fault.cut', state.clients.has(target) ? { groups: target } : { link: target });
     return done;
   }
   const sides = text === undefined ? state.config.partition : sidesFrom(String(text), state.config.nodes);
@@ -198,7 +202,7 @@ const cut: Verb = withAdd((call, isAdded) => {
 const healCut: Verb = (call) => {
   const { state, target, world } = call;
   if (target === undefined) return heal(call) ? done : refused('refusal.nothing-cut');
-  const ways = directions(target);
+  const ways = waysOf(state, target);
   if (!ways.some((way) => state.links.has(way)))
     return state.wall === null
       ? refused('refusal.not-cut', { target })
@@ -207,20 +211,24 @@ const healCut: Verb = (call) => {
     call,
     [...state.links].filter((way) => !ways.includes(way)),
   );
-  world.emit('fault.heal', { link: target });
+  const client = state.clients.get(target);
+  world.emit('fault.heal', { link: client ? `${target}-${client.target}` : target });
   return done;
 };
 
-/** Writes to a node from the client on its side. For a set, `-a` removes `a`. */
+/** Writes to a node from the client on its side, or from a client to its node. For a set, `-a` removes `a`. */
 const writeTo: Verb = (call) => {
   const { state, args, target, world } = call;
-  const name = args['node'] ?? target;
+  const sender = state.clients.get(target ?? '');
+  const name = args['node'] ?? (sender ? undefined : target);
   const node = typeof name === 'string' ? nodeFor(call, name) : undefined;
   if (name !== undefined && node === undefined)
     return refused('network-partition.error.no-such-node', { target: String(name) });
   const clients = [...state.clients.values()];
   const client =
-    clients.find(({ id }) => node !== undefined && sideOf(state, id) === sideOf(state, node.id)) ?? clients[0];
+    sender ??
+    clients.find(({ id }) => node !== undefined && sideOf(state, id) === sideOf(state, node.id)) ??
+    clients[0];
   if (client === undefined) return refused('network-partition.error.no-such-client');
   if (node !== undefined) client.target = node.id;
   const key = String(args['key'] ?? 'x').slice(0, 16);

@@ -5,7 +5,7 @@ export const actions = {
     'Switches to the `corner` `cp`, `ap` or `ca`, and restarts the consistency and availability checks.',
   'quorum(read, write)': 'Sets the `read` and `write` quorums, each from 1 to the number of replicas.',
   'read(node, key, from, repeat)':
-    'Reads `key` (default `x`) from the target or `node` (default `n1`). `from=n3,n2` chooses the read set, as `to` does for a write. After a read or write with `repeat=true`, background reads ask only for that key. They come from the first client on each side in turn, and go to the closest running replica.',
+    'Reads `key` (default `x`) from the target or `node` (default `n1`). If the target of a read or write is a client, such as `c1`, it asks the closest running replica that it can reach. `from=n3,n2` chooses the read set, as `to` does for a write. After a read or write with `repeat=true`, background reads ask only for that key. They come from the first client on each side in turn, and go to the closest running replica.',
   'write(node, key, value, to, repeat)':
     'Writes `value` to `key` on the target or `node`. `to=n1,n2` chooses the write set: the first replica is the default target, its neighbours complete the quorum if the list is too short, and the others miss the write. The store holds up to 16 keys of 16 characters, and values of up to 64 characters.',
   wipe: 'Crashes the target and erases its data and hints.',

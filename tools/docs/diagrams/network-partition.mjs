@@ -2,7 +2,7 @@ import { addedCuts, networkActions } from './shared.mjs';
 
 export const actions = {
   'write(node, key, value, repeat)':
-    'Writes `value` (up to 64 characters) to `key` (up to 16; default `x`) on the target or `node`. With an OR-set, the value `-a` removes `a`. After `repeat=true`, background writes use only that key, and go straight to a running node that their client can reach.',
+    'Writes `value` (up to 64 characters) to `key` (up to 16; default `x`) on the target or `node`. If the target is a client, such as `c2`, that client sends the write. `cut c2` cuts it off from every node, and `heal c2` undoes that. With an OR-set, the value `-a` removes `a`. After `repeat=true`, background writes use only that key, and go straight to a running node that their client can reach.',
   promote: 'Makes the target a primary, subject to the `policy`.',
   'fence(by)': 'Powers off the target. `by` names the node that requested it.',
   acquire: 'Makes the target request the lock. Requires `policy="fencing-token"`.',

@@ -58,7 +58,8 @@ function textAt(moment: ReplicationMoment, { values, rail, font }: Layout, { log
 export function drawLog(moment: ReplicationMoment, layout: Layout, server: Server, picture: PictureBuilder): void {
   if (layout.values?.hasLog === false) return;
   const { state } = moment;
-  const { first } = layout;
+  // A reader can leave a server far behind. Its last record stays in view, or its log would look empty.
+  const first = Math.min(layout.first, (moment.readerActions && endOf(server.log)) || Infinity);
   const end = endOf(state.servers.get(state.primary)!.log);
   const lost = lostOn(state, server);
   // Writes that went with the primary's disk leave their outlines, until it is running again.

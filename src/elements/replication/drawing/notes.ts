@@ -1,9 +1,9 @@
 /** What a picture says about each server: a status at the end of its log, or notes under it. */
-import { atRisk, destroyed, lostInAll } from '../../../models/replication/lag.ts';
+import { atRisk, destroyed, lostInAll, lagOf } from '../../../models/replication/lag.ts';
 import type { Server } from '../../../models/replication/state.ts';
 import type { LabelMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
-import { divergent, isOver, lagNow, lostOn, statusOf } from '../lanes.ts';
+import { divergent, isOver, lostOn, statusOf } from '../lanes.ts';
 import type { ReplicationMoment } from '../replication.types.ts';
 import { slotX } from './layout.ts';
 import type { Layout } from './layout.ts';
@@ -101,14 +101,14 @@ function progressOf(moment: ReplicationMoment, server: Server): string {
   if (server.id === state.primary)
     return tall || !shows(moment, 'risk') ? '' : text('replication.at-risk', { count: atRisk(state) });
   if (!shows(moment, 'lag')) return '';
-  const { entries: count } = lagNow(state, server, nowUs);
+  const { entries: count } = lagOf(state, server, nowUs);
   if (count === 0) return tall ? '' : text('replication.row.level');
   return text(tall ? 'replication.row.short' : 'replication.row.behind', { count });
 }
 
 function progressNote({ state, nowUs, text }: ReplicationMoment, server: Server): Note | undefined {
   const isPrimary = server.id === state.primary;
-  const count = isPrimary ? atRisk(state) : lagNow(state, server, nowUs).entries;
+  const count = isPrimary ? atRisk(state) : lagOf(state, server, nowUs).entries;
   if (count === 0) return undefined;
   return {
     kind: 'progress',
@@ -121,7 +121,7 @@ function progressNote({ state, nowUs, text }: ReplicationMoment, server: Server)
 function notesOf(moment: ReplicationMoment, server: Server): readonly Note[] {
   const { state, nowUs, text } = moment;
   const notes: Note[] = [];
-  const lag = lagNow(state, server, nowUs);
+  const lag = lagOf(state, server, nowUs);
   if (server.up && server.role === 'standby' && isOver(lag) && includes(moment, 'lag'))
     notes.push({
       kind: 'lag',

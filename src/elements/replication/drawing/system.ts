@@ -1,12 +1,12 @@
 /** Draws what every picture of a primary and its replicas has: the ground, the servers with their logs, and the client. */
-import { failsOverAtUs } from '../../../models/replication/lag.ts';
+import { failsOverAtUs, lagOf } from '../../../models/replication/lag.ts';
 import { endOf } from '../../../models/replication/log.ts';
 import { degradesAtUs, modeInForce } from '../../../models/replication/mode.ts';
 import type { ReplicationState, Server } from '../../../models/replication/state.ts';
 import { bodyHeight } from '../../../scene/node-body.ts';
 import type { NodeMark, PictureBuilder, Role, Timer } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
-import { isOver, lagNow, statusOf } from '../lanes.ts';
+import { isOver, statusOf } from '../lanes.ts';
 import type { ReplicationMoment } from '../replication.types.ts';
 import { drawClient } from './client.ts';
 import type { Layout } from './layout.ts';
@@ -41,7 +41,7 @@ export function drawSystem(
     drawLog(moment, layout, server, picture);
     drawValues(moment, layout, server, picture);
     picture.node(mark);
-    if (server.up && server.role === 'standby' && isOver(lagNow(state, server, nowUs)) && shows(moment, 'lag'))
+    if (server.up && server.role === 'standby' && isOver(lagOf(state, server, nowUs)) && shows(moment, 'lag'))
       picture.prop({
         id: `${server.id}/lag`,
         node: server.id,

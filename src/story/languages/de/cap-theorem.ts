@@ -49,6 +49,9 @@ export const strings: CapTheoremWords = {
   'cap-theorem.no': 'nein',
   'cap-theorem.handicap.slow': '{factor}× langsamer',
   'cap-theorem.handicap.clock': 'Uhr {sign}{ms} ms',
+  'cap-theorem.own-replaced':
+    'Der eigene Wert {value} wurde bestätigt, aber ein anderer Schreibvorgang hat ihn durch {kept} ersetzt.',
+  'cap-theorem.latency-rest': 'Die Netzlatenz beträgt jetzt {ms} ms je Richtung.',
   'cap-theorem.lost-earlier': 'Früher verloren',
   'cap-theorem.so-far': 'bisher',
   'cap-theorem.agree': 'Jedes laufende Replikat hält jetzt {entry}.',
@@ -198,6 +201,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.field.clock': 'Uhr geht vor um',
   'cap-theorem.field.beside': 'Steht neben',
   'cap-theorem.field.waits': 'Wartet auf',
+  'cap-theorem.field.so-far': 'Urteil über bisherige Anfragen',
   'cap-theorem.field.verdict': 'Urteil',
   'cap-theorem.field.means': 'Bedeutet',
   'cap-theorem.field.witness': 'Nicht zu ordnen',

@@ -65,6 +65,16 @@ export const strings: ReplicationWords = {
   'replication.p50': 'Schreiblatenz',
   'replication.handicap.slow': '{factor}× langsamer',
   'replication.handicap.clock': 'Uhr {sign}{ms} ms',
+  'replication.own-replaced':
+    'Der eigene Wert {value} wurde bestätigt, aber ein anderer Schreibvorgang hat ihn durch {kept} ersetzt.',
+  'replication.latency-waits':
+    'Die Netzlatenz beträgt jetzt {ms} ms je Richtung, und ein Schreibvorgang wartet auf Hin- und Rückweg.',
+  'replication.latency-lags':
+    'Die Netzlatenz beträgt jetzt {ms} ms. Sie verzögert die Replikation, aber nicht die Bestätigung.',
+  'replication.latency-unused': 'Die Netzlatenz wirkt erst, wenn ein Replikat verbunden ist.',
+  'replication.add-replicas': 'Weitere Server gibt es im Menü unter „Replikate“.',
+  'replication.receipts': 'Bestätigt',
+  'replication.receipt-lost': 'Die erste {lsn} ging verloren',
   'replication.lost-earlier': 'Früher verloren',
   'replication.conflicts-so-far': 'Konflikte bisher',
   'replication.over-ms': 'über {ms} ms',
@@ -235,6 +245,7 @@ export const strings: ReplicationWords = {
   'replication.go.async': 'Async',
   'replication.go.sync': 'Sync',
   'replication.go.semi-sync': 'Semi-sync',
+  'replication.main.replicas': 'Replikate',
   'replication.main.latency': 'Netzwerklatenz',
   'replication.main.resolve': 'Konflikte',
   'replication.main.lww': 'Der letzte gewinnt',
@@ -292,6 +303,7 @@ export const strings: ReplicationWords = {
   'replication.value.read': '{name} zeigte {seen}; geschrieben war {expected}',
   'replication.value.tail': 'steht in keinem anderen Log und wird verworfen',
   'replication.value.confirmed': 'hat sein Ok bekommen',
+  'replication.value.unanswered': 'hat keine Bestätigung bekommen',
   'replication.value.waits': 'wartet auf Antwort',
   'replication.yes': 'ja',
   'replication.no': 'nein',

@@ -73,12 +73,48 @@ describe('the CAP theorem in a reader’s hands', () => {
     assert.equal(fact('Available'), 'yes');
 
     set('latency', 10);
+    says('now 10 ms each way');
     assert.equal(fact('Latency'), '40 ms');
 
     act('slow', 'n2');
     assert.ok(seen('cap.refused', 'reason').length > 0);
     assert.equal(fact('Available'), 'not always');
     says('failed. Messages were lost or came too late.');
+  });
+
+  it('lets the reader’s write win over the automatic one that is still in flight', async () => {
+    for (const choice of ['cp', 'ap', 'ca'])
+      for (const target of ['n1', 'n3'])
+        for (const seconds of [0, 0.25, 0.75]) {
+          const { act, seen } = await readerOf('cap-theorem', `choose="${choice}"`);
+          act('crash', 'n2', {}, seconds);
+          act('write', target, { value: '42' }, 15);
+          assert.equal(seen('cap.response', 'value').at(-1), '42', `${choice}, on ${target} after ${seconds} s`);
+        }
+  });
+
+  it('says so if another write replaces the reader’s', async () => {
+    const { act, says, seen } = await readerOf('cap-theorem');
+    act('write', 'n3', { value: '7' }, 0);
+    act('write', 'n1', { value: '42' }, 10);
+    says('Your write of 42 was confirmed, but another write has replaced it with 7.');
+    assert.equal(seen('cap.response', 'value').at(-1), '7');
+  });
+
+  it('sends a client’s requests past a stopped replica, which reaches no other', async () => {
+    for (const [fault, word] of [
+      ['crash', 'Crashed'],
+      ['freeze', 'Frozen'],
+    ] as const) {
+      const { session, act, inspect, field } = await readerOf('cap-theorem');
+      act(fault, 'n1');
+      assert.equal(field('Reaches', 'n1'), '–');
+      assert.equal(field('Replica 1', 'n1-n2', 'link'), word);
+      assert.deepEqual(inspect('c1').actions, ['read', 'write']);
+
+      act('write', 'c1', { value: '42' });
+      assert.match(session.outcome.text, /Replica 2 confirms x=42 to Client 1/);
+    }
   });
 
   it('labels a wrong clock, and a slow node until it recovers', async () => {

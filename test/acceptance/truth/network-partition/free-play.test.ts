@@ -84,6 +84,48 @@ describe('a partition in a reader’s hands', () => {
     assert.equal(fact('Primaries now'), '0');
   });
 
+  it('cuts off a client without a failover, and writes from it', async () => {
+    const { session, act, says, fact, inspect, seen } = await readerOf('network-partition');
+    assert.deepEqual(inspect('c2').actions, ['write', 'cut']);
+    act('cut', 'c2', {}, 10);
+    says('Client 2 cannot reach the primary.');
+    assert.equal(seen('partition.promote', 'epoch').length, 0);
+
+    act('write', 'c2', { value: '41' }, 10);
+    says('The write timed out');
+    assert.equal(fact('Confirmed writes lost'), '0');
+    assert.deepEqual(inspect('c2').actions, ['write', 'heal']);
+
+    act('heal', 'c2');
+    act('write', 'c2', { value: '42' });
+    assert.match(session.outcome.text, /accepts x=42/);
+    assert.equal(session.moment.last!('partition.write')!.peer, 'c2');
+  });
+
+  it('says so once another write replaces the reader’s, and not before', async () => {
+    for (const policy of ['dual-primary', 'quorum', 'stonith', 'fencing-token']) {
+      const { session, act, set, wait, says } = await readerOf('network-partition', `policy="${policy}"`, 1900);
+      act('write', 'primary', { value: '42' }, 0);
+      for (let step = 0; step < 20; step += 1) {
+        wait(0.25);
+        assert.ok(!session.concept.sentence(session.moment).strong.includes('replaced'), policy);
+      }
+
+      set('writeRate', 1);
+      says('Your write of 42 was confirmed, but another write has replaced it');
+    }
+  });
+
+  it('names no device for a manual fence, and no beliefs of a node that is off', async () => {
+    const { session, act, labels, inspect } = await readerOf('network-partition');
+    act('fence', 'n2');
+    assert.equal(
+      session.descriptions.describe(session.moment.last!('partition.fence')!),
+      'Server 2 is powered off (fenced).',
+    );
+    assert.ok(!/device|Known primary|Assumes dead/.test(JSON.stringify([labels(), inspect('n2')])));
+  });
+
   it('labels a wrong clock, and a slow node until it recovers', async () => {
     const { act, labels } = await readerOf('network-partition', '', 0);
     act('slow', 'n2');

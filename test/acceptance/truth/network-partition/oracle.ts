@@ -369,6 +369,7 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.say.write': part,
     'network-partition.say.refused': part,
     'network-partition.say.fence': (_, { state }, event) => state.nodes.get(event!.node!)?.up === false,
+    'network-partition.say.fence-manual': (_, { state }, event) => state.nodes.get(event!.node!)?.up === false,
     'network-partition.say.fence-late': ({ by }, { state }) => state.nodes.get(String(by))?.up === false,
     'network-partition.say.token': ({ token }, { ledger }) =>
       ledger.lock.writes.some((write) => write.accepted && write.token === token),

@@ -2,6 +2,7 @@
 import { assert } from '../../../assert.ts';
 import { useIdleObservers } from '../../../base/bare-diagram.ts';
 import { readerOf } from '../support/store-reader.ts';
+import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 
 describe('replication in a reader’s hands', () => {
   useIdleObservers();
@@ -106,6 +107,65 @@ describe('replication in a reader’s hands', () => {
       act('heal', undefined, {}, 30);
       assert.equal(seen('replication.discarded', 'key').length > 0, rule === 'lww');
     }
+  });
+
+  it('draws and names the record that the old primary discards', async () => {
+    const { session, act, labels, field } = await readerOf('replication');
+    assert.equal(field('Timeline', 'r1'), '2');
+    act('recover', undefined, {}, 3);
+    assert.ok(labels().includes('The earlier 3 was lost'));
+
+    act('heal', undefined, {}, 20);
+    assert.ok(labels().includes('Confirmed writes'));
+    assert.ok(pictureOf(session.concept, session.moment).solids.some(({ id }) => id === 'p1/3'));
+
+    act('rejoin');
+    assert.match(
+      session.descriptions.describe(session.moment.last!('replication.rewind')!),
+      /1 record .* starting at 3/,
+    );
+  });
+
+  it('says what a new latency delays', async () => {
+    for (const [mode, words, latency] of [
+      ['async', 'but not the confirmation', '10 ms'],
+      ['sync', 'waits for a round trip', '120 ms'],
+      ['multi-leader', 'but not the confirmation', '0 ms'],
+      ['leaderless', 'waits for a round trip', '100 ms'],
+    ] as const) {
+      const { set, wait, says, fact } = await readerOf('replication', `mode="${mode}"`, 0);
+      set('latency', 50);
+      wait(10);
+      says(words);
+      assert.equal(fact('Write latency'), latency);
+    }
+  });
+
+  it('says which settings need more servers, and offers them', async () => {
+    const { session, set, says } = await readerOf('replication');
+    set('latency', 50);
+    says('only matters once a replica is connected');
+    set('mode', 'leaderless');
+    says('raise “Replicas” in the menu');
+
+    session.actions.replayWith('replicas', 3);
+    assert.deepEqual(session.concept.nodes(session.state), ['r1', 'r2', 'r3']);
+  });
+
+  it('keeps saying that another write has replaced the reader’s', async () => {
+    const { session, act, says } = await readerOf('replication', 'mode="multi-leader"');
+    act('write', 'l3', { value: '7' }, 0);
+    act('write', 'l1', { value: '42' }, 20);
+    act('read', 'l1');
+    says('Your write of 42 was confirmed, but another write has replaced it with 7.');
+    assert.match(session.outcome.text, /x=7/);
+  });
+
+  it('promises no confirmation from a crashed primary', async () => {
+    const { act, field } = await readerOf('replication', 'mode="sync"', 50);
+    act('crash', 'p1');
+    assert.equal(field('Confirms when', 'p1'), undefined);
+    assert.equal(field('The client', 'p1:1', 'entry'), 'got no confirmation');
   });
 
   it('labels a wrong clock, and a slow node until it recovers', async () => {

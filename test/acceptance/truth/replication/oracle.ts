@@ -336,7 +336,7 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.say.failover-lost-one': (_, { ledger }) => ledger.lost === 1,
     'replication.say.failover-lost': ({ lost }, { ledger }) => ledger.lost === lost,
     'replication.say.fence': ({ node }, { state }) => !state.servers.get(String(node))!.up,
-    'replication.say.rewind': part,
+    'replication.say.rewind': ({ from }, _, event) => from === Number(event!.data['from']) + 1,
     'replication.say.crash': ({ node }, { state }) => !state.servers.get(String(node))!.up,
     'replication.say.recover': ({ node }, { state }) => state.servers.get(String(node))!.up,
     'replication.say.full-speed': (_, { state }, event) => !state.network.slow.has(event?.node ?? ''),

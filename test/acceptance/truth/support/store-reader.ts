@@ -24,10 +24,16 @@ export async function readerOf(slug: string, attributes = '', atMs?: number) {
     assert.ok(plain(`${strong} ${rest}`).includes(words), `"${strong} ${rest}" lacks "${words}"`);
   }
 
+  const inspect = (id: string, kind: 'node' | 'link' | 'entry' = 'node') =>
+    session.descriptions.panels.inspect!(session.moment, kind, id)!;
+
   return {
     session,
     act,
     says,
+    inspect,
+    field: (label: string, ...item: Parameters<typeof inspect>) =>
+      inspect(...item).fields.find((each) => each.label === label)?.value,
     set: (name: string, value: string | number) => act('set', undefined, { name, value }),
     wait: (seconds: number) => play(session, seconds),
     fact: (label: string) => plain(concept.facts(session.moment).find((each) => each.label === label)?.value ?? ''),

@@ -1,0 +1,23 @@
+/** Names the client's row of receipts for a reader, who has no caption to explain it. */
+import { clientId } from '../../../models/replication/state.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { AnyMoment } from '../replication.types.ts';
+
+export function drawReceiptsNote({ readerActions, mode, text }: AnyMoment, picture: PictureBuilder): void {
+  if (!readerActions || mode === 'figure') return;
+  const row = picture.picture().solids.filter(({ entry }) => entry?.startsWith(`${clientId}:`));
+  if (row.length === 0) return;
+
+  // A new primary uses the number of a lost write again.
+  const lost = row.find((one) => one.role === 'fail' && row.some((other) => other !== one && other.text === one.text));
+  picture.label({
+    id: `${clientId}/receipts`,
+    at: { x: (row[0]!.x + row.at(-1)!.x) / 2, y: 0, z: row[0]!.z + 0.4 },
+    text: lost ? text('replication.receipt-lost', { lsn: lost.text! }) : text('replication.receipts'),
+    role: lost ? 'fail' : 'muted',
+    priority: 'note',
+    side: 'below',
+    ground: 'pill',
+    small: true,
+  });
+}
