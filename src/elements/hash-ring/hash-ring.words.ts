@@ -186,18 +186,20 @@ function walkSentence(moment: RingMoment): Sentence | null {
   };
   if (isRenamed(name, walk.key))
     return { strong: text(`hash-ring.${arrived ? 'arrived' : 'looked-up'}`, values), rest: '' };
+
+  const { algorithm } = state.config;
+  const { tokens } = schemes[algorithm];
+  const rest =
+    owners.length > 1
+      ? text(tokens ? 'hash-ring.replicas-rest' : 'hash-ring.replicas-order-rest', values)
+      : reason(moment, walk, arrived);
+  // The answer to a reader's lookup stays on screen, so the sentence only explains it.
+  const isAnswered = readersWalk(moment) && moment.readerActions?.at(-1)?.action !== 'set';
+  if (arrived && !isAnswered) return { strong: text('hash-ring.arrived', values), rest };
+
   // Rendezvous, jump and slots do not use the hash that positions a key on the circle.
-  const hashed = schemes[state.config.algorithm].tokens || ['modulo', 'maglev'].includes(state.config.algorithm);
-  const strong = text(`hash-ring.${arrived ? 'arrived' : hashed ? 'walking' : 'looked-up'}`, values);
-  if (owners.length > 1)
-    return {
-      strong,
-      rest: text(
-        schemes[state.config.algorithm].tokens ? 'hash-ring.replicas-rest' : 'hash-ring.replicas-order-rest',
-        values,
-      ),
-    };
-  return { strong, rest: reason(moment, walk, arrived) };
+  if (tokens || ['modulo', 'maglev'].includes(algorithm)) return { strong: text('hash-ring.walking', values), rest };
+  return arrived ? { strong: rest, rest: '' } : { strong: text('hash-ring.looked-up', values), rest };
 }
 
 /** The idle sentence: how even the shares are, and why. */

@@ -6,6 +6,7 @@ import type { Backend, LoadBalancerState } from '../../models/load-balancer/stat
 import { isInRotation } from '../../models/load-balancer/views.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { topicsOf } from '../../story/reader-actions.ts';
+import { faultOf } from './backend-fault.ts';
 import { changedUs } from './load-balancer.free-play.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
@@ -27,11 +28,10 @@ function throughputOf(state: LoadBalancerState): number {
   return working(state).reduce((sum, backend) => sum + (1e6 * capacityOf(state, backend)) / meanUs(backend), 0);
 }
 
-/** A frozen balancer, or a cut that its probes have not dealt with. */
-function blockage({ state, name, text }: BalancingMoment): Sentence | null {
-  const used = working(state).filter((backend) => isInRotation(state, backend));
+/** A frozen balancer, or one that is cut off from any of these nodes. */
+function blockage({ state, name, text }: BalancingMoment, nodes: readonly { readonly id: string }[]): Sentence | null {
   for (const { id, up, frozen } of state.balancers.values()) {
-    const lost = up && [...used, ...state.clients.values()].find((each) => isSevered(state, id, each.id));
+    const lost = up && nodes.find((each) => isSevered(state, id, each.id));
     if (!frozen && !lost) continue;
 
     const key = lost ? 'severed' : 'still';
@@ -39,6 +39,24 @@ function blockage({ state, name, text }: BalancingMoment): Sentence | null {
     return { strong: text(`load-balancer.${key}`, values), rest: text(`load-balancer.${key}-rest`, values) };
   }
   return null;
+}
+
+/** Counts the faulty backends by cause, if there are several. */
+function severalFaults({ state, text }: BalancingMoment, rotation: readonly Backend[]): Sentence | null {
+  const faults = [...state.backends.values()].flatMap((backend) => faultOf(state, backend) ?? []);
+  if (faults.length < 2) return null;
+
+  const causes = [...new Set(faults)].map((fault) =>
+    text(`load-balancer.several.${fault}`, { count: faults.filter((each) => each === fault).length }),
+  );
+  const count = rotation.filter((backend) => faultOf(state, backend)).length;
+  return {
+    strong: causes.join(' '),
+    rest:
+      count > 0
+        ? text('load-balancer.several.unnoticed', { count })
+        : text('load-balancer.pool', { count: rotation.length }),
+  };
 }
 
 /** How many of the latest requests show a backend's share. */
@@ -84,8 +102,19 @@ export function experimentSentence(
   const { state, text } = moment;
   const topic = topicsOf(moment).at(-1)!;
   const isAboutLoad = /^(?:slow|add|remove|clients|requestRate)$|algorithm/.test(topic);
-  const fault = blockage(moment) ?? (isAboutLoad ? null : trouble());
+  const rotation = [...state.backends.values()].filter((backend) => isInRotation(state, backend));
+  const used = working(state).filter((backend) => rotation.includes(backend));
+  const cut = () => blockage(moment, used);
+  const fault =
+    blockage(moment, [...state.clients.values()]) ??
+    (isAboutLoad ? cut() : (severalFaults(moment, rotation) ?? cut() ?? trouble()));
   if (fault) return fault;
+
+  if (topic === 'healthInterval')
+    return {
+      strong: text('load-balancer.probing', { seconds: state.config.healthIntervalUs / 1e6 }),
+      rest: text('load-balancer.probing-rest'),
+    };
 
   const rate = state.config.requestRate;
   if (rate === 0) return queues() ?? { strong: text('load-balancer.idle'), rest: '' };
@@ -98,6 +127,6 @@ export function experimentSentence(
   if (rate >= most) return traffic();
   if (topic === 'requestRate' && Number.isFinite(most)) return queues() ?? traffic();
 
-  const count = [...state.backends.values()].filter((backend) => isInRotation(state, backend)).length;
+  const count = rotation.length;
   return slowdown(moment) ?? { strong: queues()?.strong ?? text('load-balancer.pool', { count }), rest: how(moment) };
 }

@@ -3,7 +3,7 @@ import { hasCuts } from '../../models/kernel/network-state.ts';
 import { loadBalancer } from '../../models/load-balancer/model.ts';
 import type { LoadBalancerConfig, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { barButton, downIds } from '../../story/action-spec.ts';
+import { actingOn, barButton, downIds } from '../../story/action-spec.ts';
 import type { ConceptOf } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import type { EventTable } from '../../story/text/event-sentence.ts';
@@ -26,7 +26,7 @@ type Own = ConceptOf<
 const hasFault = (state: LoadBalancerState): boolean =>
   [...state.backends.values()].some(
     ({ up, draining, failingProbes }) => !up || draining !== null || failingProbes !== 0,
-  ) || [...state.balancers.values()].some(({ up }) => !up);
+  );
 
 const hasCrash = ({ backends }: LoadBalancerState): boolean => [...backends.values()].some(({ up }) => !up);
 
@@ -36,13 +36,22 @@ const actions: Own['actions'] = [
       label: 'load-balancer.restart',
       target: 'crashed',
       icon: 'heal',
-      when: hasCrash,
+      // Without a balancer, restarting a backend would not help.
+      when: (state) => hasCrash(state) && [...state.balancers.values()].some(({ up }) => up),
       subjects: ({ backends }: LoadBalancerState) => downIds(backends.values()).slice(0, 1),
     }),
     // The bar's buttons name no node, so they leave a figure's slow backend as it is.
     controlArgs: ({ backends, balancers }, target = '') =>
       backends.has(target) || balancers.has(target) ? { slow: true } : {},
   },
+  ...['m1', 'm2', 'm3'].map((target) =>
+    barButton('recover', {
+      label: 'load-balancer.restart',
+      target,
+      icon: 'heal',
+      ...actingOn(({ balancers }: LoadBalancerState) => downIds(balancers.values()).filter((id) => id === target)),
+    }),
+  ),
   faultButton('crash', {
     label: 'load-balancer.fail-backend',
     target: 'random',

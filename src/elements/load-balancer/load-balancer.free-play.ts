@@ -6,7 +6,7 @@ import { topicsOf } from '../../story/reader-actions.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
 const aboutLoad = ['slow', 'freeze', 'drain', 'algorithm', 'set-algorithm', 'requestRate', 'clients'];
-const aboutHealth = ['crash', 'freeze', 'fail-probe', 'cut'];
+const aboutHealth = ['crash', 'freeze', 'fail-probe', 'cut', 'healthInterval'];
 
 export function freePlay(moment: BalancingMoment): readonly Action[] {
   const { config, algorithm } = moment.state;

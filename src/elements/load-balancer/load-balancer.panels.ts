@@ -1,10 +1,18 @@
 /** The load balancer's cards, table and inspector. Lazy-loaded after the first render. */
 import { inFlightBetween, isSevered } from '../../models/kernel/network-state.ts';
-import { affinityOf, loadBalancerReadouts, httpStatusOf, viewOf } from '../../models/load-balancer/readouts.ts';
+import {
+  affinityOf,
+  loadBalancerReadouts,
+  httpStatusOf,
+  isInRotation,
+  shownBalancer,
+  viewOf,
+} from '../../models/load-balancer/readouts.ts';
 import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
-import type { Backend } from '../../models/load-balancer/state.ts';
+import type { Backend, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { labelledFields } from '../../story/text/format.ts';
+import { faultOf } from './backend-fault.ts';
 import { statusOf } from './drawing/backends.ts';
 import { presentReadouts } from './load-balancer.free-play.ts';
 import { facts, seconds } from './load-balancer.words.ts';
@@ -98,24 +106,43 @@ export function table(moment: BalancingMoment): Table {
       return [
         name(id),
         stateOf(moment, backend),
-        read.health[id] ?? '–',
+        isWatched(state) ? read.health[id]! : '–',
         count(itemFor(state.config.weights, number, 1)),
         count(read.active[id]),
         count(read.queued[id]),
         count(capacityOf(state, backend)),
         percentOf(read.utilisation[id], moment),
         percentOf(read.share[id], moment),
-        percentOf(read.expected[id], moment),
+        percentOf(isWatched(state) ? read.expected[id] : null, moment),
       ];
     }),
   };
 }
 
-/** Describes the balancer's view of a backend, and whether it has crashed. */
+/** A crashed balancer has no view of the backends. */
+const isWatched = (state: LoadBalancerState): boolean => shownBalancer(state)!.up;
+
+const faultWords = {
+  crashed: 'role.crashed',
+  frozen: 'role.frozen',
+  cut: 'load-balancer.cut-off',
+  failing: 'load-balancer.state.failing',
+} as const;
+
+/** A backend's real condition, and then what the balancer has made of it. */
 function stateOf({ state, nowUs, text }: BalancingMoment, backend: Backend): string {
-  const standing = text(`load-balancer.state.${statusOf(state, backend, nowUs).word}`);
-  return backend.up ? standing : `${text('role.crashed')} · ${standing}`;
+  const fault = faultOf(state, backend);
+  const condition = text(fault ? faultWords[fault] : `load-balancer.state.${backend.slow > 1 ? 'slow' : 'up'}`);
+  if (!isWatched(state)) return condition;
+
+  const { word } = statusOf(state, backend, nowUs);
+  if (!fault && (word === 'draining' || word === 'starting')) return text(`load-balancer.state.${word}`);
+  if (!isInRotation(state, backend)) return `${condition} · ${text('load-balancer.ejected')}`;
+  return fault ? `${condition} · ${text('load-balancer.unnoticed')}` : condition;
 }
+
+/** Omits a role that the name already says. */
+const titleOf = (name: string, role: string): string => (name.startsWith(role) ? name : `${name} · ${role}`);
 
 export function inspect(moment: BalancingMoment, kind: string, id: string): Inspection<LoadBalancerAction> | null {
   const { state } = moment;
@@ -134,20 +161,21 @@ function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection<L
   const { state, nowUs, name, text } = moment;
   const { id, number, slow } = backend;
   const read = loadBalancerReadouts(state, nowUs);
-  const view = viewOf(state, backend);
+  const view = isWatched(state) ? viewOf(state, backend) : undefined;
   return {
     title: `${name(id)} · ${stateOf(moment, backend)}`,
     fields: fieldsOf(text, {
-      health: read.health[id] ?? '–',
+      health: view ? read.health[id]! : '–',
       probes: view?.history.map(({ ok }) => (ok ? '✓' : '✕')).join(' ') || '–',
-      failures: view?.errors ?? 0,
+      // The count starts again when the backend leaves the rotation.
+      failures: view && isInRotation(state, backend) ? view.errors : '–',
       weight: itemFor(state.config.weights, number, 1),
       active: read.active[id] ?? 0,
       'in-service': backend.serving.length,
       queued: read.queued[id] ?? 0,
       capacity: capacityOf(state, backend),
       share: percentOf(read.share[id], moment),
-      expected: percentOf(read.expected[id], moment),
+      expected: percentOf(view && read.expected[id], moment),
       ...(view?.peak ? { peak: seconds(view.peak.us / 1000, moment) } : {}),
       ...(slow === 1 ? {} : { slow: text('load-balancer.short.slow', { factor: slow }) }),
     }),
@@ -173,18 +201,20 @@ function actionsOn({ up, frozenSinceUs, draining, failingProbes, slow }: Backend
 
 function inspectBalancer({ state, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> {
   const { up, frozen, open } = state.balancers.get(id)!;
+  const factor = state.network.slow.get(id);
   return {
-    title: `${name(id)} · ${text(`role.${!up ? 'crashed' : frozen ? 'frozen' : 'balancer'}`)}`,
+    title: titleOf(name(id), text(`role.${!up ? 'crashed' : frozen ? 'frozen' : 'balancer'}`)),
     fields: fieldsOf(text, {
       algorithm: text(`load-balancer.by.${state.algorithm}`),
       layer: state.config.layer,
       open: open.size,
+      ...(factor && { slow: text('load-balancer.short.slow', { factor }) }),
     }),
     actions: !up
       ? ['recover']
       : frozen
         ? ['thaw', 'crash']
-        : state.network.slow.has(id)
+        : factor
           ? ['crash', 'freeze', 'recover']
           : ['crash', 'freeze', 'slow'],
   };
@@ -192,10 +222,10 @@ function inspectBalancer({ state, name, text }: BalancingMoment, id: string): In
 
 function inspectClient({ state, nowUs, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> {
   const { address, cookie } = state.clients.get(id)!;
-  const home = affinityOf(state, nowUs).get(id);
+  const home = isWatched(state) ? affinityOf(state, nowUs).get(id) : undefined;
   const waiting = [...state.pending.values()].filter(({ client }) => client === id).length;
   return {
-    title: `${name(id)} · ${text('role.client')}`,
+    title: titleOf(name(id), text('role.client')),
     fields: fieldsOf(text, {
       address,
       waiting,

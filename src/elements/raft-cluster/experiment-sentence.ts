@@ -1,4 +1,5 @@
 /** Explains those of a reader's actions whose effect the sentences about leaders and entries do not mention. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import { leaderOf } from '../../models/raft-cluster/cluster.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { topicsOf } from '../../story/reader-actions.ts';
@@ -30,6 +31,7 @@ export function experimentSentence(moment: RaftMoment): Sentence | null {
   const { state, text, name, readerActions } = moment;
   const { loss, preVote } = state.config;
   const id = readerActions?.at(-1)?.target ?? '';
+  const leader = leaderOf(state)!.node.id;
   const skewUs = state.members.get(id)?.skewUs;
   const factor = state.network.slow.get(id);
   if (state.members.size < 2) return null;
@@ -50,20 +52,41 @@ export function experimentSentence(moment: RaftMoment): Sentence | null {
       return factor
         ? {
             strong: text('raft-cluster.say.slow', { node: name(id), factor }),
-            rest: leaderOf(state)?.node.id === id ? '' : text('raft-cluster.reaches-rest'),
+            rest: leader === id ? '' : text('raft-cluster.reaches-rest'),
           }
         : null;
     case 'align-timers':
     case 'spread-timers':
-      return timersSentence(moment);
+      return timersSentence(moment, 'timers-reset');
+    case 'timeout':
+      return preVote ? timersSentence(moment, 'stays') : successionSentence(moment);
     default:
       return null;
   }
 }
 
-/** Why the timers that the reader set had no effect, unless they have led to an election. */
-function timersSentence(moment: RaftMoment): Sentence | null {
-  const { state, name, last, readerActions } = moment;
-  const hasElected = (last?.('raft.leader')?.timeUs ?? 0) > readerActions!.at(-1)!.timeUs;
-  return hasElected ? null : explained(moment, 'timers-reset', { name: name(leaderOf(state)!.node.id) });
+/** The election that the reader's timers caused, or else why there was none. */
+const timersSentence = (moment: RaftMoment, reason: 'timers-reset' | 'stays'): Sentence =>
+  successionSentence(moment) ?? explained(moment, reason, { name: moment.name(leaderOf(moment.state)!.node.id) });
+
+/** The latest event of a type, if it came after the reader's latest action. */
+function sinceAction({ last, readerActions }: RaftMoment, type: string, matches?: (event: ModelEvent) => boolean) {
+  const event = last?.(type, matches);
+  return event && event.timeUs >= readerActions!.at(-1)!.timeUs ? event : undefined;
+}
+
+/** Who leads and why, if the reader's latest action has caused an election or ended a leadership. */
+export function successionSentence(moment: RaftMoment): Sentence | null {
+  const { state, text, name } = moment;
+  const { id, durable } = leaderOf(state)!.node;
+  const old = sinceAction(moment, 'raft.step-down', ({ data }) => data['was'] === 'leader');
+  if (!old && !sinceAction(moment, 'raft.leader')) return null;
+
+  return {
+    strong: text('raft-cluster.elected', { name: name(id), term: durable.currentTerm }),
+    rest:
+      old?.data['reason'] === 'newer-term'
+        ? text('raft-cluster.unseated', { old: name(old.node!) })
+        : text('raft-cluster.elected-rest'),
+  };
 }

@@ -54,7 +54,7 @@ const actions: Own['actions'] = [
   },
   faultButton('cut', { label: 'raft-cluster.cut', when: (state) => !hasCuts(state) && state.members.size > 1 }),
   { action: 'transfer', label: 'raft-cluster.transfer', needs: 'node' },
-  { action: 'read', label: 'action.read', needs: 'node' },
+  { action: 'read', label: 'action.read', needs: 'node', controlArgs: recipient },
   ...faultActions('freeze', 'thaw', 'slow', 'skew'),
   { action: 'add', label: 'raft-cluster.add', needs: 'nothing' },
   { action: 'remove', label: 'action.remove', needs: 'node' },

@@ -9,6 +9,7 @@ import { lastTruncation } from './drawing/commands.ts';
 import type { ClusterLayout } from './drawing/layout.ts';
 import { isCrowded } from './drawing/servers.ts';
 import { hasTicks, votesOf } from './drawing/votes.ts';
+import { isEarlier } from '../../story/reader-actions.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import type { Key, RaftMoment } from './raft-cluster.types.ts';
 
@@ -110,11 +111,12 @@ function serverAnswer(moment: RaftMoment, layout: ClusterLayout, member: Member)
     return { text: text('raft-cluster.follow.votes', { votes, servers }), outcome: 'text' };
   }
   if (volatile.role === 'leader') {
-    if (votes === undefined || !last?.('raft.leader', (event) => event.node === id)) return undefined;
+    const elected = last?.('raft.leader', (event) => event.node === id);
+    if (votes === undefined || !elected || isEarlier(moment, elected)) return undefined;
     return { text: text('raft-cluster.follow.votes', { votes, servers }), outcome: 'ok' };
   }
   const event = lastTruncation(moment, id);
-  if (!event) return undefined;
+  if (!event || isEarlier(moment, event)) return undefined;
   return { text: text('raft-cluster.follow.discarded', { count: Number(event.data['count']) }), outcome: 'fail' };
 }
 

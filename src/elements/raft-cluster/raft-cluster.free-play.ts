@@ -11,7 +11,7 @@ const needsClient = (topic = ''): boolean => ['write', 'read', 'clientRate'].inc
 const needsLogsOrTerms = (topic: string): boolean =>
   needsClient(topic) || ['wipe', 'add', 'remove', 'preVote'].includes(topic);
 
-/** The server that gets a reader's write. The client's own guess may be down, and it would take long to find out. */
+/** The server that gets a reader's request. The client's own guess may be down, and it would take long to find out. */
 export function recipient(state: ClusterState, selected?: string): ActionArguments {
   const node = selected ?? (leaderOf(state) ?? [...state.members.values()].find(({ up }) => up))?.node.id;
   return node ? { node } : {};

@@ -1,7 +1,7 @@
 /** Inspector details for a server, message, entry or link. */
 import { findEnvelope, inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
-import { leaderOf, quorumNow } from '../../models/raft-cluster/cluster.ts';
+import { clientId, leaderOf, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
 import { removalRefusal, toleratesDiskLoss } from '../../models/raft-cluster/operator.ts';
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
@@ -18,6 +18,8 @@ import type { Key, RaftMoment } from './raft-cluster.types.ts';
 export function inspect(moment: RaftMoment, kind: string, id: string): Inspection<RaftClusterAction> | null {
   const { state } = moment;
   if (kind === 'node') {
+    if (id === clientId) return inspectClient(moment);
+
     const member = state.members.get(id);
     return member ? inspectServer(moment, member) : null;
   }
@@ -26,6 +28,15 @@ export function inspect(moment: RaftMoment, kind: string, id: string): Inspectio
     return envelope ? inspectMessage(envelope, moment) : null;
   }
   return kind === 'entry' ? inspectEntry(moment, id) : inspectLink(moment, id);
+}
+
+function inspectClient({ state, text, name }: RaftMoment): Inspection<RaftClusterAction> {
+  return {
+    title: name(clientId),
+    fields: [{ label: text('raft-cluster.field.guess'), value: name(state.client.leader) }],
+    actions: [...state.members.values()].some(({ up }) => up) ? ['read', 'write'] : [],
+    target: null,
+  };
 }
 
 function inspectServer(moment: RaftMoment, member: Member): Inspection<RaftClusterAction> {
@@ -44,7 +55,7 @@ function inspectServer(moment: RaftMoment, member: Member): Inspection<RaftClust
       column('last-term', durable.log.lastIndex === 0 ? '–' : number(durable.log.lastTerm)),
       ...(up
         ? [
-            column('committed', number(volatile.commitIndex)),
+            field('committed', number(volatile.commitIndex)),
             field('applied', number(volatile.lastApplied)),
             field('leader', volatile.leader === null ? '–' : name(volatile.leader)),
           ]
@@ -102,11 +113,12 @@ function votersOf({ membership: { voters, outgoing } }: RaftNode, { text, name }
 
 function waitingFields(
   { state, text, nowUs }: RaftMoment,
-  { node: { volatile }, electionDeadlineUs, electionWaitUs }: Member,
+  { node: { volatile }, frozen, electionDeadlineUs, electionWaitUs }: Member,
 ): readonly Field[] {
   const fields: Field[] = [];
   const inMs = (us: number): number => Math.max(0, Math.round(us / 1000));
-  if (electionDeadlineUs >= 0) {
+  // A frozen server cannot time out.
+  if (electionDeadlineUs >= 0 && !frozen) {
     fields.push({
       label: text('raft-cluster.field.timeout'),
       value: text('raft-cluster.value.timeout', { left: inMs(electionDeadlineUs - nowUs), wait: inMs(electionWaitUs) }),

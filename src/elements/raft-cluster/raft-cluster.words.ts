@@ -12,7 +12,7 @@ import { includes } from '../../story/picture/layers.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { isCommitted } from './drawing/lanes.ts';
 import { isDeposed, nextToTimeOut } from './drawing/roles.ts';
-import { experimentSentence, explained, networkSentence } from './experiment-sentence.ts';
+import { experimentSentence, explained, networkSentence, successionSentence } from './experiment-sentence.ts';
 import { firstPicture } from './raft-cluster.first-picture.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
@@ -231,6 +231,9 @@ export function sentence(moment: RaftMoment): Sentence {
 
     const wiped = members(state).find(({ up, node }) => up && !node.durable.voter);
     if (wiped) return { strong: text('raft-cluster.say.wipe', { node: name(wiped.node.id) }), rest: '' };
+
+    const succession = successionSentence(moment);
+    if (succession) return succession;
     if (reach < servers) return explained(moment, 'reaches', values);
   }
   return {

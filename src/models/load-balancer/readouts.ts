@@ -65,7 +65,25 @@ export function overdueWaits({ config, pending }: LoadBalancerState, nowUs: numb
   );
 }
 
-/** @param sinceUs - If given, the latencies are those of requests sent since then, and answered lately or overdue. */
+/**
+ * The waits of the requests sent since `sinceUs` that have outlasted the median response. Without them, the latency
+ * just after a change would be that of the fast requests alone.
+ */
+function longWaits(
+  state: LoadBalancerState,
+  nowUs: number,
+  sinceUs: number,
+  finished: readonly number[],
+): readonly number[] {
+  const medianUs = quantileOf(finished, 0.5);
+  const waits =
+    medianUs === null
+      ? overdueWaits(state, nowUs)
+      : [...state.pending.values()].map(({ startUs }) => nowUs - startUs).filter((us) => us > medianUs);
+  return waits.filter((us) => nowUs - us >= sinceUs);
+}
+
+/** @param sinceUs - If given, the latencies are those of requests sent since then, and answered lately or still open. */
 export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number, sinceUs?: number) {
   const all = [...state.backends.values()];
   const by = <Value>(of: (backend: Backend) => Value): { readonly [backend: string]: Value } =>
@@ -74,7 +92,7 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number, si
   const up = all.filter((backend) => backend.up);
   const overdue = overdueWaits(state, nowUs);
   const finished = recentLatencies(state.stats, nowUs, sinceUs);
-  const waits = overdue.filter((us) => nowUs - us >= (sinceUs ?? 0));
+  const waits = sinceUs === undefined ? overdue : longWaits(state, nowUs, sinceUs, finished);
   const latency = (quantile: number): number | null => withOverdue((us) => quantileOf(us, quantile), finished, waits);
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
   const busy = (backend: Backend): number => backend.serving.length / capacityOf(state, backend);

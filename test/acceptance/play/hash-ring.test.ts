@@ -10,7 +10,8 @@ describe('a reader of the hash ring', () => {
     reader.act('lookup', undefined, { key: 'user:42' });
     reader.wait(20);
     assert.equal(reader.label('lookup/answer'), 'user:42 → E');
-    assert.match(reader.sentence(), /^user:42 belongs to E/);
+    assert.equal(reader.session.outcome.text, 'user:42 belongs to E.');
+    assert.match(reader.sentence(), /^user:42 hashed to .* first one clockwise/);
 
     reader.act('crash', 's3');
     assert.equal(reader.label('lookup/answer'), '');

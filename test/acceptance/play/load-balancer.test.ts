@@ -1,5 +1,6 @@
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
+import { offersOf } from './experiments.ts';
 import { readerOf } from './reader.ts';
 
 describe('a reader of the load balancer', () => {
@@ -58,5 +59,47 @@ describe('a reader of the load balancer', () => {
 
     reader.act('recover', 'b2');
     assert.ok(!hasSnail());
+  });
+
+  it('sees slow requests in the latency before they finish', async () => {
+    const reader = await readerOf('load-balancer');
+    reader.act('slow', 'b2', { factor: 100 });
+    assert.ok(Number.parseFloat(reader.fact('p99')) > 1.2, reader.fact('p99'));
+  });
+
+  it('can tell a backend’s condition from the balancer’s view of it', async () => {
+    const reader = await readerOf('load-balancer');
+    reader.set('healthInterval', 30_000);
+    assert.match(reader.sentence(), /waits 30.s between probes/);
+
+    reader.act('crash', 'b3');
+    assert.match(reader.title('b3'), /3 · Crashed · still in rotation$/);
+    assert.equal(reader.field('b3', 'Balancer’s view'), 'UP');
+
+    reader.set('healthInterval', 200);
+    assert.match(reader.title('b3'), /3 · Crashed · out of rotation$/);
+    assert.ok(reader.field('b3', 'Share, last 60 s'));
+  });
+
+  it('reads about every faulty backend', async () => {
+    const reader = await readerOf('load-balancer');
+    reader.set('healthInterval', 30_000);
+    reader.act('crash', 'b1');
+    reader.act('crash', 'b2');
+    reader.act('freeze', 'b3');
+    assert.equal(
+      reader.sentence(),
+      '2 backends have crashed. 1 backend is frozen. The balancer still has 3 of them in rotation.',
+    );
+  });
+
+  it('is first offered the restart of a crashed balancer, which has no view', async () => {
+    const reader = await readerOf('load-balancer');
+    assert.equal(reader.title('m1'), 'Balancer');
+
+    reader.act('crash', 'b1');
+    reader.act('crash', 'm1');
+    assert.deepEqual(offersOf(reader.session)[0], { action: 'recover', target: 'm1', args: {} });
+    assert.equal(reader.field('b2', 'Balancer’s view'), '–');
   });
 });

@@ -68,4 +68,43 @@ describe('a reader of the Raft cluster', () => {
     reader.act('recover', 'n3');
     assert.ok(!hasSnail());
   });
+
+  it('learns that a higher term deposes a healthy leader, unless pre-vote prevents it', async () => {
+    const reader = await readerOf('raft-cluster');
+    reader.act('timeout', 'n5');
+    assert.match(reader.sentence(), /5 won the election for term 3.*2 saw a higher term/);
+
+    reader.act('set', undefined, { name: 'preVote', value: true });
+    reader.act('timeout', 'n3');
+    assert.match(reader.sentence(), /5 still leads. With pre-vote/);
+  });
+
+  it('no longer sees the votes of an election from before their change', async () => {
+    const reader = await readerOf('raft-cluster');
+    assert.equal(reader.label('n2/answer'), '3 of 5 votes');
+
+    reader.act('recover');
+    assert.equal(reader.label('n2/answer'), '');
+  });
+
+  it('can write and read at the client', async () => {
+    const reader = await readerOf('raft-cluster');
+    reader.act('write', undefined, { command: 'x=7' });
+    assert.deepEqual(reader.offers('c1'), ['read', 'write']);
+
+    reader.act('crash', 'n2');
+    reader.wait(10);
+    assert.match(reader.field('c1', 'Presumed leader')!, /2$/);
+
+    reader.act('read');
+    assert.equal(reader.label('c1/answer'), 'x=7');
+  });
+
+  it('sees no countdown at a frozen server', async () => {
+    const reader = await readerOf('raft-cluster');
+    assert.ok(reader.field('n3', 'Election timeout'));
+
+    reader.act('freeze', 'n3');
+    assert.equal(reader.field('n3', 'Election timeout'), undefined);
+  });
 });

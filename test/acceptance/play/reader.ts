@@ -17,6 +17,7 @@ export async function readerOf(slug: string, attributes = '') {
   }
 
   const picture = () => pictureOf(concept, session.moment);
+  const inspect = (id: string) => descriptions.panels.inspect!(session.moment, 'node', id)!;
   return {
     session,
     act,
@@ -26,6 +27,8 @@ export async function readerOf(slug: string, attributes = '') {
     label: (id: string) => picture().labels.find((each) => each.id === id)?.text ?? '',
     fact: (label: string) => concept.facts(session.moment).find((each) => each.label === label)?.value ?? '',
     sentence: () => Object.values(concept.sentence(session.moment)).join(' '),
-    offers: (id: string) => descriptions.panels.inspect!(session.moment, 'node', id)!.actions,
+    offers: (id: string) => inspect(id).actions,
+    title: (id: string) => inspect(id).title,
+    field: (id: string, label: string) => inspect(id).fields.find((each) => each.label === label)?.value,
   };
 }

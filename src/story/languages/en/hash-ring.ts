@@ -133,6 +133,7 @@ export const liveWords = {
 
 export const panelWords = {
   'hash-ring.setting.algorithm': 'Algorithm',
+  'hash-ring.setting.vnodes': 'Virtual nodes (tokens)',
   'hash-ring.setting.replicas': 'Replicas',
   'hash-ring.share-circle': 'Share of the ring',
   'hash-ring.share-slots': 'Share of the slots',
@@ -204,7 +205,7 @@ export const panelWords = {
   'hash-ring.say.leave': '{name} left; {moved} {moved|key|keys} moved.',
   'hash-ring.say.lookup': '{key} belongs to {name}.',
   'hash-ring.say.unowned': '{key} has no owner: the ring is empty.',
-  'hash-ring.say.tokens': 'The number of tokens has changed.',
+  'hash-ring.say.tokens': 'The number of virtual nodes (tokens) has changed.',
   'hash-ring.say.rebuild': 'The owners were recomputed; {moved} {moved|key|keys} moved.',
   'hash-ring.say.overflow': '{name} is full, so {key} skips it.',
   'hash-ring.say.crash': '{name} crashed.',

@@ -166,7 +166,9 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'compared-rest': ({ count }, { ledger }) => ledger.several || count === ledger.movedBeside,
   'modulo-changed-rest': (_, { ledger }) => ledger.moved.length > ledger.keys * 0.7,
   'modulo-some-rest': by('modulo'),
-  walking: ({ key, position }, { state }) => state.walks.some((walk) => walk.key === key && near(position, walk.from)),
+  walking: ({ key, position }, { state, ledger }) =>
+    state.walks.some((walk) => walk.key === key && near(position, walk.from)) ||
+    (ledger.asked.has(String(key)) && near(position, positionOf(state, String(key)) / 2 ** 32)),
   'looked-up': ({ key }, { state }) => state.walks.some((walk) => walk.key === key),
   'walking-rest': ({ owner, token }, seen) =>
     seen.state.walks.some((walk) => {

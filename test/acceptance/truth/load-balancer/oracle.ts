@@ -206,6 +206,18 @@ const carriers: Says = ({ rest, need }, seen) => rest === used(seen).length && n
 const isOut = (seen: Sight, id: unknown): boolean =>
   balancers(seen).some((balancer) => seen.ledger.out.has(`${balancer} ${String(id)}`));
 
+/** The index of a backend's gravest fault, or -1. */
+function faultRank(seen: Sight, { id, up, frozenSinceUs, failingProbes }: Backend): number {
+  const [first = ''] = balancers(seen);
+  const isCutOff = isCut(seen.state.network, id, first) || isCut(seen.state.network, first, id);
+  return [!up, frozenSinceUs !== null, isCutOff, failingProbes !== 0].indexOf(true);
+}
+
+const countsFault =
+  (rank: number): Says =>
+  ({ count }, seen) =>
+    count === pool(seen).filter((each) => faultRank(seen, each) === rank).length;
+
 const sentences: { readonly [key: string]: Says | typeof part } = {
   seconds: part,
   of: part,
@@ -283,6 +295,14 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   severed: ({ name, balancer }, { state: { network } }) =>
     isCut(network, String(name), String(balancer)) || isCut(network, String(balancer), String(name)),
   'severed-rest': part,
+  'several.crashed': countsFault(0),
+  'several.frozen': countsFault(1),
+  'several.cut': countsFault(2),
+  'several.failing': countsFault(3),
+  'several.unnoticed': ({ count }, seen) =>
+    count === inRotation(seen).filter((each) => faultRank(seen, each) >= 0).length,
+  probing: ({ seconds }, { state }) => seconds === state.config.healthIntervalUs / 1e6,
+  'probing-rest': part,
   'how.cookie': (_, seen) => seen.state.config.sticky && !isRouted(seen),
   'how.routes': (_, seen) => isRouted(seen),
   ...Object.fromEntries(
