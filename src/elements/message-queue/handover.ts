@@ -4,7 +4,7 @@ import type { Member } from '../../models/message-queue/cluster.ts';
 import type { QueueMoment } from './message-queue.types.ts';
 import { heldTwice } from '../../models/message-queue/queue-ledger.ts';
 
-const crashOf = ({ last }: QueueMoment, { id, up }: Member) =>
+export const crashOf = ({ last }: QueueMoment, { id, up }: Member) =>
   up ? null : last?.('fault.crash', ({ node }) => node === id);
 
 /** A partition that it was given, and the member of its group that reads it now, if any. */

@@ -123,7 +123,15 @@ const actions: Own['actions'] = [
       when: ({ producers }) => [...producers.values()].some(({ up, frozen }) => up && !frozen),
     },
   },
-  ...faultActions('freeze', 'thaw', 'slow', 'wipe'),
+  ...faultActions('freeze', 'thaw'),
+  {
+    action: 'slow',
+    label: 'action.slow',
+    needs: 'node',
+    // A stream's consumer fetches in batches, which hide a smaller delay.
+    controlArgs: (state, target = '') => (isStream(state) && state.members.has(target) ? { factor: 8 } : {}),
+  },
+  ...faultActions('wipe'),
   { action: 'cut', label: 'action.cut', needs: 'groups', sides: (state) => [...state.brokers.keys()] },
   ...faultActions('drop', 'delay'),
 ];

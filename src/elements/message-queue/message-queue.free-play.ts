@@ -6,7 +6,7 @@ import type { Sentence } from '../../story/concept.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
 import { lastingFault, leadWith } from '../../story/text/reaction.ts';
 import type { QueueMoment } from './message-queue.types.ts';
-import { guaranteeKey, ownedWords, sentence } from './message-queue.words.ts';
+import { guaranteeKey, membersOf, ownedWords, sentence } from './message-queue.words.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import { queueHost } from '../../models/message-queue/queue.ts';
 import { openDeliveries } from '../../models/message-queue/queue-ledger.ts';
@@ -18,15 +18,12 @@ export const freePlay = (moment: QueueMoment): readonly Action[] =>
     : [{ action: 'set', args: { name: 'produceRate', value: 0.5 } }];
 
 /** The stories' pictures show what happens to consumers. Producers, brokers and dead letters need the whole one. */
-export function freePicture({ state, settings, readerActions }: QueueMoment): string | undefined {
+export function freePicture({ settings, readerActions }: QueueMoment): string | undefined {
   if (settings.picture !== 'takeover' && settings.picture !== 'redelivery') return undefined;
 
-  const isShown = (each: Action): boolean => {
-    const isOnConsumer = /^(?:g\d|member)/.test(each.target ?? '');
-    // The queue's picture goes on pointing at a redelivery, whatever else the consumers do.
-    if (state.config.mode === 'queue') return each.action === 'recover' || (each.action === 'crash' && isOnConsumer);
-    return isOnConsumer || ['recover', 'add-member', 'seek-offset', 'processTime'].includes(topicOf(each));
-  };
+  const isShown = (each: Action): boolean =>
+    /^(?:g\d|member)/.test(each.target ?? '') ||
+    ['recover', 'add-member', 'seek-offset', 'processTime', 'produceRate'].includes(topicOf(each));
   return readerActions!.every(isShown) ? undefined : 'whole';
 }
 
@@ -80,10 +77,6 @@ function latestResult(moment: QueueMoment): string | undefined {
       return newcomer(moment, caused('fault.recover')?.node);
     case 'remove-member':
       return text('message-queue.now.running', { count: [...state.members.values()].filter(({ up }) => up).length });
-    case 'seek-offset': {
-      const { group, offset } = caused('mq.committed')?.data ?? {};
-      return typeof group === 'string' ? text('message-queue.now.reset', { group, offset: Number(offset) }) : undefined;
-    }
     case 'produce':
       return latest.args?.['key'] && config.mode === 'stream'
         ? text('message-queue.now.key')
@@ -124,7 +117,30 @@ function blockedConsumer({ state, text, name }: QueueMoment): string | undefined
   return lost && text('message-queue.now.unacked', { name: name(lost.member!) });
 }
 
+/** How far a group has got since the reader reset its offsets, unless a fault may be holding it up. */
+function resetSentence(moment: QueueMoment, resetUs: number): Sentence {
+  const { state, text, last } = moment;
+  const reset = last?.('mq.committed', ({ timeUs }) => timeUs === resetUs)?.data;
+  if (!reset) return sentence(moment);
+
+  const { name, index, committed } = state.groups.get(String(reset['group']))!;
+  const offset = Number(reset['offset']);
+  const strong = text('message-queue.now.reset', { group: name, offset });
+  const canRead = membersOf(state, name).some(({ up }) => up) && !otherFault(moment);
+  if (offset > 0 || !canRead) return leadWith(strong, sentence(moment));
+
+  const count = state.ledger.effects[index]!.reduce(
+    (sum, { resetBelow }, partition) => sum + Math.max(0, resetBelow - (committed.get(partition) ?? 0)),
+    0,
+  );
+  const progress = text(`message-queue.now.${count > 0 ? 'replaying' : 'replayed'}`, { count });
+  return { strong, rest: `${progress} ${text('message-queue.now.deliberate')}` };
+}
+
 export function freeSentence(moment: QueueMoment): Sentence {
-  const result = moment.readerActions && (blockedConsumer(moment) ?? latestResult(moment) ?? otherFault(moment));
+  const latest = moment.readerActions?.at(-1);
+  if (latest?.action === 'seek-offset') return resetSentence(moment, latest.timeUs);
+
+  const result = latest && (blockedConsumer(moment) ?? latestResult(moment) ?? otherFault(moment));
   return leadWith(result, sentence(moment));
 }

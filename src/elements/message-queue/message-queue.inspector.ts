@@ -4,8 +4,10 @@ import { effectiveAcks } from '../../models/message-queue/cluster.ts';
 import type { Broker, Member, Producer } from '../../models/message-queue/cluster.ts';
 import { leadingReplica, memberState, stateOfRecord } from '../../models/message-queue/lanes.ts';
 import { recordAt } from '../../models/message-queue/partition-log.ts';
+import { queueHost } from '../../models/message-queue/queue.ts';
 import type { Inspection } from '../../story/concept.ts';
 import type { Field } from '../../story/text/format.ts';
+import { assignedTo, lagIn } from './message-queue.words.ts';
 import { carried } from './message-sentence.ts';
 import { laneName, laneValues } from './lane-names.ts';
 import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
@@ -35,6 +37,13 @@ const fieldsOf = ({ text }: QueueMoment, values: Values): readonly Field[] =>
 const partitionsOf = ({ name }: QueueMoment, parts: Iterable<{ readonly partition: number }>): string =>
   [...parts].map(({ partition }) => laneName(name, partition)).join(', ');
 
+/** Lists offsets, each with its partition. A negative one is not known yet. */
+const offsetsOf = ({ name, text }: QueueMoment, offsets: readonly (readonly [partition: number, offset: number])[]) =>
+  offsets
+    .filter(([, offset]) => offset >= 0)
+    .map(([partition, offset]) => text('message-queue.offset-in', { offset, lane: laneName(name, partition) }))
+    .join(text.comma);
+
 /** What a reader can do to a node. A running one also offers `more`. */
 function faults(
   { state }: QueueMoment,
@@ -52,6 +61,10 @@ function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQ
   const led = parts.filter(({ leader }) => leader === id);
   const followed = parts.filter((part) => part.replicas.includes(id) && part.leader !== id);
   const behind = parts.filter((part) => part.replicas.includes(id) && !part.isr.includes(id));
+  const deposed = parts.filter(
+    ({ partition, leader }) => leader !== id && replicas.get(partition)?.state.leader === id,
+  );
+  const logs = [...replicas.values()].filter(({ partition }) => partition < state.config.partitions).slice(0, 12);
   const groups = [...state.groups.values()]
     .filter(({ coordinator }) => coordinator === id)
     .map((group) => keyName(moment.name, group.name));
@@ -61,16 +74,16 @@ function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQ
     fields: fieldsOf(
       moment,
       isQueue
-        ? { ready: state.queue.ready.length }
+        ? { ready: id === queueHost(state) ? state.queue.ready.length : null }
         : {
             leads: partitionsOf(moment, led),
+            ...(deposed.length > 0 && { 'still-leads': partitionsOf(moment, deposed) }),
             follows: partitionsOf(moment, followed),
             'out-of-sync': partitionsOf(moment, behind),
-            ends: [...replicas.values()]
-              .filter(({ partition }) => partition < state.config.partitions)
-              .slice(0, 12)
-              .map(({ partition, log }) => `${laneName(name, partition)} ${log.endOffset}`)
-              .join(text.comma),
+            ends: offsetsOf(
+              moment,
+              logs.map(({ partition, log }) => [partition, log.endOffset]),
+            ),
             coordinates: groups.join(text.comma),
           },
     ),
@@ -79,29 +92,43 @@ function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQ
   };
 }
 
+/** Like the picture, these take ownership and commits from the coordinator, since a member may be out of date. */
+function streamValues(moment: QueueMoment, member: Member): Values {
+  const { state, name, text } = moment;
+  const { group, generation, claims, working, processed } = member;
+  const { committed } = state.groups.get(group)!;
+  const assigned = assignedTo(state, member);
+  const revoked = [...claims.values()].filter(({ partition }) => !assigned.includes(partition));
+  const lag = lagIn(state, group, assigned);
+
+  return {
+    ...(lag > 0 && memberState(state, member) === 'waiting' && { state: text('message-queue.awaits-broker') }),
+    generation: generation < 0 ? null : generation,
+    owns: assigned.map((partition) => laneName(name, partition)).join(text.comma),
+    ...(revoked.length > 0 && { 'still-owns': partitionsOf(moment, revoked) }),
+    lag: assigned.length > 0 ? lag : null,
+    works: working && offsetsOf(moment, [[working.partition, working.record.offset]]),
+    positions: offsetsOf(
+      moment,
+      [...claims].map(([partition, { position }]) => [partition, position]),
+    ),
+    committed: offsetsOf(
+      moment,
+      assigned.map((partition) => [partition, committed.get(partition) ?? -1]),
+    ),
+    ...(processed.length > 0 && { uncommitted: processed.length }),
+  };
+}
+
 function inspectMember(moment: QueueMoment, member: Member): Inspection<MessageQueueAction> {
   const { state, name, text } = moment;
-  const { id, group, generation, claims, working, processed } = member;
-  const offsets = (kind: 'position' | 'committed'): string =>
-    [...claims.values()]
-      .filter((claim) => claim[kind] >= 0)
-      .map((claim) => `${laneName(name, claim.partition)} ${claim[kind]}`)
-      .join(text.comma);
+  const { id, group, hand } = member;
   const isQueue = state.config.mode === 'queue';
   return {
     title: `${name(id)} · ${text('message-queue.group', { name: group })}`,
     fields: fieldsOf(moment, {
       state: text(`message-queue.state.${memberState(state, member)}`),
-      ...(isQueue
-        ? { holds: member.hand.map(({ payload }) => payload.id).join(text.comma) }
-        : {
-            generation,
-            owns: partitionsOf(moment, claims.values()),
-            works: working ? `${laneName(name, working.partition)}:${working.record.offset}` : null,
-            positions: offsets('position'),
-            committed: offsets('committed'),
-            ...(processed.length > 0 ? { uncommitted: processed.length } : {}),
-          }),
+      ...(isQueue ? { holds: hand.map(({ payload }) => payload.id).join(text.comma) } : streamValues(moment, member)),
     }),
     actions: [...faults(moment, member, isQueue ? [] : ['seek-offset']), 'add-member', 'remove-member'],
   };

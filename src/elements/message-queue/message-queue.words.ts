@@ -27,6 +27,14 @@ export function lagInAll(state: QueueState, name: string): number {
   return lag;
 }
 
+/** A group's lag in some of the partitions. */
+export const lagIn = (state: QueueState, name: string, partitions: readonly number[]): number =>
+  partitions.reduce((sum, partition) => sum + lagOf(state, name, partition), 0);
+
+/** The partitions that the coordinator has given to a member, which may not know of a change. */
+export const assignedTo = ({ groups }: QueueState, { id, group }: Member): readonly number[] =>
+  groups.get(group)?.members.get(id)?.assigned ?? [];
+
 /** How long a group that keeps up may take to commit a record, apart from its commit interval, in µs. */
 const PROMPT_US = 5_000_000;
 
@@ -216,9 +224,9 @@ function groupTrouble(moment: QueueMoment): Sentence | null {
   const { state, name, text } = moment;
   for (const group of state.groups.values()) {
     const members = membersOf(state, group.name);
-    const gone = members.find(({ id, up }) => !up && (group.members.get(id)?.assigned.length ?? 0) > 0);
+    const gone = members.find((member) => !member.up && assignedTo(state, member).length > 0);
     if (gone) {
-      const owned = ownedWords(moment, group.members.get(gone.id)!.assigned);
+      const owned = ownedWords(moment, assignedTo(state, gone));
       const values = { name: name(gone.id), owned, seconds: seconds(state.config.sessionTimeoutUs) };
       return withDown(moment, say(moment, 'gone', values), 1);
     }
@@ -248,6 +256,18 @@ function groupTrouble(moment: QueueMoment): Sentence | null {
       );
   }
   return null;
+}
+
+/** The lag of the slow consumer that is furthest behind. Its group's total would hide it from a reader. */
+function slowConsumer(moment: QueueMoment): Sentence | null {
+  const { state, name, readerActions } = moment;
+  if (!readerActions) return null;
+
+  const [worst] = [...state.members.values()]
+    .filter(({ id, frozen, claims }) => state.network.slow.has(id) && !frozen && claims.size > 0)
+    .map((member) => ({ name: name(member.id), lag: lagIn(state, member.group, assignedTo(state, member)) }))
+    .sort((a, b) => b.lag - a.lag);
+  return worst ? withDown(moment, say(moment, 'now.delayed', worst)) : null;
 }
 
 function queueSentence(moment: QueueMoment): Sentence {
@@ -299,7 +319,7 @@ export function sentence(moment: QueueMoment): Sentence {
   if (state.config.mode === 'queue') return queueSentence(moment);
   const brokers = brokerTrouble(moment);
   if (brokers) return withDown(moment, brokers);
-  const trouble = groupTrouble(moment) ?? shortHanded(moment);
+  const trouble = groupTrouble(moment) ?? slowConsumer(moment) ?? shortHanded(moment);
   if (trouble) return trouble;
   const groups = readingGroups(state);
   if (groups.length === 0) return say(moment, 'unread');

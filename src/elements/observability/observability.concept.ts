@@ -10,6 +10,7 @@ import { eventSentences } from '../../story/text/event-sentence.ts';
 import type { EventTable } from '../../story/text/event-sentence.ts';
 import { faultActions, faultButton, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/observability.ts';
+import { drawAlert } from './drawing/alert.ts';
 import { drawMessages } from './drawing/messages.ts';
 import { firstPicture } from './observability.first-picture.ts';
 import { facts, readouts } from './observability.words.ts';
@@ -20,6 +21,7 @@ import type { settings } from '../../models/observability/settings.ts';
 import type { Id, Key, ObservingMoment } from './observability.types.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { hasCollector, hasServices, lanesInFocus } from './drawing/layout.ts';
+import type { Layout } from './drawing/layout.ts';
 import { roleOfLane } from './drawing/columns.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { freePicture, freePlay, freeSentence } from './observability.free-play.ts';
@@ -145,7 +147,10 @@ export const concept: Own = {
   model: observability(),
   actions,
   events: new Map([...Object.entries(events), ...faultEvents(say, ['crash'], ['slow'])]),
-  drawLive: drawMessages,
+  drawLive(moment, picture, layout: Layout) {
+    drawAlert(moment, picture, layout);
+    drawMessages(moment, picture, layout);
+  },
   following,
   freePlay,
   freePicture,

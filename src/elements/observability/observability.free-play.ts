@@ -6,8 +6,16 @@ import { callerOf } from '../../models/observability/topology.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
 import { lastingFault, leadWith } from '../../story/text/reaction.ts';
+import { followedIn } from './drawing/columns.ts';
 import type { ObservingMoment } from './observability.types.ts';
-import { faultSentence, keptLately, samplingSettings, sentence, slowestSpan } from './observability.words.ts';
+import {
+  faultSentence,
+  keptLately,
+  samplingSettings,
+  sentence,
+  showsTraces,
+  slowestSpan,
+} from './observability.words.ts';
 
 export function freePlay(moment: ObservingMoment): readonly Action[] {
   const { config, recording } = moment.state;
@@ -67,6 +75,24 @@ function samplingSentence(moment: ObservingMoment): Sentence {
   return { strong: sampling < 1 ? `${head} ${tail}` : tail, rest: recent };
 }
 
+/** Whether the trace shown began before the reader changed a service, and so cannot tell the result. */
+function showsOlderTrace(moment: ObservingMoment, { action, target, timeUs }: Command): boolean {
+  if (action === 'set' || action === 'request' || target === collectorId || !showsTraces(moment)) return false;
+  return followedIn(moment.state, moment.selected)?.trace?.spans.some(({ startUs }) => startUs < timeUs) ?? false;
+}
+
+/** Follows a slowdown with the place where it shows: the collector's queue, or the trace. */
+function slowdownSentence(moment: ObservingMoment, { action, target }: Command, result: string): Sentence | undefined {
+  const { state, text } = moment;
+  if (action === 'freeze' || action === 'cut') return undefined;
+  if (target === collectorId && action === 'slow' && !state.collector.frozen)
+    return { strong: result, rest: text('observability.now.queued', { count: state.collector.queue.length }) };
+
+  const rest = slowestSpan(moment);
+  const causes = [...new Set([result, ...slowServices(moment)])];
+  return rest ? { strong: causes.slice(0, 2).join(' '), rest } : undefined;
+}
+
 export function freeSentence(moment: ObservingMoment): Sentence {
   const { state, text, readerActions } = moment;
   const latest = readerActions?.at(-1);
@@ -80,16 +106,7 @@ export function freeSentence(moment: ObservingMoment): Sentence {
 
   const own = latestResult(moment, latest);
   const result = own ?? otherFault(moment);
-  if (result && !own && !fault) {
-    const { collector } = state;
-    if (latest.target === collectorId && latest.action === 'slow' && !collector.frozen)
-      return { strong: result, rest: text('observability.now.queued', { count: collector.queue.length }) };
-    const span = latest.action !== 'freeze' && latest.action !== 'cut' && slowestSpan(moment);
-    if (span)
-      return {
-        strong: [result, ...slowServices(moment).filter((each) => each !== result)].slice(0, 2).join(' '),
-        rest: span,
-      };
-  }
-  return leadWith(result, sentence(moment));
+  if (!result || fault) return leadWith(result, sentence(moment));
+  if (showsOlderTrace(moment, latest)) return { strong: result, rest: text('observability.now.older') };
+  return (!own && slowdownSentence(moment, latest, result)) || leadWith(result, sentence(moment));
 }

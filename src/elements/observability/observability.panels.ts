@@ -253,12 +253,15 @@ function inspectService(moment: ObservingMoment, service: Service): Inspection<O
     fields: fieldsOf(text, {
       ...(number === 1 ? {} : { caller: name(`s${callerOf(number, moment.state.callers)}`) }),
       active: activeAt(moment.state, service, moment.nowUs),
-      answered: sdk.histogram.count,
-      errors: sdk.errors,
-      mean: inMs(mean, moment),
-      series: seriesOf({ ...sdk, service: id, atUs: 0, active: 0 }),
-      unsent: sdk.spans.length + sdk.logs.length,
-      restarted: inMs(sdk.startUs / 1000, moment),
+      // The counters and buffers are lost with the process.
+      ...(service.up && {
+        restarted: inMs(sdk.startUs / 1000, moment),
+        answered: sdk.histogram.count,
+        errors: sdk.errors,
+        mean: inMs(mean, moment),
+        series: seriesOf({ ...sdk, service: id, atUs: 0, active: 0 }),
+        unsent: sdk.spans.length + sdk.logs.length,
+      }),
     }),
     actions: actionsFor(service, ['crash', ...fail, ...slowing(slow.factor), ...strip, 'freeze'], ails),
   };

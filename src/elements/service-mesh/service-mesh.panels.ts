@@ -9,12 +9,14 @@ import {
   waysOf,
   wireOf,
 } from '../../models/service-mesh/readouts.ts';
+import { keptResults } from '../../models/service-mesh/results.ts';
 import type { Host } from '../../models/service-mesh/state.ts';
 import type { Cluster } from '../../models/service-mesh/cluster.ts';
 import { identityOf, proxyOf, splitService } from '../../models/service-mesh/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { labelledFields } from '../../story/text/format.ts';
 import { statusOf, versionAt } from './drawing/hosts.ts';
+import { isUnderWay } from './drawing/results.ts';
 import { facts, percentOf } from './service-mesh.words.ts';
 import type { ServiceMeshAction } from '../../models/service-mesh/actions.ts';
 import type { Key, MeshMoment } from './service-mesh.types.ts';
@@ -100,6 +102,14 @@ function mostAt({ state }: MeshMoment, { id }: Host, field: 'errors' | 'multipli
   return Math.max(0, ...all.map(({ views }) => views.get(id)?.[field] ?? 0));
 }
 
+/** A proxy's own count restarts at the threshold, even if the host goes on failing, so the latest results count too. */
+function errorsInRow(moment: MeshMoment, host: Host): string {
+  const results = moment.state.results.get(host.id) ?? [];
+  const sinceSuccess = results.slice(results.map(({ ok }) => ok).lastIndexOf(true) + 1);
+  const count = Math.max(sinceSuccess.filter(({ from }) => from !== 'o1').length, mostAt(moment, host, 'errors'));
+  return sinceSuccess.length === keptResults ? `≥${count}` : String(count);
+}
+
 export function table(moment: MeshMoment): Table {
   const { state, nowUs, name, text } = moment;
   const columns = ['host', 'state', 'config', 'busy', 'share', 'errors', 'certificate', 'left'] as const;
@@ -114,7 +124,7 @@ export function table(moment: MeshMoment): Table {
         versionAt(state, host),
         String(host.serving.size + host.queue.length),
         percentOf(shareTo(moment, host), { text }),
-        String(mostAt(moment, host, 'errors')),
+        errorsInRow(moment, host),
         certificate === null ? '–' : seconds(certificate.ageUs, moment),
         certificate === null ? '–' : seconds(certificate.leftUs, moment),
       ];
@@ -158,13 +168,29 @@ const certificateActions = ({ state, nowUs }: MeshMoment, id: string): Actions =
   ...(state.identities.has(id) && proxyOf(state, id)!.up ? (['rotate-cert'] as const) : []),
 ];
 
+/** What the proxies that call a host know about it. The first service has no such callers. */
+function callersView(moment: MeshMoment, host: Host) {
+  const { state, nowUs } = moment;
+  const share = shareTo(moment, host);
+  if (share === null) return null;
+
+  const ejection = ejectionOf(state, host.id);
+  const ejections = mostAt(moment, host, 'multiplier');
+  return {
+    unanswered: [...state.calls.values()].filter((call) => call.host === host.id && isUnderWay(call)).length,
+    share: percentOf(share, moment),
+    errors: errorsInRow(moment, host),
+    ...(ejections > 0 && { ejections }),
+    ...(ejection && { back: seconds(ejection.untilUs - nowUs, moment) }),
+  };
+}
+
 function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshAction> {
   const { state, nowUs, name, text } = moment;
   const { id, service, version, up, failing, slow, tunnel } = host;
   const certificate = certificateOf(state, id, nowUs);
-  const ejection = ejectionOf(state, id);
   const proxy = proxyOf(state, id);
-  const held = mostAt(moment, host, 'multiplier');
+  const isRunning = up && !state.frozen.has(id);
   const read = presentReadouts(moment);
   const ms = (value: number | null): string =>
     value === null ? '–' : text('service-mesh.ms', { ms: Math.round(value) });
@@ -176,16 +202,13 @@ function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshActi
       ...(version === '' ? {} : { version: keyName(moment.name, version) }),
       config: proxy?.version ?? '–',
       busy: host.serving.size + host.queue.length,
-      ...(shareTo(moment, host) === null ? {} : { share: percentOf(shareTo(moment, host), { text }) }),
-      errors: mostAt(moment, host, 'errors'),
-      ...(held > 0 ? { ejections: held } : {}),
-      ...(ejection ? { back: seconds(ejection.untilUs - nowUs, moment) } : {}),
+      ...callersView(moment, host),
       identity: identityOf(keyName(moment.name, state.services.get(service)!.name)),
       certificate: certificate === null ? text('service-mesh.none') : seconds(certificate.ageUs, moment),
       left: certificate === null ? '–' : seconds(certificate.leftUs, moment),
       ...(clusters.length > 0 && countersOf(clusters)),
-      ...(failing === null ? {} : { answered: failing.status }),
-      ...(slow === 1 ? {} : { state: text('service-mesh.times', { factor: slow }) }),
+      ...(isRunning && failing && { answered: failing.status }),
+      ...(isRunning && slow !== 1 && { slowdown: text('service-mesh.times', { factor: slow }) }),
       ...(state.config.mode === 'ambient' ? { machine: name(tunnel) } : {}),
       real: text('service-mesh.real'),
     }),
@@ -199,7 +222,14 @@ function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshActi
   };
 }
 
-function inspectPlane({ state, name, text }: MeshMoment): Inspection<ServiceMeshAction> {
+/** The name of the control plane or a proxy, with its fault if it has one. */
+function titleOf({ state, name, text }: MeshMoment, id: string, up: boolean): string {
+  const fault = !up ? 'crashed' : state.frozen.has(id) ? 'frozen' : state.network.slow.has(id) && 'slow';
+  return fault ? `${name(id)} · ${text(`service-mesh.state.${fault}`)}` : name(id);
+}
+
+function inspectPlane(moment: MeshMoment): Inspection<ServiceMeshAction> {
+  const { state, name, text } = moment;
   const { up, version, answers } = state.plane;
   const all = [...state.proxies.keys()];
   const by = (ok: boolean): string =>
@@ -208,17 +238,17 @@ function inspectPlane({ state, name, text }: MeshMoment): Inspection<ServiceMesh
       .map(name)
       .join(text.comma) || text('service-mesh.none');
   return {
-    title: `${name('p1')} · ${text('service-mesh.config', { version })}`,
+    title: `${titleOf(moment, 'p1', up)} · ${text('service-mesh.config', { version })}`,
     fields: fieldsOf(text, { taken: by(true), rejected: by(false), real: text('service-mesh.real') }),
     actions: actionsFor(state, 'p1', up, ['push-config', 'crash', 'freeze', 'slow']),
   };
 }
 
 function inspectProxy(moment: MeshMoment, id: string): Inspection<ServiceMeshAction> {
-  const { state, name, text } = moment;
+  const { state, text } = moment;
   const { up, version, clusters } = state.proxies.get(id)!;
   return {
-    title: name(id),
+    title: titleOf(moment, id, up),
     fields: fieldsOf(text, { config: version ?? '–', ...(id === 'w1' && countersOf([...clusters.values()])) }),
     actions: actionsFor(state, id, up, ['crash', 'freeze', 'slow', ...certificateActions(moment, id)]),
   };

@@ -104,7 +104,7 @@ function circuitTrouble({ state, nowUs, name }: MeshMoment, say: Say): Sentence 
 }
 
 function ejected(moment: MeshMoment, say: Say): Sentence | null {
-  const { state, nowUs, name, readerActions } = moment;
+  const { state, nowUs, name, text, readerActions } = moment;
   const host = [...state.hosts.values()].find(({ id }) => ejectionOf(state, id) !== null);
   if (host === undefined) return null;
   const seconds = secondsLeft(ejectionOf(state, host.id)!.untilUs, nowUs);
@@ -113,9 +113,35 @@ function ejected(moment: MeshMoment, say: Say): Sentence | null {
     { name: name(host.id), seconds },
     seconds === 0 ? 'out-due' : othersOf(state, host).length === 0 ? 'out-alone' : undefined,
   );
+  if (!readerActions) return said;
+
+  // Without its cause, an ejection would seem to follow from whatever the reader did last.
+  const strong = sparedBeside(moment, host) ?? text('service-mesh.now.out', { name: name(host.id) });
   // That other hosts take its share would sound as if no request had failed.
-  const hasFailures = readerActions && latestRequests(moment).some(({ ok }) => !ok);
-  return hasFailures ? { ...said, rest: served(moment, say).strong } : said;
+  const hasFailures = latestRequests(moment).some(({ ok }) => !ok);
+  return { strong, rest: hasFailures ? (blockedRetries(moment) ?? served(moment, say).strong) : said.rest };
+}
+
+/** Why a host whose calls fail stays in use, although another one is ejected. */
+function sparedBeside({ state, name, text }: MeshMoment, host: Host): string | undefined {
+  const other = othersOf(state, host).find(({ id }) => state.results.get(id)?.at(-1)?.ok === false);
+  if (!other) return undefined;
+
+  for (const { policy, clusters } of state.proxies.values()) {
+    const views = [...(clusters.get(`${host.service}/${host.version}`)?.views.values() ?? [])];
+    const out = views.filter((view) => view.ejected).length;
+    if (!policy || out === 0 || meshRules.mayEject(out, views.length, policy.maxEjection)) continue;
+
+    const limit = percentOf(policy.maxEjection, { text });
+    return text('service-mesh.now.spared', { name: name(host.id), other: name(other.id), limit });
+  }
+  return undefined;
+}
+
+/** Why the calls of the last second have had fewer attempts than the number of retries allows. */
+function blockedRetries({ last, nowUs, text }: MeshMoment): string | undefined {
+  const denial = last?.('mesh.retry-denied');
+  return denial && nowUs - denial.timeUs < 1_000_000 ? text('service-mesh.now.budget') : undefined;
 }
 
 /** The sentence for a host whose last response was an error, and its consequences. */
@@ -239,7 +265,15 @@ function served(moment: MeshMoment, say: Say): Sentence {
   const ended = latestRequests(moment);
   if (ended.length === 0) return { strong: '', rest: '' };
   const ms = Math.round(Math.max(...ended.map((each) => each.ms)));
-  return say('now.served', { ok: ended.filter(({ ok }) => ok).length, count: ended.length, ms });
+  const ok = ended.filter((each) => each.ok).length;
+
+  const { state } = moment;
+  const timeout = state.plane.policy.timeoutUs / 1000;
+  const callsSlowHost = [...state.hosts.values()].some(({ service, slow }) => service !== 's1' && slow > 1);
+  if (callsSlowHost && ok === ended.length && ms < timeout) return say('now.in-time', { ms, timeout });
+
+  const { strong, rest } = say('now.served', { ok, count: ended.length, ms });
+  return { strong, rest: (ok < ended.length && blockedRetries(moment)) || rest };
 }
 
 /**

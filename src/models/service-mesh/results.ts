@@ -1,12 +1,12 @@
-/** How the latest attempts on each host ended, as their callers saw it. Only the picture reads this. */
+/** How the latest attempts on each host ended, as their callers saw it. Only the diagram reads this. */
 import type { Result, ServiceMeshState } from './state.ts';
 import { ejectionOf, isUnrouted } from './views.ts';
 
-const kept = 10;
+export const keptResults = 10;
 
 export function noteResult({ results, outside }: ServiceMeshState, host: string, result: Result): void {
   if (result.from === 'o1' && result.ok) outside.servedBy = host;
-  const latest = results.get(host)?.slice(1 - kept) ?? [];
+  const latest = results.get(host)?.slice(1 - keptResults) ?? [];
   latest.push(result);
   results.set(host, latest);
 }
@@ -31,7 +31,7 @@ export function latestResults(
       .flat()
       .flatMap((id) => state.results.get(id) ?? [])
       .sort((a, b) => a.atUs - b.atUs)
-      .slice(-kept),
+      .slice(-keptResults),
   );
   const shownOf = (id: string): readonly Result[] => {
     const own = state.results.get(id) ?? [];

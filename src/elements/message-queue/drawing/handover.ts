@@ -1,7 +1,8 @@
 /** Points at a consumer that is down, and then at the one that has taken over its work. */
 import type { LabelMark } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
-import { lostWith, partitionOf, redeliveryAfter } from '../handover.ts';
+import { isEarlier } from '../../../story/reader-actions.ts';
+import { crashOf, lostWith, partitionOf, redeliveryAfter } from '../handover.ts';
 import { laneName } from '../lane-names.ts';
 import { placeOf, rowOf } from './layout.ts';
 import type { Scene } from './layout.ts';
@@ -42,7 +43,8 @@ function drawMove(scene: Scene, member: string, { message, heir }: { message: st
 /** Returns whether there is such a consumer, even if the callout is hidden. */
 export function drawHandover(scene: Scene): boolean {
   const { state, text, name, layout, picture } = scene;
-  const member = [...state.members.values()].find(({ up }) => !up);
+  // Once a reader has gone on to something else, an earlier crash would look like the result of that.
+  const member = [...state.members.values()].find((each) => !each.up && !isEarlier(scene, crashOf(scene, each)));
   if (!member || !shows(scene, 'cause')) return member !== undefined;
   const point = (at: LabelMark['at'], role: 'ok' | 'fail', words: string): void =>
     picture.label({ ...callout(role), at, text: words });

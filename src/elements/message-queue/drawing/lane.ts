@@ -63,9 +63,11 @@ export function lanesOf(moment: QueueMoment, layout: Layout): Lane[] {
   const { state } = moment;
   const rows = layout.rows.filter((row) => shows(moment, 'replicas') || row === rowOf(layout, state, row.partition));
   return rows.map((row) => {
-    const log = replicaOf(state, row)?.log;
+    const { log, highWatermark = 0 } = replicaOf(state, row) ?? {};
     const cursors = cursorsOf(state, row, log?.endOffset ? log.startOffset : undefined);
-    return laneOf(moment, row, windowOf(state, row, layout.slots), cursors);
+    // Without brokers, records are hidden until they are replicated. At a reader's rate, they could take every slot.
+    const keep = moment.readerActions && !layout.hasBrokers ? highWatermark - layout.slots + 1 : Infinity;
+    return laneOf(moment, row, windowOf(state, row, layout.slots, keep), cursors);
   });
 }
 

@@ -1,5 +1,6 @@
 /** Counts the lost and duplicated records. */
 import type { LabelMark, SolidMark } from '../../../scene/picture.ts';
+import { isEarlier } from '../../../story/reader-actions.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
 import { FRESH_US } from '../message-queue.words.ts';
 import type { Layout, Scene } from './layout.ts';
@@ -25,6 +26,12 @@ export function drawOutcomes(scene: Scene, results: Evidence = []): void {
   const { layout, picture } = scene;
   const label = labelOf(scene, layout, [...results, ...picture.picture().solids]);
   if (label) picture.label({ ...label, strong: true });
+}
+
+/** The same, unless a reader has acted since the latest of them. */
+export function drawNewOutcomes(scene: Scene): void {
+  const { latestLoss, latestDuplicate } = scene.state.ledger;
+  if (!isEarlier(scene, latestLoss) || !isEarlier(scene, latestDuplicate)) drawOutcomes(scene);
 }
 
 /** Briefly after a duplicate, for a picture that relies on readouts. Beside reading steps, a phone has none. */

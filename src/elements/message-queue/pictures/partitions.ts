@@ -19,7 +19,7 @@ import { emptyPictures } from './empty.ts';
 function drawLag(scene: Scene, marks: readonly Bookmark[]): void {
   const [only, other] = marks;
   if (only?.lane.id === scene.layout.rows[0]!.id) explainBookmark(scene, marks);
-  if (only && !other && (scene.tall || only.place < 0) && drawLagCount(scene, only)) return;
+  if (only && !other && (scene.tall || scene.readerActions || only.place < 0) && drawLagCount(scene, only)) return;
   drawLagLines(scene, marks);
   countHiddenLag(scene, marks);
 }

@@ -1,6 +1,6 @@
 /** Which consumer of a queue has crashed or timed out, and which one gets its message. */
 import { drawHandover } from '../drawing/handover.ts';
-import { drawOutcomes } from '../drawing/outcomes.ts';
+import { drawNewOutcomes } from '../drawing/outcomes.ts';
 import { drawFinished, drawHeldTwice } from '../drawing/queue.ts';
 import type { QueuePicture } from '../message-queue.types.ts';
 import { PRODUCERS } from './empty.ts';
@@ -17,7 +17,7 @@ export const redelivery: QueuePicture = {
     const hasHandover = drawHeldTwice(scene) || drawHandover(scene);
     if (hasHandover) return true;
     drawFinished(scene);
-    drawOutcomes(scene);
+    drawNewOutcomes(scene);
     return false;
   },
 };

@@ -1,6 +1,6 @@
 /** Which consumer has crashed, and which one reads its partition now. */
 import { drawHandover } from '../drawing/handover.ts';
-import { drawOutcomes } from '../drawing/outcomes.ts';
+import { drawNewOutcomes } from '../drawing/outcomes.ts';
 import type { QueuePicture } from '../message-queue.types.ts';
 import { drawPartitions, partitions } from './partitions.ts';
 
@@ -12,7 +12,7 @@ export const takeover: QueuePicture = {
     // Many lanes fill the stage, and would leave the callout no room above them.
     if (scene.layout.rows.length > 3) picture.plate({ ...scene.layout.plate, headroom: 3 });
     const hasHandover = drawHandover(scene);
-    if (!hasHandover) drawOutcomes(scene);
+    if (!hasHandover) drawNewOutcomes(scene);
     return hasHandover;
   },
 };

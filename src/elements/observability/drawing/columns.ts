@@ -52,6 +52,17 @@ export function requestName({ settings, text }: ObservingMoment, number: number)
   return own ? `${own} ${number}` : text('observability.request-number', { number });
 }
 
+/** A request and its duration. */
+export function durationWords(
+  moment: ObservingMoment,
+  { request, durationUs }: Pick<Column, 'request' | 'durationUs'>,
+): string {
+  const ms = Math.round(durationUs / 1000);
+  return moment.settings.requestName
+    ? moment.text('observability.named-duration', { request: requestName(moment, request), ms })
+    : moment.text('observability.duration', { number: request, ms });
+}
+
 export const roleOfLane = { logs: 'log', metrics: 'metric', traces: 'span' } as const;
 
 /** An item in a column. Clicking it selects its trace. One that belongs to the followed trace is outlined. */

@@ -1,14 +1,14 @@
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
-import { outlineOf, requestName, written } from './columns.ts';
+import { durationWords, outlineOf, written } from './columns.ts';
 import type { Layout } from './layout.ts';
 
 const rows = 2;
 
 /** How long the latest requests took, as seen from outside. A bar grows while its request is in progress. */
 export function drawDurations(moment: ObservingMoment, { durations, line }: Layout, picture: PictureBuilder): void {
-  const { state, nowUs, text, tall } = moment;
+  const { state, nowUs, tall } = moment;
   if (!durations || !shows(moment, 'durations')) return;
   const { x, z, width, depth } = durations;
   const names = (moment.settings.requestName ? 8 : 7.2) * line;
@@ -30,10 +30,7 @@ export function drawDurations(moment: ObservingMoment, { durations, line }: Layo
     const bar = { x: x + names + 0.2 + length / 2, z: rowZ + 0.2, width: length, depth: 0.4, height: 0.24 };
     picture.solid({ id, shape: 'block', ...bar, role: error ? 'fail' : 'service', shadow: false, moves: true });
     const at = { x: x + names / 2 + 0.1, y: 0, z: rowZ };
-    const ms = Math.round(durationUs / 1000);
-    const words = moment.settings.requestName
-      ? text('observability.named-duration', { request: requestName(moment, request), ms })
-      : text('observability.duration', { number: request, ms });
+    const words = durationWords(moment, { request, durationUs });
     picture.label({ ...written, id: `${id}/text`, at, text: words, priority: 'fact', sure: true, small: tall });
   });
 }

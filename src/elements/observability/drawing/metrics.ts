@@ -2,14 +2,13 @@
 import { limits, recentMetrics } from '../../../models/observability/alerts.ts';
 import { boundsUs } from '../../../models/observability/histogram.ts';
 import type { ObservabilityState } from '../../../models/observability/state.ts';
-import { activeSeries } from '../../../models/observability/views.ts';
 import type { Column } from '../../../models/observability/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
 import type { LabelMark, PictureBuilder } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
-import { itemOf, placedIn, written } from './columns.ts';
+import { durationWords, itemOf, placedIn, written } from './columns.ts';
 import type { Chart, LaneView, Layout, Part } from './layout.ts';
 import { drawPiles } from './piles.ts';
 
@@ -74,7 +73,12 @@ const drawLatency: Part = (moment, { lanes: { metrics }, note, histogram, collec
   if (p95 === null) return;
   const at = { x: metrics.x + 2.5, y: 0, z: metrics.z + note };
   const look = { ...written, small: true };
-  picture.label({ ...look, id: 'metrics/p95', at, ...p95Words(moment, p95), priority: 'fact', ground: 'pill' });
+  // Each pin is one request, so under a selected one, the p95 would read as its value.
+  const words =
+    followed && moment.selected === `trace:${followed.traceId}`
+      ? { text: durationWords(moment, followed) }
+      : p95Words(moment, p95);
+  picture.label({ ...look, id: 'metrics/p95', at, ...words, priority: 'fact', ground: 'pill' });
   if (!histogram || !shows(moment, 'histogram')) return;
   drawBars(histogram, counts, exemplarBucket(state, followed), picture);
   const middle = { x: histogram.x + histogram.width / 2, z: histogram.z };
@@ -232,20 +236,3 @@ export const fullHistogram: LaneView = {
     drawMedian(moment, plot, picture);
   },
 };
-
-/** Alerts are evaluated on metrics, so they appear under that lane. The p95 has its own badge. */
-export function drawAlert({ state, text }: ObservingMoment, { lanes, note }: Layout, picture: PictureBuilder): void {
-  const firing = state.alerts.filter(({ name, firing }) => firing && name !== 'HighLatency');
-  if (firing.length === 0) return;
-  const isSeries = firing.some(({ name }) => name === 'TooManySeries');
-  const { x, z, width } = lanes.metrics;
-  picture.label({
-    id: 'series',
-    at: { x: x + Math.min(width - 1.2, 6), y: 0, z: z + note },
-    text: isSeries ? text('observability.series-now', { count: activeSeries(state) }) : text('observability.firing'),
-    role: 'warn',
-    priority: 'fact',
-    side: 'centre',
-    ground: 'pill',
-  });
-}

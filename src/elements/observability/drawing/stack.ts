@@ -10,7 +10,6 @@ import { drawDurations } from './durations.ts';
 import { layoutOf } from './layout.ts';
 import type { Lane, Layout, Part, Plan } from './layout.ts';
 import { causeIn, pagesOf } from './logs.ts';
-import { drawAlert } from './metrics.ts';
 import { drawCalls, drawClient, drawCollector, drawRoads, drawService } from './services.ts';
 
 /** A lane's ground, with its name at the left end. */
@@ -73,7 +72,6 @@ export function drawStack(moment: ObservingMoment, picture: PictureBuilder, plan
   drawClient(moment, layout, picture);
   for (const service of moment.state.services.values())
     drawService(moment, layout, service, culprit?.service === service.id ? culprit : null, picture);
-  if (shown.includes('metrics')) drawAlert(moment, layout, picture);
   if (hasCollector) drawCollector(moment, layout, picture);
   return layout;
 }

@@ -53,6 +53,12 @@ function ruleOf(state: ServiceMeshState, way: Way): string {
   return applies ? `${match.header}=${match.value}` : '';
 }
 
+/** A busy link that faded while its connection is renewed would look like a result of the reader's action. */
+function staysLive({ state, nowUs, readerActions }: MeshMoment, { to }: Way): boolean | undefined {
+  const last = state.results.get(to)?.at(-1);
+  return readerActions && last?.ok && nowUs - last.atUs < 1_000_000;
+}
+
 /** Draws a link whose width reflects its share of the calls, and which is broken if it is blocked. */
 export function drawLink(moment: MeshMoment, layout: Layout, link: Link, picture: PictureBuilder): void {
   if (!shows(moment, 'calls')) return;
@@ -65,12 +71,13 @@ export function drawLink(moment: MeshMoment, layout: Layout, link: Link, picture
     circuit === 'closed'
       ? (['rule', 'text', percent, ruleOf(state, link)] as const)
       : (['circuit', 'fail', '', text(`service-mesh.circuit.${circuit}`)] as const);
+  const isLive = wire === 'mtls' || wire === 'plain' || staysLive(moment, link);
   meshLink(picture, {
     ...look,
     id: `${from}-${to}`,
     from: layout.ends.get(from)!,
     to: layout.ends.get(to)!,
-    state: wire === 'blocked' ? wire : wire === 'mtls' || wire === 'plain' ? 'live' : 'idle',
+    state: wire === 'blocked' ? wire : isLive ? 'live' : 'idle',
     role: isCutOff(state, link) || circuit === 'open' ? 'fail' : 'sidecar',
     mtls: wire === 'mtls' && shows(moment, 'locks'),
     lockSize: layout.isCrowded ? 0 : layout.lockSize,

@@ -16,7 +16,7 @@ const perRow = 5;
 /** A host keeps its calls waiting once one has taken several times as long as a healthy one. */
 const waitingUs = 400_000;
 
-const isUnderWay = ({ state }: Call): boolean => state === 'active' || state === 'pending';
+export const isUnderWay = ({ state }: Call): boolean => state === 'active' || state === 'pending';
 
 /** When a call's current attempt began. A retry's earlier time was spent elsewhere. */
 function attemptStartUs({ last, nowUs }: MeshMoment, { attempt, request, startUs }: Call): number {

@@ -204,6 +204,13 @@ const isLoad: Says = ({ rate, ms }, { state: { config } }) =>
   config.produceRate === rate && config.processTimeUs / 1000 === ms;
 const isAcknowledged: Says = (_, seen) => seen.state.config.mode === 'queue' && acks(seen) !== '0';
 
+/** Whether a group has this many records left to commit, of those that were in the log at its latest reset. */
+const hasLeft: Says = ({ count }, { state: { groups, ledger } }) =>
+  [...groups.values()].some(({ index, committed }) => {
+    const left = ledger.effects[index]!.map(({ resetBelow }, at) => resetBelow - (committed.get(at) ?? 0));
+    return sum(left, (each) => Math.max(0, each)) === count;
+  });
+
 /** The results of a reader's actions. */
 const reactions: { readonly [key: string]: Says } = {
   joining: ({ name }, seen) => !isDown(seen, name) && seen.state.members.get(String(name))!.phase !== 'stable',
@@ -222,6 +229,15 @@ const reactions: { readonly [key: string]: Says } = {
   poison: ({ count }, { state: { queue } }) =>
     queue.messages.get(queue.ready[Number(count)]!)!.payload.value === 'poison',
   reset: ({ group }, { state }) => state.groups.has(String(group)) && !state.ledger.pure,
+  replaying: hasLeft,
+  replayed: hasLeft,
+  deliberate: rule,
+  delayed({ name, lag: said }, seen) {
+    const { group } = seen.state.members.get(String(name))!;
+    const owned = seen.state.groups.get(group)!.members.get(String(name))?.assigned ?? [];
+    return said === sum(owned, (number) => lagAt(seen, group, leader(seen, partition(seen, number))));
+  },
+  'delayed-rest': ({ name }, { state }) => state.network.slow.has(String(name)),
   unacked: ({ name }, { state }) =>
     [...state.queue.messages.values()].some(
       ({ id, member }) =>

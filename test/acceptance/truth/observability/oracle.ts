@@ -150,6 +150,8 @@ const reactions: { readonly [key: string]: Says } = {
   queued: ({ count }, { state: { collector } }) =>
     collector.up && !collector.frozen && count === collector.queue.length,
   slowest: sentences['slow-one-rest'] as Says,
+  older: (_, seen) => traces(seen).some(({ spans }) => spans.some(({ startUs }) => startUs < seen.actedUs!)),
+  'error-alert': (_, seen) => fires(seen, 'HighErrorRate'),
   window: (_, seen) => fires(seen),
   lags: (_, seen) => fires(seen) && seen.nowUs - seen.actedUs! < 1.5e6,
 };

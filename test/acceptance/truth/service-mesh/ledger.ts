@@ -22,6 +22,8 @@ export interface Ledger {
   readonly foreign: Set<string>;
   /** How many of them reached a strict proxy. */
   refused: number;
+  /** When a retry budget last blocked a retry. */
+  deniedUs: number;
   /** Events by type. A failed handshake counts as `mesh.handshake-failed`. */
   readonly events: Tally;
   /** Every ejection, oldest first. */
@@ -57,6 +59,7 @@ export function begin({ config, proxies, identities }: ServiceMeshState): Ledger
     inside: new RequestLog(),
     foreign: new Set(),
     refused: 0,
+    deniedUs: -Infinity,
     events: new Tally(),
     ejections: [],
     intruded: new Set(),
@@ -139,6 +142,7 @@ function noteProxies(ledger: Ledger, { state, nowUs, events, arrived, sent }: St
       ledger.ejections.push({ host, atUs: nowUs, untilUs: Math.round(Number(data['until']) * 1000) });
       proxies.get(node)!.ejected.add(host);
     }
+    if (type === 'mesh.retry-denied') ledger.deniedUs = nowUs;
     if (type === 'mesh.return') proxies.get(node)!.ejected.delete(host);
     if (type === 'mesh.circuit')
       proxies

@@ -163,6 +163,20 @@ const reactions: { readonly [key: string]: Says | typeof part } = {
   rotated: ({ name }, seen) => isCertified(seen, name) && certificate(seen, name)!.notBeforeUs >= seen.actedUs!,
   failing: ({ names, count }, seen) =>
     failing(seen).length === count && failing(seen).every(({ id }) => String(names).includes(id)),
+  out: ({ name }, seen) => isOut(seen, String(name)),
+  spared({ name, other, limit }, seen) {
+    const { service, version } = host(seen, name);
+    const peers = [...seen.state.hosts.values()].filter((each) => each.service === service && each.version === version);
+    const withOther = (peers.filter(({ id }) => isOut(seen, id)).length + 1) / peers.length;
+    const forbids = ({ maxEjection }: Policy) => isPercent(limit, 100 * maxEjection) && withOther > maxEjection;
+    return isOut(seen, String(name)) && !isOut(seen, String(other)) && policies(seen).some(forbids);
+  },
+  budget: (_, { ledger, nowUs }) => nowUs - ledger.deniedUs < 1e6,
+  'in-time': ({ ms, timeout }, seen) =>
+    timeout === seen.state.config.policy.timeoutUs / 1000 &&
+    Number(ms) < timeout &&
+    sinceAction(seen).every(({ ok, latencyUs }) => ok && Math.round(latencyUs / 1000) <= Number(ms)),
+  'in-time-rest': rule,
   served: ({ ok, count }, seen) =>
     sinceAction(seen).length === count && sinceAction(seen).filter((each) => each.ok).length === ok,
   'served-rest': ({ ms }, seen) =>

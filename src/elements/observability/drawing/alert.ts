@@ -1,0 +1,26 @@
+/** Alerts are evaluated on metrics, so they appear under that lane. The p95 has its own badge. */
+import { activeSeries } from '../../../models/observability/views.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { ObservingMoment } from '../observability.types.ts';
+import type { Layout } from './layout.ts';
+
+export function drawAlert(moment: ObservingMoment, picture: PictureBuilder, { lanes, views, note }: Layout): void {
+  const { state, text, readerActions } = moment;
+  const firing = state.alerts.filter(({ name, firing }) => firing && name !== 'HighLatency');
+  if (firing.length === 0 || !shows(moment, 'metrics') || !views.some(({ lane }) => lane === 'metrics')) return;
+
+  const isSeries = firing.some(({ name }) => name === 'TooManySeries');
+  // A story's captions say what the alert is about, but they end when a reader acts.
+  const errors = readerActions ? 'observability.now.error-alert' : 'observability.firing';
+  const { x, z, width } = lanes.metrics;
+  picture.label({
+    id: 'series',
+    at: { x: x + (readerActions ? width - 2 : Math.min(width - 1.2, 6)), y: 0, z: z + note },
+    text: isSeries ? text('observability.series-now', { count: activeSeries(state) }) : text(errors),
+    role: 'warn',
+    priority: 'fact',
+    side: 'centre',
+    ground: 'pill',
+  });
+}
