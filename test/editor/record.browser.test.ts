@@ -48,8 +48,11 @@ describe('the Record panel', () => {
       await open(text);
       await record();
       assert.equal(crash(diagram(), 'nobody'), false);
+      // A recorded action is the author's, so it joins the story instead of ending it.
+      const planned = crashesIn(diagram());
       assert.ok(crash(diagram(), node));
-      const recorded = [stateOf(diagram()), crashesIn(diagram())];
+      const kept = form === 'a bare tag' || form === 'a stand-in' ? planned : [];
+      const recorded = [stateOf(diagram()), [...crashesIn(diagram()), ...kept]];
       await shows('#record-status', /^Added.*time="399.125ms" do="crash"/);
       assert.deepEqual([stateOf(diagram()), crashesIn(diagram())], recorded);
       assert.equal(diagram().playing, false);

@@ -86,8 +86,7 @@ export class Transport {
     return html`${
         view.compact
           ? nothing
-          : html`${hasReplay ? this.#replay() : nothing}${this.time(spare)}
-            ${speedSelect(view, `wide-only ${spare}`)}
+          : html`${hasReplay ? this.#replay() : nothing}${this.time(spare)} ${speedSelect(view, `wide-only ${spare}`)}
             ${question ? figureSwitch(question) : nothing}${main ? offerOf(view, main, 'main') : nothing}
             ${bar.map((each) => offerOf(view, each, 'in-bar away'))}`
       }
