@@ -74,11 +74,11 @@ describe('a reader of the load balancer', () => {
 
     reader.act('crash', 'b3');
     assert.match(reader.title('b3'), /3 · Crashed · still in rotation$/);
-    assert.equal(reader.field('b3', 'Balancer’s view'), 'UP');
+    assert.equal(reader.field('b3', 'Health (balancer’s view)'), 'UP');
 
     reader.set('healthInterval', 200);
     assert.match(reader.title('b3'), /3 · Crashed · out of rotation$/);
-    assert.ok(reader.field('b3', 'Share, last 60 s'));
+    assert.ok(reader.field('b3', 'Share (last 60 s)'));
   });
 
   it('reads about every faulty backend', async () => {
@@ -100,6 +100,6 @@ describe('a reader of the load balancer', () => {
     reader.act('crash', 'b1');
     reader.act('crash', 'm1');
     assert.deepEqual(offersOf(reader.session)[0], { action: 'recover', target: 'm1', args: {} });
-    assert.equal(reader.field('b2', 'Balancer’s view'), '–');
+    assert.equal(reader.field('b2', 'Health (balancer’s view)'), '–');
   });
 });

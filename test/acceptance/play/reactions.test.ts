@@ -115,12 +115,12 @@ describe('after a reader has acted', () => {
 
   it('service-mesh shows the latency of the requests that began after the last action', async () => {
     const { session, field } = await tried('service-mesh', [{ ...on('slow', 'h1'), args: { factor: 20 } }]);
-    const slowMs = Number(field('h1', 'Recent latency p99')!.replace(/\D/g, ''));
+    const slowMs = Number(field('h1', 'Latency p99 (recent)')!.replace(/\D/g, ''));
 
     press(session, { ...on('recover', 'h1'), args: { slow: true } });
-    assert.equal(shownBy(session).field('h1', 'Recent latency p50'), '–');
+    assert.equal(shownBy(session).field('h1', 'Latency p50 (recent)'), '–');
     play(session, 8);
-    const repairedMs = Number(shownBy(session).field('h1', 'Recent latency p99')!.replace(/\D/g, ''));
+    const repairedMs = Number(shownBy(session).field('h1', 'Latency p99 (recent)')!.replace(/\D/g, ''));
     assert.ok(repairedMs > 0 && repairedMs < slowMs && repairedMs < Number(session.readouts['latencyP99']));
   });
 
@@ -227,7 +227,7 @@ describe('after a reader has acted', () => {
     assert.equal(consumer.field('g1-3', 'Believes it still owns'), 'Partition 2');
 
     const broker = await tried('message-queue', [on('freeze', 'b1')]);
-    assert.equal(broker.field('b1', 'Assigned to lead'), '–');
+    assert.equal(broker.field('b1', 'Leads (assigned)'), '–');
     assert.equal(broker.field('b1', 'Believes it still leads'), 'Partition 0');
   });
 

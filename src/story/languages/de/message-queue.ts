@@ -534,9 +534,9 @@ export const strings: MessageQueueWords = {
     'Ist das Timeout länger als der Job, läuft er einmal. Nach einem Absturz muss der neue Versuch es aber abwarten.',
 
   'message-queue.column.ready': 'Bereit',
-  'message-queue.column.leads': 'Als Leader eingeteilt',
+  'message-queue.column.leads': 'Leader von (zugewiesen)',
   'message-queue.column.still-leads': 'Hält sich noch für Leader von',
-  'message-queue.column.follows': 'Als Follower eingeteilt',
+  'message-queue.column.follows': 'Follower von (zugewiesen)',
   'message-queue.column.out-of-sync': 'Nicht in Sync',
   'message-queue.column.ends': 'Log-Enden',
   'message-queue.column.coordinates': 'Koordiniert Gruppen',

@@ -409,9 +409,9 @@ export const panelWords = {
 
 export const inspectorWords = {
   'message-queue.column.ready': 'Ready',
-  'message-queue.column.leads': 'Assigned to lead',
+  'message-queue.column.leads': 'Leads (assigned)',
   'message-queue.column.still-leads': 'Believes it still leads',
-  'message-queue.column.follows': 'Assigned to follow',
+  'message-queue.column.follows': 'Follows (assigned)',
   'message-queue.column.out-of-sync': 'Out of sync',
   'message-queue.column.ends': 'Log ends',
   'message-queue.column.coordinates': 'Coordinates groups',

@@ -170,7 +170,7 @@ export const panelWords = {
   'raft-cluster.field.snapshot': 'Snapshot up to',
   'raft-cluster.field.votes': 'Votes',
   'raft-cluster.field.timeout': 'Election timeout',
-  'raft-cluster.field.progress': 'Known progress of {name}',
+  'raft-cluster.field.progress': 'Progress of {name}',
   'raft-cluster.field.clock': 'Clock',
   'raft-cluster.value.clock': '{ms} ms off',
   'raft-cluster.field.reads': 'Pending reads',

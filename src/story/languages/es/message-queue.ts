@@ -527,9 +527,9 @@ export const strings: MessageQueueWords = {
     'Con un plazo mayor que la tarea, se ejecuta una vez. Pero tras una caída, el reintento debe esperar ese plazo.',
 
   'message-queue.column.ready': 'Listos',
-  'message-queue.column.leads': 'Líder asignado de',
+  'message-queue.column.leads': 'Líder de (asignado)',
   'message-queue.column.still-leads': 'Cree que aún lidera',
-  'message-queue.column.follows': 'Seguidor asignado de',
+  'message-queue.column.follows': 'Seguidor de (asignado)',
   'message-queue.column.out-of-sync': 'Sin sincronía',
   'message-queue.column.ends': 'Fines de log',
   'message-queue.column.coordinates': 'Coordina grupos',

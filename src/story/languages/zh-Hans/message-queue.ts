@@ -443,9 +443,9 @@ export const strings: MessageQueueWords = {
   'message-queue.note.in-time': '超时比任务更长时，任务只运行一次。但崩溃之后，重试必须等到超时结束。',
 
   'message-queue.column.ready': '就绪',
-  'message-queue.column.leads': '被指派领导',
+  'message-queue.column.leads': '领导的分区（已分配）',
   'message-queue.column.still-leads': '自认为仍领导',
-  'message-queue.column.follows': '被指派跟随',
+  'message-queue.column.follows': '跟随的分区（已分配）',
   'message-queue.column.out-of-sync': '未同步',
   'message-queue.column.ends': '日志末尾',
   'message-queue.column.coordinates': '协调的组',
