@@ -52,7 +52,7 @@ describe('the Record panel', () => {
       const planned = crashesIn(diagram());
       assert.ok(crash(diagram(), node));
       const kept = form === 'a bare tag' || form === 'a stand-in' ? planned : [];
-      const recorded = [stateOf(diagram()), [...crashesIn(diagram()), ...kept]];
+      const recorded = [stateOf(diagram()), crashesIn(diagram()).concat(kept)];
       await shows('#record-status', /^Added.*time="399.125ms" do="crash"/);
       assert.deepEqual([stateOf(diagram()), crashesIn(diagram())], recorded);
       assert.equal(diagram().playing, false);

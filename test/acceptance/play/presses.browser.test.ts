@@ -61,7 +61,10 @@ describe('a reader who presses', () => {
   });
 
   it('ends the stories of both diagrams of a pair', async () => {
-    const leader = await show('<ds-raft-cluster id="first" paused view="2d"></ds-raft-cluster>', 720);
+    const leader = await show(
+      '<ds-raft-cluster id="first" scenario="default" paused view="2d"></ds-raft-cluster>',
+      720,
+    );
     const follower = await show('<ds-raft-cluster sync="first" view="2d"></ds-raft-cluster>', 720);
     const earlyMs = leader.snapshot().actions.find(({ action }) => action === 'crash')!.time - 1;
     await leader.seek(earlyMs);

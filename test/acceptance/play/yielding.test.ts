@@ -68,6 +68,15 @@ describe('a built-in story', () => {
     assert.equal(session.run.settings['requestRate'], 0);
   });
 
+  it('sends no single request of a kind that the author has turned off', async () => {
+    const session = await opened('cap-theorem', 'scenario="default" read-rate="0" write-rate="0"');
+    press(session, { action: 'cut' });
+    assert.deepEqual(
+      session.run.actions.filter(({ by, action }) => by === 'script' && action !== 'set'),
+      [],
+    );
+  });
+
   it("gives up its picture for a write, but the author's picture stays", async () => {
     const sessions = [await opened('raft-cluster'), await opened('raft-cluster', 'picture="failover"')];
     for (const session of sessions) press(session, write);

@@ -220,11 +220,14 @@ export class Actions<Config extends object, State> {
     if (run.freePlayUs === undefined) return;
 
     // Outside a figure, a rate that the author wrote is part of the system, and not of the story.
-    const isAuthors = ({ action, args }: Action): boolean =>
-      !figure.isFigure && action === 'set' && settings.textOf(String(args?.['name'])) !== null;
+    const isWritten = (name: string): boolean => !figure.isFigure && settings.textOf(name) !== null;
+    const overridesAuthor = ({ action, args }: Action): boolean =>
+      action === 'set'
+        ? isWritten(String(args?.['name']))
+        : isWritten(`${action}Rate`) && run.settings[`${action}Rate`] === 0;
     session.guard(() => {
       for (const action of session.concept.freePlay?.(session.moment) ?? [])
-        if (!isAuthors(action)) this.#events.report(run.act(action, 'script').events, 'act');
+        if (!overridesAuthor(action)) this.#events.report(run.act(action, 'script').events, 'act');
     });
   }
 

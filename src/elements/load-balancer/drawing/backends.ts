@@ -2,7 +2,7 @@
 import { capacityOf, historyLength } from '../../../models/load-balancer/state.ts';
 import type { Backend, LoadBalancerState } from '../../../models/load-balancer/state.ts';
 import { shareOf } from '../../../models/load-balancer/stats.ts';
-import { floorRing, isInRotation, viewOf, waitingAt } from '../../../models/load-balancer/views.ts';
+import { floorRing, isInRotation, shownBalancer, viewOf, waitingAt } from '../../../models/load-balancer/views.ts';
 import type { FloorRing } from '../../../models/load-balancer/views.ts';
 import { defineBody } from '../../../scene/bodies/body.ts';
 import { tick } from '../../../scene/bodies/cargo.ts';
@@ -111,7 +111,7 @@ function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): 
   const badge = layout.badges.includes('probed') && shows(moment, 'probes') && probeCount(moment, backend);
   if (badge) return { caption, badge };
   if (!['up', 'slow', 'failing'].includes(word)) return { caption };
-  if (!backend.up) return { caption: text('load-balancer.unnoticed') };
+  if (!backend.up) return { caption: text(shownBalancer(state)!.up ? 'load-balancer.unnoticed' : 'role.crashed') };
   const path = layout.namesPaths && pathsIn(moment, backend.serving);
   if (path) return { caption: text('load-balancer.serving', { path }) };
   const paths = state.config.routes.flatMap(({ prefix, backends }) =>
