@@ -89,6 +89,7 @@ function changeRest(state: HashRingState, ledger: MoveReport, text: RingMoment['
   const values = { modulo: Math.round(ledger.modulo * keys) };
   if (compare !== 'none' && lastCompared)
     return text('hash-ring.compared-rest', { other: text(`hash-ring.by-${compare}`), count: lastCompared.count });
+  if (ledger.count === 0) return '';
   if (algorithm === 'modulo') return text(`hash-ring.modulo-${ledger.count > 0.7 * keys ? 'changed' : 'some'}-rest`);
   if (schemes[algorithm].tokens && lastChange!.retokened) return text('hash-ring.retokened', values);
   const came = lastChange!.kind === 'join' || lastChange!.kind === 'recover';

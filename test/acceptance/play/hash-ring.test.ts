@@ -32,6 +32,13 @@ describe('a reader of the hash ring', () => {
     assert.match(reader.sentence(), /hashed anew/);
   });
 
+  it('gets no reason for moves if no key has moved', async () => {
+    const reader = await readerOf('hash-ring', 'algorithm="modulo"');
+    reader.act('crash', 's2');
+    reader.act('remove', 's2');
+    assert.match(reader.sentence(), /^0 of \d+ keys moved\.\s*$/);
+  });
+
   it('sees every replica of a key, also without a ring', async () => {
     const reader = await readerOf('hash-ring', 'algorithm="modulo"');
     reader.set('replicas', 2);

@@ -6,7 +6,10 @@ import type { Figure } from '../support.ts';
 
 /** Presses a control once it has stopped moving. */
 async function press(figure: Figure, selector: string, words = /^/): Promise<void> {
-  const find = () => [...inside(figure).querySelectorAll(selector)].find((each) => words.test(each.textContent.trim()));
+  const find = () =>
+    [...inside(figure).querySelectorAll(selector)].find(
+      (each) => words.test(each.textContent.trim()) && getComputedStyle(each).visibility === 'visible',
+    );
   await until(() => find() !== undefined, `${selector} ${words}`);
   find()!.scrollIntoView({ block: 'nearest' });
 
