@@ -67,6 +67,16 @@ function isVisible({ page, view }: Visit, step: Element, { left, right, top, bot
 const hasIcons = (step: Element): boolean =>
   [...step.querySelectorAll('[data-ds-point]')].every((word) => word.querySelector('[aria-hidden]'));
 
+/** Observers report a scroll in a task of their own, which a busy browser may put off for several frames. */
+const observersReported = ({ page, view }: Visit): Promise<void> =>
+  new Promise((resolve) => {
+    const observer = new (view as typeof window).IntersectionObserver(() => {
+      observer.disconnect();
+      resolve();
+    });
+    observer.observe(page.body);
+  });
+
 /** @param position - Where the sampled steps are, from 0 for the chapter's first ones to 1 for its last. */
 async function read(visited: Visit, chapter: string, position: number): Promise<void> {
   const { page, view } = visited;
@@ -131,8 +141,7 @@ async function read(visited: Visit, chapter: string, position: number): Promise<
       view.scrollBy({ top: by, behavior: 'instant' });
       await frames(1);
     }
-    // Observers report the last scroll one frame later.
-    await frames();
+    await Promise.all([frames(), observersReported(visited)]);
   }
   steps.forEach(({ id }, at) => {
     if (at < first || at > last) return;
