@@ -1,6 +1,6 @@
 /** Tells an author when a script's picture will be too tall or too crowded for a phone, and what to change. */
 import { loadLayout, naturalTiers, needsSeats, sizeOf } from '../../elements/script/drawing/layout.ts';
-import { total } from '../../elements/script/drawing/packing.ts';
+import { sumBy } from '../../elements/script/drawing/packing.ts';
 import type { Plan } from '../../elements/script/drawing/tiers/plan.ts';
 import { tiersOf } from '../../elements/script/drawing/tiers/tiers.ts';
 import type { ScriptMoment } from '../../elements/script/script.types.ts';
@@ -26,7 +26,7 @@ function howToLower(script: Script, { cards, routes, height }: Plan): string {
   const [longest] = [...routes].sort(
     ([, a], [, b]) => b.label.height - a.label.height || b.label.width - a.label.width,
   );
-  if (longest && total(rows, (row) => Math.max(...row.map((card) => card.height))) < height / 2)
+  if (longest && sumBy(rows, (row) => Math.max(...row.map((card) => card.height))) < height / 2)
     return `Its messages take most of that. Shorten texts such as "${excerpt(oneLine(longest[0].words))}", or put a caption between them, which clears the earlier arrows`;
   const [tallest] = rows.flat().sort((a, b) => b.height - a.height);
   return `The tallest card is that of "${oneLine(tallest!.member.name)}". Give it fewer names, or shorter values and lists`;

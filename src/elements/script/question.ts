@@ -153,11 +153,11 @@ export class Question implements ReactiveController {
     const plate = plateOf(layout);
     const zoom = zoomToFit(plate, frame);
     const centre = chartPose(plate, frame).centre!;
-    const edge = centre.y + ((layout.sky - layout.height) / 2 - pad + 2) * zoom;
-    const across = (layout.measure + 2 * pad) * zoom;
-    const { columns } = questionOf(session.moment, row, layout.measure);
+    const edge = centre.y + ((layout.captionHeight - layout.height) / 2 - pad + 2) * zoom;
+    const across = (layout.captionWidth + 2 * pad) * zoom;
+    const { columns } = questionOf(session.moment, row, layout.captionWidth);
     question.style.cssText = `--_zoom: ${zoom}; left: ${centre.x - across / 2}px; width: ${across}px;
-      bottom: ${height - edge}px; max-height: ${(layout.sky - pad + 4) * zoom}px;
+      bottom: ${height - edge}px; max-height: ${(layout.captionHeight - pad + 4) * zoom}px;
       --_columns: ${columns}`;
   }
 

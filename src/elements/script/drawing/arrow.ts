@@ -3,10 +3,11 @@ import { stepMs, travelMs } from '../../../models/script/model.ts';
 import { departuresOf } from '../../../models/script/parallel.ts';
 import type { Message } from '../../../models/script/script.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
-import type { ScriptMoment, Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
+import type { ScriptMoment } from '../script.types.ts';
 import { numbered, sentence, whoOf, withFate } from '../script.words.ts';
 import { arrowheads, headSize } from './arrowheads.ts';
-import { lengthOf, upTo } from './ways.ts';
+import { lengthOf, upTo } from './polyline.ts';
 
 /** The share of its way that a step's message has covered. It slows down towards its arrival. */
 export function progressOf({ state: { script, path }, nowUs }: ScriptMoment, step: number): number {

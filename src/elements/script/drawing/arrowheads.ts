@@ -1,6 +1,6 @@
 /** The arrowheads of Mermaid's messages, for the picture and the sequence diagram alike. */
 import type { Message } from '../../../models/script/script.ts';
-import type { Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
 
 /** The length of an arrowhead in the picture. */
 export const headSize = 12;

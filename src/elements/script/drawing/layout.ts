@@ -14,20 +14,20 @@ import { nameLines } from '../script.words.ts';
 import { profilesOf } from './cards/profile.ts';
 import { arrowsAt, linksOf } from './links.ts';
 import type { Link } from './links.ts';
-import { runsOf, total } from './packing.ts';
+import { runsOf, sumBy } from './packing.ts';
 import { pad } from './question-panel.ts';
 import type * as Seated from './seated.ts';
 import type { SeatedLayout } from './seated-layout.ts';
-import { skyFor } from './sky.ts';
-import type { Sky } from './sky.ts';
+import { captionAreaFor } from './caption-area.ts';
+import type { CaptionArea } from './caption-area.ts';
 import { fitTiers, phoneWidth, squeezeTiers, tallestPlan } from './tiers/fit.ts';
 import type { Fitted, Subject } from './tiers/fit.ts';
 import { castOn, partnersOf, tiersOf } from './tiers/tiers.ts';
 
 /** Its height is that of the tallest branch, so that the figure keeps its height when the reader switches. */
-export type TieredLayout = Fitted & Sky & Size;
+export type TieredLayout = Fitted & CaptionArea & Size;
 
-/** The ground starts at y = 0, under the sky. */
+/** The ground starts at y = 0, under the caption area. */
 export type Layout = SeatedLayout | TieredLayout;
 
 /** The code of the seats, once a script has needed it. Until then, or if it fails to load, any cast gets tiers. */
@@ -39,7 +39,7 @@ export const needsSeats = memoized((script: Script): boolean => {
   if (participants.length <= 5 || rows.some((row) => 'values' in row || 'fate' in row)) return false;
   const tiers = tiersOf(script, [...participants.keys()]);
   const tierOf = (participant: number): number => tiers.findIndex((tier) => tier.includes(participant));
-  const skips = total(
+  const skips = sumBy(
     partnersOf(script),
     (partners, at) => [...partners].filter((other) => tierOf(other) > tierOf(at) + 1).length,
   );
@@ -51,12 +51,12 @@ export const useSeats = (code: typeof Seated): unknown => (seated = code);
 export const loadLayout = ({ state }: ScriptMoment): Promise<unknown> | null =>
   seated || !needsSeats(state.script) ? null : import('./seated.ts').then(useSeats);
 
-const heightOf = ({ height, sky }: Pick<Layout, 'height' | 'sky'>): number =>
-  height + sky + CHART_MARGIN.top + CHART_MARGIN.bottom;
+const heightOf = ({ height, captionHeight }: Pick<Layout, 'height' | 'captionHeight'>): number =>
+  height + captionHeight + CHART_MARGIN.top + CHART_MARGIN.bottom;
 /** A wide stage shows the layout enlarged. */
 const zoomAt = (width: number): number => Math.max(1, Math.min(1.25, width / 730));
 const roomIn = (width: number): number => Math.max(200, Math.min(920, Math.floor(width) - 2 * CHART_MARGIN.side));
-const measureIn = (room: number): number => Math.min(room - 2 * pad, 620);
+const captionWidthIn = (room: number): number => Math.min(room - 2 * pad, 620);
 
 /** On a phone, the picture then takes 620 px with its heading and controls. */
 const wantedHeightAt = (room: number): number => (room > phoneWidth ? 540 : 490);
@@ -122,14 +122,14 @@ function seatsOf(moment: ScriptMoment, room: number, height: number, ends?: read
 export function naturalTiers(moment: ScriptMoment, width: number): readonly TieredLayout[] {
   const room = roomIn(width / zoomAt(width));
   return cached(moment, ['tiers', room], () => {
-    const sky = skyFor(moment, moment.state.script.rows, measureIn(room));
-    const height = wantedHeightAt(room) - heightOf({ ...sky, height: 0 });
+    const captionArea = captionAreaFor(moment, moment.state.script.rows, captionWidthIn(room));
+    const height = wantedHeightAt(room) - heightOf({ ...captionArea, height: 0 });
     const branches = runsOf(subjectsOf(moment), ({ cast }) => cast.join()).flatMap((run) =>
       fitTiers(run, room, height),
     );
     return branches.map((fitted) => ({
       ...fitted,
-      ...sky,
+      ...captionArea,
       width: room,
       height: tallestPlan(branches),
     }));
@@ -158,15 +158,15 @@ function closeCasts(moment: ScriptMoment): number[][] {
   return [...[3, 2, 1, 0].map((more) => [...changed, ...others.slice(0, more)]), ends];
 }
 
-function squeezed(subject: Subject, sky: Sky, { width, height }: Size): TieredLayout {
-  const fitted = squeezeTiers(subject, width, height - heightOf({ ...sky, height: 0 }));
-  return { ...fitted, ...sky, width, height: fitted.plan.height };
+function squeezed(subject: Subject, captionArea: CaptionArea, { width, height }: Size): TieredLayout {
+  const fitted = squeezeTiers(subject, width, height - heightOf({ ...captionArea, height: 0 }));
+  return { ...fitted, ...captionArea, width, height: fitted.plan.height };
 }
 
 const fits = (layout: Layout, { height }: Size): boolean => heightOf(layout) <= height + 0.5;
 
 /** The tiers of a single step, with as many participants as fit. */
-function closeUp(moment: ScriptMoment, subject: Subject, sky: Sky, room: Size): TieredLayout {
+function closeUp(moment: ScriptMoment, subject: Subject, captionArea: CaptionArea, room: Size): TieredLayout {
   const current = arrowsAt(moment.state, subject.linksAt(0)).map(({ link }) => link);
   const links = subject.linksAt(0).filter((link) => !link.message || current.includes(link));
   const only = (cast: readonly number[]): Subject => ({
@@ -177,17 +177,17 @@ function closeUp(moment: ScriptMoment, subject: Subject, sky: Sky, room: Size): 
   const casts = closeCasts(moment);
   const inFlight = current.flatMap(({ from, to }) => [from, to]);
   for (const cast of [[...inFlight, ...casts[0]!], [...inFlight, ...casts.at(-2)!], ...casts.slice(1)]) {
-    const layout = squeezed(only(cast), sky, room);
+    const layout = squeezed(only(cast), captionArea, room);
     if (fits(layout, room)) return layout;
   }
   // The last resort has room only for this step's text, and none for the frames of boxes.
   const bare = { ...only(casts.at(-1)!), script: { ...subject.script, boxes: [] } };
   const row = rowOf(moment.state);
-  const ownSky = skyFor(moment, [row], sky.measure, true);
-  const layout = squeezed(bare, ownSky, room);
+  const ownArea = captionAreaFor(moment, [row], captionArea.captionWidth, true);
+  const layout = squeezed(bare, ownArea, room);
   return fits(layout, room) || row?.kind === 'message'
     ? layout
-    : squeezed({ ...bare, cast: bare.cast.slice(0, 1) }, ownSky, room);
+    : squeezed({ ...bare, cast: bare.cast.slice(0, 1) }, ownArea, room);
 }
 
 /**
@@ -202,21 +202,22 @@ export function layoutOf(moment: ScriptMoment, size: Size): Layout {
   const { script, picks, step } = moment.state;
   const subject = subjectsOf(moment)[branchOf(moment)]!;
   const key = [room.width, room.height, branchOf(moment)];
-  const skyOf = (isBrief: boolean): Sky => skyFor(moment, script.rows, measureIn(room.width), isBrief);
+  const areaOf = (isBrief: boolean): CaptionArea =>
+    captionAreaFor(moment, script.rows, captionWidthIn(room.width), isBrief);
   for (const isBrief of [false, true]) {
-    const whole = cached(moment, ['low', ...key, isBrief], () => squeezed(subject, skyOf(isBrief), room));
+    const whole = cached(moment, ['low', ...key, isBrief], () => squeezed(subject, areaOf(isBrief), room));
     if (fits(whole, room) && (isBrief || whole.depth > 1)) return whole;
   }
   return cached(moment, ['close', ...key, step, JSON.stringify(picks)], () => ({
-    ...closeUp(moment, subject, skyOf(true), room),
+    ...closeUp(moment, subject, areaOf(true), room),
     castSize: subject.cast.length,
   }));
 }
 
-export const plateOf = ({ width, height, sky, measure }: Layout): Plate => ({
+export const plateOf = ({ width, height, captionHeight, captionWidth }: Layout): Plate => ({
   shape: 'rectangle',
-  width: Math.max(width, measure) / pxPerUnit,
-  depth: (height + sky) / (pxPerUnit * FORESHORTENING),
+  width: Math.max(width, captionWidth) / pxPerUnit,
+  depth: (height + captionHeight) / (pxPerUnit * FORESHORTENING),
   radius: 0,
   scale: pxPerUnit,
   level: true,

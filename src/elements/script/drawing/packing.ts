@@ -1,17 +1,17 @@
 /** Arranges rectangles without overlap. In px. */
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
-import type { Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
 
 /** The largest measure, or 0 if there is nothing to measure. */
-export const most = <Item>(items: readonly Item[], measure: (item: Item, at: number) => number): number =>
+export const maxBy = <Item>(items: readonly Item[], measure: (item: Item, at: number) => number): number =>
   items.reduce((found, item, at) => Math.max(found, measure(item, at)), 0);
 
-export const total = <Item>(items: readonly Item[], measure: (item: Item, at: number) => number): number =>
+export const sumBy = <Item>(items: readonly Item[], measure: (item: Item, at: number) => number): number =>
   items.reduce((sum, item, at) => sum + measure(item, at), 0);
 
-export const widest = (sizes: readonly Size[]): number => most(sizes, ({ width }) => width);
-export const tallest = (sizes: readonly Size[]): number => most(sizes, ({ height }) => height);
+export const widest = (sizes: readonly Size[]): number => maxBy(sizes, ({ width }) => width);
+export const tallest = (sizes: readonly Size[]): number => maxBy(sizes, ({ height }) => height);
 
 /** The room in which each of these sizes fits. */
 export const roomFor = (sizes: readonly Size[]): Size => ({ width: widest(sizes), height: tallest(sizes) });
@@ -80,9 +80,9 @@ export function stack<Item>(
   for (const item of items) {
     const size = sizeOf(item);
     const met = placed.filter((each) => meet(item, each.item)).sort((a, b) => a.from - b.from);
-    let from = most(met, (other) => (follows?.(item, other.item) ? other.to : 0));
+    let from = maxBy(met, (other) => (follows?.(item, other.item) ? other.to : 0));
     for (const other of met) if (other.from < from + size - 0.01) from = Math.max(from, other.to);
     placed.push({ item, from, to: from + size });
   }
-  return { offsets: placed.map(({ from }) => from), extent: most(placed, ({ to }) => to) };
+  return { offsets: placed.map(({ from }) => from), extent: maxBy(placed, ({ to }) => to) };
 }

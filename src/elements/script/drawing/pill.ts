@@ -4,7 +4,7 @@ import { roundedBox } from '../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
 import { boxAround } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
-import type { Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
 import { boxAt, middleOf } from './packing.ts';
 import { typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';

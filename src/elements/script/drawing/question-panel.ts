@@ -12,11 +12,11 @@ export const pad = 6;
 export const panel = { size: 13, prompt: 16, button: 44, gap: 4, pad: 6, most: 240 } as const;
 
 /** The number of columns of buttons that makes a question lowest, and its height. One above `panel.most` scrolls. */
-export function questionOf({ state, text }: ScriptMoment, row: Branch, measure: number) {
+export function questionOf({ state, text }: ScriptMoment, row: Branch, captionWidth: number) {
   const labels = optionTexts(state.script, row, text);
   const grids = labels.slice(0, 4).map((_, at) => {
     const columns = at + 1;
-    const width = (measure - at * panel.gap) / columns - 2 * panel.pad;
+    const width = (captionWidth - at * panel.gap) / columns - 2 * panel.pad;
     const buttons = labels.map((label) => typeset(label, width, panel.size, 600));
     let height = panel.prompt + 2 * pad;
     for (let first = 0; first < buttons.length; first += columns) {
@@ -29,8 +29,8 @@ export function questionOf({ state, text }: ScriptMoment, row: Branch, measure: 
 }
 
 /** The room that the panel needs above the ground. A choice that is the figure's switch has no panel. */
-export const questionHeight = (moment: ScriptMoment, row: Branch, measure: number): number =>
-  hasSwitch(moment.settings) ? 0 : Math.min(panel.most, questionOf(moment, row, measure).height) + pad;
+export const questionHeight = (moment: ScriptMoment, row: Branch, captionWidth: number): number =>
+  hasSwitch(moment.settings) ? 0 : Math.min(panel.most, questionOf(moment, row, captionWidth).height) + pad;
 
 /** What the picture says at a choice, where no panel covers it: a small line, and a larger one. */
 export const choiceWords = ({ state, text, settings }: ScriptMoment, row: Branch): readonly [string, string] =>

@@ -1,7 +1,8 @@
 /** What a participant has in every layout: its words for screen readers, and the ring of a note or an activation. */
 import { idOf } from '../../../models/script/script.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
-import type { ScriptMoment, Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
+import type { ScriptMoment } from '../script.types.ts';
 import { statusOf } from '../script.words.ts';
 
 export function nodeWords({ state, text, selected }: ScriptMoment, participant: number) {

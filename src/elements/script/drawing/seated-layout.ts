@@ -13,12 +13,12 @@ import type { Lines } from './typeset.ts';
 
 export interface SeatedLayout extends Arrangement {
   /** The width for the text, and the height of the tallest text or question. The ground starts under it, at y = 0. */
-  readonly measure: number;
-  readonly sky: number;
+  readonly captionWidth: number;
+  readonly captionHeight: number;
 }
 
 /** The text of a step, and the smaller line above it. */
-export function captionOf(moment: ScriptMoment, row: Row | undefined, measure: number): readonly [Lines, Lines] {
+export function captionOf(moment: ScriptMoment, row: Row | undefined, captionWidth: number): readonly [Lines, Lines] {
   const { state, text } = moment;
   const context = row ? contextOf(state.script, row, text).slice(-1) : [];
   const [above, said] =
@@ -27,18 +27,18 @@ export function captionOf(moment: ScriptMoment, row: Row | undefined, measure: n
       : row.kind === 'branch'
         ? choiceWords(moment, row)
         : [[...context, ...(row.kind === 'note' ? [whoOf(row, moment)] : [])].join(' · '), numbered(row)];
-  const large = typeset(said, measure, 15, 500);
-  return [typeset(above, measure, 12), large.lines.length > 2 ? typeset(said, measure, 13, 500) : large];
+  const large = typeset(said, captionWidth, 15, 500);
+  return [typeset(above, captionWidth, 12), large.lines.length > 2 ? typeset(said, captionWidth, 13, 500) : large];
 }
 
-function skyOf(moment: ScriptMoment, row: Row | undefined, measure: number): number {
+function captionHeightOf(moment: ScriptMoment, row: Row | undefined, captionWidth: number): number {
   const isChoice = row?.kind === 'branch' && optionsOf(row.block).length > 0;
   if (row?.kind === 'end' || (row?.kind === 'branch' && !isChoice)) return 0;
-  const caption = captionOf(moment, row, measure).reduce((sum, { height }) => sum + height, 14);
-  return Math.max(caption, isChoice ? questionHeight(moment, row, measure) : 0);
+  const caption = captionOf(moment, row, captionWidth).reduce((sum, { height }) => sum + height, 14);
+  return Math.max(caption, isChoice ? questionHeight(moment, row, captionWidth) : 0);
 }
 
-/** The sky is the same for every step, unless only the participants at `ends` fit into the height. */
+/** The caption area is the same for every step, unless only the participants at `ends` fit into the height. */
 export function seatedLayoutOf(
   moment: ScriptMoment,
   room: number,
@@ -51,15 +51,17 @@ export function seatedLayoutOf(
     name: nameLines(moment, participant),
     box: script.boxes[box ?? -1],
   }));
-  const measure = Math.min(room - 2 * pad, 620);
-  const tallest = Math.max(...[undefined, ...script.rows].map((row) => skyOf(moment, row, measure)));
-  const layoutsOf = (shown: typeof guests, sky: number) =>
-    arrangementsOf(shown, room).map((each) => ({ ...each, measure, sky }));
+  const captionWidth = Math.min(room - 2 * pad, 620);
+  const tallest = Math.max(...[undefined, ...script.rows].map((row) => captionHeightOf(moment, row, captionWidth)));
+  const layoutsOf = (shown: typeof guests, captionHeight: number) =>
+    arrangementsOf(shown, room).map((each) => ({ ...each, captionWidth, captionHeight }));
   const fits = (layout: SeatedLayout): boolean =>
-    layout.height + layout.sky + CHART_MARGIN.top + CHART_MARGIN.bottom <= height + 0.5;
+    layout.height + layout.captionHeight + CHART_MARGIN.top + CHART_MARGIN.bottom <= height + 0.5;
   const whole = layoutsOf(guests, tallest).find(fits);
   if (whole) return whole;
   const near = guests.filter(({ participant }) => ends.includes(participant));
-  const close = [tallest, skyOf(moment, rowOf(moment.state), measure)].flatMap((sky) => layoutsOf(near, sky));
+  const close = [tallest, captionHeightOf(moment, rowOf(moment.state), captionWidth)].flatMap((captionHeight) =>
+    layoutsOf(near, captionHeight),
+  );
   return close.find(fits) ?? close.at(-1)!;
 }

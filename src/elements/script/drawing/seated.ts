@@ -6,7 +6,8 @@ import type { Message } from '../../../models/script/script.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
 import type { Role } from '../../../scene/picture.ts';
 import { showsNode } from '../../../story/picture/layers.ts';
-import type { ScriptMoment, Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
+import type { ScriptMoment } from '../script.types.ts';
 import { statusOf } from '../script.words.ts';
 import { drawArrow, envelopeOf, progressOf } from './arrow.ts';
 import { drawRing, nodeWords } from './rings.ts';
@@ -69,7 +70,7 @@ export function drawSeated(sketch: Sketch, moment: ScriptMoment, layout: SeatedL
   if (layout.seats.size > 0) drawGround(sketch, layout);
   drawParticipants(sketch, moment, layout);
   if (path.length === 0) return;
-  const [above, said] = captionOf(moment, row, layout.measure);
+  const [above, said] = captionOf(moment, row, layout.captionWidth);
   write(sketch, `context-${step}`, { ...above, x: 0, y: -10 - said.height - above.height / 2 }, 'muted');
   write(sketch, `text-${step}`, { ...said, x: 0, y: -8 - said.height / 2 }, row?.kind === 'note' ? 'pending' : 'text');
   const departures = departuresOf(script, path);

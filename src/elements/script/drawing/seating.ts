@@ -2,7 +2,7 @@
  * Seats participants along an aisle, with their names on the far side. Messages stay in the aisle, so they cross no body
  * and no name. Lengths are in px.
  */
-import type { Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
 import { headSize } from './arrowheads.ts';
 import { pad } from './question-panel.ts';
 import { typeset } from './typeset.ts';

@@ -4,7 +4,7 @@ import type { Delays } from '../../../models/script/holdings.ts';
 import { optionsOf, skip, takenIn } from '../../../models/script/path.ts';
 import type { Picks } from '../../../models/script/path.ts';
 import type { Message, Row, Script } from '../../../models/script/script.ts';
-import type { Spot } from '../script.types.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
 import type { Lanes } from './sheet-chips.ts';
 
 /** The row that a reader comes from. That is the one above, except at the edges of a choice's branches. */

@@ -5,11 +5,12 @@ import type { Size } from '../../../../scene/chart-view.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Role } from '../../../../scene/picture.ts';
 import { scaleAs } from '../../../../scene/roles.ts';
-import type { ScriptMoment, Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
+import type { ScriptMoment } from '../../script.types.ts';
 import { statusOf } from '../../script.words.ts';
 import { shownLine } from '../../value-words.ts';
 import { lookOf } from '../looks.ts';
-import { most } from '../packing.ts';
+import { maxBy } from '../packing.ts';
 import { drawRing, nodeWords } from '../rings.ts';
 
 /** In px at scale 1: the distance between instances, and how far a body reaches below the point that it stands on. */
@@ -37,7 +38,7 @@ export function bodySizeOf(script: Script, at: number, values: readonly Value[])
   return {
     width:
       (/cloud|turntable|conveyor/.test(body) || values.some(({ kind, mood }) => kind === 'status' && mood) ? 64 : 54) +
-      2 * instanceStep * Math.floor(most(values, bodiesFor) / 2),
+      2 * instanceStep * Math.floor(maxBy(values, bodiesFor) / 2),
     height: (/shelf|tower/.test(body) ? 62 : 53) + (wearsSign ? 13 : 0) + belowFoot,
   };
 }

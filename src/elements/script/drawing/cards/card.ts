@@ -2,10 +2,10 @@
 import { memoized } from '../../../../models/kernel/memoized.ts';
 import type { Size } from '../../../../scene/chart-view.ts';
 import { clamp } from '../../../../scene/clamp.ts';
-import type { Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import { areTogether } from '../links.ts';
 import type { Link } from '../links.ts';
-import { flow, most, plus, roomFor, stack, tallest, widest } from '../packing.ts';
+import { flow, maxBy, plus, roomFor, stack, tallest, widest } from '../packing.ts';
 import type { Flow } from '../packing.ts';
 import { pillOf } from '../pill.ts';
 import type { Pill } from '../pill.ts';
@@ -97,7 +97,7 @@ function cellsOf({ slots, work }: Member, form: Form, room: number, sizes: Sizes
   const listLines = inLines ? inLines.cells.flatMap(({ tiles }, at) => (tiles ? inLines.places[at]!.line : [])) : [];
   return sharesLines && new Set(listLines).size < 2
     ? inLines
-    : layoutWith(most(slots, ({ own }) => nameOf(own[0]!.name, room).width));
+    : layoutWith(maxBy(slots, ({ own }) => nameOf(own[0]!.name, room).width));
 }
 
 /** The heights that the cards of a row share, so that their names and values line up. */
@@ -172,12 +172,12 @@ function cardOf(front: ReturnType<typeof frontOf>, form: Form, row: SharedHeight
 export function cardsOf(members: readonly Member[], forms: readonly Form[], limit: number, sizes: Sizes): Card[] {
   const tried: Card[][] = [];
   const areSplit = (cards: readonly Card[]): boolean => cards.some(({ isSplit }) => isSplit);
-  const wrapsIn = (cards: readonly Card[]): number => most(cards, ({ cells }) => most(cells, ({ wraps }) => wraps));
+  const wrapsIn = (cards: readonly Card[]): number => maxBy(cards, ({ cells }) => maxBy(cells, ({ wraps }) => wraps));
   for (const form of forms) {
     const fronts = members.map((member) => frontOf(member, form, limit, sizes));
     const row = {
-      body: most(fronts, ({ body }) => body.height),
-      head: most(fronts, ({ member, head }) => (member.slots.length > 0 ? head.height : 0)),
+      body: maxBy(fronts, ({ body }) => body.height),
+      head: maxBy(fronts, ({ member, head }) => (member.slots.length > 0 ? head.height : 0)),
     };
     const cards = fronts.map((front) => cardOf(front, form, row, sizes));
     if (!areSplit(cards) && wrapsIn(cards) === 0) return cards;

@@ -5,7 +5,8 @@ import type { Size } from '../../../../scene/chart-view.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
 import type { Translate } from '../../../../story/text/strings.ts';
-import type { ScriptMoment, Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
+import type { ScriptMoment } from '../../script.types.ts';
 import { plainValue, shownName, wordOf } from '../../value-words.ts';
 import { moodTones, plainTone, tonesOf } from '../tones.ts';
 

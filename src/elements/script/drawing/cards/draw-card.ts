@@ -6,9 +6,10 @@ import { idOf } from '../../../../models/script/script.ts';
 import { roundedBox } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
-import type { ScriptMoment, Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
+import type { ScriptMoment } from '../../script.types.ts';
 import { statusOf } from '../../script.words.ts';
-import { boxAt, middleOf, plus, total } from '../packing.ts';
+import { boxAt, middleOf, plus, sumBy } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
 import { drawBody } from './body.ts';
 import { signGap } from './card.ts';
@@ -47,7 +48,7 @@ function drawHead(sketch: Sketch, { text }: ScriptMoment, { card, corner }: Plac
     const { y, line } = head.places[at]!;
     const isInLine = (each: number): boolean => head.places[each]!.line === line;
     const widthUpTo = (end: number): number =>
-      total(parts.slice(0, end), ({ width }, each) => (isInLine(each) && width ? width + signGap : 0));
+      sumBy(parts.slice(0, end), ({ width }, each) => (isInLine(each) && width ? width + signGap : 0));
     // The name's line is not centred again when a sign joins it, because the name would move.
     const hasSigns = member.signs.some((words, each) => words.length > 0 && isInLine(each + 1));
     const isCentred = form === 'top' && (line > 0 || !hasSigns);

@@ -4,8 +4,8 @@ import { at, disc, layers, leaning } from '../../../../scene/bodies/parts.ts';
 import type { Size } from '../../../../scene/chart-view.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import { boxAround } from '../../../../scene/layout/boxes.ts';
-import type { Spot } from '../../script.types.ts';
-import { boxAt, most } from '../packing.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
+import { boxAt, maxBy } from '../packing.ts';
 import type { Content } from './contents.ts';
 import { drawBlock } from './tile.ts';
 
@@ -55,7 +55,7 @@ function drawBar(sketch: Sketch, id: string, { x, y }: Spot, { count, limit }: C
 /** All the counts among the contents are drawn to one scale. */
 export function gaugeOf(contents: readonly Content[], room: number): Gauge {
   const counts = contents.flatMap(({ value }) => (value.kind === 'count' ? value : []));
-  const places = most(counts, ({ count, limit }) => Math.max(count, limit));
+  const places = maxBy(counts, ({ count, limit }) => Math.max(count, limit));
   const hasTokens = counts.every(({ limit }) => limit <= mostTokens) && places * leastPitch <= room;
   const width = Math.min(room, hasTokens ? 28 * places : 180);
   const pitch = (hasTokens ? width : width - leastPart) / places;

@@ -1,6 +1,6 @@
 /** A list, as a row of tiles that wraps and hides nothing. The items' tags hang under their tiles. */
 import type { Size } from '../../../../scene/chart-view.ts';
-import { boxAt, flow, most, plus, roomFor, runsOf, tallest, total, widest } from '../packing.ts';
+import { boxAt, flow, maxBy, plus, roomFor, runsOf, sumBy, tallest, widest } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
 import type { Cell, Content, Item, Shown } from './contents.ts';
 import type { Slot } from './profile.ts';
@@ -38,7 +38,7 @@ function markedIn(shown: Shown): number[] {
 function tileSizes({ own, alike }: Slot, room: number, size: number): Size[] {
   const tilesOf = (content: Content): Size[] => itemsOf(content).map(({ text }) => tileOf(text, room, size));
   const lists = [[tileOf('', room, size)], ...own.map(tilesOf)];
-  const sizes = Array.from({ length: most(lists, ({ length }) => length) }, (_, at) =>
+  const sizes = Array.from({ length: maxBy(lists, ({ length }) => length) }, (_, at) =>
     roomFor(lists.flatMap((list) => list[at] ?? [])),
   );
   const equal = roomFor([...sizes, ...alike.flatMap(tilesOf)]);
@@ -88,7 +88,7 @@ export function listCell(slot: Slot, room: number, size: number, column: number)
         const left = places[run[0]!]!.x + 2;
         const right = places[run.at(-1)!]!.x + sizes[run.at(-1)!]!.width - 2;
         // A tag stands under its tiles, as far as the tags before and after it allow.
-        const latest = width + gap - total(tags.pills.slice(at), (each) => each.width + gap);
+        const latest = width + gap - sumBy(tags.pills.slice(at), (each) => each.width + gap);
         const x = isOneLine ? Math.max(free, Math.min((left + right - pill.width) / 2, latest)) : tags.places[at]!.x;
         const y = bottom + tagDrop + tags.places[at]!.y;
         const bar = [left, right, (left + right) / 2].map((each) => ({ x: each, y: bottom + 3 }));

@@ -3,8 +3,8 @@ import { numbersOn, scaleOf } from '../../../../models/script/scale.ts';
 import type { Size } from '../../../../scene/chart-view.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import { clamp } from '../../../../scene/clamp.ts';
-import type { Spot } from '../../script.types.ts';
-import { boxAt, most, plus, stack, total } from '../packing.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
+import { boxAt, maxBy, plus, stack, sumBy } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
 import { plainTone } from '../tones.ts';
 import { typeset } from '../typeset.ts';
@@ -56,14 +56,14 @@ function spansOf({ value, items = [] }: Content, room: number) {
       length: from && to ? to.amount - from.amount : names.length && mean,
     };
   });
-  const shortest = leastShare * total(spans, ({ length }) => length);
+  const shortest = leastShare * sumBy(spans, ({ length }) => length);
   const weightOf = ({ length }: { readonly length: number }): number => length && Math.max(length, shortest);
-  const unit = (room - 2 * inset) / total(spans, weightOf);
+  const unit = (room - 2 * inset) / sumBy(spans, weightOf);
   return spans.map((span, at) => {
     const width = unit * weightOf(span);
     const text = typeset(span.words, width - 4, 12, 700);
     const fits = !text.isSplit && text.lines.length <= 3 && text.width <= width;
-    return { ...span, left: inset + unit * total(spans.slice(0, at), weightOf), width, text, fits };
+    return { ...span, left: inset + unit * sumBy(spans.slice(0, at), weightOf), width, text, fits };
   });
 }
 
@@ -121,7 +121,7 @@ function layOut(content: Content, all: readonly Content[], room: number) {
   const band = Math.ceil(
     Math.max(
       15,
-      most(spans, ({ text, fits }) => (fits ? text.height : 0)),
+      maxBy(spans, ({ text, fits }) => (fits ? text.height : 0)),
     ) +
       8 +
       lid,
@@ -134,11 +134,11 @@ export function rulerOf(all: readonly Content[], width: number): Ruler | undefin
   const scales = all.filter(({ value }) => scaleOf(value));
   if (scales.length === 0) return undefined;
   const layouts = scales.map((each) => layOut(each, all, width));
-  const top = most(layouts, ({ above }) => above.extent && above.extent + stemHeight - 3);
-  const band = most(layouts, (each) => each.band);
+  const top = maxBy(layouts, ({ above }) => above.extent && above.extent + stemHeight - 3);
+  const band = maxBy(layouts, (each) => each.band);
   return {
     width,
-    height: top + band + tickLength + most(layouts, ({ below }) => below.extent),
+    height: top + band + tickLength + maxBy(layouts, ({ below }) => below.extent),
     draw(sketch, id, corner, held) {
       const now = held.find(({ value }) => scaleOf(value));
       const layout =

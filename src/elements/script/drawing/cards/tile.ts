@@ -6,7 +6,7 @@ import type { Size } from '../../../../scene/chart-view.ts';
 import { pxPerHeight, pxPerUnit } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
-import type { Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import { boxAt, grown, middleOf } from '../packing.ts';
 import { writeIn } from '../pill.ts';
 import { typeset } from '../typeset.ts';

@@ -7,7 +7,7 @@ import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
 import type { ScriptMoment } from '../../script.types.ts';
 import { boxAt, plus } from '../packing.ts';
-import { between } from '../ways.ts';
+import { between } from '../polyline.ts';
 import { contentOf, textsOf } from './contents.ts';
 import type { Item } from './contents.ts';
 import type { PlacedCard } from './draw-card.ts';

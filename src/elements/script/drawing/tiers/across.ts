@@ -1,16 +1,16 @@
 /** Tiers from left to right. Each message has a line under its text, and may reuse a place that has become free. */
 import { scaleOf } from '../../../../models/script/scale.ts';
 import { clamp } from '../../../../scene/clamp.ts';
-import type { Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import { cardsOf } from '../cards/card.ts';
 import type { Card, Sizes } from '../cards/card.ts';
 import { edgeHeight } from '../cards/draw-card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
 import { areTogether, haveSameEnds } from '../links.ts';
 import type { Link } from '../links.ts';
-import { boxAt, middleOf, most, stack, tallest, total, widest } from '../packing.ts';
+import { boxAt, maxBy, middleOf, stack, sumBy, tallest, widest } from '../packing.ts';
 import type { Pill } from '../pill.ts';
-import { gathered, lengthOf } from '../ways.ts';
+import { gathered, lengthOf } from '../polyline.ts';
 import { frameAround, titleOf } from './frames.ts';
 import {
   anchorOf,
@@ -91,9 +91,9 @@ function divideWidth(cast: Cast, room: number, sizes: Sizes, limit: number): Col
     // Once the cards are narrow, the texts give way too.
     return { cards, width, ...channelBefore(cast, at, sizes, limit < 130 ? 3 : 2) };
   });
-  const spare = room - 2 * rim - total(wishes, ({ before, after, least, width }) => before + after + least + width);
+  const spare = room - 2 * rim - sumBy(wishes, ({ before, after, least, width }) => before + after + least + width);
   if (spare < 0 || wishes.some(({ cards }) => cards.some(({ isSplit }) => isSplit))) return undefined;
-  const wanted = total(wishes, ({ least, best }) => best - least);
+  const wanted = sumBy(wishes, ({ least, best }) => best - least);
   // The texts get the spare room first. What is left gives the cards room to say what a value was.
   const extra = Math.min(40, Math.max(0, spare - wanted) / (2 * tiers.length - 1));
   let x = 0;
@@ -165,22 +165,22 @@ function placeCards(
     const tier = cast.tiers[at]!;
     // Tiers of one size get equal rows, so that their arrows are straight.
     const alike = columns.flatMap((column) => (column.cards.length === cards.length ? column.cards : []));
-    const rise = most(alike, (card) => card.rise);
+    const rise = maxBy(alike, (card) => card.rise);
     const needOf = (card: Card): number => Math.max(card.height - card.rise, tracksAt(card.member.participant) - 4);
-    const row = most(alike, needOf);
-    const own = most(cards, needOf);
+    const row = maxBy(alike, needOf);
+    const own = maxBy(cards, needOf);
     const height = own > 0.66 * row ? row : own;
     const gaps = tier.map(
       (each, index) =>
         index && cardGap + rise + (cast.groupOf(each) === cast.groupOf(tier[index - 1]!) ? 0 : titleHeight + 2 * rim),
     );
-    let y = -(row * tier.length + total(gaps, (gap) => gap)) / 2;
+    let y = -(row * tier.length + sumBy(gaps, (gap) => gap)) / 2;
     for (const [index, card] of cards.entries()) {
       y += gaps[index]!;
       const plate = boxAt({ x: left, y: y + (row - height) / 2 }, { width, height });
       const content =
         card.form === 'top' && height === row
-          ? most(alike, (each) => each.height - each.rise)
+          ? maxBy(alike, (each) => each.height - each.rise)
           : card.height - card.rise;
       const x = left + (card.form === 'top' ? (width - card.width) / 2 : 0);
       placed[tier[index]!] = { card, plate, corner: { x, y: plate.top - card.rise + (height - content) / 2 } };
@@ -254,7 +254,7 @@ export function planAcross(cast: Cast, room: number, sizes: Sizes, limit: number
   );
   const sizeOfTier = (participant: number): number => cast.tiers[cast.tierOf(participant)]!.length;
   const placed = placeCards(cast, columns, tallest(titles), (participant) =>
-    most(stacks, ({ anchor, lines, extent }) =>
+    maxBy(stacks, ({ anchor, lines, extent }) =>
       sizeOfTier(anchor) === sizeOfTier(participant) && lines.some(({ link }) => touches(link, participant))
         ? extent
         : 0,
@@ -318,7 +318,7 @@ export function planAcross(cast: Cast, room: number, sizes: Sizes, limit: number
     })),
   ];
   const [above, below] = [-1, 1].map((side) => {
-    const edge = side * most(boxes, ({ top, bottom }) => (side < 0 ? -top : bottom));
+    const edge = side * maxBy(boxes, ({ top, bottom }) => (side < 0 ? -top : bottom));
     const around = routeAround(
       cast,
       skips.filter((link) => sideOf(link) === side),

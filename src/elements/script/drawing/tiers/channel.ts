@@ -1,10 +1,10 @@
 /** Places the texts in the channel between two tiers that run downward. In px, from the channel's top. */
 import { clamp } from '../../../../scene/clamp.ts';
-import type { Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import type { Sizes } from '../cards/card.ts';
 import { areTogether } from '../links.ts';
 import type { Link } from '../links.ts';
-import { most, stack } from '../packing.ts';
+import { maxBy, stack } from '../packing.ts';
 import type { Pill } from '../pill.ts';
 import { chasmWidth, labelOf } from './plan.ts';
 
@@ -160,7 +160,7 @@ export function planChannel(
       const toLine = text.bend && (hangsUp ? 1 : -1) * (text.label.height / 2 + 3);
       labels.set(text.link, { ...text.label, y, lineY: y + text.label.height / 2 + toLine });
     }
-    return top + most(some, () => extent - rowGap);
+    return top + maxBy(some, () => extent - rowGap);
   };
   if (!hasChasm) return { labels, chasmY: 0, height: texts.length && place(texts, marginFor(false)) + marginFor(true) };
   const chasmY =

@@ -1,7 +1,7 @@
 /** Draws `network = cut`: a jagged chasm with red walls, which leaves a dashed seam once it has healed. */
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
-import type { Spot } from '../../script.types.ts';
-import { between, distance } from '../ways.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
+import { between, distance } from '../polyline.ts';
 import { chasmWidth } from './plan.ts';
 
 /** How far each corner stands off the straight line, in px. */

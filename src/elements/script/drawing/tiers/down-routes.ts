@@ -1,12 +1,12 @@
 /** The way of each arrow between tiers that run downward: straight, as a U within a tier, or round the side. */
-import type { Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import { belowFoot } from '../cards/body.ts';
 import { edgeHeight } from '../cards/draw-card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
 import { haveSameEnds } from '../links.ts';
 import type { Link } from '../links.ts';
 import { middleOf } from '../packing.ts';
-import { lengthOf } from '../ways.ts';
+import { lengthOf } from '../polyline.ts';
 import type { Channel } from './channel.ts';
 import { anchorOf, endsOf, isOuter, reachOf, touches } from './plan.ts';
 import type { Cast, Frame, Route } from './plan.ts';

@@ -1,12 +1,12 @@
 /** Tiers from top to bottom. The widths come first, because they decide how tall each card and each channel is. */
-import type { Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import type { Card, Sizes } from '../cards/card.ts';
 import { edgeHeight } from '../cards/draw-card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
 import { haveSameEnds } from '../links.ts';
 import type { Link } from '../links.ts';
-import { boxAt, most, tallest, widest } from '../packing.ts';
-import { gathered } from '../ways.ts';
+import { boxAt, maxBy, tallest, widest } from '../packing.ts';
+import { gathered } from '../polyline.ts';
 import { planChannel } from './channel.ts';
 import type { Crossing } from './channel.ts';
 import { chasmBeside, detourPitch, routesDown } from './down-routes.ts';
@@ -27,9 +27,9 @@ function planWidths(cast: Cast, room: number, sizes: Sizes) {
   const { tiers } = cast;
   const gutters = guttersOf(cast);
   const [left, right] = [-1, 1].map((side) =>
-    most([...gutters.values()], (gutter) => (gutter.side === side ? gutterGap + gutterPitch * gutter.level + 8 : 0)),
+    maxBy([...gutters.values()], (gutter) => (gutter.side === side ? gutterGap + gutterPitch * gutter.level + 8 : 0)),
   ) as [number, number];
-  const width = Math.min(room - 4 - left - right, Math.max(540, 230 * most(tiers, ({ length }) => length)));
+  const width = Math.min(room - 4 - left - right, Math.max(540, 230 * maxBy(tiers, ({ length }) => length)));
   const columns = columnsOf(cast, { x: (left - right) / 2, width });
   const rows = rowsOf(cast, columns, sizes);
   const channels = Array.from({ length: tiers.length + 1 }, (_, at) => {
@@ -63,7 +63,7 @@ function planWidths(cast: Cast, room: number, sizes: Sizes) {
   const edgeOf = (participant: number, side: number): number =>
     plates[participant]!.x + (side * plates[participant]!.width) / 2;
   const outermost = (side: number): number =>
-    most(tiers.flat(), (each) => side * edgeOf(each, side) + (cast.groupOf(each) ? rim : 0));
+    maxBy(tiers.flat(), (each) => side * edgeOf(each, side) + (cast.groupOf(each) ? rim : 0));
   const xs = new Map(channels.flatMap(({ ports }) => [...ports]));
   for (const [link, { side, level }] of gutters)
     xs.set(link, [side * (outermost(side) + gutterGap + gutterPitch * level)]);
@@ -88,7 +88,7 @@ function placeRow(
   top: number,
   edgeOf: (participant: number, side: number) => number,
 ): PlacedCard[] {
-  const height = most(cards, (card) => card.height - card.rise);
+  const height = maxBy(cards, (card) => card.height - card.rise);
   const rise = Math.max(0, tallest(cards) - height);
   return cards.map((card) => {
     const left = edgeOf(card.member.participant, -1);
@@ -115,14 +115,14 @@ export function planDown(cast: Cast, room: number, sizes: Sizes): Plan {
   const isTitleBelow = ({ first, last }: Group): boolean => first > 0 && last === tiers.length - 1;
   /** The room that frames take above (end 0) or below (end 1) a tier. */
   const frameRoom = (tier: number, end: number): number =>
-    most(groups, (group, at) =>
+    maxBy(groups, (group, at) =>
       (end ? group.last : group.first) === tier
         ? rim + (Number(isTitleBelow(group)) === end ? titles[at]!.height : 0)
         : 0,
     );
   /** The same for the arrows that must pass other cards of the tier on their way to a gutter. */
   const detourRoom = (tier: number, end: number): number =>
-    most([...gutters], ([link, { side, level }]) => {
+    maxBy([...gutters], ([link, { side, level }]) => {
       const participant = endsOf(cast, link)[1 - end]!;
       return tierOf(participant) === tier && !isOuter(cast, participant, side) ? detourPitch * (level + 2) : 0;
     });
@@ -148,7 +148,7 @@ export function planDown(cast: Cast, room: number, sizes: Sizes): Plan {
       (link) => !links.includes(link) && tierOf(link.from) < at !== tierOf(link.to) < at,
     );
     const channel = planChannel(links.map(crossingOf), passing.map(crossingOf), cuts.length > 0, room, sizes);
-    const sideways = most(links, (link) => (farXs.has(link) ? Math.abs(farXs.get(link)! - xs.get(link)![0]!) : 0));
+    const sideways = maxBy(links, (link) => (farXs.has(link) ? Math.abs(farXs.get(link)! - xs.get(link)![0]!) : 0));
     const bend = sideways && Math.min(52, 14 + sideways * 0.26 * sizes.body);
     const bendsFirst = (tiers[at - 1]?.length ?? 0) <= (tiers[at]?.length ?? 0);
     const top = y + frameRoom(at - 1, 1);

@@ -5,14 +5,15 @@ import { roundedBox } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import { boxAround, overlaps } from '../../../../scene/layout/boxes.ts';
 import type { Role } from '../../../../scene/picture.ts';
-import type { ScriptMoment, Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
+import type { ScriptMoment } from '../../script.types.ts';
 import { drawArrow, envelopeOf, progressOf } from '../arrow.ts';
 import { arrowsAt, haveSameEnds } from '../links.ts';
 import type { Link, ShownArrow } from '../links.ts';
 import { boxAt, middleOf, plus } from '../packing.ts';
 import { drawPill } from '../pill.ts';
 import { plainTone } from '../tones.ts';
-import { between, distance, lengthOf, upTo, withRoundCorners } from '../ways.ts';
+import { between, distance, lengthOf, upTo, withRoundCorners } from '../polyline.ts';
 import type { Plan, Route } from './plan.ts';
 
 /** With more pairs, the hairlines would only be noise. */

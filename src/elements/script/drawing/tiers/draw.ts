@@ -13,7 +13,7 @@ import { haveSameEnds, isCaption } from '../links.ts';
 import type { Link } from '../links.ts';
 import { boxAt, middleOf } from '../packing.ts';
 import { drawPill, pillOf } from '../pill.ts';
-import { withRoundCorners } from '../ways.ts';
+import { withRoundCorners } from '../polyline.ts';
 import { drawChasm } from './chasm.ts';
 import { drawArrows } from './draw-arrows.ts';
 import { drawFrame } from './frames.ts';

@@ -3,7 +3,7 @@ import type { Script } from '../../../../models/script/script.ts';
 import type { Sizes } from '../cards/card.ts';
 import type { Profile } from '../cards/profile.ts';
 import type { Link } from '../links.ts';
-import { most } from '../packing.ts';
+import { maxBy } from '../packing.ts';
 import { planAcross } from './across.ts';
 import { planDown } from './down.ts';
 import { castOf } from './plan.ts';
@@ -56,7 +56,7 @@ type Direction = (cast: Cast, room: number, sizes: Sizes) => Plan | undefined;
 
 const across: Direction = (cast, room, sizes) => {
   const { tiers } = cast;
-  if (most(tiers, ({ length }) => length) > tiers.length + 1 || tiers.length * 110 * sizes.body > room)
+  if (maxBy(tiers, ({ length }) => length) > tiers.length + 1 || tiers.length * 110 * sizes.body > room)
     return undefined;
   for (const limit of tiers.length > 0 ? cardLimits.filter((each) => each >= 125 * sizes.body) : []) {
     const plan = planAcross(cast, room, sizes, limit);
@@ -87,7 +87,7 @@ const isCramped = ({ plan: { cards, routes } }: Fitted): boolean =>
 
 /** Keeping fewer texts on a track changes nothing if no track has that many. */
 function distinctStyles(all: readonly Style[], subjects: readonly Subject[]): Style[] {
-  const repeats = most(subjects, ({ linksAt }) => most(tracksOf(linksAt(fullDepth)), ({ length }) => length));
+  const repeats = maxBy(subjects, ({ linksAt }) => maxBy(tracksOf(linksAt(fullDepth)), ({ length }) => length));
   return all.filter(([sizes, depth], at) => depth < repeats || all.findIndex(([first]) => first === sizes) === at);
 }
 
@@ -104,7 +104,7 @@ function attemptsFor(subjects: readonly Subject[], room: number) {
   ];
 }
 
-export const tallestPlan = (branches: readonly Fitted[]): number => most(branches, ({ plan }) => plan.height);
+export const tallestPlan = (branches: readonly Fitted[]): number => maxBy(branches, ({ plan }) => plan.height);
 
 /**
  * Plans branches that have the same cast, in one direction and one style, so that they can be compared.

@@ -2,7 +2,7 @@
 import type { Script } from '../../../../models/script/script.ts';
 import type { Size } from '../../../../scene/chart-view.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
-import type { Spot } from '../../script.types.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import type { Member, Sizes } from '../cards/card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
 import { haveSameEnds } from '../links.ts';

@@ -3,7 +3,7 @@ import { clamp } from '../../../../scene/clamp.ts';
 import { cardsOf } from '../cards/card.ts';
 import type { Card, Sizes } from '../cards/card.ts';
 import type { Link } from '../links.ts';
-import { most, runsOf, widest } from '../packing.ts';
+import { maxBy, runsOf, widest } from '../packing.ts';
 import { titleOf } from './frames.ts';
 import { chasmWidth, reachOf, rim } from './plan.ts';
 import type { Cast } from './plan.ts';
@@ -81,13 +81,13 @@ export function platesOf(
     return isFree && others.length > 0 ? (Math.min(...others) + Math.max(...others)) / 2 : x;
   });
   const reaching = (tier: Tier, which: keyof Tracks): number =>
-    most(tier, (each) => most(tracks[each]![which], (x) => 2 * (Math.abs(x - centres[each]!) + portMargin) + 16));
+    maxBy(tier, (each) => maxBy(tracks[each]![which], (x) => 2 * (Math.abs(x - centres[each]!) + portMargin) + 16));
   const widths = cast.tiers.map((tier, at) => {
     const room = columns[tier[0]!]!.width;
-    const title = most(cast.groups, (group) => (group.first === at ? titleOf(group, room).width + 5 : 0));
+    const title = maxBy(cast.groups, (group) => (group.first === at ? titleOf(group, room).width + 5 : 0));
     // A card whose values change gets some room to say what they were.
     const changes = rows[at]!.some(({ member }) => member.slots.some(({ own }) => own.length > 1));
-    const ports = most(tier, (each) => new Set(tracks[each]!.others).size);
+    const ports = maxBy(tier, (each) => new Set(tracks[each]!.others).size);
     const least = Math.max(widest(rows[at]!) + (changes ? 44 : 16), reaching(tier, 'own'), ports * portPitch, title);
     const straight = reaching(tier, 'others');
     const width = straight <= room + 16 && least >= leastFilled * straight ? Math.max(least, straight) : least;
@@ -95,7 +95,7 @@ export function platesOf(
   });
   return columns.map((column, participant) => {
     const at = cast.tierOf(participant);
-    const common = most(widths, (other, each) => (cast.tiers[each]!.length === cast.tiers[at]!.length ? other : 0));
+    const common = maxBy(widths, (other, each) => (cast.tiers[each]!.length === cast.tiers[at]!.length ? other : 0));
     const width = widest(rows[at]!) >= leastFilled * common ? Math.min(common, column.width) : widths[at]!;
     const slack = Math.max(0, width - reaching([participant], 'others')) / 2;
     const spare = (column.width - width) / 2;

@@ -8,29 +8,29 @@ import { hasSwitch } from '../script.settings.ts';
 import type { ScriptMoment } from '../script.types.ts';
 import { contextOf, takenText } from '../script.words.ts';
 import { isCaption } from './links.ts';
-import { most } from './packing.ts';
+import { maxBy } from './packing.ts';
 import { balanced } from './pill.ts';
 import { choiceWords, questionHeight } from './question-panel.ts';
 import { typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
-export interface Sky {
+export interface CaptionArea {
   /** The width for a text, and the height above y = 0. */
-  readonly measure: number;
-  readonly sky: number;
+  readonly captionWidth: number;
+  readonly captionHeight: number;
   /** The y below the line that names the block. */
-  readonly skyTop: number;
+  readonly captionTop: number;
 }
 
 const clearance = 8;
 
-function captionOf(words: string, measure: number): Lines {
-  const large = balanced(words, measure - 20, measure > 500 ? 15 : 14);
-  return large.lines.length > 2 ? balanced(words, measure - 16, 12) : large;
+function captionOf(words: string, captionWidth: number): Lines {
+  const large = balanced(words, captionWidth - 20, captionWidth > 500 ? 15 : 14);
+  return large.lines.length > 2 ? balanced(words, captionWidth - 16, 12) : large;
 }
 
 const heightOf = ({ height, size }: Lines): number => height && height + 0.6 * size;
-const smallLines = (words: string, measure: number): Lines => typeset(words, measure, 12, 500);
+const smallLines = (words: string, captionWidth: number): Lines => typeset(words, captionWidth, 12, 500);
 
 const isQuestion = ({ settings }: ScriptMoment, row: Row | undefined): row is Branch =>
   row?.kind === 'branch' && optionsOf(row.block).length > 0 && !hasSwitch(settings);
@@ -46,21 +46,21 @@ const dated = ({ text }: ScriptMoment, words: string, step: number): string =>
   text('script.said', { who: text('script.position', { step }), text: words });
 
 /** Room for the tallest of these rows. */
-export function skyFor(
+export function captionAreaFor(
   moment: ScriptMoment,
   rows: readonly (Row | undefined)[],
-  measure: number,
+  captionWidth: number,
   isBrief = false,
-): Sky {
+): CaptionArea {
   const words = rows.map((row) => wordsOf(moment, row));
-  const above = isBrief ? 0 : most(words, ([context]) => (context ? smallLines(context, measure).height + 3 : 0));
-  const said = most(words, ([, each]) => heightOf(captionOf(each, measure)));
-  const staying = most(rows.slice(0, -1), (row, at) =>
-    isCaption(row) ? smallLines(dated(moment, row!.text, at + 1), measure).height : 0,
+  const above = isBrief ? 0 : maxBy(words, ([context]) => (context ? smallLines(context, captionWidth).height + 3 : 0));
+  const said = maxBy(words, ([, each]) => heightOf(captionOf(each, captionWidth)));
+  const staying = maxBy(rows.slice(0, -1), (row, at) =>
+    isCaption(row) ? smallLines(dated(moment, row!.text, at + 1), captionWidth).height : 0,
   );
-  const asked = most(rows, (row) => (isQuestion(moment, row) ? questionHeight(moment, row, measure) : 0));
-  const sky = Math.ceil(Math.max(above + Math.max(said, staying) + clearance, asked));
-  return { measure, sky, skyTop: above - sky };
+  const asked = maxBy(rows, (row) => (isQuestion(moment, row) ? questionHeight(moment, row, captionWidth) : 0));
+  const captionHeight = Math.ceil(Math.max(above + Math.max(said, staying) + clearance, asked));
+  return { captionWidth, captionHeight, captionTop: above - captionHeight };
 }
 
 /**
@@ -79,24 +79,30 @@ function stayingCaption(moment: ScriptMoment): string {
   return step > 0 ? dated(moment, words, at + 1) : words;
 }
 
-export function drawSky(sketch: Sketch, moment: ScriptMoment, { measure, sky, skyTop }: Sky, tone: string): void {
+export function drawCaptionArea(
+  sketch: Sketch,
+  moment: ScriptMoment,
+  { captionWidth, captionHeight, captionTop }: CaptionArea,
+  tone: string,
+): void {
   const { state, text } = moment;
   const row = rowOf(state);
   const [block, said] = wordsOf(moment, row);
-  const caption = captionOf(said, measure);
+  const caption = captionOf(said, captionWidth);
   const write = (id: string, { lines, size }: Lines, y: number, ink: string): void =>
     sketch.write(id, lines.join('\n'), { x: 0, y }, { size, weight: 500, tone: ink });
   // At a question, the panel must cover both lines.
-  const top = isQuestion(moment, row) ? -clearance - heightOf(caption) : skyTop;
-  const context = smallLines(block || (row?.kind === 'branch' ? takenText(state, row, text) : ''), measure);
-  if (context.height <= skyTop + sky) write(`context-${state.step}`, context, top - 2 - context.height / 2, 'muted');
+  const top = isQuestion(moment, row) ? -clearance - heightOf(caption) : captionTop;
+  const context = smallLines(block || (row?.kind === 'branch' ? takenText(state, row, text) : ''), captionWidth);
+  if (context.height <= captionTop + captionHeight)
+    write(`context-${state.step}`, context, top - 2 - context.height / 2, 'muted');
   const y = (top - clearance) / 2;
   const id = `text-${state.step}`;
   if (isCaption(row)) return sketch.plaque(id, caption.lines.join('\n'), { x: 0, y }, caption.size, tone);
   if (said) return write(id, caption, y, 'text');
   const words = stayingCaption(moment);
   const staying = [14, 13, 12]
-    .map((size) => typeset(words, measure, size, 500))
+    .map((size) => typeset(words, captionWidth, size, 500))
     .find(({ height }) => height <= -top - clearance + 0.01);
   if (staying) write('earlier-text', staying, y, 'muted');
 }

@@ -1,6 +1,6 @@
 /** The line that an arrow follows, as a list of points. In px. */
-import type { Spot } from '../script.types.ts';
-import { total } from './packing.ts';
+import type { Spot } from '../../../scene/marks/point.ts';
+import { sumBy } from './packing.ts';
 
 export const between = (a: Spot, b: Spot, share: number): Spot => ({
   x: a.x + (b.x - a.x) * share,
@@ -9,7 +9,7 @@ export const between = (a: Spot, b: Spot, share: number): Spot => ({
 
 export const distance = (a: Spot, b: Spot): number => Math.hypot(a.x - b.x, a.y - b.y);
 
-export const lengthOf = (way: readonly Spot[]): number => total(way.slice(1), (spot, at) => distance(way[at]!, spot));
+export const lengthOf = (way: readonly Spot[]): number => sumBy(way.slice(1), (spot, at) => distance(way[at]!, spot));
 
 /** The start of a way, up to this length. */
 export function upTo(way: readonly Spot[], length: number): Spot[] {
