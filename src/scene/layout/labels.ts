@@ -12,12 +12,12 @@ import { leaderOf } from './leader.ts';
 import { contoursOf } from './contours.ts';
 import { isOwn, isStruck, type Ground } from './costs.ts';
 import { fixedTexts } from './fixed.ts';
-import { measure, type Measured, type Said, type Wish } from './measure.ts';
+import { measure, type LabelRequest, type Measured, type Said } from './measure.ts';
 import { briefAmong, growthOf, isLong, namesIn, sizesDown, SMALLEST } from './names.ts';
 import { crosses } from './nearness.ts';
 import { findPlace, keepPlace, placeAnywhere, type Place, type Side, type Stand } from './sides.ts';
 import { laid, type LaidText } from './text.ts';
-import { labelWishes, messageBoxes, narrowed, nodeWishes, packetWishes } from './wishes.ts';
+import { labelRequests, messageBoxes, narrowed, nodeRequests, packetRequests } from './label-requests.ts';
 
 export interface LayoutOptions {
   /** For phones: captions get only the room that is left over, unless the picture is cropped. */
@@ -55,7 +55,7 @@ const MOST_LINES = 4;
 const LONGEST_LINE = 110;
 
 /** Places a label at its anchor, clamped to the stage. Null if the anchor is off the stage. */
-function standing({ around, side }: Wish, { width, height }: Measured, stage: Box): Place | null {
+function standing({ around, side }: LabelRequest, { width, height }: Measured, stage: Box): Place | null {
   if (!overlaps(around, stage)) return null;
   // A wider font than the estimated one must not start before the anchor.
   const middle = (around.left + around.right) / 2 + (side === 'right' ? 0.53 * width : 0);
@@ -80,39 +80,39 @@ interface Past {
 const within = (faults: number, place: Place | null): Place | null => (place && place.faults <= faults ? place : null);
 
 /** The ways to look for a place, in rounds. A label gives up its growth before it goes on to the next round. */
-function searchesFor(wish: Wish, ground: Ground, { last, isHeld, own }: Past): Search[][] {
-  if (wish.sure) return [[(size) => standing(wish, size, ground.stage)]];
+function searchesFor(request: LabelRequest, ground: Ground, { last, isHeld, own }: Past): Search[][] {
+  if (request.sure) return [[(size) => standing(request, size, ground.stage)]];
   const tolerance = isHeld ? Infinity : TOLERANCE;
-  const kept = (seeker: Wish, size: Measured, side?: Side): Place | null =>
+  const kept = (seeker: LabelRequest, size: Measured, side?: Side): Place | null =>
     last && (side ?? last.side) === last.side ? keepPlace(seeker, size, ground, last, tolerance) : null;
-  const astray = { ...wish, isAstray: true };
+  const astray = { ...request, isAstray: true };
   // A callout has its line, so it may stand anywhere.
-  if (wish.hasLine) return [[(size) => kept(astray, size) ?? placeAnywhere(astray, size, ground)]];
-  const waits = isHeld && !wish.needed;
-  const offLines = (size: Measured, side?: Side) => within(TOLERANCE, findPlace(wish, size, ground, side));
-  const on = (side: Side) => (size: Measured) => kept(wish, size, side) ?? findPlace(wish, size, ground, side);
-  const atHome: Search = (size) => within(last!.faults, findPlace(wish, size, ground, wish.side));
+  if (request.hasLine) return [[(size) => kept(astray, size) ?? placeAnywhere(astray, size, ground)]];
+  const waits = isHeld && !request.needed;
+  const offLines = (size: Measured, side?: Side) => within(TOLERANCE, findPlace(request, size, ground, side));
+  const on = (side: Side) => (size: Measured) => kept(request, size, side) ?? findPlace(request, size, ground, side);
+  const atHome: Search = (size) => within(last!.faults, findPlace(request, size, ground, request.side));
   const near: Search[] = [
     // A name that made way for a passing body returns to its own side.
-    wish.under && !own && !isHeld && last && last.side !== wish.side && atHome,
+    request.under && !own && !isHeld && last && last.side !== request.side && atHome,
     // A name stays where it is if any form of its caption fits there, and lies on no line.
-    own && ((size) => kept(wish, size, own) ?? offLines(size, own)),
+    own && ((size) => kept(request, size, own) ?? offLines(size, own)),
     // Beside its node, a wide name would reach the next one, so every form first tries below and above.
-    ...(wish.isWide && wish.side === 'below' && !own ? [on('below'), on('above')] : []),
-    !(own && wish.fixed) &&
-      ((size) => kept(wish, size) ?? (own ? offLines(size) : waits ? null : findPlace(wish, size, ground))),
+    ...(request.isWide && request.side === 'below' && !own ? [on('below'), on('above')] : []),
+    !(own && request.fixed) &&
+      ((size) => kept(request, size) ?? (own ? offLines(size) : waits ? null : findPlace(request, size, ground))),
     own && on(own),
   ];
-  return [near, [wish.needed && ((size) => kept(astray, size) ?? findPlace(astray, size, ground))]];
+  return [near, [request.needed && ((size) => kept(astray, size) ?? findPlace(astray, size, ground))]];
 }
 
 /** What a text says, wherever its lines break. */
 const wordsOf = ({ text, caption, badge, size }: Said): string => `${text}${caption}${badge}${size}`.replace(/\s/g, '');
 
-/** Finds a place for the first of a wish's texts that fits. Its lines break differently if that avoids a fault. */
-function fulfil(wish: Wish, ground: Ground, past: Past): [Measured, Place] | null {
+/** Finds a place for the first of a request's texts that fits. Its lines break differently if that avoids a fault. */
+function placeOne(request: LabelRequest, ground: Ground, past: Past): [Measured, Place] | null {
   const { stage, growth } = ground;
-  const { look, says } = wish;
+  const { look, says } = request;
   // Texts that state their sizes have made their own choice.
   const sizes = sizesDown(look.size, look.size - (says[0]?.size ? 0 : growth));
   const measured: Measured[][] = [];
@@ -121,7 +121,7 @@ function fulfil(wish: Wish, ground: Ground, past: Past): [Measured, Place] | nul
     let words: string | undefined;
     for (const [at, said] of says.entries()) {
       if (words && wordsOf(said) !== words) continue;
-      const box = ((measured[size] ??= [])[at] ??= measure(wish, said, size, stage.right - stage.left, growth));
+      const box = ((measured[size] ??= [])[at] ??= measure(request, said, size, stage.right - stage.left, growth));
       const place = box.width > 0 && search(box);
       if (!place || place.cost + OTHER_FORM >= (best?.[1].cost ?? Infinity)) continue;
       best = [box, place];
@@ -130,7 +130,7 @@ function fulfil(wish: Wish, ground: Ground, past: Past): [Measured, Place] | nul
     }
     return best;
   };
-  for (const searches of searchesFor(wish, ground, past))
+  for (const searches of searchesFor(request, ground, past))
     for (const size of sizes)
       for (const search of searches) {
         const found = search && cheapest(search, size);
@@ -140,43 +140,43 @@ function fulfil(wish: Wish, ground: Ground, past: Past): [Measured, Place] | nul
 }
 
 /** A text that could not avoid a line or an edge gets a background. */
-const backed = ({ look }: Wish, size: Measured, box: Box, ground: Ground): LaidText =>
+const backed = ({ look }: LabelRequest, size: Measured, box: Box, ground: Ground): LaidText =>
   laid(!look.ground && isStruck(box, ground) ? { ...look, ground: 'pill' } : look, size, box);
 
 /** The line to a label's subject, where its place alone does not tell what it describes. */
-function lineOf(wish: Wish, box: Box, ground: Ground): LaidText['leader'] {
-  const { target, around, needed, sure, hasLine } = wish;
+function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['leader'] {
+  const { target, around, needed, sure, hasLine } = request;
   const pointer = target && leaderOf(grown(box, 5), boxAround(target.x, target.y, 0, 0));
   if (pointer && !ground.texts.some((text) => crosses(pointer, text))) return pointer;
-  const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, wish, ground);
+  const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, request, ground);
   return hasLine || isAstray ? leaderOf(box, around) : undefined;
 }
 
 /** Places labels one by one, the most important first. */
-function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0 }: LayoutOptions): Layout {
+function place(requests: readonly LabelRequest[], open: Ground, { previous, nowMs = 0 }: LayoutOptions): Layout {
   const placed = new Map<string, LaidText>();
   const memory = new Map<string, Stand & { sinceMs: number }>();
   const lines: Box[] = [];
-  const replaced = new Map<Wish, LaidText | undefined>();
+  const replaced = new Map<LabelRequest, LaidText | undefined>();
   const lost = new Set<string | undefined>();
-  for (const wish of wishes) {
-    const { key } = wish.look;
+  for (const request of requests) {
+    const { key } = request.look;
     const last = previous?.get(key);
     const isHeld = open.isMoving && last !== undefined && nowMs - last.sinceMs < HOLD_MS;
     const own = placed.has(key) ? memory.get(key)?.side : undefined;
-    const texts = [...open.texts, ...lines, ...open.cards.filter(({ node }) => node !== wish.node)];
+    const texts = [...open.texts, ...lines, ...open.cards.filter(({ node }) => node !== request.node)];
     for (const text of placed.values()) if (text.key !== key) texts.push(text);
     const ground = { ...open, texts };
-    const found = !lost.has(wish.group) && fulfil(wish, ground, { last, isHeld, own });
+    const found = !lost.has(request.group) && placeOne(request, ground, { last, isHeld, own });
     if (!found) {
       if (last && !own) memory.set(key, last);
-      if (wish.group) lost.add(wish.group);
+      if (request.group) lost.add(request.group);
       continue;
     }
     const [size, { side, across, down, faults, box }] = found;
-    const leader = lineOf(wish, box, ground);
-    const text = backed(wish, size, box, open);
-    if (wish.group) replaced.set(wish, placed.get(key));
+    const leader = lineOf(request, box, ground);
+    const text = backed(request, size, box, open);
+    if (request.group) replaced.set(request, placed.get(key));
     placed.set(key, leader ? { ...text, leader } : text);
     memory.set(key, { side, across, down, faults, sinceMs: last?.side === side ? last.sinceMs : nowMs });
     if (!leader) continue;
@@ -190,57 +190,57 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0 }: L
   }
   return {
     texts: [...(open.texts as readonly LaidText[]), ...placed.values()],
-    hidden: [...new Set(wishes.filter(({ look }) => !placed.has(look.key)).map(({ look }) => look.id))],
+    hidden: [...new Set(requests.filter(({ look }) => !placed.has(look.key)).map(({ look }) => look.id))],
     memory,
   };
 }
 
 /** A name or fact that found no room may have lost its only free side to a neighbour that has others, so it gets a second try. */
-function placeFairly(wishes: readonly Wish[], ground: Ground, options: LayoutOptions): Layout {
-  const first = place(wishes, ground, options);
-  const isLeftOut = ({ priority, look }: Wish): boolean =>
+function placeFairly(requests: readonly LabelRequest[], ground: Ground, options: LayoutOptions): Layout {
+  const first = place(requests, ground, options);
+  const isLeftOut = ({ priority, look }: LabelRequest): boolean =>
     priority >= PRIORITIES.fact && first.hidden.includes(look.id);
-  if (!wishes.some(isLeftOut)) return first;
+  if (!requests.some(isLeftOut)) return first;
   // Names still come before facts.
-  const rankOf = (wish: Wish): number =>
-    wish.sure ? 4 : 2 * Number(wish.priority === PRIORITIES.name) + Number(isLeftOut(wish));
+  const rankOf = (request: LabelRequest): number =>
+    request.sure ? 4 : 2 * Number(request.priority === PRIORITIES.name) + Number(isLeftOut(request));
   const second = place(
-    [...wishes].sort((a, b) => rankOf(b) - rankOf(a)),
+    [...requests].sort((a, b) => rankOf(b) - rankOf(a)),
     ground,
     options,
   );
   const lossIn = ({ hidden }: Layout): number =>
-    wishes.reduce((sum, { priority, look }) => sum + (hidden.includes(look.id) ? priority ** 2 : 0), 0);
+    requests.reduce((sum, { priority, look }) => sum + (hidden.includes(look.id) ? priority ** 2 : 0), 0);
   return lossIn(second) < lossIn(first) ? second : first;
 }
 
 /** Long names can leave an important text no room beside its subject. It then stands nearby, with a line to it. */
-function withLines(layout: Layout, lost: readonly Wish[], ground: Ground): Layout {
+function withLines(layout: Layout, lost: readonly LabelRequest[], ground: Ground): Layout {
   let { texts, hidden } = layout;
-  for (const wish of lost) {
-    const others = texts.filter(({ key }) => key !== wish.look.key);
+  for (const request of lost) {
+    const others = texts.filter(({ key }) => key !== request.look.key);
     // A name keeps its caption and badge.
-    const { caption, badge } = texts.find(({ key }) => key === wish.look.key) ?? {};
+    const { caption, badge } = texts.find(({ key }) => key === request.look.key) ?? {};
     const { stage, growth } = ground;
-    const [nearest] = wish.says
+    const [nearest] = request.says
       .filter(({ size = SMALLEST }) => size === SMALLEST)
       .flatMap((said) => {
-        const size = measure(wish, { caption, badge, ...said }, SMALLEST, stage.right - stage.left, growth);
+        const size = measure(request, { caption, badge, ...said }, SMALLEST, stage.right - stage.left, growth);
         const box = placeAnywhere(
-          { ...wish, isAstray: true, hasLine: true },
+          { ...request, isAstray: true, hasLine: true },
           size,
           { ...ground, texts: others, isPacked: true },
           LONGEST_LINE,
         )?.box;
-        return box ? { size, box, away: gapBetween(box, wish.around) } : [];
+        return box ? { size, box, away: gapBetween(box, request.around) } : [];
       })
       .sort((a, b) => a.away - b.away);
     if (!nearest) continue;
     texts = [
       ...others,
-      { ...backed(wish, nearest.size, nearest.box, ground), leader: leaderOf(nearest.box, wish.around) },
+      { ...backed(request, nearest.size, nearest.box, ground), leader: leaderOf(nearest.box, request.around) },
     ];
-    hidden = hidden.filter((id) => id !== wish.look.id);
+    hidden = hidden.filter((id) => id !== request.look.id);
   }
   return { ...layout, texts, hidden };
 }
@@ -256,17 +256,17 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
   };
   const unseen = new Set(picture.nodes.filter((node) => !isInView(camera, node)).map(({ id }) => id));
   // A text that belongs beside something out of view would be mistaken for a neighbour's.
-  const isAway = ({ look: { kind }, node, spot, around }: Wish): boolean =>
+  const isAway = ({ look: { kind }, node, spot, around }: LabelRequest): boolean =>
     node
       ? unseen.has(node) && (kind === 'name' || kind === 'callout' || !!spot)
       : unseen.size > 0 && kind === 'callout' && !overlaps(around, stage);
   const bodies = obstacles(picture, camera);
-  const wishes = [
-    ...nodeWishes(picture, camera, bodies, options.badgesOnly === true && !picture.plate.crop),
-    ...packetWishes(picture, camera),
-    ...labelWishes(picture, camera),
+  const requests = [
+    ...nodeRequests(picture, camera, bodies, options.badgesOnly === true && !picture.plate.crop),
+    ...packetRequests(picture, camera),
+    ...labelRequests(picture, camera),
   ]
-    .filter((wish) => !isAway(wish))
+    .filter((request) => !isAway(request))
     // Labels that cannot move come first, so that the others avoid them.
     .sort((a, b) => Number(b.sure ?? 0) - Number(a.sure ?? 0) || b.priority - a.priority);
   const isMoving = options.waits ?? options.previous !== undefined;
@@ -275,28 +275,28 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     bodies,
     cards: cardBoxes(picture, camera),
     texts: fixedTexts(picture, camera),
-    contours: wishes.length > 0 ? contoursOf(picture, camera) : [],
-    claims: wishes
+    contours: requests.length > 0 ? contoursOf(picture, camera) : [],
+    claims: requests
       .filter(({ needed, hasLine, sure, look }) => needed && !hasLine && !sure && look.kind !== 'name')
       .map(({ around, spot = around, look }) => grown(spot, 1.5 * look.size, look.size)),
     messages: messageBoxes(isMoving ? { ...picture, solids: [] } : picture, camera),
     isMoving,
     growth: growthOf(camera),
   };
-  const wide = placeFairly(wishes, ground, options);
+  const wide = placeFairly(requests, ground, options);
   const names = namesIn(picture);
   if (!names.some(isLong)) return wide;
-  const needed = wishes.filter(
-    (wish) => wish.needed && !wish.fixed && !wish.group && overlaps(wish.around, ground.stage),
+  const needed = requests.filter(
+    (request) => request.needed && !request.fixed && !request.group && overlaps(request.around, ground.stage),
   );
   // A name that is nearer to another node is as good as lost.
-  const lostIn = ({ texts }: Layout): Wish[] =>
-    needed.filter((wish) => {
-      const text = texts.find(({ key }) => key === wish.look.key);
-      return text ? text.kind === 'name' && !isOwn(text, wish, ground) : wish.priority >= PRIORITIES.fact;
+  const lostIn = ({ texts }: Layout): LabelRequest[] =>
+    needed.filter((request) => {
+      const text = texts.find(({ key }) => key === request.look.key);
+      return text ? text.kind === 'name' && !isOwn(text, request, ground) : request.priority >= PRIORITIES.fact;
     });
   if (lostIn(wide).length === 0) return wide;
-  const narrow = placeFairly(wishes.map(narrowed), { ...ground, isPacked: true }, options);
+  const narrow = placeFairly(requests.map(narrowed), { ...ground, isPacked: true }, options);
   const best = lostIn(narrow).length <= lostIn(wide).length ? narrow : wide;
   if (lostIn(best).length > MOST_LINES) return best;
   const lined = withLines(best, lostIn(best), ground);
@@ -305,7 +305,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
   const shortened = picture.nodes.flatMap(({ id, inlay }) =>
     nameless
       .filter(({ node }) => node === id && inlay)
-      .map((wish) => ({ ...wish, says: [{ text: briefAmong(inlay, names, 6) }] })),
+      .map((request) => ({ ...request, says: [{ text: briefAmong(inlay, names, 6) }] })),
   );
   return withLines(lined, shortened, ground);
 }

@@ -16,8 +16,8 @@ export const CAPTION_WEIGHT = 450;
 
 export type Said = Pick<LaidText, 'text' | 'caption' | 'badge'> & { readonly size?: number };
 
-/** A label to be placed. A later wish with the same key replaces the earlier one, if there is room. */
-export interface Wish extends Seeker {
+/** A label to be placed. A later request with the same key replaces the earlier one, if there is room. */
+export interface LabelRequest extends Seeker {
   readonly look: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'size' | 'weight' | 'tone' | 'ground'>;
   /** The preferred text, followed by fallbacks. */
   readonly says: readonly Said[];
@@ -66,7 +66,7 @@ export function linesOf(said: Said & Pick<LaidText, 'size' | 'badgeSize' | 'weig
  * @param usual - Its font size, unless the text has its own.
  * @param growth - The px of its size that it owes to a large stage.
  */
-export function measure({ look }: Wish, said: Said, usual: number, most: number, growth: number): Measured {
+export function measure({ look }: LabelRequest, said: Said, usual: number, most: number, growth: number): Measured {
   const { size = usual, caption, badge } = said;
   const { weight } = look;
   const badgeSize = clamp(size - 3, Math.min(size, SMALLEST + growth), size);

@@ -1,6 +1,6 @@
 /**
  * The order of all text that can move. Higher ranks are placed first, so lower ones are dropped first. The documented
- * ones are for labels. Those between them are for the text of nodes and messages, in `layout/wishes.ts`.
+ * ones are for labels. Those between them are for the text of nodes and messages, in `layout/label-requests.ts`.
  */
 export const PRIORITIES = {
   minorCaption: 9,

@@ -11,7 +11,7 @@ import { DISC } from '../../scene/layout/measure.ts';
 import { nameSize } from '../../scene/layout/names.ts';
 import { LINE_HEIGHT } from '../../scene/layout/text.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
-import { discSize } from '../../scene/layout/wishes.ts';
+import { discSize } from '../../scene/layout/label-requests.ts';
 import type { Spot } from '../../scene/marks/point.ts';
 import { bodyHeight } from '../../scene/node-body.ts';
 import type { NodeMark, Picture, Point } from '../../scene/picture.ts';

@@ -4,7 +4,7 @@ import { contoursOf, isPartOf, passingThrough } from '../../../src/scene/layout/
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
 import { growthOf } from '../../../src/scene/layout/names.ts';
 import { crosses, gapTo } from '../../../src/scene/layout/nearness.ts';
-import { messageBoxes } from '../../../src/scene/layout/wishes.ts';
+import { messageBoxes } from '../../../src/scene/layout/label-requests.ts';
 import { formOf } from '../../../src/scene/node-body.ts';
 import { whileStanding } from '../../../src/scene/standing.ts';
 import type { Seen } from './moments.ts';

@@ -8,7 +8,7 @@ import { boxAround, nodeBox, overlaps, solidBox } from '../../../scene/layout/bo
 import { isThere } from '../../../scene/layout/text.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
-import { labelledPackets } from '../../../scene/layout/wishes.ts';
+import { labelledPackets } from '../../../scene/layout/label-requests.ts';
 import { solidTexts } from '../../../scene/layout/solid-text.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
 import { packetSolids } from '../../../scene/packet-styles.ts';

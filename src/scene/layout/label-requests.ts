@@ -6,7 +6,7 @@ import type { LabelMark, NodeMark, PacketMark, Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { boxAround, gapBetween, nodeBox, overlaps, solidBox, type Body, type Box } from './boxes.ts';
 import { isThere } from './text.ts';
-import type { Said, Wish } from './measure.ts';
+import type { LabelRequest, Said } from './measure.ts';
 import {
   aroundName,
   inTwoLines,
@@ -69,19 +69,24 @@ function formsOfName(name: string, camera: Camera): Said[] {
   );
 }
 
-const isLongName = ({ look, says }: Wish): boolean => look.kind === 'name' && isLong(says[0]!.text);
+const isLongName = ({ look, says }: LabelRequest): boolean => look.kind === 'name' && isLong(says[0]!.text);
 
 /** Makes a long name prefer two lines, which leave its neighbours more room. */
-export function narrowed(wish: Wish): Wish {
+export function narrowed(request: LabelRequest): LabelRequest {
   const rank = ({ text }: Said): number => Number(text.split('\n').length !== 2);
-  return isLongName(wish) ? { ...wish, says: [...wish.says].sort((a, b) => rank(a) - rank(b)) } : wish;
+  return isLongName(request) ? { ...request, says: [...request.says].sort((a, b) => rank(a) - rank(b)) } : request;
 }
 
 const captionPriority = ({ selected, role }: NodeMark, isMinor: boolean): number =>
   PRIORITIES[selected ? 'selectedCaption' : isMinor ? 'minorCaption' : role === 'leader' ? 'leaderCaption' : 'caption'];
 
 /** A node's name, then the name with its badge, then with its caption too. Each replaces the one before if it fits. */
-export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Body[], isTight: boolean): Wish[] {
+export function nodeRequests(
+  picture: Picture,
+  camera: Camera,
+  bodies: readonly Body[],
+  isTight: boolean,
+): LabelRequest[] {
   const { nodes, labels } = picture;
   return nodes.filter(isThere).flatMap((node) => {
     const { id, inlay, role, badge, selected } = node;
@@ -100,7 +105,7 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
       weight: 650,
       tone: 'text',
     } as const;
-    const wish = (priority: number, says: Said[], fixed = false, group?: string): Wish => ({
+    const request = (priority: number, says: Said[], fixed = false, group?: string): LabelRequest => ({
       look,
       node: id,
       side: node.nameSide ?? 'below',
@@ -134,11 +139,11 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
     const isMinor = isCommon || (isTight && isOptional);
     const worded = beside(name && caption.startsWith(`${name} `) ? caption.slice(name.length + 1) : caption);
     return [
-      name && wish(PRIORITIES.name, formsOfName(name, camera)),
-      badge && wish(PRIORITIES[selected ? 'selectedBadge' : 'badge'], beside('')),
+      name && request(PRIORITIES.name, formsOfName(name, camera)),
+      badge && request(PRIORITIES[selected ? 'selectedBadge' : 'badge'], beside('')),
       caption &&
         !(isCommon && isTight) &&
-        wish(
+        request(
           captionPriority(node, isMinor),
           worded,
           isMinor && name !== '',
@@ -162,15 +167,15 @@ export const messageBoxes = ({ packets, solids }: Picture, camera: Camera): Body
   ...solids.filter(({ moves, body }) => moves && body).map((solid) => solidBox(camera, solid)),
 ];
 
-export function packetWishes(picture: Picture, camera: Camera): Wish[] {
-  const wishes: Wish[] = [];
+export function packetRequests(picture: Picture, camera: Camera): LabelRequest[] {
+  const requests: LabelRequest[] = [];
   const kinds = new Set<string>();
   for (const packet of labelledPackets(picture, camera)) {
     const { id, role, label, brief, followed } = packet;
     const kind = followed === 'each' ? id : `${packet.shape}/${role}`;
     if (!label || kinds.has(kind) || (packet.lost ?? 0) > 0.9) continue;
     kinds.add(kind);
-    wishes.push({
+    requests.push({
       look: { key: `packet/${id}`, id, kind: 'plain', role, size: labelSize(camera), weight: 500, tone: 'text' },
       says: [{ text: label }, ...(brief ? [{ text: brief }] : [])],
       priority: PRIORITIES[followed ? 'followedMessage' : 'message'],
@@ -179,7 +184,7 @@ export function packetWishes(picture: Picture, camera: Camera): Wish[] {
       around: packetBox(camera, packet),
     });
   }
-  return wishes;
+  return requests;
 }
 
 /** The box to place a label around. If the anchor is adjacent to its node, the box includes the node. */
@@ -225,7 +230,7 @@ function shrunk(size: number, { plate: { labelsFitAt = 0 } }: Picture, { scale }
   return scale < labelsFitAt ? Math.max(SMALLEST_FIXED, Math.round((size * scale) / labelsFitAt)) : size;
 }
 
-export function labelWishes(picture: Picture, camera: Camera): Wish[] {
+export function labelRequests(picture: Picture, camera: Camera): LabelRequest[] {
   const labels = picture.labels.filter(({ block }) => !block);
   const names = namesIn(picture);
   const callout = calloutOf(labels);
