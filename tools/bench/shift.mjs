@@ -9,7 +9,7 @@ import { serveGzipped } from './gzip-server.mjs';
 import { mermaidScript } from './lighthouse.mjs';
 import { ownScript, postOf, sharedFor } from './posts.mjs';
 
-const { default: plugin } = await importFile('src/fences/markdown-it.ts');
+const { default: plugin } = await importFile('src/plugins/markdown-it.ts');
 
 const scriptDelayMs = 300;
 const screens = [

@@ -21,6 +21,8 @@ const layers = {
   authoring: [...belowElements, 'elements'],
   // A page's reader loads each diagram's concept from its element's folder.
   document: [...belowElements, 'elements', 'fences', 'loader', 'authoring'],
+  // The Markdown plugins measure their diagrams as `build` does.
+  plugins: ['fences', 'document'],
   cli: [...belowElements, 'elements', 'fences', 'loader', 'authoring', 'document'],
   editor: [...belowElements, 'elements', 'fences', 'loader', 'authoring', 'document', 'seeds'],
   // The block edits a post's text with the editor's functions.
@@ -46,8 +48,6 @@ export function layerViolation(from, to) {
   if (layer === 'elements' && folder !== 'base' && to.startsWith('elements/attached/')) return undefined;
   // A built-in figure loads the chart or sequence diagram that its source has as a child.
   if (from.endsWith('/figure/figure-strip.ts') && /^elements\/\w+\/ds-(chart|sequence)\.ts$/.test(to)) return undefined;
-  // No other module imports the Markdown plugins, which measure their diagrams as `build` does.
-  if (/^fences\/(remark|markdown-it)\.ts$/.test(from) && to.startsWith('document/space/')) return undefined;
   if (layer !== target)
     return layers[layer].includes(target)
       ? undefined

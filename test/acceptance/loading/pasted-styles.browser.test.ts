@@ -4,7 +4,7 @@ import { allKinds, stylesForStandIns, stylesForTags } from '../../../src/documen
 import { readPost } from '../../../src/editor/post/post.ts';
 import { choices } from '../../../src/editor/share/choices.ts';
 import type { Shared } from '../../../src/editor/share/form.ts';
-import markdownItDs from '../../../src/fences/markdown-it.ts';
+import markdownItDs from '../../../src/plugins/markdown-it.ts';
 import { cssOf, fences, pairs, spaceRules, waitKeyframes } from '../../../src/loader/space-rules.ts';
 import { assert } from '../../assert.ts';
 import { until } from '../../until.ts';

@@ -1,11 +1,11 @@
 /** `ds-elements/remark`, for Docusaurus, Astro, MDX and other users of remark. */
 import { reserveSpaceFor } from '../document/space/fences.ts';
-import { readFence } from './fence.ts';
-import { toHtml, wrap } from './render.ts';
-import type { FenceNode } from './tree.ts';
-import { errorsInFence, errorsInHtml, reportErrors } from './build-errors.ts';
-import type { PluginOptions } from './build-errors.ts';
-import type { Warning } from './literal-markdown.ts';
+import { readFence } from '../fences/fence.ts';
+import { toHtml, wrap } from '../fences/render.ts';
+import type { FenceNode } from '../fences/tree.ts';
+import { errorsInFence, errorsInHtml, reportErrors } from '../fences/build-errors.ts';
+import type { PluginOptions } from '../fences/build-errors.ts';
+import type { Warning } from '../fences/literal-markdown.ts';
 
 export type { PluginOptions };
 

@@ -1,7 +1,7 @@
 /** `ds-elements/markdown-it`, for VitePress, Eleventy and other users of markdown-it. */
 import { reserveSpaceFor } from '../document/space/fences.ts';
-import type { PluginOptions } from './build-errors.ts';
-import { addFenceRule, type MarkdownIt } from './markdown-it-rule.ts';
+import type { PluginOptions } from '../fences/build-errors.ts';
+import { addFenceRule, type MarkdownIt } from '../fences/markdown-it-rule.ts';
 
 export type { PluginOptions };
 
