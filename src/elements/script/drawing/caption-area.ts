@@ -1,6 +1,20 @@
-/** The space above the tiers, for captions, the block that a step is in, and the question of a choice. In px. */
+/**
+ * The space above the tiers. `captionAreaFor` measures it once for all steps, so that nothing moves during play, and
+ * `drawCaptionArea` writes one step's texts into it. In px.
+ *
+ *     y = -captionHeight  ┌──────────────────────────────┐
+ *                         │    Repeats: every minute     │  The context: the block that the step is in
+ *     y = captionTop      ├──────────────────────────────┤
+ *                         │  ( The price has changed )   │  The step's caption, or else an earlier one in grey
+ *     y = -clearance      ├──────────────────────────────┤
+ *     y = 0               └──────────────────────────────┘  The tiers start here.
+ *                         ├──────── captionWidth ────────┤  It is centred on x = 0.
+ *
+ * At a question, a panel of buttons covers the area.
+ */
 import { assignmentsAt } from '../../../models/script/holdings.ts';
 import { rowOf } from '../../../models/script/model.ts';
+import type { ScriptState } from '../../../models/script/model.ts';
 import { optionsOf } from '../../../models/script/path.ts';
 import type { Branch, Row } from '../../../models/script/script.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
@@ -15,94 +29,138 @@ import { typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
 export interface CaptionArea {
-  /** The width for a text, and the height above y = 0. */
   readonly captionWidth: number;
   readonly captionHeight: number;
-  /** The y below the line that names the block. */
+  /** The y below the context. */
   readonly captionTop: number;
 }
 
+/** The space between a caption and the tiers. */
 const clearance = 8;
+/** The space around the context. */
+const contextMargin = { above: 1, below: 2 };
+/** A plaque is taller than its text by this share of the font size. */
+const plaquePadding = 0.6;
+/** An area that is wider than this has larger captions. */
+const wideArea = 500;
+const smallSize = 12;
+const weight = 500;
 
-function captionOf(words: string, captionWidth: number): Lines {
-  const large = balanced(words, captionWidth - 20, captionWidth > 500 ? 15 : 14);
-  return large.lines.length > 2 ? balanced(words, captionWidth - 16, 12) : large;
+/** Whether the reader is asked for a branch at this row. A figure's switch asks nothing. */
+function isQuestion({ settings }: ScriptMoment, row: Row | undefined): row is Branch {
+  return row?.kind === 'branch' && optionsOf(row.block).length > 0 && !hasSwitch(settings);
 }
 
-const heightOf = ({ height, size }: Lines): number => height && height + 0.6 * size;
-const smallLines = (words: string, captionWidth: number): Lines => typeset(words, captionWidth, 12, 500);
+/** The two texts of a row. Either may be empty. */
+function textsOf(moment: ScriptMoment, row: Row | undefined): { context: string; caption: string } {
+  if (isQuestion(moment, row)) {
+    const [context, caption] = choiceWords(moment, row);
+    return { context, caption };
+  }
+  if (row?.kind !== 'message' && row?.kind !== 'note') return { context: '', caption: '' };
 
-const isQuestion = ({ settings }: ScriptMoment, row: Row | undefined): row is Branch =>
-  row?.kind === 'branch' && optionsOf(row.block).length > 0 && !hasSwitch(settings);
-
-function wordsOf(moment: ScriptMoment, row: Row | undefined): readonly [above: string, said: string] {
-  const { state, text } = moment;
-  if (!row || row.kind === 'end') return ['', ''];
-  if (row.kind !== 'branch') return [contextOf(state.script, row, text).at(-1) ?? '', isCaption(row) ? row.text : ''];
-  return isQuestion(moment, row) ? choiceWords(moment, row) : ['', ''];
+  const innermostBlock = contextOf(moment.state.script, row, moment.text).at(-1);
+  return { context: innermostBlock ?? '', caption: isCaption(row) ? row.text : '' };
 }
 
-const dated = ({ text }: ScriptMoment, words: string, step: number): string =>
+const typesetSmall = (text: string, width: number): Lines => typeset(text, width, smallSize, weight);
+
+/** A caption is large if it then takes at most two lines. Both sizes leave room for the ends of the plaque. */
+function typesetCaption(text: string, width: number): Lines {
+  const large = balanced(text, width - 20, width > wideArea ? 15 : 14);
+  return large.lines.length <= 2 ? large : balanced(text, width - 16, smallSize);
+}
+
+const plaqueHeight = ({ height, size }: Lines): number => (height === 0 ? 0 : height + plaquePadding * size);
+
+function contextHeight(context: string, width: number): number {
+  if (context === '') return 0;
+  return typesetSmall(context, width).height + (contextMargin.above + contextMargin.below);
+}
+
+const withStep = ({ text }: ScriptMoment, words: string, step: number): string =>
   text('script.said', { who: text('script.position', { step }), text: words });
 
-/** Room for the tallest of these rows. */
+/**
+ * Measures an area that has room for the texts of any of these rows.
+ *
+ * @param omitsContext - Saves the height of the context, for a low stage.
+ */
 export function captionAreaFor(
   moment: ScriptMoment,
   rows: readonly (Row | undefined)[],
-  captionWidth: number,
-  isBrief = false,
+  width: number,
+  omitsContext = false,
 ): CaptionArea {
-  const words = rows.map((row) => wordsOf(moment, row));
-  const above = isBrief ? 0 : maxBy(words, ([context]) => (context ? smallLines(context, captionWidth).height + 3 : 0));
-  const said = maxBy(words, ([, each]) => heightOf(captionOf(each, captionWidth)));
-  const staying = maxBy(rows.slice(0, -1), (row, at) =>
-    isCaption(row) ? smallLines(dated(moment, row!.text, at + 1), captionWidth).height : 0,
+  const texts = rows.map((row) => textsOf(moment, row));
+  const forContext = omitsContext ? 0 : maxBy(texts, ({ context }) => contextHeight(context, width));
+  const forCaption = maxBy(texts, ({ caption }) => plaqueHeight(typesetCaption(caption, width)));
+  const forEarlier = maxBy(rows.slice(0, -1), (row, at) =>
+    row && isCaption(row) ? typesetSmall(withStep(moment, row.text, at + 1), width).height : 0,
   );
-  const asked = maxBy(rows, (row) => (isQuestion(moment, row) ? questionHeight(moment, row, captionWidth) : 0));
-  const captionHeight = Math.ceil(Math.max(above + Math.max(said, staying) + clearance, asked));
-  return { captionWidth, captionHeight, captionTop: above - captionHeight };
+  const forQuestion = maxBy(rows, (row) => (isQuestion(moment, row) ? questionHeight(moment, row, width) : 0));
+
+  const captionHeight = Math.ceil(Math.max(forContext + Math.max(forCaption, forEarlier) + clearance, forQuestion));
+  return { captionWidth: width, captionHeight, captionTop: forContext - captionHeight };
 }
 
-/**
- * The caption that stays while messages play. It may no longer be true, so it names its step. The
- * opening shows the first step's caption, if that changes nothing.
- */
-function stayingCaption(moment: ScriptMoment): string {
-  const { script, path, step } = moment.state;
-  const isIntroduced = step === 0 && path.length > 0 && assignmentsAt(script, path[0]!).length === 0;
-  const at = path
-    .slice(0, isIntroduced ? 1 : step)
-    .map((row) => isCaption(script.rows[row]))
-    .lastIndexOf(true);
-  if (at < 0) return '';
-  const words = script.rows[path[at]!]!.text;
-  return step > 0 ? dated(moment, words, at + 1) : words;
+/** The opening shows the first step's caption, unless that step changes what the picture shows. */
+function openingCaption({ script, path: [first = -1] }: ScriptState): string {
+  const row = script.rows[first];
+  return row && isCaption(row) && assignmentsAt(script, first).length === 0 ? row.text : '';
 }
 
-export function drawCaptionArea(
-  sketch: Sketch,
-  moment: ScriptMoment,
-  { captionWidth, captionHeight, captionTop }: CaptionArea,
-  tone: string,
-): void {
+/** The latest caption, which stays while messages play. It may no longer be true, so it names its step. */
+function earlierCaption(moment: ScriptMoment): string {
+  const { script, path, step: now } = moment.state;
+  for (let step = now; step > 0; step--) {
+    const row = script.rows[path[step - 1] ?? -1];
+    if (row && isCaption(row)) return withStep(moment, row.text, step);
+  }
+  return '';
+}
+
+/** The y of the middle of a caption whose room starts at `top`. */
+const middleBelow = (top: number): number => (top - clearance) / 2;
+
+function write(sketch: Sketch, id: string, { lines, size }: Lines, y: number, tone: string): void {
+  sketch.write(id, lines.join('\n'), { x: 0, y }, { size, weight, tone });
+}
+
+/** Writes the context above `captionTop`, if the area has room for it. At a switch, it names the chosen case. */
+function drawContext(sketch: Sketch, moment: ScriptMoment, area: CaptionArea, captionTop: number): void {
   const { state, text } = moment;
   const row = rowOf(state);
-  const [block, said] = wordsOf(moment, row);
-  const caption = captionOf(said, captionWidth);
-  const write = (id: string, { lines, size }: Lines, y: number, ink: string): void =>
-    sketch.write(id, lines.join('\n'), { x: 0, y }, { size, weight: 500, tone: ink });
-  // At a question, the panel must cover both lines.
-  const top = isQuestion(moment, row) ? -clearance - heightOf(caption) : captionTop;
-  const context = smallLines(block || (row?.kind === 'branch' ? takenText(state, row, text) : ''), captionWidth);
-  if (context.height <= captionTop + captionHeight)
-    write(`context-${state.step}`, context, top - 2 - context.height / 2, 'muted');
-  const y = (top - clearance) / 2;
-  const id = `text-${state.step}`;
-  if (isCaption(row)) return sketch.plaque(id, caption.lines.join('\n'), { x: 0, y }, caption.size, tone);
-  if (said) return write(id, caption, y, 'text');
-  const words = stayingCaption(moment);
-  const staying = [14, 13, 12]
-    .map((size) => typeset(words, captionWidth, size, 500))
-    .find(({ height }) => height <= -top - clearance + 0.01);
-  if (staying) write('earlier-text', staying, y, 'muted');
+  const isSwitch = row?.kind === 'branch' && hasSwitch(moment.settings);
+  const words = isSwitch ? takenText(state, row, text) : textsOf(moment, row).context;
+  const context = typesetSmall(words, area.captionWidth);
+  if (context.height > area.captionTop + area.captionHeight) return;
+
+  write(sketch, `context-${state.step}`, context, captionTop - contextMargin.below - context.height / 2, 'muted');
+}
+
+/** Fills a step that has no caption with that of another step, in grey, and at the largest size that fits. */
+function drawGreyCaption(sketch: Sketch, moment: ScriptMoment, { captionWidth, captionTop }: CaptionArea): void {
+  const text = moment.state.step === 0 ? openingCaption(moment.state) : earlierCaption(moment);
+  const room = -captionTop - clearance;
+  const sizes = [14, 13, smallSize].map((size) => typeset(text, captionWidth, size, weight));
+  const fitting = sizes.find(({ height }) => height <= room + 0.01);
+  if (fitting) write(sketch, 'earlier-text', fitting, middleBelow(captionTop), 'muted');
+}
+
+/** @param tone - The colour of the caption's plaque. */
+export function drawCaptionArea(sketch: Sketch, moment: ScriptMoment, area: CaptionArea, tone: string): void {
+  const row = rowOf(moment.state);
+  const id = `text-${moment.state.step}`;
+  const caption = typesetCaption(textsOf(moment, row).caption, area.captionWidth);
+
+  // A question's panel stands on the tiers, so both texts move down to where it covers them.
+  const asks = isQuestion(moment, row);
+  const top = asks ? -clearance - plaqueHeight(caption) : area.captionTop;
+  const y = middleBelow(top);
+
+  drawContext(sketch, moment, area, top);
+  if (asks) write(sketch, id, caption, y, 'text');
+  else if (isCaption(row)) sketch.plaque(id, caption.lines.join('\n'), { x: 0, y }, caption.size, tone);
+  else drawGreyCaption(sketch, moment, area);
 }
