@@ -45,7 +45,7 @@ async function checkCode(name, { lang, text }) {
 
 /** The pages for contributors. Paths on other pages can belong to the reader's project. */
 const aboutThisRepository =
-  /CONTRIBUTING|architecture|developing|adding-an-element|vocabulary|languages|models|decisions/;
+  /CONTRIBUTING|architecture|glossary|developing|adding-a|vocabulary|languages|models|decisions/;
 
 function checkPath(name, text) {
   const isPath = /^(src|test|tools|bench)\/[\w./-]+$/.test(text);

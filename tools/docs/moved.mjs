@@ -108,6 +108,7 @@ export const movedSections = {
  * A page that is gone sends its own address there too.
  */
 export const successors = {
+  'architecture.html': 'glossary.html',
   'gestures.html': 'reading-steps.html#gestures',
   'system-figures.html': 'your-own-system.html#metrics',
   'trail.html': 'reading-steps.html#the-trail',

@@ -61,6 +61,8 @@ describe('docs search', () => {
 describe('a link to a part of the docs that has moved', () => {
   for (const [old, address] of [
     ['authors-guide.html#9-buttons', 'authors-guide.html#add-buttons'],
+    ['architecture.html#glossary', 'glossary.html#glossary'],
+    ['architecture.html#story-terms', 'glossary.html#story-terms'],
     ['figures.html#the-switch', 'figure-reference.html#the-switch'],
     ['your-own-protocol.html#liveness', 'protocol-reference.html#liveness'],
     ['your-own-protocol.html#tutorial-gossip', 'your-own-protocol.html#tutorial-gossip'],
