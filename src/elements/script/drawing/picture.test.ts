@@ -2,7 +2,6 @@
 import { play, script } from '../../../../test/acceptance/script/play.ts';
 import { assert } from '../../../../test/assert.ts';
 import { readScript } from '../../../models/script/read.ts';
-import { changedItems } from './cards/list.ts';
 import { needsSeats } from './layout.ts';
 import { tiersOf } from './tiers/tiers.ts';
 
@@ -360,19 +359,6 @@ describe('a card of a script', () => {
       [...'AB'].map((who) => `Note over ${who}: ballot = ${ballot}<br>value = X`),
     );
     assert.equal(toneOf(play(script(...lines, 'A->>B: a'))(0), 'n1/:value'), 'term-2');
-  });
-
-  it('marks the items of a list that are new, and not those that moved up', () => {
-    for (const [before, after, changed] of [
-      ['ab', 'abc', [2]],
-      ['455', '4666', [1, 2, 3]],
-      ['abc', 'bc', []],
-      ['abc', 'bcd', [2]],
-      ['abc', 'ac', []],
-      ['abc', 'axc', [1]],
-      ['', 'a', [0]],
-    ] as const)
-      assert.deepEqual(changedItems([...after], [...before]), changed, `${before} to ${after}`);
   });
 
   it('lets an item travel to the list that it joins, and shows it only once on its way', () => {

@@ -4,6 +4,7 @@ import { assignmentsOf } from '../../../models/script/holdings.ts';
 import type { Holding } from '../../../models/script/holdings.ts';
 import { scaleOf } from '../../../models/script/scale.ts';
 import type { Mood, Script, Tagged, Value } from '../../../models/script/script.ts';
+import { addedPositions } from './list-changes.ts';
 
 export const moodTones = { bad: 'fail', good: 'ok', pending: 'warn' } as const satisfies Record<Mood, string>;
 
@@ -55,9 +56,11 @@ const taggedIn = (value: Value | undefined): readonly Tagged[] =>
 /** The colour of a caption, from the tags that these changes add. The spans of a new ruler are not news. */
 export function captionToneOf(changes: readonly Holding[]): string {
   const moods = changes.flatMap(({ value, was }) => {
-    const isOld = ({ text, tag, mood }: Tagged): boolean =>
-      taggedIn(was).some((old) => old.text === text && old.tag === tag && old.mood === mood);
-    return scaleOf(value) && !was ? [] : taggedIn(value).flatMap((part) => (isOld(part) ? [] : part.mood));
+    if (scaleOf(value) && !was) return [];
+    const parts = taggedIn(value);
+    const wordsOf = ({ text, tag, mood }: Tagged): string => [text, tag, mood].join('\n');
+    const added = addedPositions(parts.map(wordsOf), taggedIn(was).map(wordsOf));
+    return added.map((at) => parts[at]?.mood);
   });
   return moods.includes('bad') ? moodTones.bad : moods.includes('good') ? moodTones.good : 'text';
 }

@@ -1,7 +1,9 @@
 /** A list, as a row of tiles that wraps and hides nothing. The items' tags hang under their tiles. */
 import type { Size } from '../../../../scene/chart-view.ts';
+import { formerPositions } from '../list-changes.ts';
 import { boxAt, flow, maxBy, plus, roomFor, runsOf, sumBy, tallest, widest } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
+import { plainTone } from '../tones.ts';
 import type { Cell, Content, Item, Shown } from './contents.ts';
 import type { Slot } from './profile.ts';
 import { beside, drawTile, markChange, nameOf, tileOf, writePast } from './tile.ts';
@@ -12,26 +14,25 @@ const tagDrop = 6;
 
 const itemsOf = (content: Content): readonly Item[] => content.items ?? (content.text ? [{ ...content, tag: '' }] : []);
 
-/** The positions of the items that are new. Those that only moved up, as in a queue, are not. */
-export function changedItems(items: readonly string[], before: readonly string[]): number[] {
-  const differing = (shift: number): number[] => items.flatMap((text, at) => (text === before[at + shift] ? [] : at));
-  const removed = before.findIndex((text, at) => text !== items[at]);
-  const closesUp = (shift: number) => differing(shift).filter((at) => at >= removed);
-  const ways = removed < 0 ? [] : before.slice(removed).map((_, at) => closesUp(at + 1));
-  return ways.reduce((best, each) => (each.length < best.length ? each : best), differing(0));
-}
+const hasNewTag = (item: Item, old: Item): boolean =>
+  (item.tag !== '' || item.tagTone !== plainTone) && (item.tag !== old.tag || item.tagTone !== old.tagTone);
 
-/** The items that are new or have a new tag, and the first place that a shorter list has left empty. */
+/** The positions to outline: the items that are new or have a new tag, or else the place that the last item has left. */
 function markedIn(shown: Shown): number[] {
   if (!shown.isNew) return [];
   const items = itemsOf(shown);
   const before = shown.before ? itemsOf(shown.before) : [];
   const textOf = ({ text }: Item): string => text;
-  const retagged = items.flatMap(({ text, tag }, at) =>
-    tag && before[at]?.text === text && before[at].tag !== tag ? at : [],
-  );
-  const marked = [...changedItems(items.map(textOf), before.map(textOf)), ...retagged];
-  return marked.length === 0 && items.length < before.length ? [items.length] : marked;
+  const formers = formerPositions(items.map(textOf), before.map(textOf));
+
+  const changed = items.flatMap((item, at) => {
+    const old = before[formers[at] ?? -1];
+    return !old || hasNewTag(item, old) ? at : [];
+  });
+  if (changed.length > 0) return changed;
+
+  const hasLostLast = before.length > 0 && !formers.includes(before.length - 1);
+  return hasLostLast ? [items.length] : [];
 }
 
 /** Each position fits all that it will show. All tiles are equal, unless their texts differ much in width. */

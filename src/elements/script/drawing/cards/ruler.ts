@@ -4,10 +4,12 @@ import type { Size } from '../../../../scene/chart-view.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import { clamp } from '../../../../scene/clamp.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
+import { addedPositions } from '../list-changes.ts';
 import { boxAt, maxBy, plus, stack, sumBy } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
 import { plainTone } from '../tones.ts';
 import { typeset } from '../typeset.ts';
+import { textsOf } from './contents.ts';
 import type { Content, Item, Shown } from './contents.ts';
 import { drawBlock, lid } from './tile.ts';
 
@@ -129,6 +131,12 @@ function layOut(content: Content, all: readonly Content[], room: number) {
   return { spans, pinsOf, pins, above, captions, below, band };
 }
 
+/** Whether the step has changed a single value, or added this item to a list. */
+function isNewPin({ isNew, value, before }: Shown, at: number): boolean {
+  if (!isNew) return false;
+  return !before?.items || addedPositions(textsOf(value), textsOf(before.value)).includes(at);
+}
+
 /** Undefined for a participant without a scale. */
 export function rulerOf(all: readonly Content[], width: number): Ruler | undefined {
   const scales = all.filter(({ value }) => scaleOf(value));
@@ -164,7 +172,7 @@ export function rulerOf(all: readonly Content[], width: number): Ruler | undefin
         layout.pinsOf(shown).map(({ key, item }) => {
           const index = layout.pins.findIndex((pin) => pin.key === key);
           const pin = layout.pins[index]!;
-          const isNew = shown.isNew && !shown.before?.items?.some(({ text }) => text === item.text);
+          const isNew = isNewPin(shown, pin.at);
           const tone = item.tagTone === plainTone && isNew ? 'client' : item.tagTone;
           const bottom = top - stemHeight - layout.above.offsets[index]!;
           return { ...pin, id: `${id}/pin-${index}`, bottom, tone, isQuiet: shown.items !== undefined };

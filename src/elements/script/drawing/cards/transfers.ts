@@ -6,6 +6,7 @@ import type { Value } from '../../../../models/script/script.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
 import type { ScriptMoment } from '../../script.types.ts';
+import { addedPositions } from '../list-changes.ts';
 import { boxAt, plus } from '../packing.ts';
 import { between } from '../polyline.ts';
 import { contentOf, textsOf } from './contents.ts';
@@ -24,12 +25,9 @@ interface Place {
 
 /** The positions of the items that one list has and the other lacks. */
 function surplusOf(list: Value | undefined, other: Value | undefined): number[] {
-  const unmatched = other ? textsOf(other) : [];
-  return (list?.kind === 'list' ? list.items : []).flatMap(({ text }, at) => {
-    const match = unmatched.indexOf(text);
-    if (match >= 0) unmatched.splice(match, 1);
-    return text && match < 0 ? at : [];
-  });
+  if (list?.kind !== 'list') return [];
+  const texts = textsOf(list);
+  return addedPositions(texts, other ? textsOf(other) : []).filter((at) => texts[at] !== '');
 }
 
 /** Draws the items that are on their way, and returns the places in which the cards must leave them out. */
