@@ -354,6 +354,21 @@ describe('a card of a script', () => {
     }
   });
 
+  it('colours a value only if two participants hold it on the same branch', () => {
+    const toneAfter = (...lines: string[]): string | undefined =>
+      toneOf(play(script('A->>B: a', ...lines, 'end'))(3), 'n1/:jobs/0');
+    const [first, second] = ['Note over A: Now<br>jobs = [3]', 'Note over B: jobs = [3]'];
+    assert.deepEqual(
+      [
+        toneAfter('alt', first, 'else', second),
+        toneAfter('alt', first, second, 'else'),
+        toneAfter(second, 'alt', first, 'else'),
+        toneAfter('par', first, 'and', second),
+      ],
+      ['follower', 'term-2', 'term-2', 'term-2'],
+    );
+  });
+
   it('gives its colours to words before numbers', () => {
     const lines = [1, 2, 3, 4].flatMap((ballot) =>
       [...'AB'].map((who) => `Note over ${who}: ballot = ${ballot}<br>value = X`),

@@ -1,9 +1,9 @@
 /** Gives equal values equal colours, so that a copy that differs stands out. */
 import { memoized } from '../../../models/kernel/memoized.ts';
-import { assignmentsOf } from '../../../models/script/holdings.ts';
 import type { Holding } from '../../../models/script/holdings.ts';
+import { excludes } from '../../../models/script/path.ts';
 import { scaleOf } from '../../../models/script/scale.ts';
-import type { Mood, Script, Tagged, Value } from '../../../models/script/script.ts';
+import type { Mood, Note, Script, Tagged, Value } from '../../../models/script/script.ts';
 import { addedPositions } from './list-changes.ts';
 
 export const moodTones = { bad: 'fail', good: 'ok', pending: 'warn' } as const satisfies Record<Mood, string>;
@@ -21,20 +21,47 @@ const isWord = (text: string): boolean => !/^\d/.test(text) && /^\D*\p{L}/u.test
 /** A word is the same under any name. Two numbers under different names are equal by chance. */
 const keyOf = (name: string, text: string): string => (isWord(text) ? text : `${name}\n${text}`);
 
+/** One occurrence of a text, as a value or as an item of a list. */
+interface Use {
+  readonly note: Note;
+  readonly name: string;
+  readonly text: string;
+  readonly key: string;
+}
+
+function usesIn(note: Note): Use[] {
+  const values = (note.values ?? []).filter(
+    (value) => value.kind === 'card' || (value.kind === 'list' && !scaleOf(value)),
+  );
+  return values.flatMap((value) => {
+    const { name } = value;
+    const parts: readonly Tagged[] = value.kind === 'list' ? value.items : [value];
+    return parts.filter(({ text }) => text !== '').map(({ text }) => ({ note, name, text, key: keyOf(name, text) }));
+  });
+}
+
+/** The keys that two participants hold in the same run. Holders on rival branches are never seen together. */
+function commonKeys({ rows }: Script, uses: readonly Use[]): Set<string> {
+  const common = new Set<string>();
+  const notesByKey = new Map<string, Set<Note>>();
+  for (const { key, note } of uses) {
+    if (common.has(key)) continue;
+    const earlier = notesByKey.get(key) ?? new Set();
+    if ([...earlier].some((other) => other.from !== note.from && !excludes(rows, note, other))) common.add(key);
+    notesByKey.set(key, earlier.add(note));
+  }
+  return common;
+}
+
 /** A name gets colours if two participants have one of its values in common: for all its values if there are enough. */
 function huesOf(script: Script): Map<string, string> {
-  const uses = assignmentsOf(script).flatMap(({ owner, value }) => {
-    if (scaleOf(value)) return [];
-    const parts = value.kind === 'list' ? value.items : value.kind === 'card' ? [value] : [];
-    return parts.flatMap(({ text }) => (text ? { owner, text, name: value.name, key: keyOf(value.name, text) } : []));
-  });
-  const owners = new Map<string, Set<number>>();
-  for (const { key, owner } of uses) owners.set(key, (owners.get(key) ?? new Set()).add(owner));
+  const uses = script.rows.flatMap((row) => (row.kind === 'note' ? usesIn(row) : []));
+  const shared = commonKeys(script, uses);
   const chosen = new Set<string>();
   // Words come first, because they are usually the data, and numbers the terms and counters around it.
   for (const name of new Set([...uses.filter(({ text }) => isWord(text)), ...uses].map((each) => each.name))) {
     const keys = uses.flatMap((each) => (each.name === name ? each.key : []));
-    const common = keys.filter((key) => owners.get(key)!.size > 1);
+    const common = keys.filter((key) => shared.has(key));
     const fitting = [keys, common].find(
       (some) => common.length > 0 && new Set([...chosen, ...some]).size <= hues.length,
     );
