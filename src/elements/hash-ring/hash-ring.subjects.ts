@@ -21,12 +21,13 @@ function serversFor(values: Values, isWritten: IsWritten): number {
   return Math.min(64, Math.max(values.servers, namedNodes(values).listed, hashRingConfig(values).weights.length));
 }
 
-/** A dozen keys are too few for many servers, or to show a distribution. Their size leaves long names no room. */
+/** A dozen keys are too few for many servers, or to show a distribution. */
 export const isSmall = (values: Values, isWritten: IsWritten): boolean =>
   serversFor(values, isWritten) <= 6 &&
   values.algorithm === 'ring' &&
-  !/[^,= ]{7}/.test(values.names) &&
-  !['vnodes', 'hash', 'weights', 'keySkew', 'compare'].some(isWritten);
+  values.compare === 'none' &&
+  values.keySkew === 0 &&
+  !['vnodes', 'hash', 'weights'].some(isWritten);
 
 export function implied(values: Values, isWritten: IsWritten, scenario: string): SettingValues {
   const servers = serversFor(values, isWritten);

@@ -98,6 +98,13 @@ function slotArcs({ placement: { table } }: HashRingState): Stretch[] {
 const isOwned = (state: HashRingState): boolean =>
   state.servers.some(({ up }) => up) && (schemeOf(state).tokens || schemeOf(state).of === 'slots');
 
+/** What a server's arcs say. In an introduction, a long name would spill over the band, so they say its sign. */
+function letterOf(moment: RingMoment, name: string, sign: string): string {
+  if (!isIntro(moment)) return name;
+  if (sign.length > 3) return '';
+  return name.length > 6 ? sign : name;
+}
+
 function makeArcs(moment: RingMoment, patternOf: PatternOf): readonly ArcMark[] {
   const { state, name } = moment;
   if (!isOwned(state))
@@ -105,8 +112,7 @@ function makeArcs(moment: RingMoment, patternOf: PatternOf): readonly ArcMark[] 
   const letters = new Map(
     state.servers.map(({ number }) => {
       const sign = signOf(moment, number);
-      // A name without a short form would spill over the band.
-      return [number, { letter: isIntro(moment) && sign.length > 3 ? '' : name(serverId(number)), sign }];
+      return [number, { letter: letterOf(moment, name(serverId(number)), sign), sign }];
     }),
   );
   const stretches = schemeOf(state).tokens ? (isDense(moment) ? sampledArcs : tokenArcs)(state) : slotArcs(state);

@@ -33,11 +33,11 @@ export function namePin(moment: RingMoment, pins: readonly ArcMark[], picture: P
   const { lastChange } = moment.state;
   const [farthest] = pins.map((arc) => ({ ...arc, ...at(arc.end, tokenRadius) })).sort((a, b) => a.z - b.z);
   if (!farthest || pins.length > 4 || (lastChange && lastChange.kind !== 'rebuild') || !shows(moment, 'ring')) return;
-  const { node, x, z, letter, role } = farthest;
+  const { node, x, z, role } = farthest;
   picture.label({
     id: `${node}/token`,
     at: { x, y: 1.1, z },
-    text: moment.text('hash-ring.token-of', { name: letter }),
+    text: moment.text('hash-ring.token-of', { name: moment.name(node) }),
     role,
     ...causeLook,
   });

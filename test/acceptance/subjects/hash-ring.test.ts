@@ -1,0 +1,21 @@
+import { impliedAttributes } from '../../../src/story/settings/implied-attributes.ts';
+import { assert } from '../../assert.ts';
+import { hiddenNames, openedTag } from './tags.ts';
+
+async function storyOf(attributes: string) {
+  const diagram = await openedTag('hash-ring', attributes);
+  return [diagram.settings.get('scenario'), impliedAttributes(diagram), diagram.settings.get('vnodes')];
+}
+
+describe('the introduction of the hash-ring', () => {
+  for (const names of ['Frankfurt,Paris,Oslo,Rome', 'us-east-1a,us-east-1b,us-east-1c,eu-central-1a'])
+    it(`has the same run, and hides no name, with names="${names}"`, async () => {
+      assert.deepEqual(await storyOf(`names="${names}"`), await storyOf('names="Berlin,Paris,Oslo,Rome"'));
+      assert.deepEqual(await hiddenNames(await openedTag('hash-ring', `names="${names}"`)), []);
+    });
+
+  it('stays the same if the tag repeats a default that it has anyway', async () => {
+    for (const attributes of ['key-skew="0"', 'compare="none"', 'replicas="1"', 'load-factor="1.25"'])
+      assert.deepEqual(await storyOf(attributes), await storyOf(''), attributes);
+  });
+});
