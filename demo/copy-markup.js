@@ -18,7 +18,9 @@ const styleOf = (user) => [...styleTags].find(([, users]) => users.includes(user
  * @param {string} [id] - The id of its card in the gallery.
  */
 export function withSpace(html, id = '') {
-  const [opening = '', tag] = /<(ds-[\w-]+)[^>]*/.exec(html) ?? [];
+  // A companion, such as a slider, can come before its diagram.
+  const tags = [...html.matchAll(/<(ds-[\w-]+)[^>]*/g)];
+  const [opening = '', tag] = tags.find(([, name]) => styleOf(`<${name}>`)) ?? tags[0] ?? [];
   const measured = heights.has(id) ? html.replace(opening, `$& style="${heights.get(id)}"`) : html;
   return `${measured.trimEnd()}\n\n${styleOf(id) ?? styleOf(`<${tag}>`)}`;
 }

@@ -97,6 +97,12 @@ export function textOf(value: unknown, kind: Grammar['kind']): string {
   return kind === 'duration' && typeof value === 'number' ? durationText(value) : String(value);
 }
 
+export const automatic = 'automatic';
+
+/** The text of a default. One below the range stands for a value that follows from other settings. */
+export const defaultText = (value: unknown, { kind, min = -Infinity }: Pick<Grammar, 'kind' | 'min'>): string =>
+  typeof value === 'number' && value < min ? automatic : textOf(value, kind);
+
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -116,7 +122,7 @@ const memberOf = (entry: Entry): Member => ({
 
 function attributeOf(entry: Entry): AttributeInfo {
   const grammar = entry['x-grammar'] ?? { kind: 'string' };
-  const fallback = entry.default === undefined ? '' : textOf(parsed(entry.default), grammar.kind);
+  const fallback = entry.default === undefined ? '' : defaultText(parsed(entry.default), grammar);
   return { ...memberOf(entry), grammar, fallback };
 }
 

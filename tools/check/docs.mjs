@@ -95,7 +95,8 @@ for (const place of ['site', 'package'])
 
 const generated = reference(manifest);
 for (const [name, text] of generated)
-  if (texts.get(name) !== text) problems.push(`${name} is out of date: run npm run manifest`);
+  if (!existsSync(join(root, name)) || read(name) !== text)
+    problems.push(`${name} is out of date: run npm run manifest`);
 for (const name of texts.keys())
   if (name.startsWith('docs/reference/') && !generated.has(name))
     problems.push(`${name} documents an element that does not exist`);

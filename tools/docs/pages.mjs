@@ -51,8 +51,9 @@ let cached = { source: '', pages: null };
 /** The HTML of each page, by file name. Throws if a link between documents is broken. */
 export function pages() {
   const texts = documents();
-  const source = [...texts].join();
-  if (source !== cached.source) cached = { source, pages: rendered(chaptersOf(texts), texts) };
+  const controls = readFileSync(join(root, 'docs/reference/controls.json'), 'utf8');
+  const source = [...texts, controls].join();
+  if (source !== cached.source) cached = { source, pages: rendered(chaptersOf(texts), texts, JSON.parse(controls)) };
   return cached.pages;
 }
 

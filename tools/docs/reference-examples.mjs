@@ -11,7 +11,7 @@ const system = `<ds-system flow="readers &gt; api &gt; postgres">
 </ds-system>`;
 
 /** Examples for the elements that need a diagram. A diagram's example is just its tag. */
-export const examples = new Map([
+export const firstExamples = new Map([
   ['ds-at', story],
   ['ds-note', story],
   ['ds-node', system],

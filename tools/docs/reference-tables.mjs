@@ -1,13 +1,16 @@
 /** The Markdown tables of the reference. Each function returns an empty string if it has no rows. */
 import { figureFiles } from '../figures/files.mjs';
 import { importFile } from '../paths.mjs';
+import { usage } from './examples.mjs';
+import { anchorOf } from './render-page.mjs';
+import { scenarioSummary } from './scenario-summaries.mjs';
 import { emittedEvents, fieldsOf } from './source-facts.mjs';
 
 await import('../ts-node-hook.mjs');
 const { durationText } = await importFile('src/editor/manifest.ts');
 
 export const code = (text) => (text === undefined || text === '' ? '' : `\`${text}\``);
-const codeList = (items) => items.map(code).join(', ');
+export const codeList = (items) => items.map(code).join(', ');
 const cell = (text = '') => String(text).replaceAll('|', '\\|').replace(/\s+/g, ' ').trim();
 
 /** Omits columns that are empty in every row. */
@@ -29,7 +32,7 @@ function bounded(noun, { min, max }, format = number) {
 }
 
 /** The values that a setting accepts, from its `x-grammar` in the manifest. */
-function allowedValues(grammar) {
+export function allowedValues(grammar) {
   const { kind, words, never, length, items, item, itemDuration } = grammar;
   switch (kind) {
     case 'enum':
@@ -56,27 +59,6 @@ function allowedValues(grammar) {
 
 export const valueText = (value, { kind }) =>
   kind === 'duration' && typeof value === 'number' ? duration(value) : String(value);
-
-function defaultOf(json, grammar) {
-  const value = JSON.parse(json ?? 'null');
-  // A default below the range means that the value is derived from other settings. Authors cannot write it.
-  if (value !== null && value < grammar.min) return 'automatic';
-  return value === null || value === false ? '' : code(valueText(value, grammar));
-}
-
-export const attributesTable = (attributes) =>
-  table(
-    ['Attribute', 'Values', 'Default', 'Description'],
-    attributes.map(
-      ({ name, type, description, defaults, default: json, 'x-grammar': grammar = { kind: type.text } }) => [
-        code(name),
-        allowedValues(grammar),
-        defaults ?? defaultOf(json, grammar),
-        // The manifest adds the range for editor tooltips. Here it has its own column.
-        description.replace(/\sRange:.*/s, '') + (grammar.change === 'restart' ? ' Changing it restarts the run.' : ''),
-      ],
-    ),
-  );
 
 export const propertiesTable = (members) =>
   table(
@@ -206,25 +188,29 @@ export const conditionsTable = (conditions) =>
 /** The rows of an element's table of subjects, in their order. */
 export function subjectsTable({ tagName, attributes }, { concept, subjects }) {
   const attributeOf = (field) => attributes.find(({ fieldName }) => fieldName === field).name;
-  return table(
-    ['You write', 'The ending shows', 'Scenario'],
-    (concept.subjects ?? []).map(({ about, scenario }) => {
-      if (!subjects[scenario]) throw new Error(`The subject ${scenario} of <${tagName}> has no description.`);
-      return [codeList(about.map(attributeOf)), subjects[scenario], code(scenario)];
-    }),
-  );
+  const { examples } = usage.get(tagName);
+  const rowOf = (subject) => {
+    const { about, scenario } = subject;
+    if (!subjects[scenario]) throw new Error(`The subject ${scenario} of <${tagName}> has no description.`);
+
+    const ofScenario = examples.filter((each) => each.subject?.scenario === scenario);
+    const { title } = ofScenario.find((each) => each.subject === subject) ?? ofScenario[0];
+    return [codeList(about.map(attributeOf)), subjects[scenario], code(scenario), `[${title}](#${anchorOf(title)})`];
+  };
+  return table(['You write', 'The ending shows', 'Scenario', 'Example'], (concept.subjects ?? []).map(rowOf));
 }
 
-export function scenariosTable({ tagName, attributes }, scenarios) {
+export function scenariosTable({ tagName, attributes }, diagram) {
   const attributeText = ([field, value]) => {
     const { name, 'x-grammar': grammar } = attributes.find(({ fieldName }) => fieldName === field);
     const text = valueText(value, grammar);
     return value === true ? name : `${name}="${text.length > 80 ? '…' : text}"`;
   };
   return table(
-    ['Scenario', 'Sets', 'Actions', 'Ends at'],
-    [...scenarios].map(([name, { settings, seed, picture, actions, untilMs }]) => [
+    ['Scenario', 'What happens', 'Sets', 'Actions', 'Ends at'],
+    [...diagram.concept.scenarios].map(([name, { settings, seed, picture, actions, untilMs }]) => [
       `[${code(name)}](../../demo/editor.html#example=${tagName.slice(3)}/${name})`,
+      scenarioSummary(diagram, name),
       codeList(
         Object.entries({ ...settings, seed, picture })
           .filter(([, value]) => value !== undefined && value !== false)

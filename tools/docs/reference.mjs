@@ -2,8 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { childTags } from './child-tags.mjs';
 import { diagrams } from './diagram-docs.mjs';
+import { usage } from './examples.mjs';
 import { grammarOf } from './grammar.mjs';
-import { examples } from './reference-examples.mjs';
+import { aboutDefaults, attributesTable, commonAttributesTable, controlsOf } from './reference-attributes.mjs';
+import { firstExamples } from './reference-examples.mjs';
 import * as tables from './reference-tables.mjs';
 
 const { code, table } = tables;
@@ -102,9 +104,10 @@ const blocks = (...parts) => parts.filter(Boolean).join('\n\n');
 const section = (title, content, introduction) => content && blocks(`## ${title}`, introduction, content);
 const interfaces = (names) => blocks(...names.map((name) => `### ${name}\n\n${tables.interfaceTable(name)}`));
 
-/** The tables of what a class declares itself, by section title. */
+const htmlBlock = (markup) => `\`\`\`html\n${markup}\n\`\`\``;
+
+/** The tables of what a class declares itself besides its attributes, by section title. */
 const apiTables = (declaration, types) => ({
-  Attributes: tables.attributesTable(own(declaration.attributes)),
   Properties: tables.propertiesTable(own(declaration.members)),
   Methods: tables.methodsTable(own(declaration.members)),
   Events: tables.eventsTable(own(declaration.events), (type) => (types.includes(type) ? '' : 'elements.md')),
@@ -129,7 +132,7 @@ function picturesSection(tagName, { concept, pictures, english }) {
       `### ${code(name)}`,
       sentences.filter(Boolean).join(' '),
       `![${description.replaceAll('`', '')}](../images/${tagName}-${name}.webp)`,
-      `\`\`\`html\n${markup.replace(/(?: paused)?(?=>(?:<\/|<ds-|\n))/, ' paused')}\n\`\`\``,
+      htmlBlock(markup.replace(/(?: paused)?(?=>(?:<\/|<ds-|\n))/, ' paused')),
     );
   };
   return section(
@@ -139,9 +142,8 @@ function picturesSection(tagName, { concept, pictures, english }) {
   );
 }
 
-function modelSections(declaration, diagram) {
-  const { concept, targets, guarantees, layers } = diagram;
-  const rowsOf = (described) => Object.entries(described).map(([name, description]) => ({ name, description }));
+function storySections(declaration, diagram) {
+  const { concept } = diagram;
   return blocks(
     section(
       'Figures',
@@ -150,9 +152,16 @@ function modelSections(declaration, diagram) {
     ),
     section(
       'Scenarios',
-      tables.scenariosTable(declaration, concept.scenarios),
-      `A scenario overrides the defaults above, and your attributes override the scenario. By default, one second of playback shows ${concept.pace} ms of simulated time.`,
+      tables.scenariosTable(declaration, diagram),
+      `Name one in \`scenario\`. A scenario overrides the model’s defaults, and your attributes override the scenario. By default, one second of playback shows ${concept.pace} ms of simulated time.`,
     ),
+  );
+}
+
+function modelSections(declaration, diagram) {
+  const { concept, targets, guarantees, layers } = diagram;
+  const rowsOf = (described) => Object.entries(described).map(([name, description]) => ({ name, description }));
+  return blocks(
     section(
       'Named conditions',
       tables.conditionsTable(declaration['x-conditions']),
@@ -186,37 +195,75 @@ function modelSections(declaration, diagram) {
   );
 }
 
-function elementPage(declaration) {
-  const { tagName, summary, description } = declaration;
-  const diagram = diagrams.get(tagName);
-  const [introduction, ...details] = description.trim().split(/\n\s*\n/);
-  const { Attributes, ...rest } = apiTables(declaration, elementTypes[tagName] ?? []);
+/** The title, what the element is, and the example that the site gives controls. */
+function opening({ tagName, summary }, introduction) {
   return blocks(
     `# \`<${tagName}>\``,
     introduction,
     `![The example below, as it looks on a page.](../images/${tagName}.webp)`,
-    `\`\`\`html\n${examples.get(tagName) ?? `<${tagName}>\n  ${summary.trim()}\n</${tagName}>`}\n\`\`\``,
-    ...details,
-    tagName in guides && `See [the guide](../${guides[tagName]}) for more examples.`,
-    diagram &&
-      `This element also has the [common API](elements.md). See its figures in the [gallery](../../demo/elements.html#${tagName}), or [what the model simplifies](../models.md#${tagName}).`,
-    diagram &&
-      section(
-        'Subjects',
-        tables.subjectsTable(declaration, diagram),
-        'Without `scenario`, [your attributes choose the story](../story-reference.md#what-the-introduction-is-about). The first row that applies is used.',
-      ),
-    diagram && picturesSection(tagName, diagram),
-    section(
-      'Attributes',
-      Attributes,
-      tagName === 'ds-system' &&
-        'Parts and links have their own attributes: see [`<ds-node>`](ds-node.md) and [`<ds-link>`](ds-link.md).',
-    ),
-    tagName === 'ds-steps' && section('Step attributes', tables.namesTable('Attribute', stepAttributes)),
-    diagram && modelSections(declaration, diagram),
-    ...Object.entries(rest).map(([title, content]) => section(title, content)),
+    htmlBlock(firstExamples.get(tagName) ?? `<${tagName}>\n  ${summary.trim()}\n</${tagName}>`),
   );
+}
+
+const guideLink = (tagName) => tagName in guides && `See [the guide](../${guides[tagName]}) for more examples.`;
+
+const apiSections = (declaration) =>
+  Object.entries(apiTables(declaration, elementTypes[declaration.tagName] ?? [])).map(([title, content]) =>
+    section(title, content),
+  );
+
+const paragraphsOf = ({ description }) => description.trim().split(/\n\s*\n/);
+
+function diagramPage(declaration, diagram) {
+  const { tagName } = declaration;
+  const [introduction, ...details] = paragraphsOf(declaration);
+  const examples = usage
+    .get(tagName)
+    .examples.map(({ title, text, markup }) => blocks(`### ${title}`, text, htmlBlock(markup)));
+
+  return blocks(
+    opening(declaration, introduction),
+    '## Attributes',
+    `The main attributes come first. This element also has the [common attributes](elements.md#attributes), such as \`names\`, \`label\` and \`theme\`, and the rest of the [common API](elements.md).`,
+    tagName === 'ds-system' &&
+      'Parts and links have their own attributes: see [`<ds-node>`](ds-node.md) and [`<ds-link>`](ds-link.md).',
+    attributesTable(declaration, diagram.concept.subjects),
+    aboutDefaults(declaration),
+    section('Examples', blocks(...examples)),
+    section(
+      'Subjects',
+      tables.subjectsTable(declaration, diagram),
+      'Without `scenario`, [your attributes choose the story](../story-reference.md#what-the-introduction-is-about). The first row that applies is used.',
+    ),
+    picturesSection(tagName, diagram),
+    storySections(declaration, diagram),
+    '## How it works',
+    ...details,
+    guideLink(tagName),
+    `See this element’s figures in the [gallery](../../demo/elements.html#${tagName}), or [what the model simplifies](../models.md#${tagName}).`,
+    modelSections(declaration, diagram),
+    ...apiSections(declaration),
+  );
+}
+
+/** The page of an element that has no model of its own, such as a chart. */
+function otherPage(declaration) {
+  const { tagName } = declaration;
+  const [introduction, ...details] = paragraphsOf(declaration);
+
+  return blocks(
+    opening(declaration, introduction),
+    guideLink(tagName),
+    section('Attributes', attributesTable(declaration)),
+    tagName === 'ds-steps' && section('Step attributes', tables.namesTable('Attribute', stepAttributes)),
+    section('How it works', blocks(...details)),
+    ...apiSections(declaration),
+  );
+}
+
+function elementPage(declaration) {
+  const diagram = diagrams.get(declaration.tagName);
+  return diagram ? diagramPage(declaration, diagram) : otherPage(declaration);
 }
 
 /** Replaces each `<!-- Title -->` comment in `common-api.md` with its table. */
@@ -231,6 +278,7 @@ function commonPage(base, elements) {
         .map(({ tagName, summary }) => [`<a id="${tagName}"></a>[${code(`<${tagName}>`)}](${tagName}.md)`, summary]),
     );
   const content = {
+    Attributes: commonAttributesTable(base),
     ...apiTables(base, types),
     Elements: blocks(index('Diagram', true), index('Other element', false)),
   };
@@ -238,7 +286,16 @@ function commonPage(base, elements) {
   return template.trim().replace(/<!-- (.+) -->/g, (_comment, title) => content[title]);
 }
 
-/** The Markdown of each reference page, by path. */
+/** By tag, the controls that the site puts below the first example of a page. Each control has one line. */
+function controlsFile(elements) {
+  const entries = elements.map((declaration) => {
+    const lines = controlsOf(declaration).map((control) => `\n    ${JSON.stringify(control)}`);
+    return `  "${declaration.tagName}": [${lines.join(',')}\n  ]`;
+  });
+  return `{\n${entries.join(',\n')}\n}\n`;
+}
+
+/** The text of each file of the reference, by path. */
 export function reference(manifest) {
   const declarations = manifest.modules.flatMap((module) => module.declarations);
   const base = declarations.find(({ name }) => name === 'DsDiagram');
@@ -249,5 +306,8 @@ export function reference(manifest) {
     ['elements', commonPage(base, elements)],
     ...elements.map((each) => [each.tagName, elementPage(each)]),
   ];
-  return new Map(pages.map(([name, text]) => [`docs/reference/${name}.md`, `${notice}\n\n${text}\n`]));
+  return new Map([
+    ...pages.map(([name, text]) => [`docs/reference/${name}.md`, `${notice}\n\n${text}\n`]),
+    ['docs/reference/controls.json', controlsFile(elements)],
+  ]);
 }

@@ -146,8 +146,16 @@ function htmlOf(tokens, blocks) {
   return markdown.renderer.render(replaced, markdown.options, {});
 }
 
-/** Renders a document to `{ title, body, headings, links, targets }`. */
-function bodyOf(documentName, source) {
+/** What `docs-playground.js` needs to give an example controls: the element's tag, and markup that has not run yet. */
+const playgroundOf = (tag, controls, markup) =>
+  `<template class="playground" data-tag="${tag}" data-controls="${escapeAttribute(JSON.stringify(controls))}">${markup}</template>\n`;
+
+/**
+ * Renders a document to `{ title, body, headings, links, targets }`.
+ *
+ * @param controls - The controls of its first example, if it is the reference page of an element.
+ */
+function bodyOf(documentName, source, controls = []) {
   const tokens = tokensOf(source);
   const anchors = anchorsOf(tokens);
   const targets = targetsOf(source, tokens);
@@ -184,8 +192,12 @@ function bodyOf(documentName, source) {
     if (frames(lang, text))
       return `<div class="example">\n<div class="live framed">\n${framed(text)}\n</div>\n${code}</div>\n`;
     const link = isWholeFigure(lang, text) ? editLink() : '';
-    if (runs(lang, text))
-      return `<div class="example">\n<div class="live">\n${live(text, taken)}\n</div>\n${code}${link}</div>\n`;
+    if (runs(lang, text)) {
+      const markup = live(text, taken);
+      const hasControls = controls.length > 0 && headings.length === 1;
+      const playground = hasControls ? playgroundOf(documentName.replace('reference/', ''), controls, markup) : '';
+      return `<div class="example">\n<div class="live">\n${markup}\n</div>\n${playground}${code}${link}</div>\n`;
+    }
     return link ? `<div class="source">\n${code}${link}</div>\n` : code;
   };
   const body = htmlOf(tokens, {
@@ -248,6 +260,10 @@ const words = (html) =>
     .replace(/\s+/g, ' ')
     .trim();
 
+const playgroundFiles = `<link rel="stylesheet" href="../editor/attribute-fields.css">
+<script type="module" src="../docs-playground.js"></script>
+`;
+
 function page(chapters, documents, name) {
   const { title, body, headings } = documents.get(name);
   const first = /<p>([\s\S]*?)<\/p>/.exec(body)?.[1] ?? title;
@@ -265,7 +281,7 @@ function page(chapters, documents, name) {
 <script type="module" src="/cdn/ds-elements.js"></script>
 <script type="module" src="../theme.js"></script>
 <script type="module" src="../docs-search.js"></script>
-</head>
+${body.includes('<template class="playground"') ? playgroundFiles : ''}</head>
 <body class="docs">
 <!-- Written by npm run docs from docs/${name}.md; do not edit. -->
 <a class="skip" href="#text">Skip to content</a>
@@ -298,9 +314,11 @@ ${forwardingScript(fileOf(name))}</body>
  *
  * @param chapters - The navigation, as `[title, document names]` pairs.
  * @param texts - Markdown by document name.
+ * @param controls - By tag, the controls of the first example on an element's page.
  */
-export function rendered(chapters, texts) {
-  const documents = new Map([...texts].map(([name, text]) => [name, bodyOf(name, text)]));
+export function rendered(chapters, texts, controls = {}) {
+  const controlsOf = (name) => controls[/^reference\/(.+)/.exec(name)?.[1]];
+  const documents = new Map([...texts].map(([name, text]) => [name, bodyOf(name, text, controlsOf(name))]));
   const byFile = new Map([...documents].map(([name, document]) => [fileOf(name), document]));
   for (const [name, { links }] of documents) {
     for (const link of links.filter((each) => !/^[a-z]+:|^\.\.\//.test(each))) {

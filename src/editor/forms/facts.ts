@@ -10,7 +10,7 @@ import { impliedAttributes } from '../../story/settings/implied-attributes.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { nodesOf } from '../check/nodes.ts';
 import { pageOf } from '../check/read.ts';
-import { textOf } from '../manifest.ts';
+import { defaultText } from '../manifest.ts';
 import type { Grammar } from '../manifest.ts';
 
 export interface NamedNode {
@@ -50,7 +50,7 @@ function settingsOf({ figure, concept, settings }: Diagram): Facts['settings'] {
       const fields = Object.entries('words' in spec ? { ...spec, words: wordsOf(spec) } : spec);
       const grammar = Object.fromEntries(fields.filter(([, value]) => typeof value !== 'function')) as Grammar &
         SettingSpec;
-      return [attribute, { fallback: textOf(without.get(name), spec.kind), grammar }];
+      return [attribute, { fallback: defaultText(without.get(name), grammar), grammar }];
     }),
   );
 }

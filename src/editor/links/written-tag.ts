@@ -10,11 +10,15 @@ export interface WrittenTag {
   readonly problems: string[];
 }
 
-export function markupOf({ tag, attributes, lines, problems }: WrittenTag): string {
+export function startTagOf({ tag, attributes }: Pick<WrittenTag, 'tag' | 'attributes'>): string {
   const written = [...attributes].map(([name, value]) => (value === '' ? name : `${name}=${quoted(value)}`));
+  return `<${[tag, ...written].join(' ')}>`;
+}
+
+export function markupOf({ tag, attributes, lines, problems }: WrittenTag): string {
   return [
     ...problems.map((problem) => `<!-- ${escapeText(problem)} -->`),
-    `<${[tag, ...written].join(' ')}>`,
+    startTagOf({ tag, attributes }),
     ...lines.map((line) => `  ${line}`),
     `</${tag}>\n`,
   ].join('\n');

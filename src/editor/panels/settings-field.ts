@@ -16,6 +16,10 @@ export interface SettingField extends Omit<AttributeInfo, 'common'> {
   set(value: string | null): void;
 }
 
+/** Whether a message of the checker is about this attribute. */
+export const isAbout = (message: string, attribute: string): boolean =>
+  ` ${message}`.includes(` ${attribute}=`) || message.includes(`“${attribute}”`);
+
 const inputOf = ({ target }: Event): HTMLInputElement => target as HTMLInputElement;
 
 const isInformative = (fallback: string): boolean => fallback !== '' && fallback !== 'default';

@@ -13,7 +13,7 @@ import type { AttributeInfo, Manifest } from '../manifest.ts';
 import { addLines, remove, setAttributes } from '../post/edits.ts';
 import type { Edit, Figure, Part } from '../post/types.ts';
 import type { Panel, Session } from '../session.ts';
-import { settingField } from './settings-field.ts';
+import { isAbout, settingField } from './settings-field.ts';
 
 const strips = Object.entries({ 'ds-chart': 'Chart', 'ds-sequence': 'Sequence diagram' });
 
@@ -195,8 +195,9 @@ class Settings {
     const written = figure.written.find((each) => [name, `data-ds-${name}`].includes(each.name));
     if (!written || !report) return '';
     const lines = [figure.line, lineAt(post.text, written.from)];
-    const namesIt = (text: string): boolean => ` ${text}`.includes(` ${name}=`) || text.includes(`“${name}”`);
-    return report.problems.flatMap(({ line, text }) => (lines.includes(line) && namesIt(text) ? text : [])).join(' ');
+    return report.problems
+      .flatMap(({ line, text }) => (lines.includes(line) && isAbout(text, name) ? text : []))
+      .join(' ');
   }
 
   /** The library has other introductions for the settings that its usual one cannot show. */

@@ -1,0 +1,54 @@
+/** What the generated pages of the diagrams teach. reference.browser.test.ts compares them with running elements. */
+import { runCommand } from '../../../src/cli/main.ts';
+import { FakeMachine } from '../../../src/cli/testing.ts';
+import { assert } from '../../assert.ts';
+import { conceptOf, modelSlugs } from '../../golden.ts';
+import { examplesIn } from './docs-examples.ts';
+import { rowsIn, sectionOf } from './reference-page.ts';
+
+const fs = (await import('node:fs' as string)) as { readFileSync(path: URL, encoding: 'utf8'): string };
+const pageOf = (slug: string): string =>
+  fs.readFileSync(new URL(`../../../docs/reference/ds-${slug}.md`, import.meta.url), 'utf8');
+
+/** Only saved runs write it. */
+const unwritten = ['parts'];
+
+for (const slug of modelSlugs)
+  describe(`the reference of ds-${slug}`, () => {
+    const page = pageOf(slug);
+    const examples = examplesIn(sectionOf(page, 'Examples'));
+
+    it('has the attributes and their examples before the pictures and scenarios', () => {
+      const sections = [...page.matchAll(/^## (Attributes|Examples|Pictures|Scenarios)$/gm)].map(([, title]) => title);
+      assert.deepEqual(sections, ['Attributes', 'Examples', 'Pictures', 'Scenarios']);
+      assert.equal(/^## (.+)/m.exec(page)?.[1], 'Attributes');
+    });
+
+    it('uses every attribute in an example', () => {
+      const isUsed = (name: string) => examples.some(({ markup }) => new RegExp(`\\s${name}[=\\s>]`).test(markup));
+      const names = rowsIn(page, 'Attributes').map(({ name }) => name);
+
+      assert.ok(names.length > 0);
+      assert.deepEqual(
+        names.filter((name) => !isUsed(name) && !unwritten.includes(name)),
+        [],
+      );
+    });
+
+    it('has no example on which check has a note, such as a setting without effect', async () => {
+      const desk = new FakeMachine({ 'examples.html': examples.map(({ markup }) => markup).join('') });
+      await runCommand(['check', 'examples.html'], desk);
+      assert.deepEqual(
+        [...desk.complaints, ...desk.said].filter((line) => /examples\.html:\d/.test(line)),
+        [],
+      );
+    });
+
+    it('says what happens in each scenario', async () => {
+      const described = rowsIn(page, 'Scenarios').filter(({ cells: [sentence] }) => /^[^a-z].{20,}\.$/.test(sentence!));
+      assert.deepEqual(
+        described.map(({ name }) => name),
+        [...(await conceptOf(slug)).scenarios.keys()],
+      );
+    });
+  });
