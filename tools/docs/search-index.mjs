@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { parseFragment } from 'parse5';
 import { root } from '../paths.mjs';
+import { searchWords } from './search-words.mjs';
 
 const attribute = (node, name) => node.attrs?.find((each) => each.name === name)?.value;
 const separator = ({ nodeName }) => (nodeName === 'td' ? ' · ' : /^(th|br)$/.test(nodeName) ? ' ' : '');
@@ -39,7 +40,7 @@ function recordsOf([file, html]) {
     }
   };
   visit(parseFragment(html.slice(html.indexOf('<main'))));
-  return records.map((record) => ({ ...record, text: tidy(record.text) }));
+  return records.map((record) => ({ ...record, text: tidy(record.text), words: searchWords[record.id] }));
 }
 
 function library() {
