@@ -104,12 +104,12 @@ function* misplacementsIn({ moment, layout: { plan } }: Step) {
         : isRight || (isBelow && plate.left === before.left);
     });
   if (!follows(true) && !follows(false)) yield 'the written order is lost';
-  for (const [link, { way, label }] of plan.routes) {
-    const pieces = way.slice(1).map((spot, at) => boxOf([way[at]!, spot]));
+  for (const [link, { points, label }] of plan.routes) {
+    const pieces = points.slice(1).map((spot, at) => boxOf([points[at]!, spot]));
     const text = boxOf([label, { x: label.x + label.width, y: label.y + label.height }]);
     if (pieces.every((piece) => gapBetween(piece, text) > 12)) yield `the text of row ${link.row} is off its arrow`;
     for (const { plate, corner, card } of plan.cards) {
-      const end = [way[0], way.at(-1)][[link.from, link.to].indexOf(card.member.participant)];
+      const end = [points[0], points.at(-1)][[link.from, link.to].indexOf(card.member.participant)];
       if (pieces.some((piece) => overlaps(piece, plate))) yield `row ${link.row} crosses a card`;
       if (end && gapBetween(boxOf([end]), { ...plate, top: Math.min(plate.top, corner.y) }) > 8)
         yield `row ${link.row} misses its card`;

@@ -9,50 +9,68 @@ import { numbered, sentence, whoOf, withFate } from '../script.words.ts';
 import { arrowheads, headSize } from './arrowheads.ts';
 import { lengthOf, upTo } from './polyline.ts';
 
-/** The share of its way that a step's message has covered. It slows down towards its arrival. */
+/** An envelope hovers above the floor, so its place on the floor is this much lower in the picture. In px. */
+const hoverHeight = 10;
+
+/** How far a step's message has travelled, from 0 to 1. It slows down towards its arrival. */
 export function progressOf({ state: { script, path }, nowUs }: ScriptMoment, step: number): number {
+  // In a `par`, a message leaves in an earlier step than the one in which it arrives.
   const departure = departuresOf(script, path)[step]!;
-  const time = Math.min(1, (nowUs / 1000 - departure * stepMs) / ((step - departure) * stepMs + travelMs));
+  const elapsedMs = nowUs / 1000 - departure * stepMs;
+  const durationMs = (step - departure) * stepMs + travelMs;
+
+  const time = Math.min(1, elapsedMs / durationMs);
   return time * (2 - time);
 }
 
+function dashOf({ fate, isDashed }: Message): 'dots' | 'dash' | undefined {
+  if (fate === 'delayed') return 'dots';
+  return isDashed ? 'dash' : undefined;
+}
+
+/** @param points - From the sender to the receiver. */
 export function drawArrow(
   sketch: Sketch,
   id: string,
-  way: readonly Spot[],
+  points: readonly Spot[],
   message: Message,
   tone: string,
   width = 2.6,
 ): void {
-  const dash = message.fate === 'delayed' ? 'dots' : message.isDashed ? 'dash' : undefined;
-  // A line that ran to the tip would blunt it.
-  sketch.line(
-    id,
-    message.head === 'filled' ? upTo(way, lengthOf(way) - headSize / 2) : way,
-    tone,
-    width,
-    dash && { dash },
-  );
-  for (const [at, { points, isFilled }] of arrowheads(way, message, headSize).entries())
-    if (isFilled) sketch.area(`${id}/head-${at}`, points, tone);
-    else sketch.line(`${id}/head-${at}`, points, tone, width);
+  // A line that ran to the tip of a filled head would blunt it.
+  const shaft = message.head === 'filled' ? upTo(points, lengthOf(points) - headSize / 2) : points;
+  const dash = dashOf(message);
+  sketch.line(id, shaft, tone, width, dash && { dash });
+
+  for (const [at, head] of arrowheads(points, message, headSize).entries()) {
+    if (head.isFilled) sketch.area(`${id}/head-${at}`, head.points, tone);
+    else sketch.line(`${id}/head-${at}`, head.points, tone, width);
+  }
 }
 
-export function envelopeOf(sketch: Sketch, moment: ScriptMoment, id: string, step: number, { x, y }: Spot) {
+/** What a screen reader says for a message. That of the current step gets the step's whole sentence. */
+function spokenFor(moment: ScriptMoment, message: Message, step: number): string {
   const { state, text } = moment;
-  const message = state.script.rows[state.path[step - 1]!] as Message;
-  const said = { who: whoOf(message, moment), text: withFate(numbered(message), message.fate, false, text) };
-  // It hovers above its place on the floor.
-  const at = sketch.floor({ x, y: y + 10 });
-  const cargo = message.isDashed ? 'response' : 'request';
+  if (step === state.step) return Object.values(sentence(moment)).join(' ');
+
+  const words = withFate(numbered(message), message.fate, false, text);
+  return text('script.said', { who: whoOf(message, moment), text: words });
+}
+
+/** The packet for the message of a step. The layout moves it from frame to frame, so its own path has no length. */
+export function envelopeOf(sketch: Sketch, moment: ScriptMoment, id: string, step: number, { x, y }: Spot) {
+  const { script, path } = moment.state;
+  const message = script.rows[path[step - 1]!] as Message;
+  const at = sketch.floor({ x, y: y + hoverHeight });
+
   return {
     id,
     shape: 'cube',
-    cargo,
+    cargo: message.isDashed ? 'response' : 'request',
     path: { kind: 'line', from: at, to: at },
     share: 0.5,
     rides: true,
     plain: true,
-    spoken: step === state.step ? Object.values(sentence(moment)).join(' ') : text('script.said', said),
+    spoken: spokenFor(moment, message, step),
   } as const;
 }

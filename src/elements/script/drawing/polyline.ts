@@ -1,7 +1,14 @@
-/** The line that an arrow follows, as a list of points. In px. */
+/** Measures, shortens and rounds a polyline, which is the list of points that an arrow follows. In px. */
 import type { Spot } from '../../../scene/marks/point.ts';
 import { sumBy } from './packing.ts';
 
+const cornerRadius = 9;
+/** A rounded corner takes less than half of a segment, so that it stays clear of the next corner. */
+const mostCornerShare = 0.45;
+/** The places on a corner's curve that become points. */
+const curveShares = [0, 0.33, 0.67, 1];
+
+/** The point that is `share` of the distance from `a` to `b`. */
 export const between = (a: Spot, b: Spot, share: number): Spot => ({
   x: a.x + (b.x - a.x) * share,
   y: a.y + (b.y - a.y) * share,
@@ -9,40 +16,42 @@ export const between = (a: Spot, b: Spot, share: number): Spot => ({
 
 export const distance = (a: Spot, b: Spot): number => Math.hypot(a.x - b.x, a.y - b.y);
 
-export const lengthOf = (way: readonly Spot[]): number => sumBy(way.slice(1), (spot, at) => distance(way[at]!, spot));
+export type Segment = readonly [start: Spot, end: Spot];
 
-/** The start of a way, up to this length. */
-export function upTo(way: readonly Spot[], length: number): Spot[] {
-  let rest = Math.max(0.01, length);
-  for (let at = 1; at < way.length; at++) {
-    const piece = distance(way[at - 1]!, way[at]!);
-    if (rest <= piece) return [...way.slice(0, at), between(way[at - 1]!, way[at]!, rest / piece)];
-    rest -= piece;
+export const segmentsOf = (points: readonly Spot[]): Segment[] => points.slice(1).map((end, at) => [points[at]!, end]);
+
+/** A polyline has at least two points. */
+export const lastSegmentOf = (points: readonly Spot[]): Segment => [points.at(-2)!, points.at(-1)!];
+
+export const lengthOf = (points: readonly Spot[]): number =>
+  sumBy(segmentsOf(points), ([start, end]) => distance(start, end));
+
+/** The length from the start of a polyline to one of its own points. */
+export const lengthTo = (points: readonly Spot[], point: Spot): number =>
+  lengthOf(points.slice(0, points.indexOf(point) + 1));
+
+/** The start of a polyline, up to this length. It is never a single point, so that it has a direction. */
+export function upTo(points: readonly Spot[], length: number): Spot[] {
+  let remaining = Math.max(0.01, length);
+  for (const [at, [start, end]] of segmentsOf(points).entries()) {
+    const segmentLength = distance(start, end);
+    if (remaining <= segmentLength) return [...points.slice(0, at + 1), between(start, end, remaining / segmentLength)];
+    remaining -= segmentLength;
   }
-  return [...way];
+  return [...points];
 }
 
-export const withRoundCorners = (way: readonly Spot[]): Spot[] =>
-  way.flatMap((corner, at) => {
-    if (at === 0 || at === way.length - 1) return corner;
-    const towards = (other: Spot): Spot => between(corner, other, Math.min(0.45, 9 / distance(corner, other)));
-    const start = towards(way[at - 1]!);
-    const end = towards(way[at + 1]!);
-    return [0, 0.33, 0.67, 1].map((share) =>
-      between(between(start, corner, share), between(corner, end, share), share),
-    );
-  });
+/** Replaces each corner by points on a quadratic Bézier curve, whose control point is the corner. */
+export function withRoundCorners(points: readonly Spot[]): Spot[] {
+  return points.flatMap((corner, at) => {
+    const previous = points[at - 1];
+    const next = points[at + 1];
+    if (!previous || !next) return corner;
 
-/** Where tracks meet a card's edge: straight ahead if the edge is long enough for all, and otherwise closer together. */
-export function gathered(tracks: readonly number[], from: number, to: number): (track: number) => number {
-  const order = [...new Set(tracks)].sort((a, b) => a - b);
-  const isStraight = (track: number): boolean => from - 0.5 <= track && track <= to + 0.5;
-  if (order.every(isStraight)) return (track) => track;
-  const pitch = Math.min(30, (to - from) / order.length);
-  let last = from - pitch / 2;
-  const ports = order.map((track, at) => {
-    last = Math.min(Math.max(track, last + pitch), to - pitch * (order.length - at - 0.5));
-    return last;
+    const towards = (other: Spot): Spot =>
+      between(corner, other, Math.min(mostCornerShare, cornerRadius / distance(corner, other)));
+    const start = towards(previous);
+    const end = towards(next);
+    return curveShares.map((share) => between(between(start, corner, share), between(corner, end, share), share));
   });
-  return (track) => ports[order.indexOf(track)]!;
 }

@@ -1,32 +1,62 @@
-/** Draws `network = cut`: a jagged chasm with red walls, which leaves a dashed seam once it has healed. */
+/**
+ * Draws `network = cut`: a jagged chasm with red walls, which leaves a dashed seam once it has healed. In px.
+ *
+ *           ╱╲__╱╲╱╲__        the far rim
+ *     from < wall     > to    the foot of the far wall runs along the middle
+ *           ╲╱‾‾╲╱╲╱‾‾        the near rim, with the dark depth behind it
+ */
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import { between, distance } from '../polyline.ts';
 import { chasmWidth } from './plan.ts';
+import type { Chasm } from './plan.ts';
 
-/** How far each corner stands off the straight line, in px. */
+/** How far each corner stands off the straight line. The pattern repeats. */
 const jags = [0, -4, 3, -2, 4, -3, 2];
+const pieceLength = 20;
+const fewestPieces = 5;
+/** Half the width of the open gap, which leaves room for the jags. */
+const widestHalf = chasmWidth / 2 - 3;
+/** The lower this exponent is, the nearer to its tips the gap reaches its full width. */
+const taper = 0.4;
+/** Where the lines of a chasm are, as shares of its half width. */
+const farRim = -1;
+const wallFoot = -0.05;
+const nearRim = 1;
 
 /** @param openness - From 0 for a seam to 1. */
-export function drawChasm(sketch: Sketch, id: string, [from, to]: readonly [Spot, Spot], openness: number): void {
+export function drawChasm(sketch: Sketch, id: string, [from, to]: Chasm, openness: number): void {
   const length = distance(from, to);
-  const pieces = Math.max(5, Math.round(length / 20));
-  /** A line along the chasm, from -1 for its far rim to 1 for its near one. */
-  const lineAt = (side: number): Spot[] =>
-    Array.from({ length: pieces + 1 }, (_, at) => {
-      const { x, y } = between(from, to, at / pieces);
-      const half = openness * (chasmWidth / 2 - 3) * Math.sin((Math.PI * at) / pieces) ** 0.4 || 0;
-      const off = jags[at % jags.length]! + side * half;
-      return { x: x + (off * (to.y - from.y)) / length, y: y + (off * (to.x - from.x)) / length };
-    });
-  if (openness === 0) return sketch.line(`${id}/seam`, lineAt(0), 'link', 1.6, { dash: 'dash' });
-  const [far, foot, near] = [-1, -0.05, 1].map(lineAt) as [Spot[], Spot[], Spot[]];
+  const pieces = Math.max(fewestPieces, Math.round(length / pieceLength));
+
+  const cornerOf = (line: number, at: number): Spot => {
+    const { x, y } = between(from, to, at / pieces);
+    // Rounding can make the sine negative at the last corner.
+    const bulge = Math.max(0, Math.sin((Math.PI * at) / pieces)) ** taper;
+    const sideways = jags[at % jags.length]! + line * (openness * widestHalf * bulge);
+    return { x: x + (sideways * (to.y - from.y)) / length, y: y + (sideways * (to.x - from.x)) / length };
+  };
+  const cornersOf = (line: number): Spot[] => Array.from({ length: pieces + 1 }, (_, at) => cornerOf(line, at));
+
+  if (openness === 0) {
+    sketch.line(`${id}/seam`, cornersOf(0), 'link', 1.6, { dash: 'dash' });
+    return;
+  }
+
   // An area must be star-shaped, so each piece has its own. The wall's facets take turns in light and shade.
   for (let at = 0; at < pieces; at++) {
-    const piece = (one: Spot[], other: Spot[]): Spot[] => [one[at]!, one[at + 1]!, other[at + 1]!, other[at]!];
-    sketch.area(`${id}/wall-${at}`, piece(far, near), 'fail', { edge: 'fail' });
-    sketch.area(`${id}/shade-${at}`, piece(far, foot), 'paper-ink', { opacity: at % 2 ? 0.15 : 0.38 });
-    sketch.area(`${id}/depth-${at}`, piece(foot, near), 'paper-ink', { opacity: 0.74 });
+    const pieceBetween = (one: number, other: number): Spot[] => [
+      cornerOf(one, at),
+      cornerOf(one, at + 1),
+      cornerOf(other, at + 1),
+      cornerOf(other, at),
+    ];
+    sketch.area(`${id}/wall-${at}`, pieceBetween(farRim, nearRim), 'fail', { edge: 'fail' });
+    sketch.area(`${id}/shade-${at}`, pieceBetween(farRim, wallFoot), 'paper-ink', { opacity: at % 2 ? 0.15 : 0.38 });
+    sketch.area(`${id}/depth-${at}`, pieceBetween(wallFoot, nearRim), 'paper-ink', { opacity: 0.74 });
   }
-  sketch.line(`${id}/rim`, [...far, ...near.slice(1, -1).reverse()], 'fail-body', 3, { closed: true });
+
+  // The two rims share their tips.
+  const outline = [...cornersOf(farRim), ...cornersOf(nearRim).slice(1, -1).reverse()];
+  sketch.line(`${id}/rim`, outline, 'fail-body', 3, { closed: true });
 }

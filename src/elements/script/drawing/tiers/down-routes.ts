@@ -1,162 +1,170 @@
-/** The way of each arrow between tiers that run downward: straight, as a U within a tier, or round the side. */
+/**
+ * Routes the arrows between tiers that run downward, once the cards and the labels have their places. In px.
+ *
+ *     to the next tier        within a tier        past a tier
+ *         [ A ]               [ A ]   [ B ]        ╭── [ A ]
+ *           ╰───╮               │       ▲          │   [ B ]
+ *               ▼               ╰───────╯          ╰─▶ [ C ]
+ *     [ B ]   [ C ]
+ *
+ * Each line is built from its earlier participant to its later one, and is reversed if the later one sends.
+ */
 import type { Spot } from '../../../../scene/marks/point.ts';
 import { belowFoot } from '../cards/body.ts';
 import { edgeHeight } from '../cards/draw-card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
 import { haveSameEnds } from '../links.ts';
 import type { Link } from '../links.ts';
-import { middleOf } from '../packing.ts';
-import { lengthOf } from '../polyline.ts';
-import type { Channel } from './channel.ts';
-import { anchorOf, endsOf, isOuter, reachOf, touches } from './plan.ts';
-import type { Cast, Frame, Route } from './plan.ts';
+import { lengthOf, lengthTo } from '../polyline.ts';
+import { anchorOf, endsOf, isForward, isOutermost, tierDistance, touches } from './cast.ts';
+import type { Cast } from './cast.ts';
+import type { PlacedLabel } from './channel.ts';
+import { passingDistance, passingInset } from './down-bands.ts';
+import type { Band } from './down-bands.ts';
+import { chasmXOf } from './down-chasms.ts';
+import type { Widths } from './down-widths.ts';
+import type { CardLookup, Chasm, Route } from './plan.ts';
 import { channelOf } from './tracks.ts';
 import type { Gutter } from './tracks.ts';
 
-/** A channel in its place. */
-export interface Band {
-  readonly channel: Channel;
-  readonly top: number;
-  readonly bottom: number;
-  readonly textTop: number;
-  /** The two y between which tracks bend towards a card that is not straight ahead. */
-  readonly bend: readonly [number, number];
-}
-
-interface Ground {
-  /** By participant. */
-  readonly placed: readonly PlacedCard[];
+/** Everything that has been placed before the arrows. */
+interface Placed {
+  readonly cast: Cast;
+  readonly widths: Widths;
   readonly bands: readonly Band[];
-  readonly gutters: ReadonlyMap<Link, Gutter>;
-  readonly xs: ReadonlyMap<Link, readonly number[]>;
-  readonly farXs: ReadonlyMap<Link, number>;
-  readonly chasms: ReadonlyMap<Link, readonly [Spot, Spot]>;
-  fallXOf(link: Link): number | undefined;
+  readonly cardOf: CardLookup;
+  readonly chasms: ReadonlyMap<Link, Chasm>;
 }
 
-export const detourPitch = 8;
-/** A message that does not arrive stops this far before its receiver. */
-const shortOfEnd = 17;
+/** Between the end of an arrow and its card. */
+const cardGap = 2;
+/** A message that does not arrive stops this far before its receiver, or twice as far if it comes from a gutter. */
+const stopDistance = 17;
+/** This is more than any gutter's level. */
+const aboveAllLevels = 9;
 
 /** An arrow from above ends at the plate, or at the body where that rises above the plate. */
-function upperPort({ card, corner, plate }: PlacedCard, x: number): Spot {
-  const isOverBody = Math.abs(x - corner.x - card.foot.x) < (card.member.body.width * card.scale) / 2;
-  const bodyTop = corner.y + card.foot.y - (card.member.body.height - belowFoot) * card.scale;
-  return { x, y: (isOverBody ? Math.min(plate.top, bodyTop + 2) : plate.top) - 2 };
+function pointAbove({ card, corner, plate }: PlacedCard, x: number): Spot {
+  const { body } = card.member;
+  const isOverBody = Math.abs(x - corner.x - card.foot.x) < (body.width * card.scale) / 2;
+  const bodyTop = corner.y + card.foot.y - (body.height - belowFoot) * card.scale;
+  const top = isOverBody ? Math.min(plate.top, bodyTop + cardGap) : plate.top;
+  return { x, y: top - cardGap };
 }
 
-const lowerPort = ({ plate }: PlacedCard, x: number): Spot => ({ x, y: plate.bottom + edgeHeight });
+const pointBelow = ({ plate }: PlacedCard, x: number): Spot => ({ x, y: plate.bottom + edgeHeight });
 
-/** From a card to the gutter: out of its side, or past the other cards of its tier. */
-function wayToGutter(cast: Cast, link: Link, end: number, { placed, bands, gutters, xs }: Ground): Spot[] {
-  const { side, level } = gutters.get(link)!;
-  const x = xs.get(link)![0]!;
-  const { plate } = placed[end]!;
-  const edge = side < 0 ? plate.left : plate.right;
-  const leadsDown = (each: Link): boolean => endsOf(cast, each)[0] === end;
-  if (isOuter(cast, end, side)) {
-    // Inner lines turn first, so that they do not cross the outer ones.
-    const rankOf = (each: Link): number => (leadsDown(each) ? 1 : -1) * (9 - gutters.get(each)!.level);
-    const own = [...gutters].flatMap(([each, gutter]) =>
-      gutter.side === side && touches(each, end) ? rankOf(each) : [],
-    );
-    const ranks = [...new Set(own)].sort((a, b) => a - b);
-    const y = plate.top + ((plate.bottom - plate.top) * (ranks.indexOf(rankOf(link)) + 1)) / (ranks.length + 1);
-    return [
-      { x: edge + 2 * side, y },
-      { x, y },
-    ];
-  }
-  const port = (leadsDown(link) ? lowerPort : upperPort)(placed[end]!, edge - side * (10 + detourPitch * level));
-  const out = detourPitch * (level + 2) - 1;
-  const tier = cast.tierOf(end);
-  const y = leadsDown(link) ? bands[tier + 1]!.top + out : bands[tier]!.bottom - out;
-  return [port, { x: port.x, y }, { x, y }];
+const isUpperEnd = (cast: Cast, link: Link, participant: number): boolean => endsOf(cast, link)[0] === participant;
+
+/** From the side of a card that is next to the gutter. The card's lines are spread evenly over that side. */
+function exitAtSide({ cast, widths, cardOf }: Placed, link: Link, gutter: Gutter, participant: number): Spot[] {
+  // Lines that lead up leave above those that lead down. Inner ones are nearer to the corners, so that none cross.
+  const rankOf = (each: Link, { level }: Gutter): number =>
+    isUpperEnd(cast, each, participant) ? aboveAllLevels - level : level - aboveAllLevels;
+  const onThisSide = [...widths.gutters].filter(
+    ([each, { side }]) => side === gutter.side && touches(each, participant),
+  );
+  const ranks = [...new Set(onThisSide.map(([each, own]) => rankOf(each, own)))].sort((a, b) => a - b);
+  const place = ranks.indexOf(rankOf(link, gutter)) + 1;
+
+  const { plate } = cardOf(participant);
+  const y = plate.top + ((plate.bottom - plate.top) * place) / (ranks.length + 1);
+  const atCard = { x: gutter.side < 0 ? plate.left - cardGap : plate.right + cardGap, y };
+  return [atCard, { x: widths.xsOf(link)[0], y }];
 }
 
-/** From the earlier participant to the later one. @param middle - A point of the track that the way must have. */
-function wayOf(cast: Cast, link: Link, middle: Spot, ground: Ground): Spot[] {
-  const { placed, bands, xs, farXs } = ground;
-  const [first, second] = endsOf(cast, link);
-  const [x, otherX] = xs.get(link) as [number, number];
-  const channel = channelOf(cast, link);
-  if (reachOf(cast, link) > 1)
-    return [...wayToGutter(cast, link, first, ground), middle, ...wayToGutter(cast, link, second, ground).reverse()];
-  if (reachOf(cast, link) === 0) {
-    const portOf = channel > cast.tierOf(first) ? lowerPort : upperPort;
-    return [
-      portOf(placed[first]!, x),
-      { x, y: middle.y },
-      middle,
-      { x: otherX, y: middle.y },
-      portOf(placed[second]!, otherX),
-    ];
-  }
-  const far = farXs.get(link)!;
-  const bendsFirst = anchorOf(cast, link) === second;
-  const [start, end] = bendsFirst ? [far, x] : [x, far];
-  const [from, to] = bands[channel]!.bend;
-  const bend =
-    far === x
-      ? []
-      : [
-          { x: start, y: from },
-          { x: end, y: to },
-        ];
-  return [
-    lowerPort(placed[first]!, start),
-    ...(bendsFirst ? [...bend, middle] : [middle, ...bend]),
-    upperPort(placed[second]!, end),
+/** From the bottom or the top of a card, and then along its row, past the cards between it and the gutter. */
+function exitAlongRow(placed: Placed, link: Link, { side, level }: Gutter, participant: number): Spot[] {
+  const { cast, widths, bands, cardOf } = placed;
+  const card = cardOf(participant);
+  const x = side < 0 ? card.plate.left + passingInset(level) : card.plate.right - passingInset(level);
+
+  const leadsDown = isUpperEnd(cast, link, participant);
+  const tierIndex = cast.tierIndexOf(participant);
+  const distance = passingDistance(level) - 1;
+  const y = leadsDown ? bands[tierIndex + 1]!.top + distance : bands[tierIndex]!.bottom - distance;
+
+  const atCard = leadsDown ? pointBelow(card, x) : pointAbove(card, x);
+  return [atCard, { x, y }, { x: widths.xsOf(link)[0], y }];
+}
+
+function pointsPastTier(placed: Placed, link: Link, gutter: Gutter, middle: Spot): Spot[] {
+  const toGutterFrom = (participant: number): Spot[] =>
+    isOutermost(placed.cast, participant, gutter.side)
+      ? exitAtSide(placed, link, gutter, participant)
+      : exitAlongRow(placed, link, gutter, participant);
+
+  const [upper, lower] = endsOf(placed.cast, link);
+  return [...toGutterFrom(upper), middle, ...toGutterFrom(lower).reverse()];
+}
+
+function pointsWithinTier({ cast, widths, cardOf }: Placed, link: Link, middle: Spot): Spot[] {
+  const [left, right] = endsOf(cast, link);
+  const [leftX, rightX = leftX] = widths.xsOf(link);
+  const pointAt = channelOf(cast, link) > cast.tierIndexOf(left) ? pointBelow : pointAbove;
+
+  const { y } = middle;
+  return [pointAt(cardOf(left), leftX), { x: leftX, y }, middle, { x: rightX, y }, pointAt(cardOf(right), rightX)];
+}
+
+/** The line is vertical from its anchor to its label, and bends between the label and the other card. */
+function pointsToNextTier({ cast, widths, cardOf }: Placed, link: Link, band: Band, middle: Spot): Spot[] {
+  const [upper, lower] = endsOf(cast, link);
+  const [x] = widths.xsOf(link);
+  const farX = widths.farXs.get(link) ?? x;
+  const bendsAbove = anchorOf(cast, link) === lower;
+  const [upperX, lowerX] = bendsAbove ? [farX, x] : [x, farX];
+
+  const start = pointBelow(cardOf(upper), upperX);
+  const end = pointAbove(cardOf(lower), lowerX);
+  if (farX === x) return [start, middle, end];
+
+  const bend = [
+    { x: upperX, y: band.bendTop },
+    { x: lowerX, y: band.bendBottom },
   ];
+  return bendsAbove ? [start, ...bend, middle, end] : [start, middle, ...bend, end];
 }
 
-export function routesDown(cast: Cast, ground: Ground): Map<Link, Route> {
+/** The points from the sender to the receiver, of which `middle` is one. */
+function pointsOf(placed: Placed, link: Link, band: Band, middle: Spot): Spot[] {
+  const { cast, widths } = placed;
+  const fromSender = (points: Spot[]): Spot[] => (isForward(cast, link) ? points : points.reverse());
+
+  const gutter = widths.gutters.get(link);
+  if (gutter) return fromSender(pointsPastTier(placed, link, gutter, middle));
+  if (tierDistance(cast, link) === 0) return fromSender(pointsWithinTier(placed, link, middle));
+  return fromSender(pointsToNextTier(placed, link, band, middle));
+}
+
+function routeOf(placed: Placed, link: Link, label: PlacedLabel, band: Band): Route {
+  const { cast, widths, chasms } = placed;
+  const distance = tierDistance(cast, link);
+
+  // The middle is where the line meets its chasm, or else its label. It is not a corner, so the route leaves it out.
+  const chasmX = chasmXOf(cast, link, widths);
+  const hasChasmAcross = distance === 1 && [...chasms.keys()].some((cut) => haveSameEnds(cut, link));
+  const middle = {
+    x: chasmX ?? widths.xsOf(link)[0],
+    y: band.labelTop + (hasChasmAcross ? band.channel.chasmY : label.lineY),
+  };
+  const points = pointsOf(placed, link, band, middle);
+
+  const stopsInChasm = hasChasmAcross || chasmX !== undefined;
+  const beforeReceiver = distance > 1 ? 2 * stopDistance : stopDistance;
+  const needsTie = label.isCrowded && distance > 0;
+  return {
+    points: points.filter((point) => point !== middle),
+    stop: stopsInChasm ? lengthTo(points, middle) : lengthOf(points) - beforeReceiver,
+    label: { ...label, y: band.labelTop + label.y },
+    isDetour: distance !== 1,
+    ...(needsTie && { tieX: middle.x }),
+  };
+}
+
+export function routesDown(placed: Placed): Map<Link, Route> {
   const routes = new Map<Link, Route>();
-  for (const { channel, textTop } of ground.bands)
-    for (const [link, own] of channel.labels) {
-      const label = { ...own, y: textTop + own.y };
-      const fallX = ground.fallXOf(link);
-      const crossesChasm =
-        reachOf(cast, link) === 1 && [...ground.chasms.keys()].some((cut) => haveSameEnds(cut, link));
-      const falls = crossesChasm || fallX !== undefined;
-      const middle = {
-        x: fallX ?? ground.xs.get(link)![0]!,
-        y: textTop + (crossesChasm ? channel.chasmY : own.lineY),
-      };
-      const way = wayOf(cast, link, middle, ground);
-      if (link.from !== endsOf(cast, link)[0]) way.reverse();
-      const stop = falls
-        ? lengthOf(way.slice(0, way.indexOf(middle) + 1))
-        : lengthOf(way) - (reachOf(cast, link) > 1 ? 2 : 1) * shortOfEnd;
-      routes.set(link, {
-        way: way.filter((spot) => spot !== middle),
-        stop,
-        label,
-        isDetour: reachOf(cast, link) !== 1,
-        ...(own.isCrowded && reachOf(cast, link) > 0 && { tieX: middle.x }),
-      });
-    }
+  for (const band of placed.bands)
+    for (const [link, label] of band.channel.labels) routes.set(link, routeOf(placed, link, label, band));
   return routes;
-}
-
-/** The chasm between two cards of a tier, or between their boxes. It runs on across their arrows if there are no others. */
-export function chasmBeside(
-  cast: Cast,
-  cut: Link,
-  placed: readonly PlacedCard[],
-  frames: readonly Frame[],
-  bands: readonly Band[],
-): readonly [Spot, Spot] {
-  const partsBoxes = cast.groupOf(cut.from) !== cast.groupOf(cut.to);
-  const [one, other] = endsOf(cast, cut).map((end) =>
-    partsBoxes ? frames.find(({ group }) => group === cast.groupOf(end))!.box : placed[end]!.plate,
-  );
-  const { x } = middleOf({ ...one!, left: one!.right, right: other!.left });
-  const crossed = bands.filter(
-    ({ channel: { labels } }) => labels.size > 0 && [...labels.keys()].every((link) => haveSameEnds(link, cut)),
-  );
-  return [
-    { x, y: Math.min(one!.top - 6, ...crossed.map(({ top }) => top)) },
-    { x, y: Math.max(one!.bottom + 12, ...crossed.map(({ bottom }) => bottom)) },
-  ];
 }

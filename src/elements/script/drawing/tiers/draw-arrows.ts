@@ -1,58 +1,101 @@
-/** Draws the messages between tiers: those of this step, those that are delayed, and those that are kept. */
+/**
+ * Draws the messages between tiers: those of this step, those that are delayed, and those that are kept from earlier
+ * steps. Each has a line and a label, and all but the kept ones have an envelope. In px.
+ */
 import { delaysAt } from '../../../../models/script/holdings.ts';
+import type { ScriptState } from '../../../../models/script/model.ts';
 import type { Message } from '../../../../models/script/script.ts';
 import { roundedBox } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
-import { boxAround, overlaps } from '../../../../scene/layout/boxes.ts';
-import type { Role } from '../../../../scene/picture.ts';
+import { boxAround } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
+import type { Role } from '../../../../scene/picture.ts';
 import type { ScriptMoment } from '../../script.types.ts';
 import { drawArrow, envelopeOf, progressOf } from '../arrow.ts';
-import { arrowsAt, haveSameEnds } from '../links.ts';
+import { arrowsAt } from '../links.ts';
 import type { Link, ShownArrow } from '../links.ts';
 import { boxAt, middleOf, plus } from '../packing.ts';
 import { drawPill } from '../pill.ts';
+import type { Pill } from '../pill.ts';
+import { between, distance, lastSegmentOf, lengthOf, upTo, withRoundCorners } from '../polyline.ts';
 import { plainTone } from '../tones.ts';
-import { between, distance, lengthOf, upTo, withRoundCorners } from '../polyline.ts';
+import { drawHairlines } from './hairlines.ts';
+import { lookupOf } from './plan.ts';
 import type { Plan, Route } from './plan.ts';
 
-/** With more pairs, the hairlines would only be noise. */
-const mostHairlines = 12;
-const mostDetours = 2;
+/** Whether the network between a link's ends was cut when a step began. */
+type IsCutBefore = (link: Link, step: number) => boolean;
 
-const toneOf = ({ head, fate, isDashed }: Message): Role =>
-  head === 'cross' || fate === 'lost' ? 'fail' : fate === 'delayed' ? 'warn' : isDashed ? 'follower' : 'client';
+/** An arrow between two participants. A message to oneself has only a label. */
+interface RoutedArrow extends ShownArrow {
+  readonly route: Route;
+  /** It ends before its receiver, because it is lost or delayed. */
+  readonly stopsShort: boolean;
+}
+
+/** How far an envelope travels beside a vertical line, and below a level one. */
+const envelopeOffset = { x: 18, y: 5 };
+/** This near to the picture's edge, it changes to the other side of its line. */
+const edgeMargin = 28;
+/** How far an envelope rests before the end of its line, so that it hides neither an arrowhead nor a cross. */
+const restBefore = { levelCross: 24, levelHead: 26, verticalHead: 6 };
+const lineWidth = { kept: 2.4, active: 3.2 };
+
+function roleOf({ head, fate, isDashed }: Message): Role {
+  if (head === 'cross' || fate === 'lost') return 'fail';
+  if (fate === 'delayed') return 'warn';
+  return isDashed ? 'follower' : 'client';
+}
+
+/** A kept arrow loses its colour, unless it failed or the story has ended. */
+function toneOf({ message, phase }: ShownArrow, { step, path }: ScriptState): string {
+  const role = roleOf(message);
+  const isFaded = phase === 'kept' && role !== 'fail' && step !== path.length;
+  return isFaded ? plainTone : role;
+}
 
 const markIdOf = ({ phase, link, step }: ShownArrow): string =>
   phase === 'waiting' ? `waiting-${link.row}` : `m${step}`;
 
-/** The envelope travels beside its line, on the side away from the text, so that it hides no arrowhead. */
-function envelopeAt({ width }: Plan, { way, label }: Route, length: number): Spot {
-  const [before, at] = upTo(way, length).slice(-2) as [Spot, Spot];
-  const across = Math.abs(at.x - before.x) / distance(before, at);
-  const side = middleOf(boxAt(label, label)).x > at.x + 1 ? -1 : 1;
-  return plus(at, { x: 18 * (side * at.x > width / 2 - 28 ? -side : side) * (1 - across), y: 5 * across });
+const isLost = ({ stopsShort, message }: RoutedArrow): boolean => stopsShort && message.fate !== 'delayed';
+
+/** The envelope's place after this length. It travels beside its line, on the side away from the label. */
+function envelopeAt({ width }: Plan, { points, label }: Route, length: number): Spot {
+  const [previous, onLine] = lastSegmentOf(upTo(points, length));
+  // This goes from 0 on a vertical line to 1 on a level one.
+  const levelness = Math.abs(onLine.x - previous.x) / distance(previous, onLine);
+
+  const awayFromLabel = middleOf(boxAt(label, label)).x > onLine.x + 1 ? -1 : 1;
+  const isNearEdge = awayFromLabel * onLine.x > width / 2 - edgeMargin;
+  const side = isNearEdge ? -awayFromLabel : awayFromLabel;
+  return plus(onLine, { x: envelopeOffset.x * side * (1 - levelness), y: envelopeOffset.y * levelness });
 }
 
-function drawEnvelope(sketch: Sketch, moment: ScriptMoment, plan: Plan, arrow: ShownArrow, stops: boolean): void {
+/** The length after which an envelope comes to rest. */
+function journeyOf(arrow: RoutedArrow): number {
+  const { points, stop } = arrow.route;
+  const [previous, last] = lastSegmentOf(points);
+  const endsLevel = previous.y === last.y;
+
+  if (!arrow.stopsShort) return lengthOf(points) - (endsLevel ? restBefore.levelHead : restBefore.verticalHead);
+  return isLost(arrow) && endsLevel ? stop - restBefore.levelCross : stop;
+}
+
+function envelopePlaceOf(moment: ScriptMoment, plan: Plan, arrow: RoutedArrow): Spot {
   const { script, path } = moment.state;
-  const { link } = arrow;
-  const message = link.message!;
-  const route = plan.routes.get(link)!;
   const progress = progressOf(moment, arrow.step);
-  const isLost = stops && message.fate !== 'delayed';
-  const isLevel = route.way.at(-1)!.y === route.way.at(-2)!.y;
-  const end = stops ? route.stop - (isLost && isLevel ? 24 : 0) : lengthOf(route.way) - (isLevel ? 26 : 6);
-  const resumed = progress < 1 ? delaysAt(script, path, arrow.step).resumed : undefined;
-  const waited = resumed !== undefined && [...plan.routes].find(([each]) => each.row === resumed)?.[1];
-  const place = waited
-    ? between(envelopeAt(plan, waited, waited.stop), envelopeAt(plan, route, end), progress)
-    : envelopeAt(plan, route, end * progress);
-  sketch.picture.packet({
-    ...envelopeOf(sketch, moment, markIdOf(arrow), arrow.step, place),
-    role: toneOf(message),
-    scale: 0.76,
-  });
+  const journey = journeyOf(arrow);
+
+  // A message that was delayed goes on from where it has waited, instead of starting at its sender.
+  const delayedRow = progress < 1 ? delaysAt(script, path, arrow.step).resumed : undefined;
+  const [, waited] = [...plan.routes].find(([link]) => link.row === delayedRow) ?? [];
+  if (waited) return between(envelopeAt(plan, waited, waited.stop), envelopeAt(plan, arrow.route, journey), progress);
+  return envelopeAt(plan, arrow.route, journey * progress);
+}
+
+function drawEnvelope(sketch: Sketch, moment: ScriptMoment, plan: Plan, arrow: RoutedArrow): void {
+  const envelope = envelopeOf(sketch, moment, markIdOf(arrow), arrow.step, envelopePlaceOf(moment, plan, arrow));
+  sketch.picture.packet({ ...envelope, role: roleOf(arrow.message), scale: 0.76 });
 }
 
 /** A cross on a disc, which also shows in a chasm. */
@@ -64,79 +107,85 @@ function drawLoss(sketch: Sketch, id: string, { x, y }: Spot): void {
   }
 }
 
-const boxBetween = (a: Spot, b: Spot) =>
-  boxAround((a.x + b.x) / 2, (a.y + b.y) / 2, Math.abs(a.x - b.x), Math.abs(a.y - b.y));
+/** Whether a later arrow runs along the same line, and at least as far, so that this one needs no line of its own. */
+function isCoveredBy(arrow: RoutedArrow, later: RoutedArrow): boolean {
+  if (later.link.track !== arrow.link.track) return false;
 
-/** A hairline joins each pair that talks on this branch and has no arrow now, unless a text would seem to be its own. */
-function drawHairlines(sketch: Sketch, plan: Plan, played: readonly Link[], taken: readonly Link[]): void {
-  const texts = taken.flatMap((link) => plan.routes.get(link)?.label ?? []).map((label) => boxAt(label, label));
-  const pairs = new Map(played.map((link) => [[link.from, link.to].sort().join('-'), link]));
-  const detours = [...pairs.values()].filter((link) => plan.routes.get(link)?.isDetour).length;
-  for (const [pair, link] of pairs.size > mostHairlines ? [] : pairs) {
-    const route = plan.routes.get(link);
-    if (route?.isDetour && detours > mostDetours) continue;
-    const isUnderText = (spot: Spot, at: number): boolean =>
-      texts.some((text) => overlaps(text, boxBetween(route!.way[at]!, spot)));
-    if (route && !taken.some((other) => haveSameEnds(link, other)) && !route.way.slice(1).some(isUnderText))
-      sketch.line(`track-${pair}`, withRoundCorners(route.way), 'link', 1.4, { opacity: 0.35 });
-  }
+  const isAsLong = arrow.stopsShort || !later.message.fate;
+  return isAsLong && distance(later.route.points[1]!, arrow.route.points[1]!) < 1;
 }
 
-/** @param isCut - Whether the network between a link's ends was cut when a step began. */
+function drawLine(sketch: Sketch, arrow: RoutedArrow, tone: string): void {
+  const { message, route, phase } = arrow;
+  const id = markIdOf(arrow);
+  const width = phase === 'kept' ? lineWidth.kept : lineWidth.active;
+  if (!arrow.stopsShort) {
+    drawArrow(sketch, id, withRoundCorners(route.points), message, tone, width);
+    return;
+  }
+
+  const points = withRoundCorners(upTo(route.points, route.stop));
+  const head = isLost(arrow) ? 'none' : 'open';
+  drawArrow(sketch, id, points, { ...message, head, isTwoWay: false }, tone, width);
+  if (isLost(arrow)) drawLoss(sketch, id, lastSegmentOf(points)[1]);
+}
+
+/** The label of a message to oneself is on the sender's card. */
+function labelOnCard(plan: Plan, link: Link): Pill & Spot {
+  const { card, corner } = lookupOf(plan.cards)(link.from);
+  const label = card.work[card.member.work.indexOf(link)]!;
+  return { ...label, ...plus(corner, label) };
+}
+
+function drawLabel(sketch: Sketch, plan: Plan, arrow: ShownArrow, tone: string): void {
+  const { link, phase, number } = arrow;
+  const id = markIdOf(arrow);
+  const route = plan.routes.get(link);
+  const label = route?.label ?? labelOnCard(plan, link);
+
+  // The tie is a bar behind the label, whose ends show as dots on the label's own line.
+  if (route?.tieX !== undefined) {
+    const tie = boxAround(route.tieX, label.y + label.height / 2, 9, label.height + 9);
+    sketch.area(`${id}/tie`, roundedBox(tie, 5), tone, { over: true });
+  }
+  drawPill(sketch, `${id}/text`, label, label, { tone, isQuiet: phase === 'kept', number });
+}
+
+/** Whether a link is a message of this branch whose network is intact. A detour counts only until it has played. */
+function deservesHairline(state: ScriptState, plan: Plan, link: Link, isCutBefore: IsCutBefore): boolean {
+  const fromStep = plan.routes.get(link)?.isDetour ? state.step : 0;
+  return link.message !== undefined && state.path.includes(link.row, fromStep) && !isCutBefore(link, state.applied + 1);
+}
+
 export function drawArrows(
   sketch: Sketch,
   moment: ScriptMoment,
   plan: Plan,
   links: readonly Link[],
-  isCut: (link: Link, step: number) => boolean,
+  isCutBefore: IsCutBefore,
 ): void {
-  const { path, step } = moment.state;
-  const arrows = arrowsAt(moment.state, links);
-  // A way round other cards is only worth its line until its last message.
-  const isDue = (link: Link): boolean => path.includes(link.row, plan.routes.get(link)?.isDetour ? step : 0);
-  const played = links.filter((link) => link.message && isDue(link) && !isCut(link, moment.state.applied + 1));
-  drawHairlines(
-    sketch,
-    plan,
-    played,
-    arrows.map(({ link }) => link),
-  );
-  const colourOf = ({ link, phase }: ShownArrow): string => {
-    const tone = toneOf(link.message!);
-    return phase !== 'kept' || tone === 'fail' || step === path.length ? tone : plainTone;
-  };
-  for (const [at, arrow] of arrows.entries()) {
-    const { link, phase } = arrow;
+  const { state } = moment;
+  const arrows = arrowsAt(state, links);
+
+  const withHairlines = links.filter((link) => deservesHairline(state, plan, link, isCutBefore));
+  const withArrows = arrows.map(({ link }) => link);
+  drawHairlines(sketch, plan, withHairlines, withArrows);
+
+  const routed = arrows.flatMap((arrow): RoutedArrow | [] => {
+    const { link, message, step } = arrow;
     const route = plan.routes.get(link);
-    if (!route) continue;
-    const message = link.message!;
-    const stops = message.fate !== undefined || (message.head === 'cross' && isCut(link, arrow.step));
-    if (phase !== 'kept') drawEnvelope(sketch, moment, plan, arrow, stops);
-    const isOnSameLine = (other: ShownArrow): boolean =>
-      other.link.track === link.track &&
-      (stops || !other.link.message!.fate) &&
-      distance(plan.routes.get(other.link)!.way[1]!, route.way[1]!) < 1;
-    if (arrows.slice(at + 1).some(isOnSameLine)) continue;
-    const way = withRoundCorners(stops ? upTo(route.way, route.stop) : route.way);
-    const head = !stops ? message.head : message.fate === 'delayed' ? 'open' : 'none';
-    const look = { ...message, head, isTwoWay: message.isTwoWay && !stops } as const;
-    drawArrow(sketch, markIdOf(arrow), way, look, colourOf(arrow), phase === 'kept' ? 2.4 : 3.2);
-    if (stops && message.fate !== 'delayed') drawLoss(sketch, markIdOf(arrow), way.at(-1)!);
+    if (!route) return [];
+
+    const stopsShort = message.fate !== undefined || (message.head === 'cross' && isCutBefore(link, step));
+    return { ...arrow, route, stopsShort };
+  });
+  for (const [at, arrow] of routed.entries()) {
+    if (arrow.phase !== 'kept') drawEnvelope(sketch, moment, plan, arrow);
+
+    const isCovered = routed.slice(at + 1).some((later) => isCoveredBy(arrow, later));
+    if (!isCovered) drawLine(sketch, arrow, toneOf(arrow, state));
   }
-  for (const arrow of arrows) {
-    const { link, phase, number } = arrow;
-    const { card, corner } = plan.cards.find((each) => each.card.member.participant === link.from)!;
-    const work = card.work[card.member.work.indexOf(link)];
-    const label = work ? { ...work, ...plus(corner, work) } : plan.routes.get(link)!.label;
-    const tieX = plan.routes.get(link)?.tieX;
-    if (tieX !== undefined) {
-      const tie = boxAround(tieX, label.y + label.height / 2, 9, label.height + 9);
-      sketch.area(`${markIdOf(arrow)}/tie`, roundedBox(tie, 5), colourOf(arrow), { over: true });
-    }
-    drawPill(sketch, `${markIdOf(arrow)}/text`, label, label, {
-      tone: colourOf(arrow),
-      isQuiet: phase === 'kept',
-      number,
-    });
-  }
+
+  // The labels come last, so that no line is drawn over one.
+  for (const arrow of arrows) drawLabel(sketch, plan, arrow, toneOf(arrow, state));
 }

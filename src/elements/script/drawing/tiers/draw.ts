@@ -1,13 +1,15 @@
-/** Draws one step of a script in its tiers. */
+/** Draws one step of a script into its plan, from back to front: frames, cuts, cards and arrows. */
 import { holdingsAfter } from '../../../../models/script/holdings.ts';
 import { rowOf } from '../../../../models/script/model.ts';
 import { departuresOf } from '../../../../models/script/parallel.ts';
 import { idOf } from '../../../../models/script/script.ts';
+import type { Row } from '../../../../models/script/script.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import { showsNode } from '../../../../story/picture/layers.ts';
 import type { ScriptMoment } from '../../script.types.ts';
 import { progressOf } from '../arrow.ts';
 import { drawCard } from '../cards/draw-card.ts';
+import type { PlacedCard } from '../cards/draw-card.ts';
 import { drawTransfers } from '../cards/transfers.ts';
 import { haveSameEnds, isCaption } from '../links.ts';
 import type { Link } from '../links.ts';
@@ -17,7 +19,7 @@ import { withRoundCorners } from '../polyline.ts';
 import { drawChasm } from './chasm.ts';
 import { drawArrows } from './draw-arrows.ts';
 import { drawFrame } from './frames.ts';
-import type { Plan } from './plan.ts';
+import type { Chasm, Plan, Route } from './plan.ts';
 
 /** What a note has last said about the network between a link's ends, after some steps. */
 const networkOf = ({ state: { script, path } }: ScriptMoment, link: Link, steps: number) =>
@@ -25,65 +27,90 @@ const networkOf = ({ state: { script, path } }: ScriptMoment, link: Link, steps:
     ({ owner, peer }) => owner !== peer && haveSameEnds(link, { from: owner, to: peer }),
   );
 
+/** A cut that has no room for a chasm between its cards is a dashed line, with a small chasm behind its label. */
+function drawBrokenLine(sketch: Sketch, id: string, link: Link, { points, label }: Route, openness: number): void {
+  sketch.line(id, withRoundCorners(points), 'fail', 2.4, { dash: 'dash' });
+
+  const { x, y } = middleOf(boxAt(label, label));
+  const chasm: Chasm = [
+    { x: label.x, y },
+    { x: label.x + label.width, y },
+  ];
+  drawChasm(sketch, id, chasm, openness);
+
+  const pill = pillOf(link.words, Infinity);
+  const corner = { x: x - pill.width / 2, y: y - pill.height / 2 };
+  drawPill(sketch, `${id}/text`, pill, corner, { tone: 'fail', isQuiet: true });
+}
+
+/** A chasm opens during the step that cuts the network. A still at the very start of that step shows it open. */
+function opennessOf(moment: ScriptMoment, cutStep: number): number {
+  if (cutStep === 0) return 1;
+  return progressOf(moment, cutStep) || 1;
+}
+
 function drawCut(sketch: Sketch, moment: ScriptMoment, plan: Plan, link: Link): void {
   const network = networkOf(moment, link, moment.state.applied);
-  const isOpen = network?.value.text === 'cut';
-  if (!network || !(isOpen || network.was)) return;
+  if (!network) return;
+
   const id = `cut-${link.from}-${link.to}`;
   const chasm = plan.chasms.get(link);
-  // A still at the very start of the step shows the chasm open.
-  const openness = isOpen ? (network.step && progressOf(moment, network.step)) || 1 : 0;
-  if (chasm) return drawChasm(sketch, id, chasm, openness);
-  if (!isOpen) return;
-  const { way, label } = plan.routes.get(link)!;
-  const { x, y } = middleOf(boxAt(label, label));
-  const pill = pillOf(link.words, Infinity);
-  sketch.line(id, withRoundCorners(way), 'fail', 2.4, { dash: 'dash' });
-  drawChasm(
-    sketch,
-    id,
-    [
-      { x: label.x, y },
-      { x: label.x + label.width, y },
-    ],
-    openness,
-  );
-  drawPill(
-    sketch,
-    `${id}/text`,
-    pill,
-    { x: x - pill.width / 2, y: y - pill.height / 2 },
-    { tone: 'fail', isQuiet: true },
-  );
+  const route = plan.routes.get(link);
+
+  if (network.value.text !== 'cut') {
+    // A chasm that has healed leaves a seam, whereas a broken line leaves nothing.
+    if (chasm && network.was) drawChasm(sketch, id, chasm, 0);
+    return;
+  }
+
+  const openness = opennessOf(moment, network.step);
+  if (chasm) drawChasm(sketch, id, chasm, openness);
+  else if (route) drawBrokenLine(sketch, id, link, route, openness);
+}
+
+function isCaptionAbout(row: Row | undefined, participant: number): boolean {
+  if (row?.kind !== 'note' || !isCaption(row)) return false;
+  if (participant === row.from || participant === row.to) return true;
+
+  // As in Mermaid, a note over two participants spans those between them. One about their network does not.
+  return !row.values && row.from < participant && participant < row.to;
+}
+
+function drawCards(sketch: Sketch, moment: ScriptMoment, cards: readonly PlacedCard[], captionTone: string): void {
+  const { script, path, step } = moment.state;
+  const row = rowOf(moment.state);
+  // The changes of a whole `par` are marked together.
+  const since = Math.max(1, departuresOf(script, path)[step] ?? 0);
+  // The items of a list that are moving to another card must be left out of their own.
+  const moving = drawTransfers(sketch, moment, cards);
+
+  for (const placed of cards) {
+    const { participant } = placed.card.member;
+    const own = moving.filter(({ owner }) => owner === participant);
+    drawCard(sketch, moment, placed, {
+      since,
+      captionTone: isCaptionAbout(row, participant) ? captionTone : undefined,
+      awayIn: (name) => own.filter((item) => item.name === name).map((item) => item.at),
+    });
+  }
 }
 
 export function drawTiers(
   sketch: Sketch,
   moment: ScriptMoment,
   plan: Plan,
-  all: readonly Link[],
+  allLinks: readonly Link[],
   captionTone: string,
 ): void {
-  const { script, path, step } = moment.state;
-  const row = rowOf(moment.state);
   const isShown = (participant: number): boolean => showsNode(moment, idOf(participant));
   const cards = plan.cards.filter(({ card }) => isShown(card.member.participant));
-  const links = all.filter(({ from, to }) => isShown(from) && isShown(to));
+  const links = allLinks.filter(({ from, to }) => isShown(from) && isShown(to));
+  const cuts = links.filter(({ message }) => !message);
+
   for (const [at, frame] of plan.frames.entries()) if (frame.group.members.some(isShown)) drawFrame(sketch, frame, at);
-  for (const link of links) if (!link.message) drawCut(sketch, moment, plan, link);
-  const away = drawTransfers(sketch, moment, cards);
-  // As in Mermaid, a note over two participants spans those between them. One about their network does not.
-  const isSubject = (at: number): boolean =>
-    row?.kind === 'note' &&
-    isCaption(row) &&
-    (at === row.from || at === row.to || (!row.values && row.from < at && at < row.to));
-  for (const placed of cards) {
-    const { participant } = placed.card.member;
-    drawCard(sketch, moment, placed, {
-      since: Math.max(1, departuresOf(script, path)[step]!),
-      captionTone: isSubject(participant) ? captionTone : undefined,
-      awayIn: (name) => away.flatMap((place) => (place.owner === participant && place.name === name ? place.at : [])),
-    });
-  }
-  drawArrows(sketch, moment, plan, links, (link, at) => networkOf(moment, link, at - 1)?.value.text === 'cut');
+  for (const cut of cuts) drawCut(sketch, moment, plan, cut);
+  drawCards(sketch, moment, cards, captionTone);
+
+  const isCutBefore = (link: Link, step: number): boolean => networkOf(moment, link, step - 1)?.value.text === 'cut';
+  drawArrows(sketch, moment, plan, links, isCutBefore);
 }

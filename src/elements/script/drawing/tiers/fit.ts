@@ -1,22 +1,27 @@
-/** Chooses the direction of the tiers, and the largest sizes that fit. Neither changes who stands in which tier. */
+/**
+ * Chooses the direction of the tiers and the largest sizes that fit a stage, by planning one candidate after another.
+ * Neither choice changes who stands in which tier.
+ */
 import type { Script } from '../../../../models/script/script.ts';
 import type { Sizes } from '../cards/card.ts';
 import type { Profile } from '../cards/profile.ts';
 import type { Link } from '../links.ts';
 import { maxBy } from '../packing.ts';
 import { planAcross } from './across.ts';
+import { castOf } from './cast.ts';
+import type { Cast } from './cast.ts';
 import { planDown } from './down.ts';
-import { castOf } from './plan.ts';
-import type { Cast, Plan } from './plan.ts';
+import type { Plan } from './plan.ts';
 import { logHoldersOf, tiersOf } from './tiers.ts';
 import { tracksOf } from './tracks.ts';
 
+/** What one branch of a script has to show. */
 export interface Subject {
   readonly script: Script;
   readonly profiles: readonly Profile[];
   /** The participants to show. */
   readonly cast: readonly number[];
-  /** The links, if this many texts stay on a track. */
+  /** The links, if `depth` labels stay on a track. */
   linksAt(depth: number): readonly Link[];
 }
 
@@ -24,10 +29,23 @@ export interface Subject {
 export interface Fitted {
   readonly plan: Plan;
   readonly links: readonly Link[];
-  /** How many texts stay on a track. */
+  /** How many labels stay on a track. */
   readonly depth: number;
   /** The number of participants on the branch, of which a low stage may show fewer. */
   readonly castSize: number;
+}
+
+interface Style {
+  readonly sizes: Sizes;
+  /** How many labels stay on a track. */
+  readonly depth: number;
+}
+
+/** Plans the tiers in one direction. It returns undefined if they do not fit the width, which `planDown` never does. */
+type Planner = (cast: Cast, room: number, sizes: Sizes) => Plan | undefined;
+
+interface Candidate extends Style {
+  readonly planner: Planner;
 }
 
 const huge: Sizes = { body: 1.4, value: 17, name: 15, message: 13, margin: 11 };
@@ -38,113 +56,116 @@ const tiny: Sizes = { body: 0.62, value: 12, name: 12, message: 12, margin: 4 };
 
 /** Up to this width, tiers run downward. */
 export const phoneWidth = 480;
-/** The widths at which a card's values wrap, to leave room for the tiers beside it. */
-const cardLimits = [300, 215, 165, 125, 95];
-
-/** Sizes, with the number of texts that stay on a track. */
-type Style = readonly [sizes: Sizes, depth: number];
-
 /** A request and its three retries fit on one track. */
 const fullDepth = 4;
+/** At a body scale of 1, a card with its arrows needs about a square with this side. In px. */
+const cardSquare = 150;
+/** If nothing fits, a more compact style is worth what it gives up only if it has less than this share of the height. */
+const worthwhileShare = 0.85;
 
-/** From the best to the most compact. Bodies and values shrink before an arrow is given up. */
-const fullStyles = [huge, large, medium, small].map((sizes): Style => [sizes, fullDepth]);
-const wideStyles: readonly Style[] = [...fullStyles, [small, 2]];
-const phoneStyles: readonly Style[] = [...fullStyles, [tiny, fullDepth], [tiny, 3], [tiny, 2], [tiny, 1]];
+/** Each list goes from the best style to the most compact. Bodies and values shrink before an arrow is given up. */
+const fullStyles: readonly Style[] = [huge, large, medium, small].map((sizes) => ({ sizes, depth: fullDepth }));
+const compactStyle: Style = { sizes: small, depth: 2 };
+const wideStyles = [...fullStyles, compactStyle];
+const phoneStyles = [...fullStyles, ...[fullDepth, 3, 2, 1].map((depth) => ({ sizes: tiny, depth }))];
+const squeezedStyles: readonly Style[] = [
+  { sizes: medium, depth: fullDepth },
+  compactStyle,
+  { sizes: tiny, depth: 1 },
+  { sizes: tiny, depth: 0 },
+];
 
-type Direction = (cast: Cast, room: number, sizes: Sizes) => Plan | undefined;
-
-const across: Direction = (cast, room, sizes) => {
-  const { tiers } = cast;
-  if (maxBy(tiers, ({ length }) => length) > tiers.length + 1 || tiers.length * 110 * sizes.body > room)
-    return undefined;
-  for (const limit of tiers.length > 0 ? cardLimits.filter((each) => each >= 125 * sizes.body) : []) {
-    const plan = planAcross(cast, room, sizes, limit);
-    if (plan) return plan;
-  }
-  return undefined;
-};
+export const tallestPlan = (branches: readonly Fitted[]): number => maxBy(branches, ({ plan }) => plan.height);
 
 /** Undefined if the tiers do not fit the width. */
-function planIn(
-  { script, profiles, cast, linksAt }: Subject,
-  room: number,
-  [sizes, depth]: Style,
-  direction: Direction,
-): Fitted | undefined {
+function planBranch(subject: Subject, room: number, { planner, sizes, depth }: Candidate): Fitted | undefined {
+  const { script, profiles, cast, linksAt } = subject;
   const links = linksAt(depth).filter(({ from, to }) => cast.includes(from) && cast.includes(to));
   const members = profiles.map((profile, participant) => ({
     ...profile,
     participant,
     work: links.filter(({ from, to }) => from === participant && to === participant),
   }));
-  const plan = direction(castOf(script, tiersOf(script, cast), members, links), room, sizes);
+
+  const plan = planner(castOf(script, tiersOf(script, cast), members, links), room, sizes);
   return plan && { plan, links, depth, castSize: cast.length };
 }
 
+/** Whether a card splits a word, or a label lies over another arrow. */
 const isCramped = ({ plan: { cards, routes } }: Fitted): boolean =>
   cards.some(({ card }) => card.isSplit) || [...routes.values()].some(({ tieX }) => tieX !== undefined);
 
-/** Keeping fewer texts on a track changes nothing if no track has that many. */
-function distinctStyles(all: readonly Style[], subjects: readonly Subject[]): Style[] {
-  const repeats = maxBy(subjects, ({ linksAt }) => maxBy(tracksOf(linksAt(fullDepth)), ({ length }) => length));
-  return all.filter(([sizes, depth], at) => depth < repeats || all.findIndex(([first]) => first === sizes) === at);
+/** Drops each style that would repeat an earlier plan, because it only lowers a depth that no track exceeds. */
+function withoutRepeats(styles: readonly Style[], subjects: readonly Subject[]): Style[] {
+  const tracks = subjects.flatMap(({ linksAt }) => tracksOf(linksAt(fullDepth)));
+  const fullestTrack = maxBy(tracks, ({ length }) => length);
+  const isFirstOfItsSizes = (style: Style): boolean => styles.find(({ sizes }) => sizes === style.sizes) === style;
+  return styles.filter((style) => isFirstOfItsSizes(style) || style.depth < fullestTrack);
 }
+
+const isVeryLarge = ({ script, cast }: Subject): boolean => cast.length > 12 || script.rows.length > 150;
 
 /** The directions and styles to try, with the best first. */
-function attemptsFor(subjects: readonly Subject[], room: number) {
-  const { script, cast } = subjects[0]!;
-  const mayRunAcross = room > phoneWidth && logHoldersOf(script).size === 0;
-  // A very large script gets one style, because planning it many times would block the page.
-  const only: readonly Style[] | false = (cast.length > 12 || script.rows.length > 150) && [[small, 2]];
-  const downward = only || distinctStyles(room > phoneWidth ? wideStyles : phoneStyles, subjects);
-  return [
-    ...(mayRunAcross ? (only || fullStyles).map((style) => ({ style, direction: across })) : []),
-    ...downward.map((style) => ({ style, direction: planDown })),
+function candidatesFor(subjects: readonly Subject[], room: number): Candidate[] {
+  const isWide = room > phoneWidth;
+  // Logs line up only if their tiers are under each other.
+  const mayRunAcross = isWide && subjects.every(({ script }) => logHoldersOf(script).size === 0);
+  const candidatesOf = (across: readonly Style[], down: readonly Style[]): Candidate[] => [
+    ...(mayRunAcross ? across.map((style) => ({ ...style, planner: planAcross })) : []),
+    ...down.map((style) => ({ ...style, planner: planDown })),
   ];
-}
 
-export const tallestPlan = (branches: readonly Fitted[]): number => maxBy(branches, ({ plan }) => plan.height);
+  // Planning a very large script many times would block the page.
+  if (subjects.some(isVeryLarge)) return candidatesOf([compactStyle], [compactStyle]);
+  return candidatesOf(fullStyles, withoutRepeats(isWide ? wideStyles : phoneStyles, subjects));
+}
 
 /**
  * Plans branches that have the same cast, in one direction and one style, so that they can be compared.
  *
- * @param height - The height to stay within if possible.
+ * @param height - The height to stay within. If no candidate does, the result is a low one of the compact candidates.
  */
 export function fitTiers(subjects: readonly Subject[], room: number, height: number): Fitted[] {
-  const { cast } = subjects[0]!;
-  let lowest: Fitted[] | undefined;
-  // A picture rarely shrinks faster than its bodies, so one that is too tall tells which sizes to skip.
-  const largestBodies = new Map<Direction, number>();
-  for (const { style, direction } of attemptsFor(subjects, room)) {
-    const { body } = style[0];
-    const isEnlarged = body > small.body;
-    // A card needs about this area with its arrows, so larger sizes are not worth planning.
-    if (isEnlarged && cast.length * (150 * body) ** 2 > room * height) continue;
-    if (isEnlarged && body > (largestBodies.get(direction) ?? body)) continue;
-    const branches = subjects.flatMap((subject) => planIn(subject, room, style, direction) ?? []);
-    largestBodies.set(direction, (body * height) / tallestPlan(branches));
-    if (branches.length < subjects.length || (isEnlarged && branches.some(isCramped))) continue;
-    if (tallestPlan(branches) <= height) return branches;
-    // If nothing fits, a later style must save a good part of the height to be worth what it gives up.
-    if (!isEnlarged && (!lowest || tallestPlan(branches) < 0.85 * tallestPlan(lowest))) lowest = branches;
+  const castSize = maxBy(subjects, ({ cast }) => cast.length);
+  // A picture rarely shrinks faster than its bodies, so one that is too tall tells which body scales to skip.
+  const largestBodies = new Map<Planner, number>();
+  const mayFit = ({ planner, sizes: { body } }: Candidate): boolean =>
+    castSize * (cardSquare * body) ** 2 <= room * height && body <= (largestBodies.get(planner) ?? Infinity);
+
+  let fallback: Fitted[] = [];
+  for (const candidate of candidatesFor(subjects, room)) {
+    // Enlarged sizes are a luxury, so they are taken only if they fit well.
+    const isEnlarged = candidate.sizes.body > small.body;
+    if (isEnlarged && !mayFit(candidate)) continue;
+
+    const branches = subjects.flatMap((subject) => planBranch(subject, room, candidate) ?? []);
+    const tallest = tallestPlan(branches);
+    largestBodies.set(candidate.planner, (candidate.sizes.body * height) / tallest);
+
+    const isTooWide = branches.length < subjects.length;
+    if (isTooWide || (isEnlarged && branches.some(isCramped))) continue;
+    if (tallest <= height) return branches;
+
+    const isBetterFallback = fallback.length === 0 || tallest < worthwhileShare * tallestPlan(fallback);
+    if (!isEnlarged && isBetterFallback) fallback = branches;
   }
-  return lowest!;
+  return fallback;
 }
 
-/** For a stage of a fixed height, on which either direction is better than leaving a participant out. */
+/**
+ * Plans for a stage of a fixed height, on which either direction is better than leaving a participant out. The result
+ * is the first plan that fits, or else the lowest.
+ */
 export function squeezeTiers(subject: Subject, room: number, height: number): Fitted {
-  const tried: Fitted[] = [];
-  for (const style of [
-    [medium, fullDepth],
-    [small, 2],
-    [tiny, 1],
-    [tiny, 0],
-  ] as const)
-    for (const direction of room > phoneWidth ? [across, planDown] : [planDown, across]) {
-      const fitted = planIn(subject, room, style, direction);
-      if (fitted && fitted.plan.height <= height) return fitted;
-      if (fitted) tried.push(fitted);
-    }
-  return tried.sort((a, b) => a.plan.height - b.plan.height)[0]!;
+  const planners: Planner[] = room > phoneWidth ? [planAcross, planDown] : [planDown, planAcross];
+  const candidates = squeezedStyles.flatMap((style) => planners.map((planner) => ({ ...style, planner })));
+
+  const tooTall: Fitted[] = [];
+  for (const candidate of candidates) {
+    const fitted = planBranch(subject, room, candidate);
+    if (!fitted) continue;
+    if (fitted.plan.height <= height) return fitted;
+    tooTall.push(fitted);
+  }
+  return tooTall.reduce((lowest, each) => (each.plan.height < lowest.plan.height ? each : lowest));
 }

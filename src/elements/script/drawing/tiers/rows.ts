@@ -1,105 +1,171 @@
-/** The width and the form of each card when the tiers run downward. */
+/**
+ * The widths of the cards when the tiers run downward, as rows. In px.
+ *
+ * Each participant first gets a column, which is its share of the row. Its card is measured to fit that column. The
+ * plate under the card is then made as wide as the card and its arrows need, and placed within the column.
+ */
 import { clamp } from '../../../../scene/clamp.ts';
 import { cardsOf } from '../cards/card.ts';
 import type { Card, Sizes } from '../cards/card.ts';
-import type { Link } from '../links.ts';
 import { maxBy, runsOf, widest } from '../packing.ts';
+import { isCutWithinTier } from './cast.ts';
+import type { Cast } from './cast.ts';
 import { titleOf } from './frames.ts';
-import { chasmWidth, reachOf, rim } from './plan.ts';
-import type { Cast } from './plan.ts';
+import { chasmWidth, framePadding } from './plan.ts';
 import type { Tier } from './tiers.ts';
+import { trackMargin } from './tracks.ts';
 import type { Column } from './tracks.ts';
 
-/** A card is widened to line up, or to reach its arrows, only if it then still fills this share of its plate. */
-export const leastFilled = 0.48;
-/** Between the end of a plate and its outermost track. */
-export const portMargin = 10;
-/** Arrowheads that meet a plate need this much of its edge each. */
-const portPitch = 26;
-
-/** A cut between two cards that stand next to each other, which opens a chasm between them. */
-export function partsNeighbours(cast: Cast, link: Link): boolean {
-  const tier = cast.tiers[cast.tierOf(link.from)]!;
-  return !link.message && reachOf(cast, link) === 0 && Math.abs(tier.indexOf(link.from) - tier.indexOf(link.to)) === 1;
+/** The measured cards of one tier, and the width of each one's column. */
+export interface Row {
+  readonly tier: Tier;
+  readonly cards: readonly Card[];
+  readonly room: number;
 }
 
-function divided({ x, width }: Column, count: number, gap: number): Column[] {
+/** The x of the tracks that end at a card. */
+export interface CardTracks {
+  /** Those that are spaced along this card, so its plate must reach them. */
+  readonly fixed: readonly number[];
+  /** Those that are spaced along another card, and can bend towards this one. */
+  readonly bendable: readonly number[];
+}
+
+/** Where a plate would best have its middle, and how wide it must be there to reach its tracks. */
+interface PlateNeeds {
+  readonly centre: number;
+  readonly forFixed: number;
+  readonly forBendable: number;
+  readonly bendableCount: number;
+}
+
+/** A plate is enlarged to line up, or to reach its arrows, only if its card then still fills this share of it. */
+export const leastFilled = 0.48;
+/** A plate that takes more than this share of its column takes all of it. */
+const nearlyFull = { inSharedRow: 0.7, alone: 0.88 };
+/** What a plate adds to the width of its card or its tracks. */
+const platePadding = 16;
+/** It adds more if the card's values change, so that there is room to say what they were. */
+const changingPlatePadding = 44;
+const titlePadding = 5;
+/** Arrowheads that meet a plate need this much of its edge each. */
+const arrowheadPitch = 26;
+/** The chasms between the cards of one row take no more than this together. */
+const mostChasmRoom = 56;
+
+/** One of `count` equal parts of a column, which have gaps between them. */
+function partOf({ x, width }: Column, at: number, count: number, gap: number): Column {
   const pitch = (width + gap) / count;
-  return Array.from({ length: count }, (_, at) => ({ x: x + (at - (count - 1) / 2) * pitch, width: pitch - gap }));
+  return { x: x + (at - (count - 1) / 2) * pitch, width: pitch - gap };
+}
+
+/** The gaps in a row. They are wider where a cut will open a chasm. */
+function gapsIn(cast: Cast, tier: Tier, rowWidth: number): { betweenBoxes: number; betweenCards: number } {
+  const cuts = cast.links.filter((link) => isCutWithinTier(cast, link));
+  // Boxes that stand side by side start in the same tier, and need the same gap in all of their tiers.
+  const standsBesideOwnBox = (participant: number): boolean =>
+    tier.some((own) => cast.groupOf(own)?.firstTier === cast.groupOf(participant)?.firstTier);
+  const cutsBoxes = cuts.some(({ from, to }) => cast.groupOf(from) !== cast.groupOf(to) && standsBesideOwnBox(from));
+  const cutsCards = cuts.some(({ from, to }) => cast.groupOf(from) === cast.groupOf(to) && tier.includes(from));
+
+  const usual = rowWidth > 400 ? 14 : 6;
+  return {
+    betweenBoxes: cutsBoxes ? chasmWidth : usual - 2,
+    betweenCards: cutsCards ? Math.min(chasmWidth, mostChasmRoom / (tier.length - 1)) : usual,
+  };
 }
 
 /** Divides the width evenly among the boxes of each tier, and then among their cards. The result is by participant. */
 export function columnsOf(cast: Cast, whole: Column): Column[] {
-  const cuts = cast.links.filter((link) => partsNeighbours(cast, link));
-  const gap = whole.width > 400 ? 14 : 6;
   const columns: Column[] = [];
-  for (const [at, tier] of cast.tiers.entries()) {
-    const runs = runsOf(tier, cast.groupOf);
-    const group = cast.groupOf(tier[0]!);
-    const partsBoxes = cuts.some(
-      ({ from, to }) => cast.groupOf(from) !== cast.groupOf(to) && cast.groupOf(from)!.first === group?.first,
-    );
-    const partsCards = cuts.some(({ from, to }) => cast.groupOf(from) === cast.groupOf(to) && cast.tierOf(from) === at);
-    const cardGap = partsCards ? Math.min(chasmWidth, 56 / (tier.length - 1)) : gap;
-    for (const [index, { x, width }] of divided(whole, runs.length, partsBoxes ? chasmWidth : gap - 2).entries())
-      for (const [place, column] of divided(
-        { x, width: width - (group ? 2 * rim : 0) },
-        runs[index]!.length,
-        cardGap,
-      ).entries())
-        columns[runs[index]![place]!] = column;
+  for (const tier of cast.tiers) {
+    const { betweenBoxes, betweenCards } = gapsIn(cast, tier, whole.width);
+    const boxes = runsOf(tier, cast.groupOf);
+    const padding = tier.some(cast.groupOf) ? 2 * framePadding : 0;
+
+    for (const [boxIndex, members] of boxes.entries()) {
+      const { x, width } = partOf(whole, boxIndex, boxes.length, betweenBoxes);
+      for (const [at, participant] of members.entries())
+        columns[participant] = partOf({ x, width: width - padding }, at, members.length, betweenCards);
+    }
   }
   return columns;
 }
 
-/** The body is at the left if the values fit beside it, and otherwise on top. */
-export function rowsOf({ tiers, members }: Cast, columns: readonly Column[], sizes: Sizes): Card[][] {
-  return tiers.map((tier) => {
-    const own = tier.map((at) => members[at]!);
-    const { width } = columns[tier[0]!]!;
-    return cardsOf(own, width < 130 ? ['top'] : ['side', 'corner', 'top'], width, sizes);
-  });
+/** A card has its body at the left if the values fit beside it, and otherwise on top. */
+export function rowOf(cast: Cast, tier: Tier, columnOf: (participant: number) => Column, sizes: Sizes): Row {
+  const room = columnOf(tier[0]!).width;
+  const cards = cardsOf(tier.map(cast.memberOf), room < 130 ? ['top'] : ['side', 'corner', 'top'], room, sizes);
+  return { tier, cards, room };
 }
 
-/** The x of the tracks that a card must reach, and of those that could bend towards it. */
-interface Tracks {
-  readonly own: readonly number[];
-  readonly others: readonly number[];
+/** A card that is alone in its row, outside any box and without fixed tracks moves aside to stand over its arrows. */
+function plateNeedsOf(cast: Cast, participant: number, column: Column, { fixed, bendable }: CardTracks): PlateNeeds {
+  const canMove = cast.tierOf(participant).length === 1 && !cast.groupOf(participant) && fixed.length === 0;
+  const centre = canMove && bendable.length > 0 ? (Math.min(...bendable) + Math.max(...bendable)) / 2 : column.x;
+  const widthToReach = (x: number): number => 2 * (Math.abs(x - centre) + trackMargin) + platePadding;
+
+  return {
+    centre,
+    forFixed: maxBy(fixed, widthToReach),
+    forBendable: maxBy(bendable, widthToReach),
+    bendableCount: new Set(bendable).size,
+  };
 }
 
-/** The place and the width of each participant's plate. A lone card moves aside to stand over its arrows. */
+/** The width that the plates of a row would have if there were no other rows to line up with. */
+function plateWidthOf(cast: Cast, { tier, cards, room }: Row, tierIndex: number, needs: readonly PlateNeeds[]): number {
+  const hasChangingValue = cards.some(({ member }) => member.slots.some(({ own }) => own.length > 1));
+  const startingBoxes = cast.groups.filter(({ firstTier }) => firstTier === tierIndex);
+  const least = Math.max(
+    widest(cards) + (hasChangingValue ? changingPlatePadding : platePadding),
+    maxBy(needs, ({ forFixed }) => forFixed),
+    maxBy(needs, ({ bendableCount }) => bendableCount * arrowheadPitch),
+    maxBy(startingBoxes, (group) => titleOf(group, room).width + titlePadding),
+  );
+
+  const withoutBends = maxBy(needs, ({ forBendable }) => forBendable);
+  const canAvoidBends = withoutBends <= room + platePadding && least >= leastFilled * withoutBends;
+  const width = canAvoidBends ? Math.max(least, withoutBends) : least;
+
+  const fullShare = tier.length > 1 ? nearlyFull.inSharedRow : nearlyFull.alone;
+  return width > fullShare * room ? room : width;
+}
+
+/** A plate stays as near to the middle of its column as its arrows allow, and never leaves the column. */
+function plateIn(column: Column, width: number, { centre, forBendable }: PlateNeeds): Column {
+  const slack = Math.max(0, width - forBendable) / 2;
+  const overArrows = clamp(column.x, centre - slack, centre + slack);
+  const spare = (column.width - width) / 2;
+  return { width, x: clamp(overArrows, column.x - spare, column.x + spare) };
+}
+
+/** The place and the width of each plate, by participant. */
 export function platesOf(
   cast: Cast,
-  rows: readonly (readonly Card[])[],
-  columns: readonly Column[],
-  tracksAt: (participant: number) => Tracks,
+  rows: readonly Row[],
+  columnOf: (participant: number) => Column,
+  tracksAt: (participant: number) => CardTracks,
 ): Column[] {
-  const tracks = columns.map((_, participant) => tracksAt(participant));
-  const centres = columns.map(({ x }, participant) => {
-    const { own, others } = tracks[participant]!;
-    const isFree = cast.tiers[cast.tierOf(participant)]!.length === 1 && !cast.groupOf(participant) && own.length === 0;
-    return isFree && others.length > 0 ? (Math.min(...others) + Math.max(...others)) / 2 : x;
+  const sizedRows = rows.map((row, tierIndex) => {
+    const needs = row.tier.map((participant) => ({
+      participant,
+      ...plateNeedsOf(cast, participant, columnOf(participant), tracksAt(participant)),
+    }));
+    return { cards: row.cards, needs, ownWidth: plateWidthOf(cast, row, tierIndex, needs) };
   });
-  const reaching = (tier: Tier, which: keyof Tracks): number =>
-    maxBy(tier, (each) => maxBy(tracks[each]![which], (x) => 2 * (Math.abs(x - centres[each]!) + portMargin) + 16));
-  const widths = cast.tiers.map((tier, at) => {
-    const room = columns[tier[0]!]!.width;
-    const title = maxBy(cast.groups, (group) => (group.first === at ? titleOf(group, room).width + 5 : 0));
-    // A card whose values change gets some room to say what they were.
-    const changes = rows[at]!.some(({ member }) => member.slots.some(({ own }) => own.length > 1));
-    const ports = maxBy(tier, (each) => new Set(tracks[each]!.others).size);
-    const least = Math.max(widest(rows[at]!) + (changes ? 44 : 16), reaching(tier, 'own'), ports * portPitch, title);
-    const straight = reaching(tier, 'others');
-    const width = straight <= room + 16 && least >= leastFilled * straight ? Math.max(least, straight) : least;
-    return width > (tier.length > 1 ? 0.7 : 0.88) * room ? room : width;
-  });
-  return columns.map((column, participant) => {
-    const at = cast.tierOf(participant);
-    const common = maxBy(widths, (other, each) => (cast.tiers[each]!.length === cast.tiers[at]!.length ? other : 0));
-    const width = widest(rows[at]!) >= leastFilled * common ? Math.min(common, column.width) : widths[at]!;
-    const slack = Math.max(0, width - reaching([participant], 'others')) / 2;
-    const spare = (column.width - width) / 2;
-    const x = clamp(column.x, centres[participant]! - slack, centres[participant]! + slack);
-    return { width, x: clamp(x, column.x - spare, column.x + spare) };
-  });
+
+  const plates: Column[] = [];
+  for (const { cards, needs, ownWidth } of sizedRows) {
+    // Rows with the same number of cards get the same width, so that they line up.
+    const alike = sizedRows.filter((other) => other.cards.length === cards.length);
+    const commonWidth = maxBy(alike, (other) => other.ownWidth);
+    const linesUp = widest(cards) >= leastFilled * commonWidth;
+
+    for (const need of needs) {
+      const column = columnOf(need.participant);
+      plates[need.participant] = plateIn(column, linesUp ? Math.min(commonWidth, column.width) : ownWidth, need);
+    }
+  }
+  return plates;
 }

@@ -1,117 +1,183 @@
-/** Participants stand in written order, and share a tier until one talks to someone in it. The width has no say. */
+/**
+ * Assigns a script's participants to tiers, from its text alone. The width of the stage has no say.
+ *
+ * Participants stand in written order, and share a tier until one talks to someone in it. Numbered peers, such as
+ * `Node 1` to `Node 3`, get a tier of their own even if they talk. A `box` starts and ends a tier.
+ */
+import { groupBy } from '../../../../models/kernel/group-by.ts';
 import { memoized } from '../../../../models/kernel/memoized.ts';
 import { assignmentsOf, holdingsAfter } from '../../../../models/script/holdings.ts';
 import { scaleOf } from '../../../../models/script/scale.ts';
 import type { Script } from '../../../../models/script/script.ts';
 import { runsOf } from '../packing.ts';
 
+/** Participants, by their indices in the script. */
 export type Tier = readonly number[];
 
-const mostStrangers = 3;
+/** The tiers of one box, of several boxes side by side, or of the participants between two boxes. */
+interface Section {
+  readonly tiers: readonly Tier[];
+  /** The sizes of one box's tiers, such as `1,2`. Undefined if nothing may stand beside the section. */
+  readonly shape: string | undefined;
+}
+
+/** The most participants in a tier: unrelated ones, numbered peers, and members of boxes that stand side by side. */
+const mostUnrelated = 3;
 const mostPeers = 5;
 const mostInBoxes = 4;
 /** Peers whose lists are longer get a tier each, so that the lists line up. */
 const longestSharedList = 4;
 
-/** `Pod` for `Pod A` or `Pod 2`. Undefined for a name that is not numbered. */
+/** For each participant, its name without its number: `Pod` for `Pod A` or `Pod 2`. Undefined if it is not numbered. */
 const stemsOf = memoized(({ participants }: Script) =>
   participants.map(({ name }) => /^(.+?)(?: [A-Z]| ?\d+)$/.exec(name)?.[1]),
 );
+
+const boxOf = ({ participants }: Script, participant: number): number | undefined => participants[participant]?.box;
 
 /** For each participant, those that it exchanges a message with on any branch. */
 export const partnersOf = memoized(({ participants, rows }: Script) => {
   const partners = participants.map(() => new Set<number>());
   for (const row of rows) {
     if (row.kind !== 'message' || row.from === row.to) continue;
-    partners[row.from]!.add(row.to);
-    partners[row.to]!.add(row.from);
+    partners[row.from]?.add(row.to);
+    partners[row.to]?.add(row.from);
   }
   return partners;
 });
 
+/** Whether any of some participants exchanges a message with any of the others. */
 const talk = (script: Script, some: Tier, others: Tier): boolean =>
-  some.some((one) => others.some((other) => partnersOf(script)[one]!.has(other)));
+  some.some((one) => others.some((other) => partnersOf(script)[one]?.has(other)));
 
 /** The numbered peers that hold a long list under the same name, such as the replicas of a log. */
 export const logHoldersOf = memoized((script: Script): ReadonlySet<number> => {
   const lists = assignmentsOf(script).flatMap(({ owner, value }) => {
     const stem = stemsOf(script)[owner];
     if (value.kind !== 'list' || !stem) return [];
-    return { owner, key: `${stem}\n${value.name}`, isLong: value.items.length > longestSharedList || scaleOf(value) };
+
+    const isLong = value.items.length > longestSharedList || Boolean(scaleOf(value));
+    return { owner, key: `${stem}\n${value.name}`, isLong };
   });
-  const long = new Set(lists.flatMap(({ key, isLong }) => (isLong ? key : [])));
-  const groups = [...long].map((key) => new Set(lists.flatMap((list) => (list.key === key ? list.owner : []))));
-  return new Set(groups.flatMap((owners) => (owners.size > 1 ? [...owners] : [])));
+
+  const holders = [...groupBy(lists, ({ key }) => key).values()].flatMap((namesakes) => {
+    const owners = new Set(namesakes.map(({ owner }) => owner));
+    return owners.size > 1 && namesakes.some(({ isLong }) => isLong) ? [...owners] : [];
+  });
+  return new Set(holders);
 });
 
-/** Two numbered participants that talk to each other are peers only if a third talks to both. */
-const arePeers = (script: Script, run: Tier): boolean =>
-  run.length > 2 ||
-  (run.length === 2 &&
-    (!talk(script, run, run) || partnersOf(script).some((partners) => run.every((at) => partners.has(at)))));
+const anyHoldsLog = (script: Script, some: Tier): boolean => some.some((each) => logHoldersOf(script).has(each));
+
+/** Whether participants with the same stem are peers. Two that talk to each other are so only if a third talks to both. */
+function arePeers(script: Script, namesakes: Tier): boolean {
+  if (namesakes.length !== 2) return namesakes.length > 2;
+  if (!talk(script, namesakes, namesakes)) return true;
+  return partnersOf(script).some((partners) => namesakes.every((each) => partners.has(each)));
+}
+
+/** Divides peers evenly among as few tiers as possible. */
+function tiersOfPeers(peers: Tier, mostInTier: number): number[][] {
+  const tierCount = Math.ceil(peers.length / mostInTier);
+  const size = Math.ceil(peers.length / tierCount);
+  return runsOf(peers, (peer) => Math.floor(peers.indexOf(peer) / size));
+}
 
 /** The tiers of one box, or of the participants between two boxes. */
-function tiersIn(script: Script, members: Tier): number[][] {
-  const tiers: number[][] = [];
+function tiersIn(script: Script, members: Tier): Tier[] {
+  const tiers: Tier[] = [];
+  // The last tier, as long as others may join it.
   let open: number[] | undefined;
-  for (const run of runsOf(members, (at) => stemsOf(script)[at] ?? at)) {
-    const holdLogs = run.some((at) => logHoldersOf(script).has(at));
-    if (holdLogs || arePeers(script, run)) {
-      const size = holdLogs ? 1 : Math.ceil(run.length / Math.ceil(run.length / mostPeers));
-      tiers.push(...runsOf(run, (at) => Math.floor(run.indexOf(at) / size)));
+
+  for (const namesakes of runsOf(members, (member) => stemsOf(script)[member] ?? member)) {
+    const holdLogs = anyHoldsLog(script, namesakes);
+    if (holdLogs || arePeers(script, namesakes)) {
+      tiers.push(...tiersOfPeers(namesakes, holdLogs ? 1 : mostPeers));
       open = undefined;
       continue;
     }
-    for (const at of run) {
-      if (!open || open.length === mostStrangers || talk(script, open, [at])) {
+
+    for (const participant of namesakes) {
+      if (!open || open.length === mostUnrelated || talk(script, open, [participant])) {
         open = [];
         tiers.push(open);
       }
-      open.push(at);
+      open.push(participant);
     }
   }
   return tiers;
 }
 
-export function tiersOf(script: Script, cast: Tier): Tier[] {
-  const blocks: { readonly tiers: number[][]; readonly shape: string }[] = [];
-  for (const members of runsOf(cast, (at) => script.participants[at]!.box)) {
-    const tiers = tiersIn(script, members);
-    const isBox = script.participants[members[0]!]!.box !== undefined;
-    const shape =
-      isBox && !members.some((at) => logHoldersOf(script).has(at)) ? tiers.map(({ length }) => length).join() : '';
-    const last = blocks.at(-1);
-    // Equal boxes stand side by side, if the messages between them stay within a tier.
-    const fitsBeside = (tier: Tier, at: number): boolean =>
-      last!.tiers.every((other, each) =>
-        each === at ? tier.length + other.length <= mostInBoxes : !talk(script, tier, other),
-      );
-    if (shape && last?.shape === shape && tiers.every(fitsBeside))
-      for (const [at, tier] of tiers.entries()) last.tiers[at]!.push(...tier);
-    else blocks.push({ tiers, shape });
-  }
-  return blocks.flatMap(({ tiers }) => tiers);
+function sectionOf(script: Script, members: Tier): Section {
+  const tiers = tiersIn(script, members);
+  const isBox = members.some((member) => boxOf(script, member) !== undefined);
+  const mayShareTiers = isBox && !anyHoldsLog(script, members);
+  return { tiers, shape: mayShareTiers ? tiers.map(({ length }) => length).join() : undefined };
 }
 
-/** The participants that appear on a branch. One that is idle beside its peers, or on every branch, still appears. */
+/** Equal boxes stand side by side, if no tier gets too full and the messages between them stay within a tier. */
+function fitSideBySide(script: Script, left: Section, right: Section): boolean {
+  if (right.shape === undefined || right.shape !== left.shape) return false;
+
+  return left.tiers.every((leftTier, leftIndex) =>
+    right.tiers.every((rightTier, rightIndex) =>
+      leftIndex === rightIndex ? leftTier.length + rightTier.length <= mostInBoxes : !talk(script, leftTier, rightTier),
+    ),
+  );
+}
+
+function sideBySide(left: Section, right: Section): Section {
+  return { ...left, tiers: left.tiers.map((tier, at) => tier.concat(right.tiers[at] ?? [])) };
+}
+
+/** @param cast - The participants to show, in written order. */
+export function tiersOf(script: Script, cast: readonly number[]): Tier[] {
+  const sections: Section[] = [];
+  for (const members of runsOf(cast, (participant) => boxOf(script, participant))) {
+    const section = sectionOf(script, members);
+    const previous = sections.at(-1);
+    if (previous && fitSideBySide(script, previous, section)) sections.splice(-1, 1, sideBySide(previous, section));
+    else sections.push(section);
+  }
+  return sections.flatMap(({ tiers }) => tiers);
+}
+
+/** Whether a message or a note in one of these rows names a participant. */
+function isNamedIn({ rows }: Script, someRows: readonly number[], participant: number): boolean {
+  return someRows.some((at) => {
+    const row = rows[at];
+    return row && 'from' in row && (row.from === participant || row.to === participant);
+  });
+}
+
+/** Whether two participants are in the same box, or are numbered with the same stem. */
+function belongTogether(script: Script, one: number, other: number): boolean {
+  const box = boxOf(script, one);
+  const stem = stemsOf(script)[one];
+  return (box !== undefined && box === boxOf(script, other)) || (stem !== undefined && stem === stemsOf(script)[other]);
+}
+
+/** The participants that appear on a branch, which is given by the rows that it plays. */
 export function castOn(script: Script, path: readonly number[]): number[] {
-  const { participants, rows } = script;
-  const stems = stemsOf(script);
-  const isIn = (at: number, some: readonly number[]): boolean =>
-    some.some((each) => 'from' in rows[each]! && (rows[each].from === at || rows[each].to === at));
-  const steps = [0, ...path].map((_, step) => holdingsAfter(script, path, step));
-  return participants.flatMap(({ box, createdBy }, at) => {
-    if (isIn(at, path)) return at;
-    const isGone = steps.every((held) =>
-      held.some(({ owner, value }) => owner === at && value.kind === 'status' && !value.text),
+  const everyone = [...script.participants.keys()];
+  const active = everyone.filter((participant) => isNamedIn(script, path, participant));
+  const holdingsByStep = Array.from({ length: path.length + 1 }, (_, step) => holdingsAfter(script, path, step));
+  const finalHoldings = holdingsAfter(script, path, path.length);
+
+  // A participant does not exist while its status is `none`, or before a message creates it.
+  const neverExists = (participant: number): boolean =>
+    script.participants[participant]?.createdBy !== undefined ||
+    holdingsByStep.every((holdings) =>
+      holdings.some(({ owner, value }) => owner === participant && value.kind === 'status' && !value.text),
     );
-    if (isGone || createdBy !== undefined) return [];
-    const isMate = (other: number): boolean =>
-      (box !== undefined && participants[other]!.box === box) ||
-      (stems[at] !== undefined && stems[other] === stems[at]);
-    const holds = steps.at(-1)!.some(({ owner, peer }) => owner === at || peer === at);
-    const isBystander =
-      !isIn(at, [...rows.keys()]) || participants.some((_, other) => isMate(other) && isIn(other, path));
-    return holds || isBystander ? at : [];
+
+  return everyone.filter((participant) => {
+    if (active.includes(participant)) return true;
+    if (neverExists(participant)) return false;
+
+    const holdsValue = finalHoldings.some(({ owner, peer }) => owner === participant || peer === participant);
+    const isIdleOnEveryBranch = !isNamedIn(script, [...script.rows.keys()], participant);
+    const isBesideActivePeer = active.some((other) => belongTogether(script, participant, other));
+    return holdsValue || isIdleOnEveryBranch || isBesideActivePeer;
   });
 }
