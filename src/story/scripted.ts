@@ -56,7 +56,7 @@ export interface Scripted<At> {
   endMs(settings: GivenValues, actions: readonly TimedAction[]): number;
   /** Whether its participants hold values, so that its ending says the most. */
   hasState(settings: GivenValues): boolean;
-  /** Where `n` steps lead, if that is not just the nth event. */
+  /** Where `step(n)` leads, if that is not just the nth event. */
   stepTo(
     settings: GivenValues,
     actions: readonly TimedAction[],
@@ -64,6 +64,8 @@ export interface Scripted<At> {
     n: number,
     captions?: Told,
   ): number | undefined;
+  /** Where `n` presses of Next lead. A stop may span several of the moments that `step()` lands on. */
+  readonly stopAfter: Scripted<At>['stepTo'];
   /** For each stop, the time that shows it when nothing moves. Without `auto-pace`, every step is a stop. */
   restsOf(settings: GivenValues, actions: readonly TimedAction[], captions?: Told): readonly number[];
   /** As a figure: the paces that give each step and each caption its reading time, and the switch if it has one. */

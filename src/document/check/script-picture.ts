@@ -1,5 +1,6 @@
 /** Tells an author when a script's picture will be too tall or too crowded for a phone, and what to change. */
-import { loadLayout, naturalTiers, needsSeats, sizeOf } from '../../elements/script/drawing/layout.ts';
+import { loadLayout, naturalTiers, sizeOf } from '../../elements/script/drawing/layout.ts';
+import { needsSeats } from '../../elements/script/drawing/needs-seats.ts';
 import { sumBy } from '../../elements/script/drawing/packing.ts';
 import type { Plan } from '../../elements/script/drawing/tiers/plan.ts';
 import { tiersOf } from '../../elements/script/drawing/tiers/tiers.ts';

@@ -218,7 +218,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
 
   step(n = 1): number {
     if (this.story.stepsByCaption) return this.story.step(n);
-    return this.#session.handlers?.step(n) ?? this.#session.clock.step(n, 'user');
+    const { handlers, clock, figure } = this.#session;
+    return handlers?.step(n) ?? clock.step(n, 'user', figure.stopAfter(n));
   }
   seek(ms: number, branch?: string): void {
     void this.#session.clock.seek(ms, branch, true);

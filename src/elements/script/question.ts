@@ -10,7 +10,7 @@ import type { ModelEventDetail } from '../base/events.ts';
 import type { DiagramParts } from '../base/parts.ts';
 import { layoutOf, plateOf } from './drawing/layout.ts';
 import { pad, panel, questionOf } from './drawing/question-panel.ts';
-import { isStop } from './script.pace.ts';
+import { isStop } from './script.stops.ts';
 import { hasSwitch } from './script.settings.ts';
 import { changesNow, optionTexts, saidTogether } from './script.words.ts';
 
@@ -112,7 +112,8 @@ export class Question implements ReactiveController {
     context.announcer.clear();
     const goesOn = session.playhead.waitingAt === step || session.clock.playing;
     // Playback shows the next message on its way, whereas Next may skip to its arrival.
-    session.clock.step(1, 'user', goesOn && !context.preferences.reduced ? (step + 1) * stepMs : undefined);
+    const showsTravel = goesOn && !context.preferences.reduced;
+    session.clock.step(1, 'user', showsTravel ? (step + 1) * stepMs : session.figure.stopAfter(1));
     if (goesOn && !session.clock.over) view.play();
     if (hadFocus) root.querySelector<HTMLElement>('.play')?.focus({ preventScroll: true });
   }

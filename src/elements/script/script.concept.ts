@@ -8,11 +8,13 @@ import type { Concept } from '../../story/concept.ts';
 import { strings } from '../../story/languages/en/script.ts';
 import type { GivenValues } from '../../story/scripted.ts';
 import { children } from './children.ts';
-import { loadLayout, needsSeats, sizeOf } from './drawing/layout.ts';
+import { loadLayout, sizeOf } from './drawing/layout.ts';
+import { needsSeats } from './drawing/needs-seats.ts';
 import { marks, whole } from './pictures/whole.ts';
-import { pacesOf, restsOf, stepTo } from './script.pace.ts';
+import { pacesOf } from './script.pace.ts';
 import type { Worded } from './script.problems.ts';
 import { own, scriptOf, sourceOf } from './script.settings.ts';
+import { restsOf, stepTo, stopAfter } from './script.stops.ts';
 import { switchOf } from './script.switch.ts';
 import {
   events,
@@ -55,6 +57,7 @@ export const concept: Concept<ScriptConfig, ScriptState> = {
     accepts: (settings, { action, target = '' }) => action === 'choose' && hasOption(sourceOf(settings), target),
     hasState: (settings) => scriptOf(settings).keepsState === true,
     stepTo,
+    stopAfter,
     restsOf,
     pacesOf,
     switchOf,

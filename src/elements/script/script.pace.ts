@@ -1,21 +1,28 @@
-/** Where a script rests, and how fast a figure plays each part of a step. The times of the steps never change. */
+/**
+ * How fast a figure plays each part of a script. The times of the steps never change. Each stop has a brisk part, in
+ * which things move, and a rest for reading. A message that shares its caption's stop comes before both:
+ *
+ *     │ the message's step │ the caption's step            │
+ *     │ travel     │ pause │ changes move │ rest           │
+ *                          ├─── the time to read both ─────┤
+ */
 import type { Pace, TimedAction } from '../../models/kernel/timed.ts';
 import { holdingsAfter } from '../../models/script/holdings.ts';
 import { stateAfter, stepMs, travelMs } from '../../models/script/model.ts';
 import type { ScriptState } from '../../models/script/model.ts';
-import { departuresOf } from '../../models/script/parallel.ts';
 import { optionsOf } from '../../models/script/path.ts';
-import { arrivalMs } from '../../models/script/steps.ts';
 import { valueText } from '../../models/script/values.ts';
 import { glanceSeconds, readingSeconds } from '../../story/figure/reading-time.ts';
-import type { GivenValues, Told, ToldStretch } from '../../story/scripted.ts';
-import { hasSwitch, playsAsFigure, sourceOf } from './script.settings.ts';
-
-type Actions = readonly TimedAction[];
+import type { GivenValues, ToldStretch } from '../../story/scripted.ts';
+import { sumBy } from './drawing/packing.ts';
+import { hasSwitch, sourceOf } from './script.settings.ts';
+import { allSteps, isStop, messageBefore, rowAt, stepsUpTo } from './script.stops.ts';
 
 const travelSeconds = 0.8;
 /** The first of several messages arrives early in their common travel, and must still be seen to move. */
 const jointTravelSeconds = 1.2;
+/** Between a message's arrival and its caption, so that the cause is seen before the effect. */
+const pauseSeconds = 0.3;
 /** A pace must be finite, so a step that passes at once takes a part of one frame. */
 const instantSeconds = 0.002;
 /** To find a changed value in the picture, before reading it. */
@@ -25,101 +32,98 @@ const briefSeconds = 1.2;
 /** The opening state stays in view, and the first message should not be long in coming. */
 const longestOpeningSeconds = 3;
 
-function restOf({ script, path }: ScriptState, step: number): number {
-  if (step <= 0) return 0;
-  if (step >= path.length) return (path.length + 1) * stepMs - 1;
-  return step * stepMs + (script.rows[path[step - 1]!]!.kind === 'branch' ? 0 : arrivalMs);
+/** A stretch of the script's time, and the seconds that it plays for. */
+interface Part {
+  readonly fromMs: number;
+  readonly untilMs: number;
+  readonly seconds: number;
+  /** Nothing moves in it, so it can be made longer. */
+  readonly isRest?: boolean;
 }
 
-/** The steps that play as one with this step. In a figure, those are its neighbours whose messages leave with its own. */
-export function groupOf(settings: GivenValues, { script, path }: ScriptState, step: number): number[] {
-  if (!playsAsFigure(settings)) return [step];
-  const departures = departuresOf(script, path);
-  const group = [step];
-  for (let at = step - 1; departures[at] === departures[step]; at--) group.unshift(at);
-  for (let at = step + 1; departures[at] === departures[step]; at++) group.push(at);
-  return group;
-}
-
-/** Whether playback rests on a step. It passes the case that a switch has chosen, unless that is the ending. */
-export function isStop(settings: GivenValues, state: ScriptState, step: number): boolean {
-  const isCase = state.script.rows[state.path[step - 1] ?? -1]?.kind === 'branch' && hasSwitch(settings);
-  return isCase ? step === state.path.length : groupOf(settings, state, step).at(-1) === step;
-}
-
-/** The steps that Next visits. A caption that shows at no stop gets one, or a reader who steps would miss it. */
-function stopsOf(settings: GivenValues, state: ScriptState, captions: Told): number[] {
-  const steps = [...state.path.keys(), state.path.length];
-  const shown = steps.map((step) => captions.filter(({ fromMs }) => fromMs <= restOf(state, step)).at(-1));
-  const stops = new Set(steps.filter((step) => isStop(settings, state, step)));
-  const seen = new Set([...stops].map((step) => shown[step]));
-  return steps.filter(
-    (step) => stops.has(step) || (shown[step]?.text && !seen.has(shown[step]) && shown[step] !== shown[step + 1]),
-  );
-}
-
-/** The time that shows each stop when nothing moves, from the opening to the ending. */
-export function restsOf(settings: GivenValues, actions: Actions, captions: Told = []): number[] {
-  const state = stateAfter(sourceOf(settings), actions);
-  return stopsOf(settings, state, captions).map((step) => restOf(state, step));
-}
-
-/** Where `n` presses of Next lead. Undefined for a plain script, which goes to the start of each step. */
-export function stepTo(settings: GivenValues, actions: Actions, nowMs: number, n: number, captions: Told = []) {
-  const state = stateAfter(sourceOf(settings), actions);
-  if (n === 0 || !(state.script.keepsState || playsAsFigure(settings))) return undefined;
-  const step = Math.floor(nowMs / stepMs);
-  const stops = stopsOf(settings, state, captions);
-  if (n < 0) return restOf(state, stops.filter((stop) => stop < step).at(n) ?? 0);
-  // The first press lets a message arrive that is on its way.
-  const isTravelling = state.script.rows[state.path[step - 1] ?? -1]?.kind === 'message' && nowMs % stepMs < travelMs;
-  return restOf(state, stops.filter((stop) => stop > step - Number(isTravelling))[n - 1] ?? Infinity);
-}
-
-/** The time to read a group of steps. A text or a change that a later step repeats is read only once. */
-function secondsOf({ script, path }: ScriptState, group: readonly number[], isSwitched: boolean): number {
+/** The time to find and read the values that some steps change. A change that a later step repeats is read once. */
+function secondsForChanges({ script, path }: ScriptState, steps: readonly number[]): number {
   const lines: string[] = [];
-  for (const step of group) {
-    const own = holdingsAfter(script, path, step).filter((each) => each.step === step);
-    lines.push(...own.map(({ value }) => `${value.name} ${valueText(value)}`).filter((line) => !lines.includes(line)));
+  for (const step of steps) {
+    const changes = holdingsAfter(script, path, step).filter((held) => held.step === step);
+    const own = changes.map(({ value }) => `${value.name} ${valueText(value)}`);
+    lines.push(...own.filter((line) => !lines.includes(line)));
   }
-  const changes = lines.reduce((sum, line) => sum + findingSeconds + glanceSeconds(line), 0);
-  const row = script.rows[path[group[0]! - 1] ?? -1];
-  if (!row) return Math.min(longestOpeningSeconds, briefSeconds + changes);
-  const textOf = (at: number): string => script.rows[at]?.text ?? '';
-  if (row.kind === 'branch')
-    return isSwitched ? briefSeconds : readingSeconds(optionsOf(row.block).map(textOf).join(' '));
-  const text = [...new Set(group.map((step) => textOf(path[step - 1]!)))].join(' ');
-  return (text || group.length > 1 ? readingSeconds(text) : briefSeconds) + changes;
+  return sumBy(lines, (line) => findingSeconds + glanceSeconds(line));
 }
 
-/** Each stop has a brisk part, in which its messages travel, and a rest. A caption adds its time to its first rest. */
-export function pacesOf(settings: GivenValues, actions: Actions, captions: readonly ToldStretch[]): Pace[] {
-  const state = stateAfter(sourceOf(settings), actions);
-  const isSwitched = hasSwitch(settings);
-  const cuts = captions.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]);
-  const partsOf = (startMs: number, endMs: number, seconds: number, isRest = false) =>
-    [...new Set([startMs, ...cuts.filter((ms) => startMs < ms && ms < endMs)])]
-      .sort((a, b) => a - b)
-      .map((fromMs, at, times) => {
-        const ms = (times[at + 1] ?? endMs) - fromMs;
-        return { fromMs, ms, isRest, seconds: ms * (seconds / (endMs - startMs)) };
-      });
-  const parts = [0, ...state.path].flatMap((_, step) => {
-    const group = groupOf(settings, state, step);
-    if (step !== group.at(-1)) return [];
-    const startMs = group[0]! * stepMs;
-    const restMs = step * stepMs + travelMs;
-    const endMs = (step + 1) * stepMs;
-    if (!isStop(settings, state, step)) return partsOf(startMs, endMs, instantSeconds);
-    const travel = group.length > 1 ? jointTravelSeconds : travelSeconds;
-    const rest = secondsOf(state, group, isSwitched) - travel;
-    return [...partsOf(startMs, restMs, travel), ...partsOf(restMs, endMs, rest, true)];
-  });
-  for (const { fromMs, untilMs, text } of captions) {
-    const within = parts.filter((part) => fromMs <= part.fromMs && part.fromMs < untilMs);
-    const part = within.find(({ isRest }) => isRest) ?? within[0];
-    if (part) part.seconds += readingSeconds(text);
+/** The time to read all that a stop shows. A text that several of its steps have is read once. */
+function secondsToRead(settings: GivenValues, state: ScriptState, stop: number): number {
+  const steps = stepsUpTo(settings, state, stop);
+  const forChanges = secondsForChanges(state, steps);
+  const row = rowAt(state, stop);
+  if (!row) return Math.min(longestOpeningSeconds, briefSeconds + forChanges);
+
+  if (row.kind === 'branch') {
+    const labels = optionsOf(row.block).map((option) => state.script.rows[option]?.text ?? '');
+    return hasSwitch(settings) ? briefSeconds : readingSeconds(labels.join(' '));
   }
-  return parts.map(({ fromMs, ms, seconds }) => ({ fromMs, pace: ms / seconds }));
+
+  const rows = steps.map((step) => rowAt(state, step)).filter((each) => each?.kind !== 'branch');
+  const text = [...new Set(rows.map((each) => each?.text))].join(' ');
+  return (text || steps.length > 1 ? readingSeconds(text) : briefSeconds) + forChanges;
+}
+
+/** The two parts of some steps that move as one: until the last has arrived, and from then on. */
+function moveAndRest(first: number, last: number, restAfter: (moving: number) => number): Part[] {
+  const moving = first < last ? jointTravelSeconds : travelSeconds;
+  const arrivalMs = last * stepMs + travelMs;
+  return [
+    { fromMs: first * stepMs, untilMs: arrivalMs, seconds: moving },
+    { fromMs: arrivalMs, untilMs: (last + 1) * stepMs, seconds: restAfter(moving), isRest: true },
+  ];
+}
+
+/** The parts of the steps that play as one with this stop. */
+function partsOfStop(settings: GivenValues, state: ScriptState, stop: number): Part[] {
+  const [first = stop] = stepsUpTo(settings, state, stop);
+  const restForReading = (moving: number): number => secondsToRead(settings, state, stop) - moving;
+  const message = messageBefore(settings, state, stop);
+  if (message === undefined) return moveAndRest(first, stop, restForReading);
+  return [...moveAndRest(first, message, () => pauseSeconds), ...moveAndRest(stop, stop, restForReading)];
+}
+
+/** All parts in order. The only step that belongs to no part of a stop is the chosen case, which passes at once. */
+function partsOf(settings: GivenValues, state: ScriptState): Part[] {
+  const parts = allSteps(state).flatMap((step) => {
+    if (isStop(settings, state, step)) return partsOfStop(settings, state, step);
+    if (rowAt(state, step)?.kind !== 'branch') return [];
+    return { fromMs: step * stepMs, untilMs: (step + 1) * stepMs, seconds: instantSeconds };
+  });
+  return parts.sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** Divides a part at those of the times that lie in it. The pieces keep its pace. */
+function split(part: Part, times: readonly number[]): Part[] {
+  const inside = times.filter((ms) => part.fromMs < ms && ms < part.untilMs);
+  const starts = [...new Set([part.fromMs, ...inside])].sort((a, b) => a - b);
+  const secondsPerMs = part.seconds / (part.untilMs - part.fromMs);
+  return starts.map((fromMs, at) => {
+    const untilMs = starts[at + 1] ?? part.untilMs;
+    return { ...part, fromMs, untilMs, seconds: (untilMs - fromMs) * secondsPerMs };
+  });
+}
+
+/** The part in which a `<ds-note>` is read: its first rest, if it has one. */
+function partForReading(parts: readonly Part[], note: ToldStretch): Part | undefined {
+  const during = parts.filter(({ fromMs }) => note.fromMs <= fromMs && fromMs < note.untilMs);
+  return during.find(({ isRest }) => isRest) ?? during[0];
+}
+
+/** @param notes - The figure's `<ds-note>` captions. Each adds its own reading time. */
+export function pacesOf(settings: GivenValues, actions: readonly TimedAction[], notes: readonly ToldStretch[]): Pace[] {
+  const state = stateAfter(sourceOf(settings), actions);
+  const edges = notes.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]);
+  const parts = partsOf(settings, state).flatMap((part) => split(part, edges));
+  const readings = notes.map((note) => ({ part: partForReading(parts, note), seconds: readingSeconds(note.text) }));
+
+  return parts.map((part) => {
+    const forNotes = sumBy(readings, (reading) => (reading.part === part ? reading.seconds : 0));
+    return { fromMs: part.fromMs, pace: (part.untilMs - part.fromMs) / (part.seconds + forNotes) };
+  });
 }

@@ -9,8 +9,8 @@ import type { EventSpec, Fact, Inspection, Sentence, Table } from '../../story/c
 import { held } from '../../story/text/measures.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { heldValues } from './held-values.ts';
-import { groupOf } from './script.pace.ts';
 import { hasSwitch } from './script.settings.ts';
+import { stepsUpTo } from './script.stops.ts';
 import type { ScriptMoment } from './script.types.ts';
 import {
   changesAt,
@@ -120,8 +120,8 @@ export function sentence(moment: ScriptMoment): Sentence {
 /** The messages and changes of the earlier steps that play as one with the current step. */
 export function saidTogether(moment: ScriptMoment): string {
   const { settings, state, text } = moment;
-  const said = groupOf(settings, state, state.step)
-    .filter((step) => step < state.step)
+  const said = stepsUpTo(settings, state, state.step)
+    .slice(0, -1)
     .map((step) => sentence({ ...moment, state: { ...state, step, applied: step } }))
     .map(({ strong, rest }) => `${strong} ${rest}`);
   return sentences(said, text);

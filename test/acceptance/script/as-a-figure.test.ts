@@ -1,7 +1,7 @@
 import { runCommand } from '../../../src/cli/main.ts';
 import { keyMoment } from '../../../src/document/still/key-moment.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
-import { restsOf, stepTo } from '../../../src/elements/script/script.pace.ts';
+import { restsOf, stepTo, stopAfter } from '../../../src/elements/script/script.stops.ts';
 import { limits } from '../../../src/models/script/script.ts';
 import { loadSwitch } from '../../../src/story/figure/switch.ts';
 import { storyLength } from '../../../src/story/story.ts';
@@ -22,7 +22,7 @@ describe('a script as a figure', () => {
   const talk = ['A->>B: Hi', `B->>A: ${'word '.repeat(22).trim()}.`, 'Note over A: Done'];
 
   it('gives each step its reading time, and each message the same travel', async () => {
-    const seconds = await timer(scriptTag('auto-pace', talk));
+    const seconds = await timer(scriptTag('auto-pace', [...talk.slice(0, 2), 'B->>A: Done']));
     assert.deepEqual(
       [0, 1000, 2000, 3000].map((ms) => seconds(ms, ms + 1000)),
       [1.2, 2.2, 5, 2.2],
@@ -37,7 +37,7 @@ describe('a script as a figure', () => {
 
   it('adds the time for a caption, and takes none from any step', async () => {
     const notes = '<ds-note time="1s">Hello</ds-note><ds-note time="3.1s" until="3.3s">Brief</ds-note>';
-    const seconds = await timer(scriptTag('auto-pace', talk, notes));
+    const seconds = await timer(scriptTag('auto-pace', [...talk.slice(0, 2), 'B->>A: Done'], notes));
     assert.deepEqual([seconds(1000, 1550), seconds(1000, 2000), seconds(2000, 3000)], [0.8, 4.4, 5]);
     assert.ok(seconds(3100, 3300) >= 2.2);
   });
@@ -73,6 +73,49 @@ describe('a script as a figure', () => {
     assert.deepEqual(goals(1), [3600, 3600, 3600, 5600, 5600, 6999]);
     assert.deepEqual(goals(2), [5600, 5600, 5600, 6999, 6999, 6999]);
     assert.deepEqual(goals(-1), [0, 0, 0, 0, 3600, 3600]);
+  });
+
+  const figureOf = (...lines: string[]) => ({
+    source: ['sequenceDiagram', ...lines].join('\n'),
+    state: true,
+    autoPace: true,
+  });
+  const told = ['Note over A: First', 'A->>B: One', 'A->>B: Two', 'Note over B: Second', 'Note over B: Third'];
+
+  it('has one stop for a message and the caption after it, while step() lands on both', () => {
+    const settings = figureOf(...told);
+    assert.deepEqual(restsOf(settings, []), [0, 1600, 2600, 4600, 5999]);
+    assert.deepEqual(restsOf({ ...settings, autoPace: false }, []), [0, 1600, 2600, 3600, 4600, 5999]);
+
+    const goals = (move: typeof stepTo, n: number) => [2600, 3200, 3600, 4600].map((ms) => move(settings, [], ms, n));
+    assert.deepEqual(goals(stopAfter, 1), [4600, 4600, 4600, 5999]);
+    assert.deepEqual(goals(stopAfter, -1), [1600, 2600, 2600, 2600]);
+    assert.deepEqual(goals(stepTo, 1), [3600, 3600, 4600, 5999]);
+    assert.deepEqual(goals(stepTo, -1), [1600, 2600, 2600, 3600]);
+  });
+
+  it('joins a caption to all messages of a par, and across the chosen case', () => {
+    assert.deepEqual(restsOf(figureOf(...fanOut('Set', 'Set'), 'Note over A: Done'), []), [0, 3999]);
+    assert.deepEqual(restsOf(figureOf('A->>B: Hi', 'alt a', 'Note over B: Done', 'else b', 'end'), []), [0, 3999]);
+  });
+
+  it("keeps the stop of a message if its caption's picture would hide something", () => {
+    const overwritten = figureOf('A->>B: Set', 'Note over B: n = 1', 'Note over B: It expires<br/>n = none');
+    assert.deepEqual(restsOf(overwritten, []), [0, 1600, 2999]);
+
+    const crowd = Array.from({ length: 13 }, (_, at) => `participant P${at}`);
+    assert.deepEqual(restsOf(figureOf(...crowd, 'P0->>P1: Hi', 'Note over P1: Done'), []), [0, 1600, 2999]);
+
+    const note = [
+      { fromMs: 3000, text: 'Only now' },
+      { fromMs: 4000, text: '' },
+    ];
+    assert.ok(restsOf(figureOf(...told), [], note).includes(3600));
+  });
+
+  it('lets a message travel, and then shows its caption for as long as both take to read', async () => {
+    const seconds = await timer(scriptTag('auto-pace', [`A->>B: ${'a'.repeat(43)}`, `Note over B: ${'b'.repeat(66)}`]));
+    assert.deepEqual([seconds(1000, 1550), seconds(1550, 2000), seconds(2000, 3000)], [0.8, 0.3, 5]);
   });
 
   it('still has a row for every step in the output of run', async () => {

@@ -9,6 +9,8 @@ import { scaleOf } from '../../../src/models/script/scale.ts';
 import { gapBetween, nodeBox, overlaps } from '../../../src/scene/layout/boxes.ts';
 import type { Box } from '../../../src/scene/layout/boxes.ts';
 import type { Floor } from '../../../src/scene/picture.ts';
+import { isCaption } from '../../../src/elements/script/drawing/links.ts';
+import { allSteps, messageBefore, rowAt } from '../../../src/elements/script/script.stops.ts';
 import { assert } from '../../assert.ts';
 import { isDeep } from '../../options.ts';
 import { play, script } from './play.ts';
@@ -230,12 +232,20 @@ describe('the picture of a script', () => {
           );
     });
 
-    it(`fits a phone, and has a caption in every step of ${name}`, () => {
+    it(`fits a phone, and shows each caption with the message that shares its stop, in ${name}`, () => {
       for (const branch of [1, 2]) {
         const at = play(source, { branch, isFigure: true });
         assert.ok(at(0).room.height <= 490, `${at(0).room.height} px`);
-        for (let step = 0; step <= at(0).moment.state.path.length; step++)
-          assert.equal([...at(step).said('text-'), ...at(step).said('earlier-text')].length, 1, `step ${step}`);
+        assert.equal(at(0).said('earlier-text').length, 1);
+        const { settings, state } = at(0).moment;
+        for (const step of allSteps(state).filter((each) => isCaption(rowAt(state, each)))) {
+          const { said } = at(step);
+          assert.equal(said('text-').length, 1, `step ${step}`);
+          const message = messageBefore(settings, state, step);
+          if (message === undefined) continue;
+          const shown = [...said(`m${message}/`), ...said(`waiting-${state.path[message - 1]}/`)];
+          assert.ok(shown.length > 0, `the message of step ${message}`);
+        }
       }
     });
   }

@@ -109,6 +109,37 @@ describe('<ds-script> with state, and as a figure', () => {
       await restsAt(4999);
     });
 
+  const captioned =
+    'sequenceDiagram\nAda->>Shop: Set\nNote over Shop: mugs = 1\nNote over Shop: Stored\nShop->>Ada: Done';
+
+  for (const reducedMotion of ['no-preference', 'reduce'] as const)
+    it(`takes a reader to a caption with its message, and a page to each, with the motion setting ${reducedMotion}`, async () => {
+      await emulateMedia({ reducedMotion });
+      const { script, find, restsAt } = await mount('auto-pace paused', captioned);
+      await script.seek(0);
+      find('.play')!.focus();
+      await sendKeys({ press: '.' });
+      await restsAt(2600);
+      await until(() => /Set.*mugs = 1.*Stored/.test(wordsOf(find('.status')!)), 'the message and the caption');
+      await sendKeys({ press: ',' });
+      await restsAt(0);
+
+      assert.deepEqual(
+        [1, 1, 1, -1, -1, -1, 2].map((n) => script.step(n)),
+        [1600, 2600, 3999, 2600, 1600, 0, 2600],
+      );
+      script.engine.session.actions.obey([{ action: 'step', target: '-1' }], 'user');
+      await restsAt(1600);
+    });
+
+  it('goes from an answer to the stop of a message and its caption', async () => {
+    const text = `${captioned.replace('\n', '\nopt Write\n')}\nend`;
+    const { find, restsAt } = await mount('auto-pace paused time="1s"', text);
+    await until(() => find('[part=question] button') !== null, 'the question');
+    find('[part=question] button')!.click();
+    await restsAt(3600);
+  });
+
   it('stops for a caption that shows only at the chosen case', async () => {
     const note = '<ds-note time="3s" until="4s">Ben comes.</ds-note>';
     const { script } = await mount('auto-pace paused', parallel, note);

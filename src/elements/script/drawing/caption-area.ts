@@ -13,12 +13,13 @@
  * At a question, a panel of buttons covers the area.
  */
 import { assignmentsAt } from '../../../models/script/holdings.ts';
-import { rowOf } from '../../../models/script/model.ts';
+import { holdingsOf, isResumed, rowOf } from '../../../models/script/model.ts';
 import type { ScriptState } from '../../../models/script/model.ts';
 import { optionsOf } from '../../../models/script/path.ts';
 import type { Branch, Row } from '../../../models/script/script.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
 import { hasSwitch } from '../script.settings.ts';
+import { rowAt } from '../script.stops.ts';
 import type { ScriptMoment } from '../script.types.ts';
 import { contextOf, takenText } from '../script.words.ts';
 import { isCaption } from './links.ts';
@@ -78,9 +79,6 @@ function contextHeight(context: string, width: number): number {
   return typesetSmall(context, width).height + (contextMargin.above + contextMargin.below);
 }
 
-const withStep = ({ text }: ScriptMoment, words: string, step: number): string =>
-  text('script.said', { who: text('script.position', { step }), text: words });
-
 /**
  * Measures an area that has room for the texts of any of these rows.
  *
@@ -95,12 +93,9 @@ export function captionAreaFor(
   const texts = rows.map((row) => textsOf(moment, row));
   const forContext = omitsContext ? 0 : maxBy(texts, ({ context }) => contextHeight(context, width));
   const forCaption = maxBy(texts, ({ caption }) => plaqueHeight(typesetCaption(caption, width)));
-  const forEarlier = maxBy(rows.slice(0, -1), (row, at) =>
-    row && isCaption(row) ? typesetSmall(withStep(moment, row.text, at + 1), width).height : 0,
-  );
   const forQuestion = maxBy(rows, (row) => (isQuestion(moment, row) ? questionHeight(moment, row, width) : 0));
 
-  const captionHeight = Math.ceil(Math.max(forContext + Math.max(forCaption, forEarlier) + clearance, forQuestion));
+  const captionHeight = Math.ceil(Math.max(forContext + forCaption + clearance, forQuestion));
   return { captionWidth: width, captionHeight, captionTop: forContext - captionHeight };
 }
 
@@ -110,12 +105,22 @@ function openingCaption({ script, path: [first = -1] }: ScriptState): string {
   return row && isCaption(row) && assignmentsAt(script, first).length === 0 ? row.text : '';
 }
 
-/** The latest caption, which stays while messages play. It may no longer be true, so it names its step. */
-function earlierCaption(moment: ScriptMoment): string {
-  const { script, path, step: now } = moment.state;
-  for (let step = now; step > 0; step--) {
-    const row = script.rows[path[step - 1] ?? -1];
-    if (row && isCaption(row)) return withStep(moment, row.text, step);
+/** Whether a step may make an earlier caption false. A crash and a cut are values too. */
+function outdatesCaption(state: ScriptState, step: number): boolean {
+  if (holdingsOf(state).some((held) => held.step === step)) return true;
+
+  const row = rowAt(state, step);
+  if (row?.kind !== 'message') return false;
+  const creates = state.script.participants.some(({ createdBy }) => createdBy === state.path[step - 1]);
+  return creates || row.destroys.length > 0 || row.fate === 'lost' || isResumed(state, step);
+}
+
+/** The latest caption, which stays while messages play, until something happens that may make it false. */
+function earlierCaption(state: ScriptState): string {
+  for (let step = state.step; step > 0; step--) {
+    const row = rowAt(state, step);
+    if (row && isCaption(row)) return row.text;
+    if (outdatesCaption(state, step)) break;
   }
   return '';
 }
@@ -141,7 +146,7 @@ function drawContext(sketch: Sketch, moment: ScriptMoment, area: CaptionArea, ca
 
 /** Fills a step that has no caption with that of another step, in grey, and at the largest size that fits. */
 function drawGreyCaption(sketch: Sketch, moment: ScriptMoment, { captionWidth, captionTop }: CaptionArea): void {
-  const text = moment.state.step === 0 ? openingCaption(moment.state) : earlierCaption(moment);
+  const text = moment.state.step === 0 ? openingCaption(moment.state) : earlierCaption(moment.state);
   const room = -captionTop - clearance;
   const sizes = [14, 13, smallSize].map((size) => typeset(text, captionWidth, size, weight));
   const fitting = sizes.find(({ height }) => height <= room + 0.01);

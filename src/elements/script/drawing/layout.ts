@@ -1,5 +1,4 @@
 /** Chooses the layout of a script for a stage: tiers, or for a cast that is too large, seats along an aisle. In px. */
-import { memoized } from '../../../models/kernel/memoized.ts';
 import { assignmentsAt, holdingsAfter } from '../../../models/script/holdings.ts';
 import { rowOf } from '../../../models/script/model.ts';
 import { onlyAlt, optionsOf, pathOf, skip, takenIn } from '../../../models/script/path.ts';
@@ -14,7 +13,8 @@ import { nameLines } from '../script.words.ts';
 import { profilesOf } from './cards/profile.ts';
 import { arrowsAt, linksOf } from './links.ts';
 import type { Link } from './links.ts';
-import { runsOf, sumBy } from './packing.ts';
+import { needsSeats } from './needs-seats.ts';
+import { runsOf } from './packing.ts';
 import { pad } from './question-panel.ts';
 import type * as Seated from './seated.ts';
 import type { SeatedLayout } from './seated-layout.ts';
@@ -22,7 +22,7 @@ import { captionAreaFor } from './caption-area.ts';
 import type { CaptionArea } from './caption-area.ts';
 import { fitTiers, phoneWidth, squeezeTiers, tallestPlan } from './tiers/fit.ts';
 import type { Fitted, Subject } from './tiers/fit.ts';
-import { castOn, partnersOf, tiersOf } from './tiers/tiers.ts';
+import { castOn } from './tiers/tiers.ts';
 
 /** Its height is that of the tallest branch, so that the figure keeps its height when the reader switches. */
 export type TieredLayout = Fitted & CaptionArea & Size;
@@ -32,19 +32,6 @@ export type Layout = SeatedLayout | TieredLayout;
 
 /** The code of the seats, once a script has needed it. Until then, or if it fails to load, any cast gets tiers. */
 export let seated: typeof Seated | undefined;
-
-/** Whether a cast is too large for tiers. Only tiers can show state, so a script with state keeps them. */
-export const needsSeats = memoized((script: Script): boolean => {
-  const { participants, rows } = script;
-  if (participants.length <= 5 || rows.some((row) => 'values' in row || 'fate' in row)) return false;
-  const tiers = tiersOf(script, [...participants.keys()]);
-  const tierOf = (participant: number): number => tiers.findIndex((tier) => tier.includes(participant));
-  const skips = sumBy(
-    partnersOf(script),
-    (partners, at) => [...partners].filter((other) => tierOf(other) > tierOf(at) + 1).length,
-  );
-  return participants.length > 12 || tiers.length > 5 || skips > 3;
-});
 
 export const useSeats = (code: typeof Seated): unknown => (seated = code);
 

@@ -2,7 +2,7 @@
 import { play, script } from '../../../../test/acceptance/script/play.ts';
 import { assert } from '../../../../test/assert.ts';
 import { readScript } from '../../../models/script/read.ts';
-import { needsSeats } from './layout.ts';
+import { needsSeats } from './needs-seats.ts';
 import { tiersOf } from './tiers/tiers.ts';
 
 type Step = ReturnType<ReturnType<typeof play>>;
@@ -241,12 +241,35 @@ describe('the arrows of a script', () => {
 });
 
 describe('a caption of a script', () => {
-  it('stays until the next one, with the number of its step', () => {
+  it('stays in grey while messages play, until a value has changed', () => {
     const at = play(script('Note over A: x = 1', 'Note over A: It is 1', 'B->>A: a', 'B->>A: b', 'Note over A: x = 2'));
     assert.deepEqual(
-      [0, 1, 2, 3].map((step) => at(step).said('earlier-text').join()),
-      ['It is 1', '', 'Step 1: It is 1', 'Step 1: It is 1'],
+      [at(0), at(1), at(2), at(3, 300), at(3)].map(({ said }) => said('earlier-text').join()),
+      ['It is 1', '', 'It is 1', 'It is 1', ''],
     );
+  });
+
+  for (const [cause, ...lines] of [
+    ['a crash', 'A->>B: Hi', 'Note over B: status = crashed'],
+    ['a cut', 'A->>B: Hi', 'Note over A,B: network = cut'],
+    ['a lost message', 'A->>B: Hi (lost)'],
+    ['the arrival of a delayed message', 'A->>B: Late'],
+    ['a new participant', 'create participant C', 'A->>C: Start'],
+    ['the end of a participant', 'destroy B', 'A->>B: Stop'],
+  ])
+    it(`goes for good after ${cause}`, () => {
+      const at = play(script('A->>B: Late (delayed)', 'Note over A: All is well', 'A->>A: a', ...lines, 'A->>A: b'));
+      assert.deepEqual(
+        [3, 4, 5].map((step) => at(step).said('earlier-text').join()),
+        ['All is well', '', ''],
+      );
+    });
+
+  it('still marks what its message has changed, if the two are one stop', () => {
+    const source = script('Note over B: x = 1', 'A->>B: Set', 'Note over B: x = 2', 'Note over B: Done');
+    const showsOldValue = (isFigure: boolean): boolean =>
+      play(source, { isFigure, width: 728 })(2).texts.some(({ text }) => text.includes('1'));
+    assert.deepEqual([showsOldValue(true), showsOldValue(false)], [true, false]);
   });
 
   it('outlines every card that its note spans, but only the two ends of a cut', () => {

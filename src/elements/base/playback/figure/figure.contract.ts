@@ -26,6 +26,8 @@ export interface FigureState {
   readonly beats: readonly Beat[];
   /** For each caption, the time that shows it when nothing moves. */
   readonly stops: readonly number[];
+  /** Where `n` presses of Next lead in a script. Undefined if they move by events. */
+  stopAfter(n: number): number | undefined;
   readonly caption: Caption | null;
   /** The texts of a figure's captions up to now. Empty once the run has left the story. */
   readonly captionsSoFar: readonly string[];

@@ -139,6 +139,12 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
       .sort((a, b) => a - b);
   }
 
+  stopAfter(n: number): number | undefined {
+    const { concept, run, playhead, leader } = this.#session;
+    if (leader) return leader.figure.stopAfter(n);
+    return concept.scripted?.stopAfter(run.settings, run.actions, playhead.destinationMs, n, this.beats);
+  }
+
   get caption(): Caption | null {
     const session = this.#session;
     return session.guard(() => this.rehearsal?.captionAt(session.moment)) ?? null;

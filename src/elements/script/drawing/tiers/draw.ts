@@ -1,11 +1,11 @@
 /** Draws one step of a script into its plan, from back to front: frames, cuts, cards and arrows. */
 import { holdingsAfter } from '../../../../models/script/holdings.ts';
 import { rowOf } from '../../../../models/script/model.ts';
-import { departuresOf } from '../../../../models/script/parallel.ts';
 import { idOf } from '../../../../models/script/script.ts';
 import type { Row } from '../../../../models/script/script.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import { showsNode } from '../../../../story/picture/layers.ts';
+import { firstMarkedStep } from '../../script.stops.ts';
 import type { ScriptMoment } from '../../script.types.ts';
 import { progressOf } from '../arrow.ts';
 import { drawCard } from '../cards/draw-card.ts';
@@ -77,10 +77,8 @@ function isCaptionAbout(row: Row | undefined, participant: number): boolean {
 }
 
 function drawCards(sketch: Sketch, moment: ScriptMoment, cards: readonly PlacedCard[], captionTone: string): void {
-  const { script, path, step } = moment.state;
   const row = rowOf(moment.state);
-  // The changes of a whole `par` are marked together.
-  const since = Math.max(1, departuresOf(script, path)[step] ?? 0);
+  const since = firstMarkedStep(moment);
   // The items of a list that are moving to another card must be left out of their own.
   const moving = drawTransfers(sketch, moment, cards);
 
