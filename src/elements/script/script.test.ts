@@ -15,7 +15,7 @@ import { arrowheads, headSize } from './drawing/arrowheads.ts';
 import { seatedLayoutOf } from './drawing/seated-layout.ts';
 import { concept } from './script.concept.ts';
 import { sheet } from './script.sequence.ts';
-import { envelope, envelopeOn, wayBetween } from './drawing/seating.ts';
+import { curveBetween, envelope, envelopeOn } from './drawing/seat-curves.ts';
 import { planSheet } from './drawing/sheet-layout.ts';
 import { typeset } from './drawing/typeset.ts';
 
@@ -298,7 +298,7 @@ describe('the drawings of a script', () => {
         const { areas, seats } = seatedLayoutOf(play(lines).at(0), width - 10, Infinity);
         const around = [...boxes].map((_, at) => {
           const { x, y } = seats.get(at)!.foot;
-          const own = areas.filter(({ from, to }) => from.x < x && x < to.x && from.y < y && y < to.y);
+          const own = areas.filter(({ left, right, top, bottom }) => left < x && x < right && top < y && y < bottom);
           return own.map(({ title }) => title.lines[0]).join('') || '.';
         });
         assert.deepEqual([around.join(''), areas.length], [boxes, new Set(boxes.replaceAll('.', '')).size]);
@@ -311,9 +311,9 @@ describe('the drawings of a script', () => {
       const layout = seatedLayoutOf(play(cast(count)).at(1), 348, Infinity);
       for (const from of layout.seats.keys())
         for (const to of layout.seats.keys()) {
-          const way = wayBetween(layout, from, to);
-          const centre = envelopeOn(way, 1);
-          for (const { x, y } of arrowheads(way, message, headSize).flatMap(({ points }) => points))
+          const curve = curveBetween(layout, from, to);
+          const centre = envelopeOn(curve, 1);
+          for (const { x, y } of arrowheads(curve, message, headSize).flatMap(({ points }) => points))
             assert.ok(
               Math.abs(x - centre.x) > envelope.x || Math.abs(y - centre.y) > envelope.y,
               `${count}: ${from} to ${to}`,

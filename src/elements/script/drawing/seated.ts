@@ -4,6 +4,7 @@ import { departuresOf } from '../../../models/script/parallel.ts';
 import { idOf } from '../../../models/script/script.ts';
 import type { Message } from '../../../models/script/script.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
+import type { Box } from '../../../scene/layout/nearness.ts';
 import type { Role } from '../../../scene/picture.ts';
 import { showsNode } from '../../../story/picture/layers.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
@@ -11,72 +12,108 @@ import type { ScriptMoment } from '../script.types.ts';
 import { statusOf } from '../script.words.ts';
 import { drawArrow, envelopeOf, progressOf } from './arrow.ts';
 import { drawRing, nodeWords } from './rings.ts';
+import { curveBetween, envelopeOn } from './seat-curves.ts';
 import { captionOf } from './seated-layout.ts';
 import type { SeatedLayout } from './seated-layout.ts';
-import { envelopeOn, wayBetween } from './seating.ts';
 import { lookOf } from './looks.ts';
 import type { Lines } from './typeset.ts';
 
 export { seatedLayoutOf } from './seated-layout.ts';
 
-const write = (sketch: Sketch, id: string, { lines, size, weight, ...at }: Lines & Spot, role: Role): void =>
-  sketch.write(id, lines.join('\n'), at, { size, weight }, role);
+const write = (sketch: Sketch, id: string, { lines, size, weight, ...centre }: Lines & Spot, role: Role): void =>
+  sketch.write(id, lines.join('\n'), centre, { size, weight }, role);
 
+const cornersOf = ({ left, top, right, bottom }: Box): Spot[] => [
+  { x: left, y: top },
+  { x: right, y: top },
+  { x: right, y: bottom },
+  { x: left, y: bottom },
+];
+
+/** The ground, with an area for each of the script's boxes. */
 function drawGround(sketch: Sketch, { width, height, areas }: SeatedLayout): void {
-  const rectangle = (from: Spot, to: Spot): Spot[] => [from, { x: to.x, y: from.y }, to, { x: from.x, y: to.y }];
-  const outline = rectangle({ x: -width / 2, y: 0 }, { x: width / 2, y: height }).map(sketch.floor);
-  sketch.picture.island({ id: 'ground', outline, drop: 0.4 });
-  for (const [at, { from, to, title }] of areas.entries()) {
-    sketch.area(`box-${at}`, rectangle(from, to), 'lane', { edge: 'plate-edge', moves: false });
-    write(sketch, `box-${at}`, title, 'muted');
+  const ground = { left: -width / 2, top: 0, right: width / 2, bottom: height };
+  sketch.picture.island({ id: 'ground', outline: cornersOf(ground).map(sketch.floor), drop: 0.4 });
+
+  for (const [index, area] of areas.entries()) {
+    sketch.area(`box-${index}`, cornersOf(area), 'lane', { edge: 'plate-edge', moves: false });
+    write(sketch, `box-${index}`, area.title, 'muted');
   }
 }
 
+/** The bodies with their names. The names of those who have no part in this step's message or note are muted. */
 function drawParticipants(sketch: Sketch, moment: ScriptMoment, { seats, scale }: SeatedLayout): void {
   const row = rowOf(moment.state);
-  const ends = row?.kind === 'message' || row?.kind === 'note' ? [row.from, row.to] : [];
-  for (const [at, { foot, name }] of [...seats].sort(([a], [b]) => a - b)) {
-    const status = statusOf(moment.state, at);
+  const involved = row?.kind === 'message' || row?.kind === 'note' ? [row.from, row.to] : [];
+  const inScriptOrder = [...seats].sort(([a], [b]) => a - b);
+
+  for (const [index, { foot, name }] of inScriptOrder) {
+    const status = statusOf(moment.state, index);
     if (status === 'absent') continue;
-    const [role, body] = lookOf(moment.state.script, at);
+
+    const [role, body] = lookOf(moment.state.script, index);
     sketch.picture.node({
-      ...nodeWords(moment, at),
+      ...nodeWords(moment, index),
       ...sketch.floor(foot),
       role: status === 'destroyed' ? 'down' : role,
       body,
       scale,
     });
-    write(sketch, `${idOf(at)}/name`, name, ends.includes(at) || ends.length === 0 ? 'text' : 'muted');
-    drawRing(sketch, moment, at, foot, scale, row?.kind === 'note' && ends.includes(at));
+
+    const isInvolved = involved.includes(index);
+    write(sketch, `${idOf(index)}/name`, name, isInvolved || involved.length === 0 ? 'text' : 'muted');
+    drawRing(sketch, moment, index, foot, scale, row?.kind === 'note' && isInvolved);
   }
 }
 
+/** The step's text ends just above the ground, which starts at y = 0, and its context stands above that. */
+function drawCaption(sketch: Sketch, moment: ScriptMoment, { captionWidth }: SeatedLayout): void {
+  const { step } = moment.state;
+  const row = rowOf(moment.state);
+  const { context, text } = captionOf(moment, row, captionWidth);
+
+  write(sketch, `context-${step}`, { ...context, x: 0, y: -10 - text.height - context.height / 2 }, 'muted');
+  write(sketch, `text-${step}`, { ...text, x: 0, y: -8 - text.height / 2 }, row?.kind === 'note' ? 'pending' : 'text');
+}
+
+/** The arrow and the envelope of the message that arrives at `step`, if both of its ends are shown. */
 function drawMessage(sketch: Sketch, moment: ScriptMoment, layout: SeatedLayout, message: Message, step: number): void {
-  if (![message.from, message.to].every((end) => layout.seats.has(end) && showsNode(moment, idOf(end)))) return;
+  const isShown = (participant: number): boolean =>
+    layout.seats.has(participant) && showsNode(moment, idOf(participant));
+  if (!isShown(message.from) || !isShown(message.to)) return;
+
   const id = `m${step}`;
-  const way = wayBetween(layout, message.from, message.to);
+  const curve = curveBetween(layout, message.from, message.to);
   // The text above the seats is that of this step's message, so the others of a `par` are paler.
-  drawArrow(sketch, id, way, message, step === moment.state.step ? 'text' : 'link');
+  drawArrow(sketch, id, curve, message, step === moment.state.step ? 'text' : 'link');
+
   sketch.picture.packet({
-    ...envelopeOf(sketch, moment, id, step, envelopeOn(way, progressOf(moment, step))),
+    ...envelopeOf(sketch, moment, id, step, envelopeOn(curve, progressOf(moment, step))),
     role: message.isDashed ? 'follower' : 'client',
     scale: message.from === message.to ? 0.75 : layout.scale ** 0.5,
   });
 }
 
+/** This step's message, those of a `par` that leave with it, and those that left earlier and arrive later. */
+function drawMessagesInFlight(sketch: Sketch, moment: ScriptMoment, layout: SeatedLayout): void {
+  const { script, step: now, path } = moment.state;
+  const departures = departuresOf(script, path);
+
+  for (const [step, departure] of departures.entries()) {
+    // Step 0 is the opening, which has no row.
+    const row = script.rows[path[step - 1] ?? -1];
+    const isInFlight = departure === departures[now] || (departure < now && now < step);
+    if (row?.kind === 'message' && isInFlight) drawMessage(sketch, moment, layout, row, step);
+  }
+}
+
 export function drawSeated(sketch: Sketch, moment: ScriptMoment, layout: SeatedLayout): void {
-  const { script, step, path } = moment.state;
-  const row = rowOf(moment.state);
   if (layout.seats.size > 0) drawGround(sketch, layout);
   drawParticipants(sketch, moment, layout);
-  if (path.length === 0) return;
-  const [above, said] = captionOf(moment, row, layout.captionWidth);
-  write(sketch, `context-${step}`, { ...above, x: 0, y: -10 - said.height - above.height / 2 }, 'muted');
-  write(sketch, `text-${step}`, { ...said, x: 0, y: -8 - said.height / 2 }, row?.kind === 'note' ? 'pending' : 'text');
-  const departures = departuresOf(script, path);
-  for (const [each, departure] of departures.entries()) {
-    const message = script.rows[path[each - 1] ?? -1];
-    const isInFlight = departure === departures[step] || (departure < step && step < each);
-    if (message?.kind === 'message' && isInFlight) drawMessage(sketch, moment, layout, message, each);
-  }
+
+  const hasSteps = moment.state.path.length > 0;
+  if (!hasSteps) return;
+
+  drawCaption(sketch, moment, layout);
+  drawMessagesInFlight(sketch, moment, layout);
 }
