@@ -1,7 +1,7 @@
 /** Turns a figure's markup into its data and its English strings, with the parsers that read an author's page. */
 import { readPage } from '../../src/document/source/page.ts';
 import { figureHeight as chart } from '../../src/elements/chart/chart.ts';
-import { figureHeight as sequence } from '../../src/elements/sequence/frame.ts';
+import { figureHeight as sequence } from '../../src/elements/sequence/room.ts';
 import { parseDuration } from '../../src/models/kernel/grammar.ts';
 import { defaultsOf } from '../../src/models/kernel/scenario.ts';
 import { attributeOf, fallbackOf } from '../../src/models/kernel/settings.ts';

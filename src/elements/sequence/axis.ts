@@ -1,21 +1,28 @@
-/** The time axis with its ticks, breaks and thumb, and the names of the lifelines. */
+/** Draws the time axis with its ticks, breaks and thumb, and the names of the lifelines. In px. */
 import { clamp } from '../../scene/clamp.ts';
+import { boxAround, grown, overlaps } from '../../scene/layout/boxes.ts';
+import type { Box } from '../../scene/layout/nearness.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import { multiples, roundStep, thumb } from '../../story/plot/axis.ts';
 import { group, label } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
 import { formatTime } from '../../story/text/format.ts';
 import { fitName } from './fit-names.ts';
-import type { Box, Frame } from './frame.ts';
+import type { Frame } from './frame.ts';
+import type { Range } from './geometry.ts';
 import { drawBreaks, stroke } from './marks.ts';
-import { intersects } from './place-labels.ts';
-import { contains } from './recording.ts';
 import type { Words } from './words.ts';
 
 interface AxisLabel {
   readonly box: Box;
   readonly shape: Shape;
 }
+
+const nameStyle = { size: 13, weight: 600, token: 'text' };
+/** A fallback font may be this much wider than the estimate of a name's width. */
+const fontReserve = 1.1;
+/** At the end of a strip's axis, the thumb hides the times in this length. */
+const hiddenByThumb = 95;
 
 /** A figure needs the row under its axis for a key, so it has its times on the axis itself. */
 const isInline = ({ excerpt, room }: Frame): boolean => excerpt.isInFigure && !room.vertical;
@@ -24,30 +31,114 @@ const isInline = ({ excerpt, room }: Frame): boolean => excerpt.isInFigure && !r
 function centred({ room }: Frame, x: number, y: number, text: string): AxisLabel {
   const width = textWidth(text, 12);
   const middle = clamp(x, width / 2, room.width - width / 2);
-  return {
-    box: { x: middle - width / 2, y: y - 7, width, height: 14 },
-    shape: label(middle, y + 4, text, { anchor: 'middle' }),
-  };
+  return { box: boxAround(middle, y, width, 14), shape: label(middle, y + 4, text, { anchor: 'middle' }) };
 }
 
 function withoutOverlaps(labels: readonly AxisLabel[], padding: number): readonly AxisLabel[] {
   const kept: AxisLabel[] = [];
-  for (const each of labels) if (!kept.some(({ box }) => intersects(box, each.box, padding))) kept.push(each);
+  for (const each of labels) {
+    const padded = grown(each.box, padding, 0);
+    if (!kept.some(({ box }) => overlaps(box, padded))) kept.push(each);
+  }
   return kept;
 }
 
-/** Ticks at round times. A segment between folds that is too short for the usual step gets one finer tick. */
-function tickTimes(frame: Frame, spacing: number): number[] {
-  const { fromUs, untilUs, time } = frame.excerpt;
-  const stepUs = roundStep(Math.max(1, (spacing * time.hopUs) / frame.pxPerHop));
-  const { folds } = frame;
-  return [fromUs, ...folds.map((fold) => fold.untilUs)].flatMap((startUs, index) => {
-    const marginUs = ((isInline(frame) ? 18 : 8) * time.hopUs) / frame.pxPerHop;
-    const from = startUs + (index > 0 ? marginUs : 0);
-    const to = (folds[index]?.fromUs ?? untilUs) - marginUs;
-    const ticks = multiples(from, to, stepUs);
-    return ticks.length > 0 ? ticks : multiples(from, to, stepUs / 2).slice(0, 1);
+/** The time that each fold skips. */
+function foldLabelsOf(frame: Frame, words: Words): readonly AxisLabel[] {
+  const { axis, room, folds } = frame;
+  if (isInline(frame)) return [];
+
+  // Where folds are many, longer labels would displace those of the messages.
+  const isRoomy = !room.vertical && room.width >= 300 * folds.length;
+  const labels = folds.map((fold) => {
+    const [along] = frame.range(fold);
+    const time = words.duration(fold.untilUs - fold.fromUs);
+    const text = isRoomy ? words.term({ label: 'skipped', values: { time } }) : `+${time}`;
+    return room.vertical
+      ? centred(frame, frame.lastLane - frame.gap / 2, along + 2, text)
+      : centred(frame, along + 3, axis - 18, text);
   });
+  return withoutOverlaps(labels, 5);
+}
+
+/** Round times at about this spacing. A segment between folds that is too short for one gets one finer tick. */
+function tickTimes(frame: Frame, spacing: number): number[] {
+  const { folds, excerpt } = frame;
+  const durationOf = (length: number): number => (length * excerpt.time.hopUs) / frame.pxPerHop;
+  const stepUs = roundStep(Math.max(1, durationOf(spacing)));
+  const marginUs = durationOf(isInline(frame) ? 18 : 8);
+
+  const segmentStartsUs = [excerpt.fromUs, ...folds.map((fold) => fold.untilUs + marginUs)];
+  return segmentStartsUs.flatMap((fromUs, index) => {
+    const untilUs = (folds[index]?.fromUs ?? excerpt.untilUs) - marginUs;
+    const times = multiples(fromUs, untilUs, stepUs);
+    return times.length > 0 ? times : multiples(fromUs, untilUs, stepUs / 2).slice(0, 1);
+  });
+}
+
+/** A time with its tick mark: left of a vertical axis, on the axis of a figure, and otherwise under the axis. */
+function tickAt(frame: Frame, words: Words, timeUs: number, isFirst: boolean): AxisLabel {
+  const { axis } = frame;
+  const along = frame.along(timeUs);
+  const withMark = ({ box, shape }: AxisLabel, across: Range): AxisLabel => ({
+    box,
+    shape: group([stroke(frame.lineAcross(along, across), 'muted', 1, { opacity: 0.6 }), shape]),
+  });
+
+  if (frame.room.vertical) {
+    const text = words.tick(timeUs, false);
+    return withMark(centred(frame, axis - 9 - textWidth(text, 12) / 2, along, text), [axis, axis - 6]);
+  }
+  if (isInline(frame)) return withMark(centred(frame, along, axis, words.tick(timeUs, false)), [axis - 7, axis - 11]);
+  return withMark(centred(frame, along, axis + 19, words.tick(timeUs, isFirst)), [axis, axis + 6]);
+}
+
+function ticksAt(frame: Frame, words: Words, spacing: number): readonly AxisLabel[] {
+  const ticks = tickTimes(frame, spacing).map((timeUs, index) => tickAt(frame, words, timeUs, index === 0));
+  return withoutOverlaps(ticks, isInline(frame) ? 20 : 8);
+}
+
+/** A reader needs two times to tell the scale, so a figure tries closer ticks until its thumb leaves two in view. */
+function chooseTicks(frame: Frame, words: Words): { ticks: readonly AxisLabel[]; hasScale: boolean } {
+  if (!isInline(frame)) return { ticks: ticksAt(frame, words, 58), hasScale: true };
+
+  let ticks: readonly AxisLabel[] = [];
+  for (const spacing of [44, 22, 11]) {
+    ticks = ticksAt(frame, words, spacing);
+    const [, second] = ticks;
+    if (second && second.box.left < frame.end - hiddenByThumb) return { ticks, hasScale: true };
+  }
+  return { ticks, hasScale: false };
+}
+
+/** In a horizontal drawing, each name ends before its lifeline, with its lines centred on it. */
+function drawNamesAtLeft(frame: Frame, names: readonly string[]): Shape[] {
+  const right = frame.start - 9;
+  return frame.lanes.flatMap((lane, index) => {
+    const lines = frame.names[index]!;
+    return lines.map((line, at) => {
+      const y = lane + 11 + nameStyle.size * (at - lines.length / 2);
+      return label(right, y, fitName(line, names, right / fontReserve), { ...nameStyle, anchor: 'end' });
+    });
+  });
+}
+
+/** In a vertical drawing, each name stands over its lifeline. Long names alternate between two rows. */
+function drawNamesOnTop({ lanes, gap, room }: Frame, names: readonly string[]): Shape[] {
+  const isCrowded = names.some((name) => textWidth(name, nameStyle.size, nameStyle.weight) > gap - 8);
+  return lanes.map((lane, index) => {
+    const y = isCrowded ? 11 + nameStyle.size * (index % 2) : 16;
+    const width = 2 * Math.min(gap, lane - 44, room.width - lane);
+    return label(lane, y, fitName(names[index]!, names, width / fontReserve), { ...nameStyle, anchor: 'middle' });
+  });
+}
+
+/** A playhead outside the window has an arrow that points towards it. */
+function thumbText({ excerpt, room }: Frame, words: Words, nowUs: number): string {
+  const [earlier, later] = room.vertical ? '↑↓' : '←→';
+  if (nowUs < excerpt.fromUs) return `${earlier} ${formatTime(nowUs / 1000, words.text.tag)}`;
+  if (nowUs > excerpt.untilUs) return `${formatTime(nowUs / 1000, words.text.tag)} ${later}`;
+  return words.time(nowUs);
 }
 
 export class Axis {
@@ -57,89 +148,53 @@ export class Axis {
   readonly hasScale: boolean;
   readonly #frame: Frame;
   readonly #words: Words;
-  #ticks: readonly AxisLabel[] = [];
+  readonly #ticks: readonly AxisLabel[];
+  /** The parts that do not change with the playhead. */
   readonly #fixed: Shape;
 
   constructor(frame: Frame, words: Words) {
-    const { axis, room, folds } = frame;
-    const isOnAxis = isInline(frame);
     this.#frame = frame;
     this.#words = words;
-    // Where folds are many, longer labels would displace those of the messages.
-    const isRoomy = !room.vertical && room.width >= 300 * folds.length;
-    const foldLabels = folds.map((fold) => {
-      const [along] = frame.range(fold);
-      const time = words.duration(fold.untilUs - fold.fromUs);
-      const text = isRoomy ? words.term({ label: 'skipped', values: { time } }) : `+${time}`;
-      return room.vertical
-        ? centred(frame, Math.max(...frame.lanes.values()) - frame.gap / 2, along + 2, text)
-        : centred(frame, along + 3, axis - 18, text);
-    });
-    this.foldLabels = isOnAxis ? [] : withoutOverlaps(foldLabels, 5);
-    const tickAt = (timeUs: number, index: number): AxisLabel => {
-      const along = frame.along(timeUs);
-      const text = words.tick(timeUs, index === 0 && !room.vertical && !isOnAxis);
-      const { box, shape } = room.vertical
-        ? centred(frame, axis - 9 - textWidth(text, 12) / 2, along, text)
-        : centred(frame, along, axis + (isOnAxis ? 0 : 19), text);
-      const [from, to] = isOnAxis ? [-7, -11] : [0, room.vertical ? -6 : 6];
-      const mark = stroke(frame.path([along, axis + from], [along, axis + to]), 'muted', 1, { opacity: 0.6 });
-      return { box, shape: group([mark, shape]) };
-    };
-    this.hasScale = [isOnAxis ? 44 : 58, 22, 11].some((spacing) => {
-      this.#ticks = withoutOverlaps(tickTimes(frame, spacing).map(tickAt), isOnAxis ? 20 : 8);
-      return !isOnAxis || (this.#ticks[1]?.box.x ?? Infinity) < frame.end - 95;
-    });
-    this.#fixed = group([
-      ...drawBreaks(frame, [axis], 6),
-      ...this.foldLabels.map(({ shape }) => shape),
-      ...(room.vertical ? [label(axis - 9, 16, words.unit, { anchor: 'end' })] : []),
-      ...this.#names(),
-    ]);
-  }
+    this.foldLabels = foldLabelsOf(frame, words);
 
-  #names(): Shape[] {
-    const { lanes, room, start, gap } = this.#frame;
-    const style = { size: 13, weight: 600, token: 'text', anchor: room.vertical ? 'middle' : 'end' } as const;
-    const names = [...lanes.keys()].map((id) => this.#words.name(id));
-    const isCrowded = names.some((name) => textWidth(name, 13, 600) > gap - 8);
-    return [...lanes.values()].flatMap((across, index) => {
-      if (!room.vertical)
-        return this.#frame.names[index]!.map((line, at, { length }) =>
-          label(start - 9, across + 11 + 13 * (at - length / 2), fitName(line, names, (start - 9) / 1.1), style),
-        );
-      // Long names alternate between two rows.
-      const y = isCrowded ? 11 + 13 * (index % 2) : 16;
-      const width = 2 * Math.min(gap, across - 44, room.width - across);
-      return label(across, y, fitName(names[index]!, names, width / 1.1), style);
-    });
+    const { ticks, hasScale } = chooseTicks(frame, words);
+    this.#ticks = ticks;
+    this.hasScale = hasScale;
+
+    const names = frame.excerpt.lifelines.map(({ id }) => words.name(id));
+    const heading = frame.room.vertical
+      ? [label(frame.axis - 9, 16, words.unit, { anchor: 'end' }), ...drawNamesOnTop(frame, names)]
+      : drawNamesAtLeft(frame, names);
+    const breaks = drawBreaks(frame, [frame.axis], 6);
+    this.#fixed = group([...breaks, ...this.foldLabels.map(({ shape }) => shape), ...heading]);
   }
 
   /** The axis line up to a position, with a gap at each fold and for each time on it. */
   #track(until: number, ticks: readonly AxisLabel[]): string {
     const frame = this.#frame;
-    const times = isInline(frame) ? ticks.map(({ box }) => [box.x - 4, box.x + box.width + 4] as const) : [];
+    const times = isInline(frame) ? ticks.map(({ box }): Range => [box.left - 4, box.right + 4]) : [];
     const gaps = [...frame.folds.map((fold) => frame.range(fold)), ...times].sort(([a], [b]) => a - b);
     return frame.lineWithGaps([frame.start, until], frame.axis, gaps);
   }
 
-  /** A playhead outside the window is clamped to the nearer end, with an arrow pointing towards it. */
+  /** The thumb of a playhead outside the window stays at the nearer end. */
   draw(nowUs: number): Shape {
     const frame = this.#frame;
-    const { room, excerpt } = frame;
     const along = clamp(frame.along(nowUs), frame.start, frame.end);
-    const [earlier, later] = room.vertical ? '↑↓' : '←→';
-    const time = contains(excerpt, nowUs) ? this.#words.time(nowUs) : formatTime(nowUs / 1000, this.#words.text.tag);
-    const text = nowUs < excerpt.fromUs ? `${earlier} ${time}` : nowUs > excerpt.untilUs ? `${time} ${later}` : time;
-    const [x, y] = room.vertical ? [0, along] : [along, frame.axis];
-    const covered = { ...centred(frame, x, y, text).box, y: y - 12, height: 26 };
-    const ticks = this.#ticks.filter(({ box }) => !intersects(box, covered, isInline(frame) ? 22 : 0));
+    const [x, y] = frame.room.vertical ? [0, along] : [along, frame.axis];
+    const text = thumbText(frame, this.#words, nowUs);
+
+    // The thumb hides the times that it would touch.
+    const thumbBox = { ...centred(frame, x, y, text).box, top: y - 12, bottom: y + 14 };
+    const covered = grown(thumbBox, isInline(frame) ? 22 : 0, 0);
+    const shown = this.#ticks.filter(({ box }) => !overlaps(box, covered));
+
     return group([
-      stroke(this.#track(frame.end, ticks), 'link', 3, { opacity: 0.45 }),
+      stroke(this.#track(frame.end, shown), 'link', 3, { opacity: 0.45 }),
       this.#fixed,
-      stroke(this.#track(along, ticks), 'muted', 3),
-      ...this.#ticks.map((tick) => group([tick.shape], { visibility: ticks.includes(tick) ? undefined : 'hidden' })),
-      thumb(x, y, text, room.width),
+      stroke(this.#track(along, shown), 'muted', 3),
+      ...this.#ticks.map((tick) => group([tick.shape], { visibility: shown.includes(tick) ? undefined : 'hidden' })),
+      thumb(x, y, text, frame.room.width),
     ]);
   }
 }

@@ -1,6 +1,6 @@
 /** A sheet's text: the legend under the plot, the summary for screen readers, and the data table. */
 import type { Table } from '../../story/concept.ts';
-import { eventsOf } from './annotations.ts';
+import { eventsOf } from './labels/events.ts';
 import { hasExpired } from './recording.ts';
 import type { RecordedMessage } from './recording.ts';
 import type { Sheet } from './sheet.ts';

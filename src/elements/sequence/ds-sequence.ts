@@ -12,7 +12,8 @@ import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
 import { strings } from '../../story/languages/en/sequence.ts';
 import { addDefaults } from '../../story/text/strings.ts';
-import { figureHeight, naturalHeight, phoneWidth } from './frame.ts';
+import { rectOf } from './geometry.ts';
+import { figureHeight, naturalHeight, phoneWidth } from './room.ts';
 import type { Choices } from './overrides.ts';
 import { pickerStyles } from './picker.styles.ts';
 import { checkForScript, sendsNoMessages } from './problems.ts';
@@ -47,7 +48,7 @@ const areSame = (now: Inputs, before: Inputs): boolean => now.every((input, inde
 function axisOf({ frame, excerpt, options }: Sheet): TimeAxis {
   const { start, end, axis, room } = frame;
   return {
-    box: room.vertical ? frame.box([start, 0], [end, axis + 16]) : frame.box([start, axis - 16], [end, axis + 28]),
+    box: rectOf(frame.boxOf({ along: [start, end], across: room.vertical ? [0, axis + 16] : [axis - 16, axis + 28] })),
     vertical: room.vertical,
     startMs: toMs(Math.min(options.figure?.fromUs ?? 0, excerpt.fromUs)),
     timeAt: (position) => toMs(frame.timeAt(position)),

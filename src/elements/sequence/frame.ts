@@ -1,56 +1,82 @@
 /**
- * Layout in px. Positions are given along the time axis and across the lifelines, so the same code draws time running
- * rightwards or downwards.
+ * Lays out the lifelines and the time axis of an excerpt in a room, and converts times and plot positions to the
+ * screen. In px. The position of a lifeline across the plot is called its lane.
+ *
+ *              start                  end
+ *     near       ┊                     ┊
+ *     firstLane  A ─────────────────────   ┬
+ *                                          │ gap
+ *     lastLane   B ─────────────────────   ┴
+ *     far
+ *     axis       ━━━━━━━━━━━━━━━━━━━━━━━
  */
-import { FIGURE_STRIP } from '../../story/picture/breakpoints.ts';
 import { clamp } from '../../scene/clamp.ts';
+import type { Box } from '../../scene/layout/nearness.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
+import type { Spot } from '../../scene/marks/point.ts';
 import type { Excerpt } from './excerpt.ts';
 import { linesOf } from './fit-names.ts';
-import { contains } from './recording.ts';
-import type { Interval, Lifeline, Partition, RecordedMessage } from './recording.ts';
+import type { PlotPosition, Range } from './geometry.ts';
+import type { Interval, Lifeline } from './recording.ts';
+import { firstLaneX, marginsOf, overviewHeight } from './room.ts';
+import type { Room } from './room.ts';
 
-export type Spot = readonly [along: number, across: number];
-export type Range = readonly [from: number, to: number];
-
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Room {
-  readonly width: number;
-  readonly height: number;
-  readonly vertical: boolean;
-}
-
-/** Maximum number of lifelines, unless the author names more. */
-export const maxLifelines = 12;
-export const phoneWidth = 480;
-export const phaseWidth = 16;
-export const overviewHeight = 36;
-/** Room above the first lifeline, between the last one and the axis, and under the axis. */
-const margins = { alone: [29, 36, 28], inFigure: [24, 35, 25] } as const;
-const chrome = margins.alone.reduce<number>((sum, margin) => sum + margin, overviewHeight);
-/** In a figure. It does not depend on the lifelines, so the loader can reserve it and the switch cannot change it. */
-export const figureHeight = FIGURE_STRIP.sequence;
 /** In a vertical drawing, the x of the axis. */
 const axisX = 52;
-/** In a vertical drawing, the x of the first lifeline. */
-const firstLaneX = 84;
+/** The space between the plot and the axis. */
+const axisMargin = 6;
+/** Lifelines that are closer than this have no room for a label between them. */
+const roomyGap = 28;
+/** Lifelines that are closer than this have no room for a name on two lines. */
+const wrappingGap = 18;
+/** A shorter bar cannot hold the name of its phase. */
+const namedPhaseLength = 80;
 
-export function naturalHeight(lifelines: number, width: number, vertical: boolean): number {
-  const gap = width < phoneWidth || lifelines > 6 ? 32 : 45;
-  return vertical ? 540 : chrome + gap * (Math.max(2, lifelines) - 1);
+/** The part of the layout that depends on the direction of time. */
+interface Bounds extends Pick<Frame, 'end' | 'axis' | 'near' | 'far'> {
+  /** The lifelines are centred in this range, at most `maxGap` apart. */
+  readonly laneRange: Range;
+  readonly maxGap: number;
 }
 
-/** How many lifelines fit. */
-export function capacityOf({ width, height, vertical }: Room, isInFigure: boolean): number {
-  const free = isInFigure ? margins.inFigure.reduce((rest, margin) => rest - margin, height) : height - chrome;
-  const gaps = vertical ? (width - firstLaneX - 20) / 40 : free / (isInFigure ? 18 : 19);
-  return clamp(1 + Math.floor(gaps), 3, maxLifelines);
+const widest = (names: readonly string[]): number => Math.max(...names.map((name) => textWidth(name, 13, 600)));
+
+function horizontalBounds(width: number, height: number, isInFigure: boolean): Bounds {
+  const { above, below, underAxis } = marginsOf(isInFigure);
+  const axis = height - underAxis;
+  return {
+    // A figure's story often ends on a mark, which must not be cut off.
+    end: isInFigure ? width - 6 : width,
+    axis,
+    near: 0,
+    far: axis - axisMargin,
+    laneRange: [above, axis - below],
+    maxGap: isInFigure ? 80 : 64,
+  };
+}
+
+function verticalBounds(width: number, height: number, names: readonly string[]): Bounds {
+  // A name is centred on its lifeline, so half of the last one needs room at the right.
+  const rightMargin = clamp(0.56 * widest(names), 14, 36);
+  return {
+    end: height - 14,
+    axis: axisX,
+    near: axisX + axisMargin,
+    far: width,
+    laneRange: [firstLaneX, width - rightMargin],
+    maxGap: 160,
+  };
+}
+
+/** Breaks each long name into two lines, where there is room for that. */
+function wrapNames(names: readonly string[], { width, vertical }: Room, gap: number): (readonly string[])[] {
+  if (vertical || gap < wrappingGap) return names.map((name) => [name]);
+  if (gap >= roomyGap) return names.map((name) => linesOf(name, width / 4));
+
+  // Between close lifelines, two lines only fit if the name before has one.
+  const wrapped: (readonly string[])[] = [];
+  for (const name of names) wrapped.push(wrapped.at(-1)?.length === 2 ? [name] : linesOf(name, width / 3));
+  return wrapped;
 }
 
 export class Frame {
@@ -58,50 +84,60 @@ export class Frame {
   readonly room: Room;
   /** Whether it is a figure's strip, with enough room between the lifelines to name its symbols in place. */
   readonly isStrip: boolean;
-  /** The ends of the time axis, and its cross-axis position. */
+  /** The ends of the time axis, and its position across the plot. */
   readonly start: number;
   readonly end: number;
   readonly axis: number;
-  /** The position of each lifeline, and the distance between neighbours. */
-  readonly lanes: ReadonlyMap<string, number>;
+  /** The lane of each lifeline, in the order of the excerpt. */
+  readonly lanes: readonly number[];
+  readonly firstLane: number;
+  readonly lastLane: number;
+  /** The distance between neighbouring lanes. */
   readonly gap: number;
-  /** The plot's cross-axis bounds. */
+  /** The edges of the plot, across the lifelines. */
   readonly near: number;
   readonly far: number;
+  /** The scale of the time axis. A hop is the usual time that a message takes. */
   readonly pxPerHop: number;
   /** The name of each lifeline, on one or two lines. */
-  readonly names: (readonly string[])[] = [];
+  readonly names: readonly (readonly string[])[];
+  /** The start of the window, in hops. */
   readonly #origin: number;
 
   constructor(excerpt: Excerpt, room: Room, names: readonly string[], hasOverview: boolean) {
-    const { lifelines, time, fromUs, untilUs } = excerpt;
+    const { lifelines, time, fromUs, untilUs, isInFigure } = excerpt;
     const { width, vertical } = room;
-    const height = room.height - (hasOverview ? overviewHeight : 0);
-    const [above, below, underAxis] = margins[excerpt.isInFigure ? 'inFigure' : 'alone'];
-    const widest = (texts: readonly string[]): number => Math.max(...texts.map((text) => textWidth(text, 13, 600)));
     this.excerpt = excerpt;
     this.room = room;
-    // A story often ends on a mark.
-    this.end = vertical ? height - 14 : width - (excerpt.isInFigure ? 6 : 0);
-    this.axis = vertical ? axisX : height - underAxis;
-    [this.near, this.far] = vertical ? [axisX + 6, width] : [0, this.axis - 6];
-    const [first, last] = vertical
-      ? [firstLaneX, width - clamp(0.56 * widest(names), 14, 36)]
-      : [above, this.axis - below];
-    const widestGap = vertical ? 160 : excerpt.isInFigure ? 80 : 64;
-    this.gap = clamp((last - first) / Math.max(1, lifelines.length - 1), 4, widestGap);
-    // Between close lifelines, two lines only fit if the name before has one.
-    const isClose = this.gap < 28;
-    this.isStrip = excerpt.isInFigure && !vertical && !isClose;
-    for (const name of names) {
-      const mayWrap = !vertical && this.gap >= 18 && !(isClose && this.names.at(-1)?.length === 2);
-      this.names.push(mayWrap ? linesOf(name, width / (isClose ? 3 : 4)) : [name]);
-    }
+
+    const height = room.height - (hasOverview ? overviewHeight : 0);
+    const bounds = vertical ? verticalBounds(width, height, names) : horizontalBounds(width, height, isInFigure);
+    this.end = bounds.end;
+    this.axis = bounds.axis;
+    this.near = bounds.near;
+    this.far = bounds.far;
+
+    // Spread the lifelines evenly, on whole pixels.
+    const [from, to] = bounds.laneRange;
+    const gaps = lifelines.length - 1;
+    this.gap = clamp((to - from) / Math.max(1, gaps), 4, bounds.maxGap);
+    const offset = (from + to - this.gap * gaps) / 2;
+    const laneAt = (index: number): number => Math.round(offset + index * this.gap);
+    this.lanes = lifelines.map((_, index) => laneAt(index));
+    this.firstLane = laneAt(0);
+    this.lastLane = laneAt(gaps);
+    this.isStrip = isInFigure && !vertical && this.gap >= roomyGap;
+
+    // The time axis takes the length that the names leave.
+    this.names = wrapNames(names, room, this.gap);
     this.start = vertical ? 28 : Math.min(1.1 * widest(this.names.flat()) + 10, 0.42 * width);
-    const offset = (first + last - this.gap * (lifelines.length - 1)) / 2;
-    this.lanes = new Map(lifelines.map(({ id }, index) => [id, Math.round(offset + index * this.gap)]));
     this.#origin = time.positionOf(fromUs);
     this.pxPerHop = (this.end - this.start) / (time.positionOf(untilUs) - this.#origin);
+  }
+
+  /** The lane of one of the excerpt's lifelines. */
+  laneOf(id: string): number {
+    return this.lanes[this.excerpt.lifelines.findIndex((lifeline) => lifeline.id === id)]!;
   }
 
   /** The position of a time. It is off the axis for times outside the window. */
@@ -129,78 +165,52 @@ export class Frame {
 
   /** The phases that a strip draws. It leaves out one that is too short for a name and only leads to another kind. */
   phasesOf({ phases }: Lifeline): Lifeline['phases'] {
-    return phases.filter((phase, at) => {
+    if (!this.isStrip) return [];
+
+    return phases.filter((phase, index) => {
       const [from, to] = this.range(phase);
-      const isPrelude = phases[at + 1]?.fromUs === phase.untilUs && phases[at + 1]!.label !== phase.label;
-      return this.isStrip && to - from > (isPrelude ? 80 : 0);
+      const next = phases[index + 1];
+      const leadsToAnother = next?.fromUs === phase.untilUs && next.label !== phase.label;
+      return to - from > (leadsToAnother ? namedPhaseLength : 0);
     });
   }
 
-  /** An arrow meets a phase's bar at its edge, which keeps the inside free for the name. */
-  #edge(id: string, timeUs: number, towards: string): number {
-    const across = this.lanes.get(id)!;
-    const phases = this.isStrip ? this.phasesOf(this.excerpt.lifelines.find((each) => each.id === id)!) : [];
-    const side = phases.some((phase) => contains(phase, timeUs)) ? Math.sign(this.lanes.get(towards)! - across) : 0;
-    return across + (side * phaseWidth) / 2;
+  /** Where a position is on the screen. */
+  spotOf({ along, across }: PlotPosition): Spot {
+    return this.room.vertical ? { x: across, y: along } : { x: along, y: across };
   }
 
-  /** Converts a spot to x and y, or back. */
-  point([along, across]: Spot): readonly [x: number, y: number] {
-    return this.room.vertical ? [across, along] : [along, across];
+  /** Where a part of the plot is on the screen. A range that runs backwards is empty. */
+  boxOf({ along, across }: { readonly along: Range; readonly across: Range }): Box {
+    const [left, right] = this.room.vertical ? across : along;
+    const [top, bottom] = this.room.vertical ? along : across;
+    return { left, top, right: Math.max(left, right), bottom: Math.max(top, bottom) };
   }
 
-  box(from: Spot, to: Spot): Box {
-    const x = this.room.vertical ? 1 : 0;
-    const y = this.room.vertical ? 0 : 1;
-    return { x: from[x], y: from[y], width: Math.max(0, to[x] - from[x]), height: Math.max(0, to[y] - from[y]) };
+  /** SVG path data for a line through the positions. */
+  path(...positions: readonly PlotPosition[]): string {
+    const rounded = (value: number): number => Math.round(value * 10) / 10;
+    const spots = positions.map((position) => this.spotOf(position));
+    return `M${spots.map(({ x, y }) => `${rounded(x)},${rounded(y)}`).join(' ')}`;
   }
 
-  /** SVG path data for a line through the spots. */
-  path(...spots: readonly Spot[]): string {
-    return `M${spots.map((spot) => this.point(spot).map((value) => Math.round(value * 10) / 10)).join(' ')}`;
+  /** SVG path data for a line in the direction of time. */
+  lineAlong([from, to]: Range, across: number): string {
+    return this.path({ along: from, across }, { along: to, across });
   }
 
-  /** SVG path data for a line along the time axis, without the given ranges, which are in order. */
+  /** SVG path data for a line at one time. */
+  lineAcross(along: number, [from, to]: Range): string {
+    return this.path({ along, across: from }, { along, across: to });
+  }
+
+  /** SVG path data for a line in the direction of time, without the given ranges, which are in order. */
   lineWithGaps([start, end]: Range, across: number, gaps: readonly Range[]): string {
-    return [start, ...gaps.map(([, to]) => Math.max(start, to))]
-      .map((from, at): Range => [from, Math.min(end, gaps[at]?.[0] ?? end)])
-      .map(([from, to]) => (from < to ? this.path([from, across], [to, across]) : ''))
+    const starts = [start, ...gaps.map(([, gapEnd]) => Math.max(start, gapEnd))];
+    const pieces = starts.map((from, index): Range => [from, Math.min(end, gaps[index]?.[0] ?? end)]);
+    return pieces
+      .filter(([from, to]) => from < to)
+      .map((piece) => this.lineAlong(piece, across))
       .join('');
-  }
-
-  /** Where a partition separates neighbouring lifelines. */
-  walls({ sides }: Partition): readonly number[] {
-    const lanes = [...this.lanes].filter(([id]) => sides.has(id));
-    return lanes.flatMap(([id, across], index) =>
-      index > 0 && sides.get(id) !== sides.get(lanes[index - 1]![0]) ? across - this.gap / 2 : [],
-    );
-  }
-
-  /** A message's line: from where it is sent to where it arrives or is lost. */
-  route(message: RecordedMessage): readonly [Spot, Spot] {
-    const from = this.#edge(message.from, message.fromUs, message.to);
-    const to = this.#edge(message.to, message.untilUs, message.from);
-    // A message from a node to itself runs beside the lifeline.
-    const [first, last] =
-      from === to ? [from - 7, from - 7] : [from, message.loss ? this.#lostAt(message, from, to) : to];
-    return [
-      [this.along(message.fromUs), first],
-      [this.along(message.untilUs), last],
-    ];
-  }
-
-  #lostAt({ fromUs, untilUs, dueUs, loss }: RecordedMessage, from: number, to: number): number {
-    const partition = loss === 'cut' && this.excerpt.partitions.find((each) => contains(each, untilUs));
-    const wall = partition && this.walls(partition).find((across) => (across - from) * (across - to) < 0);
-    if (wall) return wall;
-    const distance = Math.abs(to - from);
-    const direction = Math.sign(to - from);
-    const travelled = (distance * (untilUs - fromUs)) / (dueUs - fromUs);
-    // The cross stays clear of both lifelines, and of those between them, which had no part in the loss.
-    const across = from + direction * clamp(travelled, Math.min(14, distance / 2), distance - (this.isStrip ? 13 : 8));
-    const passed = [...this.lanes.values()].find(
-      (lane) => (lane - from) * (lane - to) < 0 && Math.abs(lane - across) < 0.3 * this.gap,
-    );
-    return passed === undefined ? across : passed + (direction * this.gap) / 2;
   }
 }

@@ -3,7 +3,7 @@ import { excerpt, plain } from '../../models/kernel/grammar.ts';
 import type { Enclosing } from '../../story/plot/poster.ts';
 import { lifelinesOf } from './excerpt.ts';
 import type { ExcerptOptions } from './excerpt.ts';
-import { maxLifelines } from './frame.ts';
+import { maxLifelines } from './room.ts';
 import { problem } from './problems.ts';
 import type { Overrides } from './problems.ts';
 import { overlaps, typeOf } from './recording.ts';

@@ -1,14 +1,20 @@
-/** A miniature of the whole run's roles, with a frame around the window. */
-import { clamp } from '../../scene/clamp.ts';
+/**
+ * Draws a miniature of the whole run's roles, with a frame around the window. It is the bottom row of a drawing. In px.
+ *
+ *     note     title ──━━━━━[━━───────]──╌╌╌╌──── duration
+ */
 import { groupBy } from '../../models/kernel/group-by.ts';
+import { clamp } from '../../scene/clamp.ts';
+import type { Box } from '../../scene/layout/nearness.ts';
 import { fitted, textWidth } from '../../scene/layout/widths.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { colour, group, label, shape } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
-import { overviewHeight } from './frame.ts';
-import type { Box, Frame } from './frame.ts';
+import type { Frame } from './frame.ts';
+import { centreOf, rectOf } from './geometry.ts';
 import { bar, stroke } from './marks.ts';
-import type { Interval, Recording } from './recording.ts';
+import type { Interval, Lifeline, Recording, Span } from './recording.ts';
+import { overviewHeight } from './room.ts';
 import type { Words } from './words.ts';
 
 export interface Overview {
@@ -18,6 +24,77 @@ export interface Overview {
   readonly box: Box;
 }
 
+/** The box of the miniature, and the x of a time in it. */
+interface Scale {
+  readonly box: Box;
+  xOf(timeUs: number): number;
+}
+
+/** How far the marks of partitions and violations stay inside the top and bottom of the window's frame. */
+const inset = 3;
+
+/** Times outside the recorded part of the run go to its nearer end. */
+function scaleOf(box: Box, recording: Recording, endUs: number): Scale {
+  const xOf = (timeUs: number): number => {
+    const share = clamp(timeUs, recording.fromUs, Math.min(endUs, recording.untilUs)) / endUs;
+    return Math.round(10 * (box.left + share * (box.right - box.left))) / 10;
+  };
+  return { box, xOf };
+}
+
+const boxDuring = ({ box, xOf }: Scale, { fromUs, untilUs }: Interval): Box => ({
+  ...box,
+  left: xOf(fromUs),
+  right: xOf(untilUs),
+});
+
+/** Only stopped nodes and thick roles stand out at this size. */
+function styleOf({ role, thick }: Span) {
+  if (ROLES[role].hollow) return 'stopped';
+  return thick ? role : 'plain';
+}
+
+function drawLifelines({ box, xOf }: Scale, lifelines: readonly Lifeline[]): Shape[] {
+  const gap = Math.min(5, 24 / lifelines.length + 0.2);
+
+  return lifelines.flatMap(({ spans }, index) => {
+    const y = (centreOf(box).y + (index - (lifelines.length - 1) / 2) * gap).toFixed(1);
+    return [...groupBy(spans, styleOf)].map(([style, alike]) => {
+      const d = alike.map(({ fromUs, untilUs }) => `M${xOf(fromUs)},${y}H${xOf(untilUs)}`).join('');
+      if (style === 'stopped') return stroke(d, 'idle', 1, { 'stroke-dasharray': '2 3' });
+      if (style === 'plain') return stroke(d, 'link', 1, { opacity: 0.5 });
+      return bar(d, style, Math.min(3, gap));
+    });
+  });
+}
+
+/** What happens in the run: its partitions, roles and violations. */
+function drawRun(scale: Scale, recording: Recording, lifelines: readonly Lifeline[]): Shape[] {
+  const top = scale.box.top + inset;
+  const bottom = scale.box.bottom - inset;
+
+  const partitions = recording.partitions.map((partition) =>
+    shape('rect', { ...rectOf({ ...boxDuring(scale, partition), top, bottom }), fill: colour('fail'), opacity: 0.12 }),
+  );
+  const violations = recording.remarks
+    .filter(({ kind }) => kind === 'alarm')
+    .map(({ fromUs }) => stroke(`M${scale.xOf(fromUs)},${top}v${bottom - top}`, 'fail', 2, { class: 'violation' }));
+
+  return [...partitions, ...drawLifelines(scale, lifelines), ...violations];
+}
+
+/** A long run is recorded only around the playhead. A single line represents the rest. */
+function drawUnrecorded({ box, xOf }: Scale, endUs: number): Shape {
+  const { y } = centreOf(box);
+  return stroke(`M${box.left},${y}H${xOf(0)}M${xOf(endUs)},${y}H${box.right}`, 'link', 1, { opacity: 0.5 });
+}
+
+function drawWindow(scale: Scale, window: Interval): Shape {
+  const rect = rectOf(boxDuring(scale, window));
+  const width = Math.max(4, rect.width);
+  return shape('rect', { ...rect, width, rx: Math.min(4, width / 2), fill: 'none', stroke: colour('muted') });
+}
+
 export function drawOverview(
   { room, excerpt }: Frame,
   recording: Recording,
@@ -25,61 +102,34 @@ export function drawOverview(
   words: Words,
   note: string,
 ): Overview {
-  const total = words.duration(endUs);
   // On a phone there is no room for both the note and the title.
   const title = note !== '' && room.width < 600 ? '' : words.term({ label: 'whole-run' });
   const shortNote = fitted(note, 12, 400, 0.55 * room.width);
-  const x = textWidth(shortNote, 12) + textWidth(title, 12) + (note && title ? 40 : 12);
-  const box = {
-    x,
-    y: room.height - overviewHeight + 3,
-    width: Math.max(1, room.width - x - textWidth(total, 12) - 10),
-    height: overviewHeight - 4,
-  };
-  const xOf = (timeUs: number): number =>
-    Math.round(10 * (x + (clamp(timeUs, recording.fromUs, Math.min(endUs, recording.untilUs)) / endUs) * box.width)) /
-    10;
-  const widthOf = ({ fromUs, untilUs }: Interval): number => xOf(untilUs) - xOf(fromUs);
-  const middle = box.y + box.height / 2;
-  const gap = Math.min(5, 24 / excerpt.lifelines.length + 0.2);
+  const duration = words.duration(endUs);
 
-  const lines = excerpt.lifelines.flatMap(({ spans }, index) => {
-    const y = (middle + (index - (excerpt.lifelines.length - 1) / 2) * gap).toFixed(1);
-    const styles = groupBy(spans, ({ role, thick }) => (ROLES[role].hollow ? 'stopped' : thick ? role : 'rest'));
-    return [...styles].map(([style, alike]) => {
-      const d = alike.map(({ fromUs, untilUs }) => `M${xOf(fromUs)},${y}H${xOf(untilUs)}`).join('');
-      if (style === 'stopped') return stroke(d, 'idle', 1, { 'stroke-dasharray': '2 3' });
-      return style === 'rest' ? stroke(d, 'link', 1, { opacity: 0.5 }) : bar(d, style, Math.min(3, gap));
-    });
-  });
-  const partitions = recording.partitions.map((partition) =>
-    shape('rect', {
-      x: xOf(partition.fromUs),
-      y: box.y + 3,
-      width: widthOf(partition),
-      height: box.height - 6,
-      fill: colour('fail'),
-      opacity: 0.12,
-    }),
-  );
-  const window = { ...box, x: xOf(excerpt.fromUs), width: Math.max(4, widthOf(excerpt)) };
-  const frame = group([
-    label(0, middle + 4, shortNote),
-    label(x - 7, middle + 4, title, { anchor: 'end' }),
-    label(room.width, middle + 4, total, { anchor: 'end' }),
-    // A long run is recorded only around the playhead. A single line represents the rest.
-    stroke(`M${x},${middle}H${xOf(0)}M${xOf(endUs)},${middle}H${x + box.width}`, 'link', 1, { opacity: 0.5 }),
-    shape('rect', { ...window, rx: Math.min(4, window.width / 2), fill: 'none', stroke: colour('muted') }),
+  // The miniature takes the width that the texts leave.
+  const left = textWidth(shortNote, 12) + textWidth(title, 12) + (note && title ? 40 : 12);
+  const width = Math.max(1, room.width - left - textWidth(duration, 12) - 10);
+  const box = { left, right: left + width, top: room.height - overviewHeight + 3, bottom: room.height - 1 };
+  const scale = scaleOf(box, recording, endUs);
+
+  const baseline = centreOf(box).y + 4;
+  const surround = group([
+    label(0, baseline, shortNote),
+    label(left - 7, baseline, title, { anchor: 'end' }),
+    label(room.width, baseline, duration, { anchor: 'end' }),
+    drawUnrecorded(scale, endUs),
+    drawWindow(scale, excerpt),
   ]);
-  const alarms = recording.remarks
-    .filter(({ kind }) => kind === 'alarm')
-    .map(({ fromUs }) => stroke(`M${xOf(fromUs)},${box.y + 3}v${box.height - 6}`, 'fail', 2, { class: 'violation' }));
-  const roles = [...partitions, ...lines, ...alarms];
-  const whole = group([group(roles), frame]);
-  const until = (horizonUs: number): Shape => {
-    const past = shape('rect', { ...box, width: Math.max(0, xOf(horizonUs) - x) });
-    const clip = shape('clipPath', { id: 'sequence-overview' }, [past]);
-    return group([group(roles, { 'clip-path': 'url(#sequence-overview)' }), frame, clip]);
+  const run = drawRun(scale, recording, excerpt.lifelines);
+  const whole = group([group(run), surround]);
+
+  const draw = (horizonUs: number): Shape => {
+    if (horizonUs === Infinity) return whole;
+
+    const past = rectOf({ ...box, right: Math.max(left, scale.xOf(horizonUs)) });
+    const clip = shape('clipPath', { id: 'sequence-overview' }, [shape('rect', past)]);
+    return group([group(run, { 'clip-path': 'url(#sequence-overview)' }), surround, clip]);
   };
-  return { box, draw: (horizonUs) => (horizonUs === Infinity ? whole : until(horizonUs)) };
+  return { box, draw };
 }

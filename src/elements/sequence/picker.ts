@@ -1,12 +1,13 @@
 /** Lets the reader pick a message with a pointer or the keyboard, and jump through the run on the overview. */
 import { clamp } from '../../scene/clamp.ts';
+import type { Box } from '../../scene/layout/nearness.ts';
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { stepsOf } from '../attached/scrubber.ts';
 import { vars } from '../base/style/vars.ts';
 import { describeMessage, endedBy } from './descriptions.ts';
-import type { Box } from './frame.ts';
+import { rectOf } from './geometry.ts';
 import type { RecordedMessage } from './recording.ts';
 import type { Sheet } from './sheet.ts';
 
@@ -20,7 +21,8 @@ export interface PickerHost {
   changed(): void;
 }
 
-function placeAt({ frame: { room } }: Sheet, { x, y, width, height }: Box): ReturnType<typeof vars> {
+function placeAt({ frame: { room } }: Sheet, box: Box): ReturnType<typeof vars> {
+  const { x, y, width, height } = rectOf(box);
   return vars({
     '--x': `${(100 * x) / room.width}%`,
     '--y': `${(100 * y) / room.height}%`,
@@ -38,7 +40,7 @@ function shareOf({ currentTarget, clientX, clientY }: MouseEvent): readonly [x: 
 /** The plot, excluding the draggable band along the axis. */
 function plotOf({ frame }: Sheet): Box {
   const { start, end, near, far, room } = frame;
-  return room.vertical ? frame.box([start, near + 10], [end, far]) : frame.box([start, near], [end, far - 10]);
+  return frame.boxOf({ along: [start, end], across: room.vertical ? [near + 10, far] : [near, far - 10] });
 }
 
 export class Picker {
@@ -95,7 +97,7 @@ export class Picker {
   }
 
   #messageAt(sheet: Sheet, event: MouseEvent): RecordedMessage | undefined {
-    const { x, y, width, height } = plotOf(sheet);
+    const { x, y, width, height } = rectOf(plotOf(sheet));
     const [across, down] = shareOf(event);
     const message = sheet.messageAt(x + across * width, y + down * height);
     return message && message.untilUs <= this.#host.horizonUs() ? message : undefined;

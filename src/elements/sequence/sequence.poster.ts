@@ -7,7 +7,7 @@ import type { Poster, PosterRequest } from '../../story/plot/poster.ts';
 import { problemWithValue } from '../../story/settings/allowed-values.ts';
 import { WrittenSettings } from '../../story/settings/settings.ts';
 import { summaryOf } from './descriptions.ts';
-import { figureHeight, naturalHeight } from './frame.ts';
+import { figureHeight, naturalHeight } from './room.ts';
 import { endOf, focusOf, readOverrides } from './overrides.ts';
 import { checkForScript, sendsNoMessages } from './problems.ts';
 import { Replay } from './replay.ts';

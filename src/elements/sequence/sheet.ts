@@ -1,41 +1,35 @@
 /** One laid-out window of a sequence diagram. Only the playhead is redrawn as time passes. */
 import { clamp } from '../../scene/clamp.ts';
 import { gapTo } from '../../scene/layout/nearness.ts';
+import type { Box } from '../../scene/layout/nearness.ts';
 import { fitted } from '../../scene/layout/widths.ts';
 import { futureOpacity } from '../../story/plot/axis.ts';
 import { group, label, shape } from '../../story/plot/shapes.ts';
 import type { Drawing, Shape } from '../../story/plot/shapes.ts';
 import type { Translate } from '../../story/text/strings.ts';
-import { annotationsOf } from './annotations.ts';
-import type { HandlerMark } from './annotations.ts';
 import { Axis } from './axis.ts';
+import type { OldFuture } from './counterfactual.ts';
 import { excerptOf } from './excerpt.ts';
 import type { Excerpt, ExcerptOptions } from './excerpt.ts';
-import { capacityOf, Frame, phoneWidth } from './frame.ts';
-import type { Box, Room } from './frame.ts';
-import { edgesOf, strokeOf } from './label-rule.ts';
-import {
-  crossesOf,
-  drawArrow,
-  drawBreaks,
-  drawCrosses,
-  drawHairlines,
-  drawHandler,
-  drawInFlight,
-  drawLifelines,
-  drawOldFuture,
-  drawOutages,
-  stroke,
-} from './marks.ts';
-import type { OldFuture } from './counterfactual.ts';
+import { Frame } from './frame.ts';
+import { centreOf, rangeAround, rectOf } from './geometry.ts';
+import type { PlacedLabel } from './labels/annotation.ts';
+import { annotationsOf } from './labels/annotations.ts';
+import type { HandlerMark } from './labels/annotations.ts';
+import { labelSizeIn, placeLabels } from './labels/place-labels.ts';
+import type { Placement } from './labels/place-labels.ts';
+import { drawHandler, drawLifelines, drawOldFuture, drawOutages } from './lifeline-marks.ts';
+import { drawBreaks, stroke } from './marks.ts';
+import { drawArrow, drawCrosses, drawHairlines, drawInFlight } from './message-marks.ts';
 import { drawOverview } from './overview.ts';
 import type { Overview } from './overview.ts';
-import { labelSizeIn, placeLabels } from './place-labels.ts';
-import type { PlacedLabel } from './place-labels.ts';
 import { contains } from './recording.ts';
 import type { RecordedMessage } from './recording.ts';
-import { dotBoxes, drawBars, drawDot, drawDots, drawLinesAcross, drawPhases } from './remarks.ts';
+import { dotBoxes, drawDot, drawDots, drawLinesAcross, drawOperations, drawPhases } from './remarks.ts';
 import type { Replay } from './replay.ts';
+import { capacityOf, phoneWidth } from './room.ts';
+import type { Room } from './room.ts';
+import { crossesOf, routeOf, strokeOf } from './routes.ts';
 import { foldMargins } from './story-window.ts';
 import { Words } from './words.ts';
 
@@ -52,9 +46,16 @@ export interface SheetOptions extends ExcerptOptions {
 
 /** A dot or a cross at either end of the axis is drawn whole. */
 const overhang = 5;
+/** In px: how far from a message a pointer may be, and how much nearer a hairline must be to win over an arrow. */
+const touchDistance = 14;
+const hairlineHandicap = 3;
+/** What an axis without two times costs, in the units of `Placement.loss`. Each fold costs 1. */
+const noScaleCost = 20;
 
-const outline = ({ x, y, width, height }: Box): string =>
-  `M${x.toFixed(1)},${y.toFixed(1)}h${width.toFixed(1)}v${height.toFixed(1)}h${(-width).toFixed(1)}z`;
+function outline(box: Box): string {
+  const { x, y, width, height } = rectOf(box);
+  return `M${x.toFixed(1)},${y.toFixed(1)}h${width.toFixed(1)}v${height.toFixed(1)}h${(-width).toFixed(1)}z`;
+}
 
 /** A clip path for the first box, with a hole for each further one. */
 const clipPath = (name: string, ...boxes: readonly Box[]): Shape =>
@@ -69,6 +70,17 @@ const clipped = (name: string, content: readonly Shape[], opacity?: number): Sha
 const lastTimeOf = ({ timeUs, messages = [] }: PlacedLabel): number =>
   Math.max(timeUs, ...messages.map(({ fromUs }) => fromUs));
 
+function drawLabel(frame: Frame, { box, text, token }: PlacedLabel): Shape {
+  const weight = { text: 600, muted: 400 }[token] ?? 500;
+  return label(centreOf(box).x, box.top + 12, text, { size: labelSizeIn(frame), weight, anchor: 'middle', token });
+}
+
+function usualMaxLabels({ room, excerpt }: Frame): number {
+  if (excerpt.isInFigure) return 14;
+  return room.width < phoneWidth && !room.vertical ? 4 : 7;
+}
+
+/** Does all of a generator's work at once. */
 function finish<Result>(work: Generator<undefined, Result>): Result {
   for (let step = work.next(); ; step = work.next()) if (step.done) return step.value;
 }
@@ -87,22 +99,31 @@ export class Sheet {
   #fixed: readonly Shape[] | undefined;
   #labelShapes: readonly Shape[] | undefined;
 
-  /** A strip folds its silences only as far as that makes room for more labels. Yields after each short piece of work. */
+  /** A strip folds its silences only as far as that makes room for more labels. Yields between short pieces of work. */
   static *choosing(replay: Replay, options: SheetOptions): Generator<undefined, Sheet> {
     if (!options.figure || options.room.vertical) return new Sheet(replay, options);
+
+    // Try the unfolded sheet first, and then those that keep less and less of each silence.
     const unfolded = new Sheet(replay, { ...options, foldMargin: Infinity });
+    const margins = unfolded.frame.isStrip ? foldMargins : [undefined];
     let best = { sheet: unfolded, cost: Infinity };
-    for (const foldMargin of [Infinity, ...(unfolded.frame.isStrip ? foldMargins : [undefined])]) {
+    for (const foldMargin of [Infinity, ...margins]) {
+      // A fold costs 1, so no later sheet could do better.
       if (best.cost <= 1) break;
+
       const sheet = foldMargin === Infinity ? unfolded : new Sheet(replay, { ...options, foldMargin });
-      const axisCost = sheet.frame.folds.length + (sheet.#axis.hasScale ? 0 : 20);
+      const axisCost = sheet.frame.folds.length + (sheet.#axis.hasScale ? 0 : noScaleCost);
       yield;
+
       // Placing the labels takes most of the time, so it is skipped for a sheet that cannot win.
-      if (axisCost >= best.cost || (sheet !== unfolded && sheet.excerpt.time.folds.length === 0)) continue;
+      const repeatsUnfolded = sheet !== unfolded && sheet.excerpt.time.folds.length === 0;
+      if (axisCost >= best.cost || repeatsUnfolded) continue;
+
       const { labels, loss } = yield* sheet.#placing();
       sheet.#labels = labels;
       if (axisCost + loss < best.cost) best = { sheet, cost: axisCost + loss };
     }
+
     // The first drawing makes the shapes that all later ones reuse.
     best.sheet.draw(options.nowUs);
     yield;
@@ -118,10 +139,12 @@ export class Sheet {
     const length = (room.vertical ? room.height : room.width) - 32;
     const excerpt = excerptOf(replay, options, length, capacityOf(room, !!options.figure));
     const words = new Words(text, replay.names, excerpt);
+
     const note = options.hasKey ? '' : words.omissions(excerpt, 'short');
     const hasOverview = !excerpt.isInFigure && (note !== '' || excerpt.fromUs > 0 || excerpt.untilUs < endUs);
     const names = excerpt.lifelines.map(({ id }) => words.name(id));
     const frame = new Frame(excerpt, room, names, hasOverview);
+
     this.replay = replay;
     this.options = options;
     this.excerpt = excerpt;
@@ -131,24 +154,23 @@ export class Sheet {
     this.#axis = new Axis(frame, words);
 
     const lane = handler && replay.notation.lanes(handler.state, nowUs).find(({ id }) => id === handler.node);
-    this.#handler = lane && frame.lanes.has(lane.id) && contains(excerpt, nowUs) ? { lane, timeUs: nowUs } : undefined;
+    const isInView = lane && excerpt.lifelines.some(({ id }) => id === lane.id) && contains(excerpt, nowUs);
+    this.#handler = isInView ? { lane, timeUs: nowUs } : undefined;
   }
 
   get labels(): readonly PlacedLabel[] {
     return (this.#labels ??= finish(this.#placing()).labels);
   }
 
-  #placing(): ReturnType<typeof placeLabels> {
+  #placing(): Generator<undefined, Placement> {
     const { frame, words, replay } = this;
-    const { room, excerpt } = frame;
-    const obstacles = [
-      ...crossesOf(frame).map(([along, across]) => frame.box([along - 6, across - 5], [along + 6, across + 5])),
-      ...this.#axis.foldLabels.map(({ box }) => box),
-      ...dotBoxes(frame),
-    ];
-    const usual = excerpt.isInFigure ? 14 : room.width < phoneWidth && !room.vertical ? 4 : 7;
+    const crosses = crossesOf(frame).map(({ along, across }) =>
+      frame.boxOf({ along: rangeAround(along, 6), across: rangeAround(across, 5) }),
+    );
+    const obstacles = [...crosses, ...this.#axis.foldLabels.map(({ box }) => box), ...dotBoxes(frame)];
+
     const annotations = annotationsOf(frame, words, this.#handler);
-    return placeLabels(frame, annotations, obstacles, replay.notation.maxLabels ?? usual);
+    return placeLabels(frame, annotations, obstacles, replay.notation.maxLabels ?? usualMaxLabels(frame));
   }
 
   #drawMarks(): Shape[] {
@@ -159,9 +181,9 @@ export class Sheet {
       ...drawOutages(frame),
       ...drawPhases(frame),
       clipped('labels', [
-        clipped('folds', [...drawHairlines(frame), ...faint, ...drawLifelines(frame), ...drawBars(frame)]),
+        clipped('folds', [...drawHairlines(frame), ...faint, ...drawLifelines(frame), ...drawOperations(frame)]),
         clipped('folds', arrows),
-        ...(frame.isStrip ? drawBreaks(frame, [...frame.lanes.values()], 4) : []),
+        ...(frame.isStrip ? drawBreaks(frame, frame.lanes, 4) : []),
         ...drawLinesAcross(frame),
       ]),
       ...this.labels.flatMap(({ isMoment, anchors, token }) => (isMoment ? drawDot(frame, anchors[0]!, token) : [])),
@@ -184,7 +206,7 @@ export class Sheet {
   #compose(marks: readonly Shape[]): Shape {
     const { frame, labels } = this;
     const folds = frame.folds.map((fold) => this.#slice(...frame.range(fold)));
-    const everything = { x: 0, y: 0, width: frame.room.width, height: frame.room.height };
+    const everything = { left: 0, top: 0, right: frame.room.width, bottom: frame.room.height };
     return group([
       clipPath('labels', everything, ...[...labels, ...this.#axis.foldLabels].map(({ box }) => box)),
       clipPath('folds', this.#slice(frame.start, frame.end), ...folds),
@@ -195,51 +217,57 @@ export class Sheet {
     ]);
   }
 
+  /** The plot between two positions on the time axis. */
   #slice(from: number, to: number): Box {
-    return this.frame.box([from, this.frame.near], [to, this.frame.far]);
+    const { frame } = this;
+    return frame.boxOf({ along: [from, to], across: [frame.near, frame.far] });
+  }
+
+  /** The line at the current time, with a dot for each message in flight. */
+  #drawPlayhead(nowUs: number): Shape[] {
+    const { frame, excerpt, options } = this;
+    if (!contains(excerpt, nowUs)) return [];
+
+    const along = clamp(frame.along(nowUs), frame.start, frame.end);
+    const d = frame.lineAcross(along, [frame.room.vertical ? frame.room.width : 16, frame.axis]);
+    // At a figure's ending, it would look like one more event.
+    const opacity = excerpt.isInFigure && nowUs === excerpt.untilUs ? 0 : undefined;
+    return [stroke(d, 'text', 1.3, { opacity }), ...drawInFlight(frame, nowUs, options.handler?.state)];
   }
 
   draw(nowUs: number, highlighted?: RecordedMessage): Drawing {
-    const { frame } = this;
-    const { width, height, vertical } = frame.room;
+    const { frame, excerpt, options, labels } = this;
+    this.#fixed ??= [this.#compose(this.#drawMarks()), ...(excerpt.isInFigure ? [this.#drawKey()] : [])];
+    this.#labelShapes ??= labels.map((each) => drawLabel(frame, each));
+
     const now = clamp(frame.along(nowUs), frame.start, frame.end);
-    const { isInFigure, untilUs } = this.excerpt;
     // A figure names each event when it happens, as its captions do.
-    const horizonUs = this.options.hidesFuture || isInFigure ? nowUs : Infinity;
-    const { handler } = this.options;
-    const bold = highlighted ?? this.excerpt.messages.find(({ id }) => id === handler?.arrived);
-    // At a figure's ending, it would look like one more event.
-    const opacity = isInFigure && nowUs === untilUs ? 0 : undefined;
-    const playhead = stroke(frame.path([now, vertical ? width : 16], [now, frame.axis]), 'text', 1.3, { opacity });
-    this.#fixed ??= [this.#compose(this.#drawMarks()), ...(isInFigure ? [this.#drawKey()] : [])];
-    const size = labelSizeIn(frame);
-    this.#labelShapes ??= this.labels.map(({ box, text, token }) => {
-      const weight = token === 'text' ? 600 : token === 'muted' ? 400 : 500;
-      return label(box.x + box.width / 2, box.y + 12, text, { size, weight, anchor: 'middle', token });
-    });
+    const horizonUs = options.hidesFuture || excerpt.isInFigure ? nowUs : Infinity;
+    const bold = highlighted ?? excerpt.messages.find(({ id }) => id === options.handler?.arrived);
+
     const shapes = [
       clipPath('past', this.#slice(frame.start - overhang, now < frame.end ? now : now + overhang)),
       clipPath('future', this.#slice(now, frame.end)),
       ...this.#fixed,
-      group(this.#labelShapes.filter((_, at) => lastTimeOf(this.labels[at]!) <= horizonUs)),
+      group(this.#labelShapes.filter((_, at) => lastTimeOf(labels[at]!) <= horizonUs)),
       ...(this.overview ? [this.overview.draw(horizonUs)] : []),
       clipped('folds', bold ? [clipped('labels', drawArrow(frame, bold, 'text', 2.6))] : []),
-      clipped('labels', contains(this.excerpt, nowUs) ? [playhead, ...drawInFlight(frame, nowUs, handler?.state)] : []),
+      clipped('labels', this.#drawPlayhead(nowUs)),
       ...(this.#handler ? [drawHandler(frame, this.#handler.lane, nowUs)] : []),
       this.#axis.draw(nowUs),
     ];
-    return { width, height, shapes };
+    return { width: frame.room.width, height: frame.room.height, shapes };
   }
 
-  /**
-   * The message nearest to a point, within touch distance. An arrow wins over a hairline that is only slightly nearer.
-   */
+  /** The message nearest to a point on the screen, within touch distance. */
   messageAt(x: number, y: number): RecordedMessage | undefined {
-    const point = edgesOf({ x, y, width: 0, height: 0 });
-    let nearest: { message?: RecordedMessage; distance: number } = { distance: 14 };
-    for (const message of this.excerpt.messages) {
-      const line = strokeOf(this.frame, this.frame.route(message));
-      const distance = gapTo(point, line) + (this.excerpt.arrows.has(message) ? 0 : 3);
+    const { frame, excerpt } = this;
+    const point = { left: x, right: x, top: y, bottom: y };
+
+    let nearest: { message?: RecordedMessage; distance: number } = { distance: touchDistance };
+    for (const message of excerpt.messages) {
+      const line = strokeOf(frame, routeOf(frame, message));
+      const distance = gapTo(point, line) + (excerpt.arrows.has(message) ? 0 : hairlineHandicap);
       if (distance < nearest.distance) nearest = { message, distance };
     }
     return nearest.message;

@@ -7,13 +7,14 @@ import type { Networked } from '../../../src/story/notation.ts';
 import { startRun } from '../../../src/story/story.ts';
 import type { Story } from '../../../src/story/story.ts';
 import { keyOf, summaryOf, tableOf } from '../../../src/elements/sequence/descriptions.ts';
-import { intersects } from '../../../src/elements/sequence/place-labels.ts';
 import { contains, overlaps, typeOf } from '../../../src/elements/sequence/recording.ts';
 import { maxRecorded, Replay } from '../../../src/elements/sequence/replay.ts';
+import { routeOf, wallsOf } from '../../../src/elements/sequence/routes.ts';
 import { readSheet } from '../../../src/elements/sequence/sequence.poster.ts';
 import { Sheet } from '../../../src/elements/sequence/sheet.ts';
 import { Stream } from '../../../src/models/kernel/random.ts';
 import type { TimedAction } from '../../../src/models/kernel/scenario.ts';
+import { overlaps as intersects } from '../../../src/scene/layout/boxes.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 
@@ -110,15 +111,15 @@ function checkLayout(sheet: Sheet, isProtocol = false): void {
   assert.ok(excerpt.request ?? contains(excerpt, nowUs), 'the playhead is in view');
   for (const message of excerpt.messages) {
     assert.ok(!frame.folds.some((fold) => overlaps(fold, message)), 'no fold crosses a message');
-    const [[start, lane], [end]] = frame.route(message);
-    assert.equal(lane, frame.lanes.get(message.from));
-    assert.equal(frame.timeAt(start), Math.max(message.fromUs, excerpt.fromUs));
-    assert.equal(frame.timeAt(end), Math.min(message.untilUs, excerpt.untilUs));
+    const { from, to } = routeOf(frame, message);
+    assert.equal(from.across, frame.laneOf(message.from));
+    assert.equal(frame.timeAt(from.along), Math.max(message.fromUs, excerpt.fromUs));
+    assert.equal(frame.timeAt(to.along), Math.min(message.untilUs, excerpt.untilUs));
   }
   // A protocol labels every message.
   assert.ok(labels.length <= (isProtocol ? 36 : room.width < 480 && !room.vertical ? 4 : 7));
   for (const [index, { box, text }] of labels.entries()) {
-    assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= room.width + 0.01, `${text} is inside`);
+    assert.ok(box.left >= 0 && box.top >= 0 && box.right <= room.width + 0.01, `${text} is inside`);
     assert.ok(!labels.slice(index + 1).some((other) => intersects(box, other.box)), `${text} is clear`);
   }
 }
@@ -218,7 +219,7 @@ describe('sequence diagrams', () => {
       ['one-way', 0],
     ] as const) {
       const { frame, replay } = await sheetOf(await storyOf('network-partition', { scenario }), 3000);
-      assert.equal(frame.walls(replay.recording.partitions[0]!).length, walls, scenario);
+      assert.equal(wallsOf(frame, replay.recording.partitions[0]!).length, walls, scenario);
     }
   });
 
@@ -260,7 +261,10 @@ describe('sequence diagrams', () => {
       ['n3', 'n1', 'clients'],
     );
     const mesh = await sheetOf(await storyOf('service-mesh', { until: '200ms' }), 0, { nodes: 'h1 control plane' });
-    assert.deepEqual([...mesh.frame.lanes.keys()], ['h1', 'p1']);
+    assert.deepEqual(
+      mesh.excerpt.lifelines.map(({ id }) => id),
+      ['h1', 'p1'],
+    );
   });
 
   it('explain invalid attributes', async () => {

@@ -1,9 +1,10 @@
 /** What a reader could misread in the sequence diagram of a figure. */
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { enclosingOf } from '../../../src/document/source/figure-strip.ts';
-import { edgesOf, strokeOf } from '../../../src/elements/sequence/label-rule.ts';
-import type { PlacedLabel } from '../../../src/elements/sequence/place-labels.ts';
+import type { PlacedLabel } from '../../../src/elements/sequence/labels/annotation.ts';
+import { pointStroke } from '../../../src/elements/sequence/labels/label-rule.ts';
 import { contains, isStopped } from '../../../src/elements/sequence/recording.ts';
+import { routeOf, strokeOf } from '../../../src/elements/sequence/routes.ts';
 import { readSheet } from '../../../src/elements/sequence/sequence.poster.ts';
 import type { Sheet } from '../../../src/elements/sequence/sheet.ts';
 import { crosses, gapTo, isNearest } from '../../../src/scene/layout/nearness.ts';
@@ -27,30 +28,23 @@ const visibleTexts = (shape: Shape): Shape[] =>
 export const textsOf = (sheet: Sheet): Shape[] => sheet.draw(sheet.options.nowUs).shapes.flatMap(visibleTexts);
 
 function* misplaced({ frame, excerpt, words }: Sheet, label: PlacedLabel, others: readonly PlacedLabel[]) {
-  const { text, messages, lane, isMoment, isInside } = label;
-  const box = edgesOf(label.box);
-  const arrows = excerpt.messages.map((message) => ({ message, ...strokeOf(frame, frame.route(message)) }));
+  const { text, messages, lane, isMoment, isInside, box } = label;
+  const arrows = excerpt.messages.map((message) => ({ message, ...strokeOf(frame, routeOf(frame, message)) }));
   const own = arrows.filter(({ message }) => messages?.includes(message));
   const rest = arrows.filter((arrow) => !own.includes(arrow));
   const lineAt = (y: number) => ({ from: { x: frame.start, y }, to: { x: frame.end, y } });
-  const lanes = [...frame.lanes.values()];
-  const lifelines = lanes.filter((y) => y !== lane).map(lineAt);
+  const lifelines = frame.lanes.filter((y) => y !== lane).map(lineAt);
   const across = excerpt.remarks
     .filter((remark) => !remark.lane)
-    .map(({ fromUs }) =>
-      strokeOf(
-        frame,
-        [lanes[0]!, lanes.at(-1)!].map((y) => [frame.along(fromUs), y]),
-      ),
-    );
+    .map(({ fromUs }) => frame.along(fromUs))
+    .map((x) => ({ from: { x, y: frame.firstLane }, to: { x, y: frame.lastLane } }));
   if ([...rest, ...lifelines, ...across].some((line) => crosses(line, box))) yield 'has a line through it';
-  if (others.some((other) => !isInside && !other.isInside && gapTo(box, edgesOf(other.box)) < 4))
-    yield 'touches another label';
+  if (others.some((other) => !isInside && !other.isInside && gapTo(box, other.box) < 4)) yield 'touches another label';
   const isBy = (subjects: typeof lifelines, rivals: typeof lifelines): boolean => {
     const gap = Math.min(...subjects.map((subject) => gapTo(box, subject)));
     return gap <= 12 && rivals.every((rival) => isNearest(gap, gapTo(box, rival)));
   };
-  const dotOf = ({ anchors }: PlacedLabel) => strokeOf(frame, anchors);
+  const dotOf = ({ anchors }: PlacedLabel) => pointStroke(frame, anchors[0]!);
   const dots = others.filter((other) => other.isMoment && other.text !== text).map(dotOf);
   const unlike = rest.filter(({ message }) => words.term(message.style) !== text);
   if (isMoment && !isBy([dotOf(label)], dots)) yield 'is not nearest to its dot';

@@ -2,9 +2,9 @@
 import { enclosingOf } from '../../../src/document/source/figure-strip.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { drawPoster } from '../../../src/elements/chart/chart.poster.ts';
-import { intersects } from '../../../src/elements/sequence/place-labels.ts';
 import { readSheet } from '../../../src/elements/sequence/sequence.poster.ts';
 import { Sheet } from '../../../src/elements/sequence/sheet.ts';
+import { overlaps } from '../../../src/scene/layout/boxes.ts';
 import { fetchWords } from '../../../src/story/languages/index.ts';
 import type { Shape } from '../../../src/story/plot/shapes.ts';
 import { assert } from '../../assert.ts';
@@ -45,8 +45,8 @@ describe('a sequence diagram in a figure', () => {
           assert.deepEqual([frame.room.height, overview, excerpt.omitted], [176, undefined, 0]);
           for (const line of frame.names.flat()) assert.ok(wordsOf(sheet).includes(line), line);
           for (const [at, { box, text }] of labels.entries()) {
-            assert.ok(box.y >= 0 && box.y + box.height <= frame.axis - 11, `${text} is above the thumb`);
-            assert.ok(!labels.slice(at + 1).some((other) => intersects(box, other.box)), `${text} is clear`);
+            assert.ok(box.top >= 0 && box.bottom <= frame.axis - 11, `${text} is above the thumb`);
+            assert.ok(!labels.slice(at + 1).some((other) => overlaps(box, other.box)), `${text} is clear`);
           }
         }
       }
@@ -117,7 +117,7 @@ describe('the check of a sequence strip', () => {
       const sheet = await strip('network-partition', 'fencing-token');
       const { box } = sheet.labels.find((label) => label.text === target)!;
       const moved = sheet.labels.map((label) =>
-        label.text === text ? { ...label, box: { ...box, y: box.y + down } } : label,
+        label.text === text ? { ...label, box: { ...box, top: box.top + down, bottom: box.bottom + down } } : label,
       );
       assert.ok(sequenceDefects(sheet, moved).includes(`"${text}" ${defect}`));
     });
