@@ -126,12 +126,18 @@ export function aboutDefaults(declaration) {
     .join(' ');
 }
 
-/** What the site needs to draw a control for each main attribute. Every diagram can also be given `names`. */
+/** The common attributes that get a control beside the element's main ones. */
+function commonControls({ tagName }) {
+  if (tagName === 'ds-script') return ['auto-pace', 'label'];
+  return usage.has(tagName) ? ['names'] : [];
+}
+
+/** What the site needs to draw the controls of an element's first example. */
 export function controlsOf(declaration) {
   const isDiagram = usage.has(declaration.tagName);
-  const attributes = [...mainAttributes(declaration), ...(isDiagram ? [attributeNamed(declaration, 'names')] : [])];
+  const common = commonControls(declaration).map((name) => attributeNamed(declaration, name));
 
-  return attributes.map((attribute) => {
+  return [...mainAttributes(declaration), ...common].map((attribute) => {
     const { kind, min, max, never, words } = grammarOf(attribute);
     return {
       name: attribute.name,

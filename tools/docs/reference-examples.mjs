@@ -10,12 +10,16 @@ const system = `<ds-system flow="readers &gt; api &gt; postgres">
   <ds-link from="api" to="postgres" timeout="200ms" retries="1"></ds-link>
 </ds-system>`;
 
-/** Examples for the elements that need a diagram. A diagram's example is just its tag. */
+/** The first example on the page of each element that needs more than its bare tag. */
 export const firstExamples = new Map([
   ['ds-at', story],
   ['ds-note', story],
   ['ds-node', system],
   ['ds-link', system],
+  [
+    'ds-system',
+    '<ds-system flow="users &gt; api &gt; redis, postgres">\n  An API with a cache and a database.\n</ds-system>',
+  ],
   [
     'ds-steps',
     `<ds-steps>

@@ -29,7 +29,8 @@ import type { readouts } from './hash-ring.words.ts';
  * @cssprop [--ds-owner-1=#38CDEB] - Colour of the first server.
  * @cssprop [--ds-owner-2=#F6B93B] - Colour of the second server.
  * @cssprop [--ds-owner-3=#9A78FF] - Colour of the third server.
- * @cssprop [--ds-owner-4=#E66096] - Colour of the fourth server.
+ * @cssprop [--ds-owner-4=#E66096] - Colour of the fourth server. The fifth has the colour `--ds-client`. Further
+ * servers repeat these five colours, and patterns tell them apart.
  */
 export class DsHashRing
   extends DsDiagram<HashRingConfig, HashRingState, HashRingReadouts>

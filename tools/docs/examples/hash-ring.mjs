@@ -40,6 +40,6 @@ export const examples = [
     title: 'Use your own names and colours',
     attributes:
       'servers="3" vnodes="8" names="Oslo, Lima, Pune" style="--ds-owner-1: #0b7285; --ds-owner-2: #e67700; --ds-owner-3: #862e9c"',
-    text: 'Each server takes its colour from a [custom property](#css-custom-properties). Set the properties in `style`, or [in your style sheet](../publishing.md#styling).',
+    text: 'The first four servers take their colours from `--ds-owner-1` to `--ds-owner-4`, and the fifth from `--ds-client`. Further servers repeat them. Set the properties in `style`, or [in your style sheet](../publishing.md#styling).',
   },
 ];
