@@ -37,7 +37,7 @@ async function share() {
 function diagramOf({ card, tag, markup }, id) {
   const { scenario } = card.dataset;
   if (scenario) return make(tag, { scenario, id });
-  return make(tag, { id, 'auto-pace': true }, make('pre', {}, markup), make('ds-sequence'));
+  return make(tag, { id, 'auto-pace': true }, make('pre', {}, markup), make('ds-sequence', { folded: true }));
 }
 
 /**
@@ -50,7 +50,11 @@ function htmlOf({ card, tag, summary, markup }) {
   const { scenario } = card.dataset;
   const text = (scenario ? summary : markup).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
   if (scenario) return [`${scriptTag()}\n\n<${tag} scenario="${scenario}">\n  `, text, `\n</${tag}>`];
-  return [`${scriptTag()}\n\n<${tag} auto-pace>\n<pre>\n`, text, `</pre>\n<ds-sequence></ds-sequence>\n</${tag}>`];
+  return [
+    `${scriptTag()}\n\n<${tag} auto-pace>\n<pre>\n`,
+    text,
+    `</pre>\n<ds-sequence folded></ds-sequence>\n</${tag}>`,
+  ];
 }
 
 /** @param {string} tags */

@@ -29,7 +29,9 @@ describe('a code fence', () => {
 
   it('holds a sequence diagram, which a mermaid fence keeps unless it opts in', () => {
     const script = '---\ntitle: Hi\n---\n%%{init: {\n}}%%\nsequenceDiagram\n  A<<->>B: <b>';
-    const nodes = [element('ds-script', [], [element('pre', [], [script]), element('ds-sequence', [], [])])];
+    const nodes = [
+      element('ds-script', [], [element('pre', [], [script]), element('ds-sequence', [['folded', '']], [])]),
+    ];
     assert.deepEqual(readFence('ds', script), { nodes, problems: [] });
     assert.equal(readFence('mermaid', script), null);
     assert.match(htmlOf(`${script}\n%% ds id="a"`, 'mermaid'), /^<ds-script id="a"><pre>/);

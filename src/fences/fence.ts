@@ -71,7 +71,7 @@ function readDescription(source: string, isMermaid = false): Fence {
     isMermaid || flowchart.test(text) || otherMermaidType(source) || (/^\s*%%/.test(source) && !/\s>\s/.test(text));
   const code = element('pre', [], [source.replace(/^\n+/, '')]);
   const diagram = isSequenceDiagram(source)
-    ? element('ds-script', [], [code, element('ds-sequence', [], [])])
+    ? element('ds-script', [], [code, element('ds-sequence', [['folded', '']], [])])
     : isChart
       ? element('ds-system', [], [code])
       : element('ds-system', [['flow', text.trim()]], [text]);

@@ -79,6 +79,7 @@ export const heightRules = heights.map(([selector, height, upTo]): SpaceRule => 
 export const stripRules: readonly SpaceRule[] = [
   ...added.map(([selector, height]): SpaceRule => [selector, `{--_strip:${height}px}`]),
   ['ds-script:has(ds-sequence):not([hide*=strip],[hide*=picture])', `::before{--_strip:${FOLDED_STRIP}px}`, PHONE],
+  ['ds-script:has([folded]):not([hide*=strip],[hide*=picture])', `::before{--_strip:${FOLDED_STRIP}px}`],
 ];
 
 export const noControlsRule: SpaceRule = ['[no-controls]', `::before{--_less:${FOOTER.wide}px}`];

@@ -81,7 +81,7 @@ export interface Scripted<At> {
   position(ms: number, text: Translate, isOnScale: boolean): string;
   /** Loads the code that lays out the sequence diagram, which a page without one does not need. */
   readonly loadSheet: () => Promise<LayOutSheet<At>>;
-  /** Whether the picture shows the order of the messages, so that a phone can fold the sequence away. */
+  /** Whether the picture shows the order of the messages, so that the sequence can be folded away. */
   showsOrder(settings: GivenValues): boolean;
   summary(moment: At): string;
 }

@@ -38,7 +38,7 @@ async function heightsOf(diagram: Diagram): Promise<string> {
   await diagram.ready;
   const { concept, moment } = diagram.engine.session;
   const { growth, scripted } = concept;
-  const strip = diagram.querySelector('ds-chart,ds-sequence')?.localName;
+  const strip = diagram.querySelector('ds-chart,ds-sequence');
   return asStyle(carriedHeights({ ...growth!, scripted, code: await scripted?.loadSheet(), strip }, moment));
 }
 

@@ -9,7 +9,7 @@ const { styleTag } = await importFile('src/document/space/style-tag.ts');
 const { stylesFor } = await importFile('src/document/space/styles.ts');
 
 const htmlOf = ({ markup, text }) =>
-  text ? `<ds-script auto-pace><pre>${escapeText(text)}</pre><ds-sequence></ds-sequence></ds-script>` : markup;
+  text ? `<ds-script auto-pace><pre>${escapeText(text)}</pre><ds-sequence folded></ds-sequence></ds-script>` : markup;
 
 const styleOf = (html) => styleTag(stylesFor(parseTree(html, [])));
 

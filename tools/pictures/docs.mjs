@@ -84,8 +84,10 @@ function readmeExamples() {
     if (!name) return [];
     const { lang, text } = codeOf(tokens.slice(0, at).findLast(codeOf));
     if (lang === 'html') return [[name, text]];
-    // The editor and a fence also draw the sequence diagram below a script.
-    return [[name, `<ds-script auto-pace><pre>${escapeText(text)}</pre><ds-sequence></ds-sequence></ds-script>`]];
+    // The editor and a fence also add a folded sequence diagram below a script.
+    return [
+      [name, `<ds-script auto-pace><pre>${escapeText(text)}</pre><ds-sequence folded></ds-sequence></ds-script>`],
+    ];
   });
 }
 

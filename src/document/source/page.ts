@@ -67,7 +67,7 @@ export function flowchartPage(source: string): string {
   if (source.trim() === '') return '';
   const [marked] = asFence(source)?.nodes ?? [];
   const [tag, strip] = isSequenceDiagram(source.replace(/\r\n?/g, '\n'))
-    ? ['ds-script', '<ds-sequence></ds-sequence>']
+    ? ['ds-script', '<ds-sequence folded></ds-sequence>']
     : ['ds-system', ''];
   const start = toHtml(element(tag, typeof marked === 'object' ? marked.attributes : [], [])).replace(`</${tag}>`, '');
   return `${start}<pre class="mermaid">${escapeCode(source)}</pre>${strip}</${tag}>`;

@@ -27,7 +27,7 @@ function momentOf<Config extends object, State>(element: SourceElement, concept:
 export function measure(element: SourceElement): CarriedHeight[] {
   // Reading steps decide the size of their stage.
   if (element.closest('ds-steps')) return [];
-  const strip = element.querySelector('ds-chart,ds-sequence')?.localName;
+  const strip = element.querySelector('ds-chart,ds-sequence');
   try {
     return element.localName === 'ds-script'
       ? carriedHeights({ size: sizeOf, scripted: script.scripted, code: { sheet }, strip }, momentOf(element, script))

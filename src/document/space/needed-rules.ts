@@ -44,7 +44,7 @@ const hasUsualHeight = (kind: string): boolean =>
 
 /** Narrows a selector to the children and scenarios that the markup has. */
 function usedPart(part: string, has: Has): string[] {
-  const [, child] = /:has\(>?([\w-]+)\)/.exec(part) ?? [];
+  const [, child] = /:has\(>?([\w[\]-]+)\)/.exec(part) ?? [];
   if (child) return has(child) ? [part] : [];
 
   const [, tag, scenarios] = /^([\w-]+):is\((.*)\)$/.exec(part) ?? [];

@@ -72,7 +72,7 @@ function axisOf({ frame, excerpt, options }: Sheet): TimeAxis {
  * @csspart base - The whole figure.
  * @csspart canvas - The drawing.
  * @csspart scrubber - The area behind the drawing in which a reader can drag the time.
- * @csspart fold - The button that opens a script's strip on a phone.
+ * @csspart fold - The button that opens a script's folded strip.
  * @csspart caption - The legend under the drawing.
  * @csspart table - The data table.
  * @csspart error - Messages about invalid attributes.
@@ -108,6 +108,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
   @setting(own) types!: string;
   /** Inside a figure, also draws heartbeats and other routine messages. */
   @setting(own) routine!: boolean;
+  /** Inside a script, starts folded behind a button at every width. Without it, the sequence folds only on a phone. */
+  @setting(own) folded!: boolean;
   /** Which way time runs. `auto` is `right`, except on a phone when the diagram is hidden or not next to the sequence. */
   @setting(own) direction!: string;
   /** Accessible name. Defaults to “Sequence diagram”. */
@@ -157,7 +159,8 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
       this.checked(() => this.#clear());
     }
     const isDone = source !== undefined && this.#catchUp(source);
-    const folds = source !== undefined && this.isStrip && !this.printing && !this.isBlocked && canFold(source);
+    const isLiveStrip = source !== undefined && this.isStrip && !this.printing && !this.isBlocked;
+    const folds = isLiveStrip && canFold(source, this.folded);
     if (folds !== this.#canFold) this.requestUpdate();
     this.#canFold = folds;
     this.#mayWait = this.#prepared?.figure !== undefined && !this.printing && this.#waiting.length === 0;
@@ -243,7 +246,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
     if (this.isBlocked || this.#isFolded) return 0;
     if (this.#script) return this.#script.height(width, isStrip && !this.printing);
     // Until its code has loaded, a script's strip keeps the height that the page has reserved.
-    if (isStrip && this.closest('ds-script')) return reservedHeight(width);
+    if (isStrip && this.closest('ds-script')) return reservedHeight(width, this.folded);
     const vertical = this.#runsDown(width, isStrip);
     return this.figureSpan && !vertical ? figureHeight : naturalHeight(this.#prepared?.rows ?? 5, width, vertical);
   }

@@ -64,14 +64,20 @@ export const foldButton = (label: string, isOpen: boolean, toggle: () => void): 
     </svg>
   </button>`;
 
-/** Whether a strip is under a script on a phone, with a picture that already shows the order of the messages. */
-export function canFold({ story, parts: { view } }: Source): boolean {
-  const isUnderPicture = view.width <= PHONE && !view.unboxed && view.lesson.shows('picture');
+/**
+ * Whether a strip folds, which it only does under a picture that already shows the order of the messages.
+ *
+ * @param atEveryWidth - Otherwise it folds only on a phone.
+ */
+export function canFold({ story, parts: { view } }: Source, atEveryWidth: boolean): boolean {
+  if (!atEveryWidth && view.width > PHONE) return false;
+  const isUnderPicture = !view.unboxed && view.lesson.shows('picture');
   return isUnderPicture && story.concept.scripted?.showsOrder(story.recipe.settings) === true;
 }
 
 /** The height that the loader reserves for a strip of this width. Both leave out the padding of the drawer. */
-export const reservedHeight = (width: number): number => (width + 32 > PHONE ? 250 : 28);
+export const reservedHeight = (width: number, isFolded: boolean): number =>
+  isFolded || width + 32 <= PHONE ? 28 : 250;
 
 export class ScriptView {
   /** It is valid until the diagram has another story. */

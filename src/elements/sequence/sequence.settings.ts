@@ -10,5 +10,6 @@ export const own = {
   nodes: { kind: 'string', fallback: '', length: 2048, change: 'view' },
   types: { kind: 'string', fallback: '', length: 2048, change: 'view' },
   routine: { kind: 'boolean', change: 'view' },
+  folded: { kind: 'boolean', change: 'view' },
   direction: { kind: 'enum', fallback: 'auto', words: ['auto', 'right', 'down'], change: 'view' },
 } as const satisfies SettingTable;

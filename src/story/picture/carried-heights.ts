@@ -1,5 +1,6 @@
 /** The heights that the markup of a script or a system carries, so that a page can reserve them before any code runs. */
 import type { Growth, Moment } from '../concept.ts';
+import type { MarkupElement } from '../markup/element.ts';
 import type { LayOutSheet, Scripted } from '../scripted.ts';
 import { FIGURE_STRIP, FOLDED_STRIP, FOOTER, HEADER } from './breakpoints.ts';
 import { shows } from './layers.ts';
@@ -17,14 +18,16 @@ export interface Measured<State> {
   readonly scripted?: Scripted<Moment<State>> | undefined;
   /** Lays out the sequence below a script. */
   readonly code?: LayOutSheet<Moment<State>> | undefined;
-  /** The tag of the chart or sequence diagram inside the diagram. */
-  readonly strip: string | undefined;
+  /** The chart or sequence diagram inside the diagram. */
+  readonly strip: Pick<MarkupElement, 'localName' | 'getAttribute'> | null;
 }
 
 function stripHeight<State>({ scripted, code, strip }: Measured<State>, moment: Moment<State>, width: number): number {
   if (!strip || !shows(moment, 'strip')) return 0;
-  if (!code || strip === 'ds-chart') return FIGURE_STRIP[strip === 'ds-chart' ? 'chart' : 'sequence'];
-  const isFolded = moment.tall && scripted?.showsOrder(moment.settings);
+  if (strip.localName === 'ds-chart') return FIGURE_STRIP.chart;
+  if (!code) return FIGURE_STRIP.sequence;
+
+  const isFolded = (moment.tall || strip.getAttribute('folded') !== null) && scripted?.showsOrder(moment.settings);
   return isFolded ? FOLDED_STRIP : code.sheet(moment, width - 2 * heights.drawer).stripHeight + heights.drawer;
 }
 

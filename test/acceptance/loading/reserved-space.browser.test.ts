@@ -19,6 +19,7 @@ const diagrams = {
   'a flowchart without a first picture': flowchart.replace('paused', 'paused time="1s"'),
   'a short script': script(short),
   'a long script': script(long),
+  'a script with a folded sequence': script(long).replace('<ds-sequence', '$& folded'),
   'a tall flowchart': flowchart,
   'a stand-in': `<div data-ds="script" data-ds-view="2d" data-ds-paused><pre>${short}</pre><div data-ds="sequence"></div></div>`,
 };
@@ -68,7 +69,10 @@ describe('markup that reserves its space', () => {
       await assertSteady(columns);
     });
 
-  for (const [language, html] of Object.entries({ ds: script(long), mermaid: flowchart }))
+  for (const [language, html] of Object.entries({
+    ds: diagrams['a script with a folded sequence'],
+    mermaid: flowchart,
+  }))
     it(`gives a ${language} fence the height in its comment, until its diagram is drawn or its text appears`, async () => {
       const diagram = parseTree(html, []).querySelector('[view]')!;
       const heights = measure(diagram).map(({ px }) => px);

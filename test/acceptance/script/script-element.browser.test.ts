@@ -179,6 +179,18 @@ describe('<ds-script>', () => {
     await until(() => drawnIn(sequence) === '', 'the sequence to fold again');
   });
 
+  it('folds a sequence in a wide diagram only while it has the attribute folded', async () => {
+    const { script, sequence } = await mount('paused style="width: 720px"');
+    await until(() => !foldOf(sequence) && drawnIn(sequence) !== '', 'the open sequence');
+    const openHeight = script.offsetHeight;
+    sequence.setAttribute('folded', '');
+    await until(() => drawnIn(sequence) === '' && script.offsetHeight < openHeight, 'the folded sequence');
+    foldOf(sequence)!.click();
+    await until(() => drawnIn(sequence) !== '', 'the sequence that the reader opens');
+    script.setAttribute('hide', 'picture');
+    await until(() => !foldOf(sequence), 'a sequence that alone shows the order');
+  });
+
   it('does not fold a sequence that alone shows the order', async () => {
     const crowd = Array.from({ length: 23 }, (_, at) => `\nP${at}->>P${at + 1}: hi`).join('');
     for (const [attributes, text] of [
