@@ -14,11 +14,13 @@ export function keyOf({ excerpt, frame, replay, words, options }: Sheet): string
   const hasFolds = isFixed ? frame.folds.length > 0 : notation.followsRequest === true || excerpt.time.folds.length > 0;
   const hasThickLines =
     notation.followsRequest ?? excerpt.lifelines.some(({ spans }) => spans.some(({ thick }) => thick));
+  const dotsKey = excerpt.isAnnotated ? 'key-moving-dots' : 'key-dots';
+
   const marks = [
     timeouts.some(hasExpired) && 'key-wedges',
     hasThickLines && notation.thickMeans,
     (isFixed ? excerpt : recording).remarks.some(({ kind }) => kind === 'bar') && 'key-bars',
-    messages.length === 0 ? 'key-empty' : excerpt.isAnnotated ? 'key-moving-dots' : 'key-dots',
+    messages.length === 0 ? 'key-empty' : dotsKey,
     messages.some(({ style }) => style.weight !== 'story') && 'key-hairlines',
     messages.some(({ loss }) => loss) && 'key-loss',
     hasFolds && 'key-folds',

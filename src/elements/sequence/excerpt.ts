@@ -1,9 +1,9 @@
 /** Decides what to show of a recording: the window, the lifelines, and the messages that stand out. */
-import { groupBy } from '../../models/kernel/group-by.ts';
 import type { StripMark } from '../../story/figure/marks.ts';
 import { toUs } from '../../story/run/time.ts';
 import type { Networked, ShownHandler } from '../../story/notation.ts';
-import { contains, extentOf, hasExpired, overlaps } from './recording.ts';
+import { chooseArrows } from './arrows.ts';
+import { contains, hasExpired, overlaps } from './recording.ts';
 import type {
   Interval,
   Lifeline,
@@ -17,7 +17,7 @@ import type { Replay } from './replay.ts';
 import { maxStoryArrows, storyWindow } from './story-window.ts';
 import type { StoryOptions } from './story-window.ts';
 import { chooseRequest, chooseWindow, instant } from './window.ts';
-import type { TimeWindow } from './window.ts';
+import type { TimeWindow, WindowInput } from './window.ts';
 
 export interface Excerpt extends TimeWindow {
   readonly lifelines: readonly Lifeline[];
@@ -65,37 +65,42 @@ function between(lifelines: readonly Lifeline[], messages: readonly RecordedMess
   return messages.filter(({ from, to }) => ids.has(from) && ids.has(to));
 }
 
-/**
- * Picks the key messages and, if there are few, non-overlapping example exchanges. At most `max`, in whole exchanges.
- */
-function chooseArrows({ messages, fromUs, time }: TimeWindow, nowUs: number, max: number): Set<RecordedMessage> {
-  const isStory = ({ style, announces }: RecordedMessage): boolean => announces || style.weight === 'story';
-  const story = messages.filter(isStory);
-  const isCrowded = story.length > max;
-  const arrows = new Set(isCrowded ? [] : story);
-  const isExample = (exchange: readonly RecordedMessage[]): boolean => {
-    if (isCrowded) return exchange.some(isStory);
-    // An error makes more sense with the request that caused it.
-    if (exchange.some(isStory)) return !isStory(exchange[0]!);
-    return story.length < 6 && exchange.some(({ style }) => style.weight === 'traffic');
-  };
-  const exchanges = [...groupBy(messages, ({ exchange }) => exchange).values()].filter(isExample);
-  const rankOf = (exchange: readonly RecordedMessage[]): number => {
-    const [first] = exchange;
-    const startsHere = first!.id === first!.exchange && first!.fromUs >= fromUs;
-    return 4 * Number(exchange.some(isStory)) + 2 * Number(startsHere) + Number(contains(extentOf(exchange), nowUs));
-  };
-  // With many to choose from, spread the examples over the window.
-  const pauseUs = exchanges.length > 6 ? 3 * time.hopUs : 0;
-  const taken: Interval[] = [];
-  for (const exchange of exchanges.sort((a, b) => rankOf(b) - rankOf(a))) {
-    const extent = extentOf(exchange);
-    const isFull = taken.length > 0 && arrows.size + exchange.length > (isCrowded ? max : max / 2);
-    if (isFull || taken.some((other) => overlaps(other, extent))) continue;
-    taken.push({ ...extent, untilUs: extent.untilUs + pauseUs });
-    for (const message of exchange.slice(0, max)) arrows.add(message);
-  }
-  return arrows;
+const involves = (messages: readonly RecordedMessage[], id: string): boolean =>
+  messages.some(({ from, to }) => from === id || to === id);
+
+/** The marks of a figure's captions, followed by the remarks of the model. */
+function remarksOf(recording: Recording, lifelines: readonly Lifeline[], marks: readonly StripMark[] = []) {
+  const ofCaptions = marks.map(({ timeMs, text, node }): RecordedRemark => {
+    const lane = lifelines.find(({ addresses }) => addresses.some((address) => address === node))?.id;
+    return { ...instant(toUs(timeMs)), kind: 'event', lane, role: 'text', label: 'custom-mark', values: { text } };
+  });
+  return [...ofCaptions, ...recording.remarks];
+}
+
+/** When a role changes, and when a remark or a partition begins or ends. */
+function changeTimes(recording: Recording, lifelines: readonly Lifeline[], remarks: readonly Interval[]): number[] {
+  const ofRoles = lifelines.flatMap(({ spans }) => spans.map(({ fromUs }) => fromUs));
+  const ofOthers = [...remarks, ...recording.partitions].flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]);
+  return [...ofRoles, ...ofOthers].filter((timeUs) => timeUs > recording.fromUs && timeUs < Infinity);
+}
+
+/** The window, and those of its messages that are drawn as arrows. */
+function windowAndArrows(
+  { notation }: Replay,
+  input: WindowInput,
+  lifelines: readonly Lifeline[],
+  options: ExcerptOptions,
+): { window: TimeWindow; arrows: Set<RecordedMessage> } {
+  const { figure, request, nowUs } = options;
+  const usualMax = figure ? Math.max(maxStoryArrows, input.length / 25) : 20 + input.length / 30;
+  const maxArrows = notation.maxArrows ?? usualMax;
+
+  // A figure shows its whole story with an arrow for each message, if they are few enough.
+  const ofStory = figure && storyWindow(input, figure, lifelines, options);
+  if (ofStory && ofStory.messages.length <= maxArrows) return { window: ofStory, arrows: new Set(ofStory.messages) };
+
+  const window = notation.followsRequest ? chooseRequest(input, request) : (ofStory ?? chooseWindow(input));
+  return { window, arrows: window.request ? new Set(window.messages) : chooseArrows(window, nowUs, maxArrows) };
 }
 
 /** Keeps the lifelines that matter most in the window, in their original order. */
@@ -105,6 +110,7 @@ function chooseLifelines(
   arrows: ReadonlySet<RecordedMessage>,
   max: number,
 ): readonly Lifeline[] {
+  // Up to half of the places go to nodes that change their role, and the others to those that send or receive.
   const changed = all.filter(({ spans }) => spans.filter((span) => overlaps(span, window)).length > 1);
   const ranked = new Set([
     ...changed.slice(0, max / 2).map(({ id }) => id),
@@ -124,15 +130,25 @@ function isDecisive(
   return !loss && remarks.some(({ kind, fromUs }) => kind === 'alarm' && fromUs === untilUs);
 }
 
-function racingTimeouts(lifelines: readonly Lifeline[], window: TimeWindow, showsResets = false): Excerpt['timeouts'] {
+function racingTimeouts(lifelines: readonly Lifeline[], window: TimeWindow, showsResets: boolean): Excerpt['timeouts'] {
   const all = lifelines.flatMap(({ id, timeouts }) =>
     timeouts.filter((timeout) => overlaps(timeout, window)).map((timeout) => ({ ...timeout, lane: id })),
   );
   if (showsResets) return all;
+
+  // A timeout is in the race if it runs through the second half of one that expires. One that keeps being reset is not.
   const expired = all.filter(hasExpired);
-  // A timeout that heartbeats keep resetting is not in the race.
   return all.filter(({ fromUs, untilUs }) =>
     expired.some((first) => untilUs >= first.untilUs && fromUs <= (first.fromUs + first.untilUs) / 2),
+  );
+}
+
+/** Whether a partition makes a difference to the lifelines that are shown. */
+function isFelt(partition: Partition, window: TimeWindow, isShown: (id: string) => boolean): boolean {
+  // Behind a shared lifeline, callers may avoid the one node that is cut off.
+  const separatesLifelines = partition.severed.some((pair) => pair.every(isShown));
+  return (
+    separatesLifelines || window.messages.some(({ loss, untilUs }) => loss === 'cut' && contains(partition, untilUs))
   );
 }
 
@@ -142,57 +158,47 @@ function racingTimeouts(lifelines: readonly Lifeline[], window: TimeWindow, show
  */
 export function excerptOf(replay: Replay, options: ExcerptOptions, length: number, maxLifelines: number): Excerpt {
   const { recording, notation, story } = replay;
-  const { hiddenClients } = notation;
+  const isInFigure = options.figure !== undefined;
   const all = lifelinesOf(replay, options.nodes);
-  const marks = (options.marks ?? []).map(({ timeMs, text, node }): RecordedRemark => {
-    const lane = all.find(({ addresses }) => addresses.includes(node!))?.id;
-    return { ...instant(toUs(timeMs)), kind: 'event', lane, role: 'text', label: 'custom-mark', values: { text } };
-  });
-  const remarks = [...marks, ...recording.remarks];
+  const remarks = remarksOf(recording, all, options.marks);
+
+  // Choose the time, and the messages that stand out in it.
   const input = {
     ...options,
     run: recording,
     messages: between(all, recording.messages),
-    changesUs: [
-      ...all.flatMap(({ spans }) => spans.map(({ fromUs }) => fromUs)),
-      ...remarks.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
-      ...recording.partitions.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
-    ].filter((timeUs) => timeUs > recording.fromUs && timeUs < Infinity),
+    changesUs: changeTimes(recording, all, remarks),
     paceUs: story.concept.pace * 1000,
     length,
   };
-  const maxArrows = notation.maxArrows ?? (options.figure ? Math.max(maxStoryArrows, length / 25) : 20 + length / 30);
-  const told = options.figure && storyWindow(input, options.figure, all, options);
-  const isSparse = told !== undefined && told.messages.length <= maxArrows;
-  const window =
-    notation.followsRequest && !isSparse ? chooseRequest(input, options.request) : (told ?? chooseWindow(input));
-  const arrows = window.request || isSparse ? new Set(window.messages) : chooseArrows(window, options.nowUs, maxArrows);
+  const { window, arrows } = windowAndArrows(replay, input, all, options);
   const decisive = window.messages.filter((message) => isDecisive(message, recording, options));
   for (const message of decisive) arrows.add(message);
-  const talks = (id: string | undefined, among: readonly RecordedMessage[]): boolean =>
-    !told || among.some(({ from, to }) => from === id || to === id);
-  // A figure has no room for clients that do nothing.
-  const cast = all.filter(({ id }) => options.nodes.length > 0 || id !== 'clients' || talks(id, window.messages));
-  const lifelines = options.nodes.length > 0 ? all : chooseLifelines(cast, window, arrows, maxLifelines);
+
+  // Choose the lifelines, unless the author has. A figure has no room for clients that do nothing.
+  const isChosenByAuthor = options.nodes.length > 0;
+  const dropsClients = isInFigure && !isChosenByAuthor && !involves(window.messages, 'clients');
+  const candidates = dropsClients ? all.filter(({ id }) => id !== 'clients') : all;
+  const lifelines = isChosenByAuthor ? all : chooseLifelines(candidates, window, arrows, maxLifelines);
+
+  // In a figure, nobody misses a node that never sends or receives.
   const isShown = (id: string): boolean => lifelines.some((lifeline) => lifeline.id === id);
-  // Behind a shared lifeline, callers may avoid the one node that is cut off.
-  const isFelt = (partition: Partition): boolean =>
-    partition.severed.some((pair) => pair.every(isShown)) ||
-    window.messages.some(({ loss, untilUs }) => loss === 'cut' && contains(partition, untilUs));
+  const isMissed = (id: string): boolean => !isShown(id) && (!isInFigure || involves(recording.messages, id));
+
   const messages = between(lifelines, window.messages);
   return {
     ...window,
     lifelines,
-    isInFigure: told !== undefined,
-    omitted: cast.length - lifelines.length,
-    showsAll: lifelinesOf(replay, []).every(({ id }) => isShown(id) || !talks(id, recording.messages)),
-    hidesClients: hiddenClients !== undefined && !isShown(hiddenClients) && talks(hiddenClients, recording.messages),
+    isInFigure,
+    omitted: candidates.length - lifelines.length,
+    showsAll: !lifelinesOf(replay, []).some(({ id }) => isMissed(id)),
+    hidesClients: notation.hiddenClients !== undefined && isMissed(notation.hiddenClients),
     messages,
     arrows: new Set(messages.filter((message) => arrows.has(message))),
     decisive: new Set(decisive),
     remarks: remarks.filter((remark) => overlaps(remark, window) && (!remark.lane || isShown(remark.lane))),
     isAnnotated: recording.remarks.some(({ kind }) => kind === 'dot' || kind === 'bar'),
-    timeouts: racingTimeouts(lifelines, window, told && options.keepsRoutine),
-    partitions: recording.partitions.filter((partition) => overlaps(partition, window) && isFelt(partition)),
+    timeouts: racingTimeouts(lifelines, window, isInFigure && options.keepsRoutine === true),
+    partitions: recording.partitions.filter((each) => overlaps(each, window) && isFelt(each, window, isShown)),
   };
 }

@@ -76,6 +76,9 @@ export const contains = ({ fromUs, untilUs }: Interval, timeUs: number): boolean
 
 export const typeOf = ({ style }: RecordedMessage): string => style.type ?? style.label;
 
+/** Whether a message is one of the key ones, which are drawn as arrows before any others. */
+export const isStory = ({ style, announces }: RecordedMessage): boolean => announces || style.weight === 'story';
+
 export const hasExpired = ({ untilUs, deadlineUs }: Timeout): boolean => untilUs === deadlineUs;
 
 export const isStopped = ({ role }: { readonly role: Role }): boolean => role === 'crashed' || role === 'frozen';

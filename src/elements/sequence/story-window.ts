@@ -22,9 +22,11 @@ export interface StoryOptions {
 function pageOf(story: Interval, { bounds, nowUs }: WindowInput): Interval & Pick<TimeWindow, 'valid'> {
   const strideUs = Math.ceil((story.untilUs - story.fromUs) / 2);
   const shiftUs = strideUs * Math.ceil((nowUs - story.untilUs) / strideUs);
-  const untilUs = story.untilUs + shiftUs;
-  if (shiftUs > 0)
+  if (shiftUs > 0) {
+    const untilUs = story.untilUs + shiftUs;
     return { fromUs: story.fromUs + shiftUs, untilUs, valid: { fromUs: untilUs - strideUs + 1, untilUs } };
+  }
+
   // The bounds may not suit the other position of the switch, whose story has another length.
   const endUs = Math.min(bounds.untilUs ?? Infinity, story.untilUs);
   const fromUs = [bounds.fromUs ?? Infinity, story.fromUs].find((timeUs) => timeUs < endUs) ?? 0;
@@ -38,32 +40,62 @@ function repeats({ loss, style, fromUs, dueUs }: RecordedMessage, before: Record
   return isCrowded && isSoon && !before.loss && before.style.weight !== 'routine';
 }
 
-/** The messages that are not routine, their replies, and the routine ones that explain a change. */
-function telling(messages: readonly RecordedMessage[], lifelines: readonly Lifeline[]): RecordedMessage[] {
+function withoutRepeats(messages: readonly RecordedMessage[]): RecordedMessage[] {
+  const isCrowded = messages.length > maxStoryArrows;
   const kinds = groupBy(messages, ({ from, to, style }) => JSON.stringify([from, to, style.label, style.values]));
   const repeated = new Set(
     [...kinds.values()].flatMap((alike) =>
-      alike.slice(1).filter((message, at) => repeats(message, alike[at]!, messages.length > maxStoryArrows)),
+      alike.slice(1).filter((message, index) => repeats(message, alike[index]!, isCrowded)),
     ),
   );
-  const rest = messages.filter((message) => !repeated.has(message));
-  const kept = new Set<RecordedMessage>();
-  for (const exchange of groupBy(rest, (message) => message.exchange).values())
-    for (const [at, message] of exchange.entries()) {
-      const { from, to, style, untilUs, loss, announces } = message;
-      const { spans, timeouts } = lifelines.find(({ id }) => id === to)!;
-      const request = exchange
-        .slice(0, at)
-        .reverse()
-        .find((earlier) => earlier.from === to && earlier.to === from);
-      const isReply = request && request.style.weight !== 'routine' && !announces;
-      const changesRole = spans.some(({ fromUs }) => fromUs === untilUs);
-      const isLastHeard = timeouts.some((timeout) => hasExpired(timeout) && timeout.fromUs === untilUs);
-      if (style.weight !== 'routine' || isReply || loss || changesRole) kept.add(message);
-      if (isLastHeard) for (const each of exchange) if (each.fromUs === message.fromUs) kept.add(each);
-      if (changesRole && request) kept.add(request);
-    }
-  return rest.filter((message) => kept.has(message));
+  return messages.filter((message) => !repeated.has(message));
+}
+
+/** The messages of one exchange that a story needs: those that are not routine, and those that explain something. */
+function neededIn(exchange: readonly RecordedMessage[], lifelines: readonly Lifeline[]): RecordedMessage[] {
+  const needed: RecordedMessage[] = [];
+  for (const [index, message] of exchange.entries()) {
+    const { from, to, style, fromUs, untilUs, loss, announces } = message;
+    const receiver = lifelines.find(({ id }) => id === to)!;
+    const request = exchange
+      .slice(0, index)
+      .reverse()
+      .find((earlier) => earlier.from === to && earlier.to === from);
+
+    const answersStory = request && request.style.weight !== 'routine' && !announces;
+    if (style.weight !== 'routine' || answersStory || loss) needed.push(message);
+
+    // A message that changes the receiver's role is shown with the request that it answers.
+    const changesRole = receiver.spans.some((span) => span.fromUs === untilUs);
+    if (changesRole) needed.push(message);
+    if (changesRole && request) needed.push(request);
+
+    // The last message before a timeout expires is shown with those that were sent together with it.
+    const isLastHeard = receiver.timeouts.some((timeout) => hasExpired(timeout) && timeout.fromUs === untilUs);
+    if (isLastHeard) needed.push(...exchange.filter((other) => other.fromUs === fromUs));
+  }
+  return needed;
+}
+
+function withoutRoutine(messages: readonly RecordedMessage[], lifelines: readonly Lifeline[]): RecordedMessage[] {
+  const distinct = withoutRepeats(messages);
+  const exchanges = [...groupBy(distinct, ({ exchange }) => exchange).values()];
+  const needed = new Set(exchanges.flatMap((exchange) => neededIn(exchange, lifelines)));
+  return distinct.filter((message) => needed.has(message));
+}
+
+const hasType = (message: RecordedMessage, types: readonly string[]): boolean =>
+  types.includes(typeOf(message)) || types.includes(`${message.from}:${typeOf(message)}`);
+
+function hiddenKind(all: readonly RecordedMessage[], shown: ReadonlySet<RecordedMessage>): TimeWindow['hides'] {
+  const hidden = all.filter((message) => !shown.has(message));
+  if (hidden.length === 0) return undefined;
+  return hidden.every(({ style }) => style.weight === 'routine') ? 'routine' : 'messages';
+}
+
+/** The usual time of a message. A window without any counts as 12 hops, and none counts as more than 10,000. */
+function hopIn(messages: readonly RecordedMessage[], durationUs: number): number {
+  return Math.max(medianHopUs(messages) || durationUs / 12, durationUs / 1e4, 1);
 }
 
 export function storyWindow(
@@ -75,17 +107,16 @@ export function storyWindow(
   const page = pageOf(story, input);
   const fromUs = Math.max(page.fromUs, input.run.fromUs);
   const untilUs = Math.min(page.untilUs, input.run.untilUs);
+
   const inside = input.messages.filter((message) => message.untilUs > fromUs && message.fromUs < untilUs);
-  const isChosen = (message: RecordedMessage): boolean =>
-    message.untilUs <= untilUs && ['', `${message.from}:`].some((sender) => types.includes(sender + typeOf(message)));
-  const told = keepsRoutine ? inside : telling(inside, lifelines);
+  const relevant = keepsRoutine ? inside : withoutRoutine(inside, lifelines);
   // The author chose the messages for the story, and not for what a reader does after it.
-  const messages = types.length > 0 && input.nowUs <= story.untilUs ? told.filter(isChosen) : told;
-  const shown = new Set(messages);
-  const hidden = inside.filter((message) => !shown.has(message));
-  const hides = hidden[0] && (hidden.every(({ style }) => style.weight === 'routine') ? 'routine' : 'messages');
-  const hopUs = Math.max(medianHopUs(messages) || (untilUs - fromUs) / 12, (untilUs - fromUs) / 1e4, 1);
+  const usesTypes = types.length > 0 && input.nowUs <= story.untilUs;
+  const messages = usesTypes ? relevant.filter((each) => each.untilUs <= untilUs && hasType(each, types)) : relevant;
+
   const instants = [fromUs, untilUs, ...input.changesUs.filter((timeUs) => contains(page, timeUs))].map(instant);
+  const hopUs = hopIn(messages, untilUs - fromUs);
   const time = new FoldedTime([...messages, ...instants], hopUs, { margin, minSilence: 2 * margin + 2 });
-  return { fromUs, untilUs, valid: page.valid, time, messages, hides };
+
+  return { fromUs, untilUs, valid: page.valid, time, messages, hides: hiddenKind(inside, new Set(messages)) };
 }

@@ -1,10 +1,13 @@
 /**
  * Chooses the time range to show. The run is divided into pages that keep related events together, so the drawing stays
- * still while the playhead crosses it.
+ * still while the playhead crosses it. Positions and widths are in hops of `FoldedTime`.
+ *
+ *     events        · ·· ·                             ··  · ·
+ *     pages      [ an episode ][ filler ][ filler ][ an episode ]
  */
 import { groupBy } from '../../models/kernel/group-by.ts';
 import { FoldedTime } from './folded-time.ts';
-import { contains, extentOf, overlaps } from './recording.ts';
+import { contains, extentOf, isStory, overlaps } from './recording.ts';
 import type { Interval, RecordedMessage } from './recording.ts';
 
 export interface TimeWindow extends Readonly<Interval> {
@@ -33,6 +36,7 @@ export interface WindowInput {
   readonly length: number;
 }
 
+/** The positions of the first and the last of some events that belong together. */
 type Episode = readonly [first: number, last: number];
 
 /** Where a page starts and ends, and the playhead positions for which it is shown. All in hops. */
@@ -44,125 +48,177 @@ interface Page {
 }
 
 const always: Interval = { fromUs: 0, untilUs: Infinity };
+/** The share of a page that an episode may take, which leaves it a margin on each side. */
+const episodeShare = 0.86;
+/** The share of a filler page that is new. The rest repeats the page before it, for context. */
+const fillerShare = 0.8;
+/** Seconds of playback for which a request is shown. Most requests finish in a fraction of that. */
+const secondsPerRequest = 3;
+
 export const instant = (timeUs: number): Interval => ({ fromUs: timeUs, untilUs: timeUs });
 
+const isFixed = ({ fromUs, untilUs }: Partial<Interval>): boolean => fromUs !== undefined || untilUs !== undefined;
+
 export function medianHopUs(messages: readonly RecordedMessage[]): number {
-  return Float64Array.from(messages, ({ fromUs, dueUs }) => dueUs - fromUs).sort()[messages.length >> 1] ?? 0;
+  const sorted = Float64Array.from(messages, ({ fromUs, dueUs }) => dueUs - fromUs).sort();
+  return sorted[Math.floor(sorted.length / 2)] ?? 0;
 }
 
-/** Groups ascending positions into episodes of at most `width`. A longer one is split at a long pause. */
-function* episodes(positions: readonly number[], width: number): Generator<Episode> {
+/** The index of the last event of the episode that begins at `first`. It ends before a long pause, if it can. */
+function endOfEpisode(positions: readonly number[], first: number, maxLength: number): number {
+  const lengthTo = (index: number): number => (positions[index] ?? Infinity) - positions[first]!;
   const pauseAfter = (index: number): number => (positions[index + 1] ?? Infinity) - positions[index]!;
-  for (let first = 0; first < positions.length;) {
-    const start = positions[first]!;
-    let last = first;
-    for (let index = first; positions[index]! - start <= width; index += 1)
-      if (positions[last]! - start < width / 2 || pauseAfter(index) >= 0.9 * pauseAfter(last)) last = index;
-    yield [start, positions[last]!];
+
+  let last = first;
+  for (let index = first; lengthTo(index) <= maxLength; index += 1) {
+    // A later end is better, unless its pause is clearly shorter and the episode is long enough already.
+    const isTooShort = lengthTo(last) < maxLength / 2;
+    if (isTooShort || pauseAfter(index) >= 0.9 * pauseAfter(last)) last = index;
+  }
+  return last;
+}
+
+/** Groups the changes and the messages of the story into episodes of at most `maxLength`. */
+function episodesOf({ messages, changesUs }: WindowInput, time: FoldedTime, maxLength: number): Episode[] {
+  const timesUs = [...changesUs, ...messages.filter(isStory).flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
+  const positions = timesUs.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
+
+  const episodes: Episode[] = [];
+  let first = 0;
+  while (first < positions.length) {
+    const last = endOfEpisode(positions, first, maxLength);
+    episodes.push([positions[first]!, positions[last]!]);
     first = last + 1;
   }
+  return episodes;
 }
 
-/** The page for a playhead position: one centred on an episode, or one of those that fill the gap before it. */
-function pageAt(now: number, all: readonly Episode[], folds: readonly number[], width: number): Page {
-  let gapFrom = 0;
-  let gapUntil = Infinity;
-  for (const [index, [first, last]] of all.entries()) {
-    const start = (first + last - width) / 2;
-    if (now < start) {
-      gapUntil = start;
-      break;
-    }
-    // End the page at a fold, because whatever follows it would be cut off anyway.
-    const end = Math.min(start + width, folds.find((fold) => fold > Math.max(last, start + 0.75 * width)) ?? Infinity);
-    const until = Math.min(end, all[index + 1]?.[0] ?? Infinity);
-    if (now < until) return { start, end, from: Math.max(start, gapFrom), until };
-    gapFrom = until;
-  }
-  // These pages overlap, so that each starts with some context.
+/** The page for a playhead position in a gap between episodes. The gap is divided evenly. */
+function fillerPage(now: number, gapFrom: number, gapUntil: number, width: number): Page {
   const gap = gapUntil - gapFrom;
-  const stride = gap < Infinity ? gap / Math.ceil(gap / (0.8 * width)) : 0.8 * width;
+  const maxStride = fillerShare * width;
+  const stride = gap < Infinity ? gap / Math.ceil(gap / maxStride) : maxStride;
   const from = gapFrom + Math.floor((now - gapFrom) / stride) * stride;
   return { start: from + stride - width, end: from + stride, from, until: from + stride };
 }
 
-export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, length }: WindowInput): TimeWindow {
+/** The page for a playhead position: one centred on an episode, or one of those that fill the gap before it. */
+function pageAt(now: number, episodes: readonly Episode[], folds: readonly number[], width: number): Page {
+  let previousUntil = 0;
+  for (const [index, [first, last]] of episodes.entries()) {
+    const start = (first + last - width) / 2;
+    if (now < start) return fillerPage(now, previousUntil, start, width);
+
+    // End the page at a fold in its last quarter, because whatever follows that would be cut off anyway.
+    const lateFold = folds.find((fold) => fold > Math.max(last, start + 0.75 * width)) ?? Infinity;
+    const end = Math.min(start + width, lateFold);
+
+    const nextEpisode = episodes[index + 1]?.[0] ?? Infinity;
+    const until = Math.min(end, nextEpisode);
+    if (now < until) return { start, end, from: Math.max(start, previousUntil), until };
+    previousUntil = until;
+  }
+  return fillerPage(now, previousUntil, Infinity, width);
+}
+
+/** The time axis of the whole recorded run. No fold hides a message, a change or one of the author's bounds. */
+function foldedTimeOf({ run, messages, changesUs, bounds, paceUs }: WindowInput): FoldedTime {
   // The lower limit keeps a very fast network from turning several pages a second.
   const hopUs = Math.max(medianHopUs(messages), 0.15 * paceUs);
-  const ends = [run.fromUs, run.untilUs, bounds.fromUs ?? run.fromUs, bounds.untilUs ?? run.untilUs];
-  const time = new FoldedTime([...messages, ...[...changesUs, ...ends].map(instant)], hopUs);
-  const first = time.positionOf(run.fromUs);
-  const last = time.positionOf(run.untilUs);
+  const endsUs = [run.fromUs, run.untilUs, bounds.fromUs ?? run.fromUs, bounds.untilUs ?? run.untilUs];
+  return new FoldedTime([...messages, ...[...changesUs, ...endsUs].map(instant)], hopUs);
+}
 
+/** How many hops a page shows on an axis of `length` px. */
+function pageWidth(length: number, messagesPerHop: number): number {
   // A hop gets about 23 px on a phone, 40 px in a text column and 50 px on a wide stage. Heavy traffic gets more.
-  const messagesPerHop = messages.length / (last - first);
-  const width = Math.max(8, Math.min(11.3 + length / 122, (60 + length / 12) / messagesPerHop));
-  const story = messages.filter(({ style, announces }) => announces || style.weight === 'story');
-  const times = [...changesUs, ...story.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
-  const positions = times.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
-  const folds = time.folds.map(({ fromUs }) => time.positionOf(fromUs));
-  const page = pageAt(time.positionOf(nowUs), [...episodes(positions, 0.86 * width)], folds, width);
+  const usual = 11.3 + length / 122;
+  const maxMessages = 60 + length / 12;
+  return Math.max(8, Math.min(usual, maxMessages / messagesPerHop));
+}
 
-  let start = Math.max(first, Math.min(last - width, page.start));
-  if (bounds.fromUs !== undefined) start = time.positionOf(bounds.fromUs);
-  else if (bounds.untilUs !== undefined) start = time.positionOf(bounds.untilUs) - width;
+/** Where a page must start to keep one of the author's bounds, if there is any. */
+function boundedStart({ fromUs, untilUs }: Partial<Interval>, time: FoldedTime, width: number): number | undefined {
+  if (fromUs !== undefined) return time.positionOf(fromUs);
+  if (untilUs !== undefined) return time.positionOf(untilUs) - width;
+  return undefined;
+}
+
+export function chooseWindow(input: WindowInput): TimeWindow {
+  const { run, messages, bounds, nowUs, length } = input;
+  const time = foldedTimeOf(input);
+  const runStart = time.positionOf(run.fromUs);
+  const runEnd = time.positionOf(run.untilUs);
+  const width = pageWidth(length, messages.length / (runEnd - runStart));
+
+  // Find the page of the playhead, and move it into the run or to the author's bound.
+  const folds = time.folds.map(({ fromUs }) => time.positionOf(fromUs));
+  const page = pageAt(time.positionOf(nowUs), episodesOf(input, time, episodeShare * width), folds, width);
+  const start = boundedStart(bounds, time, width) ?? Math.max(runStart, Math.min(runEnd - width, page.start));
   const end = start === page.start ? page.end : start + width;
-  const fitsWhole = last - first <= Math.min(1.25 * width, length / 20);
+  const timesOf = (from: number, until: number): Interval => ({
+    fromUs: Math.floor(time.timeAt(from)),
+    untilUs: Math.ceil(time.timeAt(until)),
+  });
+
+  // A run that is little longer than a page is shown whole, if that leaves each hop 20 px.
+  const fitsWhole = runEnd - runStart <= Math.min(1.25 * width, length / 20);
+  const wanted = fitsWhole ? run : timesOf(start, end);
   const shown = {
-    fromUs: bounds.fromUs ?? (fitsWhole ? run.fromUs : Math.max(run.fromUs, Math.floor(time.timeAt(start)))),
-    untilUs: Math.min(run.untilUs, bounds.untilUs ?? (fitsWhole ? Infinity : Math.ceil(time.timeAt(end)))),
+    fromUs: bounds.fromUs ?? Math.max(run.fromUs, wanted.fromUs),
+    untilUs: Math.min(run.untilUs, bounds.untilUs ?? wanted.untilUs),
   };
+
   return {
     ...shown,
     time,
     messages: messages.filter((message) => overlaps(message, shown)),
-    valid:
-      (bounds.fromUs ?? bounds.untilUs) === undefined
-        ? { fromUs: Math.floor(time.timeAt(page.from)), untilUs: Math.ceil(time.timeAt(page.until)) }
-        : always,
+    valid: isFixed(bounds) ? always : timesOf(page.from, page.until),
   };
 }
 
-/** Seconds of playback for which a request is shown. Most requests finish in a fraction of that. */
-const secondsPerRequest = 3;
-
 /**
- * A window around one request: the given one, or else the one with the most messages among those that started shortly before the
- * playhead. That favours cache misses and retries, which have the most to show.
+ * The request with the most messages among those that start in the second of playback before a time, or at the author's
+ * bounds. That favours cache misses and retries, which have the most to show. If none starts then, it is the nearest.
  */
+function bestRequest(requests: RecordedMessage[][], { bounds, paceUs }: WindowInput, beforeUs: number) {
+  const fromUs = bounds.fromUs ?? Math.max(0, (bounds.untilUs ?? beforeUs) - paceUs);
+  const period = { fromUs, untilUs: Math.min(bounds.untilUs ?? Infinity, fromUs + paceUs) };
+  const distanceOf = (request: readonly RecordedMessage[]): number => {
+    const startUs = request[0]!.fromUs;
+    return contains(period, startUs) ? 0 : Math.abs(startUs - period.untilUs);
+  };
+  return requests.sort((a, b) => distanceOf(a) - distanceOf(b) || b.length - a.length)[0];
+}
+
+/** A window around one request: the wanted one, or else a good one from shortly before the playhead. */
 export function chooseRequest(input: WindowInput, wanted: string | undefined): TimeWindow {
   const { run, bounds, nowUs, paceUs } = input;
-  const requests = groupBy(input.messages, ({ exchange }) => exchange);
+
+  // Playback is divided into slots, each of which shows one request.
   const slotUs = secondsPerRequest * paceUs;
   const slotStartUs = Math.floor(nowUs / slotUs) * slotUs;
-  const isFixed = (bounds.fromUs ?? bounds.untilUs) !== undefined;
-  const fromUs = bounds.fromUs ?? Math.max(0, (bounds.untilUs ?? slotStartUs) - paceUs);
-  const period = { fromUs, untilUs: Math.min(bounds.untilUs ?? Infinity, fromUs + paceUs) };
-  const distanceOf = ([first]: readonly RecordedMessage[]): number =>
-    contains(period, first!.fromUs) ? 0 : Math.abs(first!.fromUs - period.untilUs);
-  const messages =
-    requests.get(wanted ?? '') ??
-    [...requests.values()].sort((a, b) => distanceOf(a) - distanceOf(b) || b.length - a.length)[0];
+  const slot = { fromUs: slotStartUs, untilUs: slotStartUs + slotUs - 1 };
+
+  const requests = groupBy(input.messages, ({ exchange }) => exchange);
+  const messages = requests.get(wanted ?? '') ?? bestRequest([...requests.values()], input, slot.fromUs);
   if (!messages) return chooseWindow(input);
 
+  // The window has half a hop on each side of the request, unless the author gave both bounds.
   const extent = extentOf(messages);
   const hopUs = Math.max(medianHopUs(messages), (extent.untilUs - extent.fromUs) / 60);
   const shown =
     bounds.fromUs !== undefined && bounds.untilUs !== undefined
       ? { fromUs: bounds.fromUs, untilUs: Math.min(run.untilUs, bounds.untilUs) }
       : { fromUs: Math.max(0, Math.floor(extent.fromUs - hopUs / 2)), untilUs: Math.ceil(extent.untilUs + hopUs / 2) };
+
+  const instantsUs = [...input.changesUs, shown.fromUs, shown.untilUs].filter((timeUs) => contains(shown, timeUs));
   const request = messages[0]!.exchange;
   return {
     ...shown,
-    time: new FoldedTime(
-      [
-        ...messages,
-        ...[...input.changesUs, shown.fromUs, shown.untilUs].filter((timeUs) => contains(shown, timeUs)).map(instant),
-      ],
-      hopUs,
-    ),
+    time: new FoldedTime([...messages, ...instantsUs.map(instant)], hopUs),
     messages: messages.filter((message) => overlaps(message, shown)),
-    valid: isFixed || request === wanted ? always : { fromUs: slotStartUs, untilUs: slotStartUs + slotUs - 1 },
+    valid: isFixed(bounds) || request === wanted ? always : slot,
     request,
   };
 }
