@@ -21,8 +21,8 @@ import type { SeatedLayout } from './seated-layout.ts';
 import { captionAreaFor } from './caption-area.ts';
 import type { CaptionArea } from './caption-area.ts';
 import { fitTiers, phoneWidth, squeezeTiers, tallestPlan } from './tiers/fit.ts';
-import type { Fitted, Subject } from './tiers/fit.ts';
-import { castOn } from './tiers/tiers.ts';
+import type { Fitted, BranchContents } from './tiers/fit.ts';
+import { castOn } from './tiers/branch-cast.ts';
 
 /** Its height is that of the tallest branch, so that the figure keeps its height when the reader switches. */
 export type TieredLayout = Fitted & CaptionArea & Size;
@@ -70,7 +70,7 @@ function switchIn({ state, settings }: ScriptMoment): Block | undefined {
   return block && block.branches.length <= mostPlans ? block : undefined;
 }
 
-function subjectsOf(moment: ScriptMoment): Subject[] {
+function subjectsOf(moment: ScriptMoment): BranchContents[] {
   const { script } = moment.state;
   const block = switchIn(moment);
   return cached(moment, ['subjects'], () => {
@@ -145,7 +145,7 @@ function closeCasts(moment: ScriptMoment): number[][] {
   return [...[3, 2, 1, 0].map((more) => [...changed, ...others.slice(0, more)]), ends];
 }
 
-function squeezed(subject: Subject, captionArea: CaptionArea, { width, height }: Size): TieredLayout {
+function squeezed(subject: BranchContents, captionArea: CaptionArea, { width, height }: Size): TieredLayout {
   const fitted = squeezeTiers(subject, width, height - heightOf({ ...captionArea, height: 0 }));
   return { ...fitted, ...captionArea, width, height: fitted.plan.height };
 }
@@ -153,10 +153,10 @@ function squeezed(subject: Subject, captionArea: CaptionArea, { width, height }:
 const fits = (layout: Layout, { height }: Size): boolean => heightOf(layout) <= height + 0.5;
 
 /** The tiers of a single step, with as many participants as fit. */
-function closeUp(moment: ScriptMoment, subject: Subject, captionArea: CaptionArea, room: Size): TieredLayout {
+function closeUp(moment: ScriptMoment, subject: BranchContents, captionArea: CaptionArea, room: Size): TieredLayout {
   const current = arrowsAt(moment.state, subject.linksAt(0)).map(({ link }) => link);
   const links = subject.linksAt(0).filter((link) => !link.message || current.includes(link));
-  const only = (cast: readonly number[]): Subject => ({
+  const only = (cast: readonly number[]): BranchContents => ({
     ...subject,
     cast: subject.cast.filter((at) => cast.includes(at)),
     linksAt: () => links,

@@ -169,7 +169,7 @@ function recentArrows(state: ScriptState, links: readonly Link[], first: number)
   });
 }
 
-/** Current and waiting arrows always show. Kept ones follow, newest first, if the plan has room for them with the rest. */
+/** Current and waiting arrows always show. Kept ones join them, newest first, if the plan has room. */
 function thoseWithRoom(arrows: readonly UnnumberedArrow[]): UnnumberedArrow[] {
   const shown = arrows.filter(({ phase }) => phase !== 'kept');
   const kept = arrows.filter(({ phase }) => phase === 'kept');

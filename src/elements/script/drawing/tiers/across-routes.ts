@@ -27,7 +27,7 @@ import { anchorOf, endsOf, isForward, opensChasm, runAlongside, tierDistance, to
 import type { Cast, Side } from './cast.ts';
 import { chasmWidth, labelOf } from './plan.ts';
 import type { CardLookup, Route } from './plan.ts';
-import { gathered } from './tracks.ts';
+import { positionOnEdge } from './tracks.ts';
 
 interface Labelled {
   readonly link: Link;
@@ -131,7 +131,7 @@ export function channelRoutes(
   const yAtCard = (participant: number, lineY: number): number => {
     const { top, bottom } = cardOf(participant).plate;
     const arriving = lines.filter(({ link }) => touches(link, participant)).map(({ y }) => y);
-    return gathered(lineY, arriving, top - 1, bottom - 4);
+    return positionOnEdge(lineY, arriving, top - 1, bottom - 4);
   };
 
   return lines.map((line) => {

@@ -7,7 +7,7 @@ import type { Cast, Side } from './cast.ts';
 import { framePadding } from './plan.ts';
 import { columnsOf, platesOf, rowOf } from './rows.ts';
 import type { CardTracks, Row } from './rows.ts';
-import { channelOf, gathered, guttersOf, spaceTracks, trackMargin } from './tracks.ts';
+import { channelOf, guttersOf, positionOnEdge, spaceTracks, trackMargin } from './tracks.ts';
 import type { Column, Gutter, TrackXs } from './tracks.ts';
 
 /** What is in one channel. */
@@ -99,7 +99,7 @@ function farXsIn(cast: Cast, channel: ChannelContents, edgeOf: EdgeOf): [Link, n
   return betweenTiers.map(([link, [x]]) => {
     const farEnd = otherEndOf(link, anchorOf(cast, link));
     const { bendable } = tracksAt(cast, farEnd, [channel]);
-    return [link, gathered(x, bendable, edgeOf(farEnd, -1) + trackMargin, edgeOf(farEnd, 1) - trackMargin)];
+    return [link, positionOnEdge(x, bendable, edgeOf(farEnd, -1) + trackMargin, edgeOf(farEnd, 1) - trackMargin)];
   });
 }
 

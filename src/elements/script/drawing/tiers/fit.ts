@@ -16,7 +16,7 @@ import { logHoldersOf, tiersOf } from './tiers.ts';
 import { tracksOf } from './tracks.ts';
 
 /** What one branch of a script has to show. */
-export interface Subject {
+export interface BranchContents {
   readonly script: Script;
   readonly profiles: readonly Profile[];
   /** The participants to show. */
@@ -60,7 +60,7 @@ export const phoneWidth = 480;
 const fullDepth = 4;
 /** At a body scale of 1, a card with its arrows needs about a square with this side. In px. */
 const cardSquare = 150;
-/** If nothing fits, a more compact style is worth what it gives up only if it has less than this share of the height. */
+/** If nothing fits, a more compact style is chosen only if it has less than this share of the height. */
 const worthwhileShare = 0.85;
 
 /** Each list goes from the best style to the most compact. Bodies and values shrink before an arrow is given up. */
@@ -75,11 +75,11 @@ const squeezedStyles: readonly Style[] = [
   { sizes: tiny, depth: 0 },
 ];
 
-export const tallestPlan = (branches: readonly Fitted[]): number => maxBy(branches, ({ plan }) => plan.height);
+export const tallestPlan = (fitted: readonly Fitted[]): number => maxBy(fitted, ({ plan }) => plan.height);
 
 /** Undefined if the tiers do not fit the width. */
-function planBranch(subject: Subject, room: number, { planner, sizes, depth }: Candidate): Fitted | undefined {
-  const { script, profiles, cast, linksAt } = subject;
+function planBranch(branch: BranchContents, room: number, { planner, sizes, depth }: Candidate): Fitted | undefined {
+  const { script, profiles, cast, linksAt } = branch;
   const links = linksAt(depth).filter(({ from, to }) => cast.includes(from) && cast.includes(to));
   const members = profiles.map((profile, participant) => ({
     ...profile,
@@ -96,58 +96,58 @@ const isCramped = ({ plan: { cards, routes } }: Fitted): boolean =>
   cards.some(({ card }) => card.isSplit) || [...routes.values()].some(({ tieX }) => tieX !== undefined);
 
 /** Drops each style that would repeat an earlier plan, because it only lowers a depth that no track exceeds. */
-function withoutRepeats(styles: readonly Style[], subjects: readonly Subject[]): Style[] {
-  const tracks = subjects.flatMap(({ linksAt }) => tracksOf(linksAt(fullDepth)));
+function withoutRepeats(styles: readonly Style[], branches: readonly BranchContents[]): Style[] {
+  const tracks = branches.flatMap(({ linksAt }) => tracksOf(linksAt(fullDepth)));
   const fullestTrack = maxBy(tracks, ({ length }) => length);
   const isFirstOfItsSizes = (style: Style): boolean => styles.find(({ sizes }) => sizes === style.sizes) === style;
   return styles.filter((style) => isFirstOfItsSizes(style) || style.depth < fullestTrack);
 }
 
-const isVeryLarge = ({ script, cast }: Subject): boolean => cast.length > 12 || script.rows.length > 150;
+const isVeryLarge = ({ script, cast }: BranchContents): boolean => cast.length > 12 || script.rows.length > 150;
 
 /** The directions and styles to try, with the best first. */
-function candidatesFor(subjects: readonly Subject[], room: number): Candidate[] {
+function candidatesFor(branches: readonly BranchContents[], room: number): Candidate[] {
   const isWide = room > phoneWidth;
   // Logs line up only if their tiers are under each other.
-  const mayRunAcross = isWide && subjects.every(({ script }) => logHoldersOf(script).size === 0);
+  const mayRunAcross = isWide && branches.every(({ script }) => logHoldersOf(script).size === 0);
   const candidatesOf = (across: readonly Style[], down: readonly Style[]): Candidate[] => [
     ...(mayRunAcross ? across.map((style) => ({ ...style, planner: planAcross })) : []),
     ...down.map((style) => ({ ...style, planner: planDown })),
   ];
 
   // Planning a very large script many times would block the page.
-  if (subjects.some(isVeryLarge)) return candidatesOf([compactStyle], [compactStyle]);
-  return candidatesOf(fullStyles, withoutRepeats(isWide ? wideStyles : phoneStyles, subjects));
+  if (branches.some(isVeryLarge)) return candidatesOf([compactStyle], [compactStyle]);
+  return candidatesOf(fullStyles, withoutRepeats(isWide ? wideStyles : phoneStyles, branches));
 }
 
 /**
  * Plans branches that have the same cast, in one direction and one style, so that they can be compared.
  *
- * @param height - The height to stay within. If no candidate does, the result is a low one of the compact candidates.
+ * @param height - The height to stay within. If no candidate does, the result is compact, but too tall.
  */
-export function fitTiers(subjects: readonly Subject[], room: number, height: number): Fitted[] {
-  const castSize = maxBy(subjects, ({ cast }) => cast.length);
+export function fitTiers(branches: readonly BranchContents[], room: number, height: number): Fitted[] {
+  const castSize = maxBy(branches, ({ cast }) => cast.length);
   // A picture rarely shrinks faster than its bodies, so one that is too tall tells which body scales to skip.
   const largestBodies = new Map<Planner, number>();
   const mayFit = ({ planner, sizes: { body } }: Candidate): boolean =>
     castSize * (cardSquare * body) ** 2 <= room * height && body <= (largestBodies.get(planner) ?? Infinity);
 
   let fallback: Fitted[] = [];
-  for (const candidate of candidatesFor(subjects, room)) {
-    // Enlarged sizes are a luxury, so they are taken only if they fit well.
+  for (const candidate of candidatesFor(branches, room)) {
+    // Sizes above `small` are taken only if they fit, and crowd nothing.
     const isEnlarged = candidate.sizes.body > small.body;
     if (isEnlarged && !mayFit(candidate)) continue;
 
-    const branches = subjects.flatMap((subject) => planBranch(subject, room, candidate) ?? []);
-    const tallest = tallestPlan(branches);
+    const fitted = branches.flatMap((branch) => planBranch(branch, room, candidate) ?? []);
+    const tallest = tallestPlan(fitted);
     largestBodies.set(candidate.planner, (candidate.sizes.body * height) / tallest);
 
-    const isTooWide = branches.length < subjects.length;
-    if (isTooWide || (isEnlarged && branches.some(isCramped))) continue;
-    if (tallest <= height) return branches;
+    const isTooWide = fitted.length < branches.length;
+    if (isTooWide || (isEnlarged && fitted.some(isCramped))) continue;
+    if (tallest <= height) return fitted;
 
     const isBetterFallback = fallback.length === 0 || tallest < worthwhileShare * tallestPlan(fallback);
-    if (!isEnlarged && isBetterFallback) fallback = branches;
+    if (!isEnlarged && isBetterFallback) fallback = fitted;
   }
   return fallback;
 }
@@ -156,13 +156,13 @@ export function fitTiers(subjects: readonly Subject[], room: number, height: num
  * Plans for a stage of a fixed height, on which either direction is better than leaving a participant out. The result
  * is the first plan that fits, or else the lowest.
  */
-export function squeezeTiers(subject: Subject, room: number, height: number): Fitted {
+export function squeezeTiers(branch: BranchContents, room: number, height: number): Fitted {
   const planners: Planner[] = room > phoneWidth ? [planAcross, planDown] : [planDown, planAcross];
   const candidates = squeezedStyles.flatMap((style) => planners.map((planner) => ({ ...style, planner })));
 
   const tooTall: Fitted[] = [];
   for (const candidate of candidates) {
-    const fitted = planBranch(subject, room, candidate);
+    const fitted = planBranch(branch, room, candidate);
     if (!fitted) continue;
     if (fitted.plan.height <= height) return fitted;
     tooTall.push(fitted);

@@ -6,7 +6,7 @@
  */
 import { groupBy } from '../../../../models/kernel/group-by.ts';
 import { memoized } from '../../../../models/kernel/memoized.ts';
-import { assignmentsOf, holdingsAfter } from '../../../../models/script/holdings.ts';
+import { assignmentsOf } from '../../../../models/script/holdings.ts';
 import { scaleOf } from '../../../../models/script/scale.ts';
 import type { Script } from '../../../../models/script/script.ts';
 import { runsOf } from '../packing.ts';
@@ -29,11 +29,12 @@ const mostInBoxes = 4;
 const longestSharedList = 4;
 
 /** For each participant, its name without its number: `Pod` for `Pod A` or `Pod 2`. Undefined if it is not numbered. */
-const stemsOf = memoized(({ participants }: Script) =>
+export const stemsOf = memoized(({ participants }: Script) =>
   participants.map(({ name }) => /^(.+?)(?: [A-Z]| ?\d+)$/.exec(name)?.[1]),
 );
 
-const boxOf = ({ participants }: Script, participant: number): number | undefined => participants[participant]?.box;
+export const boxOf = ({ participants }: Script, participant: number): number | undefined =>
+  participants[participant]?.box;
 
 /** For each participant, those that it exchanges a message with on any branch. */
 export const partnersOf = memoized(({ participants, rows }: Script) => {
@@ -69,7 +70,7 @@ export const logHoldersOf = memoized((script: Script): ReadonlySet<number> => {
 
 const anyHoldsLog = (script: Script, some: Tier): boolean => some.some((each) => logHoldersOf(script).has(each));
 
-/** Whether participants with the same stem are peers. Two that talk to each other are so only if a third talks to both. */
+/** Participants with the same stem are peers. Two that talk to each other count only if a third talks to both. */
 function arePeers(script: Script, namesakes: Tier): boolean {
   if (namesakes.length !== 2) return namesakes.length > 2;
   if (!talk(script, namesakes, namesakes)) return true;
@@ -140,44 +141,4 @@ export function tiersOf(script: Script, cast: readonly number[]): Tier[] {
     else sections.push(section);
   }
   return sections.flatMap(({ tiers }) => tiers);
-}
-
-/** Whether a message or a note in one of these rows names a participant. */
-function isNamedIn({ rows }: Script, someRows: readonly number[], participant: number): boolean {
-  return someRows.some((at) => {
-    const row = rows[at];
-    return row && 'from' in row && (row.from === participant || row.to === participant);
-  });
-}
-
-/** Whether two participants are in the same box, or are numbered with the same stem. */
-function belongTogether(script: Script, one: number, other: number): boolean {
-  const box = boxOf(script, one);
-  const stem = stemsOf(script)[one];
-  return (box !== undefined && box === boxOf(script, other)) || (stem !== undefined && stem === stemsOf(script)[other]);
-}
-
-/** The participants that appear on a branch, which is given by the rows that it plays. */
-export function castOn(script: Script, path: readonly number[]): number[] {
-  const everyone = [...script.participants.keys()];
-  const active = everyone.filter((participant) => isNamedIn(script, path, participant));
-  const holdingsByStep = Array.from({ length: path.length + 1 }, (_, step) => holdingsAfter(script, path, step));
-  const finalHoldings = holdingsAfter(script, path, path.length);
-
-  // A participant does not exist while its status is `none`, or before a message creates it.
-  const neverExists = (participant: number): boolean =>
-    script.participants[participant]?.createdBy !== undefined ||
-    holdingsByStep.every((holdings) =>
-      holdings.some(({ owner, value }) => owner === participant && value.kind === 'status' && !value.text),
-    );
-
-  return everyone.filter((participant) => {
-    if (active.includes(participant)) return true;
-    if (neverExists(participant)) return false;
-
-    const holdsValue = finalHoldings.some(({ owner, peer }) => owner === participant || peer === participant);
-    const isIdleOnEveryBranch = !isNamedIn(script, [...script.rows.keys()], participant);
-    const isBesideActivePeer = active.some((other) => belongTogether(script, participant, other));
-    return holdsValue || isIdleOnEveryBranch || isBesideActivePeer;
-  });
 }

@@ -42,7 +42,7 @@ const mostLevels = 3;
 /** The two tracks of a card that is alone in its tier stay this close, and have their labels on the outside. */
 const pairPitch = 38;
 const widestPitch = 120;
-const widestGatheredPitch = 30;
+const widestPitchOnEdge = 30;
 /** Between the end of a plate and its outermost track. */
 export const trackMargin = 10;
 /** This is further than any card can be, so it sorts the legs of U's outside all other tracks. */
@@ -108,7 +108,7 @@ export function channelOf(cast: Cast, link: Link): number {
 
 /**
  * Sorts the tracks of a card from left to right, so that they cross as little as possible. Straight ones are in the
- * order of their other ends. U's are outside them, and the narrowest is outermost. A reply comes after its request.
+ * order of their other ends. U's are outside them, and the narrowest is outermost. The direction breaks ties.
  */
 function sortKeyOf(cast: Cast, link: Link, participant: number, columnOf: (participant: number) => Column): number {
   const toOtherEnd = columnOf(otherEndOf(link, participant)).x - columnOf(participant).x;
@@ -176,11 +176,11 @@ export function spaceTracks(
  * @param from - The start of the edge.
  * @param to - Its end.
  */
-export function gathered(track: number, tracks: readonly number[], from: number, to: number): number {
+export function positionOnEdge(track: number, tracks: readonly number[], from: number, to: number): number {
   if (tracks.every((each) => from - 0.5 <= each && each <= to + 0.5)) return track;
 
   const inOrder = [...new Set(tracks)].sort((a, b) => a - b);
-  const pitch = Math.min(widestGatheredPitch, (to - from) / inOrder.length);
+  const pitch = Math.min(widestPitchOnEdge, (to - from) / inOrder.length);
   let position = from - pitch / 2;
   for (const [at, each] of inOrder.entries()) {
     // Each stays a pitch after the one before it, and leaves room for those after it.
