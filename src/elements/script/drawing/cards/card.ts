@@ -76,28 +76,64 @@ const cellFor = memoized((slot: Slot) => {
   return sharedBy((measures: [room: number, size: number, column: number]) => measure(slot, ...measures), 16);
 });
 
-/** The values and the work: like words beside the body, or one under the other. */
-function cellsOf({ slots, work }: Member, form: Form, room: number, sizes: Sizes) {
-  const pills = work.map(({ words, badge, message }) =>
-    pillOf(`${message!.head === 'cross' ? '✕' : '↻'}\u00a0${words}`, room, 12, badge),
-  );
-  const rows = stack(
-    [...work.keys()],
-    (at) => pills[at]!.height + 2,
-    (a, b) => areTogether(work[a]!, work[b]!),
-  );
-  const workSize = { width: widest(pills), height: rows.extent };
-  const layoutWith = (column: number) => {
-    const cells = slots.map((slot) => cellFor(slot)([room, sizes.value, column]));
-    return { cells, pills, rows, ...flow([...cells, workSize], column ? 0 : room, 10, sizes.margin / 2 + 1) };
+const shareName = (one: Slot, other: Slot): boolean => one.names.some((name) => other.names.includes(name));
+
+/** The values and the work of each peer: like words beside the body, or one under the other. */
+function cellsOf(peers: readonly Member[], form: Form, room: number, sizes: Sizes) {
+  const columnOf = ({ slots }: Member): number => maxBy(slots, ({ own }) => nameOf(own[0]!.name, room).width);
+  const layoutWith = (member: Member, isColumn: boolean) => {
+    const { slots, work } = member;
+    const column = isColumn ? columnOf(member) : 0;
+    const pills = work.map(({ words, badge, message }) =>
+      pillOf(`${message!.head === 'cross' ? '✕' : '↻'}\u00a0${words}`, room, 12, badge),
+    );
+    const rows = stack(
+      [...work.keys()],
+      (at) => pills[at]!.height + 2,
+      (a, b) => areTogether(work[a]!, work[b]!),
+    );
+    const workSize = { width: widest(pills), height: rows.extent };
+    const measure = (slot: Slot): Cell => cellFor(slot)([room, sizes.value, column]);
+    const cells = slots.map(measure);
+    const rooms = slots.map((slot) => {
+      const alike = peers.flatMap((peer) =>
+        peer.slots
+          .filter((other) => shareName(slot, other))
+          .map((other) => cellFor(other)([room, sizes.value, isColumn ? columnOf(peer) : 0])),
+      );
+      const tileTop = maxBy(alike, (cell) => cell.tileTop);
+      return {
+        width: column ? measure(slot).width : widest(alike),
+        height: tileTop + maxBy(alike, (cell) => cell.height - cell.tileTop),
+        drop: tileTop - measure(slot).tileTop,
+      };
+    });
+    const flowed = flow([...rooms, workSize], column ? 0 : room, 10, sizes.margin / 2 + 1);
+    const places = flowed.places.map((place, at) => ({ ...place, y: place.y + (rooms[at]?.drop ?? 0) }));
+    return { cells, pills, rows, ...flowed, places };
   };
-  const inLines = form !== 'top' && layoutWith(0);
-  const sharesLines = inLines && (slots.length < 2 || inLines.places.some(({ x }, at) => x > 0 && at < slots.length));
+  const inLines = form === 'top' ? [] : peers.map((member) => layoutWith(member, false));
+  const sharesLines = inLines.some(({ cells, places }) => places.some(({ x }, at) => x > 0 && at < cells.length));
+  const hasSingles = form !== 'top' && peers.every(({ slots }) => slots.length < 2);
   // Several lists are compared item by item, so they share either one line or their left edge.
-  const listLines = inLines ? inLines.cells.flatMap(({ tiles }, at) => (tiles ? inLines.places[at]!.line : [])) : [];
-  return sharesLines && new Set(listLines).size < 2
-    ? inLines
-    : layoutWith(maxBy(slots, ({ own }) => nameOf(own[0]!.name, room).width));
+  const splitsLists = inLines.some(
+    ({ cells, places }) => new Set(cells.flatMap(({ tiles }, at) => (tiles ? places[at]!.line : []))).size > 1,
+  );
+  if ((sharesLines || hasSingles) && !splitsLists) return inLines;
+  return peers.map((member) => layoutWith(member, true));
+}
+
+/** Cards that hold a name in common are measured as one group, with their most common names first. Any other is alone. */
+function peerGroupsOf(members: readonly Member[]): Member[][] {
+  const allSlots = members.flatMap(({ slots }) => slots);
+  const holdersOf = (slot: Slot): number => allSlots.filter((other) => shareName(slot, other)).length;
+  const firstUseOf = (slot: Slot): number => allSlots.findIndex((other) => shareName(slot, other));
+  const commonFirst = (a: Slot, b: Slot): number => holdersOf(b) - holdersOf(a) || firstUseOf(a) - firstUseOf(b);
+  const isPeer = ({ slots }: Member): boolean => slots.some((slot) => holdersOf(slot) > 1);
+
+  const peers = members.filter(isPeer).map((member) => ({ ...member, slots: [...member.slots].sort(commonFirst) }));
+  const others = members.filter((member) => !isPeer(member)).map((member) => [member]);
+  return peers.length > 0 ? [peers, ...others] : others;
 }
 
 /** The heights that the cards of a row share, so that their names and values line up. */
@@ -118,25 +154,32 @@ function levelsOf(form: Form, body: number, head: number, held: number, margin: 
   return { rise, nameY, heldY: Math.max(nameY + head, form === 'side' ? 0 : body) + gap };
 }
 
-/** The body and the name, which decide how much room is left for the values. */
-function frontOf(member: Member, form: Form, limit: number, sizes: Sizes) {
+/** Measures the parts of the cards in one group of peers. Their bodies and names decide the room for their values. */
+function partsOf(peers: readonly Member[], form: Form, limit: number, sizes: Sizes) {
   const margin = limit < 130 ? 4 : Math.min(sizes.margin, limit / 22);
   const inner = limit - 2 * margin;
-  const scale = Math.min(sizes.body, (form === 'top' ? inner : 0.4 * inner) / member.body.width);
-  const body = { width: member.body.width * scale, height: member.body.height * scale };
-  const indent = form === 'top' ? 0 : body.width + margin;
-  return { member, margin, inner, scale, body, indent, head: headOf(member, inner - indent, sizes.name) };
+  const scales = peers.map(({ body }) => Math.min(sizes.body, (form === 'top' ? inner : 0.4 * inner) / body.width));
+  const bodies = peers.map(({ body }, at) => ({ width: body.width * scales[at]!, height: body.height * scales[at]! }));
+  const sideIndent = widest(bodies) + margin;
+  const helds = cellsOf(peers, form, form === 'side' ? inner - sideIndent : inner, sizes);
+  const parts = peers.map((member, at) => {
+    const body = bodies[at]!;
+    const indent = { side: sideIndent, corner: body.width + margin, top: 0 }[form];
+    const head = headOf(member, inner - indent, sizes.name);
+    return { member, margin, inner, scale: scales[at]!, body, indent, head, held: helds[at]! };
+  });
+  const ofPeers = { body: tallest(bodies), head: maxBy(parts, ({ head }) => head.height), held: tallest(helds) };
+  return parts.map((each) => ({ ...each, ofPeers }));
 }
 
-function cardOf(front: ReturnType<typeof frontOf>, form: Form, row: SharedHeights, sizes: Sizes): Card {
-  const { member, margin, inner, scale, body, indent, head } = front;
+function cardOf(parts: ReturnType<typeof partsOf>[number], form: Form, row: SharedHeights, sizes: Sizes): Card {
+  const { member, margin, inner, scale, body, indent, head, held, ofPeers } = parts;
   const heldIndent = form === 'side' ? indent : 0;
-  const held = cellsOf(member, form, inner - heldIndent, sizes);
   const ruler = rulerFor(member.contents)(Math.min(inner, longestRuler));
   const width = 2 * margin + Math.max(indent + head.width, heldIndent + held.width, body.width, ruler?.width ?? 0);
-  const bodyHeight = form === 'side' ? body.height : row.body;
-  const headHeight = form === 'side' || held.height === 0 ? head.height : Math.max(head.height, row.head);
-  const { rise, nameY, heldY } = levelsOf(form, bodyHeight, headHeight, held.height, margin, sizes);
+  const bodyHeight = form === 'side' ? ofPeers.body : row.body;
+  const headHeight = form === 'side' || held.height === 0 ? ofPeers.head : Math.max(head.height, row.head);
+  const { rise, nameY, heldY } = levelsOf(form, bodyHeight, headHeight, ofPeers.held, margin, sizes);
   const startOf = (size: Size, left: number): number => (form === 'top' ? (width - size.width) / 2 : margin + left);
   const places = held.places.map((place) => plus(place, { x: startOf(held, heldIndent), y: heldY }));
   const workAt = places.at(-1)!;
@@ -173,13 +216,15 @@ export function cardsOf(members: readonly Member[], forms: readonly Form[], limi
   const tried: Card[][] = [];
   const areSplit = (cards: readonly Card[]): boolean => cards.some(({ isSplit }) => isSplit);
   const wrapsIn = (cards: readonly Card[]): number => maxBy(cards, ({ cells }) => maxBy(cells, ({ wraps }) => wraps));
+  const groups = peerGroupsOf(members);
+  const placeOf = ({ member }: Card): number => members.findIndex((each) => each.participant === member.participant);
   for (const form of forms) {
-    const fronts = members.map((member) => frontOf(member, form, limit, sizes));
+    const fronts = groups.flatMap((peers) => partsOf(peers, form, limit, sizes));
     const row = {
       body: maxBy(fronts, ({ body }) => body.height),
       head: maxBy(fronts, ({ member, head }) => (member.slots.length > 0 ? head.height : 0)),
     };
-    const cards = fronts.map((front) => cardOf(front, form, row, sizes));
+    const cards = fronts.map((front) => cardOf(front, form, row, sizes)).sort((a, b) => placeOf(a) - placeOf(b));
     if (!areSplit(cards) && wrapsIn(cards) === 0) return cards;
     tried.push(cards);
   }

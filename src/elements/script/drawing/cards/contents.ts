@@ -42,6 +42,8 @@ export interface Cell extends Size {
   readonly wraps: number;
   /** A word in it had to be split. */
   readonly isSplit: boolean;
+  /** The y of its first tile, which is not 0 if the name stands above it. */
+  readonly tileTop: number;
   /** The tile at each position of a list, from the cell's corner. */
   readonly tiles?: readonly Box[];
   /** @param room - The width up to the next cell or the card's edge. */

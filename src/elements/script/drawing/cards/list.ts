@@ -108,6 +108,7 @@ export function listCell(slot: Slot, room: number, size: number, column: number)
     isSplit: [...names, ...own.flatMap(itemsOf).map(({ text }) => tileOf(text, room, size).text)].some(
       ({ isSplit }) => isSplit,
     ),
+    tileTop: places[0]!.y,
     tiles: sizes.map((each, at) => boxAt(places[at]!, each)),
     draw(sketch, id, corner, shown, spare) {
       const items = itemsOf(shown);

@@ -27,6 +27,7 @@ export function valueCell({ own, alike }: Slot, room: number, size: number, colu
   return {
     width: Math.max(line.width, Math.min(room, line.width + others), gauge?.width ?? 0),
     height: line.height + (gauge?.height ?? 0),
+    tileTop: tileAt.y,
     wraps: Number(tileAt.line > 0 || tiles.some(({ text }) => text.size < size)),
     isSplit: [...names, ...[...tiles, ...tags].map(({ text }) => text)].some(({ isSplit }) => isSplit),
     draw(sketch, id, corner, shown, spare) {
