@@ -18,22 +18,28 @@ const looks: Readonly<Record<Participant['kind'], Look>> = {
   queue: ['queue', 'conveyor'],
 };
 
-/** An obvious name gives the body, unless the author has given a type. */
-function lookIn({ participants }: Script, at: number): Look {
-  const { kind, name } = participants[at]!;
-  // Beside S1 or S2, S3 is a server.
-  const isNumbered =
-    /^\p{L}\d$/u.test(name) &&
-    participants.filter((each) => each.name[0] === name[0] && /^.\d$/.test(each.name)).length > 1;
-  if (kind !== 'participant' || isNumbered) return looks[kind];
-  if (isProxy(name)) return /balancer|lb/i.test(name) ? ['balancer', 'turntable'] : ['broker', 'gate'];
-  const named = kindIn(name, { called: false, calling: true });
-  if (named === 'clients') return ['client', /user|customer|reader|visitor/i.test(name) ? 'person' : 'phone'];
-  if (named === 'service') return /server/i.test(name) ? looks.participant : looks.entity;
-  if (named === 'external') return ['external', 'cloud'];
-  return looks[named === 'cache' ? 'collections' : (named ?? 'participant')];
+/** Whether a name is one of a series, such as S1, S2 and S3. There, S3 is a server and not the storage service. */
+function isInSeries(name: string, participants: readonly Participant[]): boolean {
+  if (!/^\p{L}\d$/u.test(name)) return false;
+  return participants.filter((each) => each.name[0] === name[0] && /^.\d$/.test(each.name)).length > 1;
 }
 
-const looksOf = memoized((script: Script) => script.participants.map((_, at) => lookIn(script, at)));
+function lookOfName(name: string): Look {
+  if (isProxy(name)) return /balancer|lb/i.test(name) ? ['balancer', 'turntable'] : ['broker', 'gate'];
+
+  const kind = kindIn(name, { called: false, calling: true });
+  if (kind === 'clients') return ['client', /user|customer|reader|visitor/i.test(name) ? 'person' : 'phone'];
+  if (kind === 'service') return /server/i.test(name) ? looks.participant : looks.entity;
+  if (kind === 'external') return ['external', 'cloud'];
+  if (kind === 'cache') return looks.collections;
+  return looks[kind ?? 'participant'];
+}
+
+/** An obvious name gives the body, unless the author has given a type. */
+const looksOf = memoized(({ participants }: Script) =>
+  participants.map(({ kind, name }) =>
+    kind === 'participant' && !isInSeries(name, participants) ? lookOfName(name) : looks[kind],
+  ),
+);
 
 export const lookOf = (script: Script, at: number): Look => looksOf(script)[at]!;

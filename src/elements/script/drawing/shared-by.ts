@@ -3,7 +3,10 @@ export function sharedBy<Input, Result>(compute: (input: Input) => Result, most 
   const known = new Map<string, Result>();
   return (input) => {
     const key = JSON.stringify(input);
-    if (known.size >= most && !known.has(key)) known.clear();
-    return known.get(key) ?? known.set(key, compute(input)).get(key)!;
+    if (!known.has(key)) {
+      if (known.size >= most) known.clear();
+      known.set(key, compute(input));
+    }
+    return known.get(key) as Result;
   };
 }

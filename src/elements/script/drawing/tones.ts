@@ -1,4 +1,4 @@
-/** Gives equal values equal colours, so that a copy that differs stands out. */
+/** Chooses the colours of values and captions. Equal values get equal colours, so that one that differs stands out. */
 import { memoized } from '../../../models/kernel/memoized.ts';
 import type { Holding } from '../../../models/script/holdings.ts';
 import { excludes } from '../../../models/script/path.ts';
@@ -18,7 +18,7 @@ export type ToneOf = (value: Tagged & { readonly name: string }) => string;
 /** A letter comes before any digit, as in `v7` or `X`. Most values start with a digit, which is quicker to test. */
 const isWord = (text: string): boolean => !/^\d/.test(text) && /^\D*\p{L}/u.test(text);
 
-/** A word is the same under any name. Two numbers under different names are equal by chance. */
+/** Values with the same key count as equal. A word is the same under any name, but two numbers under different names are equal by chance. */
 const keyOf = (name: string, text: string): string => (isWord(text) ? text : `${name}\n${text}`);
 
 /** One occurrence of a text, as a value or as an item of a list. */
@@ -53,41 +53,60 @@ function commonKeys({ rows }: Script, uses: readonly Use[]): Set<string> {
   return common;
 }
 
-/** A name gets colours if two participants have one of its values in common: for all its values if there are enough. */
-function huesOf(script: Script): Map<string, string> {
+/** The hue of each key that gets one. A name gets hues only if two participants have one of its values in common. */
+function huesOf(script: Script): Map<string, string | undefined> {
   const uses = script.rows.flatMap((row) => (row.kind === 'note' ? usesIn(row) : []));
-  const shared = commonKeys(script, uses);
-  const chosen = new Set<string>();
+  const common = commonKeys(script, uses);
+
   // Words come first, because they are usually the data, and numbers the terms and counters around it.
-  for (const name of new Set([...uses.filter(({ text }) => isWord(text)), ...uses].map((each) => each.name))) {
-    const keys = uses.flatMap((each) => (each.name === name ? each.key : []));
-    const common = keys.filter((key) => shared.has(key));
-    const fitting = [keys, common].find(
-      (some) => common.length > 0 && new Set([...chosen, ...some]).size <= hues.length,
-    );
-    for (const key of fitting ?? []) chosen.add(key);
+  const wordsFirst = [...uses.filter(({ text }) => isWord(text)), ...uses];
+  const names = new Set(wordsFirst.map(({ name }) => name));
+
+  let chosen = new Set<string>();
+  for (const name of names) {
+    const keys = uses.filter((use) => use.name === name).map(({ key }) => key);
+    const sharedKeys = keys.filter((key) => common.has(key));
+    if (sharedKeys.length === 0) continue;
+
+    // If there are too few hues for all of the name's values, there may be enough for the common ones.
+    const withAll = new Set([...chosen, ...keys]);
+    const withShared = new Set([...chosen, ...sharedKeys]);
+    if (withAll.size <= hues.length) chosen = withAll;
+    else if (withShared.size <= hues.length) chosen = withShared;
   }
-  return new Map([...chosen].map((key, at) => [key, hues[at]!]));
+  return new Map([...chosen].map((key, at) => [key, hues[at]]));
 }
 
+/** A red tag overrides a value's hue. A green or amber one colours only a value that has no hue. */
 export const tonesOf = memoized((script: Script): ToneOf => {
-  const all = huesOf(script);
-  return ({ name, text, mood }) =>
-    (mood === 'bad' ? undefined : all.get(keyOf(name, text))) ?? (mood ? moodTones[mood] : plainTone);
+  const hueByKey = huesOf(script);
+  return ({ name, text, mood }) => {
+    if (mood === 'bad') return moodTones.bad;
+    return hueByKey.get(keyOf(name, text)) ?? (mood ? moodTones[mood] : plainTone);
+  };
 });
 
-/** A list's own tag has no text here, so that it does not count as new whenever an item changes. */
-const taggedIn = (value: Value | undefined): readonly Tagged[] =>
-  value?.kind === 'list' ? [{ ...value, text: '[]' }, ...value.items] : value ? [value] : [];
+/** The parts of a value that can have a tag. */
+function taggedIn(value: Value | undefined): readonly Tagged[] {
+  if (!value) return [];
+  // The list itself gets a fixed text, so that its own tag does not count as new whenever an item changes.
+  return value.kind === 'list' ? [{ ...value, text: '[]' }, ...value.items] : [value];
+}
 
-/** The colour of a caption, from the tags that these changes add. The spans of a new ruler are not news. */
+/** The moods of the tags that a change adds. */
+function addedMoods({ value, was }: Holding): Mood[] {
+  // The spans of a new ruler have colours, but report no event.
+  if (scaleOf(value) && !was) return [];
+
+  const parts = taggedIn(value);
+  const wordsOf = ({ text, tag, mood }: Tagged): string => [text, tag, mood].join('\n');
+  const added = addedPositions(parts.map(wordsOf), taggedIn(was).map(wordsOf));
+  return added.flatMap((at) => parts[at]?.mood ?? []);
+}
+
+/** The colour of a caption, from the tags that its step adds. */
 export function captionToneOf(changes: readonly Holding[]): string {
-  const moods = changes.flatMap(({ value, was }) => {
-    if (scaleOf(value) && !was) return [];
-    const parts = taggedIn(value);
-    const wordsOf = ({ text, tag, mood }: Tagged): string => [text, tag, mood].join('\n');
-    const added = addedPositions(parts.map(wordsOf), taggedIn(was).map(wordsOf));
-    return added.map((at) => parts[at]?.mood);
-  });
-  return moods.includes('bad') ? moodTones.bad : moods.includes('good') ? moodTones.good : 'text';
+  const moods = changes.flatMap(addedMoods);
+  if (moods.includes('bad')) return moodTones.bad;
+  return moods.includes('good') ? moodTones.good : 'text';
 }

@@ -11,78 +11,123 @@ export interface Lines {
   readonly weight: number;
   readonly width: number;
   readonly height: number;
-  /** A word had to be split, and whether that was at an arbitrary letter. */
+  /** A word had to be split. */
   readonly isSplit: boolean;
+  /** A word had to be split at an arbitrary letter, rather than at punctuation or between its parts. */
   readonly isBroken: boolean;
 }
+
+/** No text of a script is smaller than this, in px. */
+export const smallestSize = 12;
 
 /** Japanese and Chinese start no line with closing punctuation, a small kana or a mark that prolongs or repeats. */
 const neverFirst =
   '、。，．・：；？！）］｝〕〉》」』】〗〙’”％…‥〜～ー々〻ゝゞヽヾ゛゜ぁぃぅぇぉっゃゅょゎゕゖァィゥェォッャュョヮヵヶｰｧ-ｯ｡｣､ﾞﾟ';
+/** Nor do they end a line with an opening bracket or quote. */
 const neverLast = '（［｛〔〈《「『【〖〘‘“｢';
 const katakana = '[ァ-ヺー]';
+/** Before an accent or a skin tone, and at either side of the joiner within an emoji. */
 const insideGlyph = /(?<=\u200d)|(?=[\p{M}\p{Emoji_Modifier}\u200d])/u.source;
 
-const where = (places: RegExp | string): RegExp =>
-  new RegExp(`(?:${new RegExp(places).source})(?<![${neverLast}])(?![${neverFirst}]|${insideGlyph})`, 'u');
+/** Matches where any of these patterns does, unless a line may not start or end there. */
+function breakAt(...patterns: (RegExp | string)[]): RegExp {
+  const any = patterns.map((pattern) => new RegExp(pattern).source).join('|');
+  return new RegExp(`(?:${any})(?<![${neverLast}])(?![${neverFirst}]|${insideGlyph})`, 'u');
+}
 
-/**
- * From best to worst: between words, which in East Asian text is any character outside a katakana word; after
- * punctuation and inside camelCase or katakana; at any letter; and anywhere.
- */
+const afterSpaces = /(?<= )(?! )/;
+/** East Asian text has no spaces. It breaks after any character, except within a katakana word or before punctuation. */
+const afterEastAsian = `(?<=[\u3001-\u9fff\uff01-\uff1f])(?![ ,.:;!?)\\]]|(?<=${katakana})${katakana})`;
+const beforeOpeningBracket = `(?=[${neverLast}])`;
+
+const afterPunctuation = /(?<=\S{2}[-/_.,:=&?])(?=[\p{L}\d{])/u;
+const beforeArguments = /(?<=\w)(?=\()/;
+/** As in `camel|Case` and `HTTP|Server`. */
+const withinCamelCase = /(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu}{2})(?=\p{Lu}\p{Ll}{2})/u;
+const withinLongKatakana = /(?<=[ァ-ー]{3})(?=[ァ-ー]{3})/u;
+
+/** Where a line may break, from best to worst. A text that is too wide is split at one level, and its pieces at the next. */
 const breaks = [
-  where(
-    `(?<= )(?! )|(?<=[\u3001-\u9fff\uff01-\uff1f])(?![ ,.:;!?)\\]]|(?<=${katakana})${katakana})|(?=[${neverLast}])`,
-  ),
-  where(
-    /(?<=\S{2}[-/_.,:=&?])(?=[\p{L}\d{])|(?<=\w)(?=\()|(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu}{2})(?=\p{Lu}\p{Ll}{2})|(?<=[ァ-ー]{3})(?=[ァ-ー]{3})/u,
-  ),
-  where(''),
+  breakAt(afterSpaces, afterEastAsian, beforeOpeningBracket),
+  breakAt(afterPunctuation, beforeArguments, withinCamelCase, withinLongKatakana),
+  breakAt(''),
   new RegExp(`(?!${insideGlyph})`, 'u'),
 ];
+const levels = { betweenWords: 0, withinWord: 1, atAnyLetter: 2 };
 
 /** DejaVu Sans and Verdana are this much wider than the estimate. */
 const reserve = 1.08;
 
+/** Undefined if no level is left. */
+function splitAt(text: string, level: number): string[] | undefined {
+  const pattern = breaks[level];
+  if (!pattern) return undefined;
+
+  // For plain ASCII, much quicker patterns give the same pieces.
+  if (level === levels.withinWord || !isPlainAscii(text)) return text.split(pattern);
+  return text.split(level === levels.betweenWords ? afterSpaces : '');
+}
+
+/** Fills lines with a text that has no line breaks of its own. The worst level is that of the worst split it needed. */
+function fillLines(paragraph: string, room: number, widthOf: (line: string) => number) {
+  const lines: string[] = [];
+  let line = '';
+  let worstLevel = levels.betweenWords;
+
+  // The next piece is last. A piece that is too wide for any line is replaced by its parts.
+  const pending = [{ piece: paragraph, level: levels.betweenWords }];
+  for (let next = pending.pop(); next; next = pending.pop()) {
+    const { piece, level } = next;
+    if (widthOf(line + piece) <= room) {
+      line += piece;
+      continue;
+    }
+
+    const parts = widthOf(piece) > room ? splitAt(piece, level) : undefined;
+    if (!parts) {
+      if (line !== '') lines.push(line);
+      line = piece;
+      continue;
+    }
+
+    // A long word starts a line, so that it is split as seldom as possible.
+    if (level === levels.withinWord && widthOf(line) > room / 3) {
+      lines.push(line);
+      line = '';
+    }
+    worstLevel = Math.max(worstLevel, level);
+    pending.push(...parts.reverse().map((part) => ({ piece: part, level: level + 1 })));
+  }
+  return { lines: [...lines, line], worstLevel };
+}
+
 function wrapped(text: string, room: number, size: number, weight: number): Lines {
   const widthOf = (line: string): number => textWidth(line.trimEnd(), size, weight) * reserve;
-  const lines: string[] = [];
-  let worst = 0;
-  const add = (piece: string, level: number): void => {
-    const last = lines.at(-1)!;
-    if (widthOf(last + piece) <= room) lines[lines.length - 1] += piece;
-    else if (level < breaks.length && widthOf(piece) > room) {
-      worst = Math.max(worst, level);
-      // A long word starts a line, so that it is split as seldom as possible.
-      if (level === 1 && widthOf(last) > room / 3) lines.push('');
-      const places = level !== 1 && isPlainAscii(piece) ? (level === 0 ? /(?<= )(?! )/ : '') : breaks[level]!;
-      for (const part of piece.split(places)) add(part, level + 1);
-    } else if (last === '') lines[lines.length - 1] = piece;
-    else lines.push(piece);
-  };
-  for (const line of text === '' ? [] : text.split('\n')) {
-    const first = lines.push('') - 1;
-    add(line, 0);
-    lines.push(...asOneParagraph(lines.splice(first)));
-  }
+  const paragraphs = text === '' ? [] : text.split('\n');
+  const filled = paragraphs.map((paragraph) => fillLines(paragraph, room, widthOf));
+  const lines = filled.flatMap((paragraph) => asOneParagraph(paragraph.lines));
+
   return {
     lines: lines.map((line) => line.trimEnd()),
     size,
     weight,
     width: Math.max(0, ...lines.map(widthOf)),
     height: lines.length * size * LINE_HEIGHT,
-    isSplit: worst >= 1,
-    isBroken: worst >= 2,
+    isSplit: filled.some(({ worstLevel }) => worstLevel >= levels.withinWord),
+    isBroken: filled.some(({ worstLevel }) => worstLevel >= levels.atAnyLetter),
   };
 }
 
 /** A layout tries the same texts many times, and so does each frame. */
 const wrappedOnce = sharedBy((input: Parameters<typeof wrapped>) => wrapped(...input), 2000);
 
+/** Breaks a text into lines that are at most as wide as the room, and measures them. In px. */
 export function typeset(text: string, room: number, size: number, weight = 400): Lines {
   const line = text.trimEnd();
   const width = textWidth(line, size, weight) * reserve;
   if (width > room || text.includes('\n')) return wrappedOnce([text, room, size, weight]);
+
+  // Most texts fit in one line, which is quicker to return than to look up.
   const lines = text === '' ? [] : [line];
   return { lines, size, weight, width, height: lines.length * size * LINE_HEIGHT, isSplit: false, isBroken: false };
 }
