@@ -1,4 +1,4 @@
-/** Collects everything that a participant will show, so that its card can be measured once. */
+/** Collects everything that each participant will ever show, so that its card can be measured once. */
 import { memoized } from '../../../../models/kernel/memoized.ts';
 import { excludes } from '../../../../models/script/path.ts';
 import { numbersOn, scaleOf } from '../../../../models/script/scale.ts';
@@ -14,6 +14,7 @@ import type { Content } from './contents.ts';
 export interface Slot {
   /** Several names share the place if no branch sets more than one of them. */
   readonly names: readonly string[];
+  /** Everything that this participant will show there. */
   readonly own: readonly Content[];
   /** What any participant shows under these names, on any branch. All get one size where possible, to be compared. */
   readonly alike: readonly Content[];
@@ -23,87 +24,128 @@ export interface Profile {
   readonly name: string;
   /** At scale 1, with its instances and the crown or sign that it will wear. */
   readonly body: Size;
-  /** The words that its role and its status will have. */
+  /** For each of `signKinds`, the words that it will have. */
   readonly signs: readonly (readonly string[])[];
   readonly slots: readonly Slot[];
+  /** Every value that it will hold. */
   readonly contents: readonly Content[];
 }
 
+type StateNote = Note & { readonly values: readonly Value[] };
+
+/** The values that are shown after the participant's name. */
 export const signKinds = ['role', 'status'] as const;
 
-/** Names that are only set on different branches of a choice share a slot. Those on every branch come first. */
-function slotNames({ rows }: Script, notes: readonly Note[], names: readonly string[]): string[][] {
-  // One note stands for all those on its branch.
-  const setting = (name: string): Note[] => [
-    ...new Map(
-      notes.flatMap((note) =>
-        note.values!.some((value) => value.name === name) ? [[note.within.join(), note] as const] : [],
-      ),
-    ).values(),
-  ];
-  const areApart = (some: readonly Note[], others: readonly Note[]): boolean =>
-    some.every((a) => others.every((b) => excludes(rows, a, b)));
+const isStateNote = (row: Row): row is StateNote => row.kind === 'note' && row.values !== undefined;
+const setsAny = (note: StateNote, names: readonly string[]): boolean =>
+  note.values.some(({ name }) => names.includes(name));
+
+/** Whether one note has always played by the time that another does. */
+function alwaysPrecedes({ rows }: Script, earlier: Note, later: Note): boolean {
+  const stepOf = (note: Note): number => note.joins ?? rows.indexOf(note);
+  return stepOf(earlier) <= stepOf(later) && earlier.within.every((branch) => later.within.includes(branch));
+}
+
+/** The names in one participant's notes that need a slot. Signs, rulers and the pins on a ruler are drawn elsewhere. */
+function namesWithSlots(script: Script, notes: readonly StateNote[]): string[] {
+  const values = notes.flatMap((note) => note.values);
+  const scales = values.filter(({ name }) => name.toLowerCase() === 'scale').map(scaleOf);
+  const [firstScale] = scales;
+  const rulerNotes = notes.filter((note) => note.values.some(scaleOf));
+
+  const isAlwaysOnRuler = (value: Value, note: Note): boolean => {
+    if (!firstScale || !rulerNotes.some((rulerNote) => alwaysPrecedes(script, rulerNote, note))) return false;
+    const fitsEveryScale = scales.every((scale) => scale && numbersOn(scale, value));
+    // An empty value fits any scale, so its name must have a pin at some step.
+    return fitsEveryScale && values.some((each) => each.name === value.name && numbersOn(firstScale, each)?.length);
+  };
+  const needsSlot = (value: Value, note: Note): boolean =>
+    !/status|role|network/.test(value.kind) && !scaleOf(value) && !isAlwaysOnRuler(value, note);
+
+  const names = notes.flatMap((note) => note.values.filter((value) => needsSlot(value, note)).map(({ name }) => name));
+  return [...new Set(names)];
+}
+
+/** The names of each slot. Names that are only set on different branches of a choice share one. */
+function groupNames({ rows }: Script, notes: readonly StateNote[], names: readonly string[]): string[][] {
+  // Only a note's branch matters here, so one note stands for all those on its branch.
+  const notesSetting = (name: string): Note[] => {
+    const setters = notes.filter((note) => setsAny(note, [name]));
+    return [...new Map(setters.map((note) => [note.within.join(), note])).values()];
+  };
+  const neverMeet = (one: string, other: string): boolean => {
+    const others = notesSetting(other);
+    return notesSetting(one).every((a) => others.every((b) => excludes(rows, a, b)));
+  };
+
   const groups: string[][] = [];
-  for (const name of new Set(names)) {
-    const group = groups.find((some) => some.every((each) => areApart(setting(each), setting(name))));
+  for (const name of names) {
+    const group = groups.find((members) => members.every((member) => neverMeet(member, name)));
     if (group) group.push(name);
     else groups.push([name]);
   }
+
+  // A slot that only one branch uses comes last, where it leaves no hole on the other branches.
   const isOnOneBranch = (group: string[]): boolean => {
-    const branches = new Set(group.flatMap(setting).map(({ within }) => within[0]));
+    const branches = new Set(group.flatMap(notesSetting).map(({ within }) => within[0]));
     return branches.size === 1 && !branches.has(undefined);
   };
   return groups.sort((a, b) => Number(isOnOneBranch(a)) - Number(isOnOneBranch(b)));
 }
 
-/** The names that need a slot: all but the signs, a ruler, and those that are always pins on it. */
-function namesWithSlots({ rows }: Script, notes: readonly Note[]): string[] {
-  const values = notes.flatMap((note) => note.values!);
-  const scales = values.filter(({ name }) => name.toLowerCase() === 'scale').map(scaleOf);
-  const setters = notes.filter((note) => note.values!.some(scaleOf));
-  const stepOf = (note: Note): number => note.joins ?? rows.indexOf(note);
-  const hasRuler = (note: Note): boolean =>
-    setters.some((each) => stepOf(each) <= stepOf(note) && each.within.every((at) => note.within.includes(at)));
-  const fits = (value: Value): boolean => scales.every((scale) => scale && numbersOn(scale, value));
-  const isEverPinned = ({ name }: Value): boolean =>
-    values.some((each) => each.name === name && numbersOn(scales[0]!, each)?.length);
-  const needsSlot = (value: Value, note: Note): boolean =>
-    !/status|role|network/.test(value.kind) &&
-    !scaleOf(value) &&
-    !(hasRuler(note) && fits(value) && isEverPinned(value));
-  return notes.flatMap((note) => note.values!.filter((value) => needsSlot(value, note)).map(({ name }) => name));
+/** Peers often hold the same values. Equal contents and equal slots are one object, which is then measured only once. */
+function sharedContents(script: Script, allNotes: readonly StateNote[], text: Translate) {
+  const contentFor = sharedBy((value: Value) => contentOf(script, value, text));
+  const contentsOfNote = memoized((note: StateNote) => note.values.map(contentFor));
+  const contentsIn = (notes: readonly StateNote[]): Content[] => [...new Set(notes.flatMap(contentsOfNote))];
+  const all = contentsIn(allNotes);
+
+  // Indexes into `all` make a much shorter key than the contents would.
+  const slotFor = sharedBy(([names, indexes]: [string[], number[]]): Slot => ({
+    names,
+    own: indexes.flatMap((at) => all[at] ?? []),
+    alike: all.filter(({ value }) => names.includes(value.name)),
+  }));
+  const slotOf = (names: string[], contents: readonly Content[]): Slot => {
+    const own = contents.filter(({ value }) => names.includes(value.name));
+    return slotFor([names, own.map((content) => all.indexOf(content))]);
+  };
+  return { contentsIn, slotOf };
 }
 
-/** @param plays - Whether a row can play at all. */
+function signsOf(values: readonly Value[], text: Translate): string[][] {
+  return signKinds.map((kind) => {
+    const signs = values.filter((value) => value.kind === kind).map((value) => signOf(value, text));
+    return signs.filter((words) => words !== '');
+  });
+}
+
+/**
+ * @param plays - Whether a row can play at all.
+ * @param names - The participants' names, as the picture shows them.
+ */
 export function profilesOf(
   script: Script,
   plays: (row: Row) => boolean,
   names: readonly string[],
   text: Translate,
 ): Profile[] {
-  const allNotes = script.rows.filter((row): row is Note => row.kind === 'note' && !!row.values);
-  // Peers often hold the same values. They then share their contents and slots, which are measured only once.
-  const contentFor = sharedBy((value: Value) => contentOf(script, value, text));
-  const contentsOf = memoized((note: Note) => note.values!.map(contentFor));
-  const all = [...new Set(allNotes.flatMap(contentsOf))];
-  const slotFor = sharedBy(([group, own]: [string[], number[]]): Slot => {
-    const alike = all.filter(({ value }) => group.includes(value.name));
-    return { names: group, own: own.map((at) => all[at]!), alike };
-  });
+  const allNotes = script.rows.filter(isStateNote);
+  const { contentsIn, slotOf } = sharedContents(script, allNotes, text);
+
   return names.map((name, participant) => {
     const notes = allNotes.filter((note) => note.from === participant && plays(note));
-    const contents = [...new Set(notes.flatMap(contentsOf))];
+    const contents = contentsIn(notes);
     const values = contents.map(({ value }) => value);
-    const slots = slotNames(script, notes, namesWithSlots(script, notes)).map((group) =>
-      slotFor([group, contents.flatMap((each) => (group.includes(each.value.name) ? all.indexOf(each) : []))]),
-    );
+    const slots = groupNames(script, notes, namesWithSlots(script, notes)).map((group) => slotOf(group, contents));
+
+    // Names that others hold too come first, so that they line up.
     const isShared = (slot: Slot): boolean =>
-      allNotes.some((note) => note.from !== participant && note.values!.some((each) => slot.names.includes(each.name)));
+      allNotes.some((note) => note.from !== participant && setsAny(note, slot.names));
     return {
       name,
       body: bodySizeOf(script, participant, values),
-      signs: signKinds.map((kind) => values.flatMap((value) => (value.kind === kind && signOf(value, text)) || [])),
-      // Names that others hold too come first, so that they line up.
+      signs: signsOf(values, text),
       slots: [...slots.filter(isShared), ...slots.filter((slot) => !isShared(slot))],
       contents,
     };
