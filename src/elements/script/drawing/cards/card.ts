@@ -1,25 +1,30 @@
-/** Measures a participant's card once, for everything that it will show: its body, name, values and own work. In px. */
-import { memoized } from '../../../../models/kernel/memoized.ts';
+/**
+ * Measures the cards of one row. Each card is measured once, for everything that its participant will ever show, so
+ * that nothing moves while the script plays. In px.
+ *
+ * A card has one of three forms. A ruler, if there is one, runs along the bottom in each of them.
+ *
+ *     side                 corner               top
+ *     +----------------+   +----------------+   +----------+
+ *     | body  heading  |   | body  heading  |   |   body   |
+ *     |       values   |   | values         |   | heading  |
+ *     +----------------+   +----------------+   |  values  |
+ *                                               +----------+
+ */
 import type { Size } from '../../../../scene/chart-view.ts';
 import { clamp } from '../../../../scene/clamp.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
-import { areTogether } from '../links.ts';
 import type { Link } from '../links.ts';
-import { flow, maxBy, plus, roomFor, stack, tallest, widest } from '../packing.ts';
-import type { Flow } from '../packing.ts';
-import { pillOf } from '../pill.ts';
+import { maxBy, plus, roomFor, tallest } from '../packing.ts';
 import type { Pill } from '../pill.ts';
-import { sharedBy } from '../shared-by.ts';
-import { typeset } from '../typeset.ts';
-import type { Lines } from '../typeset.ts';
 import { belowFoot } from './body.ts';
-import type { Cell, Content } from './contents.ts';
-import { listCell } from './list.ts';
-import type { Profile, Slot } from './profile.ts';
+import { headingOf } from './heading.ts';
+import type { Heading } from './heading.ts';
+import type { Profile } from './profile.ts';
 import { rulerOf } from './ruler.ts';
 import type { Ruler } from './ruler.ts';
-import { nameOf } from './tile.ts';
-import { valueCell } from './value.ts';
+import { arrangeValues, peerGroupsOf } from './value-area.ts';
+import type { PlacedCell, ValueArea } from './value-area.ts';
 
 /** The scale of the bodies, the font sizes, and the margin inside a card. */
 export interface Sizes {
@@ -30,13 +35,13 @@ export interface Sizes {
   readonly margin: number;
 }
 
+/** A participant, with everything that its card will show. */
 export interface Member extends Profile {
   readonly participant: number;
   /** Its messages to itself. */
   readonly work: readonly Link[];
 }
 
-/** Where the body stands: at the left of the name and the values, at the left of only the name, or above both. */
 export type Form = 'side' | 'corner' | 'top';
 
 /** Its places are measured from its top left corner. */
@@ -44,191 +49,183 @@ export interface Card extends Size {
   readonly member: Member;
   readonly form: Form;
   readonly sizes: Sizes;
+  /** The point that the body stands on, and the body's scale. */
   readonly foot: Spot;
   readonly scale: number;
   /** How far the body rises above the plate's back edge. The height includes it. */
   readonly rise: number;
-  readonly name: Lines;
-  /** The name, the role and the status, and the width at which they wrap. */
-  readonly head: Flow & Spot & { readonly room: number };
-  /** One for each slot. `next` is the x of whatever follows it in its line. */
-  readonly cells: readonly (Cell & Spot & { readonly next: number | undefined })[];
+  readonly heading: Heading & Spot;
+  /** One for each of the member's slots. */
+  readonly cells: readonly PlacedCell[];
+  /** One for each of the member's messages to itself. */
   readonly work: readonly (Pill & Spot)[];
   readonly ruler: (Ruler & Spot) | undefined;
+  /** A word on it had to be split. */
   readonly isSplit: boolean;
 }
 
 const longestRuler = 440;
-export const signGap = 5;
+const aboveRuler = 4;
+/** Between a body on top and the heading under it. */
+const underBody = 3;
+/** At scale 1, this much of a body's height is always in front of the plate. The rest may rise above it. */
+const bodyOnPlate = 44;
+/** A body beside text takes at most this share of the width. */
+const bodyShare = 0.4;
 
-function headOf({ name: words, signs }: Member, room: number, size: number) {
-  const usual = typeset(words, room, size, 600);
-  const name = usual.isSplit || usual.lines.length > 2 ? typeset(words, room + 4, 12, 600) : usual;
-  const pills = signs.map((all) => all.map((word) => pillOf(word, room)));
-  const isSplit = name.isSplit || pills.flat().some(({ text }) => text.isSplit);
-  return { name, isSplit, ...flow([name, ...pills.map(roomFor)], room, signGap) };
+/** What all cards of a row have in common. */
+interface Frame {
+  readonly form: Form;
+  readonly sizes: Sizes;
+  readonly margin: number;
+  /** The greatest width between the margins. */
+  readonly room: number;
 }
 
-// A plan measures each card in several forms and sizes, which often leave its values the same room.
-const rulerFor = memoized((contents: readonly Content[]) => sharedBy((width: number) => rulerOf(contents, width), 4));
-const cellFor = memoized((slot: Slot) => {
-  const measure = slot.own.some(({ items }) => items) ? listCell : valueCell;
-  return sharedBy((measures: [room: number, size: number, column: number]) => measure(slot, ...measures), 16);
+/** The heights to keep for the parts of a card. They may be those of a neighbour, so that the two line up. */
+interface Heights {
+  readonly body: number;
+  readonly heading: number;
+  readonly values: number;
+}
+
+/** The parts of a card, measured but not yet placed. */
+interface Parts {
+  readonly member: Member;
+  readonly body: Size & { readonly scale: number };
+  /** From the left margin to the heading. */
+  readonly indent: number;
+  readonly heading: Heading;
+  readonly values: ValueArea;
+}
+
+function frameOf(form: Form, widthLimit: number, sizes: Sizes): Frame {
+  // A narrow card gives its margin to its text.
+  const margin = widthLimit < 130 ? 4 : Math.min(sizes.margin, widthLimit / 22);
+  return { form, sizes, margin, room: widthLimit - 2 * margin };
+}
+
+function scaledBody({ body }: Member, { form, sizes, room }: Frame): Parts['body'] {
+  const widthLimit = form === 'top' ? room : bodyShare * room;
+  const scale = Math.min(sizes.body, widthLimit / body.width);
+  return { scale, width: body.width * scale, height: body.height * scale };
+}
+
+/** Measures a group of peers. Their values get the same room, so that they wrap alike. */
+function measureParts(peers: readonly Member[], frame: Frame): Parts[] {
+  const { form, sizes, margin, room } = frame;
+  const sideIndent = roomFor(peers.map((member) => scaledBody(member, frame))).width + margin;
+  const arranged = arrangeValues(peers, {
+    room: form === 'side' ? room - sideIndent : room,
+    fontSize: sizes.value,
+    lineGap: sizes.margin / 2 + 1,
+    mayShareLines: form !== 'top',
+  });
+
+  return arranged.map(({ holder: member, values }) => {
+    const body = scaledBody(member, frame);
+    const indent = { side: sideIndent, corner: body.width + margin, top: 0 }[form];
+    return { member, body, indent, values, heading: headingOf(member, room - indent, sizes.name) };
+  });
+}
+
+const tallestParts = (cards: readonly Parts[]): Heights => ({
+  body: maxBy(cards, ({ body }) => body.height),
+  heading: maxBy(cards, ({ heading }) => heading.height),
+  values: maxBy(cards, ({ values }) => values.height),
 });
 
-const shareName = (one: Slot, other: Slot): boolean => one.names.some((name) => other.names.includes(name));
+/** Peers always share their heights. Values that stand under the body also line up with the rest of the row. */
+function heightsFor(card: Parts, peers: readonly Parts[], row: readonly Parts[], form: Form): Heights {
+  const ofPeers = tallestParts(peers);
+  if (form === 'side') return ofPeers;
 
-/** The values and the work of each peer: like words beside the body, or one under the other. */
-function cellsOf(peers: readonly Member[], form: Form, room: number, sizes: Sizes) {
-  const columnOf = ({ slots }: Member): number => maxBy(slots, ({ own }) => nameOf(own[0]!.name, room).width);
-  const layoutWith = (member: Member, isColumn: boolean) => {
-    const { slots, work } = member;
-    const column = isColumn ? columnOf(member) : 0;
-    const pills = work.map(({ words, badge, message }) =>
-      pillOf(`${message!.head === 'cross' ? '✕' : '↻'}\u00a0${words}`, room, 12, badge),
-    );
-    const rows = stack(
-      [...work.keys()],
-      (at) => pills[at]!.height + 2,
-      (a, b) => areTogether(work[a]!, work[b]!),
-    );
-    const workSize = { width: widest(pills), height: rows.extent };
-    const measure = (slot: Slot): Cell => cellFor(slot)([room, sizes.value, column]);
-    const cells = slots.map(measure);
-    const rooms = slots.map((slot) => {
-      const alike = peers.flatMap((peer) =>
-        peer.slots
-          .filter((other) => shareName(slot, other))
-          .map((other) => cellFor(other)([room, sizes.value, isColumn ? columnOf(peer) : 0])),
-      );
-      const tileTop = maxBy(alike, (cell) => cell.tileTop);
-      return {
-        width: column ? measure(slot).width : widest(alike),
-        height: tileTop + maxBy(alike, (cell) => cell.height - cell.tileTop),
-        drop: tileTop - measure(slot).tileTop,
-      };
-    });
-    const flowed = flow([...rooms, workSize], column ? 0 : room, 10, sizes.margin / 2 + 1);
-    const places = flowed.places.map((place, at) => ({ ...place, y: place.y + (rooms[at]?.drop ?? 0) }));
-    return { cells, pills, rows, ...flowed, places };
-  };
-  const inLines = form === 'top' ? [] : peers.map((member) => layoutWith(member, false));
-  const sharesLines = inLines.some(({ cells, places }) => places.some(({ x }, at) => x > 0 && at < cells.length));
-  const hasSingles = form !== 'top' && peers.every(({ slots }) => slots.length < 2);
-  // Several lists are compared item by item, so they share either one line or their left edge.
-  const splitsLists = inLines.some(
-    ({ cells, places }) => new Set(cells.flatMap(({ tiles }, at) => (tiles ? places[at]!.line : []))).size > 1,
-  );
-  if ((sharesLines || hasSingles) && !splitsLists) return inLines;
-  return peers.map((member) => layoutWith(member, true));
+  const { body } = tallestParts(row);
+  if (card.values.height === 0) return { ...ofPeers, body };
+
+  const { heading } = tallestParts(row.filter(({ member }) => member.slots.length > 0));
+  return { body, heading: Math.max(card.heading.height, heading), values: ofPeers.values };
 }
 
-/** Cards that hold a name in common are measured as one group, with their most common names first. Any other is alone. */
-function peerGroupsOf(members: readonly Member[]): Member[][] {
-  const allSlots = members.flatMap(({ slots }) => slots);
-  const holdersOf = (slot: Slot): number => allSlots.filter((other) => shareName(slot, other)).length;
-  const firstUseOf = (slot: Slot): number => allSlots.findIndex((other) => shareName(slot, other));
-  const commonFirst = (a: Slot, b: Slot): number => holdersOf(b) - holdersOf(a) || firstUseOf(a) - firstUseOf(b);
-  const isPeer = ({ slots }: Member): boolean => slots.some((slot) => holdersOf(slot) > 1);
+/** The y of the plate's back edge, of the heading and of the values. */
+function levelsOf({ body, heading, values }: Heights, { form, sizes, margin }: Frame) {
+  const greatestRise = Math.max(0, body - bodyOnPlate * sizes.body);
+  const gap = values > 0 ? margin / 3 : 0;
+  if (form === 'top') {
+    const headingY = body + underBody;
+    return { rise: greatestRise, headingY, valuesY: headingY + heading + gap };
+  }
 
-  const peers = members.filter(isPeer).map((member) => ({ ...member, slots: [...member.slots].sort(commonFirst) }));
-  const others = members.filter((member) => !isPeer(member)).map((member) => [member]);
-  return peers.length > 0 ? [peers, ...others] : others;
-}
-
-/** The heights that the cards of a row share, so that their names and values line up. */
-interface SharedHeights {
-  readonly body: number;
-  readonly head: number;
-}
-
-/** The y of the plate's back edge, of the name and of the values. */
-function levelsOf(form: Form, body: number, head: number, held: number, margin: number, sizes: Sizes) {
-  const overhang = Math.max(0, body - 44 * sizes.body);
-  const gap = held && margin / 3;
-  if (form === 'top') return { rise: overhang, nameY: body + 3, heldY: body + 3 + head + gap };
-  const beside = form === 'side' ? head + gap + held : head;
   // The body rises only as far as it is taller than the text beside it, which then costs no height.
-  const rise = clamp(body - beside - 0.7 * margin, 0, overhang);
-  const nameY = rise + Math.max(0.7 * margin, (body + margin - rise - beside) / 2);
-  return { rise, nameY, heldY: Math.max(nameY + head, form === 'side' ? 0 : body) + gap };
+  const topMargin = 0.7 * margin;
+  const textHeight = form === 'side' ? heading + gap + values : heading;
+  const rise = clamp(body - textHeight - topMargin, 0, greatestRise);
+
+  // Text that is shorter than the body is centred beside it.
+  const headingY = rise + Math.max(topMargin, (body + margin - rise - textHeight) / 2);
+  const aboveValues = form === 'side' ? headingY + heading : Math.max(headingY + heading, body);
+  return { rise, headingY, valuesY: aboveValues + gap };
 }
 
-/** Measures the parts of the cards in one group of peers. Their bodies and names decide the room for their values. */
-function partsOf(peers: readonly Member[], form: Form, limit: number, sizes: Sizes) {
-  const margin = limit < 130 ? 4 : Math.min(sizes.margin, limit / 22);
-  const inner = limit - 2 * margin;
-  const scales = peers.map(({ body }) => Math.min(sizes.body, (form === 'top' ? inner : 0.4 * inner) / body.width));
-  const bodies = peers.map(({ body }, at) => ({ width: body.width * scales[at]!, height: body.height * scales[at]! }));
-  const sideIndent = widest(bodies) + margin;
-  const helds = cellsOf(peers, form, form === 'side' ? inner - sideIndent : inner, sizes);
-  const parts = peers.map((member, at) => {
-    const body = bodies[at]!;
-    const indent = { side: sideIndent, corner: body.width + margin, top: 0 }[form];
-    const head = headOf(member, inner - indent, sizes.name);
-    return { member, margin, inner, scale: scales[at]!, body, indent, head, held: helds[at]! };
-  });
-  const ofPeers = { body: tallest(bodies), head: maxBy(parts, ({ head }) => head.height), held: tallest(helds) };
-  return parts.map((each) => ({ ...each, ofPeers }));
-}
+function placeParts({ member, body, indent, heading, values }: Parts, heights: Heights, frame: Frame): Card {
+  const { form, sizes, margin, room } = frame;
+  const ruler = rulerOf(member.contents, Math.min(room, longestRuler));
+  const valuesIndent = form === 'side' ? indent : 0;
+  const contentWidth = Math.max(indent + heading.width, valuesIndent + values.width, body.width, ruler?.width ?? 0);
+  const width = 2 * margin + contentWidth;
 
-function cardOf(parts: ReturnType<typeof partsOf>[number], form: Form, row: SharedHeights, sizes: Sizes): Card {
-  const { member, margin, inner, scale, body, indent, head, held, ofPeers } = parts;
-  const heldIndent = form === 'side' ? indent : 0;
-  const ruler = rulerFor(member.contents)(Math.min(inner, longestRuler));
-  const width = 2 * margin + Math.max(indent + head.width, heldIndent + held.width, body.width, ruler?.width ?? 0);
-  const bodyHeight = form === 'side' ? ofPeers.body : row.body;
-  const headHeight = form === 'side' || held.height === 0 ? ofPeers.head : Math.max(head.height, row.head);
-  const { rise, nameY, heldY } = levelsOf(form, bodyHeight, headHeight, ofPeers.held, margin, sizes);
-  const startOf = (size: Size, left: number): number => (form === 'top' ? (width - size.width) / 2 : margin + left);
-  const places = held.places.map((place) => plus(place, { x: startOf(held, heldIndent), y: heldY }));
-  const workAt = places.at(-1)!;
-  const bottom = Math.max(heldY + held.height, bodyHeight);
-  const isFollowed = (at: number) => held.places[at + 1]!.x > 0 && (held.cells[at + 1] ?? held.pills[0]);
+  // Under a body on top, everything is centred.
+  const centred = (part: Size): number => (width - part.width) / 2;
+  const leftOf = (part: Size, left: number): number => (form === 'top' ? centred(part) : left);
+
+  const { rise, headingY, valuesY } = levelsOf(heights, frame);
+  const valuesCorner = { x: leftOf(values, margin + valuesIndent), y: valuesY };
+  const bottom = Math.max(valuesY + values.height, heights.body);
+
   return {
     member,
     form,
     sizes,
-    scale,
     rise,
     width,
-    height: bottom + (ruler ? ruler.height + 4 : 0) + 0.8 * margin,
-    foot: { x: startOf(body, -1) + body.width / 2, y: bodyHeight - belowFoot * scale },
-    name: head.name,
-    head: { ...head, room: inner - indent, x: startOf(head, indent), y: nameY },
-    cells: held.cells.map((cell, at) => ({
-      ...cell,
-      ...places[at]!,
-      next: isFollowed(at) ? places[at + 1]!.x : undefined,
-    })),
-    work: held.pills.map((pill, at) => ({
-      ...pill,
-      x: startOf(pill, workAt.x - margin),
-      y: workAt.y + 2 + held.rows.offsets[at]!,
-    })),
-    ruler: ruler && { ...ruler, x: (width - ruler.width) / 2, y: bottom + 4 },
-    isSplit: [head, ...held.cells, ...held.pills.map(({ text }) => text)].some(({ isSplit }) => isSplit),
+    height: bottom + (ruler ? ruler.height + aboveRuler : 0) + 0.8 * margin,
+    scale: body.scale,
+    foot: { x: leftOf(body, margin - 1) + body.width / 2, y: heights.body - belowFoot * body.scale },
+    heading: { ...heading, x: leftOf(heading, margin + indent), y: headingY },
+    cells: values.cells.map((cell) => ({ ...cell, ...plus(cell, valuesCorner) })),
+    work: values.work.map((pill) => ({ ...pill, x: leftOf(pill, valuesCorner.x + pill.x), y: valuesY + pill.y })),
+    ruler: ruler && { ...ruler, x: centred(ruler), y: bottom + aboveRuler },
+    isSplit: heading.isSplit || values.isSplit,
   };
 }
 
-/** Measures the cards of one row in the first of these forms in which nothing wraps, or else in the one that wraps least. */
-export function cardsOf(members: readonly Member[], forms: readonly Form[], limit: number, sizes: Sizes): Card[] {
-  const tried: Card[][] = [];
-  const areSplit = (cards: readonly Card[]): boolean => cards.some(({ isSplit }) => isSplit);
-  const wrapsIn = (cards: readonly Card[]): number => maxBy(cards, ({ cells }) => maxBy(cells, ({ wraps }) => wraps));
+function cardsInFrame(groups: readonly (readonly Member[])[], frame: Frame): Card[] {
+  const measured = groups.map((peers) => measureParts(peers, frame));
+  const row = measured.flat();
+  return measured.flatMap((peers) =>
+    peers.map((parts) => placeParts(parts, heightsFor(parts, peers, row, frame.form), frame)),
+  );
+}
+
+const splitsWord = (cards: readonly Card[]): boolean => cards.some(({ isSplit }) => isSplit);
+const wrapsIn = (cards: readonly Card[]): number => maxBy(cards, ({ cells }) => maxBy(cells, ({ wraps }) => wraps));
+
+/** A split word is worse than a value that wraps, which is worse than a taller card. */
+const bestFirst = (a: readonly Card[], b: readonly Card[]): number =>
+  Number(splitsWord(a)) - Number(splitsWord(b)) || wrapsIn(a) - wrapsIn(b) || tallest(a) - tallest(b);
+
+/** The members' cards, in the first of these forms in which nothing wraps, or else in the one that wraps least. */
+export function cardsOf(members: readonly Member[], forms: readonly Form[], widthLimit: number, sizes: Sizes): Card[] {
   const groups = peerGroupsOf(members);
-  const placeOf = ({ member }: Card): number => members.findIndex((each) => each.participant === member.participant);
+  const positionOf = (card: Card): number =>
+    members.findIndex(({ participant }) => participant === card.member.participant);
+
+  const attempts: Card[][] = [];
   for (const form of forms) {
-    const fronts = groups.flatMap((peers) => partsOf(peers, form, limit, sizes));
-    const row = {
-      body: maxBy(fronts, ({ body }) => body.height),
-      head: maxBy(fronts, ({ member, head }) => (member.slots.length > 0 ? head.height : 0)),
-    };
-    const cards = fronts.map((front) => cardOf(front, form, row, sizes)).sort((a, b) => placeOf(a) - placeOf(b));
-    if (!areSplit(cards) && wrapsIn(cards) === 0) return cards;
-    tried.push(cards);
+    const cards = cardsInFrame(groups, frameOf(form, widthLimit, sizes));
+    cards.sort((a, b) => positionOf(a) - positionOf(b));
+    if (!splitsWord(cards) && wrapsIn(cards) === 0) return cards;
+    attempts.push(cards);
   }
-  return tried.sort(
-    (a, b) => Number(areSplit(a)) - Number(areSplit(b)) || wrapsIn(a) - wrapsIn(b) || tallest(a) - tallest(b),
-  )[0]!;
+  return attempts.sort(bestFirst)[0] ?? [];
 }

@@ -10,6 +10,7 @@ import type { ScriptMoment } from '../../script.types.ts';
 import { plainValue, shownName, wordOf } from '../../value-words.ts';
 import { moodTones, plainTone, tonesOf } from '../tones.ts';
 
+/** What one tile shows. */
 export interface Item {
   /** Empty for a place with nothing in it. */
   readonly text: string;
@@ -19,6 +20,7 @@ export interface Item {
   readonly tagTone: string;
 }
 
+/** A named value. Only a list has items. */
 export interface Content extends Item {
   readonly value: Value;
   readonly name: string;
@@ -36,7 +38,16 @@ export interface Shown extends Content {
   readonly away?: readonly number[];
 }
 
-/** The room for one name. It fits everything that the name will hold, so that nothing moves when it changes. */
+/** What a cell is measured for. */
+export interface CellRoom {
+  /** The width at which it wraps. */
+  readonly room: number;
+  readonly fontSize: number;
+  /** The width of the longest name above or below it, so that their tiles line up. It is 0 outside a column. */
+  readonly nameColumn: number;
+}
+
+/** One name on a card, measured. It fits everything that the name will hold, so that nothing moves when it changes. */
 export interface Cell extends Size {
   /** How many times its name and value, or its items, go on in a new line. */
   readonly wraps: number;
@@ -46,22 +57,23 @@ export interface Cell extends Size {
   readonly tileTop: number;
   /** The tile at each position of a list, from the cell's corner. */
   readonly tiles?: readonly Box[];
-  /** @param room - The width up to the next cell or the card's edge. */
-  draw(sketch: Sketch, id: string, corner: Spot, shown: Shown, room: number): void;
+  /** @param freeWidth - The width up to the next cell or the card's edge. */
+  draw(sketch: Sketch, id: string, corner: Spot, shown: Shown, freeWidth: number): void;
 }
 
-/** The word after a name. A participant that is up, or not there, needs none. */
+/** The words for a role or a status. A participant that is up, or not there, needs none. */
 export function signOf(value: Value, text: Translate): string {
   const word = value.text === 'up' ? '' : wordOf(value.text, text);
   return [word, wordOf(value.tag, text)].filter(Boolean).join(' · ');
 }
 
 export function contentOf(script: Script, value: Value, text: Translate): Content {
-  const itemOf = (part: Tagged, usual: string): Item => {
+  const itemOf = (part: Tagged, usualTone: string): Item => {
     const tone = tonesOf(script)({ ...part, name: value.name });
     const tagTone = part.mood ? moodTones[part.mood] : plainTone;
-    return { text: part.text, tone: tone === plainTone ? usual : tone, tag: wordOf(part.tag, text), tagTone };
+    return { text: part.text, tone: tone === plainTone ? usualTone : tone, tag: wordOf(part.tag, text), tagTone };
   };
+
   return {
     ...itemOf(value, 'idle'),
     value,
@@ -75,27 +87,44 @@ export function contentOf(script: Script, value: Value, text: Translate): Conten
 export const textsOf = (value: Value): string[] =>
   (value.kind === 'list' ? value.items : [value]).map(({ text }) => text);
 
+function hasOnlyGrown(was: Value, now: Value): boolean {
+  if (was.kind !== 'list' || now.kind !== 'list') return false;
+  return was.items.every(({ text }, at) => text === now.items[at]?.text);
+}
+
+/** An earlier value in short: a list without its tags, and a count without a limit that has stayed the same. */
+function briefly(was: Value, now: Value, text: Translate): string {
+  if (was.kind === 'list') {
+    const items = textsOf(was).map((item) => item || text('script.none'));
+    return `[${items.join(', ')}]`;
+  }
+
+  const hasSameLimit = was.kind === 'count' && now.kind === 'count' && was.limit === now.limit;
+  return hasSameLimit ? was.text.replace(/ of .*/i, '') : plainValue(was, text);
+}
+
 /** What a value was. Empty if the picture already shows that, as when it was empty or a list has only grown. */
 function pastOf(was: Value | undefined, now: Value, text: Translate): string {
-  if (!was?.text || was.text === now.text) return '';
-  const before = textsOf(was);
-  const after = textsOf(now);
-  if (was.kind === 'list' && now.kind === 'list' && before.every((item, at) => item === after[at])) return '';
-  const list = `[${before.map((item) => item || text('script.none')).join(', ')}]`;
-  const hasSameLimit = was.kind === 'count' && now.kind === 'count' && was.limit === now.limit;
-  const value = was.kind === 'list' ? list : hasSameLimit ? was.text.split(/ of /i)[0]! : plainValue(was, text);
-  return text('script.was', { value });
+  if (!was?.text || was.text === now.text || hasOnlyGrown(was, now)) return '';
+  return text('script.was', { value: briefly(was, now, text) });
+}
+
+/** Whether a change is worth a mark. To lose a tag is not, and a list decides that item by item. */
+function isWorthMarking(was: Value | undefined, now: Value): boolean {
+  if (!was || now.kind === 'list') return true;
+
+  const hasNewText = textsOf(was).join('\n') !== now.text;
+  return hasNewText || now.tag !== '' || now.mood !== undefined;
 }
 
 /** @param since - The first step whose changes are still marked. */
 export function shownOf({ state, text }: ScriptMoment, { value, was, step }: Holding, since: number): Shown {
   const content = contentOf(state.script, value, text);
   if (step < since) return content;
-  const isReplaced = !was || textsOf(was).join('\n') !== textsOf(value).join('\n');
+
   return {
     ...content,
-    // To lose a tag is no news.
-    isNew: isReplaced || value.kind === 'list' || Boolean(value.tag || value.mood),
+    isNew: isWorthMarking(was, value),
     before: was && contentOf(state.script, was, text),
     past: pastOf(was, value, text),
   };

@@ -1,22 +1,22 @@
-/** Draws a participant's card at one step: a low plate, with its body, its name and what it holds. */
+/** Draws a participant's card at one step: a low plate, with its body, its heading and the values that it holds. */
 import { holdingsAfter } from '../../../../models/script/holdings.ts';
 import { holdingsOf } from '../../../../models/script/model.ts';
 import { numbersOn, scaleOf } from '../../../../models/script/scale.ts';
 import { idOf } from '../../../../models/script/script.ts';
+import type { Value } from '../../../../models/script/script.ts';
 import { roundedBox } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { ScriptMoment } from '../../script.types.ts';
 import { statusOf } from '../../script.words.ts';
-import { boxAt, middleOf, plus, sumBy } from '../packing.ts';
+import { middleOf, plus } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
 import { drawBody } from './body.ts';
-import { signGap } from './card.ts';
 import type { Card } from './card.ts';
-import { contentOf, shownOf, signOf } from './contents.ts';
+import { contentOf, shownOf } from './contents.ts';
 import type { Shown } from './contents.ts';
-import { signKinds } from './profile.ts';
+import { drawHeading } from './heading.ts';
 
 /** A card in the picture. Its plate may be larger than it needs, to match its neighbours or to reach its arrows. */
 export interface PlacedCard {
@@ -24,10 +24,6 @@ export interface PlacedCard {
   readonly corner: Spot;
   readonly plate: Box;
 }
-
-/** The height of a plate's front edge, which is seen below its box. */
-export const edgeHeight = 7;
-const radius = 14;
 
 export interface CardState {
   /** The first step whose changes are marked. */
@@ -38,28 +34,76 @@ export interface CardState {
   awayIn(name: string): readonly number[];
 }
 
-function drawHead(sketch: Sketch, { text }: ScriptMoment, { card, corner }: PlacedCard, held: readonly Shown[]): void {
-  const { head, name, form, member } = card;
-  const id = idOf(member.participant);
-  const signs = signKinds.map((kind) => held.find(({ value }) => value.kind === kind));
-  const pills = signs.map((sign) => pillOf(sign ? signOf(sign.value, text) : '', head.room));
-  const parts = [name, ...pills];
-  const cornerOf = (at: number): Spot => {
-    const { y, line } = head.places[at]!;
-    const isInLine = (each: number): boolean => head.places[each]!.line === line;
-    const widthUpTo = (end: number): number =>
-      sumBy(parts.slice(0, end), ({ width }, each) => (isInLine(each) && width ? width + signGap : 0));
-    // The name's line is not centred again when a sign joins it, because the name would move.
-    const hasSigns = member.signs.some((words, each) => words.length > 0 && isInLine(each + 1));
-    const isCentred = form === 'top' && (line > 0 || !hasSigns);
-    const start = isCentred ? (head.width - widthUpTo(parts.length) + signGap) / 2 : 0;
-    return plus(plus(corner, head), { x: start + widthUpTo(at), y: y + Number(at === 0 && hasSigns) });
-  };
-  writeIn(sketch, `${id}/name`, name, boxAt(cornerOf(0), name), 'text');
-  for (const [at, sign] of signs.entries()) {
-    if (!sign) continue;
-    const tone = sign.isNew && !sign.value.mood ? 'client' : sign.tagTone;
-    drawPill(sketch, `${id}/${sign.value.kind}`, pills[at]!, cornerOf(at + 1), { tone });
+/** The height of a plate's front edge, which is seen below its box. */
+export const edgeHeight = 7;
+const radius = 14;
+/** What a value was may be written up to this far from the next value, or from the plate's edge. */
+const clearance = 3;
+
+/** A participant that does not exist at this step is a dashed outline with its name, and its status's tag under that. */
+function drawAbsent(
+  sketch: Sketch,
+  { card, corner, plate }: PlacedCard,
+  status: Shown | undefined,
+  tone: string,
+): void {
+  const id = idOf(card.member.participant);
+  const { name, room } = card.heading;
+  const tag = pillOf(status?.tag ?? '', room);
+  sketch.outline(`${id}/place`, plate, radius, tone, true);
+
+  // The name leaves room for any messages that the author has an absent participant send to itself.
+  const free = { ...plate, bottom: Math.min(plate.bottom, ...card.work.map(({ y }) => corner.y + y)) };
+  writeIn(sketch, `${id}/name`, { ...name, weight: 400 }, { ...free, bottom: free.bottom - tag.height }, 'muted');
+  if (!status) return;
+
+  const middle = middleOf(free);
+  const tagCorner = { x: middle.x - tag.width / 2, y: middle.y + (name.height - tag.height) / 2 + 1 };
+  drawPill(sketch, `${id}/status`, tag, tagCorner, { tone: status.tagTone });
+}
+
+/** The empty place of a name that a later step will set. */
+const placeholderFor = ({ state, text }: ScriptMoment, value: Value): Shown => ({
+  ...contentOf(state.script, value, text),
+  text: '',
+  tag: '',
+  tone: 'idle',
+  items: undefined,
+});
+
+/** Whether a value is the participant's ruler, or stands on it as pins. */
+function isOnRuler({ text, value }: Shown, held: readonly Shown[]): boolean {
+  const scale = held.map((each) => scaleOf(each.value)).find(Boolean);
+  if (!scale || text === '') return false;
+
+  const pins = numbersOn(scale, value) ?? [];
+  return scaleOf(value) !== undefined || pins.length > 0;
+}
+
+function drawValues(
+  sketch: Sketch,
+  moment: ScriptMoment,
+  { card, corner, plate }: PlacedCard,
+  held: readonly Shown[],
+  awayIn: CardState['awayIn'],
+): void {
+  const { script, path } = moment.state;
+  const { participant, slots } = card.member;
+  const heldAtEnd = holdingsAfter(script, path, path.length).filter(({ owner }) => owner === participant);
+
+  for (const [at, cell] of card.cells.entries()) {
+    // The ending tells which of a slot's names this branch sets, if any.
+    const last = heldAtEnd.find(({ value }) => slots[at]?.names.includes(value.name));
+    if (!last) continue;
+
+    const { name } = last.value;
+    const shown = held.find(({ value }) => value.name === name) ?? placeholderFor(moment, last.value);
+    if (isOnRuler(shown, held)) continue;
+
+    // A slash separates the parts of an id, so one in a name is doubled.
+    const id = `${idOf(participant)}/:${name.replaceAll('/', '//')}`;
+    const freeWidth = (cell.widthToNext ?? plate.right - corner.x - cell.x) - clearance;
+    cell.draw(sketch, id, plus(corner, cell), { ...shown, away: awayIn(name) }, freeWidth);
   }
 }
 
@@ -69,66 +113,27 @@ export function drawCard(
   placed: PlacedCard,
   { since, captionTone, awayIn }: CardState,
 ): void {
-  const { state, text } = moment;
   const { card, corner, plate } = placed;
-  const { participant, slots } = card.member;
+  const { participant } = card.member;
   const id = idOf(participant);
-  const held = holdingsOf(state)
+  const held = holdingsOf(moment.state)
     .filter(({ owner, peer }) => owner === participant && peer === participant)
     .map((holding) => shownOf(moment, holding, since));
-  const values = held.map(({ value }) => value);
-  if (statusOf(state, participant) === 'absent' || values.some((value) => value.kind === 'status' && !value.text)) {
-    sketch.outline(`${id}/place`, plate, radius, captionTone ?? 'link', true);
-    const tag = held.find(({ value }) => value.kind === 'status');
-    const pill = pillOf(tag?.tag ?? '', card.head.room);
-    // The name leaves room for any work that the author gives an absent participant.
-    const free = { ...plate, bottom: Math.min(plate.bottom, ...card.work.map((each) => corner.y + each.y)) };
-    const { x, y } = middleOf(free);
-    writeIn(
-      sketch,
-      `${id}/name`,
-      { ...card.name, weight: 400 },
-      { ...free, bottom: free.bottom - pill.height },
-      'muted',
-    );
-    if (tag)
-      drawPill(
-        sketch,
-        `${id}/status`,
-        pill,
-        { x: x - pill.width / 2, y: y + (card.name.height - pill.height) / 2 + 1 },
-        { tone: tag.tagTone },
-      );
-    return;
-  }
+
+  const status = held.find(({ value }) => value.kind === 'status');
+  const isAbsent = statusOf(moment.state, participant) === 'absent' || status?.value.text === '';
+  if (isAbsent) return drawAbsent(sketch, placed, status, captionTone ?? 'link');
+
   const outline = roundedBox(plate, radius);
   sketch.picture.island({ id: `${id}/card`, outline: outline.map(sketch.floor), drop: 0.62, moves: true });
   if (captionTone) sketch.line(`${id}/note`, outline, captionTone, 2.4, { closed: true });
+
+  const values = held.map(({ value }) => value);
   drawBody(sketch, moment, participant, values, plus(corner, card.foot), card.scale);
-  drawHead(sketch, moment, placed, held);
+
+  const heading = { ...card.heading, ...plus(corner, card.heading) };
+  drawHeading(sketch, id, heading, { held, text: moment.text, isCentred: card.form === 'top' });
+
   card.ruler?.draw(sketch, `${id}/ruler`, plus(corner, card.ruler), held);
-  const scale = values.map(scaleOf).find(Boolean);
-  const ending = holdingsAfter(state.script, state.path, state.path.length);
-  for (const [at, cell] of card.cells.entries()) {
-    const last = ending.find(({ owner, value }) => owner === participant && slots[at]!.names.includes(value.name));
-    if (!last) continue;
-    const { name } = last.value;
-    // A name that this branch will set has an empty place until then.
-    const shown = held.find(({ value }) => value.name === name) ?? {
-      ...contentOf(state.script, last.value, text),
-      text: '',
-      tag: '',
-      tone: 'idle',
-      items: undefined,
-    };
-    if (shown.text && scale && (scaleOf(shown.value) || numbersOn(scale, shown.value)?.length)) continue;
-    const room = (cell.next ?? plate.right - corner.x) - cell.x - 3;
-    cell.draw(
-      sketch,
-      `${id}/:${name.replaceAll('/', '//')}`,
-      plus(corner, cell),
-      { ...shown, away: awayIn(name) },
-      room,
-    );
-  }
+  drawValues(sketch, moment, placed, held, awayIn);
 }

@@ -1,32 +1,126 @@
-/** A list, as a row of tiles that wraps and hides nothing. The items' tags hang under their tiles. */
+/**
+ * Measures and draws a list, as a row of tiles that wraps and hides nothing. In px.
+ *
+ *     name [a] [b] [c] [d]     The name stands above the tiles if it would cost them a line.
+ *              '--+--'
+ *               (tag)          Each line of tiles keeps room for its items' tags.
+ *          [e] [f] (tag)       The tag of the whole list follows the last tile.
+ */
 import type { Size } from '../../../../scene/chart-view.ts';
+import type { Sketch } from '../../../../scene/kits/sketch.ts';
+import type { Box } from '../../../../scene/layout/boxes.ts';
+import type { Spot } from '../../../../scene/marks/point.ts';
 import { formerPositions } from '../list-changes.ts';
-import { boxAt, flow, maxBy, plus, roomFor, runsOf, sumBy, tallest, widest } from '../packing.ts';
+import { boxAt, flow, maxBy, plus, roomFor, runsOf, tallest } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
 import { plainTone } from '../tones.ts';
-import type { Cell, Content, Item, Shown } from './contents.ts';
+import type { Cell, CellRoom, Content, Item, Shown } from './contents.ts';
+import { drawItemTags, roomForItemTags } from './item-tags.ts';
+import type { TileLine } from './item-tags.ts';
 import type { Slot } from './profile.ts';
-import { beside, drawTile, markChange, nameOf, tileOf, writePast } from './tile.ts';
+import { beside, drawTile, markChange, movedBy, tileOf, typesetValueName, writePast } from './tile.ts';
+
+/** Measured from the cell's corner, with room for every version of the list. */
+interface ListLayout extends Size, CellRoom {
+  /** From the left edge to the tiles. It is 0 if the name stands above them. */
+  readonly indent: number;
+  readonly tiles: readonly Box[];
+  readonly lines: readonly TileLine[];
+  /** The place that is kept for the list's own tag, after the longest version. */
+  readonly tagCorner: Spot;
+}
 
 const gap = 3;
-/** Between a tile and its tag, for the line that joins them. */
-const tagDrop = 6;
+const afterName = 4;
+const beforePast = 5;
+/** A name or a tag that is lower than this has only one line, so it fits beside a tile. */
+const oneLine = 20;
+/** A tile grows by less than this to be as wide as the others. */
+const greatestStretch = 14;
 
-const itemsOf = (content: Content): readonly Item[] => content.items ?? (content.text ? [{ ...content, tag: '' }] : []);
+/** A name can hold a list at one step and a single value at another, which then counts as its only item. */
+function itemsOf(content: Content): readonly Item[] {
+  if (content.items) return content.items;
+  return content.text ? [{ ...content, tag: '' }] : [];
+}
 
-const hasNewTag = (item: Item, old: Item): boolean =>
-  (item.tag !== '' || item.tagTone !== plainTone) && (item.tag !== old.tag || item.tagTone !== old.tagTone);
+/** Each position fits all that it will show. All tiles are equal, unless their texts differ much in width. */
+function tileSizesOf({ own, alike }: Slot, { room, fontSize }: CellRoom): Size[] {
+  const tilesOf = (content: Content): Size[] => itemsOf(content).map(({ text }) => tileOf(text, room, fontSize));
+
+  // Even a list that is always empty has one place.
+  const versions = [[tileOf('', room, fontSize)], ...own.map(tilesOf)];
+  const count = maxBy(versions, ({ length }) => length);
+  const sizes = Array.from({ length: count }, (_, at) => roomFor(versions.flatMap((tiles) => tiles[at] ?? [])));
+
+  const largest = roomFor([...sizes, ...alike.flatMap(tilesOf)]);
+  const areSimilar = sizes.every(({ width }) => largest.width - width < greatestStretch);
+  return areSimilar ? sizes.map(() => largest) : sizes;
+}
+
+/** The tiles start under those of the other names if they can, or else right after their own name, or else below it. */
+function indentOf(name: Size, parts: readonly Size[], { room, nameColumn }: CellRoom): number {
+  if (name.height >= oneLine) return 0;
+
+  const leastHeight = flow(parts, room, gap).height;
+  const costsNothing = (indent: number): boolean => {
+    const { width, height } = flow(parts, room - indent, gap);
+    return height <= leastHeight && indent + width <= room;
+  };
+  return [Math.max(nameColumn, name.width) + afterName, name.width + afterName].find(costsNothing) ?? 0;
+}
+
+function layOutList(slot: Slot, cellRoom: CellRoom): ListLayout {
+  const { room } = cellRoom;
+  const name = roomFor(slot.own.map((content) => typesetValueName(content.name, room)));
+  const tag = roomFor(slot.own.map((content) => pillOf(content.tag, room)));
+  const tileSizes = tileSizesOf(slot, cellRoom);
+
+  // Break the tiles and the list's own tag into lines.
+  const indent = indentOf(name, [...tileSizes, tag], cellRoom);
+  const row = flow([...tileSizes, tag], room - indent, gap);
+  const parts = row.places.map(({ x, line }, position) => {
+    const { width, height } = tileSizes[position] ?? tag;
+    return { position, line, left: indent + x, width, height };
+  });
+
+  // Stack the lines, each with the room that its items' tags will need.
+  const lines: TileLine[] = [];
+  const boxes: Box[] = [];
+  let top = indent > 0 ? 0 : name.height + 1;
+  let width = Math.max(name.width, indent + row.width);
+  for (const inLine of runsOf(parts, ({ line }) => line)) {
+    const line = { tiles: inLine, bottom: top + tallest(inLine) };
+    const tags = roomFor(slot.own.map((content) => roomForItemTags(itemsOf(content), line, room)));
+    lines.push(line);
+    for (const part of inLine) boxes.push(boxAt({ x: part.left, y: top }, part));
+
+    top = line.bottom + tags.height + gap;
+    width = Math.max(width, tags.width);
+  }
+
+  const tagBox = boxes.pop()!;
+  const tagCorner = { x: tagBox.left, y: tagBox.top };
+  return { ...cellRoom, width, height: top - gap, indent, tiles: boxes, lines, tagCorner };
+}
+
+function hasNewTag(item: Item, old: Item): boolean {
+  const isTagged = item.tag !== '' || item.tagTone !== plainTone;
+  return isTagged && (item.tag !== old.tag || item.tagTone !== old.tagTone);
+}
 
 /** The positions to outline: the items that are new or have a new tag, or else the place that the last item has left. */
-function markedIn(shown: Shown): number[] {
+function markedPositions(shown: Shown): number[] {
   if (!shown.isNew) return [];
+
   const items = itemsOf(shown);
   const before = shown.before ? itemsOf(shown.before) : [];
   const textOf = ({ text }: Item): string => text;
   const formers = formerPositions(items.map(textOf), before.map(textOf));
 
   const changed = items.flatMap((item, at) => {
-    const old = before[formers[at] ?? -1];
+    const former = formers[at];
+    const old = former === undefined ? undefined : before[former];
     return !old || hasNewTag(item, old) ? at : [];
   });
   if (changed.length > 0) return changed;
@@ -35,101 +129,65 @@ function markedIn(shown: Shown): number[] {
   return hasLostLast ? [items.length] : [];
 }
 
-/** Each position fits all that it will show. All tiles are equal, unless their texts differ much in width. */
-function tileSizes({ own, alike }: Slot, room: number, size: number): Size[] {
-  const tilesOf = (content: Content): Size[] => itemsOf(content).map(({ text }) => tileOf(text, room, size));
-  const lists = [[tileOf('', room, size)], ...own.map(tilesOf)];
-  const sizes = Array.from({ length: maxBy(lists, ({ length }) => length) }, (_, at) =>
-    roomFor(lists.flatMap((list) => list[at] ?? [])),
-  );
-  const equal = roomFor([...sizes, ...alike.flatMap(tilesOf)]);
-  return sizes.every(({ width }) => equal.width - width < 14) ? sizes.map(() => equal) : sizes;
+/** The list's own tag follows the last tile that is shown. Without a tag, that place says what the list was. */
+function drawEnding(
+  sketch: Sketch,
+  id: string,
+  corner: Spot,
+  shown: Shown,
+  layout: ListLayout,
+  last: Box,
+  right: number,
+): void {
+  const tag = pillOf(shown.tag, layout.room);
+  const left = last.right + gap;
+  const fitsBeside = left + tag.width <= corner.x + layout.width + 0.01 && tag.height < oneLine;
+  const tagCorner = fitsBeside ? beside(last, left, tag) : plus(corner, layout.tagCorner);
+  drawPill(sketch, `${id}/tag`, tag, tagCorner, { tone: shown.tagTone });
+
+  if (shown.past && !shown.tag) writePast(sketch, id, shown.past, last, last.right + beforePast, right);
 }
 
-/** The tags in one line of tiles. Neighbours with the same tag share it. */
-function tagsIn(items: readonly Item[], positions: readonly number[], room: number) {
-  const runs = runsOf(positions, (at) => items[at]?.tag).filter(([first]) => items[first!]?.tag);
-  const pills = runs.map(([first]) => pillOf(items[first!]!.tag, room));
-  return { runs, pills, ...flow(pills, room, gap) };
+function drawList(sketch: Sketch, id: string, corner: Spot, shown: Shown, layout: ListLayout, freeWidth: number): void {
+  const items = itemsOf(shown);
+  const marked = markedPositions(shown);
+
+  // An empty place is shown for an empty list, and where the last item has just left.
+  const hasEmptyPlace = items.length === 0 || marked.includes(items.length);
+  const tiles = layout.tiles.slice(0, items.length + Number(hasEmptyPlace)).map((tile) => movedBy(tile, corner));
+  const [first] = tiles;
+  const last = tiles.at(-1);
+  if (!first || !last) return;
+
+  const name = typesetValueName(shown.name, layout.room);
+  const nameCorner = layout.indent > 0 ? beside(first, corner.x, name) : corner;
+  writeIn(sketch, `${id}/name`, name, boxAt(nameCorner, name), shown.tone === 'fail' ? 'fail-text' : 'text');
+
+  const emptyPlace: Item = { ...shown, text: '' };
+  for (const [at, tile] of tiles.entries()) {
+    const item = shown.away?.includes(at) ? emptyPlace : (items[at] ?? emptyPlace);
+    drawTile(sketch, `${id}/${at}`, tile, item, layout.fontSize, { isFramed: item.tagTone === 'warn' });
+    if (marked.includes(at)) markChange(sketch, `${id}/${at}`, tile);
+  }
+
+  for (const line of layout.lines) drawItemTags(sketch, id, corner, items, line, layout);
+  drawEnding(sketch, id, corner, shown, layout, last, corner.x + freeWidth);
 }
 
-export function listCell(slot: Slot, room: number, size: number, column: number): Cell {
-  const { own } = slot;
-  const names = own.map(({ name }) => nameOf(name, room));
-  const ownTag = roomFor(own.map(({ tag }) => pillOf(tag, room)));
-  const sizes = tileSizes(slot, room, size);
-  const rowFrom = (left: number) => flow([...sizes, ownTag], room - left, gap);
-  const full = rowFrom(0);
-  // The name stands before the tiles, unless that would cost them a line.
-  const indent =
-    [Math.max(column, widest(names)) + 4, widest(names) + 4].find(
-      (left) => rowFrom(left).height <= full.height && left + rowFrom(left).width <= room && tallest(names) < 20,
-    ) ?? 0;
-  const row = rowFrom(indent);
-  let height = indent ? 0 : tallest(names) + 1;
-  const lines = runsOf([...row.places.keys()], (at) => row.places[at]!.line).map((positions) => {
-    const tags = roomFor(own.map((content) => tagsIn(itemsOf(content), positions, room)));
-    const top = height;
-    const bottom = top + tallest(positions.map((at) => sizes[at] ?? ownTag));
-    height = bottom + (tags.height && tags.height + tagDrop) + gap;
-    return { positions, top, bottom, tags };
-  });
-  const places = row.places.map(({ x, line }) => ({ x: indent + x, y: lines[line]!.top }));
-  const width = Math.max(widest(names), indent + row.width, widest(lines.map(({ tags }) => tags)));
+export function listCell(slot: Slot, cellRoom: CellRoom): Cell {
+  const { room, fontSize } = cellRoom;
+  const layout = layOutList(slot, cellRoom);
+  const { width, height, tiles } = layout;
 
-  const drawTags: Cell['draw'] = (sketch, id, corner, shown) => {
-    const items = itemsOf(shown);
-    for (const { positions, bottom } of lines) {
-      const tags = tagsIn(items, positions, room);
-      const isOneLine = tags.places.at(-1)?.line === 0;
-      let free = 0;
-      for (const [at, run] of tags.runs.entries()) {
-        const pill = tags.pills[at]!;
-        const tone = items[run[0]!]!.tagTone;
-        const left = places[run[0]!]!.x + 2;
-        const right = places[run.at(-1)!]!.x + sizes[run.at(-1)!]!.width - 2;
-        // A tag stands under its tiles, as far as the tags before and after it allow.
-        const latest = width + gap - sumBy(tags.pills.slice(at), (each) => each.width + gap);
-        const x = isOneLine ? Math.max(free, Math.min((left + right - pill.width) / 2, latest)) : tags.places[at]!.x;
-        const y = bottom + tagDrop + tags.places[at]!.y;
-        const bar = [left, right, (left + right) / 2].map((each) => ({ x: each, y: bottom + 3 }));
-        const spots = [...bar, { x: x + pill.width / 2, y: y + 6 }].map((spot) => plus(corner, spot));
-        sketch.line(`${id}/${run[0]}/bar`, spots, tone, 2.4);
-        drawPill(sketch, `${id}/${run[0]}/tag`, pill, plus(corner, { x, y }), { tone });
-        free = x + pill.width + gap;
-      }
-    }
-  };
-
+  const names = slot.own.map(({ name }) => typesetValueName(name, room));
+  const texts = slot.own.flatMap(itemsOf).map(({ text }) => tileOf(text, room, fontSize).text);
   return {
     width,
-    height: height - gap,
-    wraps: row.places[sizes.length - 1]!.line,
-    isSplit: [...names, ...own.flatMap(itemsOf).map(({ text }) => tileOf(text, room, size).text)].some(
-      ({ isSplit }) => isSplit,
-    ),
-    tileTop: places[0]!.y,
-    tiles: sizes.map((each, at) => boxAt(places[at]!, each)),
-    draw(sketch, id, corner, shown, spare) {
-      const items = itemsOf(shown);
-      const marked = markedIn(shown);
-      const count = Math.max(1, items.length + Number(marked.includes(items.length)));
-      const tiles = sizes.slice(0, count).map((each, at) => boxAt(plus(corner, places[at]!), each));
-      const name = nameOf(shown.name, room);
-      const nameBox = boxAt(indent ? beside(tiles[0]!, corner.x, name) : corner, name);
-      writeIn(sketch, `${id}/name`, name, nameBox, shown.tone === 'fail' ? 'fail-text' : 'text');
-      for (const [at, tile] of tiles.entries()) {
-        const item = (!shown.away?.includes(at) && items[at]) || { ...shown, text: '' };
-        drawTile(sketch, `${id}/${at}`, tile, item, size, { isFramed: item.tagTone === 'warn' });
-        if (marked.includes(at)) markChange(sketch, `${id}/${at}`, tile);
-      }
-      drawTags(sketch, id, corner, shown, spare);
-      const last = tiles.at(-1)!;
-      const tag = pillOf(shown.tag, room);
-      const fitsBeside = last.right + gap + tag.width <= corner.x + width + 0.01 && tag.height < 20;
-      const tagCorner = fitsBeside ? beside(last, last.right + gap, tag) : plus(corner, places.at(-1)!);
-      drawPill(sketch, `${id}/tag`, tag, tagCorner, { tone: shown.tagTone });
-      if (shown.past && !shown.tag) writePast(sketch, id, shown.past, last, last.right + 5, corner.x + spare);
-    },
+    height,
+    tiles,
+    tileTop: tiles[0]?.top ?? 0,
+    wraps: new Set(tiles.map(({ top }) => top)).size - 1,
+    isSplit: [...names, ...texts].some(({ isSplit }) => isSplit),
+    draw: (sketch, id, corner, shown, freeWidth) => drawList(sketch, id, corner, shown, layout, freeWidth),
   };
 }

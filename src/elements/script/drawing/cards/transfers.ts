@@ -1,6 +1,5 @@
-/** A list item that leaves one list and appears in another in the same step travels there. */
+/** Draws the items that travel: those that leave one list and appear in another in the same step. */
 import { holdingsAfter } from '../../../../models/script/holdings.ts';
-import type { Holding } from '../../../../models/script/holdings.ts';
 import { stepMs, travelMs } from '../../../../models/script/model.ts';
 import type { Value } from '../../../../models/script/script.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
@@ -12,66 +11,83 @@ import { between } from '../polyline.ts';
 import { contentOf, textsOf } from './contents.ts';
 import type { Item } from './contents.ts';
 import type { PlacedCard } from './draw-card.ts';
-import { drawTile } from './tile.ts';
+import { drawTile, movedBy } from './tile.ts';
 
-/** A position in a participant's list. */
-interface Place {
+/** An item at its position in a participant's list. */
+interface ListEntry {
   readonly owner: number;
   readonly name: string;
   readonly at: number;
   readonly item: Item;
   readonly tile: Box;
+  readonly fontSize: number;
 }
 
-/** The positions of the items that one list has and the other lacks. */
-function surplusOf(list: Value | undefined, other: Value | undefined): number[] {
+/** The items that one version of a list has and the other lacks. */
+function entriesOnlyIn(
+  list: Value | undefined,
+  other: Value | undefined,
+  { card, corner }: PlacedCard,
+  { state, text }: ScriptMoment,
+): ListEntry[] {
   if (list?.kind !== 'list') return [];
-  const texts = textsOf(list);
-  return addedPositions(texts, other ? textsOf(other) : []).filter((at) => texts[at] !== '');
+
+  // A list that stands on a ruler has no cell.
+  const { participant, slots } = card.member;
+  const cell = card.cells[slots.findIndex(({ names }) => names.includes(list.name))];
+  if (!cell) return [];
+
+  const { items } = contentOf(state.script, list, text);
+  return addedPositions(textsOf(list), other ? textsOf(other) : []).flatMap((at) => {
+    const item = items?.[at];
+    const box = cell.tiles?.[at];
+    if (!item?.text || !box) return [];
+
+    const tile = movedBy(box, plus(corner, cell));
+    return { owner: participant, name: list.name, at, item, tile, fontSize: card.sizes.value };
+  });
 }
 
-/** Draws the items that are on their way, and returns the places in which the cards must leave them out. */
-export function drawTransfers(
-  sketch: Sketch,
-  { state, nowUs, text }: ScriptMoment,
-  cards: readonly PlacedCard[],
-): Place[] {
-  const { script, path, step, applied } = state;
-  const progress = (nowUs / 1000 - step * stepMs) / travelMs;
+/** The items that this step takes out of lists, and those that it puts into lists. */
+function changedEntries(moment: ScriptMoment, cards: readonly PlacedCard[]) {
+  const { script, path, step } = moment.state;
+  const leaving: ListEntry[] = [];
+  const arriving: ListEntry[] = [];
+
+  for (const holding of holdingsAfter(script, path, step)) {
+    const placed = cards.find(({ card }) => card.member.participant === holding.owner);
+    if (holding.step !== step || !placed) continue;
+    leaving.push(...entriesOnlyIn(holding.was, holding.value, placed, moment));
+    arriving.push(...entriesOnlyIn(holding.value, holding.was, placed, moment));
+  }
+  return { leaving, arriving };
+}
+
+/** A tile starts and ends slowly, and already has the size of its new place. */
+function boxBetween(from: Box, to: Box, progress: number): Box {
+  const eased = progress * progress * (3 - 2 * progress);
+  const corner = between({ x: from.left, y: from.top }, { x: to.left, y: to.top }, eased);
+  return boxAt(corner, { width: to.right - to.left, height: to.bottom - to.top });
+}
+
+/** Draws the travelling items, and returns the entries that the cards must leave out meanwhile. */
+export function drawTransfers(sketch: Sketch, moment: ScriptMoment, cards: readonly PlacedCard[]): ListEntry[] {
+  const { step, applied } = moment.state;
+  const progress = (moment.nowUs / 1000 - step * stepMs) / travelMs;
   if (progress <= 0 || progress >= 1) return [];
-  const placesOf = (
-    { owner, value: { name } }: Holding,
-    list: Value | undefined,
-    other: Value | undefined,
-  ): Place[] => {
-    const placed = cards.find(({ card }) => card.member.participant === owner);
-    const cell = placed?.card.cells[placed.card.member.slots.findIndex(({ names }) => names.includes(name))];
-    if (!placed || !cell) return [];
-    return surplusOf(list, other).map((at) => {
-      const { left, top, right, bottom } = cell.tiles![at]!;
-      const tile = boxAt(plus(plus(placed.corner, cell), { x: left, y: top }), {
-        width: right - left,
-        height: bottom - top,
-      });
-      return { owner, name, at, tile, item: contentOf(script, list!, text).items![at]! };
-    });
-  };
-  const changes = holdingsAfter(script, path, step).filter((each) => each.step === step);
-  const leaving = changes.flatMap((each) => placesOf(each, each.was, each.value));
-  const arriving = changes.flatMap((each) => placesOf(each, each.value, each.was));
-  return arriving.flatMap((to, index) => {
-    const match = leaving.findIndex(({ item }) => item.text === to.item.text);
-    if (match < 0) return [];
-    const from = leaving.splice(match, 1)[0]!;
-    const { left, top, right, bottom } = to.tile;
-    const corner = between(
-      { x: from.tile.left, y: from.tile.top },
-      { x: left, y: top },
-      progress * progress * (3 - 2 * progress),
-    );
-    const tile = boxAt(corner, { width: right - left, height: bottom - top });
-    drawTile(sketch, `transfer-${index}`, tile, to.item, cards[0]!.card.sizes.value, { isTravelling: true });
-    // A message changes the lists when it arrives, and a note at once.
-    return applied === step ? to : from;
-  });
+
+  const { leaving, arriving } = changedEntries(moment, cards);
+  const hidden: ListEntry[] = [];
+  for (const [index, to] of arriving.entries()) {
+    const from = leaving.find(({ item }) => item.text === to.item.text);
+    if (!from) continue;
+    leaving.splice(leaving.indexOf(from), 1);
+
+    const box = boxBetween(from.tile, to.tile, progress);
+    drawTile(sketch, `transfer-${index}`, box, to.item, to.fontSize, { isTravelling: true });
+
+    // A note changes the lists at once, but during a message the cards still show the old ones.
+    hidden.push(applied === step ? to : from);
+  }
+  return hidden;
 }
