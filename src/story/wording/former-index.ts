@@ -18,6 +18,7 @@ export const stillInUse = {
   'message-queue.crash-leader': ['hacer caer al líder', '使领导者崩溃'],
   'message-queue.figure.consumer-failover.readout-1': ['records behind'],
   'message-queue.figure.consumer-lag.readout-1': ['records behind'],
+  'message-queue.finished': ['procesados'],
   'message-queue.lag-of': ['lag {name}', 'retraso {name}', '积压 {name}'],
   'network-partition.column.refused': [
     'rejected',

@@ -131,7 +131,7 @@ describe('a name during play', () => {
 describe('the line of a label in a cropped picture', () => {
   for (const [slug, figure, label, body] of [
     ['load-balancer', 'path-based-routing', '/paths', /ticket/],
-    ['message-queue', 'visibility-timeout', '/timed-out', /stopwatch/],
+    ['message-queue', 'visibility-timeout', '/lease', /stopwatch/],
   ] as const)
     it(`ends on its subject in ${slug} ${figure}`, async () => {
       const diagram = await sharedFigure(slug, figure);

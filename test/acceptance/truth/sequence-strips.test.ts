@@ -32,7 +32,7 @@ const cases = [
   ['raft-cluster', 'tied-votes', 'phase-term', leads, ['all custom-mark 300', '']],
   ['raft-cluster', 'total-order-broadcast', 'phase-term', leads, ['n2 custom-mark 328', 'n2 custom-mark 336']],
   ['two-phase-commit', 'atomic-commit', 'phase-locked', isLocked, ['', 'c1 timeout 500']],
-  ['message-queue', 'visibility-timeout', 'phase-hidden', hides, ['b1 timeout 30250,b1 timeout 60500', '']],
+  ['message-queue', 'visibility-timeout', 'phase-hidden', hides, ['b1 timeout 30250', '']],
   ['abd', 'linearizability', 'phase-leader', never, ['n2 custom-mark 1580', '']],
   [
     'chain-replication',

@@ -133,7 +133,8 @@ function drawDone(scene: Scene): void {
     .reverse()
     .forEach((key, nth) => {
       const place = { x: middle.x + (nth - 1) * 1.15, z: middle.z, size: 1.35 };
-      const text = wordOn(layout, { key, offset: 0 }, place.size);
+      // Alone beside the ledge's name, a message's number would read as a count.
+      const text = done.length > 1 ? wordOn(layout, { key, offset: 0 }, place.size) : '';
       picture.prop({ ...place, id: `${member}/result/${nth}`, body, role: 'consumer-a', text });
     });
   picture.label({ ...resultsName(scene, member), at: { x: middle.x - 2.1, y: 0, z: middle.z }, side: 'left' });
@@ -213,10 +214,14 @@ export function drawFinished(scene: Scene): void {
   const done = isIdle && state.ledger.processed > 0 && shows(scene, 'results') && scene.last?.('mq.processed');
   if (!done || !state.members.has(done.node!)) return;
   const { size, ...place } = heldPlace(layout, done.node!);
-  const look = letterOf(scene, layout, { id: String(done.data['effect']), value: '' }, place, size);
-  picture.prop({ ...look, id: 'queue/finished', role: 'ok' });
+  const id = String(done.data['effect']);
+
+  // The label has the message's number. Alone beside "Processed", it would read as a count.
+  const look = letterOf(scene, layout, { id, value: '' }, place, size);
+  picture.prop({ ...look, id: 'queue/finished', role: 'ok', text: '' });
   const at = { ...place, x: place.x - 0.4 * size, y: 0.4 * size };
-  picture.label({ ...fact('ok', 'left'), id: 'queue/finished', at, text: text('message-queue.results') });
+  const words = text('message-queue.finished', { number: id.slice(1) });
+  picture.label({ ...fact('ok', 'left'), id: 'queue/finished', at, text: words });
 }
 
 /** Points at a message that two consumers hold. Returns whether there is one, even if the callout is hidden. */

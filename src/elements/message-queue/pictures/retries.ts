@@ -79,9 +79,16 @@ function drawLedge(
   const { layout, picture } = scene;
   const z = layout.middle + FRONT;
   picture.island({ id: `${role}/ledge`, outline: block({ x, z }, 3.4, 1.5), drop: 0.3 });
+  // Alone above "Processed", a message's number would read as a count.
+  const isBlank = role === 'ok' && all.length === 1;
   all.slice(-3).forEach((payload, nth) => {
     const place = { x: x + (nth - 1) * layout.slotPitch, z };
-    picture.prop({ ...letterOf(scene, layout, payload, place), id: `${role}/${nth}`, role });
+    picture.prop({
+      ...letterOf(scene, layout, payload, place),
+      id: `${role}/${nth}`,
+      role,
+      ...(isBlank && { text: '' }),
+    });
   });
   const isUsed = all.length > 0;
   picture.label({

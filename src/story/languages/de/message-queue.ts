@@ -84,6 +84,7 @@ export const strings: MessageQueueWords = {
   'message-queue.bands':
     '{partitions} {partitions|Partition|Partitionen, jede} neben ihrem Leader; höher: Gruppe im Rückstand',
   'message-queue.results': 'Verarbeitet',
+  'message-queue.finished': 'Verarbeitet (Nachricht {number})',
   'message-queue.ready': 'Bereit: {count}',
   'message-queue.produced': 'Produziert',
   'message-queue.lag-of': 'Lag Gruppe {name}',
@@ -260,10 +261,10 @@ export const strings: MessageQueueWords = {
   'message-queue.cause.skipped': '{name} committete über {offset} hinaus und stürzte ab',
   'message-queue.cause.repeated': '{name} stürzte vor dem Commit von {offset} ab',
   'message-queue.cause.rewound': 'Der Offset von {name} wurde auf {offset} zurückgesetzt',
-  'message-queue.cause.redone': '{name} stürzte ab und wiederholte {offset}, speicherte aber nur einmal',
+  'message-queue.cause.redone': '{name} stürzte ab und wiederholte Record {offset}, speicherte aber nur einmal',
   'message-queue.cause.joined': '{name} kam später dazu und begann bei {offset}',
   'message-queue.cause.at-end': '{name} stieg am Ende ein und hat nichts gelesen',
-  'message-queue.cause.set-aside': '{name} scheiterte an {offset} und legte es beiseite',
+  'message-queue.cause.set-aside': '{name} scheiterte an Record {offset} und legte ihn beiseite',
   'message-queue.handover.crashed': '{name} ist abgestürzt',
   'message-queue.handover.reads': '{name} liest jetzt {lane}',
   'message-queue.handover.copies': '{count} Kopien von Nachricht {number}',
@@ -508,6 +509,8 @@ export const strings: MessageQueueWords = {
   'message-queue.note.invisible':
     'Eine zugestellte Nachricht bleibt anderen Consumern bis zum Visibility-Timeout verborgen.',
   'message-queue.note.outlasts': 'Der Job dauert länger als dieser Timeout.',
+  'message-queue.note.held-twice':
+    'Dauert ein Job länger als das Timeout, wird er erneut zugestellt: Zwei Consumer tun dieselbe Arbeit.',
   'message-queue.note.prefetches':
     'Bei Prefetch {count} sendet der Broker jedem Consumer höchstens {count} unbestätigte {count|Nachricht|Nachrichten}.',
   'message-queue.note.requeued':
@@ -615,13 +618,13 @@ export const strings: MessageQueueWords = {
   'message-queue.note.keeps-failing':
     'Wird die fehlerhafte Nachricht nicht aussortiert, kommt sie immer wieder und kostet Zeit, während andere warten.',
   'message-queue.figure.visibility-timeout.question': 'Timeout erhöhen',
-  'message-queue.figure.visibility-timeout.readout-1': 'Doppelt vergeben',
+  'message-queue.figure.visibility-timeout.readout-3': 'Unbestätigt',
   'message-queue.figure.visibility-timeout.readout-2': 'Erledigt',
   'message-queue.note.hidden': 'Eine zugestellte Nachricht bleibt bis zum Timeout verborgen.',
   'message-queue.note.timed-out': 'Der Job dauert zu lange, also wird er erneut zugestellt.',
   'message-queue.note.late-ack': 'Die Bestätigung kommt zu spät, und diese Queue ignoriert sie.',
-  'message-queue.note.held-twice':
-    'Dauert ein Job länger als das Timeout, wird er erneut zugestellt: Zwei Consumer tun dieselbe Arbeit.',
+  'message-queue.note.job-repeated':
+    'Dauert ein Job länger als das Timeout, wird er erneut zugestellt: Dieselbe Arbeit wird zweimal getan.',
   'message-queue.note.in-time':
     'Ist das Timeout länger als der Job, läuft er einmal. Nach einem Absturz muss der neue Versuch es aber abwarten.',
 

@@ -73,6 +73,7 @@ export const liveWords = {
   'message-queue.attempt': '{attempt}×',
   'message-queue.bands': '{partitions} {partitions|partition|partitions, each} beside its leader; higher: group lags',
   'message-queue.results': 'Processed',
+  'message-queue.finished': 'Processed (message {number})',
   'message-queue.ready': 'Ready: {count}',
   'message-queue.produced': 'Produced',
   'message-queue.lag-of': 'Group {name} lag',
@@ -239,10 +240,10 @@ export const liveWords = {
   'message-queue.cause.skipped': '{name} committed past {offset}, then crashed',
   'message-queue.cause.repeated': '{name} crashed before committing past {offset}',
   'message-queue.cause.rewound': '{name}’s offset was reset to {offset}',
-  'message-queue.cause.redone': '{name} crashed and retried {offset}, but saved it once',
+  'message-queue.cause.redone': '{name} crashed and retried record {offset}, but saved it once',
   'message-queue.cause.joined': '{name} joined later, and started at {offset}',
   'message-queue.cause.at-end': '{name} joined at the end, and has read nothing',
-  'message-queue.cause.set-aside': '{name} failed on {offset}, and set it aside',
+  'message-queue.cause.set-aside': '{name} failed on record {offset}, and set it aside',
   'message-queue.handover.crashed': '{name} crashed',
   'message-queue.handover.reads': '{name} now reads {lane}',
   'message-queue.handover.copies': '{count} copies of message {number}',
@@ -483,6 +484,8 @@ export const panelWords = {
   'message-queue.note.invisible':
     'A delivered message is hidden from other consumers until its visibility timeout ends.',
   'message-queue.note.outlasts': 'The job takes longer than that timeout.',
+  'message-queue.note.held-twice':
+    'A job that outlasts the visibility timeout is delivered again, so two consumers do the same work.',
   'message-queue.note.prefetches':
     'With a prefetch of {count}, the broker sends each consumer at most {count} unacknowledged {count|message|messages}.',
   'message-queue.note.requeued':

@@ -84,6 +84,7 @@ export const strings: MessageQueueWords = {
   'message-queue.bands':
     '{partitions} {partitions|partición|particiones, cada una} junto a su líder; más alta: grupo con retraso',
   'message-queue.results': 'Procesados',
+  'message-queue.finished': 'Procesado (mensaje {number})',
   'message-queue.ready': 'Listos: {count}',
   'message-queue.produced': 'Producidos',
   'message-queue.lag-of': 'Retraso grupo {name}',
@@ -257,10 +258,10 @@ export const strings: MessageQueueWords = {
   'message-queue.cause.skipped': '{name} confirmó más allá del {offset} y cayó',
   'message-queue.cause.repeated': '{name} cayó antes de confirmar el {offset}',
   'message-queue.cause.rewound': 'El offset de {name} volvió al {offset}',
-  'message-queue.cause.redone': '{name} cayó y repitió el {offset}, pero lo guardó una vez',
+  'message-queue.cause.redone': '{name} cayó y repitió el registro {offset}, pero lo guardó una vez',
   'message-queue.cause.joined': '{name} llegó después y empezó en el {offset}',
   'message-queue.cause.at-end': '{name} empezó por el final y no ha leído nada',
-  'message-queue.cause.set-aside': '{name} falló con el {offset} y lo apartó',
+  'message-queue.cause.set-aside': '{name} falló con el registro {offset} y lo apartó',
   'message-queue.handover.crashed': '{name} ha caído',
   'message-queue.handover.reads': '{name} lee ahora {lane}',
   'message-queue.handover.copies': '{count} copias del mensaje {number}',
@@ -501,6 +502,8 @@ export const strings: MessageQueueWords = {
   'message-queue.note.invisible':
     'Un mensaje entregado queda oculto a los demás consumidores hasta que vence su plazo de visibilidad.',
   'message-queue.note.outlasts': 'El trabajo dura más que ese plazo.',
+  'message-queue.note.held-twice':
+    'Una tarea que supera el tiempo de invisibilidad se entrega de nuevo, y dos consumidores hacen lo mismo.',
   'message-queue.note.prefetches':
     'Con un prefetch de {count}, el broker envía a cada consumidor como máximo {count} {count|mensaje|mensajes} sin confirmar.',
   'message-queue.note.requeued':
@@ -609,13 +612,13 @@ export const strings: MessageQueueWords = {
   'message-queue.note.keeps-failing':
     'Si no se aparta, el mensaje defectuoso vuelve una y otra vez y malgasta trabajo mientras los demás esperan.',
   'message-queue.figure.visibility-timeout.question': 'Ampliar el plazo',
-  'message-queue.figure.visibility-timeout.readout-1': 'En manos de dos',
+  'message-queue.figure.visibility-timeout.readout-3': 'Sin confirmar',
   'message-queue.figure.visibility-timeout.readout-2': 'Terminados',
   'message-queue.note.hidden': 'Un mensaje entregado queda oculto hasta que vence su plazo.',
   'message-queue.note.timed-out': 'La tarea supera el plazo, así que se entrega de nuevo.',
   'message-queue.note.late-ack': 'La confirmación llega tarde, y esta cola la ignora.',
-  'message-queue.note.held-twice':
-    'Una tarea que supera el tiempo de invisibilidad se entrega de nuevo, y dos consumidores hacen lo mismo.',
+  'message-queue.note.job-repeated':
+    'Una tarea que supera el tiempo de invisibilidad se entrega de nuevo, y el mismo trabajo se hace dos veces.',
   'message-queue.note.in-time':
     'Con un plazo mayor que la tarea, se ejecuta una vez. Pero tras una caída, el reintento debe esperar ese plazo.',
 

@@ -76,6 +76,7 @@ export const pictureWords: { readonly [key: string]: Says | typeof part } = {
       .length > 0,
   'times-out': ({ seconds }, { ledger, nowUs }) =>
     [...ledger.deadlinesUs.values()].some((dueUs) => Math.ceil((dueUs - nowUs) / 1e6) === seconds),
+  finished: ({ number }, seen) => logged(seen, 'mq.processed', { effect: `r${number}` }).length > 0,
   replicating: (_, seen) => leading(seen, 0).some(({ log, highWatermark }) => log.endOffset > highWatermark),
   'handover.copies': ({ count, number }, seen) =>
     holdersOf(seen, ({ payload }) => payload.id === `r${number}`).length === count,
@@ -170,14 +171,17 @@ const isHeldTwice: Says = (_, seen) =>
         holdersOf(seen, (copy) => copy.message === message).length > 1,
     );
 
+const followsTimeout = ({ state, ledger, nowUs }: Parameters<Says>[1]): boolean =>
+  [...state.queue.messages.values()].some(
+    ({ id, attempts }) => ledger.deadlinesUs.get(`${id} ${attempts - 1}`)! <= nowUs,
+  );
+
 /** The captions that describe the picture of a visibility timeout. */
 export const timeoutCaptions: { readonly [key: string]: Says } = {
   hidden: (_, { ledger }) => ledger.awaited.size > 0,
   'held-twice': isHeldTwice,
-  'timed-out': (_, { state, ledger, nowUs }) =>
-    [...state.queue.messages.values()].some(
-      ({ id, attempts }) => ledger.deadlinesUs.get(`${id} ${attempts - 1}`)! <= nowUs,
-    ),
+  'timed-out': (_, seen) => followsTimeout(seen),
+  'job-repeated': (_, seen) => followsTimeout(seen) && seen.ledger.counts.of('lateAcks') > 0,
   'late-ack': (_, { ledger, state: { network } }) =>
     ledger.counts.of('lateAcks') > 0 ||
     [...network.inFlight.values(), ...[...network.waiting.values()].flat()].some(

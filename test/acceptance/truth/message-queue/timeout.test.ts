@@ -38,3 +38,25 @@ describe('a long job in a message-queue', () => {
     assert.deepEqual((await longJob('delivery="at-most-once"'))(40_000), [0, 0, '0']);
   });
 });
+
+describe('the only message that a queue has finished', () => {
+  for (const attributes of [
+    'picture="redelivery" groups="A:2"',
+    'picture="retries" groups="A:1"',
+    'picture="queue" groups="A:1" cargo="response=receipt"',
+  ])
+    it(`has no bare number, which would read as a count, with ${attributes}`, async () => {
+      const markup = `<ds-message-queue id="q" scenario="none" mode="queue" produce-rate="0" ${attributes}>`;
+      const { story } = await readDiagram(diagramsIn(parse(markup))[0]!);
+      const run = startRun(story);
+      run.act({ action: 'produce' }, 'user');
+      run.seek(10_000);
+
+      const { solids } = pictureOf(story.concept, momentOf(story, run));
+      const finished = solids.filter(({ id }) => /^queue\/finished|^ok\/|\/result\//.test(id));
+      assert.deepEqual(
+        finished.map(({ text }) => text),
+        [''],
+      );
+    });
+});

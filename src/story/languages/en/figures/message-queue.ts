@@ -108,13 +108,13 @@ export const captions = {
   'message-queue.note.keeps-failing':
     'Unless it is moved aside, the faulty message keeps coming back, and wastes work while the others wait.',
   'message-queue.figure.visibility-timeout.question': 'Raise timeout',
-  'message-queue.figure.visibility-timeout.readout-1': 'Held twice',
+  'message-queue.figure.visibility-timeout.readout-3': 'Unacknowledged',
   'message-queue.figure.visibility-timeout.readout-2': 'Finished',
   'message-queue.note.hidden': 'A delivered message stays hidden until its timeout ends.',
   'message-queue.note.timed-out': 'The job outlasts the timeout, so it is delivered again.',
   'message-queue.note.late-ack': 'The acknowledgement comes too late, and this queue ignores it.',
-  'message-queue.note.held-twice':
-    'A job that outlasts the visibility timeout is delivered again, so two consumers do the same work.',
+  'message-queue.note.job-repeated':
+    'A job that outlasts the visibility timeout is delivered again, so the same work is done twice.',
   'message-queue.note.in-time':
     'With a timeout longer than the job, it runs once. But after a crash, the retry must wait for that timeout.',
 };
