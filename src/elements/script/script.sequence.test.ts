@@ -11,7 +11,7 @@ import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import type { Chip } from './drawing/sheet-chips.ts';
 import { planSheet } from './drawing/sheet-layout.ts';
-import { delaysByRow, wayOf } from './drawing/sheet-ways.ts';
+import { arrowPoints, delaysByRow } from './drawing/sheet-arrows.ts';
 import { concept } from './script.concept.ts';
 import { sheet } from './script.sequence.ts';
 
@@ -165,8 +165,8 @@ describe('the sequence diagram of a script with state', () => {
   it('stops a lost message short with a cross, and lets a delayed one go on from where it stopped', () => {
     const moment = at(['A->>B: one (lost)', 'A->>B: two (delayed)', 'B->>A: three', 'A->>B: two']);
     const [{ script }, plan] = [moment.state, planSheet(moment, 358)];
-    const ways = delaysByRow(script, {}).map(({ resumed }, row) => wayOf(script, plan, row, resumed, 0));
-    const [lost, delayed, , arriving] = ways.map((way) => way.map(({ x }) => x) as [number, number]);
+    const arrows = delaysByRow(script, {}).map(({ resumed }, row) => arrowPoints(script, plan, row, resumed, 0));
+    const [lost, delayed, , arriving] = arrows.map((points) => points.map(({ x }) => x) as [number, number]);
     const to = plan.lanes[1]!;
     assert.deepEqual([lost![1] < to - 20, delayed![1] < to - 20], [true, true]);
     assert.deepEqual(arriving, [delayed![1], to - 3]);

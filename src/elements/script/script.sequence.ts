@@ -17,7 +17,7 @@ import { onBranch } from './drawing/sheet-branch.ts';
 import type { Chip, Piece } from './drawing/sheet-chips.ts';
 import { insetAt, lead, planSheet } from './drawing/sheet-layout.ts';
 import type { Band, SheetPlan } from './drawing/sheet-layout.ts';
-import { delaysByRow, waitingX, wayOf } from './drawing/sheet-ways.ts';
+import { arrowPoints, delaysByRow, waitingX } from './drawing/sheet-arrows.ts';
 import { plainTone } from './drawing/tones.ts';
 import type { Lines } from './drawing/typeset.ts';
 
@@ -41,11 +41,11 @@ const write = (
 /** Mermaid's colours are chosen for a white page, so they only tint this one. */
 const tint = (written: string): ShapeAttributes => ({ fill: written || colour('link'), 'fill-opacity': 0.13 });
 
-function drawHeader({ names, lanes, boxes, hasTiers, titleHeight, headerHeight }: SheetPlan): Shape[] {
+function drawHeader({ names, lanes, boxes, isStaggered, titleHeight, headerHeight }: SheetPlan): Shape[] {
   const stems = names.map(({ y, height }, at) => `M${lanes[at]},${y + height + 2}V${headerHeight}`);
   return [
     ...boxes.flatMap(({ left, right, title, colour: fill }) => [
-      rectangle(left, 0, right, hasTiers ? titleHeight + 2 : headerHeight - 2, {
+      rectangle(left, 0, right, isStaggered ? titleHeight + 2 : headerHeight - 2, {
         rx: 5,
         ...tint(fill),
         stroke: colour('link'),
@@ -54,7 +54,7 @@ function drawHeader({ names, lanes, boxes, hasTiers, titleHeight, headerHeight }
       ...write(title, (left + right) / 2, 3, 'muted'),
     ]),
     ...names.flatMap((name) => write(name, name.x, name.y, 'text')),
-    ...(hasTiers ? [stroke(stems.join(''), 'link', 1, { opacity: 0.6 })] : []),
+    ...(isStaggered ? [stroke(stems.join(''), 'link', 1, { opacity: 0.6 })] : []),
   ];
 }
 
@@ -124,26 +124,26 @@ const crossAt = ({ x, y }: Spot, half: number): Shape =>
 function drawArrow(
   { lanes }: SheetPlan,
   message: Message,
-  way: readonly Spot[],
+  points: readonly Spot[],
   token: string,
   thickness: number,
 ): Shape[] {
-  const { y } = way.at(-1)!;
+  const { y } = points.at(-1)!;
   return [
-    stroke(pathOf(way), token, thickness, { 'stroke-dasharray': message.isDashed ? '5 3' : undefined }),
-    ...(message.fate ? [] : arrowheads(way, message, 8)).map(({ points, isFilled }) =>
-      stroke(pathOf(points), token, thickness, isFilled ? { fill: colour(token), 'stroke-width': 1 } : {}),
+    stroke(pathOf(points), token, thickness, { 'stroke-dasharray': message.isDashed ? '5 3' : undefined }),
+    ...(message.fate ? [] : arrowheads(points, message, 8)).map((head) =>
+      stroke(pathOf(head.points), token, thickness, head.isFilled ? { fill: colour(token), 'stroke-width': 1 } : {}),
     ),
-    ...(message.fate === 'lost' ? [crossAt(way.at(-1)!, 4.5)] : []),
+    ...(message.fate === 'lost' ? [crossAt(points.at(-1)!, 4.5)] : []),
     ...message.circles.map((end) => shape('circle', { cx: lanes[end], cy: y, r: 4, fill: colour(token) })),
     ...message.destroys.map((end) => crossAt({ x: lanes[end]!, y }, 6)),
   ];
 }
 
 /** A dotted line joins the ring at which a delayed message stops to the one from which it goes on. */
-function drawDelays(script: Script, plan: SheetPlan, band: Band, delays: Delays, way: readonly Spot[]): Shape[] {
-  const stop = band.row?.kind === 'message' && band.row.fate === 'delayed' ? way.at(-1) : undefined;
-  const start = delays.resumed === undefined ? undefined : way[0];
+function drawDelays(script: Script, plan: SheetPlan, band: Band, delays: Delays, points: readonly Spot[]): Shape[] {
+  const stop = band.row?.kind === 'message' && band.row.fate === 'delayed' ? points.at(-1) : undefined;
+  const start = delays.resumed === undefined ? undefined : points[0];
   const lines = [
     ...delays.waiting.map((each) => downward(band, waitingX(script, plan, each))),
     ...(stop ? [downward(band, stop.x, stop.y)] : []),
@@ -187,14 +187,14 @@ interface Look {
 function drawHead(script: Script, plan: SheetPlan, band: Band, delays: Delays | undefined, look: Look): Shape[] {
   const { row, at, texts, left, right, headHeight } = band;
   const token = look.isPlayed ? 'text' : 'muted';
-  const way = row?.kind === 'message' ? wayOf(script, plan, at, delays?.resumed, arrowYOf(band)) : [];
+  const points = row?.kind === 'message' ? arrowPoints(script, plan, at, delays?.resumed, arrowYOf(band)) : [];
   const paper = { rx: 3, fill: colour('leader-body'), 'fill-opacity': 0.16, stroke: colour('leader') };
   const marks = [
-    ...(row?.kind === 'message' ? drawArrow(plan, row, way, token, look.isCurrent ? 2 : 1.3) : []),
+    ...(row?.kind === 'message' ? drawArrow(plan, row, points, token, look.isCurrent ? 2 : 1.3) : []),
     ...(row?.kind === 'note' && texts.length > 0
       ? [rectangle(left - 5, lead - 3, right + 5, headHeight - 5, paper)]
       : []),
-    ...(delays ? drawDelays(script, plan, band, delays, way) : []),
+    ...(delays ? drawDelays(script, plan, band, delays, points) : []),
   ];
   const words =
     row?.kind === 'branch'

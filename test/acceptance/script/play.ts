@@ -1,6 +1,6 @@
 /** Draws any step of a script without a page. */
 import { layoutOf } from '../../../src/elements/script/drawing/layout.ts';
-import type { TieredLayout } from '../../../src/elements/script/drawing/layout.ts';
+import type { TieredLayout } from '../../../src/elements/script/drawing/tiered-layout.ts';
 import { concept } from '../../../src/elements/script/script.concept.ts';
 import { cameraOf } from '../../../src/scene/camera.ts';
 import { fixedTexts } from '../../../src/scene/layout/fixed.ts';

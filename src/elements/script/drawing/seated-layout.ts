@@ -5,7 +5,7 @@ import type { Row } from '../../../models/script/script.ts';
 import { CHART_MARGIN } from '../../../scene/chart-view.ts';
 import type { ScriptMoment } from '../script.types.ts';
 import { contextOf, nameLines, numbered, whoOf } from '../script.words.ts';
-import { choiceWords, pad, questionHeight } from './question-panel.ts';
+import { captionWidthIn, choiceWords, questionHeight } from './question-panel.ts';
 import type { Arrangement, SeatedParticipant } from './seat-arrangements.ts';
 import { arrangementsOf } from './seating.ts';
 import { typeset } from './typeset.ts';
@@ -23,7 +23,6 @@ interface Caption {
   readonly text: Lines;
 }
 
-const maxCaptionWidth = 620;
 /** The space above and below a caption, together. */
 const captionMargins = 14;
 
@@ -71,7 +70,7 @@ export function seatedLayoutOf(
   height: number,
   ends: readonly number[] = [],
 ): SeatedLayout {
-  const captionWidth = Math.min(room - 2 * pad, maxCaptionWidth);
+  const captionWidth = captionWidthIn(room);
   const layoutsOf = (shown: readonly SeatedParticipant[], captionHeight: number): SeatedLayout[] =>
     arrangementsOf(shown, room).map((arrangement) => ({ ...arrangement, captionWidth, captionHeight }));
   const fits = (layout: SeatedLayout): boolean =>

@@ -1,33 +1,54 @@
-/** Narrows a sequence diagram to the branch that plays. */
+/** Narrows a sequence diagram to the branch that plays, by dropping the bands of the other branches. */
 import { optionsOf, skip, takenIn } from '../../../models/script/path.ts';
-import type { Block } from '../../../models/script/script.ts';
+import type { Block, Branch } from '../../../models/script/script.ts';
 import { hasSwitch } from '../script.settings.ts';
 import type { ScriptMoment } from '../script.types.ts';
 import { takenText } from '../script.words.ts';
-import { headOf } from './sheet-layout.ts';
-import type { SheetPlan } from './sheet-layout.ts';
+import { branchHead } from './sheet-layout.ts';
+import type { Band, SheetPlan } from './sheet-layout.ts';
 
-/** A question that is still to be answered keeps all its branches, because any of them may play. */
+const contains = ({ branches: [first = 0], end }: Block, row: number): boolean => first <= row && row <= end;
+
+/** The choices that the reader has neither answered nor played past. A switch has always answered its own. */
+function openChoices({ state, settings }: ScriptMoment): Block[] {
+  if (hasSwitch(settings)) return [];
+
+  const { script, path, picks, step } = state;
+  const fromNow = path.slice(Math.max(0, step - 1));
+  return fromNow.flatMap((at) => {
+    const row = script.rows[at];
+    return row?.kind === 'branch' && !(at in picks) ? row.block : [];
+  });
+}
+
+/** Turns the label of a branch into the top of its frame, where it stands for the step of the choice. */
+function asChoice(band: Band, row: Branch, plan: SheetPlan, { state, text }: ScriptMoment): Band {
+  const [first = band.at] = row.block.branches;
+  const head = branchHead(takenText(state, row, text), row, plan);
+  return { ...band, ...head, at: first, row: state.script.rows[first], height: head.headHeight };
+}
+
+/** The band as it shows on the branch that plays, or undefined if it does not show. */
+function narrowed(band: Band, plan: SheetPlan, moment: ScriptMoment): Band | undefined {
+  const { path, picks } = moment.state;
+  const { row, at } = band;
+  if (!row) return band;
+  if (row.kind === 'message' || row.kind === 'note') return path.includes(at) ? band : undefined;
+
+  const isReached = path.some((played) => contains(row.block, played));
+  if (!isReached) return undefined;
+
+  const isChoice = optionsOf(row.block).length > 0;
+  if (row.kind === 'end' || !isChoice) return band;
+
+  const taken = takenIn(row.block, picks);
+  return taken === at || taken === skip ? asChoice(band, row, plan, moment) : undefined;
+}
+
+/** A choice that is still open keeps all its branches, because any of them may play. */
 export function onBranch(plan: SheetPlan, moment: ScriptMoment): SheetPlan {
-  const { script, path, picks, step } = moment.state;
-  const ahead = hasSwitch(moment.settings) ? [] : path.slice(Math.max(0, step - 1));
-  const open = ahead.flatMap((at) => {
-    const row = script.rows[at]!;
-    return row.kind === 'branch' && !(at in picks) ? row.block : [];
-  });
-  const spans = ({ branches, end }: Block, at: number): boolean => branches[0]! <= at && at <= end;
-  const bands = plan.bands.flatMap((band) => {
-    const { row, at } = band;
-    if (!row || open.some((block) => spans(block, at))) return band;
-    if (!('block' in row)) return path.includes(at) ? band : [];
-    if (!path.some((each) => spans(row.block, each))) return [];
-    if (row.kind === 'end' || optionsOf(row.block).length === 0) return band;
-    const taken = takenIn(row.block, picks);
-    if (taken !== skip && taken !== at) return [];
-    // The label of the taken branch opens the frame, and stands for the step of the choice.
-    const first = row.block.branches[0]!;
-    const head = headOf(moment, row, plan, takenText(moment.state, row, moment.text));
-    return { ...band, ...head, at: first, row: script.rows[first], height: head.headHeight };
-  });
+  const open = openChoices(moment);
+  const isOpen = (band: Band): boolean => open.some((block) => contains(block, band.at));
+  const bands = plan.bands.flatMap((band) => (isOpen(band) ? band : (narrowed(band, plan, moment) ?? [])));
   return { ...plan, bands };
 }

@@ -1,109 +1,152 @@
-/** Lays out the values that one step sets, as chips on the lifelines of those that hold them. */
+/**
+ * Lays out the values that one step sets, as chips on the lifelines of those that hold them. In px.
+ *
+ *           │                   │
+ *     ╭───────────╮   ╭───────────────────╮
+ *     │ price = 9 │   │ log = ┌───┐ ┌───┐ │   A chip has pieces. Each item of a list is one.
+ *     ╰───────────╯   │       │ 4 │ │ 5 │ │
+ *           │         ╰───────┴───┴─┴───┴─╯
+ */
 import type { Assignment } from '../../../models/script/holdings.ts';
 import { idOf } from '../../../models/script/script.ts';
 import type { Value } from '../../../models/script/script.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
-import type { ScriptMoment } from '../script.types.ts';
 import { isolated } from '../../../story/text/strings.ts';
+import type { ScriptMoment } from '../script.types.ts';
 import { shownName, shownValue } from '../value-words.ts';
 import { flow, plus } from './packing.ts';
+import type { Lanes } from './sheet-header.ts';
 import { tonesOf } from './tones.ts';
-import type { ToneOf } from './tones.ts';
 import { typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
-/** `x` and `y` are its top left corner. */
-type Box = Spot & Size;
-
-/** A text, placed from its chip's corner. A list's item has a colour of its own. */
-export interface Piece extends Box {
+/** A text in a chip. `x` and `y` are its top left corner, measured from the chip's. */
+export interface Piece extends Spot, Size {
   readonly text: Lines;
+  /** Only a list's item has a colour of its own. */
   readonly tone: string | undefined;
 }
 
-export interface Chip extends Box {
+/** `x` and `y` are its top left corner in its band. */
+export interface Chip extends Spot, Size {
   readonly tone: string;
   readonly pieces: readonly Piece[];
 }
 
-export interface Lanes {
-  readonly width: number;
-  /** The x of each lifeline, and the distance between neighbours. */
-  readonly lanes: readonly number[];
-  readonly gap: number;
-  /** The names in the header take two tiers and may be shortened, so rows name their participants. */
-  readonly hasTiers: boolean;
+/** What a piece says, before it is measured. */
+interface Phrase {
+  readonly words: string;
+  readonly tone?: string;
 }
 
-/** The space in a chip beside its text. */
-const padX = 4;
-/** The space in a chip above its text. */
-const padY = 2;
-/** The space between the pieces of a chip. */
-const between = 2;
-/** The space between chips. */
-const apart = 3;
+type Phrases = readonly [Phrase, ...Phrase[]];
 
-type Words = readonly (readonly [text: string, tone?: string])[];
+/** The pieces of a chip, and the size that it needs for them. */
+type Content = Size & Pick<Chip, 'pieces'>;
+
+/** The space between a chip's edge and its pieces. */
+const padding = { x: 4, y: 2 };
+/** A list's item is wider than its text by this much, for its own outline. */
+const itemPadding = 6;
+const pieceGap = 2;
+const chipGap = 3;
+/** The space between a chip and a lifeline that is not its own. */
+const laneClearance = 6;
+/** A chip that would be this tall between its neighbours' lifelines takes the whole width instead. */
+const tooTall = 80;
 
 /** A chip has the colour of a mood, so its text needs no `(!)`. */
-const unmarked = (value: Value): Value => ({ ...value, mood: undefined });
+const withoutMood = (value: Value): Value => ({ ...value, mood: undefined });
 
-function wordsOf(written: Value, { text }: ScriptMoment, toneOf: ToneOf): Words {
-  const value = unmarked(written);
-  // As in the picture, these are a word about the participant itself.
-  if ((value.kind === 'status' || value.kind === 'role') && value.text) return [[shownValue(value, text)]];
+function phrasesOf(written: Value, { state, text }: ScriptMoment): Phrases {
+  const value = withoutMood(written);
+  const isAboutParticipant = value.kind === 'status' || value.kind === 'role';
+  if (isAboutParticipant && value.text) return [{ words: shownValue(value, text) }];
+
   // A right-to-left name would otherwise reorder its value, and turn `-5` into `5-`.
-  const head = `${isolated(shownName(value, text))} =`;
-  if (value.kind !== 'list' || value.items.length === 0) return [[`${head} ${isolated(shownValue(value, text))}`]];
-  const tag = shownValue({ ...value, items: [] }, text).replace(/^\[\] ?/, '');
-  const items = value.items.map((item) => ({ ...item, name: value.name, kind: 'card' as const }));
-  return [[head], ...items.map((item) => [shownValue(unmarked(item), text), toneOf(item)] as const), [tag]];
-}
+  const name = `${isolated(shownName(value, text))} =`;
+  if (value.kind !== 'list' || value.items.length === 0)
+    return [{ words: `${name} ${isolated(shownValue(value, text))}` }];
 
-/** Sets the words side by side, and wraps them. The size is that of their chip. */
-function setWords(words: Words, room: number) {
-  const sized = words.flatMap(([written, tone]) => {
-    const margin = tone ? 6 : 0;
-    const text = typeset(written, room - 2 * padX - margin, 12, 500);
-    return written === '' ? [] : { width: text.width + margin, height: text.height + 1, text, tone };
+  const items = value.items.map((item) => {
+    const asValue = { ...item, name: value.name, kind: 'card' as const };
+    return { words: shownValue(withoutMood(asValue), text), tone: tonesOf(state.script)(asValue) };
   });
-  const { places, width, height } = flow(sized, room - 2 * padX, between, between);
-  const pieces = sized.map((piece, at) => ({ ...piece, ...plus(places[at]!, { x: padX, y: padY }) }));
-  return { pieces, width: width + 2 * padX, height: height + 2 * padY };
+  // An empty list is shown as `[]` and then its tag.
+  const tag = shownValue({ ...value, items: [] }, text).replace(/^\[\] ?/, '');
+  return [{ words: name }, ...items, { words: tag }];
 }
 
-/** A chip touches no lifeline but its own. If it needs more room than that, it names its participant. */
-function chipOf(moment: ScriptMoment, { owner, peer, value }: Assignment, frame: Lanes, edge: number): Chip {
-  const { width, lanes, hasTiers } = frame;
-  const toneOf = tonesOf(moment.state.script);
-  const words = wordsOf(value, moment, toneOf);
-  const from = lanes[owner]!;
-  const to = lanes[peer]!;
-  const own = [
-    Math.max(edge, (lanes[owner - 1] ?? -Infinity) + 6),
-    Math.min(width - edge, (lanes[peer + 1] ?? Infinity) - 6),
-  ] as const;
-  const snug = !hasTiers && setWords(words, own[1] - own[0]);
-  const fits = snug && snug.height < 80 && !snug.pieces.some(({ text }) => text.isSplit || text.lines.length > 2);
-  const who = [...new Set([owner, peer])].map((each) => moment.name(idOf(each))).join(moment.text.comma);
-  const [[first], ...rest] = words as [Words[0], ...Words];
-  // The text has its own isolates, which cannot be nested in those of a placeholder.
-  const named = moment.text('script.said', { who, text: '' }) + first;
-  const [left, right] = fits ? own : [edge, width - edge];
-  const set = fits ? snug : setWords([[named], ...rest], right - left);
-  // The network's chip reaches from one lifeline to the other.
-  const wide = Math.max(set.width, Math.min(right - left, to - from + 12));
+/** Puts the participant's name first, for a chip whose place does not show who holds it. */
+function withHolder([first, ...rest]: Phrases, { owner, peer }: Assignment, { name, text }: ScriptMoment): Phrases {
+  const who = [...new Set([owner, peer])].map((each) => name(idOf(each))).join(text.comma);
+  // The words have their own isolates, which cannot be nested in those of a placeholder.
+  return [{ words: text('script.said', { who, text: '' }) + first.words }, ...rest];
+}
+
+/** Sets the phrases side by side, and wraps them so that the chip is no wider than `room`. */
+function contentOf(phrases: Phrases, room: number): Content {
+  const inner = room - 2 * padding.x;
+  const sized = phrases
+    .filter(({ words }) => words !== '')
+    .map(({ words, tone }) => {
+      const extra = tone ? itemPadding : 0;
+      const text = typeset(words, inner - extra, 12, 500);
+      return { width: text.width + extra, height: text.height + 1, text, tone };
+    });
+
+  const { places, width, height } = flow(sized, inner, pieceGap, pieceGap);
+  const pieces = sized.map((piece, at) => ({ ...piece, ...plus(places[at]!, padding) }));
+  return { pieces, width: width + 2 * padding.x, height: height + 2 * padding.y };
+}
+
+const isReadable = ({ height, pieces }: Content): boolean =>
+  height < tooTall && pieces.every(({ text }) => !text.isSplit && text.lines.length <= 2);
+
+/**
+ * A chip's content, and the x that it must stay between. It touches no lifeline but its own. If it needs more room than
+ * that, or the header does not have the full names, it may take the whole width and names its participant.
+ */
+function fitContent(moment: ScriptMoment, assignment: Assignment, frame: Lanes, edge: number) {
+  const { width, lanes, isStaggered } = frame;
+  const phrases = phrasesOf(assignment.value, moment);
+
+  if (!isStaggered) {
+    const left = Math.max(edge, (lanes[assignment.owner - 1] ?? -Infinity) + laneClearance);
+    const right = Math.min(width - edge, (lanes[assignment.peer + 1] ?? Infinity) - laneClearance);
+    const content = contentOf(phrases, right - left);
+    if (isReadable(content)) return { content, left, right };
+  }
+
+  const right = width - edge;
+  return { content: contentOf(withHolder(phrases, assignment, moment), right - edge), left: edge, right };
+}
+
+/** A chip at y = 0, centred on its lifeline as far as its room allows. */
+function chipOf(moment: ScriptMoment, assignment: Assignment, frame: Lanes, edge: number): Chip {
+  const { content, left, right } = fitContent(moment, assignment, frame, edge);
+  const fromX = frame.lanes[assignment.owner]!;
+  const toX = frame.lanes[assignment.peer]!;
+
+  // The network's chip reaches over both its lifelines.
+  const width = Math.max(content.width, Math.min(right - left, toX - fromX + 2 * laneClearance));
   return {
-    x: Math.max(left, Math.min(right - wide, (from + to - wide) / 2)),
+    x: Math.max(left, Math.min(right - width, (fromX + toX - width) / 2)),
     y: 0,
-    width: wide,
-    height: set.height,
-    tone: toneOf(value),
-    pieces: set.pieces.map((piece) => ({ ...piece, x: piece.x + (wide - set.width) / 2 })),
+    width,
+    height: content.height,
+    tone: tonesOf(moment.state.script)(assignment.value),
+    pieces: content.pieces.map((piece) => ({ ...piece, x: piece.x + (width - content.width) / 2 })),
   };
 }
+
+const wouldTouch = (one: Chip, other: Chip): boolean =>
+  one.x < other.x + other.width + chipGap && other.x < one.x + one.width + chipGap;
+
+/** The first free y below some chips, which is at least `top`. */
+const below = (chips: readonly Chip[], top: number): number =>
+  Math.max(top, ...chips.map(({ y, height }) => y + height + chipGap));
 
 /**
  * Chips share a line where they fit. `bottom` is the y below the lowest, or `top` if there are none.
@@ -117,11 +160,10 @@ export function placeChips(
   { top, edge }: { readonly top: number; readonly edge: number },
 ): { readonly chips: readonly Chip[]; readonly bottom: number } {
   const chips: Chip[] = [];
-  const below = (above: readonly Chip[]): number => Math.max(top, ...above.map(({ y, height }) => y + height + apart));
   for (const assignment of assignments) {
     const chip = chipOf(moment, assignment, frame, edge);
-    const above = chips.filter(({ x, width }) => x < chip.x + chip.width + apart && chip.x < x + width + apart);
-    chips.push({ ...chip, y: below(above) });
+    const obstacles = chips.filter((placed) => wouldTouch(placed, chip));
+    chips.push({ ...chip, y: below(obstacles, top) });
   }
-  return { chips, bottom: Math.ceil(below(chips)) };
+  return { chips, bottom: Math.ceil(below(chips, top)) };
 }

@@ -1,24 +1,31 @@
 /**
- * Lays a script out as a sequence diagram that never needs more than the given width. Each row has the whole width for
- * its text. Where the names do not fit side by side, they take two tiers, and each row names its participants.
+ * Lays a script out as a sequence diagram that never needs more than the given width: a header (`sheet-header.ts`), and
+ * below it a band for each row. A band has the whole width for its text. In px, from the top of the band.
+ *
+ *     │                 │    ┬ lead         ┬              ┬
+ *          Set 12            ┼ textHeight   │ headHeight   │
+ *     │────────────────▶│    ┴              ┴              │ height
+ *     │           ( price = 12 )   The chips               ┴
  */
 import { assignmentsAt } from '../../../models/script/holdings.ts';
+import type { Assignment } from '../../../models/script/holdings.ts';
 import { idOf, opening } from '../../../models/script/script.ts';
-import type { Message, Note, Row } from '../../../models/script/script.ts';
-import { textWidth } from '../../../scene/layout/widths.ts';
-import type { Spot } from '../../../scene/marks/point.ts';
+import type { Branch, Message, Note, Row, Script } from '../../../models/script/script.ts';
 import type { ScriptMoment } from '../script.types.ts';
-import { branchText, nameLines, numbered, whoOf, withFate } from '../script.words.ts';
+import { branchText, numbered, whoOf, withFate } from '../script.words.ts';
+import { sumBy, widest } from './packing.ts';
 import { placeChips } from './sheet-chips.ts';
-import type { Chip, Lanes } from './sheet-chips.ts';
+import type { Chip } from './sheet-chips.ts';
+import { planHeader } from './sheet-header.ts';
+import type { Header, Lanes } from './sheet-header.ts';
 import { typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
 /** The upper part of a band: a row's text, with its arrow or paper. */
 interface Head {
-  /** The participants' names, if the header lacks them, and the row's text. */
+  /** A branch has its label. A message or note has its participants, unless the header names them, and its text. */
   readonly texts: readonly Lines[];
-  /** The box of the texts. */
+  /** The edges of the texts. */
   readonly left: number;
   readonly right: number;
   readonly textHeight: number;
@@ -34,177 +41,132 @@ export interface Band extends Head {
   readonly height: number;
 }
 
-export interface SheetPlan extends Lanes {
-  /** The centre and the top of each name. */
-  readonly names: readonly (Lines & Spot)[];
-  readonly boxes: readonly {
-    readonly left: number;
-    readonly right: number;
-    readonly colour: string;
-    readonly title: Lines;
-  }[];
-  readonly titleHeight: number;
-  readonly headerHeight: number;
+export interface SheetPlan extends Header {
   readonly bands: readonly Band[];
 }
 
 /** The space above a row's text. */
 export const lead = 6;
+/** The space below a row's text, which has room for its arrow or the edge of its paper. */
+const belowText = { branch: 3, note: 10, message: 15, loop: 27 };
+/** The space between a block's frame and what is inside it. */
+const insideFrame = { chip: 2, message: 4, note: 8, branch: 8 };
+/** The band that closes a block. */
+const endHeight = 8;
+/** Longer lines are hard to read, so a text is only wider if its arrow is. */
+const longestLine = 380;
+/** Between a lifeline and a note beside it. */
+const noteOffset = 12;
+/** A note with less room than this beside its lifeline may cover that lifeline. */
+const narrowestNote = 120;
+/** A note over some lifelines is wider than their distance by up to this much. */
+const noteOverhang = 24;
+
 /** The x of a block's frame. */
 export const insetAt = (depth: number): number => 1 + 3 * depth;
 
-const isWhole = ({ isBroken, lines }: Lines, most = 2): boolean => !isBroken && lines.length <= most;
+/** The space that a row's text leaves at either side of the sheet. */
+const edgeOf = (row: Message | Note | Branch): number => insetAt(row.within.length) + insideFrame[row.kind];
 
-/** The starts of a text, longest first, with an ellipsis. One that another text shares would not tell them apart. */
-function startsOf(text: string, ends: RegExp, others: readonly string[] = []): string[] {
-  return [...text.matchAll(ends)]
-    .map(({ index, 0: last }) => text.slice(0, index + last.length))
-    .filter((start) => start.length > 1 && start !== text && !others.some((other) => other.startsWith(start)))
-    .map((start) => `${start}…`)
-    .reverse();
-}
-const wordEnds = /[\p{L}\d](?![\p{L}\d\p{M}])|\p{Ll}(?=\p{Lu})/gu;
-const letterEnds = /[\p{L}\d]\p{M}*/gu;
+const emptyHead = (headHeight: number): Head => ({ texts: [], left: 0, right: 0, textHeight: 0, headHeight });
 
-/** Forms such as `Noti…Queue`, which skip to the first word that no other name has after the same start. */
-function differingParts(name: string, others: readonly string[]): string[] {
-  const words = [...name.matchAll(/\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|\p{Lo}+|\d+/gu)];
-  const word = words.find(({ index, 0: own }) => !others.some((other) => other.startsWith(name.slice(0, index) + own)));
-  const from = word?.index ?? words.at(-1)?.index;
-  const heads = from ? [4, 1].map((count) => [...name.slice(0, from)].slice(0, count).join('').trimEnd()) : [];
-  const rest = name.slice(from);
-  const rivals = others.filter((other) => other.startsWith(name.slice(0, from))).map((other) => other.slice(from));
-  const ends = [rest, ...[wordEnds, letterEnds].flatMap((each) => startsOf(rest, each, rivals))];
-  return heads.flatMap((head) => ends.map((end) => `${head}…\n${end}`));
+/** The label of a branch, at the left of its frame. */
+export function branchHead(label: string, row: Branch, { width }: Lanes): Head {
+  const left = edgeOf(row);
+  const text = typeset(label, width - 2 * left, 12, 600);
+  const headHeight = Math.ceil(text.height) + lead + belowText.branch;
+  return { texts: [text], left, right: left + text.width, textHeight: text.height, headHeight };
 }
 
-/** What fits of a name: all of it, its first words, the author's id, its first letters, or the part that differs. */
-function shortName(moment: ScriptMoment, at: number, width: number): Lines {
-  const whole = typeset(moment.name(idOf(at)), width, 12, 500);
-  if (isWhole(whole)) return whole;
-  const { participants } = moment.state.script;
-  const others = participants.map((_, each) => moment.name(idOf(each)));
-  const [name] = others.splice(at, 1) as [string];
-  const { key } = participants[at]!;
-  const last = name.split(' ').at(-1)!;
-  const forms = [
-    ...startsOf(name, wordEnds, others).filter(({ length }) => length > 3),
-    ...(key.length > 2 ? [key] : []),
-    ...startsOf(name, letterEnds, others),
-    ...(others.some((other) => other.endsWith(last)) ? [] : [`…${last}`]),
-    key,
-    ...differingParts(name, others),
-    // The order of the lifelines and the rows' full names tell these apart.
-    ...startsOf(name, wordEnds),
-    ...startsOf(name, letterEnds),
-  ];
-  // Most forms are wider than two lines, which is much quicker to find out than to wrap them.
-  const form = forms.find((each) => textWidth(each, 12) <= 2 * width + 4 && isWhole(typeset(each, width, 12, 500)));
-  return typeset(form ?? String(at + 1), width, 12, 500);
-}
-
-function endsOf(moment: ScriptMoment, row: Message | Note): string {
+/** Such as `Ann → Database`. */
+function participantsText(moment: ScriptMoment, row: Message | Note): string {
   if (row.kind === 'note') return whoOf(row, moment);
-  const [first, second] = [row.from, row.to].map((end) => moment.name(idOf(end)));
-  return row.from === row.to ? first! : `${first} ${row.isTwoWay ? '↔' : '→'} ${second}`;
+
+  const sender = moment.name(idOf(row.from));
+  if (row.from === row.to) return sender;
+  return `${sender} ${row.isTwoWay ? '↔' : '→'} ${moment.name(idOf(row.to))}`;
 }
 
 const labelOf = ({ text }: ScriptMoment, row: Message | Note): string =>
   row.kind === 'message' && row.fate ? withFate(numbered(row), row.fate, false, text) : numbered(row);
 
-const blank = (headHeight: number): Head => ({ texts: [], left: 0, right: 0, textHeight: 0, headHeight });
+/** -1 for a note to the left of its lifeline, 1 for one to the right, and 0 for a text that is centred. */
+const sideOf = (row: Message | Note): number => (row.kind === 'note' ? { left: -1, over: 0, right: 1 }[row.side] : 0);
 
-/** @param title - Replaces the label of a branch. */
-export function headOf(
-  moment: ScriptMoment,
-  row: Row | undefined,
-  { width, lanes, gap, hasTiers }: Lanes,
-  title?: string,
-): Head {
-  if (!row || (row.kind === 'note' && row.values && row.text === '')) return blank(lead);
-  const edge = insetAt(row.within.length) + (row.kind === 'message' ? 4 : 8);
-  const room = width - 2 * edge;
-  if (row.kind === 'end') return blank(8);
-  if (row.kind === 'branch') {
-    const label = typeset(title ?? branchText(row, moment.text), room, 12, 600);
-    return {
-      texts: [label],
-      left: edge,
-      right: edge + label.width,
-      textHeight: label.height,
-      headHeight: Math.ceil(label.height) + lead + 3,
-    };
-  }
-  const from = lanes[row.from]!;
-  const to = lanes[row.to]!;
-  const side = row.kind === 'note' && row.side !== 'over' ? (row.side === 'left' ? -1 : 1) : 0;
-  // A note stays on its side of the lifeline, unless that is too narrow to read.
-  const beside = (side < 0 ? from : width - to) - edge - 12;
-  const measure = Math.min(
-    room,
-    Math.max(380, Math.abs(to - from) - 16),
-    side !== 0 && beside >= 120 ? beside : Infinity,
-  );
-  const texts = [typeset(hasTiers ? endsOf(moment, row) : '', measure, 12), typeset(labelOf(moment, row), measure, 13)];
-  const isSpread = row.kind === 'note' && row.side === 'over';
-  const wide = Math.min(
-    room,
-    Math.max(...texts.map((each) => each.width), isSpread ? to - from + Math.min(24, gap / 2) : 0),
-  );
-  const left = Math.max(edge, Math.min(width - edge - wide, (from + to - wide) / 2 + side * (wide / 2 + 12)));
-  const textHeight = texts[0]!.height + texts[1]!.height;
-  const under = row.kind === 'note' ? 10 : row.from === row.to ? 27 : 15;
-  return { texts, left, right: left + wide, textHeight, headHeight: Math.ceil(lead + textHeight + under) };
+/** The x of a row's two lifelines. */
+const lanesOf = (row: Message | Note, { lanes }: Lanes) => ({ fromX: lanes[row.from]!, toX: lanes[row.to]! });
+
+/** The width at which a row's text wraps. */
+function wrapWidth(row: Message | Note, frame: Lanes): number {
+  const { fromX, toX } = lanesOf(row, frame);
+  const edge = edgeOf(row);
+  const alongArrow = Math.abs(toX - fromX) - 16;
+  const usual = Math.min(frame.width - 2 * edge, Math.max(longestLine, alongArrow));
+
+  const side = sideOf(row);
+  const beside = (side < 0 ? fromX : frame.width - toX) - edge - noteOffset;
+  return side !== 0 && beside >= narrowestNote ? Math.min(usual, beside) : usual;
 }
 
-/** None for a note that joins another step, or for an opening without state. */
-function bandOf(moment: ScriptMoment, at: number, frame: Lanes): Band | [] {
+/** The edges of a row's texts: centred on its lifelines or beside one, and always inside its frame. */
+function placeTexts(row: Message | Note, frame: Lanes, textWidth: number): Pick<Head, 'left' | 'right'> {
+  const { fromX, toX } = lanesOf(row, frame);
+  const edge = edgeOf(row);
+  const isOver = row.kind === 'note' && row.side === 'over';
+  const leastWidth = isOver ? toX - fromX + Math.min(noteOverhang, frame.gap / 2) : 0;
+  const width = Math.min(frame.width - 2 * edge, Math.max(textWidth, leastWidth));
+
+  const wantedLeft = (fromX + toX - width) / 2 + sideOf(row) * (width / 2 + noteOffset);
+  const left = Math.max(edge, Math.min(frame.width - edge - width, wantedLeft));
+  return { left, right: left + width };
+}
+
+function textHead(moment: ScriptMoment, row: Message | Note, frame: Lanes): Head {
+  const width = wrapWidth(row, frame);
+  const who = frame.isStaggered ? participantsText(moment, row) : '';
+  const texts = [typeset(who, width, 12), typeset(labelOf(moment, row), width, 13)];
+
+  const textHeight = sumBy(texts, ({ height }) => height);
+  const isLoop = row.kind === 'message' && row.from === row.to;
+  const headHeight = Math.ceil(lead + textHeight + belowText[isLoop ? 'loop' : row.kind]);
+  return { texts, ...placeTexts(row, frame, widest(texts)), textHeight, headHeight };
+}
+
+function headOf(moment: ScriptMoment, row: Row | undefined, frame: Lanes): Head {
+  const hasOnlyValues = !row || (row.kind === 'note' && row.values && row.text === '');
+  if (hasOnlyValues) return emptyHead(lead);
+  if (row.kind === 'end') return emptyHead(endHeight);
+  if (row.kind === 'branch') return branchHead(branchText(row, moment.text), row, frame);
+  return textHead(moment, row, frame);
+}
+
+/** What a row's step sets. Only the last value that it gives a name is ever held. */
+function lastAssignments(script: Script, at: number): Assignment[] {
+  const keyOf = ({ owner, peer, value }: Assignment): string => [owner, peer, value.name].join();
+  const byName = new Map(assignmentsAt(script, at).map((each) => [keyOf(each), each]));
+  return [...byName.values()];
+}
+
+/** An opening without state has no band. Nor has a note that joins another step, whose band gets its values. */
+function hasBand(script: Script, at: number): boolean {
+  const row = script.rows[at];
+  if (!row) return assignmentsAt(script, at).length > 0;
+  return row.kind !== 'note' || row.joins === undefined;
+}
+
+function bandOf(moment: ScriptMoment, at: number, frame: Lanes): Band {
   const { script } = moment.state;
   const row = script.rows[at];
-  // Only the last value that a step gives a name is ever held.
-  const set = new Map(assignmentsAt(script, at).map((each) => [[each.owner, each.peer, each.value.name].join(), each]));
-  if (row ? row.kind === 'note' && row.joins !== undefined : set.size === 0) return [];
   const head = headOf(moment, row, frame);
-  const edge = insetAt(row?.within.length ?? 0) + 2;
-  const { chips, bottom } = placeChips(moment, [...set.values()], frame, { top: head.headHeight, edge });
+
+  const edge = insetAt(row?.within.length ?? 0) + insideFrame.chip;
+  const { chips, bottom } = placeChips(moment, lastAssignments(script, at), frame, { top: head.headHeight, edge });
   return { ...head, at, row, chips, height: bottom };
 }
 
 export function planSheet(moment: ScriptMoment, width: number): SheetPlan {
-  const { participants, rows, boxes: written } = moment.state.script;
-  const gap = Math.min(240, (width - 8) / Math.max(1, participants.length));
-  const lanes = participants.map((_, at) => Math.round(width / 2 + (at + 0.5 - participants.length / 2) * gap));
-  const full = participants.map((_, at) => typeset(nameLines(moment, at), gap - 2, 12, 500));
-  const hasTiers = !full.every((name) => isWhole(name, 3));
-  // In two tiers, a name reaches to the lifelines on either side.
-  const spans = lanes.map((x) => [Math.max(0, x - gap + 3), Math.min(width, x + gap - 3)] as const);
-  const names = hasTiers ? spans.map(([left, right], at) => shortName(moment, at, right - left)) : full;
-  const boxes = written.flatMap(({ title, colour }, box) => {
-    const own = lanes.filter((_, at) => participants[at]!.box === box);
-    if (own.length === 0) return [];
-    const left = own[0]! - gap / 2 + 1;
-    const right = own.at(-1)! + gap / 2 - 1;
-    const forms = [title, ...startsOf(title, wordEnds), ...startsOf(title, letterEnds), ''];
-    const set = (form: string): Lines => typeset(form, right - left - 2, 12);
-    return { left, right, colour, title: set(forms.find((form) => isWhole(set(form)))!) };
-  });
-  const titleHeight = Math.max(0, ...boxes.map(({ title }) => title.height && title.height + 4));
-  const tierOf = (at: number): number => (hasTiers ? at % 2 : 0);
-  const [upper, lower] = [0, 1].map((tier) =>
-    Math.max(0, ...names.map(({ height }, at) => (tierOf(at) === tier ? height + 2 : 0))),
-  ) as [number, number];
-  const headerHeight = Math.ceil(titleHeight + upper + lower) + 8;
-  const frame = { width, lanes, gap, hasTiers };
-  return {
-    ...frame,
-    names: names.map((name, at) => ({
-      ...name,
-      x: Math.max(name.width / 2, Math.min(width - name.width / 2, lanes[at]!)),
-      y: titleHeight + 2 + upper + tierOf(at) * lower - name.height,
-    })),
-    boxes,
-    titleHeight,
-    headerHeight,
-    bands: [opening, ...rows.keys()].flatMap((at) => bandOf(moment, at, frame)),
-  };
+  const { script } = moment.state;
+  const header = planHeader(moment, width);
+  const rows = [opening, ...script.rows.keys()].filter((at) => hasBand(script, at));
+  return { ...header, bands: rows.map((at) => bandOf(moment, at, header)) };
 }
