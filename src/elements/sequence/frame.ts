@@ -41,6 +41,8 @@ interface Bounds extends Pick<Frame, 'end' | 'axis' | 'near' | 'far'> {
 
 const widest = (names: readonly string[]): number => Math.max(...names.map((name) => textWidth(name, 13, 600)));
 
+const rounded = (value: number): number => Math.round(value * 10) / 10;
+
 function horizontalBounds(width: number, height: number, isInFigure: boolean): Bounds {
   const { above, below, underAxis } = marginsOf(isInFigure);
   const axis = height - underAxis;
@@ -189,7 +191,6 @@ export class Frame {
 
   /** SVG path data for a line through the positions. */
   path(...positions: readonly PlotPosition[]): string {
-    const rounded = (value: number): number => Math.round(value * 10) / 10;
     const spots = positions.map((position) => this.spotOf(position));
     return `M${spots.map(({ x, y }) => `${rounded(x)},${rounded(y)}`).join(' ')}`;
   }

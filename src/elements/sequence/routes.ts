@@ -75,13 +75,15 @@ function lostAt(frame: Frame, { fromUs, untilUs, dueUs, loss }: RecordedMessage,
 export function routeOf(frame: Frame, message: RecordedMessage): Route {
   const sender = contactWith(frame, message.from, message.fromUs, message.to);
   const receiver = contactWith(frame, message.to, message.untilUs, message.from);
-  const between = (from: number, to: number): Route => ({
-    from: { along: frame.along(message.fromUs), across: from },
-    to: { along: frame.along(message.untilUs), across: to },
-  });
+  const from = { along: frame.along(message.fromUs), across: sender };
+  const to = { along: frame.along(message.untilUs), across: receiver };
 
-  if (sender === receiver) return between(sender - selfOffset, sender - selfOffset);
-  return between(sender, message.loss ? lostAt(frame, message, sender, receiver) : receiver);
+  if (sender === receiver) {
+    const across = sender - selfOffset;
+    return { from: { ...from, across }, to: { ...to, across } };
+  }
+  if (message.loss) return { from, to: { ...to, across: lostAt(frame, message, sender, receiver) } };
+  return { from, to };
 }
 
 /** Where messages are lost. Crosses that would touch are merged, and arrows take precedence over hairlines. */

@@ -87,14 +87,19 @@ function rowsFor(frame: Frame, label: Annotation, part: Stroke): number[] {
     .filter((row) => frame.lanes.every((other) => other === lane || Math.abs(other - row) >= minLaneDistance));
 }
 
-/** Where a label in this row may begin: at two distances on either side of an arrow's shaft, or on it. */
-function leftsByShaft({ from, to }: Stroke, row: number, width: number): number[] {
-  const shaftAt = (y: number): number => from.x + (to.x - from.x) * clamp((y - from.y) / (to.y - from.y || 1), 0, 1);
+/** The x of a shaft at a height, or that of its nearer end. */
+const xOn = ({ from, to }: Stroke, y: number): number =>
+  from.x + (to.x - from.x) * clamp((y - from.y) / (to.y - from.y || 1), 0, 1);
 
+/** Where a label in this row may begin: at two distances on either side of an arrow's shaft, or on it. */
+function leftsByShaft(shaft: Stroke, row: number, width: number): number[] {
   // The shaft is slanted, so it passes the top and the bottom of the row at different places.
-  const passes = [shaftAt(row - labelHeight / 2), shaftAt(row + labelHeight / 2)];
-  const beside = [4, 11].flatMap((gap) => [Math.min(...passes) - width - gap, Math.max(...passes) + gap]);
-  const onShaft = [-8, -4, 0, 4, 8].map((shift) => shaftAt(row) - width / 2 + shift);
+  const passes = [xOn(shaft, row - labelHeight / 2), xOn(shaft, row + labelHeight / 2)];
+  const before = Math.min(...passes) - width;
+  const after = Math.max(...passes);
+
+  const beside = [before - 4, after + 4, before - 11, after + 11];
+  const onShaft = [-8, -4, 0, 4, 8].map((shift) => xOn(shaft, row) - width / 2 + shift);
   return [...beside, ...onShaft];
 }
 
@@ -146,13 +151,14 @@ function solidsOf({ frame, annotations }: LabelSpace): Solid[] {
   });
 }
 
-function isClearOfSolids(frame: Frame, box: Box, label: Annotation, solids: readonly Solid[]): boolean {
-  // The label of a loss at a partition's wall may interrupt that wall.
-  const row = centreOf(box).y;
-  const mayInterrupt = ({ from: { y } }: Stroke): boolean =>
-    label.lane === undefined && !frame.lanes.includes(y) && Math.abs(row - y) <= 1;
+function isClearOfSolids({ lanes }: Frame, box: Box, label: Annotation, solids: readonly Solid[]): boolean {
+  return solids.every(({ line, clearance }) => {
+    if (!crosses(line, grown(box, 5, clearance))) return true;
 
-  return solids.every(({ line, clearance }) => mayInterrupt(line) || !crosses(line, grown(box, 5, clearance)));
+    // The label of a loss at a partition's wall may interrupt that wall.
+    const isWall = !lanes.includes(line.from.y);
+    return isWall && label.lane === undefined && Math.abs(centreOf(box).y - line.from.y) <= 1;
+  });
 }
 
 /** Whether a label keeps away from the lifelines of others, and is nearest to its own if it has one. */
@@ -188,9 +194,9 @@ export function placeInStrip(space: LabelSpace, label: Annotation, width: number
   const { frame } = space;
   const surroundings = surroundingsOf(frame, label, space.annotations);
 
-  const candidates = surroundings.subject
-    .slice(0, maxSubjectParts)
-    .flatMap((part) => rowsFor(frame, label, part).flatMap((row) => candidatesInRow(frame, label, part, row, width)));
+  const candidates: Candidate[] = [];
+  for (const part of surroundings.subject.slice(0, maxSubjectParts))
+    for (const row of rowsFor(frame, label, part)) candidates.push(...candidatesInRow(frame, label, part, row, width));
 
   const solids = solidsOf(space);
   const lines = linesAcross(frame);

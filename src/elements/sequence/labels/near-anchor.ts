@@ -76,9 +76,11 @@ function candidatesInRow(frame: Frame, anchor: PlotPosition, row: number, half: 
 function candidatesAround(frame: Frame, anchors: readonly PlotPosition[], width: number, lane?: number): Candidate[] {
   const half = halfSizeOf(frame, width);
   const rows = rowsBeside(frame, lane === undefined ? frame.lanes : [lane], half);
-  return anchors
-    .filter(({ along }) => along >= frame.start && along <= frame.end)
-    .flatMap((anchor) => rows.flatMap((row) => candidatesInRow(frame, anchor, row, half)));
+  const inView = anchors.filter(({ along }) => along >= frame.start && along <= frame.end);
+
+  const candidates: Candidate[] = [];
+  for (const anchor of inView) for (const row of rows) candidates.push(...candidatesInRow(frame, anchor, row, half));
+  return candidates;
 }
 
 export function placeNearAnchor(space: LabelSpace, label: Annotation, width: number): Box | undefined {
