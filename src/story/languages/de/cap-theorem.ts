@@ -310,7 +310,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.note.quorum-waits':
     'Auch ohne Partition wartet jede Antwort auf eine Mehrheit: Konsistenz kostet Latenz.',
   'cap-theorem.note.nearest-answers':
-    'Jetzt antwortet das nächste Replikat sofort und ist manchmal veraltet. PACELC: sonst (else) Latenz oder Konsistenz.',
+    'Jetzt antwortet das nächste Replikat sofort und kann veraltet sein. PACELC: sonst (else) Latenz oder Konsistenz.',
   'cap-theorem.note.promise':
     'CA: Ein Knoten ordnet alles, auf das Versprechen hin, dass keine Nachricht verloren geht.',
   'cap-theorem.note.silence': 'Das Versprechen ist gebrochen. Jede Seite wartet auf die andere.',

@@ -253,7 +253,7 @@ export const strings: HashRingWords = {
     'Redis Cluster ist kein Ring: CRC16 gibt jedem Schlüssel einen von 16.384 Slots, und eine Tabelle ordnet Slots Servern zu.',
   'hash-ring.note.slots-join':
     'Ein Server kommt hinzu: Jeder andere gibt Slots ab, bis alle gleich viele haben. Schlüssel ziehen mit ihren Slots um.',
-  'hash-ring.note.weighted': 'Gewichte 1, 1, 2, 4: Token, und damit die Last, im selben Verhältnis.',
+  'hash-ring.note.weighted': 'Gewichte 1, 1, 2, 4: Die Token stehen im selben Verhältnis, die Last nur ungefähr.',
   'hash-ring.note.how-ring':
     'Server haben Token auf einem Ring aus Hashwerten. Ein Schlüssel gehört zum nächsten Token im Uhrzeigersinn.',
   'hash-ring.note.how-one-token':

@@ -323,7 +323,7 @@ export const panelWords = {
   'cap-theorem.note.quorum-waits':
     'Without a partition, each answer still waits for a majority: consistency costs latency.',
   'cap-theorem.note.nearest-answers':
-    'Now the nearest replica answers at once, and is sometimes stale. PACELC: else, latency or consistency.',
+    'Now the nearest replica answers at once, and can be stale. PACELC: else, latency or consistency.',
   'cap-theorem.note.promise': 'CA: one node orders everything, assuming that no message is lost.',
   'cap-theorem.note.silence': 'The assumption fails. Each side waits for the other.',
   'cap-theorem.note.both-go-on':

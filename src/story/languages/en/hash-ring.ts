@@ -234,7 +234,7 @@ export const panelWords = {
     'Redis Cluster is not a ring: CRC16 gives each key one of 16,384 slots, and a table maps slots to servers.',
   'hash-ring.note.slots-join':
     'A server joins, and the others hand over slots until the split is even. Keys move with their slots.',
-  'hash-ring.note.weighted': 'Weights 1, 1, 2, 4: tokens and load are proportional to weight.',
+  'hash-ring.note.weighted': 'Weights 1, 1, 2, 4: tokens are proportional to weight, and the load only roughly so.',
   'hash-ring.note.how-ring': 'Servers have tokens on a ring of hashes. A key belongs to the next token clockwise.',
   'hash-ring.note.how-one-token': 'Each server has one token on the ring. A key belongs to the next token clockwise.',
   'hash-ring.note.how-vnodes':

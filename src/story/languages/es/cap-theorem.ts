@@ -300,7 +300,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.note.quorum-waits':
     'Aun sin partición, cada respuesta espera a una mayoría: la consistencia cuesta latencia.',
   'cap-theorem.note.nearest-answers':
-    'Ahora la réplica más cercana responde al momento y a veces está obsoleta. PACELC: si no (else), latencia o consistencia.',
+    'Ahora la réplica más cercana responde al momento y puede estar obsoleta. PACELC: si no (else), latencia o consistencia.',
   'cap-theorem.note.promise': 'CA: un nodo lo ordena todo, con la promesa de que no se pierde ningún mensaje.',
   'cap-theorem.note.silence': 'La promesa está rota. Cada lado espera al otro.',
   'cap-theorem.note.both-go-on': 'El silencio cuenta como muerte. Cada lado sigue solo, y responden cosas distintas.',

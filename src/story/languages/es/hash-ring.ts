@@ -255,7 +255,7 @@ export const strings: HashRingWords = {
     'Redis Cluster no es un anillo: CRC16 da a cada clave uno de 16\u00a0384 slots, y una tabla asigna slots a servidores.',
   'hash-ring.note.slots-join':
     'Llega un servidor: cada uno de los otros cede slots hasta que todos tienen los mismos. Las claves se mudan con sus slots.',
-  'hash-ring.note.weighted': 'Pesos 1, 1, 2, 4: los tokens, y con ellos la carga, en la misma proporción.',
+  'hash-ring.note.weighted': 'Pesos 1, 1, 2, 4: los tokens siguen esa proporción, y la carga solo aproximadamente.',
   'hash-ring.note.how-ring':
     'Los servidores tienen tokens en un anillo de hashes. Una clave pertenece al siguiente token en sentido horario.',
   'hash-ring.note.how-one-token':

@@ -280,7 +280,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.note.majority': '另外三个的客户端毫无察觉。',
   'cap-theorem.note.quorum-waits': '即使没有分区，每个应答也要等多数派：一致性的代价是延迟。',
   'cap-theorem.note.nearest-answers':
-    '现在最近的副本立即应答，有时是旧的。PACELC：否则（else）在延迟与一致性之间选择。',
+    '现在最近的副本立即应答，可能是旧的。PACELC：否则（else）在延迟与一致性之间选择。',
   'cap-theorem.note.promise': 'CA：由一个节点排序，前提是承诺没有消息会丢失。',
   'cap-theorem.note.silence': '承诺被打破。两侧互相等待。',
   'cap-theorem.note.both-go-on': '沉默被当作死亡。两侧各自继续，应答不同。',

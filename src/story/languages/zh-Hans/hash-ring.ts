@@ -238,7 +238,7 @@ export const strings: HashRingWords = {
   'hash-ring.note.bounded-leave': '一台服务器离开：其余各台容量增加，依次填满。',
   'hash-ring.note.slots': 'Redis Cluster 不是环：CRC16 把每个键分入 16,384 个槽之一，由一张表把槽映射到服务器。',
   'hash-ring.note.slots-join': '一台服务器加入：其余各台交出槽，直到数量相等。键随槽迁移。',
-  'hash-ring.note.weighted': '权重 1、1、2、4：令牌以及负载都按同样的比例。',
+  'hash-ring.note.weighted': '权重 1、1、2、4：令牌按同样的比例分配，负载只是大致如此。',
   'hash-ring.note.how-ring': '服务器在哈希环上持有令牌。键属于顺时针方向的下一个令牌。',
   'hash-ring.note.how-one-token': '每台服务器在环上有一个令牌。键属于顺时针方向的下一个令牌。',
   'hash-ring.note.how-vnodes': '每台服务器在环上有 {vnodes} 个虚拟节点（令牌）。键属于顺时针方向的下一个虚拟节点。',
