@@ -171,6 +171,20 @@ const LIGHT: Colours = {
   shadow: '#5A3560',
 };
 
+/** A ring's fifth to eighth servers have tokens of their own, which follow these others until an author sets them. */
+export const FOLLOWED: { readonly [token: string]: string } = Object.fromEntries(
+  ['client', 'owner-1', 'owner-2', 'owner-3'].flatMap((hue, at) =>
+    ['', '-body', '-text'].map((part) => [`owner-${at + 5}${part}`, hue + part]),
+  ),
+);
+
+function withFollowers(colours: Colours): Colours {
+  const followers = Object.entries(FOLLOWED).map(([token, followed]) => [token, colour(colours, followed)]);
+  return { ...colours, ...Object.fromEntries(followers) };
+}
+
+const schemes = { dark: withFollowers(DARK), light: withFollowers(LIGHT) };
+
 /** Pale ground keeps a busy picture clear. A close one has room for sand and rock. */
 const RICH: Colours = { plate: '#F3DEBC', 'plate-edge': '#E0BB90', 'plate-side': '#D99C7E', grid: '#E5C8A0' };
 
@@ -183,11 +197,11 @@ export function richGround(colours: Colours): Colours {
 
 /** The default colours, used in Node and wherever a page does not override the custom property. */
 export function defaults(scheme: Scheme): Colours {
-  return scheme === 'dark' ? DARK : LIGHT;
+  return schemes[scheme];
 }
 
 /** Names of all tokens, in a fixed order. */
-export const TOKENS: readonly string[] = Object.keys(DARK);
+export const TOKENS: readonly string[] = Object.keys(schemes.dark);
 
 /** Looks up a colour token. Returns magenta for an unknown token, so that the mistake is obvious. */
 export function colour(colours: Colours, token: string): string {

@@ -44,7 +44,7 @@ export const mostLines = 8;
 const hues = ['client', 'leader', 'replica', 'ok', 'owner-4', 'follower', 'fail', 'slate'];
 /** The colours that diagrams use for hash ring servers and consumer groups, in order. */
 const pictureHues = [
-  [/^(ring|key)Share\./, ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'client', 'ok', 'fail', 'slate']],
+  [/^(ring|key)Share\./, ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'owner-5', 'ok', 'fail', 'slate']],
   [/^groups\./, ['follower', 'replica', 'owner-4']],
 ] as const;
 const dashPatterns = [undefined, '6 3', '2 3', '8 3 2 3'];

@@ -29,8 +29,12 @@ import type { readouts } from './hash-ring.words.ts';
  * @cssprop [--ds-owner-1=#38CDEB] - Colour of the first server.
  * @cssprop [--ds-owner-2=#F6B93B] - Colour of the second server.
  * @cssprop [--ds-owner-3=#9A78FF] - Colour of the third server.
- * @cssprop [--ds-owner-4=#E66096] - Colour of the fourth server. The fifth has the colour `--ds-client`. Further
- * servers repeat these five colours, and patterns tell them apart.
+ * @cssprop [--ds-owner-4=#E66096] - Colour of the fourth server.
+ * @cssprop [--ds-owner-5=#4E8CFF] - Colour of the fifth server. Until you set it, it follows `--ds-client`.
+ * @cssprop [--ds-owner-6=#38CDEB] - Colour of the sixth server. Until you set it, it follows `--ds-owner-1`.
+ * @cssprop [--ds-owner-7=#F6B93B] - Colour of the seventh server. Until you set it, it follows `--ds-owner-2`.
+ * @cssprop [--ds-owner-8=#9A78FF] - Colour of the eighth server. Until you set it, it follows `--ds-owner-3`. Further
+ * servers repeat the first five colours, and patterns tell them apart.
  */
 export class DsHashRing
   extends DsDiagram<HashRingConfig, HashRingState, HashRingReadouts>

@@ -21,6 +21,9 @@ export type Role =
   | 'owner-3'
   | 'owner-4'
   | 'owner-5'
+  | 'owner-6'
+  | 'owner-7'
+  | 'owner-8'
   // Yellow. `warn` has brown lines on a light page.
   | 'pending'
   // A protocol's node in one of the author's colours, with a sign that goes with the colour.

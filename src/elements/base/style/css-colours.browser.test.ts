@@ -99,6 +99,15 @@ describe('an author’s colour', () => {
       assert.equal(coloursWith(`--ds-leader: ${value}`)['leader'], defaults('light')['leader']);
   });
 
+  it('of a ring’s sixth server follows that of the first, until it is set', () => {
+    const usual = coloursWith('');
+    assert.deepEqual([usual['owner-5-body'], usual['owner-6-text']], [usual['client-body'], usual['owner-1-text']]);
+    assert.equal(coloursWith('--ds-owner-1: teal')['owner-6-body'], '#008080');
+
+    const own = coloursWith('--ds-owner-1: teal; --ds-owner-6: navy');
+    assert.deepEqual([own['owner-1-body'], own['owner-6-body']], ['#008080', '#000080']);
+  });
+
   it('is not affected by the page’s rules for other elements', () => {
     box.innerHTML = '<style>span { color: red !important; transition: all 9s }</style>';
     assert.equal(coloursWith('--ds-leader: teal')['leader'], '#008080');

@@ -1,5 +1,5 @@
 /** Turns an author's colours, in any CSS notation, into the opaque `#rrggbb` that the painters shade and mix. */
-import { defaults, hex, mix, TOKENS } from '../../../scene/palette.ts';
+import { defaults, FOLLOWED, hex, mix, TOKENS } from '../../../scene/palette.ts';
 import type { Colours, Scheme } from '../../../scene/palette.ts';
 import { componentsOf } from '../page/page-scheme.ts';
 
@@ -63,7 +63,8 @@ export function authoredColours(element: Element, scheme: Scheme): Colours {
     const [percent, other] = FROM_PLATE[token] ?? [];
     const plate = other && written('plate');
     const derived = plate ? `color-mix(in srgb,${plate} ${percent}%,${valueOf(other)})` : written(hueOf(token));
-    return written(token) || derived || defaults(scheme)[token]!;
+    const followed = FOLLOWED[token];
+    return written(token) || derived || (followed ? valueOf(followed) : defaults(scheme)[token]!);
   }
 
   return resolveColours(valueOf, element, scheme, scheme);

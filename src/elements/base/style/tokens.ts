@@ -2,13 +2,14 @@
  * A diagram's custom properties, generated from the palette so that painters (in Node and the browser) and the style
  * sheet always agree. Authors set `--ds-name` on the element or an ancestor; internal styles read `--_name`.
  */
-import { defaults, TOKENS } from '../../../scene/palette.ts';
+import { defaults, FOLLOWED, TOKENS } from '../../../scene/palette.ts';
 import type { Scheme } from '../../../scene/palette.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import type { Colours } from '../../../scene/view.ts';
 import { FROM_PLATE, hueOf, resolveColours } from './css-colours.ts';
 
-function property(token: string, value: string): string {
+function property(token: string, usual: string): string {
+  const value = token in FOLLOWED ? `var(--_${FOLLOWED[token]})` : usual;
   const hue = hueOf(token);
   const [percent, other] = FROM_PLATE[token] ?? [];
   if (other)

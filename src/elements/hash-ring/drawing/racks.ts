@@ -31,15 +31,18 @@ export class RunMemo<Made> {
 }
 
 /** Short arcs have no room for a pattern, so a server that joins the default four has its own colour, as in charts. */
-const owners: readonly Role[] = ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'owner-5'];
+const hues = 5;
+/** An author can give each of these servers a colour. */
+const owners = ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'owner-5', 'owner-6', 'owner-7', 'owner-8'] as const;
 const patterns = ['plain', 'stripes', 'dots'] as const;
 
 /** Hues repeat every five servers and patterns change every four, so the first twelve all look different. */
-export const ownerRole = (server: number): Role => (server === 0 ? 'idle' : owners[(server - 1) % owners.length]!);
+export const ownerRole = (server: number): Role =>
+  server === 0 ? 'idle' : (owners[server - 1] ?? owners[(server - 1) % hues]!);
 
 export type PatternOf = (server: number) => (typeof patterns)[number];
 export const usualPattern: PatternOf = (server) => patterns[Math.floor((server - 1) / 4) % 3] ?? 'plain';
-const plainPattern: PatternOf = (server) => (server <= owners.length ? 'plain' : usualPattern(server));
+const plainPattern: PatternOf = (server) => (server <= hues ? 'plain' : usualPattern(server));
 
 /** Each of a few long arcs has its letter, which stripes would cross. */
 export const letteredPattern = ({ state }: RingMoment): PatternOf =>
