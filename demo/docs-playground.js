@@ -28,7 +28,8 @@ function addCopyButton() {
   const copy = copyButton(() => withSpace(`${scriptTag()}\n\n${markup}\n`), 'Copy the markup');
   const box = make('div', { class: 'markup' });
   pre.replaceWith(box);
-  box.append(pre, make('p', { class: 'actions' }, copy, editLink));
+  const added = make('small', {}, 'Copy adds the script tag, and styles that reserve the diagram’s space.');
+  box.append(pre, make('p', { class: 'actions' }, copy, editLink, added));
 }
 
 /**

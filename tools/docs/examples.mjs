@@ -6,8 +6,10 @@ import { existsSync } from 'node:fs';
 import { importFile } from '../paths.mjs';
 import { diagrams } from './diagram-docs.mjs';
 
-const { prepare } = await importFile('src/document/source/diagram.ts');
+const { openTag, prepare } = await importFile('src/document/source/diagram.ts');
 const { findFigures } = await importFile('src/document/source/figures.ts');
+const { momentOf } = await importFile('src/story/moment.ts');
+const { startRun } = await importFile('src/story/story.ts');
 const { subjectOf } = await importFile('src/story/settings/subject.ts');
 
 const lineWidth = 90;
@@ -33,6 +35,13 @@ function subjectChosenBy(settings, concept) {
   return subjectOf(concept.subjects, settings.written.values, (name) => settings.textOf(name) !== null);
 }
 
+/** The settings of a tag without attributes, and its nodes in the order in which `names` goes to them. */
+async function bareTag(tag, concept) {
+  const diagram = await openTag(concept, tag);
+  const { state, name } = momentOf(diagram.story, startRun(diagram.story), diagram);
+  return { values: diagram.settings.values, nodes: concept.nodes(state).map((id) => ({ id, name: name(id) })) };
+}
+
 async function load([tag, { slug, concept }]) {
   const file = new URL(`examples/${slug}.mjs`, import.meta.url);
   const described = existsSync(file) ? await import(file) : { examples: [] };
@@ -48,8 +57,8 @@ async function load([tag, { slug, concept }]) {
     if (!examples.some(({ subject }) => subject?.scenario === scenario))
       throw new Error(`tools/docs/examples/${slug}.mjs has no example whose attributes choose ${scenario}.`);
 
-  return [tag, { main: described.main, examples, bare: read(`<${tag}></${tag}>`, concept).settings }];
+  return [tag, { main: described.main, examples, bare: await bareTag(tag, concept) }];
 }
 
-/** By tag name: `main` attributes, `examples`, and the `bare` settings of a tag without attributes. */
+/** By tag name: `main` attributes, `examples`, and what the `bare` tag has. */
 export const usage = new Map(await Promise.all([...diagrams].map(load)));

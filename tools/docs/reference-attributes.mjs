@@ -74,9 +74,11 @@ function defaultCell(declaration, attribute) {
   return bare === '' || bare === 'false' ? '' : inMarkdown(bare);
 }
 
+/** The manifest adds the range for editor tooltips. Here it has its own column. */
+const descriptionOf = ({ description }) => description.replace(/\sRange:.*/s, '').replace(/\s+/g, ' ');
+
 function descriptionCell({ tagName }, attribute) {
-  // The manifest adds the range for editor tooltips. Here it has its own column.
-  const description = attribute.description.replace(/\sRange:.*/s, '');
+  const description = descriptionOf(attribute);
   const restarts = grammarOf(attribute).change === 'restart';
   const example = usage.get(tagName)?.examples.find(({ attributes }) => attributes.includes(attribute.name));
 
@@ -109,21 +111,42 @@ export function attributesTable(declaration, subjects = []) {
   return tableOf(declaration, [...new Set([...naming, ...mainAttributes(declaration), ...choosing, ...own])]);
 }
 
-/** Explains the Default column of a diagram, and names the common attributes that its bare tag sets. */
-export function aboutDefaults(declaration) {
-  const differs = (attribute) => bareDefault(declaration, attribute) !== modelDefault(attribute);
-  const common = declaration.attributes
-    .filter((attribute) => attribute.inheritedFrom && differs(attribute))
-    .map((attribute) => `${attribute.name}="${bareDefault(declaration, attribute)}"`);
+const differsInBareTag = (declaration, attribute) => bareDefault(declaration, attribute) !== modelDefault(attribute);
 
+export function aboutDefaults(declaration) {
+  const hasTwoDefaults = ownAttributes(declaration).some((attribute) => differsInBareTag(declaration, attribute));
   return [
-    `The Default column gives what a tag without attributes starts with. That tag plays an [introduction](../story-reference.md#when-the-introduction-plays), with ${codeList(common)}.`,
-    ownAttributes(declaration).some(differs) &&
-      'Where the model has another default, it follows in brackets, and applies if you name a [scenario](#scenarios) that does not set the attribute.',
-    'Your attributes can choose an introduction with other values, so write each value that your text depends on.',
+    'The main attributes come first. The Default column gives what this tag starts with if you write no attributes.',
+    'It then plays a short built-in story, its [introduction](../story-reference.md#when-the-introduction-plays). Your attributes can choose another story with other values, so write each value that matters to you.',
+    hasTwoDefaults &&
+      'A value marked “model” is the simulation’s own default, which a [scenario](#scenarios) uses unless it sets another.',
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+const mostListedNodes = 10;
+
+/** Says which node gets which of the `names`. */
+function aboutNames({ tagName }) {
+  const { nodes } = usage.get(tagName).bare;
+  const listed = nodes
+    .slice(0, mostListedNodes)
+    .map(({ id, name }) => (name === id ? code(id) : `${name} (${code(id)})`));
+  const more = nodes.length > mostListedNodes ? ' and so on' : '';
+  return `A list of \`names\` goes to the nodes in order. Without other attributes, those are ${listed.join(', ')}${more}. To rename only some, give their ids, as in \`${nodes.at(-1).id}=Oslo\`.`;
+}
+
+/** Names the common attributes that a diagram's bare tag sets. */
+export function aboutCommonAttributes(declaration) {
+  const implied = declaration.attributes
+    .filter((attribute) => attribute.inheritedFrom && differsInBareTag(declaration, attribute))
+    .map((attribute) => `${attribute.name}="${bareDefault(declaration, attribute)}"`);
+
+  return [
+    `This element also has the [common attributes](elements.md#attributes), such as \`names\`, \`label\` and \`theme\`, and the rest of the [common API](elements.md). Without attributes, it uses ${codeList(implied)}.`,
+    aboutNames(declaration),
+  ].join('\n\n');
 }
 
 /** The common attributes that get a control beside the element's main ones. */
@@ -142,7 +165,7 @@ export function controlsOf(declaration) {
     return {
       name: attribute.name,
       property: isDiagram ? attribute.fieldName : undefined,
-      description: attribute.description.replace(/\sRange:.*/s, '').replace(/\s+/g, ' '),
+      description: isDiagram && attribute.name === 'names' ? aboutNames(declaration) : descriptionOf(attribute),
       grammar: { kind, min, max, never, words },
       fallback: attribute.defaults?.replaceAll('`', '') ?? bareDefault(declaration, attribute),
     };

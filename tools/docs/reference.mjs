@@ -4,7 +4,13 @@ import { childTags } from './child-tags.mjs';
 import { diagrams } from './diagram-docs.mjs';
 import { usage } from './examples.mjs';
 import { grammarOf } from './grammar.mjs';
-import { aboutDefaults, attributesTable, commonAttributesTable, controlsOf } from './reference-attributes.mjs';
+import {
+  aboutCommonAttributes,
+  aboutDefaults,
+  attributesTable,
+  commonAttributesTable,
+  controlsOf,
+} from './reference-attributes.mjs';
 import { firstExamples } from './reference-examples.mjs';
 import * as tables from './reference-tables.mjs';
 
@@ -131,7 +137,7 @@ function picturesSection(tagName, { concept, pictures, english }) {
     return blocks(
       `### ${code(name)}`,
       sentences.filter(Boolean).join(' '),
-      `![${description.replaceAll('`', '')}](../images/${tagName}-${name}.webp)`,
+      `![${description.replace(/`|\[|\]\(.*?\)/g, '')}](../images/${tagName}-${name}.webp)`,
       htmlBlock(markup.replace(/(?: paused)?(?=>(?:<\/|<ds-|\n))/, ' paused')),
     );
   };
@@ -224,11 +230,11 @@ function diagramPage(declaration, diagram) {
   return blocks(
     opening(declaration, introduction),
     '## Attributes',
-    `The main attributes come first. This element also has the [common attributes](elements.md#attributes), such as \`names\`, \`label\` and \`theme\`, and the rest of the [common API](elements.md).`,
     tagName === 'ds-system' &&
       'Parts and links have their own attributes: see [`<ds-node>`](ds-node.md) and [`<ds-link>`](ds-link.md).',
-    attributesTable(declaration, diagram.concept.subjects),
     aboutDefaults(declaration),
+    attributesTable(declaration, diagram.concept.subjects),
+    aboutCommonAttributes(declaration),
     section('Examples', blocks(...examples)),
     section(
       'Subjects',

@@ -38,7 +38,8 @@ export class DsLoadBalancer
   @setting(own) algorithm!: string;
   /**
    * Integer weight of each backend; the last value repeats. A weight of 0 gets no traffic, unless all weights are 0.
-   * `round-robin` and `ewma` ignore all other weights.
+   * Without `algorithm` and `scenario`, unequal weights choose `weighted-round-robin`. If you write `round-robin` or
+   * `ewma`, only a weight of 0 has an effect.
    */
   @setting(own) weights!: string;
   /** Concurrent requests that each backend can process; the last value repeats. */

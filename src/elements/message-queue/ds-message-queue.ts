@@ -9,8 +9,8 @@ import { settings as own } from '../../models/message-queue/settings.ts';
 import type { readouts } from './message-queue.words.ts';
 
 /**
- * Producers, brokers and consumer groups. It models either a partitioned, replicated log with offsets and delivery
- * guarantees, or a queue with visibility timeouts and dead letters.
+ * Producers, brokers and consumer groups. It models either a Kafka topic, which is a partitioned, replicated log with
+ * offsets and delivery guarantees, or a queue as in RabbitMQ and Amazon SQS, with visibility timeouts and dead letters.
  *
  * Sources: Apache Kafka for replication, idempotent and transactional producers and the classic group protocol; RabbitMQ
  * and Amazon SQS for acknowledgements, prefetch and redelivery.
@@ -51,7 +51,8 @@ export class DsMessageQueue
   @setting(own) producers!: number;
   /**
    * Up to 8 consumer groups of up to 16 members, each written as `name:members`. Append `@earliest` or `@latest` (the
-   * default) to set where a group without committed offsets starts.
+   * default) to set where a group without committed offsets starts. If there is no room for the groups' names, the
+   * members of the first group are called A1, A2 and so on. Rename them by id, as in `names="g1-1=east, g1-2=west"`.
    */
   @setting(own) groups!: string;
   /** How a group assigns partitions: in contiguous ranges, in rotation, or by moving as few as possible. */

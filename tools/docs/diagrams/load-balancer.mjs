@@ -56,7 +56,7 @@ export const pictures = {
   },
   shares: {
     description:
-      'How the algorithm and the weights divide the requests between the backends. In the introduction of a subject, it holds a pool of any size, and adds each backend’s weight, open requests, latency, paths or clients.',
+      'How the algorithm and the weights divide the requests between the backends. If your attributes choose a [subject](#subjects), it adds each backend’s weight, open requests, latency, paths or clients, and its limit on their number does not apply.',
     markup:
       '<ds-load-balancer picture="shares" scenario="none" backends="3" clients="1" algorithm="weighted-round-robin" weights="3 2 1" time="5s"></ds-load-balancer>',
   },

@@ -4,7 +4,7 @@ export const examples = [
   {
     title: 'Even out the shares with virtual nodes',
     attributes: 'servers="4" vnodes="32"',
-    text: '`vnodes` gives each server several tokens, so several other servers take over its keys when it crashes.',
+    text: '`vnodes` gives each server several tokens, so several other servers take over its keys when it crashes. The readout Imbalance is the standard deviation of the servers’ shares, as a percentage of a fair share.',
   },
   {
     title: 'Give servers different weights',
@@ -39,7 +39,7 @@ export const examples = [
   {
     title: 'Use your own names and colours',
     attributes:
-      'servers="3" vnodes="8" names="Oslo, Lima, Pune" style="--ds-owner-1: #0b7285; --ds-owner-2: #e67700; --ds-owner-3: #862e9c"',
-    text: 'The first four servers take their colours from `--ds-owner-1` to `--ds-owner-4`, and the fifth from `--ds-client`. Further servers repeat them. Set the properties in `style`, or [in your style sheet](../publishing.md#styling).',
+      'servers="3" vnodes="8" names="Oslo, Lima, Pune" style="--ds-owner-1: #0b7285; --ds-owner-2: #ffc914; --ds-owner-2-text: light-dark(#7a5c00, #ffc914); --ds-owner-3: #862e9c"',
+    text: 'Up to eight servers can each have a colour, in `--ds-owner-1` to `--ds-owner-8`. Set the properties in `style`, or [in your style sheet](../publishing.md#colours-and-background). The picture shades these colours, as light would. If one is too pale or too dark for text, give the text its own, as in `--ds-owner-2-text`.',
   },
 ];

@@ -2,9 +2,9 @@ export const main = ['topic', 'partitions', 'groups', 'delivery', 'partitioner',
 
 export const examples = [
   {
-    title: 'Use your own topic and consumer groups',
+    title: 'Use your own Kafka topic and consumer groups',
     attributes: 'topic="payments" partitions="4" groups="billing:2, audit:1"',
-    text: '`groups` lists each consumer group as `name:members`. Every group reads the whole topic, and its members divide the partitions among them.',
+    text: '`groups` lists each consumer group as `name:members`. Every group reads the whole topic, and its members divide the partitions among them. The readouts give the lag of the first two groups. To choose others, write `readout`, as in `readout="groups.2.lag: Third group"`.',
   },
   {
     title: 'Choose how partitions are assigned',
