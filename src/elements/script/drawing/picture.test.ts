@@ -272,6 +272,16 @@ describe('a caption of a script', () => {
     assert.deepEqual([showsOldValue(true), showsOldValue(false)], [true, false]);
   });
 
+  it('leaves the arrow of that message its colour, but not the earlier ones', () => {
+    const source = script('A->>B: One', 'A->>C: Two', 'Note over B: Sent', 'B->>A: Three');
+    const tones = (isFigure: boolean) => ['One', 'Two'].map((text) => textOf(play(source, { isFigure })(3), text).tone);
+    const [faded] = tones(false);
+    assert.deepEqual(
+      [...tones(false), ...tones(true)].map((tone) => tone === faded),
+      [true, true, true, false],
+    );
+  });
+
   it('outlines every card that its note spans, but only the two ends of a cut', () => {
     const at = play(script(...declared('A B C D'), 'Note over A,C: All three', 'Note over A,C: Cut<br>network = cut'));
     assert.deepEqual(

@@ -10,6 +10,7 @@ import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import { boxAround } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { Role } from '../../../../scene/picture.ts';
+import { stepsUpTo } from '../../script.stops.ts';
 import type { ScriptMoment } from '../../script.types.ts';
 import { drawArrow, envelopeOf, progressOf } from '../arrow.ts';
 import { arrowsAt } from '../links.ts';
@@ -47,10 +48,11 @@ function roleOf({ head, fate, isDashed }: Message): Role {
   return isDashed ? 'follower' : 'client';
 }
 
-/** A kept arrow loses its colour, unless it failed or the story has ended. */
-function toneOf({ message, phase }: ShownArrow, { step, path }: ScriptState): string {
-  const role = roleOf(message);
-  const isFaded = phase === 'kept' && role !== 'fail' && step !== path.length;
+/** A kept arrow loses its colour, unless it shares this stop, it failed, or the story has ended. */
+function toneOf(arrow: ShownArrow, { settings, state }: ScriptMoment): string {
+  const role = roleOf(arrow.message);
+  const isEarlier = arrow.phase === 'kept' && !stepsUpTo(settings, state, state.step).includes(arrow.step);
+  const isFaded = isEarlier && role !== 'fail' && state.step !== state.path.length;
   return isFaded ? plainTone : role;
 }
 
@@ -183,9 +185,9 @@ export function drawArrows(
     if (arrow.phase !== 'kept') drawEnvelope(sketch, moment, plan, arrow);
 
     const isCovered = routed.slice(at + 1).some((later) => isCoveredBy(arrow, later));
-    if (!isCovered) drawLine(sketch, arrow, toneOf(arrow, state));
+    if (!isCovered) drawLine(sketch, arrow, toneOf(arrow, moment));
   }
 
   // The labels come last, so that no line is drawn over one.
-  for (const arrow of arrows) drawLabel(sketch, plan, arrow, toneOf(arrow, state));
+  for (const arrow of arrows) drawLabel(sketch, plan, arrow, toneOf(arrow, moment));
 }
