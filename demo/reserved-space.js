@@ -68,12 +68,12 @@ export const styleTags = new Map([
 // prettier-ignore
 export const heights = new Map([
   ["ds-script-clock-synchronization","--ds-narrow-height: 555px; --ds-wide-height: 462px"],
-  ["ds-script-commit-wait","--ds-narrow-height: 631px; --ds-wide-height: 516px"],
+  ["ds-script-commit-wait","--ds-narrow-height: 631px; --ds-wide-height: 471px"],
   ["ds-script-lost-update","--ds-narrow-height: 652px; --ds-wide-height: 450px"],
-  ["ds-script-two-phase-locking","--ds-narrow-height: 638px; --ds-wide-height: 541px"],
+  ["ds-script-two-phase-locking","--ds-narrow-height: 638px; --ds-wide-height: 537px"],
   ["ds-script-write-ahead-log","--ds-narrow-height: 642px; --ds-wide-height: 488px"],
   ["ds-script-write-skew","--ds-narrow-height: 601px; --ds-wide-height: 452px"],
-  ["ds-script-cache-aside-race","--ds-narrow-height: 626px; --ds-wide-height: 540px"],
+  ["ds-script-cache-aside-race","--ds-narrow-height: 626px; --ds-wide-height: 524px"],
   ["ds-script-stale-while-revalidate","--ds-narrow-height: 605px; --ds-wide-height: 467px"],
   ["ds-script-token-bucket","--ds-narrow-height: 633px; --ds-wide-height: 509px"],
   ["ds-script-connection-limits","--ds-narrow-height: 629px; --ds-wide-height: 488px"],
