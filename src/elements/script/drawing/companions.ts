@@ -46,7 +46,8 @@ function surelyPlays(rows: readonly Row[], { within }: Row, one: Sent, other: Se
 /**
  * Whether a delayed message may still be waiting when a later one leaves.
  *
- * @param repeats - All rows that send the same message. Each delayed one joins a queue, and each other one leaves it.
+ * @param repeats - All rows that send the same message. Each delayed one joins a queue, and each other one delivers the
+ * oldest in it. Only `delayed` and those ahead of it are counted, so it has arrived once the count is 0.
  */
 function mayStillWait(rows: readonly Row[], delayed: Sent, later: Sent, repeats: readonly Sent[]): boolean {
   let waiting = 0;
@@ -63,6 +64,10 @@ function mayStillWait(rows: readonly Row[], delayed: Sent, later: Sent, repeats:
 /**
  * A track shows its messages in batches of `depth`, and a new batch replaces the old one, so that the labels stay in
  * order. The batches are counted from the last message, which leaves the track full for the next caption.
+ *
+ *     message     1st  2nd  3rd  4th  5th     With a depth of 2, the 2nd replaces the 1st,
+ *     followers    4    3    2    1    0      and the 4th replaces the 2nd and the 3rd.
+ *     batch        2    1    1    0    0
  */
 function replaces({ followers }: Traffic, later: Sent, earlier: Sent, depth: number): boolean {
   const batchOf = (sent: Sent): number => Math.floor((followers.get(sent) ?? 0) / depth);
@@ -92,7 +97,8 @@ function trafficOf(rows: readonly Row[], all: readonly Sent[]): Traffic {
   const followers = new Map<Sent, number>();
   const traffic = { rows, sentAt: new Map(all.map((sent) => [sent.row, sent])), followers };
 
-  // Each count builds on that of the next message. No track is ever full at an infinite depth.
+  // Each count builds on that of the next message. `mayBeKept` can be asked before the counts are complete, because at
+  // an infinite depth every message is in batch 0.
   for (const own of [...all].reverse()) {
     const next = all.find(
       ({ row, track, message }) => row > own.row && track === own.track && !excludes(rows, message, own.message),
@@ -122,6 +128,7 @@ export function withCompanions(
     const repeats = isDelayed ? all.filter((other) => other.delay === earlier.delay && isOnItsBranch(other)) : [];
 
     for (const { sent: later, companions: laterCompanions } of results.slice(at + 1)) {
+      // A later message can leave before an earlier row only from the start of a `par` that holds both.
       const areInOnePar = later.leaves < earlier.row;
       const mayMeet =
         areInOnePar || mayBeKept(traffic, earlier, later, depth) || mayStillWait(rows, earlier, later, repeats);

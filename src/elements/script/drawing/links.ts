@@ -2,6 +2,9 @@
  * Decides which arrows are in the picture. The layout cannot know which branches a reader will pick, so `linksOf`
  * lists every link that may show, with the others that it may meet. `arrowsAt` then picks from those for one step of
  * the branches that really play.
+ *
+ * A link is a message or a cut network. A track is the line that messages share if they have the same sender, receiver,
+ * look and outcome, such as a request and its retries. Each of them has a label of its own on that line.
  */
 import { delaysAt, isSameMessage } from '../../../models/script/holdings.ts';
 import type { ScriptState } from '../../../models/script/model.ts';
@@ -9,6 +12,7 @@ import { departuresOf, parStartedBy } from '../../../models/script/parallel.ts';
 import { excludes } from '../../../models/script/path.ts';
 import type { Message, Note, Row, Script } from '../../../models/script/script.ts';
 import type { Translate } from '../../../story/text/strings.ts';
+import { rowAt } from '../script.stops.ts';
 import { numbered, withFate } from '../script.words.ts';
 import { isCaption, withCompanions } from './companions.ts';
 import type { Sent } from './companions.ts';
@@ -60,12 +64,16 @@ export const haveSameEnds = (one: Ends, other: Ends): boolean =>
 
 const isNetworkNote = (row: Row): row is Note => row.kind === 'note' && row.from !== row.to && !!row.values;
 
-/** One line can stand only for messages that look alike and end alike, so a track is named after all of that. */
+/**
+ * One line can stand only for messages that look alike and end alike, so a track is named after all of that.
+ *
+ * @param delay - As in `Sent`. A delayed message shares its track only with the rows that repeat it.
+ */
 function trackOf(message: Message, delay: number, earlierNetworkNotes: readonly Note[]): string {
   const { from, to, fate, head, isDashed, isTwoWay } = message;
   // Where a cross ends depends on the network, so each note about that starts a new track.
-  const network = head === 'cross' && earlierNetworkNotes.filter((note) => haveSameEnds(note, message)).length;
-  return [from, to, head, isDashed, isTwoWay, fate === 'lost', delay, network].join();
+  const networkChanges = head === 'cross' && earlierNetworkNotes.filter((note) => haveSameEnds(note, message)).length;
+  return [from, to, head, isDashed, isTwoWay, fate === 'lost', delay, networkChanges].join();
 }
 
 function sentIn(script: Script, plays: (row: Row) => boolean): Sent[] {
@@ -78,6 +86,7 @@ function sentIn(script: Script, plays: (row: Row) => boolean): Sent[] {
     if (row.kind !== 'message' || !plays(row)) continue;
 
     if (row.fate === 'delayed') delayed.push(row);
+    // The first delayed message that equals this one gives its index to all of its repeats.
     const delay = delayed.findIndex((each) => isSameMessage(each, row));
     const leaves = parStartedBy(script, at) ?? at;
     all.push({ row: at, message: row, track: trackOf(row, delay, networkNotes), leaves, delay });
@@ -130,14 +139,11 @@ export function linksOf(script: Script, plays: (row: Row) => boolean, text: Tran
   return [...messages, ...cutsIn(script, plays, text)];
 }
 
-/** The row that a step plays. Steps count from 1. */
-const rowOfStep = ({ script, path }: ScriptState, step: number): Row | undefined => script.rows[path[step - 1] ?? -1];
-
 /** The step after the previous caption. The captions that end a branch all keep its last arrows. */
 function firstKeptStep(state: ScriptState): number {
   const lastMessageStep = state.path.map((row) => state.script.rows[row]?.kind).lastIndexOf('message') + 1;
   let first = Math.min(state.step, lastMessageStep);
-  while (first > 1 && !isCaption(rowOfStep(state, first - 1))) first--;
+  while (first > 1 && !isCaption(rowAt(state, first - 1))) first--;
   return first;
 }
 
@@ -177,14 +183,17 @@ function thoseWithRoom(arrows: readonly UnnumberedArrow[]): UnnumberedArrow[] {
   return shown.sort((a, b) => a.step - b.step);
 }
 
-/** The arrows of a step, in the order of the story. */
+/**
+ * The arrows of a step, in the order of the story. Of the recent ones, those with room are shown. Each is numbered by
+ * its departure among the counted ones, so the messages of a `par` have the same number.
+ */
 export function arrowsAt(state: ScriptState, links: readonly Link[]): ShownArrow[] {
   const first = firstKeptStep(state);
   const recent = recentArrows(state, links, first);
   const shown = thoseWithRoom(recent);
 
   // During play, an arrow keeps its number when older ones go. A closing caption is seen alone, so it leaves no gaps.
-  const isClosingCaption = state.step === state.path.length && isCaption(rowOfStep(state, state.step));
+  const isClosingCaption = state.step === state.path.length && isCaption(rowAt(state, state.step));
   // A message that has waited since before the caption gets no number until it arrives, or it would seem to win a race.
   const counted = (isClosingCaption ? shown : recent).filter(({ step }) => step >= first);
   const departures = [...new Set(counted.map(({ departure }) => departure))].sort((a, b) => a - b);

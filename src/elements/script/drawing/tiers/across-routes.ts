@@ -54,6 +54,12 @@ export interface Bundle extends LineStack {
 const gapUnderLine = 11;
 /** Between the end of an arrow and its card, and between a bend and the labels. */
 const smallGap = 2;
+/** A bundle's middle is this far above that of its anchor's plate. */
+const bundleLift = 2;
+/** Arrows meet the side of a plate from this far above its top, to this far above its bottom. */
+const sideLift = { top: 1, bottom: 4 };
+/** A detour from above ends this far below the top of a body that rises over its plate. */
+const bodyOverlap = 12;
 /** An arrow is level for this length next to a card, so that its head is straight. */
 const levelEnd = 14;
 /** A message that is lost or delayed stops this share of its label's width after the label's middle. */
@@ -84,7 +90,7 @@ function stackLines(items: readonly Labelled[], collide: (one: Link, other: Link
 
 export function bundlesOf(cast: Cast, { links, labelWidth }: TierColumn, sizes: Sizes): Bundle[] {
   return [...groupBy(links, (link) => anchorOf(cast, link))].map(([anchor, anchored]) => {
-    // The lines are in the order of their other ends, so that they do not cross.
+    // The lines are in the order of their other ends, so that they do not cross. The anchor adds the same to each sum.
     const items = anchored
       .filter((link) => !opensChasm(cast, link, links))
       .sort((a, b) => a.from + a.to - (b.from + b.to))
@@ -125,13 +131,13 @@ export function channelRoutes(
 ): [Link, Route][] {
   const lines = bundles.flatMap((bundle) => {
     const anchorY = middleOf(cardOf(bundle.anchor).plate).y;
-    return bundle.lines.map((line) => ({ ...line, y: line.y + anchorY - smallGap }));
+    return bundle.lines.map((line) => ({ ...line, y: line.y + anchorY - bundleLift }));
   });
 
   const yAtCard = (participant: number, lineY: number): number => {
     const { top, bottom } = cardOf(participant).plate;
     const arriving = lines.filter(({ link }) => touches(link, participant)).map(({ y }) => y);
-    return positionOnEdge(lineY, arriving, top - 1, bottom - 4);
+    return positionOnEdge(lineY, arriving, top - sideLift.top, bottom - sideLift.bottom);
   };
 
   return lines.map((line) => {
@@ -167,9 +173,9 @@ function insetsOf(links: readonly Link[], endOf: (link: Link) => number, cardOf:
   return insets;
 }
 
-/** The y at which a detour meets a card. Above, it ends a little below the top of a body that rises over the plate. */
+/** The y at which a detour meets a card. */
 const detourEndY = ({ plate, corner }: PlacedCard, side: Side): number =>
-  side < 0 ? Math.min(plate.top, corner.y + 12) - smallGap : plate.bottom + edgeHeight;
+  side < 0 ? Math.min(plate.top, corner.y + bodyOverlap) - smallGap : plate.bottom + edgeHeight;
 
 /**
  * Routes the links that pass above (side -1) or below (side 1) the cards. The first of them are innermost.
@@ -189,24 +195,26 @@ export function detourRoutes(
 
   const startOf = (link: Link): number => endsOf(cast, link)[0];
   const endOf = (link: Link): number => endsOf(cast, link)[1];
-  const leftOf = (link: Link): number => cardOf(startOf(link)).plate.right;
-  const rightOf = (link: Link): number => cardOf(endOf(link)).plate.left;
+  // A label has the gap between the two cards.
+  const gapLeftOf = (link: Link): number => cardOf(startOf(link)).plate.right;
+  const gapRightOf = (link: Link): number => cardOf(endOf(link)).plate.left;
   const startInsets = insetsOf(links, startOf, cardOf);
   const endInsets = insetsOf(links, endOf, cardOf);
 
-  const items = links.map((link) => ({ link, label: labelOf(link, rightOf(link) - leftOf(link), sizes) }));
+  const items = links.map((link) => ({ link, label: labelOf(link, gapRightOf(link) - gapLeftOf(link), sizes) }));
   const { lines, height } = stackLines(items, (a, b) => areTogether(a, b) && runAlongside(cast, a, b));
 
   const routes = lines.map((line): [Link, Route] => {
     const { link, label } = line;
-    // Above the cards the stack is mirrored, but each label still stands over its line.
+    // This is the line's distance from the start of the stack, which is the end nearest to the cards.
     const outward = line.y + height / 2;
+    // Mirroring the stack above the cards would put each label under its line, so the line moves down past it.
     const labelHeight = link.message ? label.height : 0;
     const y = side > 0 ? cardsEdge + detourGap.below + outward : cardsEdge - detourGap.above - outward + labelHeight;
 
-    const start = { x: leftOf(link) - startInsets.get(link)!, y: detourEndY(cardOf(startOf(link)), side) };
-    const middle = { x: (leftOf(link) + rightOf(link)) / 2, y };
-    const end = { x: rightOf(link) + endInsets.get(link)!, y: detourEndY(cardOf(endOf(link)), side) };
+    const start = { x: gapLeftOf(link) - startInsets.get(link)!, y: detourEndY(cardOf(startOf(link)), side) };
+    const middle = { x: (gapLeftOf(link) + gapRightOf(link)) / 2, y };
+    const end = { x: gapRightOf(link) + endInsets.get(link)!, y: detourEndY(cardOf(endOf(link)), side) };
     return [link, routeAlong(cast, line, [start, { x: start.x, y }, middle, { x: end.x, y }, end], middle)];
   });
   return { routes, edge: cardsEdge + side * (height + detourGap.total) };

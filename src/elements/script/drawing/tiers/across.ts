@@ -27,7 +27,7 @@ const narrowestWrap = 125;
 const narrowestTier = 110;
 const cardGap = edgeHeight + 9;
 /** A plate is made as tall as those of other tiers only if it needs more than this share of their height. */
-const leastFilled = 0.66;
+const leastShareOfRow = 0.66;
 /** How far a bundle of lines or a chasm may stick out beyond a plate. */
 const overhang = 4;
 
@@ -50,6 +50,7 @@ const heightOnPlate = (card: Card): number => card.height - card.rise;
 /** A plate must hold its card, and be tall enough for the bundles of lines that should meet it straight on. */
 function leastPlateHeight(cast: Cast, card: Card, bundles: readonly Bundle[]): number {
   const { participant } = card.member;
+  // Lines are level at their anchor, and can be level at the other end only if its tier has as many cards.
   const straight = bundles.filter(
     ({ anchor, lines }) =>
       cast.tierOf(anchor).length === cast.tierOf(participant).length &&
@@ -59,7 +60,15 @@ function leastPlateHeight(cast: Cast, card: Card, bundles: readonly Bundle[]): n
 }
 
 /**
- * Stands the cards of a tier under each other, in rows of equal height around y = 0.
+ * Stands the cards of a tier under each other, in rows of equal height around y = 0. A plate fills its row, unless the
+ * tier's cards are so low that it would look empty. It then has the height that they need, in the middle of the row.
+ *
+ *      this tier      a tier with taller cards
+ *                     ┌───────┐  ┬
+ *      ┌───────┐      │       │  │  rowHeight
+ *      └───────┘      │       │  │
+ *                     └───────┘  ┴
+ *                                   the gap, with room for a body to rise above the next plate
  *
  * @param titleHeight - The room for a title, where one box ends and another starts.
  */
@@ -75,7 +84,7 @@ function placeCards(
   const rise = maxBy(alike, (card) => card.rise);
   const rowHeight = maxBy(alike, (card) => leastPlateHeight(cast, card, bundles));
   const ownHeight = maxBy(cards, (card) => leastPlateHeight(cast, card, bundles));
-  const height = ownHeight > leastFilled * rowHeight ? rowHeight : ownHeight;
+  const plateHeight = ownHeight > leastShareOfRow * rowHeight ? rowHeight : ownHeight;
 
   const gapBefore = (card: Card, at: number): number => {
     const previous = cards[at - 1];
@@ -85,12 +94,12 @@ function placeCards(
   };
 
   const placeInRow = (card: Card, rowTop: number): PlacedCard => {
-    const plate = boxAt({ x: left, y: rowTop + (rowHeight - height) / 2 }, { width, height });
+    const plate = boxAt({ x: left, y: rowTop + (rowHeight - plateHeight) / 2 }, { width, height: plateHeight });
     const hasBodyOnTop = card.form === 'top';
     // Bodies on top of equal plates line up, so their cards are centred as if each were the tallest.
-    const contentHeight = hasBodyOnTop && height === rowHeight ? maxBy(alike, heightOnPlate) : heightOnPlate(card);
+    const contentHeight = hasBodyOnTop && plateHeight === rowHeight ? maxBy(alike, heightOnPlate) : heightOnPlate(card);
     const x = hasBodyOnTop ? left + (width - card.width) / 2 : left;
-    return { card, plate, corner: { x, y: plate.top - card.rise + (height - contentHeight) / 2 } };
+    return { card, plate, corner: { x, y: plate.top - card.rise + (plateHeight - contentHeight) / 2 } };
   };
 
   const placed: PlacedCard[] = [];

@@ -4,6 +4,7 @@ import type { Member } from '../cards/card.ts';
 import { haveSameEnds } from '../links.ts';
 import type { Link } from '../links.ts';
 import { runsOf } from '../packing.ts';
+import { boxOf } from './tiers.ts';
 import type { Tier } from './tiers.ts';
 
 /** The left or the top (-1), or the right or the bottom (1). A distance times a side points towards that side. */
@@ -33,13 +34,12 @@ export interface Cast {
 
 /** Splits the participants, in written order, wherever the box changes, and keeps the parts that are in a box. */
 function groupsIn(script: Script, tiers: readonly Tier[], tierIndexOf: (participant: number) => number): Group[] {
-  const boxOf = (participant: number): number => script.participants[participant]?.box ?? -1;
-  const inWrittenOrder = tiers.flat().sort((a, b) => a - b);
+  const participants = tiers.flat().sort((a, b) => a - b);
 
-  return runsOf(inWrittenOrder, boxOf).flatMap((members) => {
+  return runsOf(participants, (each) => boxOf(script, each)).flatMap((members) => {
     const first = Math.min(...members);
     const last = Math.max(...members);
-    const box = boxOf(first);
+    const box = boxOf(script, first) ?? -1;
     const title = script.boxes[box]?.title;
     if (title === undefined) return [];
     return { box, title, members, firstTier: tierIndexOf(first), lastTier: tierIndexOf(last) };

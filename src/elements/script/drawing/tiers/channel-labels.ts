@@ -1,5 +1,5 @@
 /**
- * Wraps the labels of one channel, and gives each its x. `channel.ts` draws a channel, and gives them their y. In px.
+ * Wraps the labels of one channel, and gives each its x. `channel.ts` then gives them their y. In px.
  *
  *      beside their lines              on their lines
  *      │           │                   │           │
@@ -79,13 +79,13 @@ function isObstacle(other: Crossing, own: Crossing): boolean {
 /** The middle of the longest stretch between two x that no obstacle crosses. */
 function middleOfWidestGap(from: number, to: number, obstacles: readonly number[]): number {
   const inside = obstacles.filter((x) => from < x && x < to).sort((a, b) => a - b);
-  let widest = { start: from, width: -Infinity };
+  let best = { start: from, width: -Infinity };
   let start = from;
   for (const end of [...inside, to]) {
-    if (end - start > widest.width) widest = { start, width: end - start };
+    if (end - start > best.width) best = { start, width: end - start };
     start = end;
   }
-  return widest.start + widest.width / 2;
+  return best.start + best.width / 2;
 }
 
 function surroundingsOf(crossing: Crossing, all: readonly Crossing[], room: number, sizes: Sizes): Surroundings {

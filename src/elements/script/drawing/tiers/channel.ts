@@ -100,20 +100,22 @@ function stackLabels(items: readonly Item[], top: number): { labels: Map<Link, P
   const { offsets, extent } = stack(items, rowHeightOf, collide, (a, b) => a.link.track === b.link.track);
   const height = extent - rowGap;
   // If all are U's of the lower tier, the rows count from the bottom, so that the first is still nearest to its cards.
-  const isUpsideDown = items.every((item) => isU(item) && !item.entersAtTop);
+  const areCardsBelow = items.every((item) => isU(item) && !item.entersAtTop);
 
   const offsetOf = (item: Item, at: number): number => {
-    const spare = height - item.label.height;
+    const lowestOffset = height - item.label.height;
+    // A label on a straight line that has the whole height to itself is centred in it.
     const isAlone = !isU(item) && !items.some((other) => collide(item, other));
-    if (isAlone) return spare / 2;
+    if (isAlone) return lowestOffset / 2;
 
-    const offset = offsets[at]! + turnRoomOf(item);
-    return isUpsideDown ? spare - offset : offset;
+    // The room for a U to turn is at the start of its row, which is the side of its cards.
+    const fromCards = offsets[at]! + turnRoomOf(item);
+    return areCardsBelow ? lowestOffset - fromCards : fromCards;
   };
 
   for (const [at, item] of items.entries()) {
     const y = top + offsetOf(item, at);
-    labels.set(item.link, { ...item.label, y, lineY: lineYOf(item, y, isUpsideDown) });
+    labels.set(item.link, { ...item.label, y, lineY: lineYOf(item, y, areCardsBelow) });
   }
   return { labels, bottom: top + height };
 }

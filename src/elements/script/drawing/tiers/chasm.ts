@@ -34,6 +34,7 @@ export function drawChasm(sketch: Sketch, id: string, [from, to]: Chasm, opennes
     // Rounding can make the sine negative at the last corner.
     const bulge = Math.max(0, Math.sin((Math.PI * at) / pieces)) ** taper;
     const sideways = jags[at % jags.length]! + line * (openness * widestHalf * bulge);
+    // A chasm is level or vertical, so swapping x and y points across it: downward, or to the right.
     return { x: x + (sideways * (to.y - from.y)) / length, y: y + (sideways * (to.x - from.x)) / length };
   };
   const cornersOf = (line: number): Spot[] => Array.from({ length: pieces + 1 }, (_, at) => cornerOf(line, at));

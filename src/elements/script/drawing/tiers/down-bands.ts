@@ -71,6 +71,7 @@ function bendRoom(channel: Channel, { farXs, xsOf }: Widths, sizes: Sizes): numb
 export function bandOf(cast: Cast, widths: Widths, channel: Channel, index: number, top: number, sizes: Sizes): Band {
   const cardsAbove = cast.tiers[index - 1]?.length ?? 0;
   const cardsBelow = cast.tiers[index]?.length ?? 0;
+  // Tracks bend at the end that is not their anchor, so this must agree with `anchorOf`.
   const bendsAbove = cardsAbove <= cardsBelow;
   const bend = bendRoom(channel, widths, sizes);
 

@@ -56,9 +56,19 @@ const pointBelow = ({ plate }: PlacedCard, x: number): Spot => ({ x, y: plate.bo
 
 const isUpperEnd = (cast: Cast, link: Link, participant: number): boolean => endsOf(cast, link)[0] === participant;
 
-/** From the side of a card that is next to the gutter. The card's lines are spread evenly over that side. */
+/**
+ * From the side of a card that is next to the gutter. The card's lines are spread evenly over that side, in an order
+ * in which none cross: those that lead up come first, and the inner ones are nearest to the corners.
+ *
+ *     level  1 0            rank
+ *            │ │  ┌─────┐
+ *            │ ╰──┤     │    -9
+ *            ╰────┤     │    -8
+ *            ╭────┤     │     8
+ *            │ ╭──┤     │     9
+ *            │ │  └─────┘
+ */
 function exitAtSide({ cast, widths, cardOf }: Placed, link: Link, gutter: Gutter, participant: number): Spot[] {
-  // Lines that lead up leave above those that lead down. Inner ones are nearer to the corners, so that none cross.
   const rankOf = (each: Link, { level }: Gutter): number =>
     isUpperEnd(cast, each, participant) ? aboveAllLevels - level : level - aboveAllLevels;
   const onThisSide = [...widths.gutters].filter(
@@ -141,7 +151,8 @@ function routeOf(placed: Placed, link: Link, label: PlacedLabel, band: Band): Ro
   const { cast, widths, chasms } = placed;
   const distance = tierDistance(cast, link);
 
-  // The middle is where the line meets its chasm, or else its label. It is not a corner, so the route leaves it out.
+  // The middle is where the line meets its chasm, or else its label. It gives a U its y, and is among the points so
+  // that the length to a chasm can be measured. It is not a corner, so the finished route leaves it out.
   const chasmX = chasmXOf(cast, link, widths);
   const hasChasmAcross = distance === 1 && [...chasms.keys()].some((cut) => haveSameEnds(cut, link));
   const middle = {

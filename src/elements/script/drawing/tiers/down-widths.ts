@@ -5,8 +5,8 @@ import { maxBy } from '../packing.ts';
 import { anchorOf, endsOf, isCutWithinTier, linksInto, opensChasm, otherEndOf, tierDistance, touches } from './cast.ts';
 import type { Cast, Side } from './cast.ts';
 import { framePadding } from './plan.ts';
-import { columnsOf, platesOf, rowOf } from './rows.ts';
-import type { CardTracks, Row } from './rows.ts';
+import { columnsOf, measureRow, platesOf } from './rows.ts';
+import type { CardRow, CardTracks } from './rows.ts';
 import { channelOf, guttersOf, positionOnEdge, spaceTracks, trackMargin } from './tracks.ts';
 import type { Column, Gutter, TrackXs } from './tracks.ts';
 
@@ -21,7 +21,7 @@ export interface ChannelContents {
 }
 
 export interface Widths {
-  readonly rows: readonly Row[];
+  readonly rows: readonly CardRow[];
   /** One above each tier, and one below the last. */
   readonly channels: readonly ChannelContents[];
   readonly gutters: ReadonlyMap<Link, Gutter>;
@@ -52,8 +52,8 @@ function roomForCards({ tiers }: Cast, gutters: ReadonlyMap<Link, Gutter>, room:
   const left = gutterWidthOn(-1);
   const right = gutterWidthOn(1);
 
-  const widest = Math.max(usualRowWidth, widthPerCard * maxBy(tiers, ({ length }) => length));
-  return { x: (left - right) / 2, width: Math.min(room - 2 * pictureMargin - left - right, widest) };
+  const mostWidth = Math.max(usualRowWidth, widthPerCard * maxBy(tiers, ({ length }) => length));
+  return { x: (left - right) / 2, width: Math.min(room - 2 * pictureMargin - left - right, mostWidth) };
 }
 
 function contentsOf(cast: Cast, channel: number, columnOf: (participant: number) => Column): ChannelContents {
@@ -108,7 +108,7 @@ export function planWidths(cast: Cast, room: number, sizes: Sizes): Widths {
   const columns = columnsOf(cast, roomForCards(cast, gutters, room));
   const columnOf = (participant: number): Column => columns[participant]!;
 
-  const rows = cast.tiers.map((tier) => rowOf(cast, tier, columnOf, sizes));
+  const rows = cast.tiers.map((tier) => measureRow(cast, tier, columnOf, sizes));
   const channels = Array.from({ length: rows.length + 1 }, (_, channel) => contentsOf(cast, channel, columnOf));
 
   const plates = platesOf(cast, rows, columnOf, (participant) => tracksAt(cast, participant, channels));

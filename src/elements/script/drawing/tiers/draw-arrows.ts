@@ -59,6 +59,7 @@ function toneOf(arrow: ShownArrow, { settings, state }: ScriptMoment): string {
 const markIdOf = ({ phase, link, step }: ShownArrow): string =>
   phase === 'waiting' ? `waiting-${link.row}` : `m${step}`;
 
+/** A message with a cross for its head is lost too, if it meets a cut. */
 const isLost = ({ stopsShort, message }: RoutedArrow): boolean => stopsShort && message.fate !== 'delayed';
 
 /** The envelope's place after this length. It travels beside its line, on the side away from the label. */
@@ -113,8 +114,9 @@ function drawLoss(sketch: Sketch, id: string, { x, y }: Spot): void {
 function isCoveredBy(arrow: RoutedArrow, later: RoutedArrow): boolean {
   if (later.link.track !== arrow.link.track) return false;
 
-  const isAsLong = arrow.stopsShort || !later.message.fate;
-  return isAsLong && distance(later.route.points[1]!, arrow.route.points[1]!) < 1;
+  const laterGoesAsFar = arrow.stopsShort || !later.message.fate;
+  // The lines of one track may start together and then turn at their own labels, so the second point tells them apart.
+  return laterGoesAsFar && distance(later.route.points[1]!, arrow.route.points[1]!) < 1;
 }
 
 function drawLine(sketch: Sketch, arrow: RoutedArrow, tone: string): void {
@@ -156,7 +158,8 @@ function drawLabel(sketch: Sketch, plan: Plan, arrow: ShownArrow, tone: string):
 /** Whether a link is a message of this branch whose network is intact. A detour counts only until it has played. */
 function deservesHairline(state: ScriptState, plan: Plan, link: Link, isCutBefore: IsCutBefore): boolean {
   const fromStep = plan.routes.get(link)?.isDetour ? state.step : 0;
-  return link.message !== undefined && state.path.includes(link.row, fromStep) && !isCutBefore(link, state.applied + 1);
+  const playsFromThen = state.path.includes(link.row, fromStep);
+  return link.message !== undefined && playsFromThen && !isCutBefore(link, state.applied + 1);
 }
 
 export function drawArrows(

@@ -1,6 +1,9 @@
 /**
  * Chooses the direction of the tiers and the largest sizes that fit a stage, by planning one candidate after another.
  * Neither choice changes who stands in which tier.
+ *
+ * A candidate is a direction and a style. A style has the sizes of the cards, and a depth, which is how many labels
+ * stay on a track (the line that a repeated message uses again). Smaller sizes and a lower depth both save height.
  */
 import type { Script } from '../../../../models/script/script.ts';
 import type { Sizes } from '../cards/card.ts';
@@ -19,7 +22,7 @@ import { tracksOf } from './tracks.ts';
 export interface BranchContents {
   readonly script: Script;
   readonly profiles: readonly Profile[];
-  /** The participants to show. */
+  /** The indices of the participants to show. `castOf` adds their tiers and links for a planner. */
   readonly cast: readonly number[];
   /** The links, if `depth` labels stay on a track. */
   linksAt(depth: number): readonly Link[];
@@ -95,7 +98,10 @@ function planBranch(branch: BranchContents, room: number, { planner, sizes, dept
 const isCramped = ({ plan: { cards, routes } }: Fitted): boolean =>
   cards.some(({ card }) => card.isSplit) || [...routes.values()].some(({ tieX }) => tieX !== undefined);
 
-/** Drops each style that would repeat an earlier plan, because it only lowers a depth that no track exceeds. */
+/**
+ * Drops the styles that would repeat an earlier plan. If no track has more than two messages, for example, the depths
+ * 4, 3 and 2 all show the same labels, so only the first is tried for each set of sizes.
+ */
 function withoutRepeats(styles: readonly Style[], branches: readonly BranchContents[]): Style[] {
   const tracks = branches.flatMap(({ linksAt }) => tracksOf(linksAt(fullDepth)));
   const fullestTrack = maxBy(tracks, ({ length }) => length);
@@ -123,24 +129,27 @@ function candidatesFor(branches: readonly BranchContents[], room: number): Candi
 /**
  * Plans branches that have the same cast, in one direction and one style, so that they can be compared.
  *
+ * The first candidate that fits wins. Sizes above `small` are a luxury: they are planned only if an estimate says that
+ * they may fit, are refused if they crowd anything, and never serve as the fallback.
+ *
  * @param height - The height to stay within. If no candidate does, the result is compact, but too tall.
  */
 export function fitTiers(branches: readonly BranchContents[], room: number, height: number): Fitted[] {
   const castSize = maxBy(branches, ({ cast }) => cast.length);
   // A picture rarely shrinks faster than its bodies, so one that is too tall tells which body scales to skip.
-  const largestBodies = new Map<Planner, number>();
+  const bodyLimits = new Map<Planner, number>();
   const mayFit = ({ planner, sizes: { body } }: Candidate): boolean =>
-    castSize * (cardSquare * body) ** 2 <= room * height && body <= (largestBodies.get(planner) ?? Infinity);
+    castSize * (cardSquare * body) ** 2 <= room * height && body <= (bodyLimits.get(planner) ?? Infinity);
 
   let fallback: Fitted[] = [];
   for (const candidate of candidatesFor(branches, room)) {
-    // Sizes above `small` are taken only if they fit, and crowd nothing.
     const isEnlarged = candidate.sizes.body > small.body;
     if (isEnlarged && !mayFit(candidate)) continue;
 
     const fitted = branches.flatMap((branch) => planBranch(branch, room, candidate) ?? []);
     const tallest = tallestPlan(fitted);
-    largestBodies.set(candidate.planner, (candidate.sizes.body * height) / tallest);
+    // If every branch was too wide, `tallest` is 0, and the limit is Infinity.
+    bodyLimits.set(candidate.planner, (candidate.sizes.body * height) / tallest);
 
     const isTooWide = fitted.length < branches.length;
     if (isTooWide || (isEnlarged && fitted.some(isCramped))) continue;

@@ -1,6 +1,16 @@
 /**
  * A plan is the result of laying out the tiers in either direction: a place for every card, frame, arrow and chasm
  * that any step will show. It is in px, with x = 0 in the middle.
+ *
+ * `fit.ts` chooses the direction, `across.ts` or `down.ts` makes the plan, and `draw.ts` draws a step into it. They
+ * share these terms:
+ *
+ * - A card is a participant's body, name and values. It stands on a plate, which is the rectangle that arrows meet.
+ * - A tier is a row or a column of cards, and a channel is the space between two tiers.
+ * - A link is a message or a cut network. Messages that look alike share a track (`links.ts`).
+ * - The anchor of a link is the end that it meets straight on (`cast.ts`).
+ * - A detour is a link that does not join neighbouring tiers. If the tiers run downward, one within a tier is a U,
+ *   and one that skips a tier runs in a gutter beside the cards.
  */
 import type { Size } from '../../../../scene/chart-view.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
@@ -36,6 +46,7 @@ export interface Frame {
 /** A gap in the ground that shows a cut network, given by its two ends. */
 export type Chasm = readonly [Spot, Spot];
 
+/** Its height leaves out the front edge of the lowest plates, which reaches into the stage's margin. */
 export interface Plan extends Size {
   /** The y at which it starts. */
   readonly top: number;

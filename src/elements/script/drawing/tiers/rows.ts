@@ -3,6 +3,12 @@
  *
  * Each participant first gets a column, which is its share of the row. Its card is measured to fit that column. The
  * plate under the card is then made as wide as the card and its arrows need, and placed within the column.
+ *
+ *     ├──────────── column ────────────┤ gap ├──── column ──
+ *          ┌─────── plate ────────┐
+ *          │      [ card ]        │
+ *          └──┬────────────────┬──┘
+ *             │     tracks     │
  */
 import { clamp } from '../../../../scene/clamp.ts';
 import { cardsOf } from '../cards/card.ts';
@@ -17,7 +23,7 @@ import { trackMargin } from './tracks.ts';
 import type { Column } from './tracks.ts';
 
 /** The measured cards of one tier, and the width of each one's column. */
-export interface Row {
+export interface CardRow {
   readonly tier: Tier;
   readonly cards: readonly Card[];
   readonly room: number;
@@ -36,6 +42,7 @@ interface PlateNeeds {
   readonly centre: number;
   readonly forFixed: number;
   readonly forBendable: number;
+  /** How many arrowheads must fit along its edge, even if their tracks bend. */
   readonly bendableCount: number;
 }
 
@@ -93,7 +100,7 @@ export function columnsOf(cast: Cast, whole: Column): Column[] {
 }
 
 /** A card has its body at the left if the values fit beside it, and otherwise on top. */
-export function rowOf(cast: Cast, tier: Tier, columnOf: (participant: number) => Column, sizes: Sizes): Row {
+export function measureRow(cast: Cast, tier: Tier, columnOf: (participant: number) => Column, sizes: Sizes): CardRow {
   const room = columnOf(tier[0]!).width;
   const cards = cardsOf(tier.map(cast.memberOf), room < 130 ? ['top'] : ['side', 'corner', 'top'], room, sizes);
   return { tier, cards, room };
@@ -114,9 +121,15 @@ function plateNeedsOf(cast: Cast, participant: number, column: Column, { fixed, 
 }
 
 /** The width that the plates of a row would have if there were no other rows to line up with. */
-function plateWidthOf(cast: Cast, { tier, cards, room }: Row, tierIndex: number, needs: readonly PlateNeeds[]): number {
+function plateWidthOf(
+  cast: Cast,
+  { tier, cards, room }: CardRow,
+  tierIndex: number,
+  needs: readonly PlateNeeds[],
+): number {
   const hasChangingValue = cards.some(({ member }) => member.slots.some(({ own }) => own.length > 1));
   const startingBoxes = cast.groups.filter(({ firstTier }) => firstTier === tierIndex);
+  // The plate must hold its card, reach its fixed tracks, and have room for its arrowheads and its box's title.
   const least = Math.max(
     widest(cards) + (hasChangingValue ? changingPlatePadding : platePadding),
     maxBy(needs, ({ forFixed }) => forFixed),
@@ -124,6 +137,7 @@ function plateWidthOf(cast: Cast, { tier, cards, room }: Row, tierIndex: number,
     maxBy(startingBoxes, (group) => titleOf(group, room).width + titlePadding),
   );
 
+  // It also reaches the other tracks, unless it would then be far too wide for its column or its card.
   const withoutBends = maxBy(needs, ({ forBendable }) => forBendable);
   const canAvoidBends = withoutBends <= room + platePadding && least >= leastFilled * withoutBends;
   const width = canAvoidBends ? Math.max(least, withoutBends) : least;
@@ -134,16 +148,18 @@ function plateWidthOf(cast: Cast, { tier, cards, room }: Row, tierIndex: number,
 
 /** A plate stays as near to the middle of its column as its arrows allow, and never leaves the column. */
 function plateIn(column: Column, width: number, { centre, forBendable }: PlateNeeds): Column {
-  const slack = Math.max(0, width - forBendable) / 2;
-  const overArrows = clamp(column.x, centre - slack, centre + slack);
-  const spare = (column.width - width) / 2;
-  return { width, x: clamp(overArrows, column.x - spare, column.x + spare) };
+  // Each play is how far the plate can move to either side: while it still reaches its tracks, or within its column.
+  const playOverTracks = Math.max(0, width - forBendable) / 2;
+  const playInColumn = (column.width - width) / 2;
+
+  const overTracks = clamp(column.x, centre - playOverTracks, centre + playOverTracks);
+  return { width, x: clamp(overTracks, column.x - playInColumn, column.x + playInColumn) };
 }
 
 /** The place and the width of each plate, by participant. */
 export function platesOf(
   cast: Cast,
-  rows: readonly Row[],
+  rows: readonly CardRow[],
   columnOf: (participant: number) => Column,
   tracksAt: (participant: number) => CardTracks,
 ): Column[] {

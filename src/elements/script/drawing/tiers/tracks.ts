@@ -11,6 +11,8 @@
  *     │     ┌───────────┐
  *     ╰────▶│     C     │    tier 2
  *   gutter  └───────────┘
+ *
+ * A track that skips a tier runs in a gutter. One between two cards of a tier is a U, which has a leg at each card.
  */
 import { groupBy } from '../../../../models/kernel/group-by.ts';
 import { areTogether, haveSameEnds } from '../links.ts';
@@ -109,6 +111,10 @@ export function channelOf(cast: Cast, link: Link): number {
 /**
  * Sorts the tracks of a card from left to right, so that they cross as little as possible. Straight ones are in the
  * order of their other ends. U's are outside them, and the narrowest is outermost. The direction breaks ties.
+ *
+ *     the other end is         in this tier     in the next tier     in this tier
+ *     at this distance in x     -100  -200       -100   0   100       200   100
+ *     and the key is           -9900 -9800       -100   0   100      9800  9900
  */
 function sortKeyOf(cast: Cast, link: Link, participant: number, columnOf: (participant: number) => Column): number {
   const toOtherEnd = columnOf(otherEndOf(link, participant)).x - columnOf(participant).x;
@@ -117,7 +123,10 @@ function sortKeyOf(cast: Cast, link: Link, participant: number, columnOf: (parti
   return Math.sign(toOtherEnd) * (farOutside - tieBreak) - toOtherEnd;
 }
 
-/** Tracks that never show together can share a place. The fewer tracks a card has, the less they need to. */
+/**
+ * Tracks that never show together can share a place, but do so only where a card is short of room. With up to two
+ * tracks, each direction keeps a place of its own. With up to four, each pair of participants does.
+ */
 function needSeparatePlaces(track: Track, other: Track, trackCount: number): boolean {
   const [link] = track;
   const [otherLink] = other;
@@ -160,6 +169,7 @@ export function spaceTracks(
     for (const [at, track] of tracks.entries()) {
       const x = column.x + (offsets[at]! - (places - 1) / 2) * pitch;
       for (const link of track) {
+        // A U comes here twice, first for its left card and then for its right one.
         const leftLeg = xs.get(link)?.[0];
         xs.set(link, leftLeg === undefined ? [x] : [leftLeg, x]);
       }
