@@ -23,10 +23,12 @@ import { valueCell } from './value.ts';
 /** What one card holds. */
 interface Holder {
   readonly slots: readonly Slot[];
+  /** Its messages to itself. */
   readonly work: readonly Link[];
 }
 
 interface Options {
+  /** The width at which the area wraps. */
   readonly room: number;
   readonly fontSize: number;
   readonly lineGap: number;
@@ -49,6 +51,12 @@ export interface ValueArea extends Size {
 interface MeasuredSlot {
   readonly slot: Slot;
   readonly cell: Cell;
+}
+
+/** The size that is kept for a cell, and how far the cell drops in it to have its tile level with its peers' tiles. */
+interface Reserved extends Size {
+  readonly cell: Cell;
+  readonly drop: number;
 }
 
 const cellGap = 10;
@@ -96,8 +104,8 @@ function stackWork(work: readonly Link[], room: number): Size & { readonly pills
   return { pills, width: widest(pills), height: extent };
 }
 
-/** The room that a cell shares with the peers' cells of that name, and how far it drops to have its tile level with theirs. */
-function sharedRoomOf({ slot, cell }: MeasuredSlot, ofPeers: readonly MeasuredSlot[], isColumn: boolean) {
+/** Keeps enough space for the peers' cells of the same name too. */
+function reserve({ slot, cell }: MeasuredSlot, ofPeers: readonly MeasuredSlot[], isColumn: boolean): Reserved {
   const alike = ofPeers.filter((other) => shareName(slot, other.slot)).map((other) => other.cell);
   const aboveTile = maxBy(alike, ({ tileTop }) => tileTop);
   const fromTile = maxBy(alike, ({ height, tileTop }) => height - tileTop);
@@ -107,16 +115,13 @@ function sharedRoomOf({ slot, cell }: MeasuredSlot, ofPeers: readonly MeasuredSl
   return { cell, width, height: aboveTile + fromTile, drop: aboveTile - cell.tileTop };
 }
 
-function areaOf(holder: Holder, peers: readonly Holder[], options: Options, isColumn: boolean): ValueArea {
-  const ofPeers = peers.flatMap((peer) => measureSlots(peer, options, isColumn));
-  const rooms = measureSlots(holder, options, isColumn).map((each) => sharedRoomOf(each, ofPeers, isColumn));
-  const work = stackWork(holder.work, options.room);
-
-  // With no width at all, everything starts a line of its own.
-  const { places, width, height } = flow([...rooms, work], isColumn ? 0 : options.room, cellGap, options.lineGap);
+function areaOf(reserved: readonly Reserved[], links: readonly Link[], options: Options, isColumn: boolean): ValueArea {
+  // The stack of messages is placed like one more cell. With no width at all, everything starts a line of its own.
+  const work = stackWork(links, options.room);
+  const { places, width, height } = flow([...reserved, work], isColumn ? 0 : options.room, cellGap, options.lineGap);
   const usedPlaces = work.pills.length > 0 ? places : places.slice(0, -1);
 
-  const cells = rooms.map(({ cell, drop }, at): PlacedCell => {
+  const cells = reserved.map(({ cell, drop }, at): PlacedCell => {
     const { x, y, line } = places[at]!;
     const next = usedPlaces[at + 1];
     return { ...cell, x, y: y + drop, line, widthToNext: next?.line === line ? next.x - x : undefined };
@@ -145,8 +150,14 @@ function prefersLines(areas: readonly ValueArea[]): boolean {
 
 /** Arranges the values of one group of peers, either all in shared lines or all in columns. */
 export function arrangeValues<Card extends Holder>(peers: readonly Card[], options: Options) {
-  const arranged = (isColumn: boolean) =>
-    peers.map((holder) => ({ holder, values: areaOf(holder, peers, options, isColumn) }));
+  const arranged = (isColumn: boolean) => {
+    const measured = peers.map((holder) => ({ holder, slots: measureSlots(holder, options, isColumn) }));
+    const ofPeers = measured.flatMap(({ slots }) => slots);
+    return measured.map(({ holder, slots }) => {
+      const reserved = slots.map((slot) => reserve(slot, ofPeers, isColumn));
+      return { holder, values: areaOf(reserved, holder.work, options, isColumn) };
+    });
+  };
   if (!options.mayShareLines) return arranged(true);
 
   const inLines = arranged(false);
