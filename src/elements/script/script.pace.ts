@@ -82,6 +82,7 @@ function moveAndRest(first: number, last: number, restAfter: (moving: number) =>
 /** The parts of the steps that play as one with this stop. */
 function partsOfStop(settings: GivenValues, state: ScriptState, stop: number): Part[] {
   const [first = stop] = stepsUpTo(settings, state, stop);
+  // Reading starts while things still move, and always takes longer than they do.
   const restForReading = (moving: number): number => secondsToRead(settings, state, stop) - moving;
   const message = messageBefore(settings, state, stop);
   if (message === undefined) return moveAndRest(first, stop, restForReading);

@@ -7,7 +7,8 @@
  *     `step()` lands on                 •       •       •               •
  *     The reader's stops are                    •                       •
  *
- * Pages count on where `step()` lands, so only the reader's stops join a message to the caption after it.
+ * A case is the step of a choice that the figure's switch has already made. `step()` is public, and pages count on
+ * where it lands, so only the reader's stops join a message to the caption after it.
  */
 import type { TimedAction } from '../../models/kernel/timed.ts';
 import { holdingsAfter } from '../../models/script/holdings.ts';
@@ -49,18 +50,23 @@ function overwrites({ script, path }: ScriptState, step: number, first: number):
 
 /**
  * The step of the message that shares its stop with the caption at this step. The caption's picture must show all that
- * the message's does. Seats keep no arrows, and a value that the caption overwrites would never be seen.
+ * the message's does. So they share no stop in a seated layout, which keeps no arrow after its step, or if the caption
+ * overwrites a value, which would then never be seen.
  */
 export function messageBefore(settings: GivenValues, state: ScriptState, step: number): number | undefined {
   const row = rowAt(state, step);
   if (!playsAsFigure(settings) || row?.kind !== 'note' || row.text === '' || needsSeats(state.script)) return undefined;
 
+  // A case may stand between the two.
   const previous = isCase(settings, state, step - 1) ? step - 2 : step - 1;
   if (rowAt(state, previous)?.kind !== 'message') return undefined;
   return overwrites(state, step, firstStepOf(settings, state, previous)) ? undefined : previous;
 }
 
-/** The first of the steps that play as one with this step. */
+/**
+ * The first of the steps that play as one with this step. `messageBefore` asks this only about a message, for which it
+ * answers at once, so the two do not recurse further.
+ */
 function firstStepOf(settings: GivenValues, state: ScriptState, step: number): number {
   let first = messageBefore(settings, state, step) ?? step;
   while (travelsWithPrevious(settings, state, first)) first--;
@@ -82,9 +88,10 @@ export function firstMarkedStep({ settings, state }: ScriptMoment): number {
 const isLanding: StopRule = (settings, state, step) =>
   isCase(settings, state, step) ? step === state.path.length : !travelsWithPrevious(settings, state, step + 1);
 
-/** Whether playback and the reader's buttons rest on a step. */
+/** Whether playback and the reader's buttons rest on a step. They pass a message that shares its caption's stop. */
 export const isStop: StopRule = (settings, state, step) =>
   isLanding(settings, state, step) &&
+  // The caption is the next step, or the one after that if a case stands between them.
   ![step + 1, step + 2].some((later) => messageBefore(settings, state, later) === step);
 
 /** The time that shows a step when nothing moves. */
@@ -113,7 +120,10 @@ export function restsOf(settings: GivenValues, actions: Actions, notes: Told = [
   return stopsOf(isStop, settings, state, notes).map((step) => restOf(state, step));
 }
 
-/** Moves by `n` stops of a rule. The result is undefined for a plain script, which goes to the start of each step. */
+/**
+ * Moves by `n` stops of a rule. The result is undefined for a script with neither state nor `auto-pace`, which leaves
+ * it to the playhead to go to the start of a step.
+ */
 const moveBy =
   (rule: StopRule) =>
   (settings: GivenValues, actions: Actions, nowMs: number, n: number, notes: Told = []): number | undefined => {

@@ -16,6 +16,13 @@ import type { Message, Row, Script } from '../../../models/script/script.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
 import type { Lanes } from './sheet-header.ts';
 
+/** An arrow before a delay cuts it in two. */
+interface WholeArrow {
+  readonly start: Spot;
+  readonly turns: readonly Spot[];
+  readonly end: Spot;
+}
+
 /** The space that an arrow leaves at the lifeline of its sender and of its receiver. */
 const clearance = { start: 2, end: 3 };
 /** A lost message ends before its receiver by this share of the distance between lifelines. */
@@ -66,27 +73,27 @@ function courseOf({ from, to }: Message, { lanes, width }: Lanes) {
 const loopWidth = ({ gap }: Lanes): number => Math.max(loop.narrowest, Math.min(loop.widest, gap - 8));
 
 /** The x at which the delayed message of a row waits: about halfway through its last gap, or where its loop turns. */
-export function waitingX({ rows }: Script, frame: Lanes, at: number): number {
+export function waitingX({ rows }: Script, sheet: Lanes, at: number): number {
   const message = rows[at] as Message;
-  const { toX, direction } = courseOf(message, frame);
+  const { toX, direction } = courseOf(message, sheet);
   const place = rows.slice(0, at).filter(isDelayed).length % waitingPlaces;
 
-  if (message.from === message.to) return toX + direction * (loopWidth(frame) * (1 + place / 5));
-  return toX - direction * (frame.gap * (0.5 + place / 8));
+  if (message.from === message.to) return toX + direction * (loopWidth(sheet) * (1 + place / 5));
+  return toX - direction * (sheet.gap * (0.5 + place / 8));
 }
 
-function straightArrow(message: Message, frame: Lanes, y: number): { start: Spot; turns: Spot[]; end: Spot } {
-  const { fromX, toX, direction } = courseOf(message, frame);
-  const shortBy = message.fate === 'lost' ? frame.gap * lostShare : clearance.end;
+function straightArrow(message: Message, sheet: Lanes, y: number): WholeArrow {
+  const { fromX, toX, direction } = courseOf(message, sheet);
+  const shortBy = message.fate === 'lost' ? sheet.gap * lostShare : clearance.end;
   return { start: { x: fromX + direction * clearance.start, y }, turns: [], end: { x: toX - direction * shortBy, y } };
 }
 
-function loopArrow(message: Message, frame: Lanes, y: number): { start: Spot; turns: Spot[]; end: Spot } {
-  const { fromX, direction } = courseOf(message, frame);
+function loopArrow(message: Message, sheet: Lanes, y: number): WholeArrow {
+  const { fromX, direction } = courseOf(message, sheet);
   const at = (out: number, up: number): Spot => ({ x: fromX + direction * out, y: y - up });
   return {
     start: at(clearance.end, loop.height),
-    turns: [at(loopWidth(frame), loop.height), at(loopWidth(frame), 0)],
+    turns: [at(loopWidth(sheet), loop.height), at(loopWidth(sheet), 0)],
     end: at(message.fate === 'lost' ? loop.lostClearance : clearance.end, 0),
   };
 }
@@ -96,11 +103,11 @@ function loopArrow(message: Message, frame: Lanes, y: number): { start: Spot; tu
  *
  * @param resumed - The row of the delayed message that it sends on.
  */
-export function arrowPoints(script: Script, frame: Lanes, at: number, resumed: number | undefined, y: number): Spot[] {
+export function arrowPoints(script: Script, sheet: Lanes, at: number, resumed: number | undefined, y: number): Spot[] {
   const message = script.rows[at] as Message;
-  const { start, turns, end } = (message.from === message.to ? loopArrow : straightArrow)(message, frame, y);
+  const { start, turns, end } = (message.from === message.to ? loopArrow : straightArrow)(message, sheet, y);
 
-  if (message.fate === 'delayed') return [start, { x: waitingX(script, frame, at), y: start.y }];
-  if (resumed !== undefined) return [{ x: waitingX(script, frame, resumed), y }, end];
+  if (message.fate === 'delayed') return [start, { x: waitingX(script, sheet, at), y: start.y }];
+  if (resumed !== undefined) return [{ x: waitingX(script, sheet, resumed), y }, end];
   return [start, ...turns, end];
 }

@@ -14,6 +14,7 @@ function openChoices({ state, settings }: ScriptMoment): Block[] {
   if (hasSwitch(settings)) return [];
 
   const { script, path, picks, step } = state;
+  // The path names a choice by the first row of its block, and so do the picks.
   const fromNow = path.slice(Math.max(0, step - 1));
   return fromNow.flatMap((at) => {
     const row = script.rows[at];
@@ -21,7 +22,10 @@ function openChoices({ state, settings }: ScriptMoment): Block[] {
   });
 }
 
-/** Turns the label of a branch into the top of its frame, where it stands for the step of the choice. */
+/**
+ * Turns the label of a branch into the top of its frame. The band takes the place of the block's first row, because
+ * that row opens the frame and is the step of the choice, whichever branch plays.
+ */
 function asChoice(band: Band, row: Branch, plan: SheetPlan, { state, text }: ScriptMoment): Band {
   const [first = band.at] = row.block.branches;
   const head = branchHead(takenText(state, row, text), row, plan);
@@ -41,6 +45,7 @@ function narrowed(band: Band, plan: SheetPlan, moment: ScriptMoment): Band | und
   const isChoice = optionsOf(row.block).length > 0;
   if (row.kind === 'end' || !isChoice) return band;
 
+  // Only a block with one branch can be skipped. It keeps that branch's band, which then says so.
   const taken = takenIn(row.block, picks);
   return taken === at || taken === skip ? asChoice(band, row, plan, moment) : undefined;
 }

@@ -11,6 +11,7 @@ import type { Assignment } from '../../../models/script/holdings.ts';
 import { idOf } from '../../../models/script/script.ts';
 import type { Value } from '../../../models/script/script.ts';
 import type { Size } from '../../../scene/chart-view.ts';
+import { clamp } from '../../../scene/clamp.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
 import { isolated } from '../../../story/text/strings.ts';
 import type { ScriptMoment } from '../script.types.ts';
@@ -18,7 +19,7 @@ import { shownName, shownValue } from '../value-words.ts';
 import { flow, plus } from './packing.ts';
 import type { Lanes } from './sheet-header.ts';
 import { tonesOf } from './tones.ts';
-import { typeset } from './typeset.ts';
+import { smallestSize, typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
 /** A text in a chip. `x` and `y` are its top left corner, measured from the chip's. */
@@ -92,7 +93,7 @@ function contentOf(phrases: Phrases, room: number): Content {
     .filter(({ words }) => words !== '')
     .map(({ words, tone }) => {
       const extra = tone ? itemPadding : 0;
-      const text = typeset(words, inner - extra, 12, 500);
+      const text = typeset(words, inner - extra, smallestSize, 500);
       return { width: text.width + extra, height: text.height + 1, text, tone };
     });
 
@@ -108,11 +109,12 @@ const isReadable = ({ height, pieces }: Content): boolean =>
  * A chip's content, and the x that it must stay between. It touches no lifeline but its own. If it needs more room than
  * that, or the header does not have the full names, it may take the whole width and names its participant.
  */
-function fitContent(moment: ScriptMoment, assignment: Assignment, frame: Lanes, edge: number) {
-  const { width, lanes, isStaggered } = frame;
+function fitContent(moment: ScriptMoment, assignment: Assignment, sheet: Lanes, edge: number) {
+  const { width, lanes, isStaggered } = sheet;
   const phrases = phrasesOf(assignment.value, moment);
 
   if (!isStaggered) {
+    // The peer is the owner itself, except for the network between two participants.
     const left = Math.max(edge, (lanes[assignment.owner - 1] ?? -Infinity) + laneClearance);
     const right = Math.min(width - edge, (lanes[assignment.peer + 1] ?? Infinity) - laneClearance);
     const content = contentOf(phrases, right - left);
@@ -124,15 +126,15 @@ function fitContent(moment: ScriptMoment, assignment: Assignment, frame: Lanes, 
 }
 
 /** A chip at y = 0, centred on its lifeline as far as its room allows. */
-function chipOf(moment: ScriptMoment, assignment: Assignment, frame: Lanes, edge: number): Chip {
-  const { content, left, right } = fitContent(moment, assignment, frame, edge);
-  const fromX = frame.lanes[assignment.owner]!;
-  const toX = frame.lanes[assignment.peer]!;
+function chipOf(moment: ScriptMoment, assignment: Assignment, sheet: Lanes, edge: number): Chip {
+  const { content, left, right } = fitContent(moment, assignment, sheet, edge);
+  const fromX = sheet.lanes[assignment.owner]!;
+  const toX = sheet.lanes[assignment.peer]!;
 
   // The network's chip reaches over both its lifelines.
   const width = Math.max(content.width, Math.min(right - left, toX - fromX + 2 * laneClearance));
   return {
-    x: Math.max(left, Math.min(right - width, (fromX + toX - width) / 2)),
+    x: clamp((fromX + toX - width) / 2, left, right - width),
     y: 0,
     width,
     height: content.height,
@@ -156,12 +158,12 @@ const below = (chips: readonly Chip[], top: number): number =>
 export function placeChips(
   moment: ScriptMoment,
   assignments: readonly Assignment[],
-  frame: Lanes,
+  sheet: Lanes,
   { top, edge }: { readonly top: number; readonly edge: number },
 ): { readonly chips: readonly Chip[]; readonly bottom: number } {
   const chips: Chip[] = [];
   for (const assignment of assignments) {
-    const chip = chipOf(moment, assignment, frame, edge);
+    const chip = chipOf(moment, assignment, sheet, edge);
     const obstacles = chips.filter((placed) => wouldTouch(placed, chip));
     chips.push({ ...chip, y: below(obstacles, top) });
   }

@@ -10,6 +10,7 @@
  */
 import { idOf } from '../../../models/script/script.ts';
 import type { Script } from '../../../models/script/script.ts';
+import { clamp } from '../../../scene/clamp.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
 import type { ScriptMoment } from '../script.types.ts';
 import { nameLines } from '../script.words.ts';
@@ -86,7 +87,7 @@ function placeNames(names: readonly Lines[], { width, lanes, isStaggered }: Lane
 
   const placed = names.map((name, at) => {
     const bottom = titleHeight + nameGap + upperHeight + (isLower(at) ? lowerHeight : 0);
-    const x = Math.max(name.width / 2, Math.min(width - name.width / 2, lanes[at]!));
+    const x = clamp(lanes[at]!, name.width / 2, width - name.width / 2);
     return { ...name, x, y: bottom - name.height };
   });
   return { names: placed, headerHeight: Math.ceil(titleHeight + upperHeight + lowerHeight) + marginBelow.names };
@@ -100,10 +101,10 @@ export function planHeader(moment: ScriptMoment, width: number): Header {
 
   const sideBySide = script.participants.map((_, at) => typesetName(nameLines(moment, at), gap - nameGap));
   const isStaggered = !sideBySide.every((name) => readsWell(name, 3));
-  const frame = { width, lanes, gap, isStaggered };
-  const names = isStaggered ? staggeredNames(moment, frame) : sideBySide;
+  const sheet = { width, lanes, gap, isStaggered };
+  const names = isStaggered ? staggeredNames(moment, sheet) : sideBySide;
 
-  const boxes = boxesOf(script, frame);
+  const boxes = boxesOf(script, sheet);
   const titleHeight = maxBy(boxes, ({ title }) => (title.height > 0 ? title.height + marginBelow.titles : 0));
-  return { ...frame, ...placeNames(names, frame, titleHeight), boxes, titleHeight };
+  return { ...sheet, ...placeNames(names, sheet, titleHeight), boxes, titleHeight };
 }

@@ -11,6 +11,7 @@ import { assignmentsAt } from '../../../models/script/holdings.ts';
 import type { Assignment } from '../../../models/script/holdings.ts';
 import { idOf, opening } from '../../../models/script/script.ts';
 import type { Branch, Message, Note, Row, Script } from '../../../models/script/script.ts';
+import { clamp } from '../../../scene/clamp.ts';
 import type { ScriptMoment } from '../script.types.ts';
 import { branchText, numbered, whoOf, withFate } from '../script.words.ts';
 import { sumBy, widest } from './packing.ts';
@@ -18,7 +19,7 @@ import { placeChips } from './sheet-chips.ts';
 import type { Chip } from './sheet-chips.ts';
 import { planHeader } from './sheet-header.ts';
 import type { Header, Lanes } from './sheet-header.ts';
-import { typeset } from './typeset.ts';
+import { smallestSize, typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
 /** The upper part of a band: a row's text, with its arrow or paper. */
@@ -51,6 +52,8 @@ export const lead = 6;
 const belowText = { branch: 3, note: 10, message: 15, loop: 27 };
 /** The space between a block's frame and what is inside it. */
 const insideFrame = { chip: 2, message: 4, note: 8, branch: 8 };
+/** The font size of a message or a note. */
+const labelSize = 13;
 /** The band that closes a block. */
 const endHeight = 8;
 /** Longer lines are hard to read, so a text is only wider if its arrow is. */
@@ -73,7 +76,7 @@ const emptyHead = (headHeight: number): Head => ({ texts: [], left: 0, right: 0,
 /** The label of a branch, at the left of its frame. */
 export function branchHead(label: string, row: Branch, { width }: Lanes): Head {
   const left = edgeOf(row);
-  const text = typeset(label, width - 2 * left, 12, 600);
+  const text = typeset(label, width - 2 * left, smallestSize, 600);
   const headHeight = Math.ceil(text.height) + lead + belowText.branch;
   return { texts: [text], left, right: left + text.width, textHeight: text.height, headHeight };
 }
@@ -97,47 +100,47 @@ const sideOf = (row: Message | Note): number => (row.kind === 'note' ? { left: -
 const lanesOf = (row: Message | Note, { lanes }: Lanes) => ({ fromX: lanes[row.from]!, toX: lanes[row.to]! });
 
 /** The width at which a row's text wraps. */
-function wrapWidth(row: Message | Note, frame: Lanes): number {
-  const { fromX, toX } = lanesOf(row, frame);
+function wrapWidth(row: Message | Note, sheet: Lanes): number {
+  const { fromX, toX } = lanesOf(row, sheet);
   const edge = edgeOf(row);
   const alongArrow = Math.abs(toX - fromX) - 16;
-  const usual = Math.min(frame.width - 2 * edge, Math.max(longestLine, alongArrow));
+  const usual = Math.min(sheet.width - 2 * edge, Math.max(longestLine, alongArrow));
 
   const side = sideOf(row);
-  const beside = (side < 0 ? fromX : frame.width - toX) - edge - noteOffset;
+  const beside = (side < 0 ? fromX : sheet.width - toX) - edge - noteOffset;
   return side !== 0 && beside >= narrowestNote ? Math.min(usual, beside) : usual;
 }
 
 /** The edges of a row's texts: centred on its lifelines or beside one, and always inside its frame. */
-function placeTexts(row: Message | Note, frame: Lanes, textWidth: number): Pick<Head, 'left' | 'right'> {
-  const { fromX, toX } = lanesOf(row, frame);
+function placeTexts(row: Message | Note, sheet: Lanes, textWidth: number): Pick<Head, 'left' | 'right'> {
+  const { fromX, toX } = lanesOf(row, sheet);
   const edge = edgeOf(row);
   const isOver = row.kind === 'note' && row.side === 'over';
-  const leastWidth = isOver ? toX - fromX + Math.min(noteOverhang, frame.gap / 2) : 0;
-  const width = Math.min(frame.width - 2 * edge, Math.max(textWidth, leastWidth));
+  const leastWidth = isOver ? toX - fromX + Math.min(noteOverhang, sheet.gap / 2) : 0;
+  const width = Math.min(sheet.width - 2 * edge, Math.max(textWidth, leastWidth));
 
   const wantedLeft = (fromX + toX - width) / 2 + sideOf(row) * (width / 2 + noteOffset);
-  const left = Math.max(edge, Math.min(frame.width - edge - width, wantedLeft));
+  const left = clamp(wantedLeft, edge, sheet.width - edge - width);
   return { left, right: left + width };
 }
 
-function textHead(moment: ScriptMoment, row: Message | Note, frame: Lanes): Head {
-  const width = wrapWidth(row, frame);
-  const who = frame.isStaggered ? participantsText(moment, row) : '';
-  const texts = [typeset(who, width, 12), typeset(labelOf(moment, row), width, 13)];
+function textHead(moment: ScriptMoment, row: Message | Note, sheet: Lanes): Head {
+  const width = wrapWidth(row, sheet);
+  const who = sheet.isStaggered ? participantsText(moment, row) : '';
+  const texts = [typeset(who, width, smallestSize), typeset(labelOf(moment, row), width, labelSize)];
 
   const textHeight = sumBy(texts, ({ height }) => height);
   const isLoop = row.kind === 'message' && row.from === row.to;
   const headHeight = Math.ceil(lead + textHeight + belowText[isLoop ? 'loop' : row.kind]);
-  return { texts, ...placeTexts(row, frame, widest(texts)), textHeight, headHeight };
+  return { texts, ...placeTexts(row, sheet, widest(texts)), textHeight, headHeight };
 }
 
-function headOf(moment: ScriptMoment, row: Row | undefined, frame: Lanes): Head {
+function headOf(moment: ScriptMoment, row: Row | undefined, sheet: Lanes): Head {
   const hasOnlyValues = !row || (row.kind === 'note' && row.values && row.text === '');
   if (hasOnlyValues) return emptyHead(lead);
   if (row.kind === 'end') return emptyHead(endHeight);
-  if (row.kind === 'branch') return branchHead(branchText(row, moment.text), row, frame);
-  return textHead(moment, row, frame);
+  if (row.kind === 'branch') return branchHead(branchText(row, moment.text), row, sheet);
+  return textHead(moment, row, sheet);
 }
 
 /** What a row's step sets. Only the last value that it gives a name is ever held. */
@@ -154,13 +157,13 @@ function hasBand(script: Script, at: number): boolean {
   return row.kind !== 'note' || row.joins === undefined;
 }
 
-function bandOf(moment: ScriptMoment, at: number, frame: Lanes): Band {
+function bandOf(moment: ScriptMoment, at: number, sheet: Lanes): Band {
   const { script } = moment.state;
   const row = script.rows[at];
-  const head = headOf(moment, row, frame);
+  const head = headOf(moment, row, sheet);
 
   const edge = insetAt(row?.within.length ?? 0) + insideFrame.chip;
-  const { chips, bottom } = placeChips(moment, lastAssignments(script, at), frame, { top: head.headHeight, edge });
+  const { chips, bottom } = placeChips(moment, lastAssignments(script, at), sheet, { top: head.headHeight, edge });
   return { ...head, at, row, chips, height: bottom };
 }
 

@@ -1,9 +1,9 @@
 /** Shortens the names and titles that do not fit into the header of a sequence diagram. */
 import { textWidth } from '../../../scene/layout/widths.ts';
-import { typeset } from './typeset.ts';
+import { smallestSize, typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
-const size = 12;
+const size = smallestSize;
 
 /** The last letter of each word, also inside camelCase. */
 const wordEnds = /[\p{L}\d](?![\p{L}\d\p{M}])|\p{Ll}(?=\p{Lu})/gu;

@@ -50,9 +50,11 @@ const withinLongKatakana = /(?<=[ァ-ー]{3})(?=[ァ-ー]{3})/u;
 const breaks = [
   breakAt(afterSpaces, afterEastAsian, beforeOpeningBracket),
   breakAt(afterPunctuation, beforeArguments, withinCamelCase, withinLongKatakana),
+  // At any letter where a line may start and end, and as a last resort between any two glyphs.
   breakAt(''),
   new RegExp(`(?!${insideGlyph})`, 'u'),
 ];
+/** Indexes into `breaks`. The last resort counts as a split at any letter. */
 const levels = { betweenWords: 0, withinWord: 1, atAnyLetter: 2 };
 
 /** DejaVu Sans and Verdana are this much wider than the estimate. */
@@ -74,7 +76,8 @@ function fillLines(paragraph: string, room: number, widthOf: (line: string) => n
   let line = '';
   let worstLevel = levels.betweenWords;
 
-  // The next piece is last. A piece that is too wide for any line is replaced by its parts.
+  // This is a stack, with the next piece last. A piece that is too wide for any line is replaced by its parts.
+  // Its level says where it would be split, so a whole word has the level `withinWord`.
   const pending = [{ piece: paragraph, level: levels.betweenWords }];
   for (let next = pending.pop(); next; next = pending.pop()) {
     const { piece, level } = next;

@@ -10,6 +10,9 @@
  *     |       values   |   | values         |   | heading  |
  *     +----------------+   +----------------+   |  values  |
  *                                               +----------+
+ *
+ * The outline is the card's plate. A body stands on it, and may rise above its back edge, which is the upper one.
+ * Peers are cards of the row that hold a value of the same name. They are measured together, to be compared.
  */
 import type { Size } from '../../../../scene/chart-view.ts';
 import { clamp } from '../../../../scene/clamp.ts';
@@ -65,6 +68,14 @@ export interface Card extends Size {
 }
 
 const longestRuler = 440;
+/** A card that must be narrower than this has the narrow margin, to leave more for its text. */
+const narrowCard = 130;
+const narrowMargin = 4;
+/** The margin of any other card is at most its greatest width divided by this. */
+const widthInMargins = 22;
+/** The margins above the text and at the bottom, as shares of the one at the sides. */
+const topMarginShare = 0.7;
+const bottomMarginShare = 0.8;
 const aboveRuler = 4;
 /** Between a body on top and the heading under it. */
 const underBody = 3;
@@ -100,8 +111,7 @@ interface Parts {
 }
 
 function frameOf(form: Form, widthLimit: number, sizes: Sizes): Frame {
-  // A narrow card gives its margin to its text.
-  const margin = widthLimit < 130 ? 4 : Math.min(sizes.margin, widthLimit / 22);
+  const margin = widthLimit < narrowCard ? narrowMargin : Math.min(sizes.margin, widthLimit / widthInMargins);
   return { form, sizes, margin, room: widthLimit - 2 * margin };
 }
 
@@ -135,7 +145,10 @@ const tallestParts = (cards: readonly Parts[]): Heights => ({
   values: maxBy(cards, ({ values }) => values.height),
 });
 
-/** Peers always share their heights. Values that stand under the body also line up with the rest of the row. */
+/**
+ * Each part is as tall as the tallest among the card's peers. Unless the form is `side`, the cards also line up with
+ * the rest of the row: all bodies stand on one level, and all values start under the tallest heading that has values.
+ */
 function heightsFor(card: Parts, peers: readonly Parts[], row: readonly Parts[], form: Form): Heights {
   const ofPeers = tallestParts(peers);
   if (form === 'side') return ofPeers;
@@ -143,6 +156,7 @@ function heightsFor(card: Parts, peers: readonly Parts[], row: readonly Parts[],
   const { body } = tallestParts(row);
   if (card.values.height === 0) return { ...ofPeers, body };
 
+  // A card with only messages to itself has no slots, so its own heading may be taller still.
   const { heading } = tallestParts(row.filter(({ member }) => member.slots.length > 0));
   return { body, heading: Math.max(card.heading.height, heading), values: ofPeers.values };
 }
@@ -157,7 +171,7 @@ function levelsOf({ body, heading, values }: Heights, { form, sizes, margin }: F
   }
 
   // The body rises only as far as it is taller than the text beside it, which then costs no height.
-  const topMargin = 0.7 * margin;
+  const topMargin = topMarginShare * margin;
   const textHeight = form === 'side' ? heading + gap + values : heading;
   const rise = clamp(body - textHeight - topMargin, 0, greatestRise);
 
@@ -188,7 +202,7 @@ function placeParts({ member, body, indent, heading, values }: Parts, heights: H
     sizes,
     rise,
     width,
-    height: bottom + (ruler ? ruler.height + aboveRuler : 0) + 0.8 * margin,
+    height: bottom + (ruler ? ruler.height + aboveRuler : 0) + bottomMarginShare * margin,
     scale: body.scale,
     foot: { x: leftOf(body, margin - 1) + body.width / 2, y: heights.body - belowFoot * body.scale },
     heading: { ...heading, x: leftOf(heading, margin + indent), y: headingY },

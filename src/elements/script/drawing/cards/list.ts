@@ -76,7 +76,7 @@ function layOutList(slot: Slot, cellRoom: CellRoom): ListLayout {
   const tag = roomFor(slot.own.map((content) => pillOf(content.tag, room)));
   const tileSizes = tileSizesOf(slot, cellRoom);
 
-  // Break the tiles and the list's own tag into lines.
+  // Break the tiles into lines. The list's own tag is placed like one more tile, after the last.
   const indent = indentOf(name, [...tileSizes, tag], cellRoom);
   const row = flow([...tileSizes, tag], room - indent, gap);
   const parts = row.places.map(({ x, line }, position) => {
@@ -88,20 +88,21 @@ function layOutList(slot: Slot, cellRoom: CellRoom): ListLayout {
   const lines: TileLine[] = [];
   const boxes: Box[] = [];
   let top = indent > 0 ? 0 : name.height + 1;
-  let width = Math.max(name.width, indent + row.width);
+  let listWidth = Math.max(name.width, indent + row.width);
   for (const inLine of runsOf(parts, ({ line }) => line)) {
-    const line = { tiles: inLine, bottom: top + tallest(inLine) };
-    const tags = roomFor(slot.own.map((content) => roomForItemTags(itemsOf(content), line, room)));
-    lines.push(line);
+    const tileLine = { tiles: inLine, bottom: top + tallest(inLine) };
+    const itemTags = roomFor(slot.own.map((content) => roomForItemTags(itemsOf(content), tileLine, room)));
+    lines.push(tileLine);
     for (const part of inLine) boxes.push(boxAt({ x: part.left, y: top }, part));
 
-    top = line.bottom + tags.height + gap;
-    width = Math.max(width, tags.width);
+    top = tileLine.bottom + itemTags.height + gap;
+    listWidth = Math.max(listWidth, itemTags.width);
   }
 
+  // Without the last box, which is the tag's, only the tiles are left.
   const tagBox = boxes.pop()!;
   const tagCorner = { x: tagBox.left, y: tagBox.top };
-  return { ...cellRoom, width, height: top - gap, indent, tiles: boxes, lines, tagCorner };
+  return { ...cellRoom, width: listWidth, height: top - gap, indent, tiles: boxes, lines, tagCorner };
 }
 
 function hasNewTag(item: Item, old: Item): boolean {

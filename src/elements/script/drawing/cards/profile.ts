@@ -49,14 +49,18 @@ function alwaysPrecedes({ rows }: Script, earlier: Note, later: Note): boolean {
 /** The names in one participant's notes that need a slot. Signs, rulers and the pins on a ruler are drawn elsewhere. */
 function namesWithSlots(script: Script, notes: readonly StateNote[]): string[] {
   const values = notes.flatMap((note) => note.values);
-  const scales = values.filter(({ name }) => name.toLowerCase() === 'scale').map(scaleOf);
-  const [firstScale] = scales;
   const rulerNotes = notes.filter((note) => note.values.some(scaleOf));
 
+  // A value of `scale` that is not a ruler is undefined here. It takes the ruler away, so all numbers need slots.
+  const scales = values.filter(({ name }) => name.toLowerCase() === 'scale').map(scaleOf);
+  const [firstScale] = scales;
+
   const isAlwaysOnRuler = (value: Value, note: Note): boolean => {
-    if (!firstScale || !rulerNotes.some((rulerNote) => alwaysPrecedes(script, rulerNote, note))) return false;
+    const isRulerThere = rulerNotes.some((rulerNote) => alwaysPrecedes(script, rulerNote, note));
+    if (!firstScale || !isRulerThere) return false;
+
+    // An empty value fits any scale, so its name must also have a pin at some step. Any one scale can tell that.
     const fitsEveryScale = scales.every((scale) => scale && numbersOn(scale, value));
-    // An empty value fits any scale, so its name must have a pin at some step.
     return fitsEveryScale && values.some((each) => each.name === value.name && numbersOn(firstScale, each)?.length);
   };
   const needsSlot = (value: Value, note: Note): boolean =>

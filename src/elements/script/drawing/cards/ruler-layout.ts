@@ -6,6 +6,9 @@
  *     [ fresh ][  stale  ][]     Spans are the blocks between the ticks.
  *     |        |         | |
  *    0 s      60 s    90 s ...   Labels name the ticks, and the spans that are too short for their names.
+ *
+ * The author writes ticks and names in one list, as in `scale = [0 s, fresh, 60 s, stale, 90 s]`. A tick's `item` is
+ * its position in that list, and the items between two ticks name the span between them.
  */
 import { numbersOn } from '../../../../models/script/scale.ts';
 import type { Scale } from '../../../../models/script/scale.ts';
@@ -104,7 +107,7 @@ function readSpans(content: Content, { ticks }: Scale): WrittenSpan[] {
     const names = allNames.slice(firstItem, to?.item);
     const outerLength = names.length > 0 ? meanLength : 0;
 
-    // The first name gives the colour. Spans without a coloured tag alternate between two.
+    // The first name's tag gives the colour. Names without a coloured tag alternate between two. No name means idle.
     const tagTone = content.items?.slice(firstItem, to?.item)[0]?.tagTone ?? 'idle';
     const alternating = at % 2 === 1 ? 'term-2' : 'term-4';
     return {

@@ -1,6 +1,9 @@
 /**
  * Measures and draws a single value: its name, its tile and its tag in one line, which wraps in a narrow card. A count
  * also has a gauge under that line. In px.
+ *
+ *     name [tile] (tag)        name
+ *     o o o o                  [tile] (tag)
  */
 import type { Size } from '../../../../scene/chart-view.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
@@ -33,6 +36,7 @@ interface ValueLayout extends Arrangement, CellRoom {
   readonly gauge: Gauge | undefined;
 }
 
+/** @param nameWidth - The width to keep for the name. More than it needs pushes the tile to the right, or down. */
 function arrange({ name, tile, tag }: Parts, nameWidth: number, room: number): Arrangement {
   const { places, width, height } = flow([{ width: nameWidth, height: name.height }, tile, tag], room, gap);
   return { width, height, tileAt: places[1]!, tagAt: places[2]! };
@@ -42,9 +46,10 @@ function arrange({ name, tile, tag }: Parts, nameWidth: number, room: number): A
 function bestArrangement(parts: Parts, widestTile: number, { room, nameColumn }: CellRoom): Arrangement {
   const { name, tile } = parts;
 
-  // If another participant's tile has to go under its name, a name that fills the line sends this one there too.
+  // If another participant's tile has to go under its name, this one does too, so that the cards match.
   const othersWrap = name.width + gap + widestTile > room;
-  const compact = arrange(parts, othersWrap ? Math.max(name.width, room - tile.width) : name.width, room);
+  const widthThatWrapsTile = Math.max(name.width, room - tile.width);
+  const compact = arrange(parts, othersWrap ? widthThatWrapsTile : name.width, room);
 
   // The tile lines up with those above and below it, unless that makes anything wrap.
   const aligned = arrange(parts, Math.max(nameColumn, name.width), room);
@@ -93,17 +98,17 @@ export function valueCell({ own, alike }: Slot, cellRoom: CellRoom): Cell {
 
   const parts = { name: roomFor(names), tile: roomFor(tiles), tag: roomFor(tags) };
   const widestTile = widest(alike.filter(({ items }) => !items).map(({ text }) => tileOf(text, room, fontSize)));
-  const line = bestArrangement(parts, widestTile, cellRoom);
-  const layout = { ...cellRoom, ...line, largestTile: parts.tile, gauge };
+  const arranged = bestArrangement(parts, widestTile, cellRoom);
+  const layout = { ...cellRoom, ...arranged, largestTile: parts.tile, gauge };
 
   // The cell is as wide as it would be with another participant's tile, so that their cards match.
-  const widthToMatch = Math.min(room, line.width + (widestTile - parts.tile.width));
+  const widthToMatch = Math.min(room, arranged.width + (widestTile - parts.tile.width));
   const hasShrunk = tiles.some(({ text }) => text.size < fontSize);
   return {
-    width: Math.max(line.width, widthToMatch, gauge?.width ?? 0),
-    height: line.height + (gauge?.height ?? 0),
-    tileTop: line.tileAt.y,
-    wraps: line.tileAt.line > 0 || hasShrunk ? 1 : 0,
+    width: Math.max(arranged.width, widthToMatch, gauge?.width ?? 0),
+    height: arranged.height + (gauge?.height ?? 0),
+    tileTop: arranged.tileAt.y,
+    wraps: arranged.tileAt.line > 0 || hasShrunk ? 1 : 0,
     isSplit: names.some(({ isSplit }) => isSplit) || [...tiles, ...tags].some(({ text }) => text.isSplit),
     draw: (sketch, id, corner, shown, freeWidth) => drawValue(sketch, id, corner, shown, layout, freeWidth),
   };
