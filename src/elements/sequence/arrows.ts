@@ -1,4 +1,7 @@
-/** Chooses the messages of a window that are drawn as arrows. The others are hairlines. */
+/**
+ * Chooses the messages of a window that are drawn as arrows. The others are hairlines. The arrows are the story
+ * messages (see `isStory`), and some whole exchanges as examples.
+ */
 import { groupBy } from '../../models/kernel/group-by.ts';
 import { contains, extentOf, isStory, overlaps } from './recording.ts';
 import type { Interval, RecordedMessage } from './recording.ts';
@@ -7,19 +10,19 @@ import type { TimeWindow } from './window.ts';
 /** A request and the messages that it causes, in the order they were sent. It is never empty. */
 type Exchange = readonly RecordedMessage[];
 
-/** A window with fewer key messages than this also gets examples of ordinary traffic. */
-const fewKeyMessages = 6;
+/** A window with fewer story messages than this also gets examples of ordinary traffic. */
+const fewStoryMessages = 6;
 /** With more exchanges than this to choose from, the examples are spread over the window. */
 const manyExchanges = 6;
 
-/** Whether an exchange is worth showing whole, beside the key messages. */
-function isExample(exchange: Exchange, keyCount: number): boolean {
-  // A key message such as an error makes more sense with the request that caused it.
+/** Whether an exchange is worth showing whole, beside the story messages. */
+function isExample(exchange: Exchange, storyCount: number): boolean {
+  // A story message such as an error makes more sense with the request that caused it.
   if (exchange.some(isStory)) return !isStory(exchange[0]!);
-  return keyCount < fewKeyMessages && exchange.some(({ style }) => style.weight === 'traffic');
+  return storyCount < fewStoryMessages && exchange.some(({ style }) => style.weight === 'traffic');
 }
 
-/** The best example has a key message. After that, it starts in the window, and then it is at the playhead. */
+/** The best example has a story message. After that, it starts in the window, and then it is at the playhead. */
 function scoreOf(exchange: Exchange, window: TimeWindow, nowUs: number): number {
   const first = exchange[0]!;
   const startsInWindow = first.id === first.exchange && first.fromUs >= window.fromUs;
@@ -27,18 +30,19 @@ function scoreOf(exchange: Exchange, window: TimeWindow, nowUs: number): number 
   return 4 * Number(exchange.some(isStory)) + 2 * Number(startsInWindow) + Number(isAtPlayhead);
 }
 
-/** Picks the key messages and, if there are few, example exchanges that do not overlap. It aims for at most `max`. */
+/** Picks the story messages, and example exchanges that do not overlap. It aims for at most `max` arrows. */
 export function chooseArrows(window: TimeWindow, nowUs: number, max: number): Set<RecordedMessage> {
   const { messages, time } = window;
-  const keyMessages = messages.filter(isStory);
+  const storyMessages = messages.filter(isStory);
 
-  // If the key messages alone are too many, only some of their exchanges are shown.
-  const isCrowded = keyMessages.length > max;
-  const arrows = new Set(isCrowded ? [] : keyMessages);
+  // If the story messages alone are too many, only some of their exchanges are shown.
+  const isCrowded = storyMessages.length > max;
+  const arrows = new Set(isCrowded ? [] : storyMessages);
+  // Otherwise they are all shown, and examples are only added while the arrows stay within half of `max`.
   const limit = isCrowded ? max : max / 2;
 
   const examples = [...groupBy(messages, ({ exchange }) => exchange).values()]
-    .filter((exchange) => (isCrowded ? exchange.some(isStory) : isExample(exchange, keyMessages.length)))
+    .filter((exchange) => (isCrowded ? exchange.some(isStory) : isExample(exchange, storyMessages.length)))
     .sort((a, b) => scoreOf(b, window, nowUs) - scoreOf(a, window, nowUs));
   const pauseUs = examples.length > manyExchanges ? 3 * time.hopUs : 0;
 

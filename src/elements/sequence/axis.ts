@@ -21,7 +21,7 @@ interface AxisLabel {
 const nameStyle = { size: 13, weight: 600, token: 'text' };
 /** A fallback font may be this much wider than the estimate of a name's width. */
 const fontReserve = 1.1;
-/** At the end of a strip's axis, the thumb hides the times in this length. */
+/** At the end of a horizontal axis in a figure, the thumb hides the times in this length. */
 const hiddenByThumb = 95;
 
 /** A figure needs the row under its axis for a key, so it has its times on the axis itself. */
@@ -144,7 +144,7 @@ function thumbText({ excerpt, room }: Frame, words: Words, nowUs: number): strin
 export class Axis {
   /** The time that each fold skips. These are inside the plot, so other labels must avoid them. */
   readonly foldLabels: readonly AxisLabel[];
-  /** Whether two times remain beside the thumb at a strip's ending. */
+  /** False if the thumb leaves fewer than two times in view at the ending of a horizontal figure. */
   readonly hasScale: boolean;
   readonly #frame: Frame;
   readonly #words: Words;
@@ -180,7 +180,8 @@ export class Axis {
   /** The thumb of a playhead outside the window stays at the nearer end. */
   draw(nowUs: number): Shape {
     const frame = this.#frame;
-    const along = clamp(frame.along(nowUs), frame.start, frame.end);
+    const along = frame.onAxis(nowUs);
+    // A thumb is kept inside the drawing, so one that is centred on x = 0 starts at the left edge.
     const [x, y] = frame.room.vertical ? [0, along] : [along, frame.axis];
     const text = thumbText(frame, this.#words, nowUs);
 

@@ -31,7 +31,7 @@ export interface Excerpt extends TimeWindow {
   readonly arrows: ReadonlySet<RecordedMessage>;
   /** The arrows of the handler that is shown, or else those that arrive at a violation. They get their labels first. */
   readonly decisive: ReadonlySet<RecordedMessage>;
-  /** The timeouts that were running when one of them expired. */
+  /** The timeouts that were running when one of them expired. A figure that keeps its routine messages has all. */
   readonly timeouts: readonly (Timeout & { readonly lane: string })[];
   readonly partitions: readonly Partition[];
   readonly remarks: readonly RecordedRemark[];

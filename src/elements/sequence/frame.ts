@@ -9,6 +9,12 @@
  *     lastLane   B ─────────────────────   ┴
  *     far
  *     axis       ━━━━━━━━━━━━━━━━━━━━━━━
+ *
+ * The window is the part of the run that the axis shows, and a fold is a silence in it that is drawn as a short break.
+ *
+ * A drawing in a figure (`excerpt.isInFigure`) shows the figure's whole story, and has no legend. It is usually a strip
+ * (`isStrip`), which names its symbols in place and draws each phase, such as a lease, as a bar with its name inside.
+ * If it is vertical or its lifelines are too close for that, it is labelled like a drawing outside a figure.
  */
 import { clamp } from '../../scene/clamp.ts';
 import type { Box } from '../../scene/layout/nearness.ts';
@@ -84,7 +90,7 @@ function wrapNames(names: readonly string[], { width, vertical }: Room, gap: num
 export class Frame {
   readonly excerpt: Excerpt;
   readonly room: Room;
-  /** Whether it is a figure's strip, with enough room between the lifelines to name its symbols in place. */
+  /** Whether it is in a figure, is horizontal, and has room for labels between its lifelines. */
   readonly isStrip: boolean;
   /** The ends of the time axis, and its position across the plot. */
   readonly start: number;
@@ -147,6 +153,11 @@ export class Frame {
     return this.start + (this.excerpt.time.positionOf(timeUs) - this.#origin) * this.pxPerHop;
   }
 
+  /** The position of a time, or the nearer end of the axis for a time outside the window. */
+  onAxis(timeUs: number): number {
+    return clamp(this.along(timeUs), this.start, this.end);
+  }
+
   timeAt(along: number): number {
     const { time, fromUs, untilUs } = this.excerpt;
     return clamp(Math.round(time.timeAt(this.#origin + (along - this.start) / this.pxPerHop)), fromUs, untilUs);
@@ -154,7 +165,7 @@ export class Frame {
 
   /** The part of an interval that is on the axis. */
   range({ fromUs, untilUs }: Interval): Range {
-    return [clamp(this.along(fromUs), this.start, this.end), clamp(this.along(untilUs), this.start, this.end)];
+    return [this.onAxis(fromUs), this.onAxis(untilUs)];
   }
 
   /** The folds, clipped to the window. */

@@ -48,9 +48,9 @@ const boxDuring = ({ box, xOf }: Scale, { fromUs, untilUs }: Interval): Box => (
   right: xOf(untilUs),
 });
 
-/** Only stopped nodes and thick roles stand out at this size. */
+/** Only hollow roles, such as that of a crashed node, and thick ones stand out at this size. */
 function styleOf({ role, thick }: Span) {
-  if (ROLES[role].hollow) return 'stopped';
+  if (ROLES[role].hollow) return 'hollow';
   return thick ? role : 'plain';
 }
 
@@ -61,7 +61,7 @@ function drawLifelines({ box, xOf }: Scale, lifelines: readonly Lifeline[]): Sha
     const y = (centreOf(box).y + (index - (lifelines.length - 1) / 2) * gap).toFixed(1);
     return [...groupBy(spans, styleOf)].map(([style, alike]) => {
       const d = alike.map(({ fromUs, untilUs }) => `M${xOf(fromUs)},${y}H${xOf(untilUs)}`).join('');
-      if (style === 'stopped') return stroke(d, 'idle', 1, { 'stroke-dasharray': '2 3' });
+      if (style === 'hollow') return stroke(d, 'idle', 1, { 'stroke-dasharray': '2 3' });
       if (style === 'plain') return stroke(d, 'link', 1, { opacity: 0.5 });
       return bar(d, style, Math.min(3, gap));
     });

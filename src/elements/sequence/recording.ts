@@ -76,7 +76,7 @@ export const contains = ({ fromUs, untilUs }: Interval, timeUs: number): boolean
 
 export const typeOf = ({ style }: RecordedMessage): string => style.type ?? style.label;
 
-/** Whether a message is one of the key ones, which are drawn as arrows before any others. */
+/** Whether a message is a story message. Those are drawn as arrows before any others. */
 export const isStory = ({ style, announces }: RecordedMessage): boolean => announces || style.weight === 'story';
 
 export const hasExpired = ({ untilUs, deadlineUs }: Timeout): boolean => untilUs === deadlineUs;

@@ -3,6 +3,7 @@
  * one, and a violation is a line across all of them. In px.
  */
 import { groupBy } from '../../models/kernel/group-by.ts';
+import { clamp } from '../../scene/clamp.ts';
 import type { Box } from '../../scene/layout/nearness.ts';
 import { ROLES } from '../../scene/roles.ts';
 import type { Phase } from '../../story/notation.ts';
@@ -77,7 +78,7 @@ function drawJoin(frame: Frame, dots: readonly RecordedRemark[]): Shape {
 
 function drawLineAcrossAll(frame: Frame, { kind, fromUs }: RecordedRemark): Shape {
   // At either end of the axis, half of the line would be clipped.
-  const along = Math.max(frame.start + 1, Math.min(frame.end - 1, frame.along(fromUs)));
+  const along = clamp(frame.along(fromUs), frame.start + 1, frame.end - 1);
   const d = frame.lineAcross(along, allLanes(frame));
 
   if (kind === 'alarm') return stroke(d, 'fail', 2.5, { class: 'violation' });
@@ -94,7 +95,7 @@ export function drawLinesAcross(frame: Frame): Shape[] {
 export const drawDot = (frame: Frame, centre: PlotPosition, token: string): Shape =>
   circle(frame, centre, dotRadius, { fill: colour(token), class: 'dot' });
 
-/** In a strip, a dot comes with its label. The author of a protocol may want one without any. */
+/** A strip only has the dots of the labels that found a place, and a protocol's own marks, which may have no text. */
 export const drawDots = (frame: Frame): Shape[] =>
   ofKind(frame, 'dot')
     .filter(({ label }) => !frame.isStrip || label === 'custom-mark')

@@ -15,7 +15,7 @@ export const phoneWidth = 480;
 /** The thickness of a phase's bar. */
 export const phaseWidth = 16;
 export const overviewHeight = 36;
-/** In a figure. It does not depend on the lifelines, so the loader can reserve it and the switch cannot change it. */
+/** It does not depend on the lifelines, so the loader can reserve it and a figure's switch cannot change it. */
 export const figureHeight = FIGURE_STRIP.sequence;
 /** In a vertical drawing, the x of the first lifeline. */
 export const firstLaneX = 84;

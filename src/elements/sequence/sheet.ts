@@ -1,5 +1,7 @@
-/** One laid-out window of a sequence diagram. Only the playhead is redrawn as time passes. */
-import { clamp } from '../../scene/clamp.ts';
+/**
+ * One laid-out window of a sequence diagram. Its marks and labels are made once. As time passes, `draw` moves the
+ * playhead and the clip paths that divide the marks into a past and a paler future.
+ */
 import { gapTo } from '../../scene/layout/nearness.ts';
 import type { Box } from '../../scene/layout/nearness.ts';
 import { fitted } from '../../scene/layout/widths.ts';
@@ -30,7 +32,7 @@ import type { Replay } from './replay.ts';
 import { capacityOf, phoneWidth } from './room.ts';
 import type { Room } from './room.ts';
 import { crossesOf, routeOf, strokeOf } from './routes.ts';
-import { foldMargins } from './story-window.ts';
+import { foldMargins, usualFoldMargin } from './story-window.ts';
 import { Words } from './words.ts';
 
 export interface SheetOptions extends ExcerptOptions {
@@ -51,6 +53,17 @@ const touchDistance = 14;
 const hairlineHandicap = 3;
 /** What an axis without two times costs, in the units of `Placement.loss`. Each fold costs 1. */
 const noScaleCost = 20;
+/** A fold margin that keeps the whole of every silence. */
+const noFolding = Infinity;
+
+/**
+ * What a clip path lets through:
+ *
+ * - `past` and `future`: the plot before and after the playhead.
+ * - `folds`: the plot except its folds, so that lines break there.
+ * - `labels`: everything except the labels. Painting over lines would need the page's background colour.
+ */
+type ClipName = 'past' | 'future' | 'folds' | 'labels';
 
 function outline(box: Box): string {
   const { x, y, width, height } = rectOf(box);
@@ -58,12 +71,12 @@ function outline(box: Box): string {
 }
 
 /** A clip path for the first box, with a hole for each further one. */
-const clipPath = (name: string, ...boxes: readonly Box[]): Shape =>
+const clipPath = (name: ClipName, ...boxes: readonly Box[]): Shape =>
   shape('clipPath', { id: `sequence-${name}` }, [
     shape('path', { d: boxes.map(outline).join(''), 'clip-rule': 'evenodd' }),
   ]);
 
-const clipped = (name: string, content: readonly Shape[], opacity?: number): Shape =>
+const clipped = (name: ClipName, content: readonly Shape[], opacity?: number): Shape =>
   group(content, { 'clip-path': `url(#sequence-${name})`, opacity });
 
 /** A label such as “3 votes” is true once the last of its messages has been sent. */
@@ -91,27 +104,32 @@ export class Sheet {
   readonly excerpt: Excerpt;
   readonly frame: Frame;
   readonly words: Words;
-  /** Absent if the window is the whole run, or a figure's story. */
+  /** Absent in a figure, and if the window is the whole run and there is no note to show. */
   readonly overview: Overview | undefined;
   readonly #axis: Axis;
+  /** Says what is left out, unless a legend does. */
+  readonly #note: string;
   readonly #handler: HandlerMark | undefined;
   #labels: readonly PlacedLabel[] | undefined;
   #fixed: readonly Shape[] | undefined;
   #labelShapes: readonly Shape[] | undefined;
 
-  /** A strip folds its silences only as far as that makes room for more labels. Yields between short pieces of work. */
+  /**
+   * Makes the best sheet, and yields between short pieces of work. Only a horizontal figure has a choice: it folds its
+   * silences as far as that makes room for more labels. The sheet whose axis and labels cost the least wins.
+   */
   static *choosing(replay: Replay, options: SheetOptions): Generator<undefined, Sheet> {
     if (!options.figure || options.room.vertical) return new Sheet(replay, options);
 
     // Try the unfolded sheet first, and then those that keep less and less of each silence.
-    const unfolded = new Sheet(replay, { ...options, foldMargin: Infinity });
-    const margins = unfolded.frame.isStrip ? foldMargins : [undefined];
+    const unfolded = new Sheet(replay, { ...options, foldMargin: noFolding });
+    const margins = unfolded.frame.isStrip ? foldMargins : [usualFoldMargin];
     let best = { sheet: unfolded, cost: Infinity };
-    for (const foldMargin of [Infinity, ...margins]) {
+    for (const foldMargin of [noFolding, ...margins]) {
       // A fold costs 1, so no later sheet could do better.
       if (best.cost <= 1) break;
 
-      const sheet = foldMargin === Infinity ? unfolded : new Sheet(replay, { ...options, foldMargin });
+      const sheet = foldMargin === noFolding ? unfolded : new Sheet(replay, { ...options, foldMargin });
       const axisCost = sheet.frame.folds.length + (sheet.#axis.hasScale ? 0 : noScaleCost);
       yield;
 
@@ -149,6 +167,7 @@ export class Sheet {
     this.options = options;
     this.excerpt = excerpt;
     this.words = words;
+    this.#note = note;
     this.frame = frame;
     this.overview = hasOverview ? drawOverview(frame, replay.recording, endUs, words, note) : undefined;
     this.#axis = new Axis(frame, words);
@@ -195,15 +214,14 @@ export class Sheet {
   /** In a figure: what is left out, and the symbols that no label names. */
   #drawKey(): Shape {
     const { frame, words, labels } = this;
-    const note = this.options.hasKey ? '' : words.omissions(this.excerpt, 'short');
     const lost = words.term({ label: 'lost' });
     const cross = crossesOf(frame).length > 0 && labels.every(({ text }) => text !== lost) && `× ${lost}`;
-    const key = [note, cross, frame.folds.length > 0 && words.term({ label: 'short-folds' })].filter(Boolean);
+    const key = [this.#note, cross, frame.folds.length > 0 && words.term({ label: 'short-folds' })].filter(Boolean);
     return label(0, frame.room.height - 3, fitted(key.join(' · '), 12, 400, frame.room.width));
   }
 
-  /** Lines are clipped around labels instead of being painted over, because the page's background colour is unknown. */
-  #compose(marks: readonly Shape[]): Shape {
+  /** The marks in the past and a paler copy in the future, with the two clip paths that never move. */
+  #drawPastAndFuture(marks: readonly Shape[]): Shape {
     const { frame, labels } = this;
     const folds = frame.folds.map((fold) => this.#slice(...frame.range(fold)));
     const everything = { left: 0, top: 0, right: frame.room.width, bottom: frame.room.height };
@@ -228,8 +246,7 @@ export class Sheet {
     const { frame, excerpt, options } = this;
     if (!contains(excerpt, nowUs)) return [];
 
-    const along = clamp(frame.along(nowUs), frame.start, frame.end);
-    const d = frame.lineAcross(along, [frame.room.vertical ? frame.room.width : 16, frame.axis]);
+    const d = frame.lineAcross(frame.onAxis(nowUs), [frame.room.vertical ? frame.room.width : 16, frame.axis]);
     // At a figure's ending, it would look like one more event.
     const opacity = excerpt.isInFigure && nowUs === excerpt.untilUs ? 0 : undefined;
     return [stroke(d, 'text', 1.3, { opacity }), ...drawInFlight(frame, nowUs, options.handler?.state)];
@@ -237,10 +254,10 @@ export class Sheet {
 
   draw(nowUs: number, highlighted?: RecordedMessage): Drawing {
     const { frame, excerpt, options, labels } = this;
-    this.#fixed ??= [this.#compose(this.#drawMarks()), ...(excerpt.isInFigure ? [this.#drawKey()] : [])];
+    this.#fixed ??= [this.#drawPastAndFuture(this.#drawMarks()), ...(excerpt.isInFigure ? [this.#drawKey()] : [])];
     this.#labelShapes ??= labels.map((each) => drawLabel(frame, each));
 
-    const now = clamp(frame.along(nowUs), frame.start, frame.end);
+    const now = frame.onAxis(nowUs);
     // A figure names each event when it happens, as its captions do.
     const horizonUs = options.hidesFuture || excerpt.isInFigure ? nowUs : Infinity;
     const bold = highlighted ?? excerpt.messages.find(({ id }) => id === options.handler?.arrived);

@@ -1,4 +1,7 @@
-/** The window of a sequence inside a figure: the whole story at once, without the routine messages that would bury it. */
+/**
+ * The window of a sequence inside a figure: the whole story at once, without the routine messages that would bury it.
+ * The story is the interval that the figure plays. A message has the weight `story` if its notation finds it important.
+ */
 import { groupBy } from '../../models/kernel/group-by.ts';
 import { FoldedTime } from './folded-time.ts';
 import { contains, hasExpired, typeOf } from './recording.ts';
@@ -10,6 +13,7 @@ import type { TimeWindow, WindowInput } from './window.ts';
 export const maxStoryArrows = 12;
 /** In hops: how much of a silence stays on each side of its fold. A silence is often the lesson, so more is better. */
 export const foldMargins = [6, 3, 1.5, 0.8];
+export const usualFoldMargin = 3;
 
 export interface StoryOptions {
   readonly keepsRoutine?: boolean;
@@ -18,8 +22,9 @@ export interface StoryOptions {
   readonly foldMargin?: number;
 }
 
-/** Free play after the ending turns pages of the story's length, each starting with half of the last one. */
+/** The time to show: the story within the author's bounds, or a later page once the playhead has passed its end. */
 function pageOf(story: Interval, { bounds, nowUs }: WindowInput): Interval & Pick<TimeWindow, 'valid'> {
+  // A later page is as long as the story, and starts with the second half of the page before it.
   const strideUs = Math.ceil((story.untilUs - story.fromUs) / 2);
   const shiftUs = strideUs * Math.ceil((nowUs - story.untilUs) / strideUs);
   if (shiftUs > 0) {
@@ -27,15 +32,19 @@ function pageOf(story: Interval, { bounds, nowUs }: WindowInput): Interval & Pic
     return { fromUs: story.fromUs + shiftUs, untilUs, valid: { fromUs: untilUs - strideUs + 1, untilUs } };
   }
 
-  // The bounds may not suit the other position of the switch, whose story has another length.
+  // The bounds may not suit the other position of the figure's switch, whose story has another length. The page
+  // therefore starts at the first of these that is before its end: the author's bound, the story's start, or 0.
   const endUs = Math.min(bounds.untilUs ?? Infinity, story.untilUs);
   const fromUs = [bounds.fromUs ?? Infinity, story.fromUs].find((timeUs) => timeUs < endUs) ?? 0;
   return { fromUs, untilUs: endUs, valid: { fromUs: 0, untilUs: story.untilUs } };
 }
 
-/** Whether a message only repeats the one before it: as a further loss or, in a crowd, within three hops. */
+/** Whether a message adds nothing to the last one with the same ends and the same label. */
 function repeats({ loss, style, fromUs, dueUs }: RecordedMessage, before: RecordedMessage, isCrowded: boolean) {
+  // One loss stands for those that follow it, unless they are important in themselves.
   if (loss && before.loss && style.weight !== 'story') return true;
+
+  // In a crowd, a message that arrives and is not routine stands for one that follows it within three hops.
   const isSoon = fromUs - before.fromUs < 3 * (dueUs - fromUs);
   return isCrowded && isSoon && !before.loss && before.style.weight !== 'routine';
 }
@@ -45,7 +54,7 @@ function withoutRepeats(messages: readonly RecordedMessage[]): RecordedMessage[]
   const kinds = groupBy(messages, ({ from, to, style }) => JSON.stringify([from, to, style.label, style.values]));
   const repeated = new Set(
     [...kinds.values()].flatMap((alike) =>
-      alike.slice(1).filter((message, index) => repeats(message, alike[index]!, isCrowded)),
+      alike.filter((message, index) => index > 0 && repeats(message, alike[index - 1]!, isCrowded)),
     ),
   );
   return messages.filter((message) => !repeated.has(message));
@@ -102,7 +111,7 @@ export function storyWindow(
   input: WindowInput,
   story: Interval,
   lifelines: readonly Lifeline[],
-  { keepsRoutine = false, types = [], foldMargin: margin = 3 }: StoryOptions,
+  { keepsRoutine = false, types = [], foldMargin: margin = usualFoldMargin }: StoryOptions,
 ): TimeWindow {
   const page = pageOf(story, input);
   const fromUs = Math.max(page.fromUs, input.run.fromUs);

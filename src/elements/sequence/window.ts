@@ -39,10 +39,12 @@ export interface WindowInput {
 /** The positions of the first and the last of some events that belong together. */
 type Episode = readonly [first: number, last: number];
 
-/** Where a page starts and ends, and the playhead positions for which it is shown. All in hops. */
+/** In hops. Neighbouring pages may show the same time, but the playhead is only ever on one of them. */
 interface Page {
+  /** What the page shows. */
   readonly start: number;
   readonly end: number;
+  /** The playhead positions for which it is shown. */
   readonly from: number;
   readonly until: number;
 }
@@ -64,16 +66,19 @@ export function medianHopUs(messages: readonly RecordedMessage[]): number {
   return sorted[Math.floor(sorted.length / 2)] ?? 0;
 }
 
-/** The index of the last event of the episode that begins at `first`. It ends before a long pause, if it can. */
+/**
+ * The index of the last event of the episode that begins at `first`. Among the events in the second half of
+ * `maxLength`, it prefers a late one before a long pause. If there are none, it is the last one of the first half.
+ */
 function endOfEpisode(positions: readonly number[], first: number, maxLength: number): number {
   const lengthTo = (index: number): number => (positions[index] ?? Infinity) - positions[first]!;
   const pauseAfter = (index: number): number => (positions[index + 1] ?? Infinity) - positions[index]!;
 
   let last = first;
   for (let index = first; lengthTo(index) <= maxLength; index += 1) {
-    // A later end is better, unless its pause is clearly shorter and the episode is long enough already.
     const isTooShort = lengthTo(last) < maxLength / 2;
-    if (isTooShort || pauseAfter(index) >= 0.9 * pauseAfter(last)) last = index;
+    const pausesAboutAsLong = pauseAfter(index) >= 0.9 * pauseAfter(last);
+    if (isTooShort || pausesAboutAsLong) last = index;
   }
   return last;
 }
@@ -155,6 +160,7 @@ export function chooseWindow(input: WindowInput): TimeWindow {
   const folds = time.folds.map(({ fromUs }) => time.positionOf(fromUs));
   const page = pageAt(time.positionOf(nowUs), episodesOf(input, time, episodeShare * width), folds, width);
   const start = boundedStart(bounds, time, width) ?? Math.max(runStart, Math.min(runEnd - width, page.start));
+  // A page may end early at a fold, but one that has moved gets the full width.
   const end = start === page.start ? page.end : start + width;
   const timesOf = (from: number, until: number): Interval => ({
     fromUs: Math.floor(time.timeAt(from)),

@@ -71,8 +71,8 @@ interface BoxExtent {
 
 /** A body at scale 1: how far it reaches above and below its foot, and to each side. */
 const body = { above: 55, below: 18, side: 27 };
-/** The width of a place in a row. */
-const placeWidth = { least: 104, most: 180 };
+/** The limits of the width of a place in a row. */
+const placeWidths = { least: 104, most: 180 };
 /** How far a message between neighbours in a row swings out. That is also the aisle's height behind a single row. */
 const rowSwing = 46;
 const aisleBetweenRows = 58;
@@ -82,18 +82,19 @@ const titleSize = 12;
 /** The number of places on the longer side. */
 export const placesIn = (sides: readonly Side[]): number => Math.max(1, ...sides.map(({ length }) => length));
 
-export const placesPerRow = (room: number): number => Math.floor((room - 2 * pad) / placeWidth.least);
+export const placesPerRow = (room: number): number => Math.floor((room - 2 * pad) / placeWidths.least);
 
+/** A name in the smaller size. It may take a little more than its width, if that keeps a word together. */
 function smallName(name: string, width: number): Lines {
-  const loose = typeset(name, width, 12, 500);
-  const tight = typeset(name, width * 1.08, 12, 500);
+  const usual = typeset(name, width, 12, 500);
+  const wider = typeset(name, width * 1.08, 12, 500);
 
-  // A tight fit reads better than a split word.
-  const savesWord = (loose.isSplit && !tight.isSplit) || (loose.isBroken && !tight.isBroken);
-  return savesWord ? { ...tight, width } : loose;
+  // A whole word is best, and one that is split between its parts is better than one that is broken at any letter.
+  const savesWord = (usual.isSplit && !wider.isSplit) || (usual.isBroken && !wider.isBroken);
+  return savesWord ? { ...wider, width } : usual;
 }
 
-/** Lists who sits where, side by side. All names have one size, which is the smaller one if any of them needs it. */
+/** Who sits where, one side after the other. All names have one size, which is the smaller one if any needs it. */
 function occupantsOf(sides: readonly Side[], nameWidth: number): Occupant[] {
   const seated = sides.flatMap((places, side) =>
     places.flatMap((participant, place) => (participant ? { ...participant, side, place } : [])),
@@ -151,13 +152,13 @@ function seatInRow({ isBack, top, bottom }: Row, x: number, name: Lines, scale: 
 
 /** One row in front of the aisle, or one on each side of it. */
 export function inRows(sides: readonly Side[], room: number, scale: number): Arrangement {
-  const step = Math.min(placeWidth.most, (room - 2 * pad) / placesIn(sides));
-  const xOf = (side: number, place: number): number => (place + 0.5 - sides[side]!.length / 2) * step;
+  const placeWidth = Math.min(placeWidths.most, (room - 2 * pad) / placesIn(sides));
+  const xOf = (side: number, place: number): number => (place + 0.5 - sides[side]!.length / 2) * placeWidth;
 
-  const occupants = occupantsOf(sides, step - 10);
+  const occupants = occupantsOf(sides, placeWidth - 10);
   const boxes = boxExtentsOf(occupants).map((box) => {
     const places = box.lastPlace - box.firstPlace + 1;
-    return { ...box, title: typeset(box.title, places * step - 12, titleSize) };
+    return { ...box, title: typeset(box.title, places * placeWidth - 12, titleSize) };
   });
 
   // Stack the rows from the top.
@@ -179,8 +180,8 @@ export function inRows(sides: readonly Side[], room: number, scale: number): Arr
   );
 
   const areas = boxes.map(({ title, firstPlace, lastPlace, firstSide, lastSide }): Area => {
-    const left = xOf(firstSide, firstPlace) - step / 2 + 2;
-    const right = xOf(firstSide, lastPlace) + step / 2 - 2;
+    const left = xOf(firstSide, firstPlace) - placeWidth / 2 + 2;
+    const right = xOf(firstSide, lastPlace) + placeWidth / 2 - 2;
     const firstRow = rows[firstSide]!;
     return {
       left,
@@ -191,7 +192,7 @@ export function inRows(sides: readonly Side[], room: number, scale: number): Arr
     };
   });
 
-  return { seats, areas, width: step * placesIn(sides) + 2 * pad, height: top, swing: rowSwing, scale };
+  return { seats, areas, width: placeWidth * placesIn(sides) + 2 * pad, height: top, swing: rowSwing, scale };
 }
 
 /** The heights of two places that face each other across the aisle. The titles of boxes come above the bodies. */

@@ -1,4 +1,12 @@
-/** A text that describes something in the plot, before and after it has found a place. */
+/**
+ * A text that describes something in the plot, before and after it has found a place. Its fields say what that is:
+ *
+ *     some arrows                      messages
+ *     some arrows, at their sender     messages, lane, isMoment
+ *     an instant on a lifeline         lane, and in a figure isMoment
+ *     a bar, band or wedge             lane, extent, and perhaps mayBeInside and namesStart
+ *     anything else                    only its anchors, and perhaps fallbacks
+ */
 import type { Box } from '../../../scene/layout/nearness.ts';
 import type { PlotPosition, Range } from '../geometry.ts';
 import type { RecordedMessage } from '../recording.ts';
@@ -22,7 +30,7 @@ export interface Annotation {
   readonly lane?: number;
   /** The arrows that it describes. */
   readonly messages?: readonly RecordedMessage[];
-  /** It names an instant on a strip's lifeline, which gets a dot. */
+  /** It names an instant on a figure's lifeline, which gets a dot. */
   readonly isMoment?: boolean;
 
   /** The ends of the bar, band or wedge on its lane that it names. */
@@ -32,7 +40,7 @@ export interface Annotation {
   /** It names the event that begins the band, so it must stand at that end. */
   readonly namesStart?: boolean;
 
-  /** It names a kind of symbol, so it is left out once another label has done that. */
+  /** Like a map's key, it names a kind of symbol, so it is left out once another label has done that. */
   readonly isKey?: boolean;
   /** Placed after the labels of messages. A custom protocol may change a node's label at every event. */
   readonly isMinor?: boolean;

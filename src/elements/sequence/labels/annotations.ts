@@ -54,6 +54,7 @@ function lastHeartbeat(frame: Frame, words: Words): Annotation[] {
   if (reset?.style.role !== 'leader') return [];
 
   const arrival = routeOf(frame, reset).to;
+  // The anchor is just under the lifeline, so that the label prefers that side.
   const anchors = [{ ...arrival, across: arrival.across + 9 }];
   return [{ text: words.term({ label: 'last-heartbeat' }), token: 'muted', timeUs: reset.untilUs, anchors }];
 }

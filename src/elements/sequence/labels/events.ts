@@ -35,7 +35,7 @@ const afterLastLane = (frame: Frame, along: number): PlotPosition => ({ along, a
 export const stateText = (words: Words, id: string, { label, values }: Term): string =>
   words.term({ label, values: { ...values, node: words.name(id) } });
 
-/** An annotation that must stand by its own lifeline. It names a bar if the term lasts, and otherwise a dot. */
+/** An annotation that must stand by its own lifeline. It names a bar if the term lasts, and otherwise an instant. */
 export function onLifeline(frame: Frame, words: Words, id: string, term: Term & Interval, token: string): Annotation {
   const name = words.name(id);
   const full = stateText(words, id, term);
@@ -54,7 +54,7 @@ export function onLifeline(frame: Frame, words: Words, id: string, term: Term & 
 
 /** The label of a remark across all lifelines stands at one end of its line. */
 function acrossLifelines(frame: Frame, words: Words, remark: RecordedRemark): Omit<Annotation, 'timeUs'> {
-  const [along] = frame.range(remark);
+  const along = frame.onAxis(remark.fromUs);
   return {
     text: words.term(remark),
     token: ROLES[remark.role].text,
@@ -77,9 +77,9 @@ function remarkAnnotations(frame: Frame, words: Words): Annotation[] {
     const annotation = onLifeline(frame, words, remark.lane, { ...remark, label, values }, ROLES[remark.role].text);
     if (annotation.text === '') return [];
 
-    // A strip has little room, so the same words for a second time matter less.
-    const isMinor = frame.isStrip && !values && remarks.find((each) => each.label === label) !== remark;
-    return { ...annotation, timeUs, isMinor, isEssential: true };
+    // A strip has little room, so a repeat matters less. With values, the same label may have other words.
+    const isRepeat = !values && remarks.find((each) => each.label === label) !== remark;
+    return { ...annotation, timeUs, isMinor: frame.isStrip && isRepeat, isEssential: true };
   });
 }
 
@@ -164,7 +164,7 @@ function changeInStrip(frame: Frame, words: Words, { id, phases }: Lifeline, cha
 
   // The end of a fault is a dot, and the fault itself is a band.
   if (!isStopped(change)) return [during(instant(change.fromUs))];
-  const [along] = frame.range(change);
+  const along = frame.onAxis(change.fromUs);
   const namesStart = change.fromUs >= frame.excerpt.fromUs;
   return [{ ...during(change), mayBeInside: true, namesStart, anchors: [{ along, across: frame.laneOf(id) }] }];
 }
@@ -174,8 +174,8 @@ function customChange(frame: Frame, words: Words, id: string, change: Change, be
   // A change of colour alone would repeat the text, as if it were new.
   if (frame.excerpt.isAnnotated || change.values?.['text'] === before?.values?.['text']) return [];
 
-  const [along] = frame.range(change);
-  const anchors = [anchorOn(frame.laneOf(id), along)];
+  // It reads like any named change, but only stands where it begins on its own lifeline.
+  const anchors = [anchorOn(frame.laneOf(id), frame.onAxis(change.fromUs))];
   return [{ ...namedChange(frame, words, id, change), anchors, fallbacks: [], isMinor: true }];
 }
 
@@ -211,6 +211,7 @@ function raceOf(excerpt: Excerpt, first: Excerpt['timeouts'][number]): { label: 
   if (!excerpt.showsAll) return { label: 'times-out', count };
   if (count > 1) return { label: 'time-out-together', count };
 
+  // It is only called the first if the reader can see at least a hop of the race.
   const isRaceInView = rivals.length > 0 && first.untilUs - excerpt.fromUs > excerpt.time.hopUs;
   const wins = isRaceInView && rivals.every(({ deadlineUs }) => deadlineUs > first.deadlineUs);
   return { label: wins ? 'times-out-first' : 'times-out', count };

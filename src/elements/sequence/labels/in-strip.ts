@@ -24,13 +24,15 @@ import type { Candidate, LabelSpace } from './label-space.ts';
 /** The rows for a label that belongs to a lifeline, as distances from it. */
 const rowsAroundLane = [-16, -13, 0, 13, 16];
 /** The least distance from the middle of a row to a lifeline that is not the label's own. */
-const minLaneDistance = 10;
+const minLaneDistance = 11;
 /** Only this many arrows or points of a subject are tried, which bounds the work. */
 const maxSubjectParts = 4;
 /** The cost of a row outside the lifelines for a message, and of one between them for any other label. */
 const wrongRowCost = 8;
 /** The cost of interrupting the label's own arrow. */
 const interruptionCost = 18;
+/** How far from the tail and from the head of that arrow the middle of the row must then be. */
+const keptVisible = { tail: 13, head: 16 };
 
 /** The numbers from `from` up to `to`. */
 const steps = (from: number, to: number, step: number): number[] =>
@@ -43,6 +45,9 @@ export const boxInRow = (left: number, row: number, width: number): Box => ({
   top: row - labelHeight / 2,
   bottom: row + labelHeight / 2,
 });
+
+/** The `lane` of a label is that of a lifeline, or else the wall of a partition. */
+const isWall = ({ lanes }: Frame, lane: number): boolean => !lanes.includes(lane);
 
 /** The x of all that a label on a lane must not cover: the ends of bars, and the sides of folds and dots. */
 function stopsOn({ frame, annotations }: LabelSpace, lane: number): number[] {
@@ -63,8 +68,7 @@ export function placeInsideBar(space: LabelSpace, label: Annotation, width: numb
   const [start, end] = extent;
   const lefts = steps(start + 4, Math.min(end - width, namesStart ? start + 16 : Infinity), 1);
   // The start of a wall is left for the name of its first cross.
-  const isOnWall = !space.frame.lanes.includes(lane);
-  if (isOnWall) lefts.reverse();
+  if (isWall(space.frame, lane)) lefts.reverse();
 
   const stops = stopsOn(space, lane);
   return lefts
@@ -76,15 +80,23 @@ export function placeInsideBar(space: LabelSpace, label: Annotation, width: numb
 /** Whether a label stands by the shaft of an arrow, and not by a lifeline or a point. */
 const isByShaft = ({ messages, lane }: Annotation): boolean => messages !== undefined && lane === undefined;
 
-/** The rows to try for one part of a label's subject. They are near its start, so a message is named by its sender. */
+/** Whether a row keeps away from the lifelines of others, and is nearest to the label's own if it has one. */
+function isClearOfLifelines(frame: Frame, row: number, { lane }: Annotation): boolean {
+  const toOwn = lane === undefined || isWall(frame, lane) ? 0 : Math.abs(row - lane);
+  return frame.lanes.every((other) => {
+    const toOther = Math.abs(row - other);
+    return other === lane || (toOther >= minLaneDistance && isNearest(toOwn, toOther));
+  });
+}
+
+/** The rows to try for one part of a label's subject. They are near its start, which for an arrow is the sender. */
 function rowsFor(frame: Frame, label: Annotation, part: Stroke): number[] {
   const { lane } = label;
+  // Without a lane, any row will do from the top of the drawing down to the times on the axis.
   const rows = lane === undefined ? steps(8, frame.axis - 19, 2) : rowsAroundLane.map((offset) => lane + offset);
   const maxDistance = Math.min(frame.gap, isByShaft(label) ? 40 : 20);
 
-  return rows
-    .filter((row) => Math.abs(row - part.from.y) < maxDistance)
-    .filter((row) => frame.lanes.every((other) => other === lane || Math.abs(other - row) >= minLaneDistance));
+  return rows.filter((row) => Math.abs(row - part.from.y) < maxDistance && isClearOfLifelines(frame, row, label));
 }
 
 /** The x of a shaft at a height, or that of its nearer end. */
@@ -105,6 +117,7 @@ function leftsByShaft(shaft: Stroke, row: number, width: number): number[] {
 
 /** A row that passes between the names of the lifelines may reach some way into their column. */
 function leftLimitOf(frame: Frame, label: Annotation, row: number): number {
+  // Half of a label's height is about 8, and so is half of each line of a name.
   const passesNames = frame.lanes.every((lane, index) => Math.abs(lane - row) >= 8 + 8 * frame.names[index]!.length);
   if (!passesNames) return frame.start;
   return Math.max(0, frame.start - (label.messages ? 60 : 36));
@@ -115,7 +128,8 @@ function rowCost(frame: Frame, label: Annotation, row: number): number {
   if (frame.excerpt.arrows.size === 0) return 0;
 
   const isBetweenLanes = row >= frame.firstLane && row <= frame.lastLane;
-  return isBetweenLanes === isByShaft(label) ? 0 : wrongRowCost;
+  const isRightRow = isByShaft(label) ? isBetweenLanes : !isBetweenLanes;
+  return isRightRow ? 0 : wrongRowCost;
 }
 
 function candidatesInRow(frame: Frame, label: Annotation, part: Stroke, row: number, width: number): Candidate[] {
@@ -142,30 +156,22 @@ interface Solid {
 
 function solidsOf({ frame, annotations }: LabelSpace): Solid[] {
   return annotations.flatMap((annotation) => {
-    const { isMoment, anchors, lane } = annotation;
+    const { isMoment, anchors } = annotation;
     if (isMoment) return anchors.map((dot) => ({ line: pointStroke(frame, dot), clearance: 4 }));
 
     // A bar on a lifeline is thicker than the wall of a partition.
     const line = barOf(frame, annotation);
-    return line ? { line, clearance: frame.lanes.some((each) => each === lane) ? 7 : 4 } : [];
+    return line ? { line, clearance: isWall(frame, line.from.y) ? 4 : 7 } : [];
   });
 }
 
-function isClearOfSolids({ lanes }: Frame, box: Box, label: Annotation, solids: readonly Solid[]): boolean {
+function isClearOfSolids(frame: Frame, box: Box, label: Annotation, solids: readonly Solid[]): boolean {
   return solids.every(({ line, clearance }) => {
     if (!crosses(line, grown(box, 5, clearance))) return true;
 
     // The label of a loss at a partition's wall may interrupt that wall.
-    const isWall = !lanes.includes(line.from.y);
-    return isWall && label.lane === undefined && Math.abs(centreOf(box).y - line.from.y) <= 1;
+    return isWall(frame, line.from.y) && label.lane === undefined && Math.abs(centreOf(box).y - line.from.y) <= 1;
   });
-}
-
-/** Whether a label keeps away from the lifelines of others, and is nearest to its own if it has one. */
-function isClearOfLifelines({ lanes }: Frame, box: Box, { lane }: Annotation): boolean {
-  const row = centreOf(box).y;
-  const toOwn = lane !== undefined && lanes.includes(lane) ? Math.abs(row - lane) : 0;
-  return lanes.every((other) => other === lane || isNearest(Math.max(9, toOwn), Math.abs(row - other)));
 }
 
 /** The lines of violations and marks, which cross all lifelines. */
@@ -184,7 +190,10 @@ function arrowCost(space: LabelSpace, box: Box, { messages = [] }: Annotation): 
 
   const row = centreOf(box).y;
   const isAllowed = interrupted.every(
-    ({ message, from, to }) => messages.includes(message) && Math.abs(row - from.y) > 13 && Math.abs(row - to.y) > 16,
+    ({ message, from, to }) =>
+      messages.includes(message) &&
+      Math.abs(row - from.y) > keptVisible.tail &&
+      Math.abs(row - to.y) > keptVisible.head,
   );
   return isAllowed ? interruptionCost : Infinity;
 }
@@ -202,7 +211,6 @@ export function placeInStrip(space: LabelSpace, label: Annotation, width: number
   const lines = linesAcross(frame);
   const isClear = (box: Box): boolean =>
     space.isFree(box) &&
-    isClearOfLifelines(frame, box, label) &&
     isClearOfSolids(frame, box, label, solids) &&
     !lines.some((line) => crosses(line, grown(box, labelPadding, 0)));
 

@@ -33,12 +33,15 @@ function kindOf({ isStrip }: Frame, { text, messages }: Annotation): string {
   return isStrip && message?.style.weight === 'story' ? `${text} ${message.loss}` : text;
 }
 
+/** Whether its kind has a label already, so that no place is sought for it. */
 const isRedundant = ({ frame, placed }: LabelSpace, annotation: Annotation): boolean =>
   namesKind(annotation) && placed.some((label) => kindOf(frame, label) === kindOf(frame, annotation));
 
-/** Whether no label says what an annotation would. A label shares its list of anchors with its annotation. */
+/** Whether the reader misses it. This is more lenient than `isRedundant`: any label with the text of a kind will do. */
 function isMissing({ placed }: LabelSpace, annotation: Annotation): boolean {
   if (namesKind(annotation)) return placed.every(({ text }) => text !== annotation.text);
+
+  // Any other annotation needs its own label, which is a copy of it and so has the very same list of anchors.
   return placed.every(({ anchors }) => anchors !== annotation.anchors);
 }
 
@@ -71,7 +74,7 @@ function* placeBesideSubjects(space: LabelSpace, annotations: readonly Annotatio
   }
 }
 
-/** Names each message that found no room along its arrow at a dot where it is sent. */
+/** Names each message that found no room along its arrow at a dot where it is sent, up to `max` labels of any kind. */
 function* placeAtSenders(space: LabelSpace, annotations: readonly Annotation[], max: number) {
   const { frame, placed } = space;
 
@@ -84,6 +87,7 @@ function* placeAtSenders(space: LabelSpace, annotations: readonly Annotation[], 
     const along = frame.along(annotation.timeUs);
     const lane = frame.laneOf(message.from);
     const atSender: Annotation = { ...annotation, lane, anchors: [{ along, across: lane }], isMoment: true };
+    // The dot is tested 1 px off the lane, because a label in the very same row would ask for a wide gap.
     const hasRoomForDot = space.isBarelyFree(boxInRow(along, lane + 1, 0));
     const box = hasRoomForDot && placeInStrip(space, atSender, widthOf(frame, annotation));
     if (box) placed.push({ ...atSender, box });
