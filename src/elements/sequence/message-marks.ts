@@ -76,7 +76,8 @@ export function drawInFlight(frame: Frame, nowUs: number, state?: Networked): Sh
 
   return messages.filter(isInFlight).map((message) => {
     const { from, to } = routeOf(frame, message);
-    const share = (nowUs - message.fromUs) / (message.untilUs - message.fromUs);
+    // A message that is dropped as it is sent takes no time.
+    const share = (nowUs - message.fromUs) / (message.untilUs - message.fromUs || 1);
     const centre = { along: frame.along(nowUs), across: from.across + (to.across - from.across) * share };
     const look = { fill: colour(ROLES[message.style.role].line), stroke: colour('page') };
     return circle(frame, centre, arrows.has(message) ? 4.8 : 3, look);

@@ -7,6 +7,7 @@ import type { Networked } from '../../../src/story/notation.ts';
 import { startRun } from '../../../src/story/story.ts';
 import type { Story } from '../../../src/story/story.ts';
 import { keyOf, summaryOf, tableOf } from '../../../src/elements/sequence/descriptions.ts';
+import { drawInFlight } from '../../../src/elements/sequence/message-marks.ts';
 import { contains, overlaps, typeOf } from '../../../src/elements/sequence/recording.ts';
 import { maxRecorded, Replay } from '../../../src/elements/sequence/replay.ts';
 import { routeOf, wallsOf } from '../../../src/elements/sequence/routes.ts';
@@ -239,6 +240,20 @@ describe('sequence diagrams', () => {
       fatal.filter(({ loss }) => loss),
       [],
     );
+  });
+
+  it('draw a message that is dropped as it is sent on the lifeline of its sender', async () => {
+    const written = { until: '500ms' };
+    const plain = await storyOf('raft-cluster', written);
+    const { id, from, fromUs } = (await sheetOf(plain, 0)).excerpt.messages[0]!;
+    const timeMs = fromUs / 1000;
+    const run = startRun(plain);
+    run.seek(timeMs);
+
+    const dropped = await storyOf('raft-cluster', written, [{ action: 'drop', target: id, timeMs }]);
+    const { frame } = await sheetOf(dropped, timeMs);
+    const [dot] = drawInFlight(frame, fromUs, run.timeline.state as Networked);
+    assert.equal(dot?.attributes['cy'], frame.laneOf(from));
   });
 
   it('follow one request through a system, or the selected one', async () => {
