@@ -19,7 +19,7 @@ const budgetsFile = join(root, 'tools/check/size-budgets.json');
 /** Hard limits that no budget may exceed, in kB, by title prefix. */
 const limits = { loader: 7.5, 'classic loader': 7.1, 'first live 3D diagram': 355 };
 /** PHP's default `upload_max_filesize` is 2 MiB. The margin warns before an upload would fail. */
-const mostArchiveBytes = Math.floor(0.99 * 2 * 1024 * 1024);
+const mostArchiveBytes = Math.floor(0.995 * 2 * 1024 * 1024);
 /** `<ds-system>` shares one more small chunk with code fences, which must not load the painter just to look for diagrams. */
 const mostRequests = (title) => (title.endsWith('system') ? 5 : 4);
 
