@@ -1,6 +1,6 @@
 /** Hit testing by screen distance, so that thin and small marks can be hit too. */
 import type { Camera } from './camera.ts';
-import { nodeBox, solidBox, type Box } from './layout/boxes.ts';
+import { centreOf, nodeBox, solidBox, type Box } from './layout/boxes.ts';
 import type { Picture } from './picture.ts';
 import { packetPoint } from './packet-path.ts';
 
@@ -75,8 +75,7 @@ export function spotOf(
   if (kind !== 'entry') return null;
   const solid = solids.find(({ entry }) => entry === id);
   if (!solid) return null;
-  const { left, right, top, bottom } = solidBox(camera, solid);
-  return { x: (left + right) / 2, y: (top + bottom) / 2 };
+  return centreOf(solidBox(camera, solid));
 }
 
 /** The nearest mark within reach of a pixel. Moving and small marks win over the marks beneath them. */

@@ -10,7 +10,6 @@
  *     ▼ across (y)                   ▼ along (y)
  */
 import type { Box } from '../../scene/layout/nearness.ts';
-import type { Spot } from '../../scene/marks/point.ts';
 
 export interface PlotPosition {
   readonly along: number;
@@ -21,8 +20,6 @@ export interface PlotPosition {
 export type Range = readonly [from: number, to: number];
 
 export const rangeAround = (middle: number, radius: number): Range => [middle - radius, middle + radius];
-
-export const centreOf = ({ left, top, right, bottom }: Box): Spot => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
 
 /** A box as the attributes of an SVG `<rect>`. */
 export const rectOf = ({ left, top, right, bottom }: Box) => ({

@@ -5,13 +5,14 @@
  */
 import { groupBy } from '../../models/kernel/group-by.ts';
 import { clamp } from '../../scene/clamp.ts';
+import { centreOf } from '../../scene/layout/nearness.ts';
 import type { Box } from '../../scene/layout/nearness.ts';
 import { fitted, textWidth } from '../../scene/layout/widths.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { colour, group, label, shape } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
 import type { Frame } from './frame.ts';
-import { centreOf, rectOf } from './geometry.ts';
+import { rectOf } from './geometry.ts';
 import { bar, stroke } from './marks.ts';
 import type { Interval, Lifeline, Recording, Span } from './recording.ts';
 import { overviewHeight } from './room.ts';

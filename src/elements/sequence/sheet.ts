@@ -2,7 +2,7 @@
  * One laid-out window of a sequence diagram. Its marks and labels are made once. As time passes, `draw` moves the
  * playhead and the clip paths that divide the marks into a past and a paler future.
  */
-import { gapTo } from '../../scene/layout/nearness.ts';
+import { centreOf, gapTo } from '../../scene/layout/nearness.ts';
 import type { Box } from '../../scene/layout/nearness.ts';
 import { fitted } from '../../scene/layout/widths.ts';
 import { futureOpacity } from '../../story/plot/axis.ts';
@@ -14,7 +14,7 @@ import type { OldFuture } from './counterfactual.ts';
 import { excerptOf } from './excerpt.ts';
 import type { Excerpt, ExcerptOptions } from './excerpt.ts';
 import { Frame } from './frame.ts';
-import { centreOf, rangeAround, rectOf } from './geometry.ts';
+import { rangeAround, rectOf } from './geometry.ts';
 import type { PlacedLabel } from './labels/annotation.ts';
 import { annotationsOf } from './labels/annotations.ts';
 import type { HandlerMark } from './labels/annotations.ts';

@@ -56,8 +56,6 @@ export interface Placement extends Size {
 export const ancestry = (graph: Graph, group: number | undefined): readonly number[] =>
   group === undefined ? [] : [group, ...ancestry(graph, graph.groups[group])];
 
-export const centreOf = ({ left, right, top, bottom }: Box): Spot => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
-
 /** Whether a line passes through a box (Liang–Barsky clipping). */
 export function crosses(line: readonly Spot[], { left, right, top, bottom }: Box): boolean {
   return line.some((to, at) => {

@@ -1,8 +1,9 @@
 /** Routes edges as curves that avoid nodes and labels. */
 import { overlaps } from '../layout/boxes.ts';
 import type { Box } from '../layout/boxes.ts';
+import { centreOf } from '../layout/nearness.ts';
 import type { Spot } from '../marks/point.ts';
-import { ancestry, centreOf, crosses } from './graph.ts';
+import { ancestry, crosses } from './graph.ts';
 import type { Placement } from './graph.ts';
 import type { Skeleton } from './skeleton.ts';
 import type { Spacing } from './spacing.ts';

@@ -8,7 +8,7 @@ import { onCircle, RING } from '../shapes.ts';
 import { whileStanding } from '../standing.ts';
 import type { Box } from './nearness.ts';
 
-export { gapBetween, type Box } from './nearness.ts';
+export { centreOf, gapBetween, type Box } from './nearness.ts';
 
 /** A body's bounding box, and the node it belongs to. */
 export interface Body extends Box {

@@ -12,6 +12,8 @@ export interface Box {
   readonly bottom: number;
 }
 
+export const centreOf = ({ left, right, top, bottom }: Box): Spot => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
+
 /** A straight part of a line, an arrow or an edge. */
 export interface Stroke {
   readonly from: Spot;

@@ -3,7 +3,7 @@
  * often too close together for a label right beside each.
  */
 import { fitCamera } from '../../../scene/camera.ts';
-import { boxAround, gapBetween, overlaps } from '../../../scene/layout/boxes.ts';
+import { boxAround, centreOf, gapBetween, overlaps } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
 import { clamp } from '../../../scene/clamp.ts';
 import { signAmong, SMALLEST, smallSize } from '../../../scene/layout/names.ts';
@@ -103,7 +103,6 @@ function wordsOf(moment: RingMoment, { name, move }: NamedKey, most: number): st
   return `${wrapped(name, most)}\n${way ?? signs.map(isolated).join(' → ')}`;
 }
 
-const middleOf = ({ left, right, top, bottom }: Box) => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
 const nearestIn = ({ left, right, top, bottom }: Box, { x, y }: { x: number; y: number }) => ({
   x: clamp(x, left, right),
   y: clamp(y, top, bottom),
@@ -111,7 +110,7 @@ const nearestIn = ({ left, right, top, bottom }: Box, { x, y }: { x: number; y: 
 
 /** Points along the tie from a key to its tag. */
 function tieOf(key: Box, tag: Box): Box[] {
-  const from = middleOf(key);
+  const from = centreOf(key);
   const to = nearestIn(tag, from);
   return Array.from({ length: 8 }, (_, n) =>
     boxAround(from.x + ((to.x - from.x) * n) / 8, from.y + ((to.y - from.y) * n) / 8, 0, 0),
@@ -133,7 +132,7 @@ function placeTags(room: TagRoom & View, tags: readonly (readonly [key: number, 
     const own = keys.get(key);
     const { right: across, bottom: down } = textBox(room, text);
     if (!own) return [];
-    const from = middleOf(own);
+    const from = centreOf(own);
     let best = undefined as Box | undefined;
     let least = Infinity;
     for (let y = bounds.bottom - down; y >= bounds.top + down; y -= step) {
@@ -162,7 +161,7 @@ function placeTags(room: TagRoom & View, tags: readonly (readonly [key: number, 
     taken.push(best);
     ties.push(...tieOf(own, best));
     const onFloor = ({ x, y }: typeof from) => ({ x, y: 0, z: y / depth });
-    return { key, text, at: onFloor(middleOf(best)), tie: [from, nearestIn(best, from)].map(onFloor) };
+    return { key, text, at: onFloor(centreOf(best)), tie: [from, nearestIn(best, from)].map(onFloor) };
   });
 }
 

@@ -27,15 +27,6 @@ export const boxAt = ({ x, y }: Spot, { width, height }: Size): Box => ({
   bottom: y + height,
 });
 
-export const grown = ({ left, right, top, bottom }: Box, by: number): Box => ({
-  left: left - by,
-  right: right + by,
-  top: top - by,
-  bottom: bottom + by,
-});
-
-export const middleOf = ({ left, right, top, bottom }: Box): Spot => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
-
 export const plus = (one: Spot, other: Spot): Spot => ({ x: one.x + other.x, y: one.y + other.y });
 
 /** Splits a list wherever the key changes. */

@@ -2,10 +2,10 @@
 import type { Size } from '../../../scene/chart-view.ts';
 import { roundedBox } from '../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
-import { boxAround } from '../../../scene/layout/boxes.ts';
+import { boxAround, centreOf } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
-import { boxAt, middleOf } from './packing.ts';
+import { boxAt } from './packing.ts';
 import { smallestSize, typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
@@ -52,7 +52,7 @@ export function pillOf(words: string, room: number, size = smallestSize, badge =
 
 /** Writes a text in the middle of a box. */
 export const writeIn = (sketch: Sketch, id: string, { lines, size, weight }: Lines, box: Box, tone: string): void =>
-  sketch.write(id, lines.join('\n'), middleOf(box), { size, weight, tone });
+  sketch.write(id, lines.join('\n'), centreOf(box), { size, weight, tone });
 
 export interface PillLook {
   readonly tone: string;

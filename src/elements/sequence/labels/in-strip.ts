@@ -10,10 +10,9 @@
  */
 import { clamp } from '../../../scene/clamp.ts';
 import { grown } from '../../../scene/layout/boxes.ts';
-import { crosses, isNearest } from '../../../scene/layout/nearness.ts';
+import { centreOf, crosses, isNearest } from '../../../scene/layout/nearness.ts';
 import type { Box, Stroke } from '../../../scene/layout/nearness.ts';
 import type { Frame } from '../frame.ts';
-import { centreOf } from '../geometry.ts';
 import { acrossAll, allLanes } from '../remarks.ts';
 import { strokeOf } from '../routes.ts';
 import type { Annotation } from './annotation.ts';

@@ -13,10 +13,9 @@
  *           subject                              rival
  */
 import { grown } from '../../../scene/layout/boxes.ts';
-import { crosses, gapTo, isNearest } from '../../../scene/layout/nearness.ts';
+import { centreOf, crosses, gapTo, isNearest } from '../../../scene/layout/nearness.ts';
 import type { Box, Stroke } from '../../../scene/layout/nearness.ts';
 import type { Frame } from '../frame.ts';
-import { centreOf } from '../geometry.ts';
 import type { PlotPosition } from '../geometry.ts';
 import { routeOf, strokeOf } from '../routes.ts';
 import type { Annotation } from './annotation.ts';

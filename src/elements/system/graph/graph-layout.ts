@@ -1,11 +1,12 @@
 /** Lays out flowcharts and large systems in px, so that bodies and text keep a readable size. */
 import { CHART_MARGIN, FORESHORTENING } from '../../../scene/chart-view.ts';
-import { ancestry, centreOf, crosses } from '../../../scene/graph/graph.ts';
+import { ancestry, crosses } from '../../../scene/graph/graph.ts';
 import type { Placement, Size } from '../../../scene/graph/graph.ts';
 import { crowdingOf } from '../../../scene/graph/tracks.ts';
 import type { TextBlock } from '../../../scene/graph/wrap.ts';
 import { boxAround, gapBetween, overlaps } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
+import { centreOf } from '../../../scene/layout/nearness.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
 import type { AreaPaint, Floor, IslandMark, LabelMark, Role } from '../../../scene/picture.ts';
 import { terraceOf } from '../drawing/ground.ts';

@@ -6,11 +6,12 @@ import { idOf } from '../../../../models/script/script.ts';
 import type { Value } from '../../../../models/script/script.ts';
 import { roundedBox } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
+import { centreOf } from '../../../../scene/layout/boxes.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { ScriptMoment } from '../../script.types.ts';
 import { statusOf } from '../../script.words.ts';
-import { middleOf, plus } from '../packing.ts';
+import { plus } from '../packing.ts';
 import { drawPill, pillOf, writeIn } from '../pill.ts';
 import { drawBody } from './body.ts';
 import type { Card } from './card.ts';
@@ -57,7 +58,7 @@ function drawAbsent(
   writeIn(sketch, `${id}/name`, { ...name, weight: 400 }, { ...free, bottom: free.bottom - tag.height }, 'muted');
   if (!status) return;
 
-  const middle = middleOf(free);
+  const middle = centreOf(free);
   const tagCorner = { x: middle.x - tag.width / 2, y: middle.y + (name.height - tag.height) / 2 + 1 };
   drawPill(sketch, `${id}/status`, tag, tagCorner, { tone: status.tagTone });
 }

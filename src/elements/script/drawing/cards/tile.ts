@@ -5,9 +5,10 @@ import { FORESHORTENING } from '../../../../scene/chart-view.ts';
 import type { Size } from '../../../../scene/chart-view.ts';
 import { pxPerHeight, pxPerUnit } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
+import { centreOf, grown } from '../../../../scene/layout/boxes.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
-import { boxAt, grown, middleOf } from '../packing.ts';
+import { boxAt } from '../packing.ts';
 import { writeIn } from '../pill.ts';
 import { smallestSize, typeset } from '../typeset.ts';
 import type { Lines } from '../typeset.ts';
@@ -62,7 +63,7 @@ export function drawBlock(sketch: Sketch, id: string, box: Box, tone: string, lo
     cuboid('tone', width, height, depth),
     look.isFramed ? at(0, height / 2, depth / 2, layers(rect('paper', width - 0.11, height - 0.12))) : [],
   ]);
-  const foot = { x: middleOf(box).x, y: box.bottom - lid / 2 };
+  const foot = { x: centreOf(box).x, y: box.bottom - lid / 2 };
   sketch.stand(id, foot, { body, tone }, look.isTravelling);
 }
 
@@ -94,7 +95,7 @@ export const typesetValueName = (name: string, room: number): Lines => typeset(n
 /** The corner at which something of this size stands level with a tile's text. */
 export const beside = (tile: Box, x: number, { height }: Size): Spot => ({
   x,
-  y: Math.max(tile.top, middleOf(tile).y + (lid - height) / 2),
+  y: Math.max(tile.top, centreOf(tile).y + (lid - height) / 2),
 });
 
 /** Says what a value was, if that fits between `left` and `right`. It gets no room of its own. */

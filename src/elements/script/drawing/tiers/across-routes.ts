@@ -12,13 +12,14 @@
  */
 import { groupBy } from '../../../../models/kernel/group-by.ts';
 import { clamp } from '../../../../scene/clamp.ts';
+import { centreOf } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { Sizes } from '../cards/card.ts';
 import { edgeHeight } from '../cards/draw-card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
 import { areTogether, haveSameEnds } from '../links.ts';
 import type { Link } from '../links.ts';
-import { middleOf, stack } from '../packing.ts';
+import { stack } from '../packing.ts';
 import type { Pill } from '../pill.ts';
 import { lengthTo } from '../polyline.ts';
 import { labelMargin } from './across-columns.ts';
@@ -130,7 +131,7 @@ export function channelRoutes(
   cardOf: CardLookup,
 ): [Link, Route][] {
   const lines = bundles.flatMap((bundle) => {
-    const anchorY = middleOf(cardOf(bundle.anchor).plate).y;
+    const anchorY = centreOf(cardOf(bundle.anchor).plate).y;
     return bundle.lines.map((line) => ({ ...line, y: line.y + anchorY - bundleLift }));
   });
 

@@ -7,7 +7,7 @@ import type { ScriptState } from '../../../../models/script/model.ts';
 import type { Message } from '../../../../models/script/script.ts';
 import { roundedBox } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
-import { boxAround } from '../../../../scene/layout/boxes.ts';
+import { boxAround, centreOf } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { Role } from '../../../../scene/picture.ts';
 import { stepsUpTo } from '../../script.stops.ts';
@@ -15,7 +15,7 @@ import type { ScriptMoment } from '../../script.types.ts';
 import { drawArrow, envelopeOf, progressOf } from '../arrow.ts';
 import { arrowsAt } from '../links.ts';
 import type { Link, ShownArrow } from '../links.ts';
-import { boxAt, middleOf, plus } from '../packing.ts';
+import { boxAt, plus } from '../packing.ts';
 import { drawPill } from '../pill.ts';
 import type { Pill } from '../pill.ts';
 import { between, distance, lastSegmentOf, lengthOf, upTo, withRoundCorners } from '../polyline.ts';
@@ -68,7 +68,7 @@ function envelopeAt({ width }: Plan, { points, label }: Route, length: number): 
   // This goes from 0 on a vertical line to 1 on a level one.
   const levelness = Math.abs(onLine.x - previous.x) / distance(previous, onLine);
 
-  const awayFromLabel = middleOf(boxAt(label, label)).x > onLine.x + 1 ? -1 : 1;
+  const awayFromLabel = centreOf(boxAt(label, label)).x > onLine.x + 1 ? -1 : 1;
   const isNearEdge = awayFromLabel * onLine.x > width / 2 - edgeMargin;
   const side = isNearEdge ? -awayFromLabel : awayFromLabel;
   return plus(onLine, { x: envelopeOffset.x * side * (1 - levelness), y: envelopeOffset.y * levelness });

@@ -4,6 +4,7 @@ import { rowOf } from '../../../../models/script/model.ts';
 import { idOf } from '../../../../models/script/script.ts';
 import type { Row } from '../../../../models/script/script.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
+import { centreOf } from '../../../../scene/layout/boxes.ts';
 import { showsNode } from '../../../../story/picture/layers.ts';
 import { firstMarkedStep } from '../../script.stops.ts';
 import type { ScriptMoment } from '../../script.types.ts';
@@ -13,7 +14,7 @@ import type { PlacedCard } from '../cards/draw-card.ts';
 import { drawTransfers } from '../cards/transfers.ts';
 import { haveSameEnds, isCaption } from '../links.ts';
 import type { Link } from '../links.ts';
-import { boxAt, middleOf } from '../packing.ts';
+import { boxAt } from '../packing.ts';
 import { drawPill, pillOf } from '../pill.ts';
 import { withRoundCorners } from '../polyline.ts';
 import { drawChasm } from './chasm.ts';
@@ -31,7 +32,7 @@ const networkOf = ({ state: { script, path } }: ScriptMoment, link: Link, steps:
 function drawBrokenLine(sketch: Sketch, id: string, link: Link, { points, label }: Route, openness: number): void {
   sketch.line(id, withRoundCorners(points), 'fail', 2.4, { dash: 'dash' });
 
-  const { x, y } = middleOf(boxAt(label, label));
+  const { x, y } = centreOf(boxAt(label, label));
   const chasm: Chasm = [
     { x: label.x, y },
     { x: label.x + label.width, y },

@@ -1,9 +1,10 @@
 /** Places and draws the frame of a `box` around its members' cards. In px. */
 import { roundedBox } from '../../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../../scene/kits/sketch.ts';
+import { grown } from '../../../../scene/layout/boxes.ts';
 import { edgeHeight } from '../cards/draw-card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
-import { boxAt, grown } from '../packing.ts';
+import { boxAt } from '../packing.ts';
 import { writeIn } from '../pill.ts';
 import { typeset } from '../typeset.ts';
 import type { Lines } from '../typeset.ts';
