@@ -384,7 +384,7 @@ export const strings: MessageQueueWords = {
   'message-queue.note.groups':
     'Drei Gruppen lesen dasselbe Log. Ein Band zeigt den committeten Offset jeder Gruppe; die Records dahinter sind ihr Lag.',
   'message-queue.note.crash':
-    'Ein Consumer ist abgestürzt. Ein anderes Mitglied seiner Gruppe wiederholt, was er nicht committet hatte.',
+    'Ein Consumer ist abgestürzt. Falls er Arbeit noch nicht committet hatte, wiederholt sie ein anderes Mitglied seiner Gruppe.',
   'message-queue.note.takeover':
     'Die Sitzung des abgestürzten Consumers ist abgelaufen. Seine Gruppe verteilt die Partitionen neu und liest ab den committeten Offsets weiter.',
   'message-queue.note.return':

@@ -287,7 +287,7 @@ export const strings: ObservabilityWords = {
     'Der Alarm sagt, dass etwas verkehrt ist. Ein Exemplar am Histogramm nennt einen Trace.',
   'observability.note.read-the-log': 'Der Trace führt zum Dienst, die Logzeile mit derselben Id sagt, was geschah.',
   'observability.note.backpressure':
-    'Der Collector ist zu langsam. Er weist ab, was keinen Platz findet; Dienste versuchen es später wieder, halten, was sie können, und verwerfen den Rest.',
+    'Der Collector ist zu langsam und weist ab, was keinen Platz findet. Dienste versuchen es später wieder und verwerfen Daten, falls ihr Puffer voll wird.',
   'observability.note.catches-up': 'Er holt auf. Was verworfen wurde, bleibt verloren.',
   'observability.note.reports': 'Die Dienste melden Logs, Metriken und Traces.',
   'observability.note.lines': 'Jeder Dienst protokolliert, was er tut.',

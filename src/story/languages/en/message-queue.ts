@@ -364,7 +364,8 @@ export const panelWords = {
     'Records go to the partitions in turn. A record is white until all in-sync replicas have it.',
   'message-queue.note.groups':
     'Three groups read the same log, each at its own offset (ribbon). The records after an offset are its lag.',
-  'message-queue.note.crash': 'A consumer has crashed. Another member of its group will repeat its uncommitted work.',
+  'message-queue.note.crash':
+    'A consumer has crashed. Another member of its group will repeat any work that it had not committed.',
   'message-queue.note.takeover':
     'The crashed consumer’s session has expired. Its group reassigns the partitions, and resumes from the committed offsets.',
   'message-queue.note.return':

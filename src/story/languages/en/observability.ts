@@ -274,7 +274,7 @@ export const panelWords = {
   'observability.note.read-the-log':
     'The trace leads to the service, and the log line with the same id says what happened.',
   'observability.note.backpressure':
-    'The collector is too slow and rejects batches when full. Services retry later, buffer what they can, and drop the rest.',
+    'The collector is too slow and rejects batches when full. Services retry later, and drop telemetry if their buffers fill.',
   'observability.note.catches-up': 'It catches up, but the dropped telemetry is lost.',
   'observability.note.reports': 'The services report logs, metrics and traces.',
   'observability.note.lines': 'Each service logs what it does.',

@@ -379,7 +379,8 @@ export const strings: MessageQueueWords = {
     'Los registros van a las particiones por turnos. Un registro es blanco hasta que lo tienen todas las réplicas en sincronía.',
   'message-queue.note.groups':
     'Tres grupos leen el mismo log. Una cinta señala el offset confirmado de cada grupo; los registros que le siguen son su retraso.',
-  'message-queue.note.crash': 'Un consumidor ha caído. Otro miembro de su grupo repetirá lo que no había confirmado.',
+  'message-queue.note.crash':
+    'Un consumidor ha caído. Si dejó trabajo sin confirmar, otro miembro de su grupo lo repetirá.',
   'message-queue.note.takeover':
     'La sesión del consumidor caído ha vencido. Su grupo reasigna las particiones y sigue desde los offsets confirmados.',
   'message-queue.note.return':

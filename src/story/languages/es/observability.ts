@@ -287,7 +287,7 @@ export const strings: ObservabilityWords = {
     'La alerta dice que algo va mal. Un ejemplar en el histograma nombra una traza.',
   'observability.note.read-the-log': 'La traza lleva al servicio; la línea de log con el mismo id dice qué ocurrió.',
   'observability.note.backpressure':
-    'El colector es demasiado lento. Rechaza lo que no cabe; los servicios reintentan más tarde, guardan lo que pueden y descartan el resto.',
+    'El colector es demasiado lento y rechaza lo que no cabe. Los servicios reintentan más tarde, y descartan datos si su búfer se llena.',
   'observability.note.catches-up': 'Se pone al día. Lo descartado sigue perdido.',
   'observability.note.reports': 'Los servicios emiten logs, métricas y trazas.',
   'observability.note.lines': 'Cada servicio registra lo que hace.',

@@ -343,7 +343,7 @@ export const strings: MessageQueueWords = {
   'message-queue.note.join': '消费者加入各自的组；每个组把三个分区分给成员。',
   'message-queue.note.produce': '记录轮流写入各个分区。在所有同步副本都收到之前，记录显示为白色。',
   'message-queue.note.groups': '三个消费者组读取同一份日志。丝带标出每个组已提交的偏移量，其后的记录就是它的积压。',
-  'message-queue.note.crash': '一个消费者崩溃了。同组的另一个成员会重做它未提交的工作。',
+  'message-queue.note.crash': '一个消费者崩溃了。如果它有未提交的工作，同组的另一个成员会重做。',
   'message-queue.note.takeover': '崩溃的消费者的会话已过期。它的组重新分配分区，并从已提交的偏移量继续读。',
   'message-queue.note.return': '所有消费者都在运行。恢复的消费者重新加入自己的组，该组又一次再均衡。',
   'message-queue.note.working': '每个分区在组中有一个读者。每条记录之后提交其偏移量。',

@@ -263,7 +263,7 @@ export const strings: ObservabilityWords = {
   'observability.note.something-fails': '数据库使部分请求失败。',
   'observability.note.follow-exemplar': '告警说明有问题。直方图上的样例（exemplar）给出一条追踪。',
   'observability.note.read-the-log': '追踪指向服务，带同一 ID 的日志行说明发生了什么。',
-  'observability.note.backpressure': '采集器太慢。放不下的它就拒绝；服务稍后重试，能存的存着，其余丢弃。',
+  'observability.note.backpressure': '采集器太慢，放不下的就拒绝。服务稍后重试；如果缓冲区满了，就丢弃数据。',
   'observability.note.catches-up': '它追上了。已丢弃的就丢失了。',
   'observability.note.reports': '服务上报日志、指标和追踪。',
   'observability.note.lines': '每个服务都把所做的事写入日志。',
