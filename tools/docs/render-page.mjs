@@ -264,6 +264,10 @@ const playgroundFiles = `<link rel="stylesheet" href="../editor/attribute-fields
 <script type="module" src="../docs-playground.js"></script>
 `;
 
+/** A page with examples is first painted once the loader has reserved their space, so that its text does not move. */
+const loaderFor = (body) =>
+  `<script type="module" src="/cdn/ds-elements.js"${body.includes('<div class="live">') ? ' blocking="render"' : ''}></script>`;
+
 function page(chapters, documents, name) {
   const { title, body, headings } = documents.get(name);
   const first = /<p>([\s\S]*?)<\/p>/.exec(body)?.[1] ?? title;
@@ -278,7 +282,7 @@ function page(chapters, documents, name) {
 <link rel="stylesheet" href="../guide.css">
 <link rel="stylesheet" href="../docs.css">
 <link rel="stylesheet" href="../docs-search.css">
-<script type="module" src="/cdn/ds-elements.js"></script>
+${loaderFor(body)}
 <script type="module" src="../theme.js"></script>
 <script type="module" src="../docs-search.js"></script>
 ${body.includes('<template class="playground"') ? playgroundFiles : ''}</head>

@@ -38,6 +38,12 @@ describe('the docs renderer', () => {
     assert.ok(page.indexOf('class="live"') < page.indexOf('<pre'));
   });
 
+  it('lets the first paint wait for the loader only if there is an example to reserve space for', () => {
+    const waits = (text: string): boolean => /ds-elements\.js" blocking="render">[^]*<\/head>/.test(pageOf(text));
+    assert.equal(waits(`# Rings\n\n${fenced('<ds-hash-ring>Keys.</ds-hash-ring>')}`), true);
+    assert.equal(waits('# Rings\n\nOnly text.\n'), false);
+  });
+
   it('highlights tags and attributes in source code, but not text', () => {
     const page = pageOf(`# Rings\n\n${fenced('<ds-hash-ring servers="4">Of servers: their keys.</ds-hash-ring>')}`);
     assert.ok(page.includes('<span class="tag">&lt;ds-hash-ring</span> <span class="name">servers</span>='));
