@@ -3,6 +3,7 @@ import type { Action, Command } from '../../models/kernel/model.ts';
 import { recentMetrics, windowUs } from '../../models/observability/alerts.ts';
 import { collectorId } from '../../models/observability/state.ts';
 import { callerOf } from '../../models/observability/topology.ts';
+import { queuedBatches } from '../../models/observability/views.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
 import { lastingFault, leadWith } from '../../story/text/reaction.ts';
@@ -86,7 +87,7 @@ function slowdownSentence(moment: ObservingMoment, { action, target }: Command, 
   const { state, text } = moment;
   if (action === 'freeze' || action === 'cut') return undefined;
   if (target === collectorId && action === 'slow' && !state.collector.frozen)
-    return { strong: result, rest: text('observability.now.queued', { count: state.collector.queue.length }) };
+    return { strong: result, rest: text('observability.now.queued', { count: queuedBatches(state) }) };
 
   const rest = slowestSpan(moment);
   const causes = [...new Set([result, ...slowServices(moment)])];

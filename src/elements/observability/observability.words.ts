@@ -5,7 +5,7 @@ import { diagnose } from '../../models/observability/diagnosis.ts';
 import type { Diagnosis } from '../../models/observability/diagnosis.ts';
 import { durationOf, slowTraceUs } from '../../models/observability/durations.ts';
 import type { Span } from '../../models/observability/state.ts';
-import { culpritOf, isOverloaded } from '../../models/observability/views.ts';
+import { culpritOf, isOverloaded, queuedBatches } from '../../models/observability/views.ts';
 import type { Column } from '../../models/observability/views.ts';
 import { foldedServiceOf, requestsIn } from '../../models/observability/span-tree.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
@@ -130,7 +130,7 @@ export function faultSentence({ state, nowUs, name, text }: ObservingMoment): Se
   if (overdue > 0) return say('overdue', { count: overdue });
   const torn = [...services.values()].find(({ strips }) => strips);
   if (torn !== undefined) return say('torn', { name: name(torn.id) });
-  if (isOverloaded(state)) return say('overloaded', { count: collector.queue.length, dropped: stats.dropped });
+  if (isOverloaded(state)) return say('overloaded', { count: queuedBatches(state), dropped: stats.dropped });
   const ageUs = nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
   return ageUs > windowUs ? say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) }) : null;
 }

@@ -3,7 +3,7 @@ import { recentMetrics } from './alerts.ts';
 import { productOf } from './series.ts';
 import type { ObservabilityState } from './state.ts';
 import { rateOf } from './stats.ts';
-import { activeSeries } from './views.ts';
+import { activeSeries, queuedBatches } from './views.ts';
 
 export * from './views.ts';
 
@@ -19,7 +19,7 @@ export function overdueRequests({ services, network }: ObservabilityState, nowUs
 }
 
 export function observabilityReadouts(state: ObservabilityState, nowUs: number) {
-  const { stats, config, collector, counters } = state;
+  const { stats, config, counters } = state;
   const { p50, p95, p99, errorShare } = recentMetrics(state);
   const settled = counters.tracesKept + stats.headOut + counters.sampledOutByTail;
   return {
@@ -55,7 +55,7 @@ export function observabilityReadouts(state: ObservabilityState, nowUs: number) 
     /** Names of the firing alerts. */
     alerts: state.alerts.filter(({ firing }) => firing).map(({ name }) => name) as readonly string[],
     /** Batches queued or in progress at the collector. */
-    queue: collector.queue.length + (collector.working === null ? 0 : 1),
+    queue: queuedBatches(state),
     batchesRefused: stats.refusedBatches,
     /** Spans and log lines that were lost. */
     dropped: stats.dropped,

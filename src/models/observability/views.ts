@@ -88,6 +88,10 @@ export const activeAt = ({ recording }: ObservabilityState, { id, handling }: Se
     ({ service, startUs, endUs }) => service === id && startUs <= nowUs && nowUs < endUs,
   ).length;
 
+/** The batches that the collector has accepted and not yet finished, including the one in progress. */
+export const queuedBatches = ({ collector }: Pick<ObservabilityState, 'collector'>): number =>
+  collector.queue.length + (collector.working === null ? 0 : 1);
+
 /** Whether batches arrive faster than the collector processes them. */
 export const isOverloaded = ({ collector }: Pick<ObservabilityState, 'collector'>): boolean =>
   collector.queue.length > 6;

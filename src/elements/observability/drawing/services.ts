@@ -3,7 +3,7 @@ import { isSevered } from '../../../models/kernel/network-state.ts';
 import { collectorId } from '../../../models/observability/state.ts';
 import type { Service, Span } from '../../../models/observability/state.ts';
 import { callerOf } from '../../../models/observability/topology.ts';
-import { activeAt, isOverloaded } from '../../../models/observability/views.ts';
+import { activeAt, isOverloaded, queuedBatches } from '../../../models/observability/views.ts';
 import { causeway, pillar } from '../../../scene/ground/outlines.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { scaleAs } from '../../../scene/roles.ts';
@@ -109,8 +109,8 @@ export function drawClient({ name, selected }: ObservingMoment, layout: Layout, 
 export function drawCollector(moment: ObservingMoment, { collector }: Layout, picture: PictureBuilder): void {
   const { state, name, text, selected, tall } = moment;
   const { x, z, scale } = collector!;
-  const { up, frozen, queue, working } = state.collector;
-  const waiting = queue.length + (working === null ? 0 : 1);
+  const { up, frozen } = state.collector;
+  const waiting = queuedBatches(state);
   const role = !up ? 'crashed' : frozen ? 'frozen' : 'collector';
   const word = text(`role.${role}`);
   picture.node({

@@ -90,7 +90,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   outdated: (_, seen) => metricsAgeUs(seen) > 1e6,
   'outdated-rest': ({ seconds }, seen) => metricsAgeUs(seen) >= Number(seconds) * 1e6,
   overloaded: (_, { state }) => state.collector.queue.length > 0,
-  'overloaded-rest': ({ count }, { state }) => count === state.collector.queue.length,
+  'overloaded-rest': ({ count }, { ledger }) => count === ledger.accepted.length,
   'many-series': ({ series }, { state }) => series === scrapedSeries(state),
   'many-series-rest': ({ product }, { state }) =>
     product === state.config.labels.reduce((all, { values }) => all * values, 1),
@@ -149,8 +149,8 @@ const reactions: { readonly [key: string]: Says } = {
     const stored = state.finished.filter(({ traceId }) => ledger.traces.get(traceId) === 'kept').length;
     return Number(kept) <= stored && Number(all) - Number(kept) <= state.finished.length - stored;
   },
-  queued: ({ count }, { state: { collector } }) =>
-    collector.up && !collector.frozen && count === collector.queue.length,
+  queued: ({ count }, { state: { collector }, ledger }) =>
+    collector.up && !collector.frozen && count === ledger.accepted.length,
   slowest: sentences['slow-one-rest'] as Says,
   older: (_, seen) => traces(seen).some(({ spans }) => spans.some(({ startUs }) => startUs < seen.actedUs!)),
   'error-alert': (_, seen) => fires(seen, 'HighErrorRate'),
