@@ -108,6 +108,7 @@ export class Scrubber {
   readonly #onDown = (event: PointerEvent): void => {
     if (event.button !== 0) return;
     event.preventDefault();
+    event.stopPropagation();
     this.#area.value!.setPointerCapture(event.pointerId);
     // A finger may be about to scroll the page, so wait until it moves along the axis or lifts.
     if (event.pointerType !== 'touch') this.#drag(event);

@@ -137,7 +137,10 @@ export class Picker {
 
   #dragOverview({ options }: Sheet, event: PointerEvent): void {
     const overview = event.currentTarget as Element;
-    if (event.type === 'pointerdown' && event.button === 0) overview.setPointerCapture(event.pointerId);
+    if (event.type === 'pointerdown' && event.button === 0) {
+      event.stopPropagation();
+      overview.setPointerCapture(event.pointerId);
+    }
     const mayScroll =
       event.pointerType === 'touch' &&
       event.type !== 'pointerup' &&

@@ -1,6 +1,7 @@
 import { nextTask } from '../../../story/run/slices.ts';
 import { demand, distantAttribute } from './distant.ts';
 import { cancelPadding, expected } from './hand-over.ts';
+import { keepDrags } from './keep-drags.ts';
 import { prepareStyles, StyledElement } from './styled-element.ts';
 import { whenNear } from './visibility.ts';
 
@@ -87,6 +88,12 @@ export abstract class DeferredElement extends StyledElement {
     super.connectedCallback();
     // Some are never displayed, such as a value in a note. Charts and sequences start when they are near.
     this.querySelectorAll(`[${distantAttribute}]:not(ds-chart,ds-sequence)`).forEach(demand);
+  }
+
+  protected override createRenderRoot(): HTMLElement | DocumentFragment {
+    const root = super.createRenderRoot();
+    keepDrags(root);
+    return root;
   }
 
   /** When the shadow root is attached, WebKit stops matching the container queries that reserve the space. */

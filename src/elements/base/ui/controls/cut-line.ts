@@ -143,6 +143,7 @@ export class CutLine {
       !(this.#armed || (bare && event.pointerType !== 'touch' && !event.shiftKey))
     )
       return;
+    event.stopPropagation();
     // Capture the pointer, so that all offsets are in the layer's own px even if the page is scaled.
     try {
       this.#layer?.setPointerCapture(event.pointerId);

@@ -42,6 +42,7 @@ export class TrackPointer implements EventListenerObject {
 
   #begin(event: PointerEvent): void {
     if (!event.isPrimary || event.button !== 0) return;
+    event.stopPropagation();
     this.#press = event;
     this.#isDragging = event.pointerType === 'mouse';
     (event.currentTarget as Element).setPointerCapture(event.pointerId);
