@@ -3,7 +3,7 @@ import { errorsInFence, errorsInHtml, reportErrors } from './build-errors.ts';
 import type { PluginOptions } from './build-errors.ts';
 import { readFence } from './fence.ts';
 import { toHtml, wrap } from './render.ts';
-import type { FenceElement } from './tree.ts';
+import type { FenceElement, FenceNode } from './tree.ts';
 
 interface State {
   readonly tokens: readonly {
@@ -28,6 +28,12 @@ interface Environment {
 
 type Reserve = (fence: FenceElement, linked: Set<string>) => FenceElement[];
 
+/** Vue drops blank text between two elements if it has a line break, which would join their words. */
+const withPlainSpaces = (node: FenceNode): FenceNode =>
+  typeof node === 'string'
+    ? node.replace(/^[ \t\r\n]+$/, ' ')
+    : { ...node, children: node.children.map(withPlainSpaces) };
+
 export function addFenceRule(markdown: MarkdownIt, options?: PluginOptions, reserve?: Reserve): void {
   // A core rule runs before highlighters and Mermaid plugins render, whatever order they were added in.
   markdown.core.ruler.push('ds-elements', ({ tokens, env }) => {
@@ -42,7 +48,7 @@ export function addFenceRule(markdown: MarkdownIt, options?: PluginOptions, rese
       const wrapper = wrap(fence);
       const before = reserve?.(wrapper, linked).map(toHtml).join('') ?? '';
       // Without `v-pre`, Vue would treat the tags as components.
-      token.content = `${before}${toHtml(wrapper).replace('>', ' v-pre>')}\n`;
+      token.content = `${before}${toHtml(withPlainSpaces(wrapper)).replace('>', ' v-pre>')}\n`;
       return errorsInFence(fence, content, line);
     });
     const { relativePath, page } = (env ?? {}) as Environment;

@@ -15,6 +15,17 @@ describe('the Markdown plugins', () => {
     );
   });
 
+  it('write a line break between two elements as a space, which Vue keeps, and leave the lines of a script alone', () => {
+    const render = (source) =>
+      new MarkdownIt().use(markdownItDs, { reserveSpace: false }).render(`~~~ds\n${source}\n~~~`);
+    const clauses = '<span data-ds-moment="0s">It waits.</span>\n  <span data-ds-moment="1s">It asks.</span>';
+    assert.match(
+      render(`<ds-steps><ds-overview id="a"/><p data-ds-for="a">${clauses}</p></ds-steps>`),
+      /It waits.<\/span> <span/,
+    );
+    assert.match(render('<ds-script><pre>A->>B: Hi\n\nB->>A: Hi</pre></ds-script>'), /Hi\n\nB/);
+  });
+
   const script = 'sequenceDiagram\nA->>B: Hello';
 
   it('reserve space with one link before the first fence, and with the heights of each script', () => {
