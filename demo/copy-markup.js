@@ -4,9 +4,10 @@ import { heights, styleTags } from './reserved-space.js';
 import { pieces } from './snippets.js';
 
 /** The full URL of this site's copy of the library, which a page on another host can load too. */
-export const libraryUrl = new URL('../cdn/ds-elements.js', import.meta.url).href;
+export const libraryUrl = new URL('../cdn/ds-elements.classic.js', import.meta.url).href;
 
-export const scriptTag = (url = libraryUrl) => `<script type="module" src="${url}"></script>`;
+/** Copied markup reserves its own space, so the page need not wait for the script. */
+export const scriptTag = `<script defer src="${libraryUrl}"></script>`;
 
 /** @param {string} user - The id of a card, or a bare tag such as `<ds-hash-ring>`. */
 const styleOf = (user) => [...styleTags].find(([, users]) => users.includes(user))?.[0];

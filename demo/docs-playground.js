@@ -25,7 +25,7 @@ const attributes = new Map([...original.attributes].map(({ name, value }) => [na
 let markup = firstMarkup;
 
 function addCopyButton() {
-  const copy = copyButton(() => withSpace(`${scriptTag()}\n\n${markup}\n`), 'Copy the markup');
+  const copy = copyButton(() => withSpace(`${scriptTag}\n\n${markup}\n`), 'Copy the markup');
   const box = make('div', { class: 'markup' });
   pre.replaceWith(box);
   const added = make('small', {}, 'Copy adds the script tag, and styles that reserve the diagram’s space.');

@@ -56,12 +56,8 @@ function diagramOf({ card, tag, markup }, id) {
 function htmlOf({ card, tag, summary, markup }) {
   const scenario = scenarioOf(card);
   const text = (scenario ? summary : markup).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-  if (scenario) return [`${scriptTag()}\n\n<${tag} scenario="${scenario}">\n  `, text, `\n</${tag}>`];
-  return [
-    `${scriptTag()}\n\n<${tag} auto-pace>\n<pre>\n`,
-    text,
-    `</pre>\n<ds-sequence folded></ds-sequence>\n</${tag}>`,
-  ];
+  if (scenario) return [`${scriptTag}\n\n<${tag} scenario="${scenario}">\n  `, text, `\n</${tag}>`];
+  return [`${scriptTag}\n\n<${tag} auto-pace>\n<pre>\n`, text, `</pre>\n<ds-sequence folded></ds-sequence>\n</${tag}>`];
 }
 
 /** @param {string} tags */

@@ -9,9 +9,10 @@ function decorate(box) {
   // The page's source cannot know the address of its site.
   const shown = code.textContent.replace(/(?<=src=")[^"]+/, libraryUrl);
   const tag = shown.slice(shown.indexOf('<ds-'));
+  const copied = shown.startsWith('<script') ? shown : `${scriptTag}\n${tag}`;
   showMarkup(code, shown);
   const label = `Copy the markup of ${/ds-[\w-]+/.exec(tag)?.[0]}`;
-  one('.actions', HTMLElement, box).prepend(copyButton(() => withSpace(`${scriptTag()}\n${tag}\n`), label));
+  one('.actions', HTMLElement, box).prepend(copyButton(() => withSpace(copied), label));
 }
 
 document.querySelectorAll('.markup:not(.chapter *)').forEach(decorate);

@@ -26,8 +26,8 @@ async function readChapter(name) {
  */
 function withScripts(text) {
   const protocols = [...new Set(text.match(/<mug-[a-z]+/g))].map((opening) => `protocols/${opening.slice(1)}.js`);
-  const tags = protocols.map((path) => scriptTag(new URL(path, import.meta.url).href));
-  return [scriptTag(), ...tags, '', text].join('\n');
+  const tags = protocols.map((path) => `<script type="module" src="${new URL(path, import.meta.url)}"></script>`);
+  return [scriptTag, ...tags, '', text].join('\n');
 }
 
 /** @param {Awaited<ReturnType<typeof readChapter>>} chapter */

@@ -11,5 +11,11 @@ const script =
   (document.currentScript as HTMLScriptElement | null) ??
   document.querySelector<HTMLScriptElement>('script[src*="ds-elements.classic"]');
 const folder = namedFolder() ?? script?.src;
-loadFences(() => importFrom(folder, 'fences'));
-watch(document, modulesIn(folder), (error, _tries, slug) => retryImport(error, slug));
+
+// Each snippet in a post brings its own tag. A browser runs a module only once, but this script every time.
+const hasRun = Symbol.for(`ds-elements.classic ${folder}`);
+if (!(hasRun in document)) {
+  Object.assign(document, { [hasRun]: true });
+  loadFences(() => importFrom(folder, 'fences'));
+  watch(document, modulesIn(folder), (error, _tries, slug) => retryImport(error, slug));
+}

@@ -81,6 +81,10 @@ export async function importFrom<Module>(
   isUpToDate?: boolean,
 ): Promise<Module> {
   if (!folder) throw new Error('the loader cannot find its own URL');
+  // Firefox ignores an import map once any module has been requested, and the site may have one in its footer.
+  if (document.readyState === 'loading')
+    await new Promise((resolve) => document.addEventListener('readystatechange', resolve, { once: true }));
+
   const fixedUrl = new URL(`elements/${name}.js`, folder).href;
   const fixed = (): Promise<Module> => import(fixedUrl);
   const current = (): Promise<Module> => import(fixedUrl + uncached);

@@ -9,6 +9,14 @@ export const plainNameOf = (attribute: string): string | null => allowed.exec(at
 /** The element created for each stand-in, and the attributes it was created from. */
 const made = new WeakMap<Element, { readonly element: HTMLElement; readonly from: string }>();
 
+/** A loader that runs before the page has arrived can find a stand-in that has only the start of its content. */
+function takeRestWhenParsed(element: Element): void {
+  const take = (): void => {
+    while (element.nextSibling) element.append(element.nextSibling);
+  };
+  document.addEventListener('readystatechange', take, { once: true });
+}
+
 /**
  * Creates the element inside its stand-in, moves the content into it, and returns it. Returns null if it is already
  * there. If the page replaced the content, the same element is reused and keeps its state.
@@ -30,5 +38,6 @@ export function standIn(host: HTMLElement, slug: string): HTMLElement | null {
   }
   element.replaceChildren(...host.childNodes);
   host.append(element);
+  if (document.readyState === 'loading') takeRestWhenParsed(element);
   return element;
 }

@@ -32,7 +32,7 @@ import { isDeep } from '../options.ts';
 import { sample } from '../sample.ts';
 
 const site = 'https://example.org/ds/demo/editor.html#x';
-const script = '<script type="module" src="https://example.org/ds/cdn/ds-elements.js"></script>';
+const script = '<script defer src="https://example.org/ds/cdn/ds-elements.classic.js"></script>';
 const ring = '<ds-hash-ring id="ring">A ring.</ds-hash-ring>';
 const ringSpace = styleTag(stylesFor(parseTree(ring, [])));
 const guide = parseTree(await sourceOf('index.html'), []);
@@ -238,7 +238,7 @@ describe('a copy', () => {
     for (const form of [asHtml, asMarkdownPost, asStandIns]) {
       const whole = (source: string): string => `${shared(form, source).script ?? ''}\n\n${shared(form, source).text}`;
       const text = whole('<single-paxos>€</single-paxos>');
-      assert.deepEqual(text.match(/cdn\/[^"]+/g), ['cdn/ds-elements.js', 'cdn/protocols/single-paxos.js']);
+      assert.deepEqual(text.match(/cdn\/[^"]+/g), ['cdn/ds-elements.classic.js', 'cdn/protocols/single-paxos.js']);
       assert.equal(whole(text).match(/<script/g)?.length, 2);
     }
     assert.match(shared(asMarkdownPost, `${script}\n${ring}`).script!, /^<script data-ds-fences [^\n]+$/);

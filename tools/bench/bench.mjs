@@ -14,9 +14,11 @@ import { editorResults } from './editor.mjs';
 import { scriptLayoutResults } from './script-layout.mjs';
 import { sequenceResults } from './sequence.mjs';
 import { postShiftResults } from './shift.mjs';
+import { scriptTagResults } from './script-tags.mjs';
 import { stepResults } from './steps.mjs';
 import { flowchartResults } from './flowchart.mjs';
 import { frameResults } from './frames.mjs';
+import { keyResults } from './keys.mjs';
 import { lighthouseResults } from './lighthouse.mjs';
 import { longReadResults } from './long-read.mjs';
 import { manyResults } from './many.mjs';
@@ -82,10 +84,12 @@ for (const [name, resultsOf] of [
   ['post-blocking', postBlockingResults],
   ['post-shift', postShiftResults],
   ['post-bytes', postBytesResults],
+  ['post-script', scriptTagResults],
   ['post-trips', postTripsResults],
   ['reading', readingResults],
   ['steps', stepResults],
   ['distant', distantResults],
+  ['shortcuts', keyResults],
   ['long-read', longReadResults],
   ['commands', commandResults],
 ]) {

@@ -58,6 +58,7 @@ const ways = {
 const diagram = '<ds-raft-cluster loading="eager" view="3d">Five servers.</ds-raft-cluster>';
 const pages = {
   'script.html': '<script type="module" src="node_modules/ds-elements/cdn/ds-elements.js"></script>',
+  'classic.html': '<script src="node_modules/ds-elements/cdn/ds-elements.classic.js"></script>',
   'app.html': '<script type="module" src="built/app.js"></script>',
 };
 const app = `import 'ds-elements/loader.js';

@@ -20,7 +20,7 @@ ${starter}\`\`\`
 
 After every edit, run \`npx ds-elements check post.md\`, and read its notes too. \`npx ds-elements image post.md --out figure.png\` draws the figure. \`npx ds-elements new <name>\` writes one of these scripts to start from: ${scriptNames.join(', ')}.`;
 
-const publishing = `**Publish.** Copy the package's \`cdn/\` folder to your site, and add \`<script type="module" src="/cdn/ds-elements.js" data-ds-fences></script>\` once. A \`ds\` fence can hold a script or any of the markup below. Always close a tag. Its text is for readers without JavaScript.
+const publishing = `**Publish.** Copy the package's \`cdn/\` folder to your site, and add \`<script defer src="/cdn/ds-elements.classic.js" data-ds-fences></script>\` once. A \`ds\` fence can hold a script or any of the markup below. Always close a tag. Its text is for readers without JavaScript.
 
 **Use a model** only if readers should change settings or break things, or you want to find out what happens. A simulation runs behind it, so do not guess times or numbers: \`npx ds-elements run post.md\` prints them. A built-in figure is one tag, such as \`<ds-network-partition scenario="split-brain" names="Europe=Dublin, price=quota"></ds-network-partition>\`. \`names\` renames any node, role, key or item that it shows. \`npx ds-elements list hash slots\` searches the figures, scenarios and settings, and \`npx ds-elements new split-brain\` writes a figure's source.
 

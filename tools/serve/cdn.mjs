@@ -6,6 +6,7 @@ import {
   fences,
   firstPictureSlugs,
   loaderMap,
+  loadingOf,
   moduleOf,
   protocolFiles,
   services,
@@ -24,6 +25,9 @@ const modules = {
   ...Object.fromEntries(Object.entries(services).map(([slug, path]) => [`cdn/elements/${slug}.js`, reexport(path)])),
   ...Object.fromEntries(
     [...firstPictureSlugs(), ...companionSlugs()].map((slug) => [`cdn/elements/${slug}.js`, reexport(moduleOf(slug))]),
+  ),
+  ...Object.fromEntries(
+    firstPictureSlugs().map((slug) => [`cdn/elements/${slug}.preview.js`, reexport(loadingOf(slug))]),
   ),
 };
 const chunks = 'cdn/chunks/';

@@ -10,7 +10,9 @@ import { listed, localNotes } from './form.ts';
 
 export const libraryFile = /(?:^|\/)ds-elements(?:@[^/]+|(?:\.classic|\.all|\.min)?\.js)?$/;
 const harmless = /^(?:src|type|async|defer|integrity|crossorigin|data-version|data-ds-fences)$/;
-const library = '../cdn/ds-elements.js';
+/** A module script would make Firefox ignore an import map further down the author's page. */
+const library = '../cdn/ds-elements.classic.js';
+const moduleLibrary = '../cdn/ds-elements.js';
 
 const pathOf = (script: SourceElement): string => script.getAttribute('src')!.split(/[?#]/, 1)[0]!;
 const scriptsIn = ({ root }: Post): SourceElement[] => root.querySelectorAll('script[src]');
@@ -22,7 +24,7 @@ export const libraryScriptIn = (post: Post): SourceElement | undefined =>
 
 /** The URLs of scripts that are not this site's, whatever their files are called. */
 export function foreignScripts(post: Post, page: string): string[] {
-  const own = [library, ...protocolScripts.values()].map((url) => new URL(url, page).href);
+  const own = [library, moduleLibrary, ...protocolScripts.values()].map((url) => new URL(url, page).href);
   return scriptsIn(post).flatMap((script) => {
     const src = script.getAttribute('src')!;
     // `data-ds-files` moves the library to another host, and a script in an SVG ignores its `src`.
@@ -53,14 +55,15 @@ export function fileNotes(post: Post): string[] {
 
 /** The tags that the post lacks, and notes on the files that it needs. */
 export function scriptsFor(post: Post, page: string, libraryAttributes = ''): { tags: string[]; notes: string[] } {
-  const tagFor = (url: string, attributes = ''): string =>
-    `<script type="module" src=${quoted(new URL(url, page).href)}${attributes}></script>`;
+  const src = (url: string): string => `src=${quoted(new URL(url, page).href)}`;
   const protocols = [...new Set([...post.figures, ...protocolsIn(post.html)].map(({ tag }) => tag))].filter(
     (tag) => !isOurs(tag) && !scriptsIn(post).some((script) => defines(script, tag)),
   );
   const tags = [
-    ...(libraryScriptIn(post) ? [] : [tagFor(library, libraryAttributes)]),
-    ...protocols.flatMap((tag) => protocolScripts.get(tag) ?? []).map((url) => tagFor(url)),
+    ...(libraryScriptIn(post) ? [] : [`<script defer ${src(library)}${libraryAttributes}></script>`]),
+    ...protocols
+      .flatMap((tag) => protocolScripts.get(tag) ?? [])
+      .map((url) => `<script type="module" ${src(url)}></script>`),
   ];
   const unknown = protocols.filter((tag) => !protocolScripts.has(tag)).map((tag) => `<${tag}>`);
   const usesSite = tags.length > 0 || sourcesIn(post).some((src) => src.startsWith(new URL('/', page).href));

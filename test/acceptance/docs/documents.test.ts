@@ -37,6 +37,18 @@ describe('the examples in the docs', () => {
     assert.equal(found.join('\n'), '');
   });
 
+  it('advise the classic loader, which is safe above an import map, as the guide does', () => {
+    const loadersIn = (file) => read(file).match(/(?<=src(?:=|: )["'][^\n]*)ds-elements(?:\.classic)?\.js/g) ?? [];
+    const hero = /<code>&lt;script src="([^"]+)"&gt;/.exec(read('demo/index.html'))[1];
+    assert.equal(hero, '/cdn/ds-elements.classic.js');
+    assert.ok(loadersIn('README.md').length > 0);
+    // These describe the module loader's own uses: `blocking="render"`, and hashes in an import map.
+    assert.deepEqual(files.filter((file) => loadersIn(file).includes('ds-elements.js')).sort(), [
+      'docs/layout-shift.md',
+      'docs/publishing.md',
+    ]);
+  });
+
   for (const file of files)
     for (const { heading, markup } of runnableExamplesIn(read(file)).filter((example) => !needsBrowser(example)))
       it(`${file}, ${heading} (${tagsIn(markup)}): passes ds-elements check`, async () => {

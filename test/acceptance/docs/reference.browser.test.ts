@@ -127,7 +127,7 @@ describe('the controls at the top of a reference page', () => {
     page.one('.markup .copy button').click();
 
     assert.match(markupOn(page), /^<ds-message-queue topic="&quot;&gt;&lt;b&gt;\$&amp;">/);
-    assert.match(copied, /^<script type="module" src="http[^"]+\/cdn\/ds-elements\.js"><\/script>\n/);
+    assert.match(copied, /^<script defer src="http[^"]+\/cdn\/ds-elements\.classic\.js"><\/script>\n/);
     assert.ok(copied.includes(markupOn(page)) && copied.endsWith('</style>'));
     assert.equal((await restartedWith(page, '[topic]')).getAttribute('topic'), '"><b>$&');
   });

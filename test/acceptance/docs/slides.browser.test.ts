@@ -47,7 +47,7 @@ describe('the slides recipe', () => {
     const local = recipe
       .replace(/<link [^>]*https:[^>]*>\n/g, '')
       .replace(/<script src="https:[^"]*"><\/script>/, () => `<script>${standIn}</script>`)
-      .replace('src="ds-elements.js"', 'src="/cdn/ds-elements.js"');
+      .replace('src="ds-elements.classic.js"', 'src="/cdn/ds-elements.classic.js"');
     assert.ok(!local.includes('https:'));
     const html = local.replace('<head>', '<head><base href="/docs/">');
     const visited = await visitWritten(html, { width: 1000, height: 760 });

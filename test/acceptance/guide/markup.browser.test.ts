@@ -12,9 +12,11 @@ import { layOutChapters, visitExcerpt } from './excerpt.ts';
 const withClipboard = (writeText: string): string =>
   `Object.defineProperty(navigator, 'clipboard', { value: { writeText: ${writeText} } })`;
 const recording = withClipboard('async (text) => { window.copied = text; }');
-const script = `<script type="module" src="${location.origin}/cdn/ds-elements.js"></script>`;
+const script = `<script src="${location.origin}/cdn/ds-elements.classic.js"></script>`;
+const deferred = script.replace('<script', '<script defer');
 const hashRing = '<ds-hash-ring servers="4" vnodes="8"></ds-hash-ring>';
-const snippetOf = (tag: string): string => `${script}\n${tag}\n\n${styleTag(stylesFor(parseTree(tag, [])))}`;
+const snippetOf = (tag: string, loader = deferred): string =>
+  `${loader}\n${tag}\n\n${styleTag(stylesFor(parseTree(tag, [])))}`;
 
 const phone = { width: 390, height: 844 };
 
@@ -39,7 +41,7 @@ describe("the guide's markup", () => {
     for (const box of visited.all('.whole .markup'))
       assert.equal(await copyFrom(box, visited), snippetOf(box.querySelector('code')!.textContent));
     const copied = await copyFrom(visited.one('.hero .markup'), visited);
-    assert.equal(copied, snippetOf(hashRing));
+    assert.equal(copied, snippetOf(hashRing, script));
     assert.equal(visited.one('.hero code').textContent.replace(/\s+/g, ' '), `${script} ${hashRing}`);
 
     leave();

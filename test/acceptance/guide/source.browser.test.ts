@@ -19,8 +19,9 @@ describe("a chapter's source", () => {
     let copied = '';
     Object.defineProperty(view.navigator, 'clipboard', { value: { writeText: (text: string) => (copied = text) } });
     one('.copy button').click();
+    const loader = `<script defer src="${origin}/cdn/ds-elements.classic.js"></script>\n`;
     const script = (path: string) => `<script type="module" src="${origin}/${path}"></script>\n`;
-    assert.equal(copied, `${script('cdn/ds-elements.js')}${script('demo/protocols/mug-clocks.js')}\n${file}`);
+    assert.equal(copied, `${loader}${script('demo/protocols/mug-clocks.js')}\n${file}`);
     assert.equal((await violations(page.body, 'markup')).join('\n'), '');
   });
 

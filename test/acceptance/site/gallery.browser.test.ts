@@ -119,7 +119,7 @@ describe('the gallery on a phone', () => {
         linksIn(`#${one(selector).id} .further`).filter((href) => !href.includes('editor.html')),
       );
       assert.equal(fence, `\`\`\`ds\n${tag}\n\`\`\`\n`);
-      assert.match(script!, /^<script type="module" src="http.*ds-elements\.js" data-ds-fences>/);
+      assert.match(script!, /^<script defer src="http.*ds-elements\.classic\.js" data-ds-fences>/);
       const pasted = figureIn(put(tag!));
       await pasted.ready;
       pasted.pause();
@@ -207,7 +207,7 @@ describe('the gallery', () => {
       assert.equal(withoutSpace(copied), one('#markup').textContent);
       assert.match(copied, /<style data-ds-space>/);
       assert.equal(/ style="--ds-narrow-height/.test(copied), live.localName === 'ds-script');
-      assert.match(copied, /^<script type="module" src="http[^"]+\/ds-elements\.js"><\/script>\n/);
+      assert.match(copied, /^<script defer src="http[^"]+\/ds-elements\.classic\.js"><\/script>\n/);
 
       const other = frameOf(width, 800);
       other.srcdoc = copied;
