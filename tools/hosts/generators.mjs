@@ -6,8 +6,18 @@ import { codeOf, tokensOf } from '../docs/markdown.mjs';
 import { root } from '../paths.mjs';
 import { listenOn, loopback } from '../serve/listen.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
-import { deck, markdown, markdownSteps, pandocSteps, plainMermaid, steps } from './post.mjs';
-import { checkDeck, checkMarkdownSteps, checkPost, checkSpace, checkSteps, withPage } from './reader.mjs';
+import { clauses, deck, markdown, markdownSteps, pandocSteps, plainMermaid, steps } from './post.mjs';
+import {
+  checkBelow,
+  checkClauses,
+  checkDeck,
+  checkMarkdownSteps,
+  checkPost,
+  checkSpace,
+  checkSteps,
+  shows,
+  withPage,
+} from './reader.mjs';
 import { checkSharedFigure, sharedFor } from './shared-figure.mjs';
 import { append, install, requirePrograms, run } from './workspace.mjs';
 
@@ -34,11 +44,16 @@ const bundle =
 export const generators = {
   vitepress: {
     packages: ['vitepress@1.6.4'],
-    files: { 'index.md': '[Read](post.md)', 'post.md': markdown() },
+    files: { 'index.md': '[Read](post.md)', 'post.md': markdown(), 'clauses.md': clauses },
     build: 'npx vitepress build --outDir out',
     path: '/post.html',
     themeSwitch: '.VPSwitchAppearance',
     hasRouter: true,
+    async checkMore(page, address) {
+      await page.goto(`${address}/clauses.html`);
+      await shows(page, '#vote');
+      await checkClauses(page);
+    },
   },
   docusaurus: {
     packages: ['@docusaurus/core@3.10.2', '@docusaurus/preset-classic@3.10.2', 'react@19', 'react-dom@19'],
@@ -107,6 +122,24 @@ extra_javascript: [mermaid.min.js]
     build: 'npx astro build --outDir out',
     path: '/post/',
     reserved: 'pre:has(.language-ds)',
+  },
+  starlight: {
+    packages: ['astro@5.18.2', '@astrojs/starlight@0.37'],
+    files: {
+      'src/content.config.mjs': `import { docsLoader } from '@astrojs/starlight/loaders';
+import { docsSchema } from '@astrojs/starlight/schema';
+import { defineCollection } from 'astro:content';
+export const collections = { docs: defineCollection({ loader: docsLoader(), schema: docsSchema() }) };`,
+      'src/content/docs/post.md': `---\ntitle: Post\n---\n${markdown()}`,
+    },
+    build: 'npx astro build --outDir out',
+    path: '/post/',
+    themeSwitch: () => {
+      const select = document.querySelector('starlight-theme-select select');
+      select.value = select.value === 'light' ? 'dark' : 'light';
+      select.dispatchEvent(new Event('change'));
+    },
+    checkMore: (page) => checkBelow(page, 'mobile-starlight-toc nav'),
   },
   mdx: {
     packages: ['vite@7.1.12', '@mdx-js/rollup@3.1.1', 'react@19', 'react-dom@19'],

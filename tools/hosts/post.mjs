@@ -42,6 +42,17 @@ Another server takes over.
 
 </ds-steps>`;
 
+export const clauses = fence(
+  'ds',
+  `<ds-steps>
+  <ds-raft-cluster id="vote" scenario="none" nodes="3" jitter="0" minimal>Three servers.</ds-raft-cluster>
+  <p data-ds-for="vote" data-ds-time="60ms" data-ds-until="190ms" data-ds-pace="auto">
+    <span data-ds-moment="60ms">Every server waits.</span>
+    <span data-ds-moment="157ms">One asks for votes.</span>
+  </p>
+</ds-steps>`,
+);
+
 /** Pandoc would put a tag that it does not know into a paragraph. */
 export const pandocSteps = markdownSteps.replace(/^<\/?ds-steps>$/gm, (tag) => fence('{=html}', tag));
 

@@ -87,6 +87,25 @@ export async function checkSteps(page) {
   );
 }
 
+/** On a phone, the diagram of the steps must stay clear of a bar at the top of the page. */
+export async function checkBelow(page, bar) {
+  await checkSteps(page);
+  const [top, bottom] = await page.evaluate(
+    (bar) => [
+      document.querySelector('#cluster').getBoundingClientRect().top,
+      document.querySelector(bar).getBoundingClientRect().bottom,
+    ],
+    bar,
+  );
+  assert.ok(bottom > 0 && top >= bottom - 1, `the diagram starts at ${top} px, under a bar that ends at ${bottom} px`);
+}
+
+/** Vue drops a line break between two elements. */
+export async function checkClauses(page) {
+  const text = await page.$eval('[data-ds-for=vote]', (step) => step.innerText);
+  assert.equal(text, 'Every server waits. One asks for votes.');
+}
+
 export async function checkMarkdownSteps(page) {
   for (const tag of ['strong', 'code', 'a']) assert.ok(await page.$(`[data-ds-for] ${tag}`), `a step has no <${tag}>`);
 }
@@ -122,8 +141,8 @@ function darken() {
   document.documentElement.classList.toggle('night');
 }
 
-/** @param themeSwitch - Selects the host's own button for changing the theme. */
-export async function checkPost(page, name, themeSwitch) {
+/** @param themeSwitch - Selects the host's own button for changing the theme, or is a function that changes it. */
+export async function checkPost(page, name, themeSwitch = darken) {
   await shows(page, 'ds-raft-cluster#raft');
   await page.locator('[commandfor=raft]').click();
   await shows(page, 'ds-raft-cluster#raft', 'No heartbeat reaches');
@@ -142,7 +161,8 @@ export async function checkPost(page, name, themeSwitch) {
   for (const scheme of ['light', 'dark']) {
     // Some switches have a third state that follows the OS.
     for (let clicks = 0; clicks < 3 && (await page.evaluate(hasLightText)) !== (scheme === 'dark'); clicks++) {
-      await (themeSwitch ? page.$eval(themeSwitch, (button) => button.click()) : page.evaluate(darken));
+      if (typeof themeSwitch === 'string') await page.$eval(themeSwitch, (button) => button.click());
+      else await page.evaluate(themeSwitch);
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
     }
     for (const selector of ['ds-raft-cluster#raft', '#cluster', '#shop', 'ds-chart'])
