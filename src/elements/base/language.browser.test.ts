@@ -50,8 +50,11 @@ describe('a diagram in another language', () => {
   it('names the crashed server on its button, and shortens only a long name to keep the bar as it is', async () => {
     const name = 'Hauptserver im Rechenzentrum Frankfurt am Main';
     const { box, figure } = await show({ lang: 'de' }, { scenario: 'none', time: '1s', names: `${name}, Ersatz` });
+    const hasSecondAction = (): boolean => find(figure, '.in-bar:not(.away)') !== null;
+    await until(() => textOf(figure, '.main') === 'Leader stoppen' && hasSecondAction());
     box.style.width = '320px';
-    await until(() => textOf(figure, '.main') === 'Leader stoppen' && figure.offsetWidth === 320);
+    // The element has its new width at once, but the bar gives up its second action only when it learns of that.
+    await until(() => !hasSecondAction());
     const sizes = () => ['.controls', '.main'].map((part) => find(figure, part)!.getBoundingClientRect().toJSON());
     const before = sizes();
     figure.act('crash', 'n1');

@@ -102,10 +102,10 @@ export class Controls {
     const mayHaveChanged = rendered || !this.#view.playing;
     this.#hover.tick(mayHaveChanged);
     const hintHeight = mayHaveChanged ? placeHint(this.#root(), this.#view) : 0;
-    if (rendered) {
-      this.#fit();
-      this.#keepFocus();
-    }
+    if (rendered) this.#fitCards();
+    // A font that arrives late changes the labels without a render.
+    if (mayHaveChanged) this.#fitBar();
+    if (rendered) this.#keepFocus();
     if (rendered || hintHeight > this.covered.foot) this.#measureCovered(hintHeight);
   }
 
@@ -120,15 +120,15 @@ export class Controls {
     this.#view.requestUpdate();
   }
 
-  /** Fits the cards and the bar to the available space. Called only after renders. */
-  #fit(): void {
-    const root = this.#root();
-    const bar = root.querySelector<HTMLElement>('.controls');
-    const column = root.querySelector<HTMLElement>('.cards');
-    if (column) {
-      this.#words.settle(column.querySelector('.words'), this.#view);
-      fitCards(column);
-    }
+  #fitCards(): void {
+    const column = this.#root().querySelector<HTMLElement>('.cards');
+    if (!column) return;
+    this.#words.settle(column.querySelector('.words'), this.#view);
+    fitCards(column);
+  }
+
+  #fitBar(): void {
+    const bar = this.#root().querySelector<HTMLElement>('.controls');
     const { width, compact, playing } = this.#view;
     // Measuring forces a layout, and playback renders several times a second without changing more than digits.
     const contents = `${width} ${compact} ${bar?.querySelectorAll('.away').length} ${bar?.textContent?.replace(/\d/g, '')}`;

@@ -14,7 +14,6 @@ import type { Act } from './action-buttons.ts';
 import { capitalised } from './capitalised.ts';
 import type { CopyButtons } from './copy-buttons.ts';
 import { fold } from './fold.ts';
-import { ICONS } from './icons.ts';
 import { sheetHead } from './keys.ts';
 import { FaultControls } from './menu-faults.ts';
 import type { FaultRequests } from './menu-faults.ts';
@@ -25,7 +24,7 @@ import type { Part } from './menu-parts.ts';
 import { MenuSettings } from './menu-settings.ts';
 import { SaveButtons } from './save-buttons.ts';
 import { textAction } from './text-action.ts';
-import { hasReplayInBar, spareClass, speedSelect } from './transport.ts';
+import { hasReplayInBar, spareClass, speedSelect, stepButton } from './transport.ts';
 
 /** Whether the camera moves, for all diagrams of the page. */
 interface CameraChoice {
@@ -210,13 +209,8 @@ export class MoreSheet {
     if (view.compact)
       return group(text('ui.playback'), html`<div class="wrap time-row">${this.#requests.time()}${speed}</div>`);
 
-    const step = (way: 'back' | 'forward', by: number): TemplateResult =>
-      html`<button type="button" class="button ${way}" aria-label=${text(`ui.${way}`)} @click=${() => view.step(by)}>
-        ${icon(ICONS[way])}
-      </button>`;
     return html`<div class="setting playback ${spareClass(view)}">
-      <span>${text('ui.playback')}</span
-      >${view.story.stepsByCaption ? nothing : [step('back', -1), step('forward', 1)]}${speed}
+      <span>${text('ui.playback')}</span>${stepButton(view, 'back')}${stepButton(view, 'forward')}${speed}
     </div>`;
   }
 

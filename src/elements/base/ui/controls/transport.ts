@@ -50,6 +50,23 @@ export function speedSelect(view: ViewModel, className: string): TemplateResult 
   </select>`;
 }
 
+/**
+ * A button that steps by one caption, or else by one event.
+ *
+ * @param className - Its class if it steps by event.
+ */
+export function stepButton(view: ViewModel, way: 'back' | 'forward', className = ''): TemplateResult {
+  const { stepsByCaption } = view.story;
+  return html`<button
+    type="button"
+    class="button ${way} ${stepsByCaption ? 'by-caption' : className}"
+    aria-label=${view.text(stepsByCaption ? `ui.${way}-caption` : `ui.${way}`)}
+    @click=${() => view.step(way === 'back' ? -1 : 1)}
+  >
+    ${icon(ICONS[way])}
+  </button>`;
+}
+
 /** The class of the playback controls that give way to the bar's main button. They then show in the menu. */
 export function spareClass(view: ViewModel): string {
   const { kept, bar } = verbsOf(view);
@@ -135,25 +152,9 @@ export class Transport {
   time(spare = ''): TemplateResult {
     const view = this.#view;
     const { text } = view;
-    const { stepsByCaption } = view.story;
-    return html`<button
-        type="button"
-        class="button ${stepsByCaption ? 'by-caption' : `step-back ${spare}`}"
-        aria-label=${text(stepsByCaption ? 'ui.back-caption' : 'ui.back')}
-        @click=${() => view.step(-1)}
-      >
-        ${icon(ICONS.back)}
-      </button>
-      <button
-        type="button"
-        class="button ${stepsByCaption ? 'by-caption' : spare}"
-        aria-label=${text(stepsByCaption ? 'ui.forward-caption' : 'ui.forward')}
-        @click=${() => view.step(1)}
-      >
-        ${icon(ICONS.forward)}
-      </button>
-      ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber(spare)}
-      ${view.lagging ? html`<span class="lagging" role="img" title=${text('ui.lagging')} aria-label=${text('ui.lagging')}>!</span>` : nothing}`;
+    return html`${stepButton(view, 'back', `step-back ${spare}`)} ${stepButton(view, 'forward', spare)}
+    ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber(spare)}
+    ${view.lagging ? html`<span class="lagging" role="img" title=${text('ui.lagging')} aria-label=${text('ui.lagging')}>!</span>` : nothing}`;
   }
 
   #renderScrubber(spare: string): TemplateResult {
@@ -230,29 +231,31 @@ export class Transport {
   };
 
   /**
-   * Arrow keys move by 1% of the span and page keys by 10%, in every browser. Left and right swap in right-to-left
-   * text.
+   * Arrow keys move by 1% of the span, or by one step in a script, and page keys by 10%, in every browser. Left and
+   * right swap in right-to-left text.
    */
   readonly #onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const view = this.#view;
     const [start, end] = this.#range;
-    const span = end - start;
     const ahead = this.#slider.value && getComputedStyle(this.#slider.value).direction === 'rtl' ? -1 : 1;
     const moves: { readonly [key: string]: number } = {
-      ArrowRight: (ahead * span) / 100,
-      ArrowLeft: (-ahead * span) / 100,
-      ArrowUp: span / 100,
-      ArrowDown: -span / 100,
-      PageUp: span / 10,
-      PageDown: -span / 10,
+      ArrowRight: ahead,
+      ArrowLeft: -ahead,
+      ArrowUp: 1,
+      ArrowDown: -1,
+      PageUp: 10,
+      PageDown: -10,
       Home: -Infinity,
       End: Infinity,
     };
-    const move = moves[event.key];
-    if (move === undefined) return;
+    const percent = moves[event.key];
+    if (percent === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    view.seek(Math.max(start, Math.min(end, view.destination + move)));
+
+    const countsSteps = view.timeLabel !== view.text('ui.time');
+    if (countsSteps && Math.abs(percent) === 1) view.step(percent);
+    else view.seek(Math.max(start, Math.min(end, view.destination + (percent * (end - start)) / 100)));
   };
 }

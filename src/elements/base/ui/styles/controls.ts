@@ -6,7 +6,6 @@ export const controlBarStyles = css`
   /* Controls: the height is reserved before their chunk loads. */
   .controls {
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
     gap: 8px;
     padding: 4px 10px 10px;

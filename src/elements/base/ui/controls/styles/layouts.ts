@@ -68,6 +68,26 @@ export const controlLayoutStyles = css`
       display: none;
     }
   }
+  /* What a crowded bar gives up, in the order in which fitBar() tries it. */
+  .controls[data-fit~='dense'] {
+    column-gap: 4px;
+  }
+  [data-fit~='dense'] > .scrubber.scrubber {
+    flex-basis: 0;
+  }
+  [data-fit~='dense'] > .button:is(.main, .question),
+  [data-fit~='dense'] > .switch .button.button {
+    gap: 4px;
+    padding-inline: 3px;
+    font-size: calc(11 * var(--u));
+  }
+  [data-fit~='no-back'] > .by-caption.back,
+  [data-fit~='no-forward'] > .by-caption {
+    display: none;
+  }
+  [data-fit='wrap'] {
+    flex-wrap: wrap;
+  }
   @media (forced-colors: active) {
     .switch .button[aria-pressed='true'] {
       background: Highlight;

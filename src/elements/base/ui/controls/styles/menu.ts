@@ -52,6 +52,8 @@ export const menuStyles = css`
   .fold > div {
     display: grid;
     grid-template-columns: 100%;
+    /* WebKit would leave an automatic row at its least height, even if its label wraps. */
+    grid-auto-rows: max-content;
     gap: 5px;
     padding-block-end: 8px;
   }
@@ -205,14 +207,16 @@ export const menuStyles = css`
 
   /* The reverse of the rules by which the bar gives these controls up, so that each shows in one place. */
   .more .playback,
-  .playback > .forward {
+  .playback > :is(.forward, .by-caption) {
     display: none;
   }
   .more .playback {
     padding-block: 5px;
     border-block-start: 1px solid var(--_hairline);
   }
-  .time-row .step-back {
+  .time-row .step-back,
+  [data-fit~='no-back'] ~ .more :is(.playback, .by-caption.back),
+  [data-fit~='no-forward'] ~ .more .by-caption {
     display: flex;
   }
   @container (max-width: 780px) {
@@ -226,7 +230,7 @@ export const menuStyles = css`
     }
   }
   @container (max-width: 520px) {
-    .playback.spare > .forward {
+    .playback.spare > .forward:not(.by-caption) {
       display: flex;
     }
   }

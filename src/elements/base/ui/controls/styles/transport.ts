@@ -269,21 +269,27 @@ export const transportStyles = css`
   @container (max-width: 460px) {
     /* The label stands above the values, and even three lines of a value fit the height of the bar. */
     .switch.pair {
-      min-inline-size: 0;
       block-size: calc(40 * var(--u));
       gap: 0;
       padding: 1px;
     }
     .switch.pair .button {
+      display: block;
       min-inline-size: min-content;
       min-block-size: 0;
       padding: 0 5px;
       font-size: calc(12 * var(--u));
       line-height: 1;
     }
+    /* A short value is still wide enough for a finger, however narrow the font is. */
+    .pair .button::after {
+      content: '';
+      display: block;
+      inline-size: 36px;
+    }
     .switch.pair.labelled {
       display: grid;
-      grid-template: auto 1fr / minmax(44px, auto) minmax(44px, auto);
+      grid-template: auto 1fr / auto auto;
     }
     .labelled > span {
       grid-column: span 2;
