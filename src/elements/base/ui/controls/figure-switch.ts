@@ -18,7 +18,7 @@ export function figureSwitch(question: SwitchView, className = ''): TemplateResu
       @focus=${prepare}
       @click=${() => choose(position === 1 ? 0 : 1)}
     >
-      <i class="toggle"></i>${label}
+      <i class="toggle"></i><bdi>${label}</bdi>
     </button>`;
 
   if (subject)

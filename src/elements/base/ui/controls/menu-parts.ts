@@ -17,7 +17,7 @@ const mostLetters = 16;
 export const isEmpty = (parts: readonly Part[]): boolean => parts.every((part) => part === nothing);
 
 export const button = (label: string, press: (event: Event) => unknown, className = ''): TemplateResult =>
-  html`<button type="button" class="button ${className}" @click=${press}>${label}</button>`;
+  html`<button type="button" class="button ${className}" dir="auto" @click=${press}>${label}</button>`;
 
 /** Buttons that fill their lines. */
 export const tiles = (...parts: readonly Part[]): Part =>

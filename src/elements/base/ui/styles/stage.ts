@@ -168,6 +168,11 @@ export const stageStyles = css`
     text-align: -webkit-match-parent;
     text-align: match-parent;
   }
+  /* These are boxes of their own, so the direction of the text around them does not reach their words. */
+  .subtitle span,
+  .card-title span {
+    unicode-bidi: plaintext;
+  }
   .rtl :is(p, dt, dd, th, td, .subtitle, .status, li > span) {
     text-align: right;
   }
