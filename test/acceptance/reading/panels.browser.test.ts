@@ -138,6 +138,24 @@ describe('a panel', () => {
     await tryPanels(await show(`<article style="overflow-x:auto">${chart}</article>`, 720));
   });
 
+  for (const [name, opener] of Object.entries(openers))
+    it(`returns the focus from the ${name} to a place in sight, at 400% zoom`, async () => {
+      await setViewport({ width: 320, height: 256 });
+      const figure = await show(`${raft()}<div style="height:600px"></div>`, 288);
+      await openPanel(figure, opener);
+      await closePanel(figure);
+      const { top, bottom } = boxOf(inside(figure).activeElement!);
+      assert.ok(top >= -4 && bottom <= innerHeight + 4, `the focus is from ${top} to ${bottom} px`);
+    });
+
+  it('gives each slider of the menu a row as high as its label', async () => {
+    await setViewport({ width: 800, height: 600 });
+    const figure = await show('<ds-hash-ring servers="4" vnodes="1" paused view="2d"></ds-hash-ring>', 720);
+    const rows = (await openPanel(figure, openers.menu)).querySelectorAll('.setting:has(> [type=range])');
+    assert.ok(rows.length > 0);
+    for (const row of rows) assert.ok(boxOf(row.querySelector('b')!).bottom <= boxOf(row).bottom + 1, row.textContent);
+  });
+
   describe('at 320 px', () => {
     const link = '<p><a id="after" href="#after">A link</a></p>';
     before(() => setViewport({ width: 320, height: 568 }));
@@ -151,7 +169,7 @@ describe('a panel', () => {
 
     for (const [name, opener] of Object.entries(openers))
       it(`closes when the focus moves to a node under the ${name}`, async () => {
-        const figure = await show(raft('style="height:300px"'), 288);
+        const figure = await show(`<div style="height:300px">${raft()}</div>`, 288);
         const panel = await openPanel(figure, opener);
         const under = [...inside(figure).querySelectorAll<HTMLElement>('.node')].find(
           (node) => boxOf(node).top > boxOf(panel).top && boxOf(node).top < boxOf(panel).bottom - 8,

@@ -84,14 +84,38 @@ const cappedStyles = css`
   }
 `;
 
-/** Keeps a diagram within the height of a wrapper that would let it overflow. A wrapper that scrolls needs no help. */
-export function fitToParent({ ownerDocument: page, parentElement: parent, shadowRoot }: Element): void {
+/** A box that hides its overflow and is lower than this, in px, is taken to be folded. */
+const leastBox = 200;
+
+/**
+ * Whether a parent that hides its overflow has a lasting limit to its height, as a card may have. An accordion has none,
+ * and a diagram that followed its height would be squeezed whenever it opens or closes.
+ */
+function isFixedBox(parent: Element, diagram: Element): boolean {
+  const style = getComputedStyle(parent);
+  const keyframes = parent.getAnimations().flatMap(({ effect }) => (effect as KeyframeEffect).getKeyframes());
+  if (/height|size/i.test([style.transitionProperty, ...keyframes.flatMap(Object.keys)].join())) return false;
+  if (style.maxBlockSize.endsWith('px'))
+    return parseFloat(style.maxBlockSize) >= leastBox && !parseFloat(style.transitionDuration);
+
+  const height = parseFloat(style.blockSize);
+  if (!(height >= leastBox)) return false;
+  // An automatic height also reads as px, but it follows a taller diagram. An animation leaves the markup as it is.
+  const trial = diagram.animate({ minBlockSize: `${height + 1}px` }, { fill: 'both' });
+  const isFixed = parseFloat(style.blockSize) === height;
+  trial.cancel();
+  return isFixed;
+}
+
+/** Keeps a diagram within the height of a wrapper that it would overflow. A wrapper that scrolls needs no help. */
+export function fitToParent(diagram: Element): void {
+  const { ownerDocument: page, parentElement: parent, shadowRoot } = diagram;
   if (!shadowRoot) return;
   // Blank frames and pop-ups are in quirks mode, where `height: 100%` inside a block resolves to the viewport height.
   if (page.compatMode === 'BackCompat') return addStyles(shadowRoot, quirksStyles);
   if (!parent || parent === page.body || (parent.childElementCount > 1 && parent.localName !== 'figure')) return;
   const { overflowY, maxBlockSize } = getComputedStyle(parent);
-  if (overflowY !== 'visible') return;
+  if (/hidden|clip/.test(overflowY) ? !isFixedBox(parent, diagram) : overflowY !== 'visible') return;
   addStyles(shadowRoot, boxedStyles);
   if (maxBlockSize.endsWith('px')) addStyles(shadowRoot, cappedStyles);
 }

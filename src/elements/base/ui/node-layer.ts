@@ -120,12 +120,22 @@ export class NodeLayer {
     for (const kept of this.#kept.values()) this.#name(kept);
   }
 
-  /** Focuses a node, by default the current one. Returns false if there is none. */
+  /** Focuses a node, by default the current one, and shows it to a reader who uses keys. Returns false if there is none. */
   focus(id: string | null = this.#current): boolean {
     const kept = id === null ? undefined : this.#kept.get(id);
-    if (kept) this.#name(kept);
-    kept?.button.focus({ preventScroll: true });
-    return kept !== undefined;
+    if (!kept) return false;
+    this.#takeFocus(kept);
+
+    // A picture that is larger than its stage pans to the node, so the page must not scroll to where it is now.
+    const { button, place } = kept;
+    const isOnStage = place.y >= 0 && place.y <= this.#container.clientHeight;
+    if (isOnStage && button.matches(':focus-visible')) button.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    return true;
+  }
+
+  #takeFocus(kept: NodeButton): void {
+    this.#name(kept);
+    kept.button.focus({ preventScroll: true });
   }
 
   /** Removes the listeners and buttons. */
@@ -184,7 +194,9 @@ export class NodeLayer {
     this.#kept.delete(id);
     if (!hadFocus) return;
     this.#setCurrent(this.#places[0]?.id ?? null);
-    this.focus();
+    // The reader has not asked for this move, and may have scrolled on.
+    const first = this.#kept.get(this.#current ?? '');
+    if (first) this.#takeFocus(first);
   }
 
   #setCurrent(id: string | null): void {

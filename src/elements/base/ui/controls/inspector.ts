@@ -7,6 +7,7 @@ import type { Inspection } from '../../../../story/concept.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { icon } from '../icons.ts';
 import { factsInWords, SteadyText } from '../steady-text.ts';
+import type { Act } from './action-buttons.ts';
 import { fold } from './fold.ts';
 import { ICONS } from './icons.ts';
 import { sheetHead } from './keys.ts';
@@ -27,6 +28,7 @@ export interface InspectorRequests {
   close(): void;
   /** Moves to the next or previous message, entry or link. */
   go(kind: ItemKind, by: 1 | -1): void;
+  coversPicture(): boolean;
 }
 
 export class Inspector {
@@ -88,8 +90,15 @@ export class Inspector {
     return html`${button(-1, 'ui.previous', ICONS.before)}${button(1, 'ui.next', ICONS.after)}`;
   }
 
-  #act(action: string, id: string, target: string | undefined): void {
-    const result = this.#view.act(action, target);
+  /** An inspector that covers the picture makes way for the result. */
+  readonly #act: Act = (...asked) => {
+    const result = this.#view.act(...asked);
+    if (result.ok && this.#requests.coversPicture()) this.#requests.close();
+    return result;
+  };
+
+  #press(action: string, id: string, target: string | undefined): void {
+    const result = this.#act(action, target);
     this.#refused = result.ok ? null : { id, why: result.reason };
     this.#view.requestUpdate();
   }
@@ -105,12 +114,12 @@ export class Inspector {
     // With `disabled`, the button that was just pressed would lose the focus.
     const control = ({ spec, label, isOffered }: ActionPlace): TemplateResult =>
       spec.needs === 'text' || spec.input
-        ? textAction(view, spec, on, undefined, isOffered)
+        ? textAction(view, spec, on, this.#act, isOffered)
         : html`<button
             type="button"
             class="button"
             aria-disabled=${isOffered ? nothing : 'true'}
-            @click=${() => isOffered && this.#act(spec.action, id, on)}
+            @click=${() => isOffered && this.#press(spec.action, id, on)}
           >
             ${view.text(label)}
           </button>`;

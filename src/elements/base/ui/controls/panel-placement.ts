@@ -6,7 +6,7 @@
 import { clamp } from '../../../../scene/clamp.ts';
 import { COLUMN as CARDS, HEADER, layoutAt } from '../../../../story/picture/breakpoints.ts';
 import { coveredBy, readingLine } from '../../place/reading-line.ts';
-import { panesOf, scrollNow, scrollOf, viewOf, visibleRange } from '../../place/view.ts';
+import { panesOf, parentOf, scrollNow, scrollOf, viewOf, visibleRange } from '../../place/view.ts';
 import type { ViewModel } from '../../view-model.ts';
 
 /** Gap in px between the panel, the picture and the viewport edges. */
@@ -39,6 +39,17 @@ function put(panel: HTMLElement, left: number, top: number, wide: number, most: 
   setLengths(panel, { left: Math.round(left), top: Math.round(top), wide, most: Math.floor(most) });
 }
 
+const reachesBelow = (element: Element, box: Element): boolean =>
+  element.getBoundingClientRect().bottom > box.getBoundingClientRect().bottom + 1;
+
+/** Whether an element reaches below a box around it that clips it, and that not even a script can scroll. */
+function isClipped(element: Element, box: Element | undefined): boolean {
+  if (!box || box === element.ownerDocument.body) return false;
+  const { overflowY } = getComputedStyle(box);
+  if (overflowY === 'clip' && reachesBelow(element, box)) return true;
+  return /visible|clip/.test(overflowY) && isClipped(element, parentOf(box));
+}
+
 /** Where a panel is. A full column also takes its width from the header. */
 type Place = 'column' | 'full-column' | 'below' | 'over';
 
@@ -53,7 +64,7 @@ export class PanelPlacement {
   #panel: HTMLElement | null = null;
   /** Whether the open panel has only the room that the stage lends it. */
   #isInside = false;
-  /** Overrides the height that the page gives a compact diagram. */
+  /** Overrides the height that the page gives a compact or a low diagram. */
   #hostRule: CSSStyleSheet | undefined;
   /** The sizes for which the panel was placed. */
   #placedFor = '';
@@ -69,6 +80,11 @@ export class PanelPlacement {
   /** The panel that was open at the last render. */
   get panel(): HTMLElement | null {
     return this.#panel;
+  }
+
+  /** Whether the open panel has found no place of its own, and lies over the picture. */
+  get coversPicture(): boolean {
+    return this.#panel?.classList.contains('beside') === false;
   }
 
   /**
@@ -166,14 +182,17 @@ export class PanelPlacement {
     const isForReading = panel.matches('.table, .readouts');
     if (!compact && (isSmall ? mayCover : isForReading)) return this.#standOver(panel);
 
-    const below = (): Place | undefined => this.#standBelow(panel, isNew, keepPlace);
+    const below = (insists = false): Place | undefined => this.#standBelow(panel, isNew, keepPlace, insists);
     const beside = !isSmall && ((!mayCover && this.#fitsBelowChart && below()) || this.#standInColumn(panel, isNew));
     if (beside) return beside;
 
     // The foot of a stage that is taller than the viewport may be far from the selection.
     if (this.#isTall && panel.matches('.inspector')) return isNew ? this.#standInWindow(panel) : 'over';
 
-    return below() || (!isForReading && this.#standInside(panel, isNew)) || this.#standOver(panel);
+    if (isForReading) return below() || this.#standOver(panel);
+
+    // A diagram that is too low to share its height grows after all, because the panel would hide its whole picture.
+    return below() || this.#standInside(panel, isNew) || (!compact && below(true)) || this.#standOver(panel);
   }
 
   /** Whether the stage grows to fit its picture. */
@@ -251,8 +270,10 @@ export class PanelPlacement {
   /**
    * Makes the element taller for a panel below the bar, and scrolls so that both it and the picture are in sight. This
    * fails if the page has fixed the element's height, or cannot scroll, as on a slide.
+   *
+   * @param insists - Overrides a height that the page has set on the element itself.
    */
-  #standBelow(panel: HTMLElement, isNew: boolean, keepPlace: () => void): Place | undefined {
+  #standBelow(panel: HTMLElement, isNew: boolean, keepPlace: () => void, insists: boolean): Place | undefined {
     if (this.#isInside) return undefined;
 
     const { compact } = this.#view;
@@ -269,7 +290,7 @@ export class PanelPlacement {
     const least = !compact && panel.matches('.inspector') ? clamp(Math.ceil(pictureTop + left), LOWEST, LOW) : LOW;
     const room = Math.floor(Math.max(least, Math.min(most, left)));
     put(panel, 0, this.#barBottom, this.#base.offsetWidth, room < LOW ? room : Math.max(room, free));
-    const hasGrown = this.#grow(Math.max(0, room - free));
+    const hasGrown = this.#grow(Math.max(0, room - free), insists);
     keepPlace();
     if (hasGrown && (!isNew || this.#scrollTo(panel, pictureTop))) return 'below';
 
@@ -290,18 +311,22 @@ export class PanelPlacement {
   }
 
   /** Asks for more height, and returns whether the page has given it. */
-  #grow(added: number): boolean {
+  #grow(added: number, insists: boolean): boolean {
     const host = this.#root.host as HTMLElement;
     const wanted = host.offsetHeight + added;
-    if (this.#view.compact) {
+    const parent = parentOf(host)!;
+    if (this.#view.compact || insists) {
       // The page's height is that of the picture alone. A parent's fixed height still limits the element.
       const height = parseFloat(getComputedStyle(host).height) + added;
       const rule = (this.#hostRule = new host.ownerDocument.defaultView!.CSSStyleSheet());
-      rule.replaceSync(`@media screen{:host{block-size:${height}px!important;max-block-size:100%}}`);
+      const limit = `max-block-size:100%${insists ? '!important' : ''}`;
+      // The added height is the panel's, so a strip that had no room does not return.
+      const strip = this.#outer.hasAttribute('data-squeezed') ? '.base>slot[name=strip]>*{display:none}' : '';
+      rule.replaceSync(`@media screen{:host{block-size:${height}px!important;${limit}}${strip}}`);
       this.#root.adoptedStyleSheets = [...this.#root.adoptedStyleSheets, rule];
     }
     setLengths(this.#base, { _added: added });
-    return host.offsetHeight >= wanted - 1;
+    return host.offsetHeight >= wanted - 1 && !isClipped(host, parent) && !(insists && reachesBelow(host, parent));
   }
 
   /** Scrolls to the whole panel and as much of the picture as fits. Returns whether the panel is in sight. */

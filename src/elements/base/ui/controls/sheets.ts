@@ -84,6 +84,7 @@ export class Sheets {
         requests.returnFocus();
       },
       go: (kind, by) => this.lookAt(kind, by),
+      coversPicture: () => this.#beside.coversPicture,
     });
     adopt(root(), sheetStyles);
     adopt(root(), placementStyles);
