@@ -6,6 +6,7 @@ import { fenceLine } from '../source/format.ts';
 import { isMermaidFile } from '../source/page.ts';
 import type { Page } from '../source/page.ts';
 import { checkAttributes } from './attributes.ts';
+import { checkHeights } from './heights.ts';
 import { checkStructure } from './markup.ts';
 import { checkMarkup, checkStory, checkValues } from './story.ts';
 
@@ -52,6 +53,7 @@ export async function checkPage(
     ...page.problems,
     ...(page.warnings ?? []),
     ...checkStructure(page),
+    ...checkHeights(page),
     ...(await checkAttributes(page)),
   ];
   for (const prepared of page.prepared) problems.push(...(await checkMarkup(prepared)));
