@@ -53,8 +53,8 @@ describe('a diagram in another language', () => {
     const hasSecondAction = (): boolean => find(figure, '.in-bar:not(.away)') !== null;
     await until(() => textOf(figure, '.main') === 'Leader stoppen' && hasSecondAction());
     box.style.width = '320px';
-    // The element has its new width at once, but the bar gives up its second action only when it learns of that.
-    await until(() => !hasSecondAction());
+    // The element has its new width at once, but takes its phone layout only when it learns of that.
+    await until(() => !hasSecondAction() && find(figure, '.cards') === null);
     const sizes = () => ['.controls', '.main'].map((part) => find(figure, part)!.getBoundingClientRect().toJSON());
     const before = sizes();
     figure.act('crash', 'n1');

@@ -57,11 +57,17 @@ describe('the bar on a phone', () => {
     assert.equal(find(figure, '.controls').offsetHeight, 54);
   });
 
-  it('takes a second row for very large text, rather than cutting it off', async () => {
-    const figure = await open('hash-ring algorithm="rendezvous" style="--ds-type:2"', 328);
-    assert.ok(boxOf(find(figure, '.more-button')).top >= boxOf(find(figure, '.play')).bottom);
-    assert.ok(boxOf(find(figure, '.pair')).right <= boxOf(figure).right);
-  });
+  for (const state of ['paused', 'playing'])
+    it(`takes a second row if its text becomes very large while it is ${state}`, async () => {
+      const figure = await open('hash-ring algorithm="rendezvous"', 328);
+      if (state === 'playing') figure.play();
+      await observersReported();
+      figure.style.setProperty('--ds-type', '2');
+      const hasTwoRows = () => boxOf(find(figure, '.more-button')).top >= boxOf(find(figure, '.play')).bottom;
+      await until(hasTwoRows, 'the second row');
+      assert.equal(figure.playing, state === 'playing');
+      assert.ok(boxOf(find(figure, '.pair')).right <= boxOf(figure).right);
+    });
 
   describe('with reduced motion', () => {
     before(() => emulateMedia({ reducedMotion: 'reduce' }));

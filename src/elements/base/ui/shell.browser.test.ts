@@ -126,6 +126,8 @@ describe('the shell', () => {
       const figure = mount(width);
       figure.shell.root!.style.setProperty('--_px', `${size}px`);
       await figure.shell.loadControls();
+      // The controls are measured only after their first render.
+      figure.draw();
       const base = figure.find('.base').getBoundingClientRect();
       for (const part of figure.root.querySelectorAll<HTMLElement>(
         '.controls .button, .scrubber, .time, .line p, .line dd, .title',

@@ -28,6 +28,9 @@ export type ShellRequests = Pick<SheetRequests, 'openTable' | 'returnFocus'>;
 /** Keys that cycle through items of a kind. Upper case cycles backwards. */
 const KINDS: { readonly [key: string]: ItemKind } = { m: 'message', e: 'entry', l: 'link' };
 
+/** How often a playing diagram fits a bar whose text is unchanged, in ms. Its font or its text size may have changed. */
+const REFIT_INTERVAL = 1_000;
+
 export class Controls {
   covered: Covered = { side: 0, foot: 0 };
   readonly #view: ViewModel;
@@ -43,8 +46,8 @@ export class Controls {
   #focusOpened = false;
   #rendered = false;
   #inBar = 0;
-  /** The bar's width and text when it was last fitted. */
-  #fitted = '';
+  /** The bar's width and text when it was last fitted, and the time of that. */
+  #fitted = { contents: '', at: 0 };
   /** The element that had focus before the last render. */
   #focused: Element | null = null;
   readonly #words = new SteadyHeight();
@@ -132,8 +135,9 @@ export class Controls {
     const { width, compact, playing } = this.#view;
     // Measuring forces a layout, and playback renders several times a second without changing more than digits.
     const contents = `${width} ${compact} ${bar?.querySelectorAll('.away').length} ${bar?.textContent?.replace(/\d/g, '')}`;
-    if (playing && contents === this.#fitted) return;
-    this.#fitted = contents;
+    const now = performance.now();
+    if (playing && contents === this.#fitted.contents && now - this.#fitted.at < REFIT_INTERVAL) return;
+    this.#fitted = { contents, at: now };
     const inBar = bar && !compact ? fitBar(bar) : 0;
     this.#transport.measure();
     if (inBar === this.#inBar) return;
