@@ -39,7 +39,7 @@ function plainRulesOf({ root }: Page): Rule[] {
 function declarationsOn(element: SourceElement, rules: readonly Rule[], whose: string): Map<string, Declaration> {
   const sources = rules
     .filter(({ selector }) => element.matches(selector.replace(/^#(.*)/, '[id="$1"]')))
-    .map(({ selector, declarations }) => [`the rule for ${selector}`, declarations] as const);
+    .map(({ selector, declarations }): [string, string] => [`the rule for ${selector}`, declarations]);
   sources.push([`${whose} style attribute`, element.getAttribute('style') ?? '']);
 
   const found = new Map<string, Declaration>();
