@@ -32,6 +32,7 @@ export interface Read {
 
 class Host extends EventTarget {
   readonly localName: string;
+  readonly isConnected = true;
   readonly #attributes: ReadonlyMap<string, string>;
   constructor(localName: string, attributes: ReadonlyMap<string, string>) {
     super();

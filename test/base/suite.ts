@@ -50,6 +50,7 @@ const commonSamples: { readonly [name: string]: string } = {
   cargo: 'ticket',
   picture: 'whole',
   mention: 'changes',
+  readout: 'none',
 };
 
 /** A sample attribute value for a setting, usually not its default. */
@@ -353,6 +354,21 @@ export function describeFigure<Config extends object, State>(
       });
       assert.equal(lines.length, 1);
       assert.equal(document.documentElement.dataset['injected'], undefined);
+    });
+
+    it('logs nothing when a check ends after it was removed, and shows the message if it returns', async () => {
+      const lines = await warningsOf(async () => {
+        const figure = await show({ paused: '', view: '2d', readout: 'seven' });
+        const box = figure.parentElement!;
+        // The check starts after this event, and takes several tasks.
+        figure.addEventListener('ds-ready', () => figure.remove());
+        await new Promise((resolve) => figure.addEventListener('ds-error', resolve));
+        assert.equal(figure.isConnected, false);
+
+        box.append(figure);
+        await until(() => figure.shadowRoot!.querySelector('.error')!.textContent.includes('seven'), 'the message');
+      });
+      assert.deepEqual(lines, []);
     });
 
     it('lets the page cancel actions', async () => {

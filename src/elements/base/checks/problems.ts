@@ -52,7 +52,8 @@ export class Problems implements ProblemSink {
     this.#changed();
     const { topic, phrase, quiet: _, ...detail } = problem;
     const once = `${this.#host.localName} ${topic}`;
-    if (!warned.has(once)) {
+    // A check that loads its code or replays the run can end after the page has removed the element.
+    if (this.#host.isConnected && !warned.has(once)) {
       warned.add(once);
       const line = `${this.#host.localName}: ${message}`;
       if (consoleErrorCodes.includes(problem.code)) console.error(line);
