@@ -28,7 +28,7 @@ function captionLines({ captions }: Result): string[] {
   return [
     '',
     'To reword a caption, add scenario="auto" to the tag, copy the line into it, and change the words:',
-    ...captions.map(({ fromMs, text }) => `  ${noteLine({ fromMs, untilMs: Infinity, text })}`),
+    ...captions.map((caption) => `  ${noteLine({ ...caption, untilMs: Infinity })}`),
   ];
 }
 
@@ -93,7 +93,7 @@ function json(results: readonly Result[]): string {
     units: Object.fromEntries(units),
     samples,
     milestones,
-    ...(captions.length > 0 && { captions: captions.map(({ fromMs, text }) => ({ time: fromMs, text })) }),
+    ...(captions.length > 0 && { captions: captions.map(({ fromMs, text, when }) => ({ time: fromMs, text, when })) }),
   }));
   return JSON.stringify(runs, null, 2);
 }

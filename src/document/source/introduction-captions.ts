@@ -6,6 +6,7 @@ import { momentOf } from '../../story/moment.ts';
 import { scenarioOf } from '../../story/settings/resolved-settings.ts';
 import { startRun } from '../../story/story.ts';
 import { chooseCaption } from '../../story/text/choose-caption.ts';
+import { conditionOf } from '../../story/text/edited-captions.ts';
 import { withoutIsolates } from '../../story/text/without-isolates.ts';
 import { advance } from './advance.ts';
 import type { Diagram } from './diagram.ts';
@@ -16,6 +17,8 @@ export interface BuiltInCaption {
   /** A moment at which it is shown. */
   readonly shownMs: number;
   readonly text: string;
+  /** The note also needs this condition, or the sentence would come back in the next beat. */
+  readonly when?: string;
 }
 
 /** A caption may have a condition, so the run is inspected this many times between two starts. */
@@ -57,16 +60,18 @@ export function captionsShown(diagram: Diagram, notes: readonly Caption[]) {
   return captionsAt(diagram, [...times, endMs], notes);
 }
 
-/** Whether the note that replaces an earlier caption replaces this one too. */
-async function isRewordedWith(diagram: Diagram, caption: BuiltInCaption, earlier?: BuiltInCaption): Promise<boolean> {
-  if (caption.text !== earlier?.text) return false;
+/** The earlier caption, with the condition that its note needs to replace this one too. Undefined if no note does. */
+async function joined(diagram: Diagram, caption: BuiltInCaption, earlier?: BuiltInCaption) {
+  if (caption.text !== earlier?.text) return undefined;
 
-  const [shown] = await captionsAt(
-    diagram,
-    [caption.shownMs],
-    [{ fromMs: earlier.fromMs, untilMs: Infinity, text: '' }],
-  );
-  return !shown?.caption.builtIn;
+  const conditional = (scenarioOf(diagram)?.notes ?? [])
+    .filter(({ fromMs, text }) => Math.round(fromMs) === earlier.fromMs && diagram.concept.captions?.[text])
+    .map((note) => ({ ...earlier, when: conditionOf(note) }));
+  for (const candidate of [earlier, ...conditional]) {
+    const shown = await captionsAt(diagram, [earlier.shownMs, caption.shownMs], [{ ...candidate, untilMs: Infinity }]);
+    if (shown.every((each) => !each.caption.builtIn)) return candidate;
+  }
+  return undefined;
 }
 
 /**
@@ -89,6 +94,10 @@ export async function introductionCaptions(diagram: Diagram): Promise<BuiltInCap
     .map((fromMs) => shown.filter((each) => each.fromMs === fromMs).sort((a, b) => countOf(b) - countOf(a))[0]!);
 
   const listed: BuiltInCaption[] = [];
-  for (const caption of byStart) if (!(await isRewordedWith(diagram, caption, listed.at(-1)))) listed.push(caption);
+  for (const caption of byStart) {
+    const both = await joined(diagram, caption, listed.at(-1));
+    if (both) listed.pop();
+    listed.push(both ?? caption);
+  }
   return listed;
 }

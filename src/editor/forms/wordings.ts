@@ -150,10 +150,12 @@ function captionsOf(post: Post, figure: Figure, facts: Facts | undefined, within
   if (!facts?.captions.length) return notes.flatMap(within);
 
   const timed = new Map(notes.map((note) => [note, { ms: startOf(note), wordings: within(note) }]));
-  const builtIn = facts.captions.flatMap(({ fromMs, shownMs, text }, at) => {
+  const builtIn = facts.captions.flatMap((caption, at) => {
+    const { fromMs, shownMs, text, when } = caption;
     const key = `caption-${fromMs}`;
     const rewords = (note: Part): boolean =>
-      !note.attributes.has('when') && (Math.abs(startOf(note) - fromMs) < 1 || (at === 0 && startOf(note) < fromMs));
+      (note.attributes.get('when') ?? when) === when &&
+      (Math.abs(startOf(note) - fromMs) < 1 || (at === 0 && startOf(note) < fromMs));
     const own = timed.get(notes.filter(rewords).at(-1)!)?.wordings;
     if (own?.[0]) {
       own[0] = { ...own[0], key };
@@ -163,7 +165,7 @@ function captionsOf(post: Post, figure: Figure, facts: Facts | undefined, within
     function change(changes: readonly Edit[]): Edit[] | string {
       const words = collapsed(applyEdits(text, changes));
       if (words === '') return 'Type at least one character.';
-      return words === text ? [] : addRewording(post, figure, facts!, fromMs, words);
+      return words === text ? [] : addRewording(post, figure, facts!, caption, words);
     }
     return { ms: fromMs, wordings: [{ key, label: `Caption at ${duration(fromMs)}`, text, shownMs, change }] };
   });

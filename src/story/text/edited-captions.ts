@@ -44,6 +44,18 @@ export function replacedBy({ fromMs }: Own, captions: readonly (BuiltIn | Own)[]
   return begun.filter((each) => each.fromMs === begun.at(-1)!.fromMs);
 }
 
+/** The name by which `when` refers to the condition of a built-in caption. */
+export const conditionOf = ({ text }: Note): string => text.replace(/^.*\.note\./, '');
+
+/**
+ * The sentence that a note rewords: the one whose condition it has, or else the one that its beat opens with. The others
+ * may be the next beat's news.
+ */
+export function rewordedBy(note: Own, captions: readonly (BuiltIn | Own)[]): BuiltIn | undefined {
+  const replaced = replacedBy(note, captions);
+  return replaced.find((each) => conditionOf(each) === note.when) ?? replaced[0];
+}
+
 /** Whether a caption only continues an earlier one, because every beat between them has the same sentence. */
 export function continues(later: BuiltIn, earlier: BuiltIn, captions: readonly (BuiltIn | Own)[]): boolean {
   const between = captions.filter(
