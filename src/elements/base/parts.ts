@@ -188,6 +188,7 @@ export class DiagramParts<Config extends object, State> implements PartsForCompa
       session.markup,
       new SettingChecks(context, session),
       session.figure,
+      session.spokenCaptions,
       this.view,
       this.view.lesson,
       this.stage,

@@ -5,6 +5,7 @@ import type { DiagramContext } from '../context.ts';
 import { fire, fireModelEvents } from '../events.ts';
 import { toMs } from '../../../story/run/time.ts';
 import type { SessionState } from './session.contract.ts';
+import type { SpokenCaptions } from './spoken-captions.ts';
 
 const mostResults = 5;
 
@@ -15,11 +16,12 @@ const resultsAmong = (events: readonly ModelEvent[]): readonly ModelEvent[] =>
 export class EventReporter<Config extends object, State> {
   readonly #context: DiagramContext;
   readonly #session: SessionState<Config, State>;
-  #caption: string | undefined;
+  readonly #captions: SpokenCaptions;
 
-  constructor(context: DiagramContext, session: SessionState<Config, State>) {
+  constructor(context: DiagramContext, session: SessionState<Config, State>, captions: SpokenCaptions) {
     this.#context = context;
     this.#session = session;
+    this.#captions = captions;
   }
 
   /** @param answers - The events result from a reader's action, so they are announced at once. */
@@ -28,7 +30,7 @@ export class EventReporter<Config extends object, State> {
     const { descriptions } = this.#session;
     for (const event of answers ? resultsAmong(events) : events)
       if (answers || !this.#isQuiet) descriptions.announce(event, answers);
-    if (!answers) this.#announceCaption();
+    if (!answers) this.#captions.advanced();
     this.#session.outcome.notice(events);
     fireModelEvents(host, events, (type) => descriptions.isMilestone(type));
     changes.emit(events.length > 0 && change === 'frame' ? 'events' : change);
@@ -44,20 +46,11 @@ export class EventReporter<Config extends object, State> {
       });
   }
 
-  /** Milestones must not talk over a step's text or a figure's captions, or come from a picture without controls that only decorates the page. */
+  /** Milestones must not talk over a step's text or a story's captions, or come from a picture without controls that only decorates the page. */
   get #isQuiet(): boolean {
     const { host, settings } = this.#context;
-    const { narration, stepDriver, figure, touched } = this.#session;
+    const { narration, stepDriver } = this.#session;
     const isDecoration = settings.get('noControls') === true && !host.matches(':focus-within');
-    return narration.narrated || stepDriver.awaitsStep || isDecoration || (figure.beats.length > 1 && !touched);
-  }
-
-  /** Only an author's or a figure's captions, since those of other scenarios restate the milestones. */
-  #announceCaption(): void {
-    const { children, narration, figure } = this.#session;
-    const caption = children.notes.length > 0 || figure.isFigure ? narration.caption : null;
-    const text = caption?.builtIn && !figure.isFigure ? undefined : caption?.text;
-    if (text && text !== this.#caption) this.#context.announcer.add(text, false);
-    this.#caption = text;
+    return narration.narrated || stepDriver.awaitsStep || isDecoration || this.#captions.tellStory;
   }
 }

@@ -37,6 +37,7 @@ import { Player } from './player.ts';
 import { Playhead } from './playhead.ts';
 import { ReaderChanges } from './reader-changes.ts';
 import { Selection } from './selection.ts';
+import { SpokenCaptions } from './spoken-captions.ts';
 import { StepDriver } from './step-driver.ts';
 import { WhatIf } from './what-if.ts';
 import type { HandlerStepping, SessionState } from './session.contract.ts';
@@ -66,6 +67,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   readonly whatIf: WhatIf<Config, State>;
   readonly looks: CameraLooks<Config, State>;
   readonly narration: Narration<Config, State>;
+  readonly spokenCaptions: SpokenCaptions;
   readonly playhead: Playhead;
   readonly stepDriver: StepDriver;
   readonly pacer: Pacer;
@@ -95,7 +97,8 @@ export class Session<Config extends object, State> implements SessionState<Confi
     this.selection = new Selection(context);
     this.outcome = new Outcome(context, this);
     this.figure = new LiveFigure(context, this);
-    const events = new EventReporter(context, this);
+    this.spokenCaptions = new SpokenCaptions(context, this);
+    const events = new EventReporter(context, this, this.spokenCaptions);
     const looks = (this.looks = new CameraLooks(context, this));
     this.narration = new Narration(context, this, looks);
     const playhead = (this.playhead = new Playhead(context, this, events));

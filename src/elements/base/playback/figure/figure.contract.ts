@@ -20,6 +20,8 @@ export interface FigureState {
   /** In a synced group whose stories wait for different times, the slowest pace that one of them needs now. */
   readonly sharedPace: number | undefined;
   readonly hasWaited: boolean;
+  /** Whether its captions, pace or switch are still being worked out. */
+  readonly isPreparing: boolean;
   /** Whether `caption` applies. If the figure's code fails to load, the author's plain captions do. */
   readonly hasCaptions: boolean;
   /** Not set until the story has been rehearsed. */
