@@ -1,4 +1,5 @@
 /** Shows one of several diagrams at a time: the one that the current step names. */
+import { focusedIn, focusWithoutTabStop, playButtonOf } from '../base/input/focus.ts';
 import { StepTracker } from '../base/input/step-tracker.ts';
 import { watchWithin, widestMargin } from '../base/page/nearness.ts';
 import { isInView } from '../base/place/view.ts';
@@ -46,6 +47,10 @@ const hasPlaceholder = (scene: HTMLElement): boolean =>
   Boolean(scene.shadowRoot?.querySelector('.first-picture, .root')) ||
   [...scene.childNodes].some((node) => node.nodeName === 'IMG' || (node.nodeType === 3 && node.nodeValue?.trim()));
 
+/** The focus that a click has left behind is not passed on, or Space would press a button instead of scrolling. */
+const hasKeyboardFocus = (scene: Element): boolean =>
+  scene.matches(':focus-within') && focusedIn(scene).matches(':focus-visible');
+
 /** Undefined until a scene has started up. */
 const shotsOf = (scene: Partial<Scene> | undefined) =>
   scene?.dormant === null ? scene.engine?.stage.shots : undefined;
@@ -62,6 +67,8 @@ export class Scenes {
   /** The step that is shown, or about to be. */
   #step: Element | undefined;
   #request = 0;
+  /** Resolves when that step is drawn and its scene is shown. */
+  #showing: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #observer = new MutationObserver(() => this.#refresh());
   #stopApproach: (() => void) | undefined;
@@ -144,11 +151,21 @@ export class Scenes {
   /** Tracking measures the steps and loads the scene, so it waits until the element is near. */
   #track(): StepTracker | null {
     if (this.#tracker || !this.#holder) return this.#tracker;
-    const tracker = (this.#tracker = new StepTracker(this.#holder, (step, asked) => this.#show(step, asked)));
+    const tracker = (this.#tracker = new StepTracker(
+      this.#holder,
+      (step, asked) => this.#show(step, asked),
+      () => this.#usableScene(),
+    ));
     tracker.track(this.#steps);
     this.#shown = undefined;
     this.#show(tracker.current ?? this.#steps[0]!, false);
     return tracker;
+  }
+
+  /** The current step's scene, once it is shown with its controls. On a slow device, they come long before its picture. */
+  async #usableScene(): Promise<HTMLElement | undefined> {
+    if (this.#shown !== this.#sceneOf(this.#step) || !playButtonOf(this.#shown)) await this.#showing;
+    return this.#shown;
   }
 
   /** A link or permalink to a scene leads to its first step, because the scene itself may be hidden. */
@@ -184,7 +201,10 @@ export class Scenes {
       else this.#timer = setTimeout(swapToPlaceholder, swapTimeoutMs);
     };
     if (scene !== this.#shown) this.#timer = setTimeout(swapToPlaceholder, swapTimeoutMs);
-    void this.#drive(scene, step, asked, request).then(swap);
+    this.#showing = this.#drive(scene, step, asked, request).then(() => {
+      swap();
+      if (this.#holder?.matches(':focus')) this.#passFocus();
+    });
   }
 
   async #drive(scene: HTMLElement, step: Element, asked: boolean, request: number): Promise<void> {
@@ -207,12 +227,21 @@ export class Scenes {
   #arrange(): void {
     const wanted = this.#sceneOf(this.#step) ?? this.#shown;
     const near = this.#step ? [...this.#neighbours(), this.#previous] : [];
+    const focused = [...this.#scenes.values()].find(hasKeyboardFocus);
     for (const scene of this.#scenes.values()) {
       let state: SceneState = near.includes(scene) ? 'near' : 'far';
       if (scene === wanted) state = scene === this.#shown ? 'current' : 'entering';
       else if (scene === this.#shown) state = 'leaving';
       if (scene.getAttribute(stateAttribute) !== state) scene.setAttribute(stateAttribute, state);
-      scene.inert = state !== 'current';
+      // A leaving scene keeps the focus until the next one can take it.
+      scene.inert = state !== 'current' && !(state === 'leaving' && scene === focused);
     }
+    if (focused?.inert) this.#passFocus();
+  }
+
+  /** The holder keeps the focus for a scene that has no controls yet. */
+  #passFocus(): void {
+    playButtonOf(this.#shown)?.focus({ preventScroll: true });
+    if (!this.#shown?.matches(':focus-within')) focusWithoutTabStop(this.#holder as HTMLElement);
   }
 }

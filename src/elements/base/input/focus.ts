@@ -1,4 +1,4 @@
-/** Follows the focus through text that scrolls under a diagram, so that the focused control can be kept in sight. */
+/** Follows and moves the focus between a diagram and the text that scrolls under it. */
 import { isInView } from '../place/view.ts';
 
 /**
@@ -20,4 +20,23 @@ export function followFocus(parent: Element, signal: AbortSignal, onFocus: (focu
     requestAnimationFrame(() => !signal.aborted && focused.matches(':focus') && isInView(focused) && onFocus(focused));
   };
   parent.addEventListener('focusin', follow, { signal });
+}
+
+/** The element that has the focus inside `parent`, also in shadow roots. */
+export function focusedIn(parent: Element): Element {
+  let focused = parent.querySelector(':focus') ?? parent;
+  while (focused.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement;
+  return focused;
+}
+
+/** Every diagram has one, once it has rendered. */
+export const playButtonOf = (diagram: Element | undefined) => diagram?.shadowRoot?.querySelector<HTMLElement>('.play');
+
+/** Focuses an element that is not a control, without scrolling. It is focusable only until the focus moves on. */
+export function focusWithoutTabStop(element: HTMLElement): void {
+  if (!element.hasAttribute('tabindex')) {
+    element.tabIndex = -1;
+    element.addEventListener('blur', () => element.removeAttribute('tabindex'), { once: true });
+  }
+  element.focus({ preventScroll: true });
 }

@@ -11,7 +11,9 @@ import { scrollPadding } from '../place/place.ts';
 import { coveredBy, hysteresis, readingLine } from '../place/reading-line.ts';
 import { isInView, offsetOf, panesOf, scrollNow, viewOf, visibleRange } from '../place/view.ts';
 import { followCaret } from './caret.ts';
-import { followFocus } from './focus.ts';
+import { focusedIn, followFocus } from './focus.ts';
+import { linkSelector, StepKeys } from './step-keys.ts';
+import type { Reading } from './step-keys.ts';
 
 const settleMs = 120;
 /** How long a step stays current after its link scrolls the page to the diagram. */
@@ -44,14 +46,14 @@ function endOf(step: Element): number {
 /** In the short layout, the reader must scroll to use the diagram's panels, and another step would close them. */
 function isUsedInText(figure: Element): boolean {
   if (!figure.matches(':focus-within') || !getComputedStyle(figure).getPropertyValue('--_short')) return false;
-  let focused = figure.querySelector(':focus') ?? figure;
-  while (focused.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement;
-  return isInView(focused);
+  return isInView(focusedIn(figure));
 }
 
-export class StepTracker {
+export class StepTracker implements Reading {
   readonly #figure: Element;
   readonly #onStep: (step: Element, asked: boolean) => void;
+  readonly #shownDiagram: () => Promise<Element | undefined>;
+  readonly #keys: StepKeys;
   #steps: readonly Element[] = [];
   #current: Element | null = null;
   #driven: Element | null = null;
@@ -71,10 +73,17 @@ export class StepTracker {
   /**
    * @param figure - The diagram, or the element that holds the scenes.
    * @param onStep - Called when the reader settles on a step. `asked` is true if they clicked its link.
+   * @param shownDiagram - With scenes, resolves to that of the reported step, once it is shown.
    */
-  constructor(figure: Element, onStep: (step: Element, asked: boolean) => void) {
+  constructor(
+    figure: Element,
+    onStep: (step: Element, asked: boolean) => void,
+    shownDiagram = (): Promise<Element | undefined> => Promise.resolve(figure),
+  ) {
     this.#figure = figure;
     this.#onStep = onStep;
+    this.#shownDiagram = shownDiagram;
+    this.#keys = new StepKeys(figure, this);
     keepPlace(figure);
   }
 
@@ -95,7 +104,7 @@ export class StepTracker {
     this.#steps = steps;
     const { signal } = (this.#listening = new AbortController());
     for (const step of steps) {
-      step.addEventListener('click', (event) => this.#followLink(event), { signal });
+      step.addEventListener('click', (event) => this.#followLink(event as MouseEvent), { signal });
       // Before the control acts, so that it acts on this step.
       for (const type of ['click', 'input'])
         step.addEventListener(type, (event) => this.#followControl(event), { signal, capture: true });
@@ -103,6 +112,7 @@ export class StepTracker {
       followFocus(step, signal, (focused) => this.#followTab(step, focused));
       step.parentElement?.setAttribute('data-ds-steps', step.getAttribute('data-ds-for') ?? '');
     }
+    this.#keys.listen(steps, signal);
     this.#stopCaret = followCaret(this.#page, steps, (step, at) => step !== this.#current && this.reveal(step, at));
     if (steps.length > 0) addEventListener('resize', () => this.#evaluate(), { signal });
     this.#evaluate();
@@ -268,14 +278,33 @@ export class StepTracker {
     this.#makeCurrent(step);
   }
 
-  /** Clicking a step's link to the diagram activates the step. The page does not scroll if the diagram is in view. */
-  #followLink(event: Event): void {
+  showCurrent(): Promise<Element | undefined> {
+    this.#drive();
+    return this.#shownDiagram();
+  }
+
+  /** A diagram that does not stay in view may be far from the step, and scrolling there must not select another. */
+  showControl(control: Element): void {
+    const { top, bottom } = control.getBoundingClientRect();
+    const range = visibleRange(control);
+    if (top >= range.top && bottom <= range.bottom) return;
+    for (const each of [this.#figure, control]) each.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    this.#heldAt = offsetOf(this.#current!);
+  }
+
+  /**
+   * Clicking a step's link to the diagram activates the step. The page does not scroll if the diagram is in view. From
+   * the keyboard, the link also leads to the diagram's controls.
+   */
+  #followLink(event: MouseEvent): void {
     const step = event.currentTarget as Element;
-    const link = (event.target as Element | null)?.closest?.('a[href]');
-    if (!link || link.getAttribute('href') !== `#${step.getAttribute('data-ds-for')}`) return;
-    if (inView(this.#figure)) event.preventDefault();
+    const link = (event.target as Element | null)?.closest?.<HTMLElement>(linkSelector(step));
+    if (!link) return;
+    const isByKey = event.detail === 0 && link.matches(':focus-visible');
+    if (isByKey || inView(this.#figure)) event.preventDefault();
     else this.#pinnedUntil = performance.now() + pinnedMs;
     this.#makeCurrent(step);
     this.#drive(true);
+    if (isByKey) void this.#keys.enter(link);
   }
 }
