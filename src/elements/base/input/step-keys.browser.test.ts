@@ -122,13 +122,13 @@ describe('the keyboard in reading steps', () => {
 
         it('pauses with k from a slider, and returns with Escape once the inspector is closed', async () => {
           await tabTo(2);
-          await until(
-            () => steps()[3]!.querySelector('ds-slider')!.shadowRoot?.querySelector('input') != null,
-            'the slider',
-          );
+          const { shadowRoot } = steps()[3]!.querySelector('ds-slider')!;
+          await until(() => !diagramOf(2).inert && diagramOf(2).playing, 'the third step');
+          await until(() => shadowRoot!.querySelector('input:enabled') !== null, 'the slider');
           await press('Tab');
           await press('Tab');
-          const slider = focused();
+          const slider = shadowRoot!.querySelector('input');
+          assertFocusOn(slider);
           await until(() => diagramOf(3).playing && diagramOf(3).currentTime >= 30_000, 'the last step');
           await press('k');
           await reachesPlayButton(3);

@@ -104,7 +104,7 @@ export class StepTracker implements Reading {
     this.#steps = steps;
     const { signal } = (this.#listening = new AbortController());
     for (const step of steps) {
-      step.addEventListener('click', (event) => this.#followLink(event as MouseEvent), { signal });
+      step.addEventListener('click', (event) => this.#followLink(event as PointerEvent), { signal });
       // Before the control acts, so that it acts on this step.
       for (const type of ['click', 'input'])
         step.addEventListener(type, (event) => this.#followControl(event), { signal, capture: true });
@@ -296,11 +296,12 @@ export class StepTracker implements Reading {
    * Clicking a step's link to the diagram activates the step. The page does not scroll if the diagram is in view. From
    * the keyboard, the link also leads to the diagram's controls.
    */
-  #followLink(event: MouseEvent): void {
+  #followLink(event: PointerEvent): void {
     const step = event.currentTarget as Element;
     const link = (event.target as Element | null)?.closest?.<HTMLElement>(linkSelector(step));
     if (!link) return;
-    const isByKey = event.detail === 0 && link.matches(':focus-visible');
+    // Firefox counts Enter on a link as one click, so `detail` cannot tell them apart.
+    const isByKey = !event.pointerType && link.matches(':focus-visible');
     if (isByKey || inView(this.#figure)) event.preventDefault();
     else this.#pinnedUntil = performance.now() + pinnedMs;
     this.#makeCurrent(step);
