@@ -63,12 +63,14 @@ export class BareDiagram<Config extends object, State> {
     const settings = () => this.session.settings;
     const wording = liveWording(concept, () => settings().values, ignore);
     let text: Translate = translator('en');
+    const matches = this.#element.matches.bind(this.#element);
     const context = {
       host: Object.assign(this.#element, {
         isConnected: true,
         ownerDocument: { readyState: 'complete' },
         addController: (controller: ReactiveController) => this.#controllers.push(controller),
         dispatchEvent: ({ type }: Event) => this.fired.push(type) > 0,
+        matches: (selector: string) => selector !== ':focus-within' && matches(selector),
         requestUpdate: ignore,
         toggleAttribute: ignore,
       }),

@@ -43,7 +43,8 @@ function catchTab(figure: HTMLElement, signal: AbortSignal, onLeave: () => void)
     signal.addEventListener('abort', () => stop.remove());
     return stop;
   }
-  const [first, last] = [createStop(), createStop()];
+  const first = createStop();
+  const last = createStop();
 
   // The scene may have changed since the last key.
   function placeStops(event: Event): void {
