@@ -14,6 +14,7 @@ import { Cues } from './cues.ts';
 import { Drag } from './drag.ts';
 import { handleAt, handlesOf, isNearLink } from './handles.ts';
 import type { Handle } from './handles.ts';
+import { KnownIds } from './known-ids.ts';
 import { Pointer } from './pointer.ts';
 import type { Grip } from './pointer.ts';
 import { swipeFrom, tapOn, tapOnMessage } from './presses.ts';
@@ -27,6 +28,7 @@ export class Gestures<Config extends object, State> {
     if (records.some(({ attributeName }) => attributeName === gestureAttribute)) this.#use(this.#controls);
     else this.hostUpdated();
   });
+  readonly #ids = new KnownIds();
   #controls: readonly HTMLElement[] = [];
   #wellFormed: readonly HTMLElement[] = [];
   #drags = new Map<HTMLElement, Drag<Config, State>>();
@@ -119,7 +121,8 @@ export class Gestures<Config extends object, State> {
     if (held && !active.includes(held.control)) return this.#pointer!.cancel();
     if (!last || (active.length === 0 && this.#handles.length === 0)) return;
     const camera = (this.#camera = cameraOf(last));
-    const { naming, state } = this.#session;
+    const { state } = this.#session;
+    const naming = this.#ids.namingFor(last.picture, this.#session.naming);
     this.#handles = active
       .flatMap((control) => handlesOf(control, { picture: last.picture, camera, naming, state }))
       .flatMap((handle) => this.#drags.get(handle.control)?.directed(handle, camera) ?? handle);
