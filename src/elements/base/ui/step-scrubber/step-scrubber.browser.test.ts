@@ -107,6 +107,26 @@ describe('the scrubber of a reading step', () => {
     await until(() => boxOf('.segments b').width > 0, 'the thumb');
   });
 
+  it('fills its segments up to the thumb, and changes nothing but transforms to do so', async () => {
+    await open(fast);
+    await rests();
+    const parts = () => [...find('.segments').querySelectorAll<HTMLElement>('*')];
+    const layout = () => parts().map((each) => [each.offsetLeft, each.offsetWidth, getComputedStyle(each).background]);
+    await sendMouse({ type: 'click', position: position(spotAt(0.1)) });
+    await pausesNear(60);
+    await until(() => boxOf('.segments u').width > 0, 'the played part');
+    const before = layout();
+
+    await sendMouse({ type: 'click', position: position(spotAt(0.75)) });
+    await until(() => Math.abs(boxOf('.segments b').x + 6 - spotAt(0.75).x) < 2, 'the thumb under the pointer');
+    const played = parts().flatMap((each) => (each.matches('u') ? each.getBoundingClientRect().width : []));
+    assert.deepEqual(
+      played.map((width) => 2 * Math.round(width / 2)),
+      [56, 56, 60],
+    );
+    assert.deepEqual(layout(), before);
+  });
+
   it('follows a mouse that drags beyond it, and plays on only to the rest of the step', async () => {
     await open(fast);
     await rests();

@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import type { ReactiveController, TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
+import { clamp } from '../../../../scene/clamp.ts';
 import { controlWords } from '../../../../story/languages/en/base.ts';
 import type { Tempo } from '../../../../story/pacing/tempo.ts';
 import { formatTime } from '../../../../story/text/format.ts';
@@ -20,6 +21,9 @@ addDefaults('en', controlWords);
 /** Makes `formatTime` count in tenths of a second, however short the step is. */
 const tenthsSpanMs = 10_000;
 
+/** The shortest time between two moves during playback, in ms. Moving in every frame would add a tenth to a 3D frame. */
+const moveIntervalMs = 60;
+
 export class StepScrubber<Config extends object, State> implements ReactiveController {
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
@@ -30,6 +34,9 @@ export class StepScrubber<Config extends object, State> implements ReactiveContr
     scrubAt: (x) => this.#scrubAt(x),
     focus: () => this.#slider.value?.focus({ preventScroll: true }),
   });
+  /** Where the rendered segments start and end, as shares of the step. */
+  #cuts: readonly number[] = [];
+  #drawnAt = -Infinity;
   /** The second of playback that the slider last gave to assistive technology. */
   #toldSecond = -1;
 
@@ -37,7 +44,7 @@ export class StepScrubber<Config extends object, State> implements ReactiveContr
     this.#context = context;
     this.#session = session;
     this.#view = view;
-    context.changes.listen((change) => (change === 'frame' || change === 'events') && this.#draw());
+    context.changes.listen((change) => (change === 'frame' || change === 'events') && this.#isDue && this.#draw());
     context.host.addController(this);
     context.updates.ask();
   }
@@ -63,7 +70,7 @@ export class StepScrubber<Config extends object, State> implements ReactiveContr
 
     const { text, playing } = this.#view;
     const state = playing ? '' : this.#share < 1 ? 'held' : 'resting';
-    const cuts = cutsOf(tempo);
+    const cuts = (this.#cuts = cutsOf(tempo));
     const pointer = this.#pointer;
     if (!this.#track.value) adopt(this.#context.host.shadowRoot!, stepScrubberStyles);
     return html`<div class="step-scrubber ${place} ${state}" part="step-scrubber">
@@ -85,7 +92,7 @@ export class StepScrubber<Config extends object, State> implements ReactiveContr
           @keydown=${this.#onKey}
         />
         <span class="segments" aria-hidden="true" ${ref(this.#track)}
-          >${cuts.slice(1).map((to, at) => html`<i ${vars({ '--from': cuts[at]!, '--to': to })}></i>`)}<b></b
+          >${cuts.slice(1).map((to, at) => html`<i ${vars({ '--from': cuts[at]!, '--to': to })}><u></u></i>`)}<b></b
         ></span>
       </div>
     </div>`;
@@ -103,9 +110,23 @@ export class StepScrubber<Config extends object, State> implements ReactiveContr
     this.#tell();
   }
 
-  /** Runs in every frame, so it writes one property and reads no layout. */
+  get #isDue(): boolean {
+    return !this.#view.playing || this.#context.ticker.now() - this.#drawnAt >= moveIntervalMs;
+  }
+
+  /** Runs between renders too, so it reads no layout, and writes only transforms. */
   #draw(): void {
-    this.#track.value?.style.setProperty('--at', this.#share.toFixed(3));
+    const track = this.#track.value;
+    if (!track) return;
+    this.#drawnAt = this.#context.ticker.now();
+
+    const share = this.#share;
+    const cuts = this.#cuts;
+    for (const [at, played] of track.querySelectorAll('u').entries()) {
+      const part = (share - cuts[at]!) / (cuts[at + 1]! - cuts[at]!);
+      played.style.transform = `scaleX(${clamp(part, 0, 1)})`;
+    }
+    track.querySelector('b')!.style.transform = `translateX(${100 * share}cqi)`;
   }
 
   /** During playback, a screen reader gets the position only once a second. */

@@ -38,7 +38,8 @@ export const stepScrubberStyles = css`
   .segments {
     position: absolute;
     inset: var(--_middle) 8px auto;
-    contain: size layout;
+    container-type: size;
+    contain: layout;
     pointer-events: none;
   }
   .rtl .segments {
@@ -50,17 +51,24 @@ export const stepScrubberStyles = css`
     border-radius: 9px;
   }
   .segments i {
-    --_played: calc(100% * (var(--at, 0) - var(--from)) / (var(--to) - var(--from)));
     left: calc(100% * var(--from));
     width: max(2px, 100% * (var(--to) - var(--from)) - 4px);
     height: var(--_thick);
-    background: linear-gradient(90deg, currentColor var(--_played), var(--_track) 0);
+    overflow: hidden;
+    background: var(--_track);
+  }
+  /* The played part and the thumb move during playback, so they use transforms, which need no layout or repaint. */
+  .segments u {
+    display: block;
+    height: 100%;
+    background: currentColor;
+    transform-origin: left;
   }
   .segments i:last-of-type {
     width: calc(100% * (1 - var(--from)));
   }
   .segments b {
-    left: calc(100% * var(--at, 0) - var(--_knob) / 2);
+    left: calc(var(--_knob) / -2);
     width: var(--_knob);
     height: var(--_knob);
     background: currentColor;
@@ -71,8 +79,8 @@ export const stepScrubberStyles = css`
     outline-offset: 2px;
   }
   /* At rest, the result has the reader's attention. */
-  .resting .segments i {
-    background: var(--_track);
+  .resting .segments u {
+    display: none;
   }
   .resting .segments b {
     background: var(--_muted);
