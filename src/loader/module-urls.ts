@@ -8,6 +8,7 @@
  */
 import { buildHash, builtUrl } from '../elements/base/page/built-url.ts';
 import { companions, importers, type Importer } from './elements.ts';
+import { whenParsed } from './when-parsed.ts';
 
 /** The folder set by `<script data-ds-files="/cdn/">`, for a loader that was bundled or inlined. */
 export function namedFolder(): string | undefined {
@@ -81,9 +82,7 @@ export async function importFrom<Module>(
   isUpToDate?: boolean,
 ): Promise<Module> {
   if (!folder) throw new Error('the loader cannot find its own URL');
-  // Firefox ignores an import map once any module has been requested, and the site may have one in its footer.
-  if (document.readyState === 'loading')
-    await new Promise((resolve) => document.addEventListener('readystatechange', resolve, { once: true }));
+  await whenParsed();
 
   const fixedUrl = new URL(`elements/${name}.js`, folder).href;
   const fixed = (): Promise<Module> => import(fixedUrl);
