@@ -142,9 +142,7 @@ export class FakeViewModel implements ViewModel {
   timeText(ms: number, spanMs?: number): string {
     return formatTime(ms, this.language, spanMs);
   }
-  get timeLabel(): string {
-    return this.text('ui.time');
-  }
+  countsSteps = false;
   hasTimeAxis = false;
   playing = true;
   speed = 1;

@@ -189,8 +189,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
       formatTime(ms, this.language, spanMs)
     );
   }
-  get timeLabel(): string {
-    return this.text(this.#session.concept.scripted ? 'script.step' : 'ui.time');
+  get countsSteps(): boolean {
+    return this.#session.concept.scripted !== undefined;
   }
 
   get hasTimeAxis(): boolean {

@@ -189,8 +189,8 @@ export interface ViewModel {
   readonly scrubberEnd: number;
   /** A time as readers see it. `spanMs` decides the unit. A script has steps instead. */
   timeText(ms: number, spanMs?: number): string;
-  /** The scrubber's accessible name. */
-  readonly timeLabel: string;
+  /** Whether the scrubber counts a script's steps, and not time. */
+  readonly countsSteps: boolean;
   /** The time axis of a chart or sequence diagram replaces the scrubber. */
   readonly hasTimeAxis: boolean;
   readonly playing: boolean;

@@ -168,7 +168,7 @@ export class Transport {
           min=${start}
           max=${end}
           step="any"
-          aria-label=${view.timeLabel}
+          aria-label=${view.text(view.countsSteps ? 'script.step' : 'ui.time')}
           ${ref(this.#slider)}
           @input=${this.#onInput}
           @keydown=${this.#onKey}
@@ -254,8 +254,7 @@ export class Transport {
     event.preventDefault();
     event.stopPropagation();
 
-    const countsSteps = view.timeLabel !== view.text('ui.time');
-    if (countsSteps && Math.abs(percent) === 1) view.step(percent);
+    if (view.countsSteps && Math.abs(percent) === 1) view.step(percent);
     else view.seek(Math.max(start, Math.min(end, view.destination + (percent * (end - start)) / 100)));
   };
 }
