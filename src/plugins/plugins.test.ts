@@ -16,7 +16,7 @@ describe('the Markdown plugins', () => {
   });
 
   it('write a line break between two elements as a space, which Vue keeps, and leave the lines of a script alone', () => {
-    const render = (source) =>
+    const render = (source: string) =>
       new MarkdownIt().use(markdownItDs, { reserveSpace: false }).render(`~~~ds\n${source}\n~~~`);
     const clauses = '<span data-ds-moment="0s">It waits.</span>\n  <span data-ds-moment="1s">It asks.</span>';
     assert.match(

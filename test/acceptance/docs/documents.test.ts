@@ -38,8 +38,9 @@ describe('the examples in the docs', () => {
   });
 
   it('advise the classic loader, which is safe above an import map, as the guide does', () => {
-    const loadersIn = (file) => read(file).match(/(?<=src(?:=|: )["'][^\n]*)ds-elements(?:\.classic)?\.js/g) ?? [];
-    const hero = /<code>&lt;script src="([^"]+)"&gt;/.exec(read('demo/index.html'))[1];
+    const loadersIn = (file: string): string[] =>
+      read(file).match(/(?<=src(?:=|: )["'][^\n]*)ds-elements(?:\.classic)?\.js/g) ?? [];
+    const hero = /<code>&lt;script src="([^"]+)"&gt;/.exec(read('demo/index.html'))![1];
     assert.equal(hero, '/cdn/ds-elements.classic.js');
     assert.ok(loadersIn('README.md').length > 0);
     // These describe the module loader's own uses: `blocking="render"`, and hashes in an import map.

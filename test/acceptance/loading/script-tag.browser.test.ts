@@ -9,15 +9,17 @@ const ring = '<ds-hash-ring view="2d" paused>Four servers share a ring.</ds-hash
 const footer = `<script type="importmap">{ "imports": { "site": "data:text/javascript,export default 1" } }</script>
   <script type="module">import 'site'; document.title = 'The site ran';</script>`;
 
-const isLive = (diagram) => Boolean(diagram?.shadowRoot?.querySelector('.play'));
-const filesOf = (view) => [...view.performance.getEntriesByType('resource')].map(({ name }) => name);
+const blankWindow = () => document.body.appendChild(frameOf(800, 600)).contentWindow!;
+const isLive = (diagram: Element | null) => Boolean(diagram?.shadowRoot?.querySelector('.play'));
+const filesOf = (view: Window) => [...view.performance.getEntriesByType('resource')].map(({ name }) => name);
 
 describe('the classic loader', () => {
   afterEach(leave);
 
   // Firefox ignores an import map that follows a request for a module. Other engines can only show the request.
   it("requests no module before the page's footer has arrived, so that an import map there works", async () => {
-    const { contentDocument: page, contentWindow: view } = document.body.appendChild(frameOf(800, 600));
+    const view = blankWindow();
+    const page = view.document;
     page.open();
     page.write(`<!doctype html><body>${script}${ring}`);
     await until(() => 'seek' in (page.querySelector('ds-hash-ring') ?? {}), 'the loader');
@@ -35,14 +37,14 @@ describe('the classic loader', () => {
   });
 
   it('gives a stand-in the content that arrives after the loader has found it', async () => {
-    const { contentDocument: page } = document.body.appendChild(frameOf(800, 600));
+    const page = blankWindow().document;
     page.open();
     page.write(`<!doctype html><body>${script}<div data-ds="hash-ring" data-ds-view="2d" data-ds-paused>Four servers`);
     await until(() => Boolean(page.querySelector('ds-hash-ring')), 'the element');
 
     page.write(' share a ring.<span data-ds="note" data-ds-time="0s">Look.</span></div>');
     page.close();
-    const diagram = page.querySelector('ds-hash-ring');
+    const diagram = page.querySelector('ds-hash-ring')!;
     await until(() => isLive(diagram), 'the diagram');
     assert.equal(diagram.textContent, 'Four servers share a ring.Look.');
     assert.equal(diagram.notes.length, 1);

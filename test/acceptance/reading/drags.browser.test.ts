@@ -4,6 +4,7 @@ import '../../../src/elements/chart/ds-chart.ts';
 import '../../../src/elements/sequence/ds-sequence.ts';
 import '../../../src/elements/slider/ds-slider.ts';
 import '../../../src/elements/steps/ds-steps.ts';
+import type { Spot } from '../../../src/scene/marks/point.ts';
 import { assert } from '../../assert.ts';
 import { needs } from '../../driver.ts';
 import { clear, figureIn, frames, put, until } from '../support.ts';
@@ -13,9 +14,10 @@ const dragEvents = ['pointerdown', 'pointermove', 'mousedown', 'mousemove', 'tou
 
 const raft = (attributes = 'view="2d"') =>
   `<ds-raft-cluster id="raft" scenario="none" until="2s" paused ${attributes}></ds-raft-cluster>`;
-const ring = (view) => `<ds-hash-ring id="ring" scenario="none" view="${view}" paused></ds-hash-ring>`;
-const partOf = (box, tag, selector) => box.querySelector(tag).shadowRoot?.querySelector(selector);
-const timeOf = (box) => figureIn(box).currentTime;
+const ring = (view: string) => `<ds-hash-ring id="ring" scenario="none" view="${view}" paused></ds-hash-ring>`;
+const partOf = (box: Element, tag: string, selector: string) =>
+  box.querySelector(tag)!.shadowRoot?.querySelector(selector) as HTMLInputElement;
+const timeOf = (box: Element) => figureIn(box).currentTime;
 
 /** `tag` and `part` find the control, and `read` returns what a drag on it changes. */
 const controls = {
@@ -25,13 +27,13 @@ const controls = {
     tag: '#ring',
     part: '.sheet input[type=range]',
     opener: '.more-button',
-    read: (box) => partOf(box, '#ring', '.sheet input[type=range]').value,
+    read: (box: Element) => partOf(box, '#ring', '.sheet input[type=range]').value,
   },
   'a <ds-slider>': {
     markup: `<ds-slider for="ring" name="vnodes" min="1" max="64"></ds-slider>${ring('2d')}`,
     tag: 'ds-slider',
     part: 'input',
-    read: (box) => partOf(box, 'ds-slider', 'input').value,
+    read: (box: Element) => partOf(box, 'ds-slider', 'input').value,
   },
   'a chart': {
     markup: `<ds-chart for="raft" name="term"></ds-chart>${raft()}`,
@@ -55,7 +57,7 @@ const controls = {
 };
 
 /** Opens the markup, and returns a sideways drag across its control. On a picture, it runs along the empty lower edge. */
-async function open({ markup, tag, part, opener }) {
+async function open({ markup, tag, part, opener }: { markup: string; tag: string; part: string; opener?: string }) {
   const box = put(markup, 760);
   await figureIn(box).ready;
   if (opener) {
@@ -71,19 +73,19 @@ async function open({ markup, tag, part, opener }) {
   return { box, path: [0.3, 0.4, 0.5, 0.6, 0.7].map((share) => ({ x: Math.round(left + share * width), y })) };
 }
 
-const hover = ({ x, y }) => sendMouse({ type: 'move', position: [x, y] });
+const hover = ({ x, y }: Spot) => sendMouse({ type: 'move', position: [x, y] });
 
 const pointers = {
-  async 'a mouse'([, ...rest]) {
+  async 'a mouse'([, ...rest]: Spot[]) {
     await sendMouse({ type: 'down' });
     for (const point of rest) await hover(point);
     await sendMouse({ type: 'up' });
   },
-  'a finger': (path) => executeServerCommand('swipe', path),
+  'a finger': (path: Spot[]) => executeServerCommand('swipe', path),
 };
 
 /** The types of the events that bubble to the box during `work`. */
-async function heardDuring(box, work) {
+async function heardDuring(box: Element, work: () => Promise<unknown>) {
   const heard = new Set();
   const listening = new AbortController();
   for (const type of dragEvents) box.addEventListener(type, () => heard.add(type), { signal: listening.signal });
@@ -92,17 +94,17 @@ async function heardDuring(box, work) {
   return [...heard];
 }
 
-async function heardOfDrag(box, path, pointer) {
+async function heardOfDrag(box: Element, path: Spot[], pointer: keyof typeof pointers) {
   let isReleased = false;
   box.addEventListener('pointerup', () => (isReleased = true), { once: true });
-  if (pointer === 'a mouse') await hover(path[0]);
+  if (pointer === 'a mouse') await hover(path[0]!);
   return heardDuring(box, async () => {
     await pointers[pointer](path);
     await until(() => isReleased, 'the release');
   });
 }
 
-for (const pointer of Object.keys(pointers))
+for (const pointer of ['a mouse', 'a finger'] as const)
   describe(`a drag with ${pointer}`, () => {
     before(async function () {
       if (pointer === 'a finger') await needs(this, 'touch');
@@ -136,7 +138,7 @@ for (const pointer of Object.keys(pointers))
     it("reaches the page from an author's own slider in a caption", async () => {
       const markup = ring('2d').replace('><', '><input slot="caption" type="range"><');
       const { box } = await open({ markup, tag: '#ring', part: '.caption' });
-      const { x, y, height } = box.querySelector('input').getBoundingClientRect();
+      const { x, y, height } = box.querySelector('input')!.getBoundingClientRect();
       const path = [20, 40, 60].map((by) => ({ x: Math.round(x + by), y: Math.round(y + height / 2) }));
       assert.ok((await heardOfDrag(box, path, pointer)).includes('pointerdown'));
     });
@@ -147,8 +149,8 @@ for (const pointer of Object.keys(pointers))
       const { box, path } = await open({ markup: raft(), tag: '#raft', part: '.nodes' });
       await until(
         () =>
-          hover(path[1])
-            .then(() => hover(path[0]))
+          hover(path[1]!)
+            .then(() => hover(path[0]!))
             .then(() => !!partOf(box, '#raft', '.cutline')),
         'the cut',
       );
@@ -158,6 +160,6 @@ for (const pointer of Object.keys(pointers))
     it('lets the page see the mouse again once it is released', async () => {
       const { box, path } = await open(controls['the time slider']);
       await heardOfDrag(box, path, pointer);
-      assert.deepEqual(await heardDuring(box, () => hover(path[0])), ['pointermove', 'mousemove']);
+      assert.deepEqual(await heardDuring(box, () => hover(path[0]!)), ['pointermove', 'mousemove']);
     });
   });

@@ -4,10 +4,10 @@ import { KnownIds } from './known-ids.ts';
 /** Resolves a name in a picture whose nodes have these names by id, and counts the searches. */
 function resolver() {
   const known = new KnownIds();
-  const resolve = (name, names) => {
+  const resolve = (name: string, names: Record<string, string>): string => {
     const idOf = () => ((resolve.searches += 1), Object.keys(names).find((id) => names[id] === name) ?? name);
     const picture = { nodes: Object.keys(names).map((id) => ({ id })) };
-    return known.namingFor(picture, { nameOf: (id) => names[id], idOf }).idOf(name);
+    return known.namingFor(picture as never, { nameOf: (id: string) => names[id], idOf } as never).idOf(name);
   };
   resolve.searches = 0;
   return resolve;
