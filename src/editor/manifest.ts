@@ -30,6 +30,8 @@ export interface ActionInfo {
   readonly note: string;
   readonly needs?: string;
   readonly arguments: readonly string[];
+  /** By argument, the values that it accepts. */
+  readonly values?: { readonly [argument: string]: string };
 }
 
 export interface ElementInfo {

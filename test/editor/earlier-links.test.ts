@@ -38,7 +38,7 @@ async function hashOf(story: Story, timeMs: number) {
 
 async function assertReplays(text: string, snapshot: Snapshot): Promise<void> {
   const { story, settings, stillMs } = await diagramIn(text);
-  const { recipe, timeMs } = readSnapshot(snapshot, snapshot.tag, settings.specs, settings.values);
+  const { recipe, timeMs } = readSnapshot(snapshot, snapshot.tag, settings.specs, settings.values, story.concept);
   assert.equal(stillMs, timeMs, text);
   assert.deepEqual(await hashOf(story, timeMs), await hashOf({ ...story, recipe }, timeMs), text);
 }
@@ -69,8 +69,7 @@ describe('a playground link', () => {
         stillMs: timeMs,
       } = await diagramIn(await open({ element: tag, ...(scenario && { scenario }) }));
       const { actions } = startRun(story);
-      const revision = concept.model.revision ?? 1;
-      const snapshot = takeSnapshot({ ...story, revision, tag, actions, timeMs, branch: 'b0', hash: '0' });
+      const snapshot = takeSnapshot({ ...story, concept, tag, actions, timeMs, branch: 'b0', hash: '0' });
       const text = await open({ element: tag, 'ds-figure': toBase64Url(JSON.stringify(snapshot)) });
       assert.ok(!text.includes('<!--'), text);
       await assertReplays(text, snapshot);

@@ -16,7 +16,7 @@ import { builtIn, protocol } from './stories.ts';
 
 const find = (story: Story, options: FindViolationOptions = {}) => findViolation(story, 'a-tag', options);
 const recipeOf = (story: Story, { snapshot }: SearchResult): Recipe =>
-  readSnapshot(JSON.stringify(snapshot), 'a-tag', story.specs, story.recipe.settings).recipe;
+  readSnapshot(JSON.stringify(snapshot), 'a-tag', story.specs, story.recipe.settings, story.concept).recipe;
 const failureOf = (search: Promise<unknown>): Promise<string> => search.then(() => 'no error', String);
 
 function replay(story: Story, recipe: Recipe, { time, guarantee }: SearchResult) {

@@ -33,7 +33,7 @@ const lists = {
   'src/index.ts': [
     lines(
       (slug) =>
-        `export { Ds${pascalCase(slug)}, type ${pascalCase(slug)}Readouts } from './elements/${slug}/ds-${slug}.ts';`,
+        `export { Ds${pascalCase(slug)}, type ${pascalCase(slug)}Actions, type ${pascalCase(slug)}Readouts } from './elements/${slug}/ds-${slug}.ts';`,
     ) + `\n${protocolLines((slug) => `export { Ds${pascalCase(slug)} } from './elements/${slug}/ds-${slug}.ts';`)}`,
   ],
   'src/loader/elements.ts': [

@@ -1,9 +1,6 @@
 /** Finds differences between a diagram's descriptions in `diagrams/` and its model. */
-import { importFile } from '../paths.mjs';
 import { codeSpans } from './diagram-docs.mjs';
-import { argumentsRead, emittedEvents, possibleActions } from './source-facts.mjs';
-
-const { runOf } = await importFile('test/golden.ts');
+import { emittedEvents } from './source-facts.mjs';
 
 const missingFrom = (list, names) => [...new Set(names)].filter((name) => !list.includes(name));
 const nonexistent = (kind, documented, actual) =>
@@ -13,24 +10,14 @@ const differences = (kind, documented, actual) => [
   ...nonexistent(kind, documented, actual),
 ];
 
-/** A model supports an action if it responds differently to it than to a made-up one. */
-function actionsOf(concept, candidates) {
-  const run = runOf(concept, { scenario: 'none', seed: '1' });
-  const response = (action) => run.act({ action, target: 'missing' }, 'script').template;
-  const unknown = response('made-up');
-  return [...new Set(candidates)].filter((action) => response(action) !== unknown);
-}
-
 export function compareWithModel(diagram) {
-  const { concept, actions, guarantees, layers, pictures, events, rejectedActions = [] } = diagram;
+  const { concept, actions, guarantees, layers, pictures, events } = diagram;
   const { slug } = concept.model;
   // docs/protocol-reference.md describes what all protocols have, so one of them may leave out what it does not use.
   const compare = concept.protocol ? nonexistent : differences;
   const emitted = emittedEvents(slug, 'kernel');
   // The kernel and the shared event table also contain faults that this model does not support.
   const applies = (type) => !type.startsWith('fault.') || actions.has(type.slice('fault.'.length));
-  const candidates = [...actions.keys(), ...possibleActions(slug), ...possibleActions('kernel')];
-  const documentedArguments = [...actions.values()].flatMap((action) => action.arguments);
   return [
     ...compare('event', [...events.keys()], [...emitted.keys()].filter(applies)),
     ...missingFrom([...emitted.keys()], concept.protocol ? [] : [...concept.events.keys()].filter(applies)).map(
@@ -40,11 +27,7 @@ export function compareWithModel(diagram) {
       const mentioned = codeSpans(text).filter((span) => /^\w+$/.test(span));
       return differences(`${type}: field`, mentioned, [...(emitted.get(type)?.keys() ?? mentioned)]);
     }),
-    // Every diagram has `set`, so the common API documents it.
-    ...compare('action', ['set', ...actions.keys(), ...rejectedActions], ['set', ...actionsOf(concept, candidates)]),
-    ...missingFrom(documentedArguments, argumentsRead(diagram.slug)).map(
-      (name) => `argument ${name} is not documented`,
-    ),
+    ...[...actions.values()].flatMap(({ name, note }) => (note ? [] : `action ${name} has no doc comment`)),
     ...compare('layer', Object.keys(layers), concept.layers ?? []),
     ...compare('optional layer', Object.keys(diagram.optionalLayers), concept.optionalLayers ?? []),
     ...compare('picture', Object.keys(pictures), Object.keys(concept.pictures)),

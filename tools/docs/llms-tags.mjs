@@ -1,6 +1,5 @@
 /** The part of `llms.txt` that lists each tag's settings, actions and readouts. */
 import { bundleForNode } from '../serve/bundler.mjs';
-import { actionExamples, shared } from './action-examples.mjs';
 import { childTags } from './child-tags.mjs';
 import { diagrams } from './diagram-docs.mjs';
 import { grammarOf } from './grammar.mjs';
@@ -58,9 +57,21 @@ const networkOf = (attributes, overrides) =>
 
 const listOf = (title, items = []) => (items.length > 0 ? [`- ${title}: ${items.join(', ')}`] : []);
 
-function exampleOf(slug, attributes, ...commands) {
-  const children = commands.map((each) => each.replace(/^(\S+) (.*)/, '  <ds-at time="$1" do="$2"></ds-at>\n'));
-  return `\`\`\`html\n<ds-${slug} scenario="none"${attributes && ` ${attributes}`}>\n${children.join('')}</ds-${slug}>\n\`\`\``;
+const networkExample = `\`\`\`html
+<ds-raft-cluster scenario="none" nodes="3">
+  <ds-at time="300ms" do="slow n2 factor=10"></ds-at>
+  <ds-at time="400ms" do="drop n1>n2 type=append-entries nth=2 count=3"></ds-at>
+  <ds-at time="500ms" do="delay n1>n3 by=400ms"></ds-at>
+  <ds-at time="600ms" do="cut groups=leader|rest"></ds-at>
+  <ds-at time="700ms" do="cut n2-n3"></ds-at>
+  <ds-at time="900ms" do="heal"></ds-at>
+  <ds-at time="1s" do="set loss=10%"></ds-at>
+</ds-raft-cluster>
+\`\`\``;
+
+function actionLine({ name, note, arguments: all, example }) {
+  if (all.length === 0) return `- do ${name}: ${gistOf(note)}`;
+  return `- do ${name} (${all.join(' ')}): ${gistOf(note)} Example: do="${example}"`;
 }
 
 /** `a.x, a.y` becomes `a.{x,y}`. */
@@ -81,7 +92,7 @@ const figureText = ({ scenario, title }) =>
 export const scriptNames = entries.flatMap(({ script }) => script ?? []);
 
 function describeDiagram({ tagName, summary, attributes, ...element }) {
-  const { slug, concept } = diagrams.get(tagName);
+  const { concept } = diagrams.get(tagName);
   const { settings } = concept.scenarios.get('none') ?? {};
   const own = attributes.filter(({ inheritedFrom, name }) => !inheritedFrom && name !== 'parts');
   const figures = entries.filter(({ tag, scenario }) => tag === tagName && scenario);
@@ -98,18 +109,12 @@ function describeDiagram({ tagName, summary, attributes, ...element }) {
     ...own.filter(({ name }) => !networkSettings.includes(name)).map((each) => attributeLine(each, settings)),
     ...listOf('Network', concept.protocol ? [] : networkOf(own, settings)),
     ...listOf('Pictures', pictures.slice(1)),
-    ...element['x-actions']
-      .filter((action) => !isUnlisted(action))
-      .map(
-        ({ name, note, arguments: all }) =>
-          `- do ${name}${all.length > 0 ? ` (${all.join(' ')})` : ''}: ${gistOf(note)}`,
-      ),
+    ...element['x-actions'].filter((action) => !isUnlisted(action)).map(actionLine),
     ...listOf('Targets', [...new Set(element['x-targets'])]),
     ...listOf('Readouts', grouped(element['x-readouts'])),
     ...element['x-conditions'].map(({ name, description }) => `- when ${name}: ${description}`),
   ];
-  const example = actionExamples[slug] ? [exampleOf(slug, ...actionExamples[slug])] : [];
-  return [`**\`<${tagName}>\`** ${inOneLine(summary)}`, lines.join('\n'), ...example].join('\n\n');
+  return [`**\`<${tagName}>\`** ${inOneLine(summary)}`, lines.join('\n')].join('\n\n');
 }
 
 function describeChild(tag) {
@@ -135,8 +140,8 @@ export function describeTags(manifest) {
   return [
     `**Every tag.** A setting is listed as \`name="default" (range or values)\`. The defaults are those of \`scenario="none"\`, and a figure has its own. A flag is off unless you write its name. Write durations with a unit, and fractions as \`0.1\` or \`10%\`. Name a figure in \`scenario\`, and a picture in \`picture\`. \`latency\` is the one-way time of a message, and \`jitter\` the most that is added at random.`,
     `Every diagram also has: ${common.map((each) => attributeText(each)).join(', ')}.`,
-    `The network's actions take these arguments, and \`set\` changes a setting. A tag without a “Network” line, other than \`<ds-hash-ring>\` and \`<ds-system>\`, has ${networkOf(protocol.attributes).join(', ')}. There, \`timeout n1\` also fires a node's next timer, and \`duplicate n1>n2\` repeats a message in flight. The examples from here on show syntax, not stories.`,
-    exampleOf(...shared),
+    `The network's actions take these arguments, and \`set\` changes a setting. A tag without a “Network” line, other than \`<ds-hash-ring>\` and \`<ds-system>\`, has ${networkOf(protocol.attributes).join(', ')}. There, \`timeout n1\` also fires a node's next timer, and \`duplicate n1>n2\` repeats a message in flight. The examples show syntax, not stories.`,
+    networkExample,
     ...all.flatMap((each) => [
       describeDiagram(each),
       ...(isSystem(each) ? ['ds-node', 'ds-link'].map(describeChild) : []),

@@ -11,6 +11,7 @@ import { withAbsoluteLinks } from '../release/links.mjs';
 import { codeSpans, diagrams } from './diagram-docs.mjs';
 import { grammarOf, otherFormsOf } from './grammar.mjs';
 import { plainMarkup } from './plain-markup.mjs';
+import { argumentValues } from './reference-tables.mjs';
 import { classOf, rangeOf, specOf } from './setting-tables.mjs';
 
 const file = join(root, 'custom-elements.json');
@@ -124,9 +125,10 @@ function typeOf(spec) {
 /** The documented actions, with the kind of target that the controls ask for. */
 function actionsOf({ concept, actions }) {
   const offered = concept.actions.filter(({ appears }) => appears !== 'bar');
-  return [...actions.values()].map((action) => {
+  return [...actions.values()].map(({ specs, ...action }) => {
     const { needs = 'text', input } = offered.findLast((each) => each.action === action.name) ?? {};
-    return { ...action, needs, ...(input && { input: input.argument }) };
+    const values = Object.fromEntries(Object.entries(specs).map(([name, spec]) => [name, argumentValues(spec)]));
+    return { ...action, arguments: Object.keys(specs), values, needs, ...(input && { input: input.argument }) };
   });
 }
 

@@ -60,6 +60,18 @@ export function allowedValues(grammar) {
 export const valueText = (value, { kind }) =>
   kind === 'duration' && typeof value === 'number' ? duration(value) : String(value);
 
+/** The values that an argument of an action accepts, and its default. */
+export function argumentValues(spec) {
+  const { kind, excluded, fallback } = spec;
+  const allowed = { boolean: 'yes or no', list: 'list' }[kind] ?? allowedValues(spec);
+  const hasDefault = kind === 'boolean' ? fallback === true : fallback !== undefined && fallback !== '';
+  return [
+    allowed,
+    ...(excluded === undefined ? [] : [`except ${excluded}`]),
+    ...(hasDefault ? [`default ${code(fallback === true ? 'yes' : valueText(fallback, spec))}`] : []),
+  ].join(', ');
+}
+
 export const propertiesTable = (members) =>
   table(
     ['Property', 'Type', 'Description'],
@@ -148,7 +160,13 @@ export const readoutsTable = (readouts) =>
 export const actionsTable = (actions) =>
   table(
     ['Action', 'Arguments', 'Description'],
-    actions.map((each) => [code(each.name), codeList(each.arguments), each.note]),
+    actions.map(({ name, values, note, example }) => [
+      code(name),
+      Object.entries(values)
+        .map(([argument, allowed]) => `${code(argument)}: ${allowed}.`)
+        .join(' '),
+      example ? `${note} Example: ${code(example)}.` : note,
+    ]),
   );
 
 export function modelEventsTable({ concept, events }) {

@@ -119,17 +119,6 @@ export function emittedEvents(...folders) {
   );
 }
 
-/** The action arguments that a model reads as `args['name']`. */
-export const argumentsRead = (slug) =>
-  find(
-    filesOf(slug),
-    (node) => ts.isElementAccessExpression(node) && /\bargs$/.test(node.expression.getText()),
-  ).flatMap(({ argumentExpression }) => literalsOf(argumentExpression));
-
-/** Every string in a model that could be the name of an action. */
-export const possibleActions = (slug) =>
-  find(filesOf(slug), (node) => ts.isStringLiteral(node) && /^[a-z][a-z-]*$/.test(node.text)).map(({ text }) => text);
-
 const interfaces = find(apiFiles, ts.isInterfaceDeclaration);
 
 /** The fields of a public interface. Throws if one has no doc comment. */

@@ -83,7 +83,10 @@ export const actions = ({ element, figure }: Subject): Word[] =>
 
 export function argumentsOf({ element }: Subject, action: string): Word[] {
   const found = element?.actions.find(({ name }) => name === action);
-  return plain(found?.arguments, `An argument of \`${action}\`. ${found?.note}`);
+  return (found?.arguments ?? []).map((label) => ({
+    label,
+    info: `An argument of \`${action}\`: ${found!.values?.[label]}. ${found!.note}`,
+  }));
 }
 
 export function readouts({ element, figure }: Subject): Word[] {

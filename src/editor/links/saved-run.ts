@@ -55,7 +55,7 @@ function compare(saved: Recipe['actions'], { actions, waits }: Recipe) {
 export async function addSavedRun(written: WrittenTag, concept: AnyConcept, code: string): Promise<void> {
   const readRun = () => {
     const { specs, values } = read(written, concept).settings;
-    return readSnapshot(recipeInAddress(`ds-figure=${code}`, 'figure'), written.tag, specs, values);
+    return readSnapshot(recipeInAddress(`ds-figure=${code}`, 'figure'), written.tag, specs, values, concept);
   };
   try {
     // A run saves neither its names nor its picture, which come from its scenario.

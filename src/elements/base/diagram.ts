@@ -90,6 +90,7 @@ export abstract class DsDiagram<
   Config extends object = object,
   State = unknown,
   Readouts extends AnyReadouts = AnyReadouts,
+  Actions extends object = object,
 > extends DiagramSettings<Config, State> {
   /** Version of the library. */
   static readonly version = version;
@@ -240,7 +241,11 @@ export abstract class DsDiagram<
    * @param action - One of the element's actions, or `set` with the arguments `{name, value}`.
    * @param target - A node or link id, a display name or a role.
    */
-  act(action: string, target?: string | null, args?: ActionArguments): ActionResult {
+  act<Name extends string>(
+    action: Name | (keyof Actions & string),
+    target?: string | null,
+    args?: ActionArguments | Actions[Name & keyof Actions],
+  ): ActionResult {
     if (typeof action !== 'string' || !/^[a-z][a-z-]{0,39}$/.test(action))
       throw new TypeError('act(action) needs an action name such as "crash"');
     if (target !== undefined && target !== null && typeof target !== 'string')

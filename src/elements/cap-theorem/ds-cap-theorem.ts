@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/cap-theorem/action-table.ts';
 import type { CapState } from '../../models/cap-theorem/state.ts';
 import type { CapConfig } from '../../models/cap-theorem/config.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
@@ -27,7 +29,7 @@ import type { readouts } from './cap-theorem.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of the partition and lost messages.
  */
 export class DsCapTheorem
-  extends DsDiagram<CapConfig, CapState, CapTheoremReadouts>
+  extends DsDiagram<CapConfig, CapState, CapTheoremReadouts, CapTheoremActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -70,6 +72,8 @@ export class DsCapTheorem
 }
 
 export type CapTheoremReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type CapTheoremActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

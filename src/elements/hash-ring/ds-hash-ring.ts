@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/hash-ring/action-table.ts';
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
@@ -37,7 +39,7 @@ import type { readouts } from './hash-ring.words.ts';
  * servers repeat the first five colours, and patterns tell them apart.
  */
 export class DsHashRing
-  extends DsDiagram<HashRingConfig, HashRingState, HashRingReadouts>
+  extends DsDiagram<HashRingConfig, HashRingState, HashRingReadouts, HashRingActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -69,6 +71,8 @@ export class DsHashRing
 }
 
 export type HashRingReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type HashRingActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

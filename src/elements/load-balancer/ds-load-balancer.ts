@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/load-balancer/action-table.ts';
 import type { LoadBalancerConfig, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
@@ -22,7 +24,7 @@ import type { readouts } from './load-balancer.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of failed probes and errors.
  */
 export class DsLoadBalancer
-  extends DsDiagram<LoadBalancerConfig, LoadBalancerState, LoadBalancerReadouts>
+  extends DsDiagram<LoadBalancerConfig, LoadBalancerState, LoadBalancerReadouts, LoadBalancerActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -108,6 +110,8 @@ export class DsLoadBalancer
 }
 
 export type LoadBalancerReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type LoadBalancerActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/message-queue/action-table.ts';
 import type { QueueConfig, QueueState } from '../../models/message-queue/cluster.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
@@ -24,7 +26,7 @@ import type { readouts } from './message-queue.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of cuts, losses and dead letters.
  */
 export class DsMessageQueue
-  extends DsDiagram<QueueConfig, QueueState, MessageQueueReadouts>
+  extends DsDiagram<QueueConfig, QueueState, MessageQueueReadouts, MessageQueueActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -102,6 +104,8 @@ export class DsMessageQueue
 }
 
 export type MessageQueueReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type MessageQueueActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

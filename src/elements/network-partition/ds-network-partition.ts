@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/network-partition/action-table.ts';
 import type { PartitionConfig } from '../../models/network-partition/config.ts';
 import type { PartitionState } from '../../models/network-partition/state.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
@@ -29,7 +31,7 @@ import type { readouts } from './network-partition.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of the partition and lost messages.
  */
 export class DsNetworkPartition
-  extends DsDiagram<PartitionConfig, PartitionState, NetworkPartitionReadouts>
+  extends DsDiagram<PartitionConfig, PartitionState, NetworkPartitionReadouts, NetworkPartitionActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -77,6 +79,8 @@ export class DsNetworkPartition
 }
 
 export type NetworkPartitionReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type NetworkPartitionActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

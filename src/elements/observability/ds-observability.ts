@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/observability/action-table.ts';
 import type { ObservabilityConfig, ObservabilityState } from '../../models/observability/state.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
@@ -34,7 +36,7 @@ import type { readouts } from './observability.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of errors.
  */
 export class DsObservability
-  extends DsDiagram<ObservabilityConfig, ObservabilityState, ObservabilityReadouts>
+  extends DsDiagram<ObservabilityConfig, ObservabilityState, ObservabilityReadouts, ObservabilityActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -73,6 +75,8 @@ export class DsObservability
 }
 
 export type ObservabilityReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type ObservabilityActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -2,6 +2,8 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { visuallyHidden } from '../base/style/fragments.ts';
 import type { readouts } from './overview.words.ts';
 import { css } from 'lit';
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/overview/action-table.ts';
 import type { OverviewConfig } from '../../models/overview/config.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { numberOf } from '../../models/overview/topology.ts';
@@ -96,7 +98,7 @@ const heroStyles = css`
  * @cssprop [--ds-fail=#FF5A68] - Colour of suspected machines and rejected requests.
  */
 export class DsOverview
-  extends DsDiagram<OverviewConfig, OverviewState, OverviewReadouts>
+  extends DsDiagram<OverviewConfig, OverviewState, OverviewReadouts, OverviewActions>
   implements SettingProperties<typeof own>
 {
   static override styles = [...DsDiagram.styles, heroStyles];
@@ -149,6 +151,8 @@ export class DsOverview
 }
 
 export type OverviewReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type OverviewActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/raft-cluster/action-table.ts';
 import type { ClusterConfig, ClusterState } from '../../models/raft-cluster/cluster.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
@@ -22,7 +24,7 @@ import type { readouts } from './raft-cluster.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of cuts and lost messages.
  */
 export class DsRaftCluster
-  extends DsDiagram<ClusterConfig, ClusterState, RaftClusterReadouts>
+  extends DsDiagram<ClusterConfig, ClusterState, RaftClusterReadouts, RaftClusterActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -77,6 +79,8 @@ export class DsRaftCluster
 }
 
 export type RaftClusterReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type RaftClusterActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

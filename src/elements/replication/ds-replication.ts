@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/replication/action-table.ts';
 import type { StrategyConfig, StrategyState } from '../../models/replication/strategies.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
@@ -30,7 +32,7 @@ import type { readouts } from './replication.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of lag, of writes at risk and of cuts.
  */
 export class DsReplication
-  extends DsDiagram<StrategyConfig, StrategyState, ReplicationReadouts>
+  extends DsDiagram<StrategyConfig, StrategyState, ReplicationReadouts, ReplicationActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -92,6 +94,8 @@ export class DsReplication
 
 /** Which readouts exist depends on the mode. Check `mode` to narrow the type. */
 export type ReplicationReadouts = ReadoutsOf<typeof readouts> | ReadoutsOf<typeof peerReadouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type ReplicationActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/service-mesh/action-table.ts';
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { ServiceMeshConfig } from '../../models/service-mesh/config.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
@@ -29,7 +31,7 @@ import type { readouts } from './service-mesh.words.ts';
  * @cssprop [--ds-idle=#8D97AE] - Colour of ejected hosts.
  */
 export class DsServiceMesh
-  extends DsDiagram<ServiceMeshConfig, ServiceMeshState, ServiceMeshReadouts>
+  extends DsDiagram<ServiceMeshConfig, ServiceMeshState, ServiceMeshReadouts, ServiceMeshActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -94,6 +96,8 @@ export class DsServiceMesh
 }
 
 export type ServiceMeshReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type ServiceMeshActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/system/action-table.ts';
 import type { SystemConfig } from '../../models/system/config.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
@@ -33,7 +35,7 @@ import type { readouts } from './system.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of failures.
  */
 export class DsSystem
-  extends DsDiagram<SystemConfig, SystemState, SystemReadouts>
+  extends DsDiagram<SystemConfig, SystemState, SystemReadouts, SystemActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -100,6 +102,8 @@ export class DsSystem
 }
 
 export type SystemReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type SystemActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

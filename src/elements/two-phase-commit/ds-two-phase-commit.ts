@@ -1,3 +1,5 @@
+import type { ActionsOf } from '../../models/kernel/action-table.ts';
+import type { actionTable } from '../../models/two-phase-commit/action-table.ts';
 import type { TwoPhaseCommitConfig } from '../../models/two-phase-commit/config.ts';
 import { settings as own } from '../../models/two-phase-commit/settings.ts';
 import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
@@ -25,7 +27,7 @@ import type { readouts } from './two-phase-commit.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of votes against a transaction, and of aborts.
  */
 export class DsTwoPhaseCommit
-  extends DsDiagram<TwoPhaseCommitConfig, TwoPhaseCommitState, TwoPhaseCommitReadouts>
+  extends DsDiagram<TwoPhaseCommitConfig, TwoPhaseCommitState, TwoPhaseCommitReadouts, TwoPhaseCommitActions>
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
@@ -54,6 +56,8 @@ export class DsTwoPhaseCommit
 }
 
 export type TwoPhaseCommitReadouts = ReadoutsOf<typeof readouts>;
+/** The actions by name, with the arguments that `act()` takes for each. */
+export type TwoPhaseCommitActions = ActionsOf<typeof actionTable>;
 
 declare global {
   interface HTMLElementTagNameMap {

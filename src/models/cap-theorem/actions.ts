@@ -1,4 +1,6 @@
 /** Actions available to readers and scenarios. */
+import { taking } from '../kernel/action-table.ts';
+import type { ReadArguments } from '../kernel/action-table.ts';
 import type { ActionCall, ModelContext } from '../kernel/context.ts';
 import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
@@ -9,6 +11,7 @@ import { hasCuts } from '../kernel/network-state.ts';
 import { done } from '../kernel/refusal.ts';
 import { cutGroups, directions, heal } from '../kernel/network.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
+import { actionTable as table } from './action-table.ts';
 import { clientFor, firstClients, nodeFor, request } from './clients.ts';
 import { armHandoff, catchUp } from './node.ts';
 import { refused } from './reasons.ts';
@@ -16,7 +19,7 @@ import type { Rules } from './rules.ts';
 import { quorumWith } from './service.ts';
 import type { CapState, Replica } from './state.ts';
 import type { CapConfig, Corner } from './config.ts';
-import { keys, quorumOf } from './state.ts';
+import { quorumOf } from './state.ts';
 import { plan, scheduleTick } from './start.ts';
 import { countDropped, noTally } from './stats.ts';
 import type { Version } from './version.ts';
@@ -102,13 +105,11 @@ function wipe(replica: Replica, call: Call): ActionResult {
   return done;
 }
 
-function skew(replica: Replica, { args, world }: Call): ActionResult {
-  const byMs = Number(args['by'] ?? 1000);
-  if (!(Math.abs(byMs) <= 86_400_000)) return refused('refusal.invalid-skew');
+const skew = taking(table.skew, ({ by: byMs }, replica: Replica, { world }: Call) => {
   replica.clockOffsetUs += Math.round(byMs * 1000);
   world.emit('fault.skew', { node: replica.id, by: byMs });
   return done;
-}
+});
 
 /** Partitions the nodes. Each client ends up on the same side as its anchor node. */
 function cutInto(state: CapState, sides: readonly (readonly string[])[], world: World): void {
@@ -146,29 +147,30 @@ function healCut({ state, target, world }: Call): ActionResult {
   return done;
 }
 
-function ask(op: 'read' | 'write'): Verb {
-  return ({ state, target, args, world }) => {
-    const argument = op === 'read' ? 'from' : 'to';
-    const chosen = args[argument] === undefined ? [] : String(args[argument]).split(',');
-    const sender = state.clients.find(({ id }) => id === target);
-    const first = sender ? (chosen[0] ?? nodeFor(state, sender)) : (target ?? chosen[0] ?? 'n1');
-    const listed = [String(args['node'] ?? first), ...chosen].map((id) => idOf(state, id.trim()));
-    const unknown = listed.find((id) => !state.replicas.has(id));
-    if (unknown !== undefined) return refused('refusal.no-such-node', { target: unknown });
-    if (chosen.length > 0 && state.corner === 'ca') return refused('cap-theorem.error.no-quorums', { argument });
-    const node = listed[0]!;
-    const only = chosen.length > 0 ? quorumWith(state, op, listed) : undefined;
-    const repeats = String(args['repeat']) === 'true';
-    const client = sender ?? clientFor(state, node, repeats ? firstClients(state) : state.clients);
-    if (client === undefined) return refused('cap-theorem.error.unreachable', { node });
-    const { key = keys[0], value } = args;
-    if (!state.history.keys.has(String(key).slice(0, 16)) && state.history.keys.size >= 16)
-      return refused('cap-theorem.error.too-many-keys');
-    const text = typeof value === 'string' || typeof value === 'number' ? String(value).slice(0, 64) : null;
-    const sent = request(state, client, node, op, String(key).slice(0, 16), text === '' ? null : text, world, only);
-    if (sent && repeats) state.repeatedKey = String(key).slice(0, 16);
-    return sent ? done : refused('cap-theorem.error.too-many-requests');
-  };
+type Asked = ReadArguments<typeof table.read> | ReadArguments<typeof table.write>;
+
+function ask(
+  op: 'read' | 'write',
+  args: Asked & Partial<Record<'from' | 'to' | 'value', string | undefined>>,
+  { state, target, world }: Call,
+): ActionResult {
+  const argument = op === 'read' ? 'from' : 'to';
+  const chosen = args[argument]?.split(',') ?? [];
+  const sender = state.clients.find(({ id }) => id === target);
+  const first = sender ? (chosen[0] ?? nodeFor(state, sender)) : (target ?? chosen[0] ?? 'n1');
+  const listed = [String(args.node ?? first), ...chosen].map((id) => idOf(state, id.trim()));
+  const unknown = listed.find((id) => !state.replicas.has(id));
+  if (unknown !== undefined) return refused('refusal.no-such-node', { target: unknown });
+  if (chosen.length > 0 && state.corner === 'ca') return refused('cap-theorem.error.no-quorums', { argument });
+  const node = listed[0]!;
+  const only = chosen.length > 0 ? quorumWith(state, op, listed) : undefined;
+  const { key, value, repeat } = args;
+  const client = sender ?? clientFor(state, node, repeat ? firstClients(state) : state.clients);
+  if (client === undefined) return refused('cap-theorem.error.unreachable', { node });
+  if (!state.history.keys.has(key) && state.history.keys.size >= 16) return refused('cap-theorem.error.too-many-keys');
+  const sent = request(state, client, node, op, key, value || null, world, only);
+  if (sent && repeat) state.repeatedKey = key;
+  return sent ? done : refused('cap-theorem.error.too-many-requests');
 }
 
 /** Resets the verdicts, because the guarantees have changed. Earlier writes still count. */
@@ -184,8 +186,6 @@ function resetVerdicts(state: CapState, world: World): void {
   if (stats.sinceCut.size > 0) stats.sinceCut = new Map([...state.replicas.keys()].map((id) => [id, noTally]));
 }
 
-const isCorner = (text: unknown): text is Corner => text === 'cp' || text === 'ap' || text === 'ca';
-
 function chooseCorner(state: CapState, corner: Corner, world: World): void {
   state.corner = corner;
   const { readQuorum, writeQuorum, replicas } = state.config;
@@ -194,26 +194,24 @@ function chooseCorner(state: CapState, corner: Corner, world: World): void {
   resetVerdicts(state, world);
 }
 
-function choose({ state, target, args, world }: Call): ActionResult {
-  const corner = args['corner'] ?? target;
-  if (!isCorner(corner)) return refused('cap-theorem.error.invalid-corner');
+const choose = taking(table.choose, ({ corner }, { state, world }: Call) => {
+  if (corner === undefined) return refused('cap-theorem.error.invalid-corner');
   if (corner === state.corner) return refused('cap-theorem.error.same-corner', { corner });
   chooseCorner(state, corner, world);
   return done;
-}
+});
 
-function quorum({ state, args, world }: Call): ActionResult {
+const quorum = taking(table.quorum, (args, { state, world }: Call) => {
   const n = state.replicas.size;
-  const read = Number(args['read'] ?? state.readQuorum);
-  const write = Number(args['write'] ?? state.writeQuorum);
-  if (![read, write].every((count) => Number.isInteger(count) && count >= 1 && count <= n))
+  const { read = state.readQuorum, write = state.writeQuorum } = args;
+  if (![read, write].every((count) => count >= 1 && count <= n))
     return refused('cap-theorem.error.invalid-quorum', { n });
   if (read === state.readQuorum && write === state.writeQuorum) return refused('cap-theorem.error.same-quorums');
   state.readQuorum = read;
   state.writeQuorum = write;
   resetVerdicts(state, world);
   return done;
-}
+});
 
 const actions = [
   ...faultActions<Call>({
@@ -226,16 +224,16 @@ const actions = [
   ['cut', cut],
   ['heal', healCut],
   ...messageActions<Call>(
-    50,
+    table.delay.by.fallback,
     (id, { state }) => state.replicas.has(id) || state.clients.some((client) => client.id === id),
   ),
-  ['read', ask('read')],
-  ['write', ask('write')],
+  ['read', taking(table.read, (args, call: Call) => ask('read', args, call))],
+  ['write', taking(table.write, (args, call: Call) => ask('write', args, call))],
   ['choose', choose],
   ['quorum', quorum],
-] as const satisfies readonly (readonly [string, Verb])[];
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
-export type CapTheoremAction = (typeof actions)[number][0];
+export type CapTheoremAction = keyof typeof table;
 
 export const act = byAction<Context>(actions, (action) => refused('cap-theorem.error.unknown-action', { action }));
 

@@ -14,6 +14,7 @@ import { buffer, byKind, dispatcher, networkHandlers } from '../kernel/dispatch.
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { loseOnArrival } from '../kernel/network.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure, onPlan } from './actions.ts';
 import { onReply, onTick, onTimeout } from './clients.ts';
 import { onForwardReply, onPhaseTimeout, onQueryReply, onUpdateAck, take } from './coordinator.ts';
@@ -37,6 +38,7 @@ export { capConfig } from './config.ts';
 export function capTheorem(rules: Rules = capRules): Model<CapConfig, CapState> {
   return withCounters({
     slug: 'cap-theorem',
+    actionTable,
     revision: 4,
     create: startStore,
     handle(state, event, world) {

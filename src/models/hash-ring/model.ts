@@ -3,12 +3,17 @@
  *
  * Each file in `algorithms/` cites its source. Simplifications are listed in docs/models.md.
  */
+import { taking } from '../kernel/action-table.ts';
+import type { ReadArguments } from '../kernel/action-table.ts';
+import { byAction } from '../kernel/context.ts';
+import type { ActionCall } from '../kernel/context.ts';
 import { withCounters } from '../kernel/counters.ts';
 import { dispatcher } from '../kernel/dispatch.ts';
-import type { Action, ActionResult, Model, World } from '../kernel/model.ts';
+import type { ActionResult, Model, World } from '../kernel/model.ts';
 import type { Schemes } from './algorithms/index.ts';
 import { allSchemes } from './algorithms/all.ts';
 import type { Placed } from './algorithms/scheme.ts';
+import { actionTable as table } from './action-table.ts';
 import { check } from './invariants.ts';
 import { drawKey, rankOf } from './keys.ts';
 import { comparedMoveReport, moveReportOf, movedKeys } from './moves.ts';
@@ -151,18 +156,11 @@ function distinct({ servers }: HashRingState, name: string): string {
   return `${name} ${servers.length + 1}`;
 }
 
-const isPosition = (at: unknown): at is number => typeof at === 'number' && at >= 0 && at < 1;
-
 function add(
   state: HashRingState,
-  {
-    name,
-    weight,
-    at,
-  }: { readonly name?: string | undefined; readonly weight?: number | undefined; readonly at?: unknown },
+  { name, weight, at }: Partial<ReadArguments<typeof table.add>>,
   world: RingWorld,
 ): ActionResult {
-  if (at !== undefined && !isPosition(at)) return refused('hash-ring.error.invalid-position');
   if (state.servers.length >= serverLimit) return refused('hash-ring.error.too-many-servers', { most: serverLimit });
   if (state.nextServer > numberLimit) return refused('hash-ring.error.server-id-limit', { most: numberLimit });
   const made = newServer(state.nextServer, state.config, name === undefined ? null : distinct(state, name), weight);
@@ -201,8 +199,8 @@ function recover(state: HashRingState, server: Server, world: RingWorld): Action
   return ok;
 }
 
-function pin(state: HashRingState, server: Server, at: unknown, world: RingWorld): ActionResult {
-  if (!isPosition(at)) return refused('hash-ring.error.invalid-position');
+function pin(state: HashRingState, server: Server, at: number | undefined, world: RingWorld): ActionResult {
+  if (at === undefined) return refused('hash-ring.error.invalid-position');
   rebuild(state, { servers: replaced(state, server, { ...server, pinned: at }) }, world);
   return ok;
 }
@@ -236,43 +234,64 @@ function findServer(
   );
 }
 
-const onServer = ['remove', 'crash', 'recover', 'pin'] as const;
+type Call = ActionCall<{ readonly state: HashRingState; readonly world: RingWorld }>;
 
-export type HashRingAction = 'add' | 'lookup' | 'add-key' | (typeof onServer)[number];
+const onServer =
+  (verb: (server: Server, call: Call) => ActionResult, wantUp = true) =>
+  (call: Call): ActionResult => {
+    const { state, target, world } = call;
+    if (target === undefined) return refused('refusal.server-required');
+    const server = findServer(state, target, wantUp, world);
+    return server ? verb(server, call) : refused('refusal.no-such-server', { target: target.slice(0, 40) });
+  };
 
-function act(state: HashRingState, { action, target, args = {} }: Action, world: RingWorld): ActionResult {
-  const text = (name: string): string | undefined =>
-    typeof args[name] === 'string' || typeof args[name] === 'number' ? String(args[name]).slice(0, 64) : undefined;
-  switch (action) {
-    case 'add': {
-      const weight = args['weight'] === undefined ? undefined : Number(args['weight']);
-      if (weight !== undefined && !(weight > 0 && weight <= settings.weights.number.max))
-        return refused('hash-ring.error.invalid-weight');
-      return add(state, { name: target?.slice(0, 64) ?? text('name'), weight, at: args['at'] }, world);
-    }
-    case 'lookup':
-    case 'add-key': {
-      const key =
-        target ?? text('key') ?? state.placement.keys.names[drawKey(state.placement.keys, world.random('lookups'))];
-      if (key === undefined) return refused('hash-ring.error.no-such-key');
-      if (action === 'add-key') return addKey(state, key.slice(0, 64), args['at'], world);
-      startWalk(state, key.slice(0, 64), world);
-      return ok;
-    }
-  }
-  if (!onServer.some((name) => name === action))
-    return refused('hash-ring.error.unknown-action', { action: action.slice(0, 40) });
-  if (target === undefined) return refused('refusal.server-required');
-  const server = findServer(state, target, action !== 'recover', world);
-  if (!server) return refused('refusal.no-such-server', { target: target.slice(0, 40) });
-  if (action === 'remove') return remove(state, server, world);
-  if (action === 'pin') return pin(state, server, args['at'], world);
-  return action === 'crash' ? crash(state, server, world) : recover(state, server, world);
+/** Calls `use` with the target, the written key, or else a random one. */
+function withKey(
+  { state, target, world }: Call,
+  args: ReadArguments<typeof table.lookup>,
+  use: (key: string) => ActionResult,
+): ActionResult {
+  const { keys } = state.placement;
+  const key = target?.slice(0, 64) ?? args.key ?? keys.names[drawKey(keys, world.random('lookups'))];
+  return key === undefined ? refused('hash-ring.error.no-such-key') : use(key);
 }
 
-function addKey(state: HashRingState, key: string, at: unknown, world: RingWorld): ActionResult {
+const addServer = taking(table.add, (args, { state, target, world }: Call) =>
+  add(state, { name: target?.slice(0, 64) ?? args.name, weight: args.weight, at: args.at }, world),
+);
+
+const lookUp = taking(table.lookup, (args, call: Call) =>
+  withKey(call, args, (key) => {
+    startWalk(call.state, key, call.world);
+    return ok;
+  }),
+);
+
+const actions = [
+  ['add', addServer],
+  ['lookup', lookUp],
+  [
+    'add-key',
+    taking(table['add-key'], (args, call: Call) =>
+      withKey(call, args, (key) => addKey(call.state, key, args.at, call.world)),
+    ),
+  ],
+  ['remove', onServer((server, { state, world }) => remove(state, server, world))],
+  ['crash', onServer((server, { state, world }) => crash(state, server, world))],
+  ['recover', onServer((server, { state, world }) => recover(state, server, world), false)],
+  [
+    'pin',
+    onServer(taking(table.pin, ({ at }, server: Server, { state, world }: Call) => pin(state, server, at, world))),
+  ],
+] as const satisfies readonly (readonly [keyof typeof table, unknown])[];
+
+export type HashRingAction = keyof typeof table;
+
+const act = byAction(actions, (action) => refused('hash-ring.error.unknown-action', { action: action.slice(0, 40) }));
+
+function addKey(state: HashRingState, key: string, at: number | undefined, world: RingWorld): ActionResult {
   if (state.placement.keys.names.length >= settings.keys.max) return refused('hash-ring.error.too-many-keys');
-  const pinned = isPosition(at);
+  const pinned = at !== undefined;
   const known = rankOf(state.placement.keys, key) >= 0;
   if (known && !pinned) return refused('hash-ring.error.duplicate-key', { key });
   change(
@@ -336,10 +355,11 @@ export function hashRingOf(schemes: Schemes): Model<HashRingConfig, HashRingStat
   };
   return withCounters({
     slug: 'hash-ring',
+    actionTable: table,
     revision: 3,
     create: (config, world) => startRing(config, world, schemes),
     handle: (state, event, world) => handle({ state, world: within(world) }, event),
-    act: (state, action, world) => act(state, action, within(world)),
+    act: (state, action, world) => act({ state, world: within(world) }, action),
     configure: (state, config, changed, world) => {
       configure(state, config, changed, within(world));
     },

@@ -2,9 +2,11 @@
  * The faults common to all nodes: crash, recover, freeze, thaw and slow. Each model supplies hooks that define what a
  * crash discards, what a node does on restart, and what it means to be slow.
  */
-import type { ActionResult } from './model.ts';
+import { readArgument } from './action-table.ts';
+import type { ActionResult, Quantity } from './model.ts';
 import type { NetworkCall } from './network-actions.ts';
 import type { Addressed } from './network-state.ts';
+import { networkTable } from './network-table.ts';
 import { forget, release } from './network.ts';
 import { done, refuse, refused } from './refusal.ts';
 
@@ -57,16 +59,22 @@ export interface FaultHooks<Node, Call> extends Process<Node, Call> {
   readonly factors?: Partial<Factors>;
 }
 
-const anyFactor: Factors = {
-  usual: 4,
-  allows: (factor) => factor > 0 && factor <= 1000,
-  reason: 'refusal.invalid-factor',
-};
+/** The factors that a model's table declares. */
+export function factorsOf(factor: Quantity & { readonly fallback: number }): Factors {
+  const { refusal } = factor;
+  return {
+    usual: factor.fallback,
+    allows: (value) => !readArgument('factor', factor, value).refusal,
+    reason: (refusal?.ok === false && refusal.id) || 'refusal.invalid-factor',
+  };
+}
+
+const anyFactor = factorsOf(networkTable.slow.factor);
 
 /** Returns the `factor` argument of `slow`, or null if it is invalid. */
 export function factorOf({ args }: Pick<NetworkCall<Addressed>, 'args'>, { usual, allows } = anyFactor): number | null {
-  const factor = Number(args['factor'] ?? usual);
-  return allows(factor) ? factor : null;
+  const { value } = readArgument('factor', { kind: 'number', fallback: usual }, args['factor']);
+  return typeof value === 'number' && allows(value) ? value : null;
 }
 
 /** Records a slowdown factor. 1 is normal speed. */
@@ -165,8 +173,9 @@ export function faultActions<Call extends { readonly target: string | undefined 
       'recover',
       (call) => {
         if (call.target !== undefined) return recover(call);
-        const recovered = ids(call).filter((target) => recover({ ...call, target }).ok);
-        return recovered.length > 0 ? done : nobody;
+        const results = ids(call).map((target) => recover({ ...call, target }));
+        if (results.some(({ ok }) => ok)) return done;
+        return results.find((result) => !result.ok && result.id === 'refusal.invalid-flag') ?? nobody;
       },
     ],
     ['freeze', each('freeze')],

@@ -49,6 +49,40 @@ export type ActionResult =
       readonly values?: { readonly [place: string]: string | number };
     };
 
+/** What every kind of argument can declare. */
+interface Common<Value> {
+  readonly fallback?: Value;
+  /** The reason to reject an invalid value with. Without one, a value beyond a limit is cut to that limit, and reported. */
+  readonly refusal?: ActionResult;
+  /** The action's target can stand for it, as in `choose ap`. */
+  readonly isTarget?: true;
+}
+
+/** Durations are in ms, and shares are 0–1. */
+export interface Quantity extends Common<number> {
+  readonly kind: 'integer' | 'number' | 'share' | 'duration';
+  readonly min?: number;
+  readonly max?: number;
+  /** A value that is invalid although it is within the limits, such as a factor of 0. */
+  readonly excluded?: number;
+  /** A word that can precede the number, as in `region-2`. */
+  readonly prefix?: string;
+  /** What a slider offers, if that differs from the usual for this kind. */
+  readonly track?: Pick<Partial<Quantity>, 'kind' | 'min' | 'max'>;
+}
+
+export type Argument =
+  | Quantity
+  | (Common<string> & { readonly kind: 'string'; readonly length?: number })
+  | (Common<string> & { readonly kind: 'enum'; readonly words: readonly string[] })
+  | (Common<boolean> & { readonly kind: 'boolean' })
+  /** Data that only a script or a file can give. The model checks it. */
+  | (Common<never> & { readonly kind: 'list' });
+
+export type Arguments = { readonly [name: string]: Argument };
+/** A model's actions, by name. `action-table.ts` reads arguments with it. */
+export type ActionTable = { readonly [action: string]: Arguments };
+
 /** Something that happened in the modelled system; the source of `ds-event`. */
 export interface ModelEvent {
   readonly timeUs: number;
@@ -120,6 +154,8 @@ export interface Model<Config, State> {
   handle(state: State, event: Scheduled, world: World): void;
   /** Whether `set` accepts a target, to change an attribute of that part. */
   readonly hasParts?: boolean;
+  /** The actions, with their arguments. A protocol's own actions are in its definition instead. */
+  readonly actionTable?: ActionTable;
   /** Applies or rejects an action. It receives `set` only for a part; other settings go to `configure`. */
   act(state: State, action: Action, world: World): ActionResult;
   /** Applies a changed live setting. `changed` is its camelCase name. Unknown or unchanged settings are ignored. */

@@ -1,6 +1,9 @@
 /** Actions for any model with a network: cut, heal, drop and delay. */
+import { readArgument, taking } from './action-table.ts';
+import type { ReadArguments } from './action-table.ts';
 import type { ActionArguments, ActionResult, World } from './model.ts';
 import type { Addressed, NetworkState } from './network-state.ts';
+import { networkTable } from './network-table.ts';
 import { addRule, cancelRules, cutGroups, cutLink, delayMessage, directions, dropMessage, heal } from './network.ts';
 import { done, refused } from './refusal.ts';
 import { combined, wholeSides } from './sides.ts';
@@ -21,25 +24,21 @@ export interface NetworkCall<Message extends Addressed> {
   readonly links?: readonly string[];
 }
 
-const messageOf = ({ target, args }: Pick<NetworkCall<Addressed>, 'target' | 'args'>): string =>
-  target ?? String(args['message'] ?? '');
+type Selection = ReadArguments<typeof networkTable.drop>;
 
 const maxRules = 256;
 
 const linksOf = ({ links, target = '' }: NetworkCall<Addressed>): readonly string[] => links ?? directions(target);
 
 /** Drops or delays `count` messages of a `type` on the target link, starting with the `nth`. `cancel` calls that off. */
-function onLink(call: NetworkCall<Addressed>, byUs: number | null): ActionResult {
-  const { state, target = '', args, world } = call;
-  if (String(args['cancel']) === 'true') {
+function onLink(call: NetworkCall<Addressed>, args: Selection, byUs: number | null): ActionResult {
+  const { state, target = '', world } = call;
+  if (args.cancel) {
     cancelRules(state.network, target);
     return done;
   }
 
-  const type = args['type'] === undefined ? undefined : String(args['type']);
-  const nth = Number(args['nth'] ?? 1);
-  const count = Number(args['count'] ?? 1);
-  if (![nth, count].every((value) => Number.isSafeInteger(value) && value > 0)) return refused('refusal.invalid-nth');
+  const { type, nth, count } = args;
   if (byUs !== null && !(Number.isSafeInteger(byUs) && byUs > 0)) return refused('refusal.invalid-delay');
   if (state.network.rules?.length === maxRules) return refused('refusal.too-many-rules', { most: maxRules });
   addRule(state.network, { target, links: linksOf(call), type, skip: nth - 1, count, byUs, otherTypes: [] }, world);
@@ -47,24 +46,27 @@ function onLink(call: NetworkCall<Addressed>, byUs: number | null): ActionResult
 }
 
 /** The `drop` action, for a link or for the message whose id is the target or `message`. Emits `fault.drop {message}`. */
-export function drop<Message extends Addressed>(call: NetworkCall<Message>): ActionResult {
-  if (linksOf(call).length > 0) return onLink(call, null);
-  const message = messageOf(call);
-  const result = dropMessage(call.state.network, message, call.world);
-  if (result.ok) call.world.emit('fault.drop', { message });
-  return result;
-}
+export const drop: <Message extends Addressed>(call: NetworkCall<Message>) => ActionResult = taking(
+  networkTable.drop,
+  (args, call: NetworkCall<Addressed>) => {
+    if (linksOf(call).length > 0) return onLink(call, args, null);
+    const message = call.target ?? args.message ?? '';
+    const result = dropMessage(call.state.network, message, call.world);
+    if (result.ok) call.world.emit('fault.drop', { message });
+    return result;
+  },
+);
 
 /** Creates the `delay` action with a default for `by`. Emits `fault.delay {message, by}`. */
-export function delayBy(usualMs: number) {
-  return <Message extends Addressed>(call: NetworkCall<Message>): ActionResult => {
-    const message = messageOf(call);
-    const by = Number(call.args['by'] ?? usualMs);
-    if (linksOf(call).length > 0) return onLink(call, Math.round(by * 1000));
+export function delayBy(usualMs: number): typeof drop {
+  return taking(networkTable.delay, (args, call: NetworkCall<Addressed>) => {
+    const { by = usualMs } = args;
+    if (linksOf(call).length > 0) return onLink(call, args, Math.round(by * 1000));
+    const message = call.target ?? args.message ?? '';
     const result = delayMessage(call.state.network, message, Math.round(by * 1000), call.world);
     if (result.ok) call.world.emit('fault.delay', { message, by });
     return result;
-  };
+  });
 }
 
 /**
@@ -100,10 +102,9 @@ export function withAdd<Call extends { readonly args: ActionArguments }>(
   cut: (call: Call, isAdded: boolean) => ActionResult,
 ): (call: Call) => ActionResult {
   return (call) => {
-    const value = String(call.args['add'] ?? false);
-    return /^(?:true|false|)$/.test(value)
-      ? cut(call, value !== 'false')
-      : refused('refusal.invalid-add', { value: value.slice(0, 40) });
+    const { add } = call.args;
+    const { value, refusal } = readArgument('add', networkTable.cut.add, add);
+    return refusal ? refused('refusal.invalid-add', { value: String(add).slice(0, 40) }) : cut(call, value === true);
   };
 }
 

@@ -1,4 +1,5 @@
 /** `recover slow=true`, for models whose plain `recover` leaves a node slow. Saved runs rely on that. */
+import { flag, taking } from './action-table.ts';
 import type { Faults } from './faults.ts';
 import type { ActionArguments } from './model.ts';
 
@@ -13,10 +14,9 @@ export function restoringSpeed<Node, Call extends { readonly args: ActionArgumen
 ): Faults<Node, Call> {
   return {
     ...faults,
-    recover(node, call) {
+    recover: taking({ slow: flag }, (args, node: Node, call: Call) => {
       const result = faults.recover(node, call);
-      const isAsked = call.args['slow'] === true || call.args['slow'] === 'true';
-      return isAsked && isSlow(node, call) ? faults.slow(node, { ...call, args: { factor: 1 } }) : result;
-    },
+      return args.slow && isSlow(node, call) ? faults.slow(node, { ...call, args: { factor: 1 } }) : result;
+    }),
   };
 }

@@ -163,6 +163,13 @@ function parseItems(text: string, spec: Extract<SettingSpec, { kind: 'list' }>):
   return { value: listText(items), ...(fault && { fault }) };
 }
 
+/** Undefined if the text is neither. An attribute without a value means yes. */
+export function parseYesOrNo(text: string): boolean | undefined {
+  const word = text.slice(0, 9).trim();
+  if (/^(?:false|no|off|0|never|none)$/i.test(word)) return false;
+  return /^(?:true|yes|on|1|always|)$/i.test(word) || undefined;
+}
+
 /** Parses an attribute value. If the result's `value` is undefined, use the default. */
 export function parseSetting(text: string, spec: SettingSpec): Parsed<SettingValue> {
   switch (spec.kind) {
@@ -185,9 +192,7 @@ export function parseSetting(text: string, spec: SettingSpec): Parsed<SettingVal
     case 'string':
       return parseText(text, spec.length ?? 64);
     case 'boolean':
-      return /^(?:false|no|off|0|never|none)$/i.test(text.slice(0, 9).trim())
-        ? { value: true, fault: 'switch' }
-        : { value: true };
+      return parseYesOrNo(text) === false ? { value: true, fault: 'switch' } : { value: true };
   }
 }
 

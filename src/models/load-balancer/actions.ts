@@ -1,4 +1,5 @@
 /** Actions available to readers and scenarios, and live settings. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
 import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
@@ -7,6 +8,7 @@ import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { isSlowOnNetwork, restoringSpeed } from '../kernel/restore-speed.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
+import { actionTable as table, invalidAlgorithm } from './action-table.ts';
 import { resume, stop, serveQueue } from './backends.ts';
 import { expireOverdueRequests, stopBalancer } from './balancing.ts';
 import { issue, startArrivals } from './clients.ts';
@@ -23,7 +25,6 @@ import {
   startDraining,
 } from './membership.ts';
 import { refused } from './reasons.ts';
-import { algorithms } from './settings.ts';
 import { makeView, pinsConnections } from './state.ts';
 import type { Algorithm, Backend, Balancer, LoadBalancerConfig } from './state.ts';
 import { recordView } from './invariants.ts';
@@ -128,31 +129,27 @@ const cut = cutter<Call>({
   isEnd: (id, { state }) => state.clients.has(id),
 });
 
-/** `request c1 path=/api`. The client defaults to a random one. `count` sends a burst of up to 100. */
-function request(call: Call): ActionResult {
-  const { state, target, args, world } = call;
-  const path = typeof args['path'] === 'string' ? args['path'].slice(0, 64) : null;
-  const name = target ?? args['client'];
-  if (name !== undefined && name !== 'random' && !state.clients.has(String(name)))
-    return refused('load-balancer.error.no-such-client', { name: String(name) });
-  const count = Math.max(1, Math.min(100, Math.floor(Number(args['count'] ?? 1)) || 1));
+/** `request c1 path=/api`. The client defaults to a random one. */
+const request = taking(table.request, (args, call: Call) => {
+  const { state, target, world } = call;
+  const { path = null, count } = args;
+  const name = target ?? args.client;
+  if (name !== undefined && name !== 'random' && !state.clients.has(name))
+    return refused('load-balancer.error.no-such-client', { name });
   for (let sent = 0; sent < count; sent += 1) {
     const id =
-      name === undefined || name === 'random'
-        ? `c${world.random('target').integer(1, state.clients.size)}`
-        : String(name);
+      name === undefined || name === 'random' ? `c${world.random('target').integer(1, state.clients.size)}` : name;
     issue(call, state.clients.get(id)!, path);
   }
   return done;
-}
+});
 
-function add(call: Call): ActionResult {
+const add = taking(table.add, ({ name }, call: Call) => {
   if (call.state.backends.size >= backendLimit)
     return refused('load-balancer.error.too-many-backends', { most: backendLimit });
-  const name = call.args['name'] ?? call.target;
-  addBackend(call, typeof name === 'string' && name !== '' ? name.slice(0, 64) : null);
+  addBackend(call, name || null);
   return done;
-}
+});
 
 function remove(backend: Backend, call: Call): ActionResult {
   if (backend.draining?.thenRemove === true) return refused('load-balancer.error.already-leaving', { id: backend.id });
@@ -168,41 +165,34 @@ function drain(backend: Backend, call: Call): ActionResult {
 }
 
 /** Answers the next `count` probes with 500, or by default all of them until the backend recovers. */
-function failProbe(backend: Backend, { args, world }: Call): ActionResult {
-  const count = Number(args['count'] ?? -1);
-  if (!Number.isInteger(count) || count === 0 || count < -1) return refused('load-balancer.error.invalid-count');
+const failProbe = taking(table['fail-probe'], ({ count = -1 }, backend: Backend, { world }: Call) => {
   backend.failingProbes = count;
   world.emit('lb.fail-probe', { node: backend.id, backend: backend.id, count });
   return done;
-}
+});
 
-function setAlgorithm({ state, target, args, world }: Call): ActionResult {
-  const name = String(args['algorithm'] ?? args['value'] ?? target ?? '').toLowerCase();
-  const algorithm = algorithms.find((each) => each === name);
-  if (algorithm === undefined)
-    return refused('load-balancer.error.invalid-algorithm', { algorithms: algorithms.join(', ') });
+const setAlgorithm = taking(table['set-algorithm'], (args, { state, world }: Call) => {
+  const algorithm = args.algorithm ?? args.value;
+  if (algorithm === undefined) return invalidAlgorithm;
   if (algorithm === state.algorithm) return refused('load-balancer.error.same-algorithm', { algorithm });
   changeAlgorithm(state, algorithm);
   world.emit('lb.algorithm', { algorithm });
   return done;
-}
+});
 
 /** Puts the first `clients` clients behind a NAT, so that they share one address. */
-function nat({ state, args }: Call): ActionResult {
-  const count = Number(args['clients'] ?? Math.ceil(state.clients.size / 2));
-  if (!Number.isInteger(count) || count < 1) return refused('load-balancer.error.invalid-clients');
+const nat = taking(table.nat, ({ clients }, { state }: Call) => {
+  const count = clients ?? Math.ceil(state.clients.size / 2);
   for (const [id, client] of state.clients)
     if (Number(id.slice(1)) <= count) state.clients.set(id, { ...client, address: '10.0.1.7' });
   return done;
-}
+});
 
 /** Makes newly started processes four times slower at first, warming up over `ms`. */
-function warmUp({ state, args }: Call): ActionResult {
-  const ms = Number(args['ms'] ?? 4000);
-  if (!(ms >= 0 && ms <= 3_600_000)) return refused('load-balancer.error.invalid-ms');
+const warmUp = taking(table['warm-up'], ({ ms }, { state }: Call) => {
   state.warmUpUs = Math.round(ms * 1000);
   return done;
-}
+});
 
 const actions = [
   ['request', request],
@@ -224,10 +214,10 @@ const actions = [
   }),
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(200, (id, { state }) => nodesOf(state).includes(id)),
-] as const satisfies readonly (readonly [string, Verb])[];
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => nodesOf(state).includes(id)),
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
-export type LoadBalancerAction = (typeof actions)[number][0];
+export type LoadBalancerAction = keyof typeof table;
 
 export const act = byAction<Context>(actions, (action) => refused('load-balancer.error.unknown-action', { action }));
 

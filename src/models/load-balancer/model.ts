@@ -8,6 +8,7 @@ import { withCounters } from '../kernel/counters.ts';
 import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { onBackendMessage, onDone } from './backends.ts';
 import { onBalancerMessage, onDeadline } from './balancing.ts';
@@ -29,6 +30,7 @@ export { loadBalancerConfig } from './config.ts';
 export function loadBalancer(rules: Rules = balancingRules): Model<LoadBalancerConfig, LoadBalancerState> {
   return withCounters({
     slug: 'load-balancer',
+    actionTable,
     revision: 2,
     create: startBalancing,
     handle: (state, event, world) => handle({ state, world, rules }, event),

@@ -1,11 +1,13 @@
 /** Actions available to readers and scenarios. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
 import { byAction } from '../kernel/context.ts';
-import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
+import { factorsOf, faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
+import { actionTable as table } from './action-table.ts';
 import type { Broker, Group, Member, Producer, QueueConfig, QueueState } from './cluster.ts';
 import { controllerId, isInput } from './cluster.ts';
 import { dropEverything, fenceMember } from './joining.ts';
@@ -76,11 +78,7 @@ const faults = faultsOf<Node, Call>({
   thaw(node, { world }) {
     if ('working' in node && node.working) world.schedule(0, 'work', `${node.id} ${node.working.token}`);
   },
-  factors: {
-    usual: 3,
-    allows: (factor) => factor >= 1 && factor <= 100,
-    reason: 'message-queue.error.invalid-factor',
-  },
+  factors: factorsOf(table.slow.factor),
 });
 
 function stopMember(member: Member, context: Context): void {
@@ -126,28 +124,26 @@ const cut = cutter<Call>({
   isEnd: (id, { state }) => state.members.has(id) || state.producers.has(id),
 });
 
-const produceOne: Verb = (call) => {
-  const { target, args } = call;
+const produceOne = taking(table.produce, ({ key = null, value = null }, call: Call) => {
+  const { target } = call;
   const { producers } = call.state;
-  const text = (name: string): string | null => (args[name] === undefined ? null : String(args[name]).slice(0, 64));
   const producer = producers.get(target ?? '') ?? [...producers.values()].find(({ up, frozen }) => up && !frozen);
   if (!producer?.up || producer.frozen) return refused('message-queue.error.no-producer');
-  produce(call, producer, text('key'), text('value'));
+  produce(call, producer, key, value);
   return done;
-};
+});
 
 /** The largest size of a group. */
 export const MEMBERS = 64;
 
 /** Resolves a group by name or by member id. Defaults to the first group. */
-function groupOf({ state: { groups, members }, target, args }: Call): Group | undefined {
-  const named = String(args['group'] ?? target ?? [...groups.keys()][0]);
+function groupOf({ groups, members }: QueueState, named = String([...groups.keys()][0])): Group | undefined {
   return groups.get(named) ?? groups.get(members.get(named)?.group ?? '');
 }
 
-const addMember: Verb = (call) => {
+const addMember = taking(table['add-member'], (args, call: Call) => {
   const { state, world } = call;
-  const group = groupOf(call);
+  const group = groupOf(state, args.group);
   if (!group) return refused('message-queue.error.no-such-group');
   if ([...state.members.values()].filter((member) => member.group === group.name).length >= MEMBERS)
     return refused('message-queue.error.too-many-members', { members: MEMBERS });
@@ -158,12 +154,12 @@ const addMember: Verb = (call) => {
   world.schedule(0, 'client', member.id);
   world.emit('mq.member-added', { node: member.id, group: group.name });
   return done;
-};
+});
 
 /** Removes a member gracefully. Given a group instead of an id, removes its newest member. */
-const removeMember: Verb = (call) => {
-  const { state, world, target, args } = call;
-  const name = String(args['group'] ?? target ?? [...state.groups.keys()][0]);
+const removeMember = taking(table['remove-member'], (args, call: Call) => {
+  const { state, world, target } = call;
+  const name = args.group ?? [...state.groups.keys()][0];
   const member =
     state.members.get(target ?? '') ?? [...state.members.values()].filter(({ group }) => group === name).at(-1);
   if (!member) return refused('message-queue.error.no-such-member');
@@ -179,24 +175,19 @@ const removeMember: Verb = (call) => {
   settleOwed(state, member.group, world);
   world.emit('mq.member-removed', { node: member.id, group: member.group });
   return done;
-};
+});
 
 /** Resets a group's offsets. Operators can do this only for an inactive group, so every member has to rejoin. */
-const seekOffset: Verb = (call) => {
-  const { state, world, args } = call;
-  const group = groupOf(call);
+const seekOffset = taking(table['seek-offset'], (args, call: Call) => {
+  const { state, world } = call;
+  const group = groupOf(state, args.group);
   if (!group) return refused('message-queue.error.no-such-group');
   // A queue has no partitions or offsets, and fencing its members would discard the messages that they hold.
   if (state.config.mode === 'queue') return refused('message-queue.error.no-such-partition');
-  const named = args['partition'];
-  const partitions =
-    named === undefined ? Array.from({ length: state.config.partitions }, (_, at) => at) : [Number(named)];
-  if (
-    !partitions.every((partition) => Number.isInteger(partition) && partition >= 0 && isInput(state.config, partition))
-  )
+  const { partition: named, offset } = args;
+  const partitions = named === undefined ? Array.from({ length: state.config.partitions }, (_, at) => at) : [named];
+  if (!partitions.every((partition) => partition >= 0 && isInput(state.config, partition)))
     return refused('message-queue.error.no-such-partition');
-  const offset = Number(args['offset'] ?? 0);
-  if (!Number.isSafeInteger(offset) || offset < 0) return refused('message-queue.error.invalid-offset');
   group.pending.clear();
   // Empty the group and bump its generation, so that late commits from former members are rejected.
   Object.assign(group, { members: new Map(), state: 'Empty', generation: group.generation + 1 });
@@ -211,20 +202,17 @@ const seekOffset: Verb = (call) => {
   for (const member of state.members.values())
     if (member.group === group.name && member.up && member.phase !== 'stopped') fenceMember(call, member);
   return done;
-};
+});
 
-const setDelivery: Verb = (call) => {
-  const { target, args } = call;
-  const value = String(args['value'] ?? target);
-  if (value !== 'at-most-once' && value !== 'at-least-once' && value !== 'exactly-once')
-    return refused('message-queue.error.invalid-delivery');
+const setDelivery = taking(table['set-delivery'], ({ value }, call: Call) => {
+  if (value === undefined) return refused('message-queue.error.invalid-delivery');
   changeDelivery(call, {
     ...call.state.config,
     delivery: value,
     commit: value === 'at-most-once' ? 'before' : 'after',
   });
   return done;
-};
+});
 
 function takeOver(state: QueueState, config: QueueConfig): void {
   const isNew = isIdempotent({ config }) && !isIdempotent(state);
@@ -241,11 +229,9 @@ function changeDelivery(context: Context, config: QueueConfig): void {
     if (member.up && member.phase !== 'stopped' && config.mode === 'stream') fenceMember(context, member);
 }
 
-const electUncleanly: Verb = (call) => {
-  const { target, args } = call;
-  const partition = Number(args['partition'] ?? target ?? 0);
+const electUncleanly = taking(table['elect-unclean'], ({ partition }, call: Call) => {
   return electUnclean(call, partition) ? done : refused('message-queue.error.no-election', { partition });
-};
+});
 
 const actions = [
   ...faultActions<Call>({
@@ -256,16 +242,19 @@ const actions = [
   ['wipe', onNode(wipe)],
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(250, (id, { state }) => id === controllerId || nodesOf(state).some((node) => node.id === id)),
+  ...messageActions<Call>(
+    table.delay.by.fallback,
+    (id, { state }) => id === controllerId || nodesOf(state).some((node) => node.id === id),
+  ),
   ['produce', produceOne],
   ['add-member', addMember],
   ['remove-member', removeMember],
   ['seek-offset', seekOffset],
   ['set-delivery', setDelivery],
   ['elect-unclean', electUncleanly],
-] as const satisfies readonly (readonly [string, Verb])[];
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
-export type MessageQueueAction = (typeof actions)[number][0];
+export type MessageQueueAction = keyof typeof table;
 
 export const act = byAction<Context>(actions, (action) => refused('message-queue.error.unknown-action', { action }));
 

@@ -17,6 +17,7 @@ import { buffer, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { loseOnArrival } from '../kernel/network.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { checkEverything } from './invariants.ts';
 import type { QueueConfig, QueueState } from './cluster.ts';
@@ -43,6 +44,7 @@ export { queueConfig } from './config.ts';
 export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, QueueState> {
   return withCounters({
     slug: 'message-queue',
+    actionTable,
     revision: 6,
     create: startQueue,
     handle: (state, event, world) => handle({ state, world, rules }, event),

@@ -1,13 +1,15 @@
 /** Actions available to readers and scenarios. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
 import { byAction } from '../kernel/context.ts';
 import type { Fault } from '../kernel/faults.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
-import { messageActions, withAdd } from '../kernel/network-actions.ts';
+import { messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { directions } from '../kernel/network.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
+import { actionTable as table } from './action-table.ts';
 import { nextValue, retarget, write } from './client.ts';
 import { serviceIds, sidesFrom } from './config.ts';
 import { cutSides, heal, setLinks } from './cuts.ts';
@@ -27,7 +29,6 @@ import { freshVolatile, localClockUs, primariesOf, sideOf, skewOf } from './stat
 import { allAccepted, rememberIn, wasAccepted } from './stats.ts';
 import type { Store } from './stored.ts';
 import { emptyStore, versionsOf } from './stored.ts';
-import { kindOf } from './partition.ts';
 import { restoringSpeed, isSlowOnNetwork } from '../kernel/restore-speed.ts';
 
 type Call = ActionCall<Context>;
@@ -162,17 +163,14 @@ function wipe(node: PartitionNode, { state, world, rules }: Call): ActionResult 
 }
 
 /** Shifts a clock by `by` ms, and makes it drift by `drift` ppm from now on. */
-function skew(node: PartitionNode, { args, world }: Call): ActionResult {
-  const byMs = Number(args['by'] ?? 0);
-  const driftPpm = Number(args['drift'] ?? node.driftPpm);
-  if (!(Math.abs(byMs) <= 86_400_000)) return refused('refusal.invalid-skew');
-  if (!(Math.abs(driftPpm) <= 500_000)) return refused('network-partition.error.invalid-drift');
+const skew = taking(table.skew, (args, node: PartitionNode, { world }: Call) => {
+  const { by: byMs, drift: driftPpm = node.driftPpm } = args;
   node.offsetUs = localClockUs(node, world.nowUs) - world.nowUs + Math.round(byMs * 1000);
   node.driftPpm = driftPpm;
   node.driftSinceUs = world.nowUs;
   world.emit('fault.skew', { node: node.id, by: byMs });
   return done;
-}
+});
 
 const isEnd = ({ nodes, clients }: PartitionState, id: string): boolean =>
   nodes.has(id) || clients.has(id) || serviceIds.includes(id);
@@ -181,9 +179,10 @@ const isEnd = ({ nodes, clients }: PartitionState, id: string): boolean =>
 const waysOf = ({ nodes, clients }: PartitionState, target: string): readonly string[] =>
   clients.has(target) ? [...nodes.keys()].flatMap((id) => directions(`${target}-${id}`)) : directions(target);
 
-const cut: Verb = withAdd((call, isAdded) => {
-  const { state, target, args, world } = call;
-  const text = args['groups'] ?? (target?.includes('|') === true ? target : undefined);
+const cut = taking(table.cut, (args, call: Call) => {
+  const { state, target, world } = call;
+  const { add: isAdded } = args;
+  const text = args.groups ?? (target?.includes('|') === true ? target : undefined);
   if (text === undefined && target !== undefined) {
     const ways = waysOf(state, target);
     if (ways.length === 0 || !ways.every((way) => way.split('>').every((id) => isEnd(state, id))))
@@ -192,9 +191,9 @@ const cut: Verb = withAdd((call, isAdded) => {
     world.emit('fault.cut', state.clients.has(target) ? { groups: target } : { link: target });
     return done;
   }
-  const sides = text === undefined ? state.config.partition : sidesFrom(String(text), state.config.nodes);
+  const sides = text === undefined ? state.config.partition : sidesFrom(text, state.config.nodes);
   if (sides === null || sides.length < 2) return refused('network-partition.error.invalid-groups');
-  return cutSides(call, sides, kindOf(args['kind']) ?? state.config.kind, isAdded)
+  return cutSides(call, sides, args.kind ?? state.config.kind, isAdded)
     ? done
     : refused('network-partition.error.invalid-bridge');
 });
@@ -217,13 +216,13 @@ const healCut: Verb = (call) => {
 };
 
 /** Writes to a node from the client on its side, or from a client to its node. For a set, `-a` removes `a`. */
-const writeTo: Verb = (call) => {
-  const { state, args, target, world } = call;
+const writeTo = taking(table.write, (args, call: Call) => {
+  const { state, target, world } = call;
   const sender = state.clients.get(target ?? '');
-  const name = args['node'] ?? (sender ? undefined : target);
-  const node = typeof name === 'string' ? nodeFor(call, name) : undefined;
+  const name = args.node ?? (sender ? undefined : target);
+  const node = name === undefined ? undefined : nodeFor(call, name);
   if (name !== undefined && node === undefined)
-    return refused('network-partition.error.no-such-node', { target: String(name) });
+    return refused('network-partition.error.no-such-node', { target: name });
   const clients = [...state.clients.values()];
   const client =
     sender ??
@@ -231,8 +230,8 @@ const writeTo: Verb = (call) => {
     clients[0];
   if (client === undefined) return refused('network-partition.error.no-such-client');
   if (node !== undefined) client.target = node.id;
-  const key = String(args['key'] ?? 'x').slice(0, 16);
-  if (String(args['repeat']) === 'true') {
+  const { key } = args;
+  if (args.repeat) {
     state.repeatedKey = key;
     if (node === undefined) retarget(state, client);
     // A story numbers its own values, and one that came back would look like a stale value.
@@ -241,10 +240,10 @@ const writeTo: Verb = (call) => {
       clients.reduce((sum, { next }) => sum + next - 1, 1),
     );
   }
-  const text = String(args['value'] ?? nextValue(state)).slice(0, 64);
+  const text = args.value ?? String(nextValue(state));
   write(state, client, requestFor(state, key, text), world);
   return done;
-};
+});
 
 function requestFor({ config: { resolve, crdt } }: PartitionState, key: string, text: string): Request {
   const amount = Number(text);
@@ -286,11 +285,11 @@ function takeOver(node: PartitionNode, call: Call): ActionResult {
 }
 
 /** Powers a node off at the reader's request. */
-function fenceNode(node: PartitionNode, call: Call): ActionResult {
+const fenceNode = taking(table.fence, ({ by }, node: PartitionNode, call: Call) => {
   if (!node.up) return refused('network-partition.error.already-off', { id: node.id });
-  switchOff(call, typeof call.args['by'] === 'string' ? call.args['by'] : 'f1', [node.id]);
+  switchOff(call, by, [node.id]);
   return done;
-}
+});
 
 function acquire(node: PartitionNode, call: Call): ActionResult {
   if (call.state.config.policy !== 'fencing-token') return refused('network-partition.error.no-lock');
@@ -310,14 +309,14 @@ const actions = [
   ['skew', onNode(skew)],
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(500, (id, { state }) => isEnd(state, id)),
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => isEnd(state, id)),
   ['write', writeTo],
   ['promote', onNode(promoteNode)],
   ['fence', onNode(fenceNode)],
   ['acquire', onNode(acquire)],
-] as const satisfies readonly (readonly [string, Verb])[];
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
-export type NetworkPartitionAction = (typeof actions)[number][0];
+export type NetworkPartitionAction = keyof typeof table;
 
 export const act = byAction<Context>(actions, (action) =>
   refused('network-partition.error.unknown-action', { action }),

@@ -15,6 +15,7 @@ import { admit, byKind, dispatcher, networkHandlers } from '../kernel/dispatch.t
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { loseOnArrival } from '../kernel/network.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { onClientReply, onClientTick, onClientTimeout } from './client.ts';
 import type { PartitionConfig } from './config.ts';
@@ -38,6 +39,7 @@ export { partitionConfig } from './config.ts';
 export function networkPartition(rules: Rules = partitionRules): Model<PartitionConfig, PartitionState> {
   return withCounters({
     slug: 'network-partition',
+    actionTable,
     revision: 4,
     create: startPartition,
     handle(state, event, world) {

@@ -32,8 +32,3 @@ export function directionsOf(wall: Partition): readonly string[] {
 export function makePartition(sides: Partition['sides'], kind: Kind): Partition {
   return { sides, kind, bridge: kind === 'partial' ? (sides.at(-1)?.find((id) => id.startsWith('n')) ?? null) : null };
 }
-
-/** Parses a partition kind, or returns null. */
-export function kindOf(word: unknown): Kind | null {
-  return word === 'full' || word === 'one-way' || word === 'partial' || word === 'flapping' ? word : null;
-}

@@ -1,11 +1,13 @@
 /** Actions available to readers and scenarios, and live settings. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
 import { byAction } from '../kernel/context.ts';
-import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
+import { factorsOf, faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
+import { actionTable as table } from './action-table.ts';
 import { resumeCollector, stopCollector } from './collector.ts';
 import { refused } from './reasons.ts';
 import { replay } from './recorded.ts';
@@ -55,12 +57,7 @@ function onNode(
       : onService(onServiceDo)(call);
 }
 
-const shareOf = (value: unknown, otherwise: number): number | null => {
-  const share = Number(value ?? otherwise);
-  return share >= 0 && share <= 1 ? share : null;
-};
-
-const slowFactor = { usual: 10 };
+const factors = factorsOf(table.slow.factor);
 
 const serviceFaults = faultsOf<Service, Call>({
   ...ownFlags,
@@ -77,15 +74,13 @@ const serviceFaults = faultsOf<Service, Call>({
     },
   },
   thaw: (service, call) => resumeService(call, service),
-  factors: slowFactor,
+  factors,
   // Multiplies the work time by `factor` for the given share of requests.
-  slow(service, factor, { args }) {
-    const share = shareOf(args['share'], 1);
-    if (share === null) return refused('observability.error.invalid-share');
-    const reason = [...String(args['reason'] ?? '').trim()].slice(0, 64).join('');
-    service.slow = { factor, share, ...(reason !== '' && { reason }) };
+  slow: taking(table.slow, (args, service: Service, factor: number, _call: Call) => {
+    const reason = args.reason.trim();
+    service.slow = { factor, share: args.share, ...(reason !== '' && { reason }) };
     return done;
-  },
+  }),
 });
 
 const collectorFaults = faultsOf<Collector, Call>({
@@ -98,21 +93,19 @@ const collectorFaults = faultsOf<Collector, Call>({
     },
   },
   thaw: (_, call) => resumeCollector(call),
-  factors: slowFactor,
+  factors,
   slow(collector, factor) {
     collector.slow = factor;
     return done;
   },
 });
 
-/** Fails the given share of a service's requests. The default is half, and 0 clears the fault. */
-function fail(service: Service, { args, world }: Call): ActionResult {
-  const share = shareOf(args['share'], 0.5);
-  if (share === null) return refused('observability.error.invalid-share');
+/** Fails the given share of a service's requests. A share of 0 clears the fault. */
+const fail = taking(table.fail, ({ share }, service: Service, { world }: Call) => {
   service.failShare = share === 0 ? null : share;
   world.emit('obs.fail', { node: service.id, service: service.id, share });
   return done;
-}
+});
 
 /** Strips the trace context from a service's incoming requests until it recovers. */
 function stripContext(service: Service): ActionResult {
@@ -127,12 +120,10 @@ const cut = cutter<Call>({
   named: (call) => (call.target === 'collector' || call.target === collectorId ? collectorId : serviceFor(call)?.id),
 });
 
-/** Sends a request. `count` sends a burst of up to 100. */
-function ask(call: Call): ActionResult {
-  const count = Math.max(1, Math.min(100, Math.floor(Number(call.args['count'] ?? 1)) || 1));
+const ask = taking(table.request, ({ count }, call: Call) => {
   for (let sent = 0; sent < count; sent += 1) request(call);
   return done;
-}
+});
 
 const actions = [
   ['replay', (call) => replay(call, call.args)],
@@ -146,10 +137,10 @@ const actions = [
   }),
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(200, (id, { state }) => id === collectorId || state.services.has(id)),
-] as const satisfies readonly (readonly [string, Verb])[];
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => id === collectorId || state.services.has(id)),
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
-export type ObservabilityAction = (typeof actions)[number][0];
+export type ObservabilityAction = keyof typeof table;
 
 export const act = byAction<Context>(actions, (action) => refused('observability.error.unknown-action', { action }));
 

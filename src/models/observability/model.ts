@@ -10,6 +10,7 @@ import { withCounters } from '../kernel/counters.ts';
 import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { onEvaluate } from './alerts.ts';
 import { onAnswerOfCollector, onCollectorMessage, onDecide, onProcessed } from './collector.ts';
@@ -31,6 +32,7 @@ export { observabilityConfig } from './config.ts';
 export function observability(rules: Rules = observingRules): Model<ObservabilityConfig, ObservabilityState> {
   return withCounters({
     slug: 'observability',
+    actionTable,
     revision: 3,
     create: startObserving,
     handle: (state, event, world) => handle({ state, world, rules }, event),

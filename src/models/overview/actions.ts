@@ -1,10 +1,12 @@
 /** The actions available to readers and scenarios. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
-import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
+import { factorsOf, faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { Action, ActionResult } from '../kernel/model.ts';
 import { cutInto, cutter, healCut as healLinks, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomTarget } from '../kernel/targets.ts';
+import { actionTable as table } from './action-table.ts';
 import { fail, repair } from './failures.ts';
 import { refused } from './reasons.ts';
 import { ask } from './requests.ts';
@@ -53,21 +55,16 @@ const faults = faultsOf<number, Call>({
   crash: (node, call) => fail(call, node),
   recover: (node, call) => repair(call, node),
   thaw: (node, call) => armTick(call, node, 0),
-  factors: {
-    allows: (factor) => factor >= 1 && factor <= 1000,
-    reason: 'overview.error.invalid-factor',
-  },
+  factors: factorsOf(table.slow.factor),
 });
 
 const shopFaults = faultsOf<Shop, Call>({ ...ownFlags, slow: () => refused('overview.error.slow-shop') });
 
 /** Crashes every node in a region. Each node then recovers independently. Regions are numbered from 1. */
-function failRegion(call: Call): ActionResult {
-  const { state, target, args } = call;
+const failRegion = taking(table['fail-region'], ({ region }, call: Call) => {
+  const { state } = call;
   const { nodes, regions } = state.config;
-  const region = Number(String(target ?? args['region'] ?? 1).replace(/^region-?/, ''));
-  if (!Number.isInteger(region) || region < 1 || region > regions)
-    return refused('overview.error.invalid-region', { regions });
+  if (region < 1 || region > regions) return refused('overview.error.invalid-region', { regions });
   let count = 0;
   for (let node = 0; node < nodes; node += 1) {
     if (regionOf(node, nodes, regions) !== region - 1 || state.up[node] === 0) continue;
@@ -75,7 +72,7 @@ function failRegion(call: Call): ActionResult {
     count += 1;
   }
   return count > 0 ? done : refused('overview.error.region-down', { region });
-}
+});
 
 const nodesOf = ({ config: { nodes } }: Context['state']): string[] =>
   Array.from({ length: nodes }, (_, node) => idOf(node));
@@ -106,13 +103,10 @@ function healCut(call: Call): ActionResult {
 }
 
 /** Sets how many requests a node can serve between heartbeats before it crashes. 0 means unlimited. */
-function setCapacity({ state, args, target }: Call): ActionResult {
-  const requests = Number(args['requests'] ?? target ?? 0);
-  if (!Number.isInteger(requests) || requests < 0 || requests > 60_000)
-    return refused('overview.error.invalid-requests');
+const setCapacity = taking(table.capacity, ({ requests }, { state }: Call) => {
   state.capacity = requests;
   return done;
-}
+});
 
 function request(call: Call): ActionResult {
   if (call.state.upCount === 0) return refused('overview.error.all-nodes-down');
@@ -130,13 +124,13 @@ const actions = [
   ['fail-region', failRegion],
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(1000, (id, { state }) => nodesOf(state).includes(id)),
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => nodesOf(state).includes(id)),
   ['capacity', setCapacity],
   ['request', request],
-] as const satisfies readonly (readonly [string, Verb])[];
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 const verbs = new Map<string, Verb>(actions);
 
-export type OverviewAction = (typeof actions)[number][0];
+export type OverviewAction = keyof typeof table;
 
 export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
   if (action === 'wipe' || action === 'skew')

@@ -13,6 +13,7 @@ import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { hold } from '../kernel/network.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { check } from './invariants.ts';
 import type { OverviewConfig } from './config.ts';
@@ -34,6 +35,7 @@ export { overviewConfig } from './config.ts';
 export function overview(rules: Rules = overviewRules): Model<OverviewConfig, OverviewState> {
   return withCounters({
     slug: 'overview',
+    actionTable,
     revision: 2,
     create: (config, world) => startOverview(config, world, rules),
     handle: (state, event, world) => handle({ state, world, rules }, event),

@@ -1,10 +1,12 @@
 /** Resolves the target of an action, and applies the faults that every protocol has. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { Action, ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { directions } from '../kernel/network.ts';
 import { done } from '../kernel/refusal.ts';
+import { actionTable as table } from './action-table.ts';
 import { transmit } from './channels.ts';
 import { idsIn } from './identity.ts';
 import { join, leave } from './membership.ts';
@@ -64,19 +66,18 @@ function recover(member: Member, call: Call): ActionResult {
 }
 
 /** Moves `node.clock`. Timers measure elapsed time, so they are not affected. */
-function skew(member: Member, { state, args, world }: Call): ActionResult {
-  const by = Number(args['by'] ?? 10 * state.config.latency);
-  if (!(Math.abs(by) <= 86_400_000)) return refused('refusal.invalid-skew');
+const skew = taking(table.skew, (args, member: Member, { state, world }: Call) => {
+  const { by = 10 * state.config.latency } = args;
   member.skewUs = (member.skewUs ?? 0) + Math.round(by * 1000);
   world.emit('fault.skew', { node: member.id, by });
   return done;
-}
+});
 
 /** Fires a timer now: the one that `name` gives, or else the node's next. */
-function timeout(member: Member, call: Call): ActionResult {
+const timeout = taking(table.timeout, (args, member: Member, call: Call) => {
   const { id } = member;
   if (!isRunning(member)) return member.up ? refused('refusal.frozen', { id }) : refused('refusal.down', { id });
-  const name = call.args['name'] === undefined ? nextTimer(member) : String(call.args['name']);
+  const name = args.name ?? nextTimer(member);
   if (name === undefined) return refused('protocol.error.no-timer', { id });
   if (!member.timers.has(name)) {
     const names = [...member.timers.keys()].join(', ') || '–';
@@ -84,27 +85,27 @@ function timeout(member: Member, call: Call): ActionResult {
   }
   fireTimer(call, member, name);
   return done;
-}
+});
 
 /**
  * Resends a message in flight. The target is a message id, or a link, which selects its oldest message (of `type`, if
  * given).
  */
-const duplicate: Verb = (call) => {
-  const { state, target = String(call.args['message'] ?? ''), args, world } = call;
+const duplicate = taking(table.duplicate, (args, call: Call) => {
+  const { state, target = args.message ?? '', world } = call;
   const links = directions(target);
-  const type = args['type'];
+  const { type } = args;
   const original = [...state.network.inFlight.values()].find(
     ({ id, lostUs, message: { from, to, body } }) =>
       lostUs === null &&
       (id === target || links.includes(`${from}>${to}`)) &&
-      (type === undefined || String(type).toLowerCase() === body.type.toLowerCase()),
+      (type === undefined || type.toLowerCase() === body.type.toLowerCase()),
   );
   if (!original) return refused('protocol.error.nothing-to-duplicate', { target: target.slice(0, 40) });
   transmit(call, original.message, 1.25);
   world.emit('protocol.duplicate', { node: original.message.from, label: original.message.label });
   return done;
-};
+});
 
 export const builtInActions: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ...faultActions<Call>({

@@ -5,6 +5,7 @@ import type { Model, Scheduled } from '../kernel/model.ts';
 import { createNetwork } from '../kernel/network-state.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { done } from '../kernel/refusal.ts';
+import { actionTable } from './action-table.ts';
 import { act } from './actions.ts';
 import { keepOrder } from './channels.ts';
 import { copyData } from './data.ts';
@@ -74,6 +75,7 @@ export const protocolModel = (
   detail: Detail = 'everything',
 ): Model<ProtocolConfig, ProtocolState> => ({
   slug: 'protocol',
+  actionTable,
   revision: protocol.definition.revision ?? 1,
   create(config, world) {
     const context = { protocol, detail, state: emptyState(config), world };

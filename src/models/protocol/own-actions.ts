@@ -2,7 +2,7 @@
 import type { ActionArguments, ActionResult } from '../kernel/model.ts';
 import { nearest } from '../kernel/nearest.ts';
 import { done } from '../kernel/refusal.ts';
-import { coerceSetting, fallbackOf, wordsOf } from '../kernel/settings.ts';
+import { coerceSetting, fallbackOf, parseYesOrNo, wordsOf } from '../kernel/settings.ts';
 import type { SettingSpec, SettingTable } from '../kernel/settings.ts';
 import { print } from './data.ts';
 import type { Protocol } from './definition.ts';
@@ -60,9 +60,9 @@ function typedArguments(action: string, specs: SettingTable, given: ActionArgume
   const values: Record<string, unknown> = {};
   for (const [name, spec] of Object.entries(specs)) {
     const value = given[name];
-    const parsed = coerceSetting(value, spec);
-    const isSwitch = spec.kind !== 'boolean' || /^(true|false)$/.test(String(value));
-    if (parsed && (parsed.fault || !isSwitch))
+    const meant = spec.kind === 'boolean' && value !== undefined ? parseYesOrNo(String(value)) : value;
+    const parsed = coerceSetting(meant, spec);
+    if (parsed ? parsed.fault : value !== undefined && value !== null)
       return refused('protocol.error.invalid-argument', {
         name: kebabCase(name),
         value: print(value),

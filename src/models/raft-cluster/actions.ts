@@ -1,10 +1,12 @@
 /** The actions available to readers and scenarios. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall, ModelContext } from '../kernel/context.ts';
 import { faultActions, faultsOf, flags } from '../kernel/faults.ts';
 import type { Action, ActionResult } from '../kernel/model.ts';
 import { cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { cutGroups, heal } from '../kernel/network.ts';
+import { actionTable as table } from './action-table.ts';
 import { arrange } from './arrange.ts';
 import { request } from './client.ts';
 import type { ClusterConfig, ClusterState, Member, Operation } from './cluster.ts';
@@ -110,23 +112,12 @@ function timeout(member: Member, { state, world, rules }: Call): ActionResult {
 }
 
 /** Sends a client request to the given server, or else to the presumed leader. */
-function ask(op: Operation): Verb {
-  return ({ state, args, target, world }) => {
-    if (![...state.members.values()].some(({ up }) => up)) return refused('refusal.all-servers-down');
-    const named = args['node'] ?? (op === 'read' ? target : undefined);
-    const node = named === 'leader' ? leaderOf(state)?.node.id : named;
-    if (node !== undefined && (typeof node !== 'string' || !state.members.has(node)))
-      return refused('refusal.no-such-server', { target: String(node) });
-    const command = op === 'read' ? args['key'] : (args['command'] ?? target);
-    request(
-      state,
-      op,
-      typeof command === 'string' && command !== '' ? command.slice(0, 64) : null,
-      world,
-      node ?? state.client.leader,
-    );
-    return done;
-  };
+function ask({ state, world }: Call, op: Operation, named: string | undefined, command = ''): ActionResult {
+  if (![...state.members.values()].some(({ up }) => up)) return refused('refusal.all-servers-down');
+  const node = named === 'leader' ? leaderOf(state)?.node.id : named;
+  if (node !== undefined && !state.members.has(node)) return refused('refusal.no-such-server', { target: node });
+  request(state, op, command || null, world, node ?? state.client.leader);
+  return done;
 }
 
 function transfer(member: Member, { state, world, rules }: Call): ActionResult {
@@ -143,14 +134,12 @@ function transfer(member: Member, { state, world, rules }: Call): ActionResult {
 /**
  * Shifts a node's clock. Timers measure intervals and are unaffected, but leases and check-quorum compare timestamps.
  */
-function skew(member: Member, { state, args, world }: Call): ActionResult {
-  const byMs = Number(args['by'] ?? -200);
-  if (!(Math.abs(byMs) <= 3_600_000) || byMs === 0) return refused('raft-cluster.error.invalid-skew');
+const skew = taking(table.skew, ({ by: byMs }, member: Member, { state, world }: Call) => {
   member.skewUs += Math.round(byMs * 1000);
   if (state.config.reads === 'lease') state.strict = false;
   world.emit('fault.skew', { node: member.node.id, by: byMs });
   return done;
-}
+});
 
 /** Resets all running election timers, either to the same deadline or spread evenly over the timeout range. */
 function setDeadlines(spread: boolean): Verb {
@@ -181,6 +170,16 @@ const stretchTimers: Verb = ({ state }) => {
   return done;
 };
 
+const add = taking(table.add, ({ joint }, { state, world, rules }: Call) => addServer(state, joint, world, rules));
+
+const remove = taking(table.remove, ({ joint }, member: Member, { state, world, rules }: Call) =>
+  removeServer(state, member, joint, world, rules),
+);
+
+const spreadTimers = taking(table['spread-timers'], ({ stretch }, call: Call) =>
+  (stretch ? stretchTimers : setDeadlines(true))(call),
+);
+
 const actions = [
   ...faultActions<Call>({
     each: (fault) => onServer(restoringSpeed(faults, ({ node }, { state }) => state.network.slow.has(node.id))[fault]),
@@ -190,26 +189,21 @@ const actions = [
   ['wipe', onServer(wipe)],
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(50, (id, { state }) => state.members.has(id)),
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => state.members.has(id)),
   ['timeout', onServer(timeout)],
-  ['write', ask('write')],
-  ['read', ask('read')],
+  ['write', taking(table.write, ({ node, command }, call: Call) => ask(call, 'write', node, command))],
+  ['read', taking(table.read, ({ node, key }, call: Call) => ask(call, 'read', node, key))],
   ['skew', onServer(skew)],
   ['transfer', onServer(transfer)],
-  ['add', ({ state, args, world, rules }) => addServer(state, args['joint'] !== false, world, rules)],
-  [
-    'remove',
-    onServer((member, { state, args, world, rules }) =>
-      removeServer(state, member, args['joint'] !== false, world, rules),
-    ),
-  ],
+  ['add', add],
+  ['remove', onServer(remove)],
   ['align-timers', setDeadlines(false)],
-  ['spread-timers', (call) => (String(call.args['stretch']) === 'true' ? stretchTimers : setDeadlines(true))(call)],
-  ['arrange', ({ state, args, world }) => arrange(state, args, world)],
-] as const satisfies readonly (readonly [string, Verb])[];
+  ['spread-timers', spreadTimers],
+  ['arrange', taking(table.arrange, (args, { state, world }: Call) => arrange(state, args, world))],
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 const verbs = new Map<string, Verb>(actions);
 
-export type RaftClusterAction = (typeof actions)[number][0];
+export type RaftClusterAction = keyof typeof table;
 
 export function act(state: ClusterState, action: Action, world: World, rules: Rules): ActionResult {
   const verb = verbs.get(action.action);

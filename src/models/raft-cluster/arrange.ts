@@ -1,5 +1,7 @@
 /** Sets up logs directly that would otherwise take a long run to produce, such as those in the paper's figures. */
-import type { ActionArguments, ActionResult, World } from '../kernel/model.ts';
+import type { ReadArguments } from '../kernel/action-table.ts';
+import type { ActionResult, World } from '../kernel/model.ts';
+import type { actionTable } from './action-table.ts';
 import type { ClusterState } from './cluster.ts';
 import type { LogEntry } from './log.ts';
 import { append, emptyLog, entriesFrom } from './log.ts';
@@ -13,13 +15,15 @@ import { observe, recordArrangement, recordStart } from './invariants.ts';
  * server's current term, by default that of its last entry. `committed` is the length of the committed prefix, which
  * all logs must share.
  */
-export function arrange(state: ClusterState, args: ActionArguments, world: World): ActionResult {
+export function arrange(
+  state: ClusterState,
+  args: ReadArguments<typeof actionTable.arrange>,
+  world: World,
+): ActionResult {
   if (world.nowUs > 0) return refused('raft-cluster.error.already-started');
-  const logs = String(args['logs'] ?? '')
-    .split('|')
-    .map(numbers);
-  const terms = numbers(String(args['terms'] ?? ''));
-  const committed = Math.max(0, Math.trunc(Number(args['committed'] ?? 0)));
+  const logs = args.logs.split('|').map(numbers);
+  const terms = numbers(args.terms);
+  const { committed } = args;
   if (logs.length !== state.members.size) return refused('raft-cluster.error.log-count');
   const prefixes = new Set(logs.map((log) => log.slice(0, committed).join()));
   if (prefixes.size > 1 || !logs.every((log) => log.length >= committed))

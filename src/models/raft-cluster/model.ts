@@ -12,6 +12,7 @@ import { admit, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { loseOnArrival, send } from '../kernel/network.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { onClientReply, onClientRetry, onClientTick, onClientTimeout } from './client.ts';
 import type { ClientRequest, ClusterConfig, ClusterState, Member, Message } from './cluster.ts';
@@ -32,6 +33,7 @@ export { clusterConfig } from './config.ts';
 export function raftCluster(rules: Rules = raftRules): Model<ClusterConfig, ClusterState> {
   return withCounters({
     slug: 'raft-cluster',
+    actionTable,
     revision: 5,
     create: startCluster,
     handle: (state, event, world) => handle({ state, world, rules }, event),

@@ -1,10 +1,12 @@
 /** Actions available to readers and scenarios. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { Action, ActionResult } from '../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
+import { actionTable as table } from './action-table.ts';
 import { withEntry, withKey } from './arguments.ts';
 import { takeRead } from './client.ts';
 import { follow, needsRejoin, promote, rejoin, successor } from './failover.ts';
@@ -105,24 +107,28 @@ const cut = cutter<Call>({
   usual: ({ state }) => alone(state.primary, [...state.servers.keys()]),
 });
 
-function write(call: Call): ActionResult {
-  const { state, target, args } = call;
-  const named = target ?? (typeof args['node'] === 'string' ? args['node'] : undefined);
-  return withEntry(call, (key, value = String(state.client.nextWrite)) => {
+const write = taking(table.write, (args, call: Call) => {
+  const { state, target } = call;
+  const named = target ?? args.node;
+  return withEntry({ state, args }, (key, value = String(state.client.nextWrite)) => {
     const take = (server: Server): ActionResult =>
       takeWrite(call, server, server.id === state.primary, key === undefined ? undefined : { key, value });
     return onServer(take)({ ...call, target: named ?? state.primary });
   });
-}
+});
 
-function readFrom(call: Call): ActionResult {
-  const named = call.target ?? (typeof call.args['node'] === 'string' ? call.args['node'] : call.state.primary);
-  return onServer((server) => withKey(call, (key) => takeRead(call, server, key)))({ ...call, target: named });
-}
+const readFrom = taking(table.read, (args, call: Call) => {
+  const { state, target } = call;
+  const named = target ?? args.node ?? state.primary;
+  return onServer((server) => withKey({ state, args }, (key) => takeRead(call, server, key)))({
+    ...call,
+    target: named,
+  });
+});
 
 /** Promotes the target, or by default the most advanced standby. Without fencing, the old primary keeps running. */
-function promoteServer(call: Call): ActionResult {
-  const from = String(call.args['from'] ?? call.state.primary);
+const promoteServer = taking(table.promote, (args, call: Call) => {
+  const { from = call.state.primary } = args;
   if (!call.state.servers.has(from)) return refused('refusal.no-such-server', { target: from.slice(0, 40) });
   // An automatic failover may have come first.
   if (from !== call.state.primary) return done;
@@ -141,7 +147,7 @@ function promoteServer(call: Call): ActionResult {
     promote(call, server, false);
     return done;
   })(call);
-}
+});
 
 function rejoinServer(call: Call): ActionResult {
   const named = call.target !== undefined;
@@ -159,9 +165,9 @@ function rejoinServer(call: Call): ActionResult {
 }
 
 /** Makes a standby follow another server: cascading replication. */
-function followServer(call: Call): ActionResult {
-  const { state, args } = call;
-  const upstream = state.servers.get(String(args['upstream'] ?? state.primary));
+const followServer = taking(table.follow, (args, call: Call) => {
+  const { state } = call;
+  const upstream = state.servers.get(args.upstream ?? state.primary);
   return onServer((server) => {
     if (server.role !== 'standby') return refused('replication.error.not-a-standby', { id: server.id });
     if (upstream === undefined) return refused('replication.error.no-such-upstream');
@@ -176,7 +182,7 @@ function followServer(call: Call): ActionResult {
     follow(call, server, upstream.id);
     return done;
   })(call);
-}
+});
 
 const actions = [
   ['write', write],
@@ -192,12 +198,12 @@ const actions = [
   ['wipe', onServer(wipe)],
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(200, (id, { state }) => state.servers.has(id)),
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => state.servers.has(id)),
   ['skew', onServer(skew)],
-] as const satisfies readonly (readonly [string, Verb])[];
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 const verbs = new Map<string, Verb>(actions);
 
-export type ReplicationAction = (typeof actions)[number][0];
+export type ReplicationAction = keyof typeof table;
 
 export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
   const verb = verbs.get(action);

@@ -11,6 +11,7 @@ import { withCounters } from '../kernel/counters.ts';
 import { admit, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { onClientTick, onRead } from './client.ts';
 import type { ReplicationConfig } from './config.ts';
@@ -34,6 +35,7 @@ export { replicationConfig } from './config.ts';
 export function replication(rules: Rules = replicationRules): Model<ReplicationConfig, ReplicationState> {
   return withCounters({
     slug: 'replication',
+    actionTable,
     create: startReplication,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act({ state, world, rules }, action),

@@ -3,6 +3,7 @@
  * Switching to an incompatible mode restarts the system at the current time.
  */
 import type { Model, World } from '../kernel/model.ts';
+import { actionTable } from './action-table.ts';
 import type { ReplicationConfig, ReplicationSettings } from './config.ts';
 import { replicationConfig } from './config.ts';
 import { replication } from './model.ts';
@@ -28,6 +29,7 @@ export function strategies(): Model<StrategyConfig, StrategyState> {
     forPeers(config) ? peers.create(config, world) : log.create(config, world);
   return {
     slug: 'replication',
+    actionTable,
     revision: 5,
     create,
     handle: (state, event, world) =>

@@ -1,6 +1,8 @@
 /** Actions available to readers and scenarios, and live settings. */
+import { taking } from '../kernel/action-table.ts';
 import { byAction } from '../kernel/context.ts';
 import type { ActionResult } from '../kernel/model.ts';
+import { actionTable as table } from './action-table.ts';
 import { requestCertificate, expire } from './certificates.ts';
 import { publish } from './control.ts';
 import { healCut, messageActions } from '../kernel/network-actions.ts';
@@ -23,16 +25,15 @@ import { settings } from './settings.ts';
  * `request payment header=user=beta count=5`. With `plain`, an outside client without a certificate calls a host
  * directly.
  */
-function request(call: Call): ActionResult {
-  const { state, target, args } = call;
+const request = taking(table.request, (args, call: Call) => {
+  const { state, target } = call;
   const service =
     target === undefined
       ? splitService(state)
       : (serviceOf(state, target) ?? serviceOf(state, state.hosts.get(target)?.service));
   if (service === undefined) return absent(call);
-  const count = Math.max(1, Math.min(100, Math.floor(Number(args['count'] ?? 1)) || 1));
-  const header = typeof args['header'] === 'string' ? args['header'].slice(0, 80) : null;
-  if (args['plain'] === true || args['plain'] === 'true') {
+  const { count, header = null } = args;
+  if (args.plain) {
     const host = state.hosts.get(target ?? '')?.id ?? service.hosts[0]!;
     for (let sent = 0; sent < count; sent += 1) requestFromOutside(call, service.id, host);
     return done;
@@ -44,25 +45,20 @@ function request(call: Call): ActionResult {
     });
   for (let sent = 0; sent < count; sent += 1) issue(call, service.id, header);
   return done;
-}
+});
 
-/** Makes `share` of a host's responses fail with `status`. By default, all fail with 503. */
-function fail(host: Host, { args, world }: Call): ActionResult {
-  const share = Number(args['share'] ?? 1);
-  const status = Number(args['status'] ?? 503);
-  if (!(share > 0 && share <= 1)) return refused('service-mesh.error.invalid-share');
-  if (!(Number.isInteger(status) && status >= 500 && status <= 599))
-    return refused('service-mesh.error.invalid-status');
+/** Makes `share` of a host's responses fail with `status`. */
+const fail = taking(table.fail, ({ share, status }, host: Host, { world }: Call) => {
   host.failing = { share, status };
   world.emit('mesh.fail', { node: host.id, host: host.id, share, status });
   return done;
-}
+});
 
 /** With `bad`, pushes a config that every proxy rejects. */
-function pushConfig(call: Call): ActionResult {
-  publish(call, !(call.args['bad'] === true || call.args['bad'] === 'true'));
+const pushConfig = taking(table['push-config'], ({ bad }, call: Call) => {
+  publish(call, !bad);
   return done;
-}
+});
 
 /** An action on a host's identity or, in ambient mode, the waypoint's. */
 function onIdentity(verb: (identity: Identity, call: Call) => ActionResult): Verb {
@@ -95,10 +91,13 @@ const actions = [
   ...faults,
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(200, (id, { state }) => state.hosts.has(id) || state.proxies.has(id) || id === 'p1'),
-] as const satisfies readonly (readonly [string, Verb])[];
+  ...messageActions<Call>(
+    table.delay.by.fallback,
+    (id, { state }) => state.hosts.has(id) || state.proxies.has(id) || id === 'p1',
+  ),
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
-export type ServiceMeshAction = (typeof actions)[number][0];
+export type ServiceMeshAction = keyof typeof table;
 
 export const act = byAction<Context>(actions, (action) => refused('service-mesh.error.unknown-action', { action }));
 

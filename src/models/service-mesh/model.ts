@@ -11,6 +11,7 @@ import type { Timer } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { hold } from '../kernel/network.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import { onSweep } from './breaker.ts';
 import { onAnswer, onBackoff, onCall, onDeadline, onFaultDelay } from './calls.ts';
@@ -41,6 +42,7 @@ export { serviceMeshConfig } from './config.ts';
 export function serviceMesh(rules: Rules = meshRules): Model<ServiceMeshConfig, ServiceMeshState> {
   return withCounters({
     slug: 'service-mesh',
+    actionTable,
     revision: 4,
     create: startMesh,
     handle: (state, event, world) => handle({ state, world, rules }, event),

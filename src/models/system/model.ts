@@ -25,6 +25,7 @@ import { expireLeases } from './caches/caching.ts';
 import { attempt, end, onAnswer, onHedge, onRelay, onRetry } from './requests/attempts.ts';
 import { callOthers, sendOneWay, settle } from './requests/calling.ts';
 import { onArrival, onThought } from './requests/clients.ts';
+import { actionTable } from './action-table.ts';
 import type { SystemConfig } from './config.ts';
 import type { SystemDescription } from './configuration/description.ts';
 import { systemConfig as configure } from './configuration/index.ts';
@@ -60,6 +61,7 @@ const stages: Stages = { callOthers, sendOneWay, attempt, settle, answerEarly, f
 export function system(rules: Rules = systemRules): Model<SystemConfig, SystemState> {
   return withCounters({
     slug: 'system',
+    actionTable,
     revision: 5,
     hasParts: true,
     create(config, world) {

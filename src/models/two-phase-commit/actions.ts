@@ -1,4 +1,5 @@
 /** The actions available to readers and scenarios, and live settings. */
+import { taking } from '../kernel/action-table.ts';
 import type { ActionCall } from '../kernel/context.ts';
 import { byAction } from '../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
@@ -6,6 +7,7 @@ import type { ActionResult } from '../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { randomLive, targeting } from '../kernel/targets.ts';
+import { actionTable as table } from './action-table.ts';
 import { begin, publishDecision } from './coordinator.ts';
 import { restartCoordinator, stopCoordinator } from './coordinator-log.ts';
 import { resolve, restartParticipant, stopParticipant } from './participant.ts';
@@ -82,15 +84,14 @@ const cut = cutter<Call>({
 });
 
 /** Begins a transaction on `item` at every participant. The default item is random. */
-function beginOne(call: Call): ActionResult {
-  const { state, args } = call;
+const beginOne = taking(table.begin, ({ item }, call: Call) => {
+  const { state } = call;
   const coordinator = leaderOf(state);
   if (coordinator === undefined) return refused('two-phase-commit.error.no-coordinator');
   if (coordinator.frozen) return refused('refusal.frozen', { id: coordinator.id });
-  const { item } = args;
-  begin(call, coordinator, typeof item === 'string' && item !== '' ? item.slice(0, 16) : drawItem(call));
+  begin(call, coordinator, item || drawItem(call));
   return done;
-}
+});
 
 /** Makes a participant's next vote a no. */
 function voteNo(participant: Participant): ActionResult {
@@ -100,16 +101,14 @@ function voteNo(participant: Participant): ActionResult {
 }
 
 /** An operator resolves an in-doubt transaction to free a participant's lock. The decision can be wrong. */
-function decideByOperator(participant: Participant, call: Call): ActionResult {
+const decideByOperator = taking(table.resolve, ({ decision }, participant: Participant, call: Call) => {
   const { id, up, frozen, inDoubt } = participant;
-  const decision = call.args['decision'] ?? 'abort';
-  if (decision !== 'commit' && decision !== 'abort') return refused('two-phase-commit.error.invalid-decision');
   if (!up || frozen) return up ? refused('refusal.frozen', { id }) : refused('refusal.down', { id });
   const [transaction] = inDoubt;
   if (transaction === undefined) return refused('two-phase-commit.error.not-in-doubt', { id });
   resolve(call, participant, transaction, decision);
   return done;
-}
+});
 
 const actions = [
   ...faultActions<Call>({
@@ -119,13 +118,13 @@ const actions = [
   }),
   ['cut', cut],
   ['heal', healCut],
-  ...messageActions<Call>(100, (id, { state }) => nodesOf(state).some((node) => node.id === id)),
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => nodesOf(state).some((node) => node.id === id)),
   ['begin', beginOne],
   ['vote-no', onParticipant(voteNo)],
   ['resolve', (call) => onParticipant(decideByOperator)({ ...call, target: call.target ?? 'in-doubt' })],
-] as const satisfies readonly (readonly [string, Verb])[];
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
-export type TwoPhaseCommitAction = (typeof actions)[number][0];
+export type TwoPhaseCommitAction = keyof typeof table;
 
 export const act = byAction<Context>(actions, (action) =>
   refused('two-phase-commit.error.unknown-action', { action: action.slice(0, 40) }),

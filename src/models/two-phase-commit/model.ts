@@ -13,6 +13,7 @@ import { admit, byKind, dispatcher, networkHandlers } from '../kernel/dispatch.t
 import type { Timer } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
+import { actionTable } from './action-table.ts';
 import { act, configure } from './actions.ts';
 import type { TwoPhaseCommitConfig } from './config.ts';
 import { begin, onAck, onInquiry, onUnacknowledged, onVote, onVotesDue, publishDecision } from './coordinator.ts';
@@ -34,6 +35,7 @@ export { twoPhaseCommitConfig } from './config.ts';
 export function twoPhaseCommit(rules: Rules = commitRules): Model<TwoPhaseCommitConfig, TwoPhaseCommitState> {
   return withCounters({
     slug: 'two-phase-commit',
+    actionTable,
     revision: 2,
     create(config, world) {
       const state = startTwoPhaseCommit(config, world);

@@ -7,6 +7,7 @@ import type { MarkupElement } from '../markup/element.ts';
 import { diagramOf, diagramWithId } from '../markup/find-diagram.ts';
 import { viewProblem } from '../markup/view-commands.ts';
 import { runInSlices } from '../run/slices.ts';
+import { tableArguments } from '../run/table-arguments.ts';
 import { startRun, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 import { message } from '../text/message.ts';
@@ -16,9 +17,10 @@ import { attachedIds } from './attached-for.ts';
 import { checkMessage } from './check-message.ts';
 import { attribute, withMeant } from './did-you-mean.ts';
 import { nearest } from './nearest.ts';
-import { namedValue, refusalOf, sidesMeant, whyNotSet, whyUnread, withSyntax } from './suggestions.ts';
+import { namedValue, refusalOf, sidesMeant, whyNotSet, whyUnheeded, whyUnread, withSyntax } from './suggestions.ts';
 
 export { extremesOf } from './extremes.ts';
+export { whyUnheeded } from './suggestions.ts';
 
 type Refusal = Exclude<ActionResult, { readonly ok: true }>;
 
@@ -119,7 +121,11 @@ async function neverWorks(
     const given = resolved(command);
     const args = new Proxy(given.args ?? {}, { get: (all, name) => (unread.delete(String(name)), all[String(name)]) });
     const result = run.act({ ...given, args }, 'user');
-    if (result.ok) return unread.size > 0 ? whyUnread(attribute('command', text), command.action, [...unread]) : null;
+    if (result.ok) {
+      const written = attribute('command', text);
+      if (unread.size === 0) return whyUnheeded(written, concept, given);
+      return whyUnread(written, command.action, [...unread], tableArguments(concept, command.action));
+    }
     // What a script accepts can be read from its text, also on the branches that do not play.
     if (concept.scripted?.accepts(story.recipe.settings, given)) return null;
     if (concept.scripted || isProblem(result, command)) problem ??= result;

@@ -1,8 +1,10 @@
 /** Messages and suggestions for timed actions and captions that have no effect. Loaded only if there are any. */
-import type { Action, ActionArguments, ActionResult } from '../../models/kernel/model.ts';
+import type { Action, ActionArguments, ActionResult, Argument, Arguments } from '../../models/kernel/model.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
-import type { SettingSpecs } from '../../models/kernel/settings.ts';
+import type { SettingSpec, SettingSpecs } from '../../models/kernel/settings.ts';
+import { tableArguments, unheededArgument } from '../run/table-arguments.ts';
+import type { Acting } from '../run/table-arguments.ts';
 import { allowedOf } from '../settings/allowed-values.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
@@ -21,6 +23,10 @@ export interface IdleAction {
   readonly refusal?: Exclude<ActionResult, { readonly ok: true }>;
   /** Arguments that the model never read. */
   readonly unread?: readonly string[];
+  /** An argument whose value the model cut to its limit. */
+  readonly cut?: string;
+  /** The arguments that the action has. */
+  readonly declared?: Arguments | undefined;
   /** Two nodes that this cut reconnects. The story still works, so this is a note rather than a problem. */
   readonly reconnected?: Pair;
 }
@@ -78,23 +84,27 @@ export function withSyntax(why: Phrase, { target = '', args = {} }: Action): Phr
   return form ? checkMessage('markup.syntax', { why, form }) : why;
 }
 
-/** Reports arguments that the model never read. */
-export function whyUnread(child: string, action: string, unread: readonly string[]): Phrase {
+function whyCut(child: string, name: string, spec: Argument): Phrase {
+  return checkMessage('markup.argument-limit', { child, name: kebab(name), allowed: allowedOf(spec as SettingSpec) });
+}
+
+/** Reports an argument that an accepted action does not have, or whose value it cuts. Null if there is none. */
+export function whyUnheeded(child: string, concept: Acting, action: Action): Phrase | null {
+  const name = unheededArgument(concept, action);
+  if (name === undefined) return null;
+  const specs = tableArguments(concept, action.action)!;
+  return Object.hasOwn(specs, name)
+    ? whyCut(child, name, specs[name]!)
+    : whyUnread(child, action.action, [name], specs);
+}
+
+/** A protocol need not declare the arguments of its own actions. */
+const usualArguments = ['key', 'value', 'name', 'node'];
+
+/** Reports arguments that the model never read. `specs` are those that the action has. */
+export function whyUnread(child: string, action: string, unread: readonly string[], specs?: Arguments): Phrase {
   const names = unread.map(kebab);
-  const other = nearest(names[0]!, [
-    'target',
-    'groups',
-    'add',
-    'factor',
-    'by',
-    'key',
-    'value',
-    'name',
-    'weight',
-    'node',
-    'at',
-    'share',
-  ]);
+  const other = nearest(names[0]!, ['target', ...(specs ? Object.keys(specs) : usualArguments)]);
   const why = message('child.unknown-argument', {
     child,
     action,
@@ -183,14 +193,15 @@ export function idleActionMessages(
   verbs: readonly string[],
   nodes: readonly string[],
 ): readonly Phrase[] {
-  return idle.map(({ at, refusal, unread, reconnected }) => {
+  return idle.map(({ at, refusal, unread, cut, declared, reconnected }) => {
     const done = authored[at]!;
     const child = written(done);
     if (reconnected) {
       const [from, to] = reconnected.map((id) => (nodes.includes(id) && nodes[nodes.indexOf(id) + 1]) || id);
       return checkMessage('markup.cut-replaces', { child, from: from!, to: to! });
     }
-    if (unread) return whyUnread(child, done.action, unread);
+    if (unread) return whyUnread(child, done.action, unread, declared);
+    if (cut) return whyCut(child, cut, declared![cut]!);
     if (!refusal) return afterEnd(child, endMs);
     // Models that change attributes of their parts give their own reason instead.
     if (refusal.id === 'refusal.fixed-setting')

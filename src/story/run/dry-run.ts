@@ -16,6 +16,7 @@ import { Run } from './run.ts';
 import type { Recipe } from './run.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import { runWhenIdle } from './slices.ts';
+import { tableArguments, unheededArgument } from './table-arguments.ts';
 
 interface DryRunInput<Config extends object, State> {
   readonly concept: Concept<Config, State>;
@@ -102,8 +103,12 @@ export async function dryRun<Config extends object, State>(
     const unread = Object.keys(args).filter((name) => !names.has(name));
     // A misspelled `add` explains a reconnection, so it takes precedence.
     const hasProblem = found.has(at) && !found.get(at)!.reconnected;
+    const declared = tableArguments(concept, action);
     if (unread.length > 0 && !hasProblem && timeMs <= run.nowMs && !viewCommands.includes(action))
-      found.set(at, { at, unread });
+      found.set(at, { at, unread, declared });
+
+    const cut = found.has(at) ? undefined : unheededArgument(concept, recipe.actions[at]!);
+    if (cut !== undefined && Object.hasOwn(declared!, cut)) found.set(at, { at, cut, declared });
   }
   return [...found.values()].sort((a, b) => a.at - b.at);
 }

@@ -1,7 +1,9 @@
 /** Saves a run as its recipe rather than its state. The result is small JSON, and only known keys are read back. */
 import type { Action, ActedBy, Command, Plain } from '../../models/kernel/model.ts';
 import type { SettingValues } from '../concept.ts';
+import { asTheyWereSaved, forSaving } from './former-arguments.ts';
 import type { Recipe } from './run.ts';
+import type { Acting } from './table-arguments.ts';
 import { coerceSetting, fallbackOf, wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs, SettingValue } from '../../models/kernel/settings.ts';
 import { MessageError } from '../text/message.ts';
@@ -41,7 +43,7 @@ const mostActions = 2000;
 const latest = 604_800_000;
 
 interface Saved {
-  readonly revision: number;
+  readonly concept: Acting;
   readonly tag: string;
   readonly specs: SettingSpecs;
   readonly recipe: Recipe;
@@ -54,7 +56,7 @@ interface Saved {
 }
 
 /** The recipe of a run at a given time, as JSON-compatible data. */
-export function takeSnapshot({ revision, tag, specs, recipe, chosen, actions, timeMs, branch, hash }: Saved): Snapshot {
+export function takeSnapshot({ concept, tag, specs, recipe, chosen, actions, timeMs, branch, hash }: Saved): Snapshot {
   const config = Object.fromEntries(
     [...specs]
       .filter(([name, spec]) => spec.change !== 'view' || chosen?.includes(name))
@@ -67,12 +69,12 @@ export function takeSnapshot({ revision, tag, specs, recipe, chosen, actions, ti
   return {
     format: 'ds-snapshot',
     version,
-    revision,
+    revision: concept.model.revision ?? 1,
     tag,
     config,
     seed: recipe.seed,
     scenario: recipe.scenario,
-    actions: actions.map(({ timeMs: time, isForReader: _, ...action }) => ({ time, ...action })),
+    actions: forSaving(concept, actions).map(({ timeMs: time, isForReader: _, ...action }) => ({ time, ...action })),
     time: timeMs,
     branch,
     hash,
@@ -95,7 +97,13 @@ export interface SavedRun {
 }
 
 /** Parses a snapshot. Throws `TypeError` if it has the wrong tag or format. */
-export function readSnapshot(given: unknown, tag: string, specs: SettingSpecs, base: SettingValues): SavedRun {
+export function readSnapshot(
+  given: unknown,
+  tag: string,
+  specs: SettingSpecs,
+  base: SettingValues,
+  concept: Acting,
+): SavedRun {
   const value = typeof given === 'string' ? parseJson(given) : given;
   if (!isRecord(value) || own(value, 'format') !== 'ds-snapshot') throw new MessageError('saved-run.invalid-format');
   if (own(value, 'tag') !== tag)
@@ -136,7 +144,7 @@ export function readSnapshot(given: unknown, tag: string, specs: SettingSpecs, b
     settings: Object.freeze(Object.fromEntries(settings)),
     seed: textOf(own(value, 'seed')),
     scenario,
-    actions: (actions as readonly unknown[]).map(readAction),
+    actions: asTheyWereSaved(concept, (actions as readonly unknown[]).map(readAction)),
     ...(isRecord(violation) && {
       violation: {
         guarantee: textOf(own(violation, 'guarantee')),

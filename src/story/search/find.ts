@@ -95,10 +95,9 @@ export async function resultOf(
       `a run violated ${guarantee}, but its replay did not. Check for an error in a label or readout, and for handlers that use outer variables or the real time`,
     );
   const { run, message } = replayed;
-  const { revision = 1 } = story.concept.model;
   const hash = run.timeline.hash();
   const snapshot = takeSnapshot({
-    revision,
+    concept: story.concept,
     tag,
     specs: story.specs,
     recipe,

@@ -99,9 +99,9 @@ describe('a second cut', () => {
   });
 
   it('is rejected if add is neither true nor false', async () => {
-    const { code, output } = await check('<ds-at time="0" do="cut S1 add=yes"></ds-at>');
+    const { code, output } = await check('<ds-at time="0" do="cut S1 add=perhaps"></ds-at>');
     assert.equal(code, 1);
-    assert.match(output, /add must be true or false, not "yes"/);
+    assert.match(output, /add must be true or false, not "perhaps"/);
   });
 
   it('is added when a reader makes it, unless the control chooses all sides', () => {

@@ -49,7 +49,7 @@ describe('a run of the hash ring that was saved with pins under earlier rules', 
   it('opens with all its actions, its pins and the same owner for every key', async () => {
     const session = await opened('hash-ring');
     const { specs, values } = session.settings;
-    const saved = readSnapshot(snapshot, snapshot.tag, specs, values);
+    const saved = readSnapshot(snapshot, snapshot.tag, specs, values, session.concept);
     assert.ok(!saved.damaged);
 
     for (const [timeMs, owners] of ownersAt) {

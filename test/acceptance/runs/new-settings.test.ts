@@ -23,7 +23,7 @@ describe('a new optional setting', () => {
       const { recipe, actions, nowMs: timeMs, branch, timeline } = old;
       const specs = specsOf(before);
       const saved = takeSnapshot({
-        revision: 1,
+        concept: before,
         tag: slug,
         specs,
         recipe,
@@ -42,7 +42,7 @@ describe('a new optional setting', () => {
           (state as { config: { addedUs?: number } }).config.addedUs;
         assert.equal(addedUs(page), 2_000_000);
 
-        const read = readSnapshot(JSON.stringify(saved), slug, specsOf(concept), page.settings);
+        const read = readSnapshot(JSON.stringify(saved), slug, specsOf(concept), page.settings, concept);
         const run = new Run(concept, specsOf(concept), read.recipe);
         run.seek(read.timeMs);
         assert.equal(run.timeline.hash(), read.hash);

@@ -48,7 +48,7 @@ describe('llms.txt', () => {
   it('has an example of each action that takes arguments', () => {
     for (const section of sections)
       for (const [, action] of section.matchAll(/^- do ([\w-]+) \(/gm))
-        assert.ok(new RegExp(`do="${action} [^"]*=`).test(section), `tools/docs/action-examples.mjs lacks ${action}`);
+        assert.ok(new RegExp(`do="${action} [^"]*=`).test(section), `${action} has no example`);
   });
 
   for (const [at, { info, content }] of blocksOf(text)

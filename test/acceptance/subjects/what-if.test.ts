@@ -106,7 +106,7 @@ async function linkTo(session: Played, attributes: string): Promise<Played> {
   const { slug } = session.concept;
   const link = JSON.stringify(new RunExport(contextOf(session), session).snapshot());
   const page = await opened(slug, attributes);
-  const { recipe, timeMs } = readSnapshot(link, `ds-${slug}`, page.settings.specs, page.settings.values);
+  const { recipe, timeMs } = readSnapshot(link, `ds-${slug}`, page.settings.specs, page.settings.values, page.concept);
   page.restore({ ...recipe, mode: page.settings.mode }, timeMs);
   await page.playhead.seeking.arrived();
   return page;

@@ -1,22 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'choose(corner)':
-    'Switches to the `corner` `cp`, `ap` or `ca`, and restarts the consistency and availability checks.',
-  'quorum(read, write)': 'Sets the `read` and `write` quorums, each from 1 to the number of replicas.',
-  'read(node, key, from, repeat)':
-    'Reads `key` (default `x`) from the target or `node` (default `n1`). If the target of a read or write is a client, such as `c1`, it asks the closest running replica that it can reach. `from=n3,n2` chooses the read set, as `to` does for a write. After a read or write with `repeat=true`, background reads ask only for that key. They come from the first client on each side in turn, and go to the closest running replica.',
-  'write(node, key, value, to, repeat)':
-    'Writes `value` to `key` on the target or `node`. `to=n1,n2` chooses the write set: the first replica is the default target, its neighbours complete the quorum if the list is too short, and the others miss the write. The store holds up to 16 keys of 16 characters, and values of up to 64 characters.',
-  wipe: 'Crashes the target and erases its data and hints.',
-  'skew(by)': 'Moves the target’s clock. `by` is in ms, up to a day in either direction, and defaults to 1,000.',
-  ...networkActions({
-    recover: 'With `slow=true`, it cancels `slow` on a running target.',
-    delayMs: 50,
-    cut: 'Defaults to the sides in the `partition` attribute.',
-  }),
-};
-
 export const layers = {
   triangle: 'The corners C, A and P, their edges and the chosen pair.',
   reach: 'The arcs and caption that show how many replicas each one reaches.',

@@ -1,5 +1,5 @@
 export const actions = {
-  'write(value)': 'The client writes `value`.',
+  'write c1 value=1': 'The client writes `value`.',
   read: 'The client reads.',
 };
 

@@ -1,5 +1,5 @@
 export const actions = {
-  'transfer(to, amount)': 'The branch sends this `amount` `to` another.',
+  'transfer n1 to=n2 amount=10': 'The branch sends this `amount` `to` another.',
   'take-snapshot': 'The branch starts a snapshot.',
 };
 

@@ -1,5 +1,5 @@
 export const actions = {
-  'order(number, parcel, reserve, card, key)':
+  'order number=7 parcel=1 reserve=before card=declined key=order':
     'Places order `number` (default 7), or one `parcel` of it. `reserve` reserves a mug `never`, `before` or `after` the charge, and `card` is `good` or `declined`. `key` overrides the attribute for this order.',
 };
 

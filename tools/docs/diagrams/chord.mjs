@@ -1,5 +1,5 @@
 export const actions = {
-  'lookup(key)': 'The node looks up the owner of `key`, from 0 to 31.',
+  'lookup n1 key=20': 'The node looks up the owner of `key`, from 0 to 31.',
   join: 'Adds a node.',
 };
 

@@ -1,16 +1,3 @@
-export const actions = {
-  'add(name, weight, at)':
-    'Adds a server with an optional `name` and `weight` (above 0, up to 1,024). `at` gives it a single token at that position, in [0, 1). A ring holds up to 64 servers.',
-  remove: 'Removes the target server.',
-  crash: 'Crashes the target server, which moves its keys to other servers.',
-  recover: 'Returns the target server to the ring.',
-  'lookup(key)': 'Looks up `key`, or a random key.',
-  'add-key(key, at)':
-    'Adds `key` and looks it up. The picture keeps its name, and shows where a join or leave moves it. `at` optionally fixes its position, in [0, 1). A ring holds up to 10,000 keys.',
-  'pin(at)':
-    'Replaces the target’s tokens with a single token at position `at`, in [0, 1). At time zero, no key counts as moved.',
-};
-
 export const layers = {
   ring: 'The ring, with its ranges and tokens.',
   keys: 'The keys, and how many have moved so far.',

@@ -1,24 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'request(path, count, client)':
-    'Sends `count` requests (1–100; default 1) for `path` from the target or `client`. The default client is random.',
-  'add(name)': 'Adds a backend with an optional `name`. The pool holds up to 16.',
-  remove: 'Removes the target backend, or the newest one. It drains first if the `drain` attribute is set.',
-  drain: 'Stops sending new requests to the target backend.',
-  'fail-probe(count)': 'Makes the target fail its next `count` health checks, or all of them until it recovers.',
-  'set-algorithm(algorithm, value)':
-    'Switches to `algorithm`, which takes the same values as the attribute. `value` is an alias.',
-  'nat(clients)': 'Puts the first `clients` clients behind one IP address. Defaults to half of them.',
-  'warm-up(ms)':
-    'Makes backends start four times slower and reach full speed after `ms` milliseconds (up to an hour; default 4,000).',
-  ...networkActions({
-    delayMs: 200,
-    slow: 'Multiplies a backend’s service time, or a balancer’s message latency, by `factor` (above 0, up to 1,000; default 4).',
-    recover: 'Also cancels `drain` and `fail-probe`. With `slow=true`, it cancels `slow` too.',
-  }),
-};
-
 export const layers = {
   probes: 'Health probes and their latest results: as many as `unhealthy-after`, if they fit.',
   queues: 'Queued requests. With `routes`, requests take three colours in turn, one for each route.',

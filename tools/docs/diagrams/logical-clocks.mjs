@@ -1,6 +1,6 @@
 export const actions = {
   work: 'The node has a local event.',
-  'send(to)': 'The node sends a message `to` another.',
+  'send n1 to=n2': 'The node sends a message `to` another.',
 };
 
 export const guarantees = {

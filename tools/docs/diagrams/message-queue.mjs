@@ -1,23 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'produce(key, value)':
-    'Produces a record with an optional `key` and `value` of up to 64 characters. A record with the value `poison` fails whenever it is processed.',
-  'add-member(group)': 'Adds a consumer to `group`, or to the first group. A group can grow to 64 members.',
-  'remove-member(group)': 'Removes the target consumer, or the newest member of `group`.',
-  'seek-offset(group, partition, offset)':
-    'Resets the committed offset of `group` to `offset` (default 0), on one `partition` or on all.',
-  'set-delivery(value)':
-    'Changes the delivery guarantee to `value`, which takes the same values as the `delivery` attribute.',
-  'elect-unclean(partition)': 'Elects an out-of-sync replica for a `partition` (default 0) that has no leader.',
-  wipe: 'Crashes the target broker and erases its logs.',
-  ...networkActions({
-    delayMs: 250,
-    slow: 'Multiplies the latency of the target’s messages by `factor` (1–100; default 3). A consumer’s work takes as long as before: for longer jobs, use `set process-time=45s`. `recover slow=true` cancels it.',
-    cut: 'Only brokers can be partitioned or isolated.',
-  }),
-};
-
 export const layers = {
   'dead-letters': 'The dead letters of a queue.',
   groups: 'The names of consumer groups.',

@@ -1,18 +1,3 @@
-import { addedCuts, networkActions } from './shared.mjs';
-
-export const actions = {
-  'write(node, key, value, repeat)':
-    'Writes `value` (up to 64 characters) to `key` (up to 16; default `x`) on the target or `node`. If the target is a client, such as `c2`, that client sends the write. `cut c2` cuts it off from every node, and `heal c2` undoes that. With an OR-set, the value `-a` removes `a`. After `repeat=true`, background writes use only that key, and go straight to a running node that their client can reach.',
-  promote: 'Makes the target a primary, subject to the `policy`.',
-  'fence(by)': 'Powers off the target. `by` names the node that requested it.',
-  acquire: 'Makes the target request the lock. Requires `policy="fencing-token"`.',
-  wipe: 'Crashes the target and erases its disk. With `policy="quorum"`, a majority of disks must remain.',
-  'skew(by, drift)':
-    'Moves the target’s clock. `by` is in ms, up to a day, and `drift` is in parts per million, up to 500,000. Both can be negative.',
-  ...networkActions({ recover: 'With `slow=true`, it cancels `slow` on a running target.', delayMs: 500 }),
-  'cut(groups, kind, add)': `Partitions the network into \`groups\`, or cuts the target link. \`groups\` and \`kind\` default to the \`partition\` and \`kind\` attributes. ${addedCuts}`,
-};
-
 export const subjects = {
   'intro-token':
     'The holder of the lock pauses until its lease has expired, and storage rejects its late write. The network stays whole unless you describe a partition.',

@@ -1,16 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'request(count)': 'Sends `count` requests (1–100; default 1).',
-  'fail(share)': 'Makes the target service fail a `share` of its requests (0–1; default 0.5).',
-  'strip-context': 'Drops the trace context from calls to the target, which cannot be the first service.',
-  'replay(callers, spans)':
-    'Replays up to 2,000 recorded `spans` on the service tree in `callers`. Loading a trace file with `src` generates this action.',
-  ...networkActions({ delayMs: 200, recover: 'Also cancels `fail`, `slow` and `strip-context`.' }),
-  'slow(factor, share, reason)':
-    'Multiplies the target’s processing time by `factor` (above 0, up to 1,000; default 10), for a `share` of a service’s requests (default 1). Its log lines give `reason` as the cause, such as `reason="full table scan"`.',
-};
-
 export const subjects = {
   'intro-sampling':
     'Which of the normal, slow and failed requests keep their trace. Without `error-rate`, 10% fail. A `focus` on logs or metrics comes first.',

@@ -1,5 +1,5 @@
 export const actions = {
-  'propose(value)': 'The proposer tries to get `value` chosen.',
+  'propose n1 value=A': 'The proposer tries to get `value` chosen.',
 };
 
 export const guarantees = {

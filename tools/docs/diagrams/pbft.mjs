@@ -1,5 +1,5 @@
 export const actions = {
-  'append(value)': 'The client asks the replicas to append `value`.',
+  'append c1 value=A': 'The client asks the replicas to append `value`.',
 };
 
 export const guarantees = {

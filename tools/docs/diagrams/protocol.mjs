@@ -1,12 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-const actions = {
-  ...networkActions({ delayMs: '`latency`' }),
-  'timeout(name)': 'Fires the target’s next timer now, or the one with this `name`.',
-  'duplicate(type)':
-    'Sends a message in flight again. The target is its id, or a link, which selects its oldest message of that `type`.',
-};
-
 const readouts = {
   messagesInFlight: 'Messages in flight.',
   messagesSent: 'Messages sent so far.',
@@ -27,7 +18,6 @@ const camelCase = (name) => name.replace(/-(.)/g, (_, letter) => letter.toUpperC
 export const withProtocolDocs = (own) => ({
   targets: 'A target is a node, by its name or an id such as `n1`, or a `random` running node.',
   ...own,
-  actions: { ...own.actions, ...actions },
   events: { ...events, ...(own.guarantees && violation), ...own.events },
   readouts: {
     ...readouts,

@@ -1,28 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'write(command, node)':
-    'Sends a `command` such as `x=1` (up to 64 characters) to `node`, or to the client’s last known leader.',
-  'read(key, node)': 'Reads `key` (default `x`) from the target or `node`, or from the client’s last known leader.',
-  timeout: 'Fires the target’s election timeout immediately.',
-  transfer: 'Transfers leadership to the target.',
-  'add(joint)': 'Adds a server using joint consensus. Set `joint` to `false` for a single-server change.',
-  'remove(joint)': 'Removes the target server. `joint` works as for `add`.',
-  'align-timers': 'Makes all election timeouts expire together, to provoke a split vote.',
-  'spread-timers(stretch)':
-    'Spreads the election timeouts evenly over their range. With `stretch=true`, the running ones instead last the maximum, except any at the minimum.',
-  'arrange(logs, terms, committed)':
-    'Sets the initial logs, at time 0 only. `logs` lists each server’s entry terms, as in `1 1 4|1 1|1`. `terms` lists their current terms, and `committed` is the number of committed entries. `picture="terms"` shows each entry’s term.',
-  wipe: 'Crashes the target and erases its disk. A majority of disks must remain.',
-  'skew(by)':
-    'Moves the target’s clock, which affects leases and `check-quorum`. `by` is in ms, up to an hour in either direction, and defaults to −200.',
-  ...networkActions({
-    delayMs: 50,
-    cut: 'By default, puts the leader in a minority.',
-    recover: 'With `slow=true`, it cancels `slow` too.',
-  }),
-};
-
 export const subjects = {
   'intro-partition': 'Which side can elect a leader and commit a write.',
   'intro-rejoin': 'A server that was cut off rejoins without deposing the leader. This needs at least three servers.',

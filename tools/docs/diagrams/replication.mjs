@@ -1,26 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'write(node, key, value, repeat)':
-    "Writes to the target or `node`, or to the primary: `write key=name value='Sam Lee'`. A run can have four keys of your own, and keys and values of up to 64 characters. `key` defaults to your first key or `x`, and `value` to the number of the write. With neither, it is a numbered write, like those of `write-rate`. With `repeat` in `multi-leader` or `leaderless` mode, the later writes of `write-rate` all go to this key, and are read back.",
-  'read(node, key)':
-    'Reads from the target or `node`, or from the primary: `read r1 key=name`. `key` defaults to your first key. The picture shows the answer in green, or in red if it is stale.',
-  'promote(from)':
-    'Promotes the target, or the most up-to-date replica. With `from`, it does so only while that server is the primary. Single-primary modes only.',
-  rejoin:
-    'Rewinds a former primary or a diverged replica so that it follows the current primary. Single-primary modes only.',
-  'follow(upstream)':
-    'Makes the target replicate from the server `upstream`, which defaults to the primary. Single-primary modes only.',
-  wipe: 'Crashes the target and erases its disk.',
-  'skew(by)': 'Sets the target’s clock offset. `by` is in ms, up to an hour in either direction, and defaults to 500.',
-  ...networkActions({
-    recover: 'With `slow=true`, it cancels `slow` on a running target.',
-    delayMs: 200,
-    slow: 'Multiplies the latency of the target server or link by `factor` (above 0, up to 1,000; default 4).',
-    cut: 'By default, isolates the primary, or the first server if there is none.',
-  }),
-};
-
 export const layers = {
   pins: 'The key to received, flushed and applied records, except on phones.',
   risk: 'The bracket and count of writes that only the primary has.',

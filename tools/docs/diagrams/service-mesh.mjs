@@ -1,20 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'request(header, count, plain)':
-    'Sends `count` requests (1–100; default 1) that end at the target service, with an optional `header` such as `user=beta`. If `plain` is `true`, they come from outside the mesh, without a certificate.',
-  'fail(share, status)':
-    'Makes the target host answer a `share` of requests (default 1) with `status` (500–599; default 503).',
-  'push-config(bad)': 'Pushes a new configuration. If `bad` is `true`, the proxies reject it.',
-  'rotate-cert': 'Requests a new certificate for the target.',
-  'expire-cert': 'Expires the target’s certificate.',
-  ...networkActions({
-    delayMs: 200,
-    slow: 'Slows down the target by `factor` (above 0, up to 1,000; default 4).',
-    recover: 'Also cancels `fail`. With `slow=true`, it cancels `slow` too.',
-  }),
-};
-
 export const subjects = {
   'intro-split':
     'The share of the calls that reaches each version. Without `split`, only the header of `match` leads to its version.',

@@ -1,19 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  repair: 'Ends the freezes and slowdowns of the target, or of every part if there is no target.',
-  flush: 'Empties the target cache, replica or zone, or every cache if there is no target.',
-  'surge(factor)':
-    'Multiplies the request rate of the target clients, or of all clients, by `factor` (0–100; default 3). A factor of 1 ends the surge.',
-  'scale(replicas)': 'Scales the target part to `replicas` (0–64). By default, adds one replica.',
-  'set(name, value)': 'Sets the attribute `name` of the target part or link to `value`.',
-  'request(count)': 'Sends `count` requests at once (1–1,000; default 1).',
-  ...networkActions({
-    delayMs: 200,
-    slow: 'Multiplies the target’s service time by `factor` (above 0, up to 1,000; default 4).',
-  }),
-};
-
 export const layers = {
   workers: 'Worker slots.',
   rates: 'Calls per second on each link.',

@@ -1,13 +1,3 @@
-import { networkActions } from './shared.mjs';
-
-export const actions = {
-  'begin(item)': 'Starts a transaction that locks `item` (up to 16 characters), or a random item.',
-  'vote-no': 'Makes the target participant vote no on its next transaction.',
-  'resolve(decision)':
-    'Makes a heuristic `decision`, `commit` or `abort` (the default), for the target or the first participant in doubt.',
-  ...networkActions({ delayMs: 100, cut: 'Isolates the coordinator by default.' }),
-};
-
 export const layers = {
   rows: 'What each participant changes: locked, committed or undone. `cargo="coin, mug"` chooses a body for each participant in turn.',
   disks: 'What the machines have logged: a coordinator’s decision, and the vote beside a participant.',

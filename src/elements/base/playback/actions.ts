@@ -9,6 +9,7 @@ import { fire } from '../events.ts';
 import { message, type MessageId } from '../../../story/text/message.ts';
 import type { PhraseValues } from '../../../story/text/strings.ts';
 import { lacksTarget } from '../../../story/full-system.ts';
+import { unheededArgument } from '../../../story/run/table-arguments.ts';
 import { schedulingSettings } from '../../../story/run/yielding.ts';
 import { allowedOf } from '../../../story/settings/allowed-values.ts';
 import type { EventReporter } from './event-reporter.ts';
@@ -17,6 +18,7 @@ import type { Playhead } from './playhead.ts';
 import { inTurn, runViewCommand } from './view-commands.ts';
 import type { SessionState } from './session.contract.ts';
 import type { KeyIn, StringId } from '../../../story/languages/words.ts';
+import { loadPart } from '../page/load-part.ts';
 
 /** Maximum length of a rejection reason, in characters. */
 const longestReason = 300;
@@ -114,8 +116,25 @@ export class Actions<Config extends object, State> {
     const command = defaults ? { ...asked, args: { ...defaults, ...args } } : asked;
     const apply = (): ActionResult => this.#apply(descriptions.withIds(command), by, isForReader, target);
 
-    const result = apply();
-    return by === 'script' && lacksTarget(result) && this.#session.markup.changeSystemFor(command) ? apply() : result;
+    const first = apply();
+    const result =
+      by === 'script' && lacksTarget(first) && this.#session.markup.changeSystemFor(command) ? apply() : first;
+    if (result.ok) this.#checkArguments(asked);
+    return result;
+  }
+
+  /** The action has run, so its result cannot say that an argument was not obeyed. */
+  #checkArguments(action: Action): void {
+    if (unheededArgument(this.#session.concept, action) === undefined) return this.#context.problems.clear('argument');
+    loadPart(() => import('../../../story/checks/buttons.ts')).then(
+      ({ whyUnheeded }) =>
+        this.#context.problems.report('argument', {
+          code: 'bad-action',
+          topic: `argument of ${action.action}`,
+          phrase: whyUnheeded(`"${action.action}"`, this.#session.concept, action)!,
+        }),
+      () => undefined,
+    );
   }
 
   /** The caller of a deferred action already has its result, so a rejection is reported on the diagram. */

@@ -19,7 +19,7 @@ export class RunExport<Config extends object, State> {
     const { clock, run } = this.#session;
     clock.finishSeek();
     return takeSnapshot({
-      revision: this.#session.concept.model.revision ?? 1,
+      concept: this.#session.concept,
       tag: this.#context.host.localName,
       specs: this.#context.settings.specs,
       recipe: run.recipe,

@@ -115,7 +115,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
    */
   async #replay(snapshot: unknown, from: 'link' | 'src' | 'script', timeMs?: number): Promise<SavedRun> {
     const { host, settings, problems } = this.#context;
-    const saved = readSnapshot(snapshot, host.localName, settings.specs, settings.values);
+    const saved = readSnapshot(snapshot, host.localName, settings.specs, settings.values, this.#session.concept);
     const coming = this.#session.concept.loadDependencies?.(saved.recipe.settings);
     if (coming) await coming;
     let recipe: Recipe = { ...saved.recipe, mode: settings.mode };

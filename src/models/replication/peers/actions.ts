@@ -1,4 +1,5 @@
 /** Actions available to readers and scenarios in the multi-leader and leaderless modes. */
+import { taking } from '../../kernel/action-table.ts';
 import type { ActionCall } from '../../kernel/context.ts';
 import { byAction } from '../../kernel/context.ts';
 import { faultActions, faultsOf, ownFlags } from '../../kernel/faults.ts';
@@ -6,6 +7,7 @@ import type { ActionResult } from '../../kernel/model.ts';
 import { alone, cutter, healCut, messageActions } from '../../kernel/network-actions.ts';
 import { done } from '../../kernel/refusal.ts';
 import { randomLive, targeting } from '../../kernel/targets.ts';
+import { actionTable as table } from '../action-table.ts';
 import { refused } from '../reasons.ts';
 import { skew } from '../skew.ts';
 import { slowNodeOrLink } from '../slow-links.ts';
@@ -69,37 +71,43 @@ function wipe(peer: Peer, call: Call): ActionResult {
 }
 
 /** Runs a request on the target server, or by default on the clients' next one. */
-function ask(what: (peer: Peer, call: Call) => ActionResult): Verb {
-  return (call) => {
-    const target = call.target ?? (typeof call.args['node'] === 'string' ? call.args['node'] : undefined);
-    const peer = target === undefined ? nextPeer(call) : named({ ...call, target });
-    if (peer === undefined)
-      return target === undefined
-        ? refused('refusal.all-servers-down')
-        : refused('refusal.no-such-server', { target: target.slice(0, 40) });
-    if (!runs(peer)) return refused(peer.up ? 'refusal.frozen' : 'refusal.down', { id: peer.id });
-    return what(peer, call);
-  };
+function ask(
+  call: Call,
+  args: { readonly node: string | undefined },
+  what: (peer: Peer) => ActionResult,
+): ActionResult {
+  const target = call.target ?? args.node;
+  const peer = target === undefined ? nextPeer(call) : named({ ...call, target });
+  if (peer === undefined)
+    return target === undefined
+      ? refused('refusal.all-servers-down')
+      : refused('refusal.no-such-server', { target: target.slice(0, 40) });
+  if (!runs(peer)) return refused(peer.up ? 'refusal.frozen' : 'refusal.down', { id: peer.id });
+  return what(peer);
 }
 
-const write: Verb = (call) =>
-  withEntry(call, (key = 'x', value) =>
-    ask((peer, { state }) => {
+const write = taking(table.write, (args, call: Call) => {
+  const { state } = call;
+  return withEntry({ state, args }, (key = 'x', value) =>
+    ask(call, args, (peer) => {
       if (value !== undefined || !keys.includes(key)) addKey(state, key);
-      if (String(call.args['repeat']) === 'true') state.repeatedKey = key;
+      if (args.repeat) state.repeatedKey = key;
       takeWrite(call, peer, key, nextValue(state), value);
       return done;
-    })(call),
+    }),
   );
+});
 
-const read: Verb = (call) =>
-  withKey(call, (key = 'x') =>
-    ask((peer, { state }) => {
+const read = taking(table.read, (args, call: Call) => {
+  const { state } = call;
+  return withKey({ state, args }, (key = 'x') =>
+    ask(call, args, (peer) => {
       state.askedReads = [...(state.askedReads ?? []), state.nextRequest].slice(-KEPT);
       takeRead(call, peer, key);
       return done;
-    })(call),
+    }),
   );
+});
 
 const noLeader: Verb = ({ state }) =>
   state.config.mode === 'leaderless'
@@ -129,9 +137,9 @@ const actions = [
     }),
   ],
   ['heal', healCut],
-  ...messageActions<Call>(200, (id, { state }) => state.peers.has(id)),
+  ...messageActions<Call>(table.delay.by.fallback, (id, { state }) => state.peers.has(id)),
   ['skew', onPeer(skew)],
-] as const satisfies readonly (readonly [string, Verb])[];
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 
 export const actOnPeers = byAction<PeerContext>(actions, (action) =>
   refused('replication.error.unknown-action', { action: action.slice(0, 40) }),

@@ -1,4 +1,5 @@
 /** The actions available to readers and scenarios. */
+import { taking } from '../../kernel/action-table.ts';
 import { faultActions } from '../../kernel/faults.ts';
 import type { Fault } from '../../kernel/faults.ts';
 import type { Action, ActionResult } from '../../kernel/model.ts';
@@ -10,6 +11,7 @@ import { changeLink, changePart } from './changes.ts';
 import { startArrivals } from '../requests/arrivals.ts';
 import { resetBreaker } from '../requests/attempts.ts';
 import { ask } from '../requests/clients.ts';
+import { actionTable as table } from '../action-table.ts';
 import type { SystemConfig } from '../config.ts';
 import { isEmpty } from '../config.ts';
 import { cut, heal, replicaPairsOf } from './cuts.ts';
@@ -97,10 +99,8 @@ function flush(asked: Asked): ActionResult {
 }
 
 /** Multiplies the clients' request rate. A factor of 1 ends the surge. */
-function surge(asked: Asked): ActionResult {
-  const { state, world, args } = asked;
-  const factor = Number(args['factor'] ?? 3);
-  if (!(factor >= 0 && factor <= 100)) return refused('system.error.invalid-factor');
+const surge = taking(table.surge, ({ factor }, asked: Asked) => {
+  const { state, world } = asked;
   const clients = only(asked, 'clients');
   if (clients.length === 0) return refused('system.error.clients-required');
   for (const at of clients) {
@@ -109,18 +109,18 @@ function surge(asked: Asked): ActionResult {
     world.emit('system.surge', { node: state.config.nodes[at]!.id, factor });
   }
   return done;
-}
+});
 
-function scale(asked: Asked): ActionResult {
-  const { state, target, args } = asked;
+const scale = taking(table.scale, (args, asked: Asked) => {
+  const { state, target } = asked;
   const at = target === undefined ? -1 : partFor(state, target);
   const node = state.config.nodes[at];
   if (node === undefined || node.kind === 'clients') return absent(asked);
-  const replicas = Number(args['replicas'] ?? node.replicas + 1);
-  if (!Number.isInteger(replicas) || replicas < 0 || replicas > 64) return refused('system.error.invalid-replicas');
+  const { replicas = node.replicas + 1 } = args;
+  if (replicas > table.scale.replicas.max) return table.scale.replicas.refusal;
   if (replicas === node.replicas) return refused('system.error.same-replicas', { id: node.id, replicas });
   return set({ ...asked, args: { name: 'replicas', value: replicas } });
-}
+});
 
 /** Changes an attribute of a part, or of a link written as `api > postgres`. */
 function set(asked: Asked): ActionResult {
@@ -168,14 +168,12 @@ export function takeOver(context: Context, config: SystemConfig): void {
   for (const [at, link] of config.links.entries()) if (link !== before.links[at]) handOutTo(context, link.to);
 }
 
-/** Sends a burst of `count` requests, at most 1,000. */
-function request(asked: Asked): ActionResult {
+const request = taking(table.request, ({ count }, asked: Asked) => {
   const clients = only(asked, 'clients');
   if (clients.length === 0) return refused('system.error.clients-required');
-  const count = Math.max(1, Math.min(1000, Math.floor(Number(asked.args['count'] ?? 1)) || 1));
   for (let sent = 0; sent < count; sent += 1) ask(asked, clients[sent % clients.length]!, count === 1);
   return done;
-}
+});
 
 const withLinks = (asked: Asked) => ({
   ...asked,
@@ -197,11 +195,11 @@ const actions = [
   ['cut', cut],
   ['heal', heal],
   ['drop', (asked) => drop(withLinks(asked))],
-  ['delay', (asked) => delayBy(200)(withLinks(asked))],
-] as const satisfies readonly (readonly [string, Verb])[];
+  ['delay', (asked) => delayBy(table.delay.by.fallback)(withLinks(asked))],
+] as const satisfies readonly (readonly [keyof typeof table, Verb])[];
 const verbs = new Map<string, Verb>(actions);
 
-export type SystemAction = (typeof actions)[number][0];
+export type SystemAction = keyof typeof table;
 
 export function act(context: Context, { action, target, args }: Action): ActionResult {
   const verb = verbs.get(action);

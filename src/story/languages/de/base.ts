@@ -210,6 +210,9 @@ export const strings: BaseWords = {
   'refusal.invalid-delay': 'Eine Verzögerung ist länger als 0',
   'refusal.invalid-nth': '„nth“ und „count“ sind ganze Zahlen ab 1',
   'refusal.invalid-add': '„add“ muss true oder false sein, nicht „{value}“',
+  'refusal.invalid-flag': '„{name}“ muss yes oder no sein, nicht „{value}“',
+  'refusal.invalid-count': '„{name}“ muss eine ganze Zahl sein, nicht „{value}“',
+  'refusal.invalid-word': '„{name}“ muss einer der Werte {words} sein, nicht „{value}“',
   'refusal.too-many-rules': 'Es warten schon {most} Aktionen auf eine Nachricht',
   'refusal.too-few-messages': '„nth“ ist zu hoch: Die Zahl solcher Nachrichten auf {target} ist ab dann {seen}',
   'refusal.no-message': 'Auf {target} ist ab dann keine Nachricht unterwegs',
@@ -356,6 +359,8 @@ export const strings: BaseWords = {
     '{child} steht außerhalb eines Diagramms und bewirkt nichts. Vielleicht hat eine Leerzeile im Diagramm es geschlossen: dort keine lassen',
   'markup.brief-note':
     '{child} verschwindet, bevor man es lesen kann. Bitte mehr Zeit zwischen den Notizen lassen oder den Ablauf verlangsamen',
+  'markup.argument-limit':
+    '{child}: Für {name} wird {allowed} erwartet, daher wurde der Wert an diese Grenze angepasst',
   'markup.cut-replaces':
     '{child} ersetzt die frühere Trennung, sodass {from} wieder {to} erreicht. Mit add="true" bleiben beide, und add="false" kennzeichnet es als Absicht',
   'markup.indented-child':

@@ -115,6 +115,7 @@ export const checkMessages = {
     '{child} has no effect outside a diagram. A blank line may have closed the diagram early; if so, remove it',
   'markup.brief-note':
     '{child} is replaced before it can be read. Leave more time between notes, or slow the story down',
+  'markup.argument-limit': '{child}: {name} must be {allowed}, so it was changed to fit that limit',
   'markup.cut-replaces':
     '{child} replaces the earlier partition, so {from} can reach {to} again. Set add="true" to keep both cuts, or add="false" if this is intended',
   'markup.indented-child':

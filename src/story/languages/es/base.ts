@@ -211,6 +211,9 @@ export const strings: BaseWords = {
   'refusal.invalid-delay': 'Un retraso es mayor que 0',
   'refusal.invalid-nth': '«nth» y «count» deben ser números enteros a partir de 1',
   'refusal.invalid-add': '«add» debe ser true o false, no «{value}»',
+  'refusal.invalid-flag': '«{name}» debe ser yes o no, no «{value}»',
+  'refusal.invalid-count': '«{name}» debe ser un número entero, no «{value}»',
+  'refusal.invalid-word': '«{name}» debe ser uno de estos valores: {words}, no «{value}»',
   'refusal.too-many-rules': 'Ya hay {most} acciones esperando un mensaje',
   'refusal.too-few-messages':
     '«nth» es demasiado alto: a partir de entonces, el número de esos mensajes en {target} es {seen}',
@@ -358,6 +361,7 @@ export const strings: BaseWords = {
     '{child} está fuera de un diagrama y no hace nada. Quizá una línea vacía dentro del diagrama lo cerró: no deje ninguna ahí',
   'markup.brief-note':
     '{child} desaparece antes de que se pueda leer. Deja más tiempo entre las notas o ralentiza la historia',
+  'markup.argument-limit': '{child}: {name} debe ser {allowed}, así que se ajustó a ese límite',
   'markup.cut-replaces':
     '{child} sustituye la partición anterior, así que {from} vuelve a alcanzar a {to}. Usa add="true" para conservar ambos cortes, o add="false" si es intencionado',
   'markup.indented-child':

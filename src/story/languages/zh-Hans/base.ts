@@ -210,6 +210,9 @@ export const strings: BaseWords = {
   'refusal.invalid-delay': '延迟必须大于 0',
   'refusal.invalid-nth': 'nth 和 count 必须是不小于 1 的整数',
   'refusal.invalid-add': 'add 必须是 true 或 false，而不是“{value}”',
+  'refusal.invalid-flag': '{name} 必须是 yes 或 no，而不是“{value}”',
+  'refusal.invalid-count': '{name} 必须是整数，而不是“{value}”',
+  'refusal.invalid-word': '{name} 必须是 {words} 之一，而不是“{value}”',
   'refusal.too-many-rules': '已有 {most} 个操作在等待消息',
   'refusal.too-few-messages': 'nth 过大：此后 {target} 上只有 {seen} 条此类消息',
   'refusal.no-message': '此后 {target} 上没有消息',
@@ -345,6 +348,7 @@ export const strings: BaseWords = {
   'markup.unsupported-child': '图表内的 {child} 不会显示；请放到 </{tag}> 之后',
   'markup.outside-diagram': '{child} 位于图之外，不起作用。图内的空行可能使图提前关闭：不要在图内留空行',
   'markup.brief-note': '{child} 还没读完就消失了。请加大注释之间的间隔，或放慢速度',
+  'markup.argument-limit': '{child}：{name} 必须是{allowed}，因此已按该限制调整',
   'markup.cut-replaces':
     '{child} 会替换之前的分区，因此 {from} 又能到达 {to}。设置 add="true" 可保留两次切割；若是有意为之，请设置 add="false"',
   'markup.indented-child': '{child} 在空行之后缩进，因此变成了代码块。请删除空行或缩进',

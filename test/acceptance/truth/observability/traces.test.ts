@@ -31,7 +31,13 @@ async function replay(file: unknown, timeMs = 2500) {
   const { concept } = await loadOracle('observability');
   const specs = specsOf(concept);
   const { settings } = runOf(concept, { scenario: 'none', seed: '1' });
-  const { recipe } = readSnapshot(await concept.imports!(JSON.stringify(file)), 'ds-observability', specs, settings);
+  const { recipe } = readSnapshot(
+    await concept.imports!(JSON.stringify(file)),
+    'ds-observability',
+    specs,
+    settings,
+    concept,
+  );
   const run = new Run(concept, specs, recipe);
   run.advance(timeMs, () => false);
   const name = onlyNodes((id) => nameOf(run.timeline.state as ObservabilityState, id));

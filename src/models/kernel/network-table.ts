@@ -1,0 +1,60 @@
+/** The actions that every model with a network has. A model's table repeats one to change its arguments or its description. */
+import { flag, text } from './action-table.ts';
+import type { ActionTable } from './model.ts';
+import { refused } from './refusal.ts';
+
+const position = { kind: 'integer', min: 1, fallback: 1, refusal: refused('refusal.invalid-nth') } as const;
+const messages = { type: text, nth: position, count: position, message: text, cancel: flag };
+
+export const networkTable = {
+  /** Crashes the target. It loses everything that is not on disk. */
+  crash: {},
+  /** Restarts the target, or every crashed node if there is no target. */
+  recover: {},
+  /** Suspends the target, as in a long garbage collection pause. It keeps its state, and messages wait for it. */
+  freeze: {},
+  /** Resumes a frozen target. */
+  thaw: {},
+  /**
+   * Multiplies the latency of the target’s messages by `factor`. A factor of 1 restores normal speed.
+   * @example slow n2 factor=10
+   */
+  slow: {
+    factor: { kind: 'number', min: 0, excluded: 0, max: 1000, fallback: 4, refusal: refused('refusal.invalid-factor') },
+  },
+  /**
+   * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
+   * the current one, [unless `add` is true](../authors-guide.md#several-cuts).
+   * @example cut groups=n1|n2 add=yes
+   */
+  cut: { groups: text, add: flag },
+  /** Restores the target link, or the whole network if there is no target. */
+  heal: {},
+  /**
+   * Drops the message whose id is the target or `message`, or
+   * [messages on the target link](../authors-guide.md#dropping-and-delaying-messages). `cancel` calls off the drops and
+   * delays that wait on that link.
+   * @example drop n1>n2 nth=2 count=3
+   */
+  drop: messages,
+  /**
+   * Delays messages, which are selected as for `drop`.
+   * @example delay n1>n2 by=400ms
+   */
+  delay: { by: { kind: 'duration', min: 0, excluded: 0, refusal: refused('refusal.invalid-delay') }, ...messages },
+} as const satisfies ActionTable;
+
+/** The arguments of `delay`, with the model's usual delay. */
+export const delayOf = (fallback: number) => ({ ...networkTable.delay, by: { ...networkTable.delay.by, fallback } });
+
+const dayMs = 86_400_000;
+/** The `by` of `skew`. */
+export const clockShift = {
+  kind: 'duration',
+  min: -dayMs,
+  max: dayMs,
+  refusal: refused('refusal.invalid-skew'),
+} as const;
+
+/** The `count` of `request`. */
+export const burst = { kind: 'integer', min: 1, max: 100, fallback: 1 } as const;
