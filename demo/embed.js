@@ -3,7 +3,7 @@
 import { catalogue } from './catalogue.js';
 import { make, one, part } from './dom.js';
 
-/** @import { Diagram } from '../src/authoring/story-lines.ts' */
+/** @import { Diagram } from '../src/preview/story-lines.ts' */
 /** @import { Entry } from './catalogue.js' */
 
 const root = document.documentElement;

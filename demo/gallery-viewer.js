@@ -22,7 +22,7 @@ async function loadMenu() {
 }
 
 async function share() {
-  const diagram = /** @type {import('../src/authoring/story-lines.ts').Diagram} */ (part('live').firstElementChild);
+  const diagram = /** @type {import('../src/preview/story-lines.ts').Diagram} */ (part('live').firstElementChild);
   part('told').textContent = 'Loading…';
   const loaded = await (menu ??= loadMenu()).catch(() => null);
   part('told').textContent = loaded ? '' : 'The menu could not be loaded. Check your connection, and reload the page.';

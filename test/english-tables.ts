@@ -2,7 +2,7 @@ import { cures } from '../src/models/system/configuration/advice.ts';
 import { syntaxMessages, wrappers } from '../src/models/system/reading/sentences.ts';
 import { importers } from '../src/loader/elements.ts';
 import type { Strings } from '../src/story/text/strings.ts';
-import * as messages from '../src/story/languages/en/messages.ts';
+import * as messages from '../src/languages/en/messages.ts';
 
 const prefixed = (prefix: string, table: Strings): Strings =>
   Object.fromEntries(Object.entries(table).map(([key, text]) => [prefix + key, text]));
@@ -10,7 +10,7 @@ const prefixed = (prefix: string, table: Strings): Strings =>
 /** The English tables that one file of another language translates. */
 export async function englishTables(slug: string): Promise<readonly Strings[]> {
   const tables = Object.values(
-    (await import(`../src/story/languages/en/${slug}.ts`)) as { readonly [part: string]: Strings },
+    (await import(`../src/languages/en/${slug}.ts`)) as { readonly [part: string]: Strings },
   );
   if (slug === 'base')
     tables.push(...Object.values(messages), (await import('../src/models/kernel/refusal.ts')).reasons);

@@ -1,6 +1,6 @@
 /** The elements use the field's terms, so that a reader can search for them and find them in a manual. */
 import { importers } from '../src/loader/elements.ts';
-import { languages } from '../src/story/languages/index.ts';
+import { languages } from '../src/story/text/languages.ts';
 import { assert } from './assert.ts';
 import { englishTables } from './english-tables.ts';
 

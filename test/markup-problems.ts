@@ -4,7 +4,7 @@ import { parseTimedChildren } from '../src/story/markup/timed-children.ts';
 import { common } from '../src/story/settings/common-settings.ts';
 import type { ErrorDetail } from '../src/elements/base/events.ts';
 import { withIds } from '../src/story/text/node-ids.ts';
-import { fetchWords } from '../src/story/languages/index.ts';
+import { fetchWords } from '../src/story/text/languages.ts';
 import { reportUnknownAttributes } from '../src/story/checks/attribute-advice.ts';
 import { idleActionMessages, shortStoryMessages } from '../src/story/checks/suggestions.ts';
 import { nodeNames } from '../src/story/text/node-names.ts';

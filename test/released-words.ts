@@ -2,7 +2,7 @@
  * The words that `names` accepts. Pages depend on them, so `test/vectors/names` records every one that was ever
  * released, and `npm run names` derives the tables of former words from that record.
  */
-import { languages } from '../src/story/languages/index.ts';
+import { languages } from '../src/story/text/languages.ts';
 import { meantBy } from '../src/story/text/node-names.ts';
 import type { Strings } from '../src/story/text/strings.ts';
 import { detailOf, fingerprintOf, isLabel, wordFor } from '../src/story/wording/labels.ts';

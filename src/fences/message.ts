@@ -1,5 +1,5 @@
 import type { Phrase, PhraseValues } from '../story/text/strings.ts';
-import { fenceMessages } from '../story/languages/en/messages.ts';
+import { fenceMessages } from '../languages/en/messages.ts';
 
 export type MessageId = keyof typeof fenceMessages;
 

@@ -3,7 +3,7 @@ import type { Mode } from '../models/kernel/scenario.ts';
 import type { ActionArguments } from '../models/kernel/model.ts';
 import type { SettingValue } from '../models/kernel/settings.ts';
 import { memoized } from '../models/kernel/memoized.ts';
-import type { StringId } from './languages/words.ts';
+import type { StringId } from '../languages/words.ts';
 import type { DisplayNames } from './text/names.ts';
 import type { Literal, Translate } from './text/strings.ts';
 

@@ -3,7 +3,7 @@
  * opposite, such as Crash to Restart. Any other that no longer applies is disabled, so nothing moves under the pointer.
  */
 import type { ListedAction } from './action-spec.ts';
-import type { StringId } from './languages/words.ts';
+import type { StringId } from '../languages/words.ts';
 import type { Field } from './text/format.ts';
 
 export interface ActionPlace {

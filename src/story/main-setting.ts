@@ -1,6 +1,6 @@
 /** The settings that a diagram's menu offers to its reader. */
 import type { SettingValue } from '../models/kernel/settings.ts';
-import type { StringId } from './languages/words.ts';
+import type { StringId } from '../languages/words.ts';
 
 interface Offered<Id extends string> {
   /** Its property name. */

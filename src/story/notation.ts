@@ -2,8 +2,8 @@
 import type { World } from '../models/kernel/model.ts';
 import type { Addressed, NetworkState } from '../models/kernel/network-state.ts';
 import type { Role } from '../scene/picture.ts';
-import type { SequenceTerm } from './languages/en/sequence.ts';
-import type { StringId } from './languages/words.ts';
+import type { SequenceTerm } from '../languages/en/sequence.ts';
+import type { StringId } from '../languages/words.ts';
 
 /** A word or phrase from the sequence's string table, and the values for its placeholders. */
 export interface Term {

@@ -1,5 +1,5 @@
 /** The block's live preview. */
-import type { Diagram } from '../authoring/story-lines.ts';
+import type { Diagram } from '../preview/story-lines.ts';
 import { treeOf } from '../editor/post/place.ts';
 import type { ErrorDetail } from '../elements/base/events.ts';
 import type { FenceNode } from '../fences/tree.ts';

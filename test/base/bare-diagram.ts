@@ -10,7 +10,7 @@ import { Ticker } from '../../src/elements/base/page/frame-loop.ts';
 import { Session } from '../../src/elements/base/playback/session.ts';
 import { attributeOf } from '../../src/models/kernel/settings.ts';
 import type { Concept } from '../../src/story/concept.ts';
-import { commonWords } from '../../src/story/languages/en/base.ts';
+import { commonWords } from '../../src/languages/en/base.ts';
 import { nextTask } from '../../src/story/run/slices.ts';
 import type { WrittenSettings } from '../../src/story/settings/settings.ts';
 import { readSettings, specsOf } from '../../src/story/settings/specs.ts';

@@ -11,7 +11,7 @@ import type { ViewModel, Tick, Turn } from '../../src/elements/base/view-model.t
 import { formatTime } from '../../src/story/text/format.ts';
 import { addStrings, translator } from '../../src/story/text/strings.ts';
 import type { Caption } from '../../src/story/markup/timed-children.ts';
-import type { StringId } from '../../src/story/languages/words.ts';
+import type { StringId } from '../../src/languages/words.ts';
 
 addStrings('en', {
   'fake.verb.crash': 'Crash leader',

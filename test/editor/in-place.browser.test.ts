@@ -1,5 +1,5 @@
 /** The editor writes most edits into the running diagram. The result must be what a reader of the new text would get. */
-import type { Diagram } from '../../src/authoring/story-lines.ts';
+import type { Diagram } from '../../src/preview/story-lines.ts';
 import { assert } from '../assert.ts';
 import { emulateMedia } from '../driver.ts';
 import { sample } from '../sample.ts';

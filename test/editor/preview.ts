@@ -1,5 +1,5 @@
 /** Opens a preview without the editor around it. */
-import type { Diagram } from '../../src/authoring/story-lines.ts';
+import type { Diagram } from '../../src/preview/story-lines.ts';
 import { readPost } from '../../src/editor/post/post.ts';
 import type { FrameOptions } from '../../src/editor/preview/channel.ts';
 import { Preview } from '../../src/editor/preview/preview.ts';

@@ -1,5 +1,5 @@
 /** Writing a story by acting on the editor's preview. */
-import type { Diagram } from '../../src/authoring/story-lines.ts';
+import type { Diagram } from '../../src/preview/story-lines.ts';
 import { assert } from '../assert.ts';
 import { pageViolations } from '../axe.ts';
 import { closeEditors } from './page.ts';

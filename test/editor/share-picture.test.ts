@@ -46,7 +46,7 @@ describe('a shared picture', () => {
   });
 
   it('has the strip of a named figure, and of its source', async () => {
-    const source = readFileSync('figures/load-balancer/health-checks.html', 'utf8');
+    const source = readFileSync('src/elements/load-balancer/figures/health-checks.html', 'utf8');
     const bare = heightOf(await shared(source.replace(/<ds-chart[^]*<\/ds-chart>/, '')));
     for (const text of [named, source]) {
       const svg = await shared(text);

@@ -1,6 +1,6 @@
 /** The Share menu and the redirects, in the editor's page. */
 import { sendKeys } from '@web/test-runner-commands';
-import type { Diagram } from '../../src/authoring/story-lines.ts';
+import type { Diagram } from '../../src/preview/story-lines.ts';
 import type { Session } from '../../src/editor/session.ts';
 import { frameOf } from '../acceptance/visit.ts';
 import { assert } from '../assert.ts';

@@ -1,5 +1,5 @@
 /** For tests of the panels that work with the preview's diagrams. */
-import type { Diagram } from '../../src/authoring/story-lines.ts';
+import type { Diagram } from '../../src/preview/story-lines.ts';
 import { until } from '../until.ts';
 import { openEditor } from './page.ts';
 

@@ -1,6 +1,6 @@
 import { assert } from '../assert.ts';
 import { importers } from '../../src/loader/elements.ts';
-import { languages } from '../../src/story/languages/index.ts';
+import { languages } from '../../src/story/text/languages.ts';
 import type { Strings } from '../../src/story/text/strings.ts';
 import { englishTables } from '../english-tables.ts';
 
@@ -50,7 +50,7 @@ describe('translations', () => {
         if (unfinished.includes(tag)) continue;
         const { strings = {} } = (await (slug === 'base' ? base : concepts[slug])?.()) ?? {};
         const absent = ids.filter((id) => !Object.hasOwn(strings, id));
-        if (absent.length > 0) missing.push(`src/story/languages/${tag}/${slug}.ts: ${absent.join(', ')}`);
+        if (absent.length > 0) missing.push(`src/languages/${tag}/${slug}.ts: ${absent.join(', ')}`);
       }
     }
     assert.ok(missing.length === 0, ['These strings are not translated yet:', ...missing].join('\n'));

@@ -1,4 +1,4 @@
-/** The figures in `figures/script`. */
+/** The figures in `src/elements/script/figures`. */
 import { execFileSync } from 'node:child_process';
 import { holdingsAfter } from '../../src/models/script/holdings.ts';
 import { pathOf } from '../../src/models/script/path.ts';

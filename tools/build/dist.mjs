@@ -14,7 +14,7 @@ const options = ['-p', 'tsconfig.dist.json', '--singleThreaded'];
 const { status } = spawnSync(process.execPath, [compiler, ...options], { cwd: root, stdio: 'inherit' });
 if (status !== 0) process.exit(1);
 
-const preview = 'authoring/preview';
+const preview = 'preview';
 for (const name of readdirSync(join(root, 'src', preview)).filter((name) => /\.(html|css)$/.test(name)))
   copyFileSync(join(root, 'src', preview, name), join(dist, preview, name));
 

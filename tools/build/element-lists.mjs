@@ -26,7 +26,7 @@ const protocolLines = (lineOf) => lines(lineOf, protocolSlugs());
 
 /** A diagram without a table for a language falls back to English. */
 const translatedInto = (tag) =>
-  slugs().filter((slug) => existsSync(join(root, `src/story/languages/${tag}/${slug}.ts`)));
+  slugs().filter((slug) => existsSync(join(root, `src/languages/${tag}/${slug}.ts`)));
 
 /** The code for each generated region, by file. */
 const lists = {
@@ -45,11 +45,11 @@ const lists = {
     ),
     protocolLines((slug) => `['${slug}', { element: () => import('../elements/${slug}/ds-${slug}.ts') }],`),
   ],
-  'src/story/languages/index.ts': [protocolLines((slug) => `'${slug}',`)],
+  'src/story/text/languages.ts': [protocolLines((slug) => `'${slug}',`)],
   'src/story/markup/tags.ts': [lines((slug) => `'${slug}',`, slugs())],
-  'src/story/languages/words.ts': [
+  'src/languages/words.ts': [
     lines(
-      (slug) => `import type { reasons as ${camelCase(slug)}Reasons } from '../../models/${slug}/reasons.ts';
+      (slug) => `import type { reasons as ${camelCase(slug)}Reasons } from '../models/${slug}/reasons.ts';
         import type * as ${camelCase(slug)} from './en/${slug}.ts';`,
     ) + `\n${protocolLines((slug) => `import type * as ${camelCase(slug)} from './en/${slug}.ts';`)}`,
     linesWithoutSystem(
@@ -60,7 +60,7 @@ const lists = {
   ],
   ...Object.fromEntries(
     languageTags.map((tag) => [
-      `src/story/languages/${tag}/index.ts`,
+      `src/languages/${tag}/index.ts`,
       [lines((slug) => `'${slug}': () => import('./${slug}.ts'),`, translatedInto(tag))],
     ]),
   ),

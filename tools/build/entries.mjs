@@ -11,7 +11,7 @@ const elements = readdirSync(join(root, 'src/elements'))
 const hasFirstPicture = (slug) => existsSync(join(root, firstPictureOf(slug)));
 
 /** The tags of all languages other than English. */
-export const languageTags = readdirSync(join(root, 'src/story/languages'), { withFileTypes: true })
+export const languageTags = readdirSync(join(root, 'src/languages'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && entry.name !== 'en')
   .map(({ name }) => name);
 

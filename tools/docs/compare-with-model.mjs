@@ -33,5 +33,5 @@ export function compareWithModel(diagram) {
     ...compare('picture', Object.keys(pictures), Object.keys(concept.pictures)),
     ...nonexistent('condition', Object.keys(diagram.conditions), diagram.accepted),
     ...differences('guarantee', Object.keys(guarantees), concept.expects ?? []),
-  ].map((problem) => `tools/docs/diagrams/${diagram.slug}.mjs: ${problem}`);
+  ].map((problem) => `src/elements/${diagram.slug}/docs/reference.mjs: ${problem}`);
 }

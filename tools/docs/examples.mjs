@@ -43,7 +43,7 @@ async function bareTag(tag, concept) {
 }
 
 async function load([tag, { slug, concept }]) {
-  const file = new URL(`examples/${slug}.mjs`, import.meta.url);
+  const file = new URL(`../../src/elements/${slug}/docs/examples.mjs`, import.meta.url);
   const described = existsSync(file) ? await import(file) : { examples: [] };
   await concept.loadDependencies?.();
 
@@ -55,7 +55,7 @@ async function load([tag, { slug, concept }]) {
 
   for (const { scenario } of concept.subjects ?? [])
     if (!examples.some(({ subject }) => subject?.scenario === scenario))
-      throw new Error(`tools/docs/examples/${slug}.mjs has no example whose attributes choose ${scenario}.`);
+      throw new Error(`src/elements/${slug}/docs/examples.mjs has no example whose attributes choose ${scenario}.`);
 
   return [tag, { main: described.main, examples, bare: await bareTag(tag, concept) }];
 }

@@ -7,7 +7,7 @@ import { importFile, root } from '../paths.mjs';
 
 const noStory = 'Nothing is scripted, so you can tell your own story with `<ds-at>` and `<ds-note>`.';
 
-const pathOf = (slug) => `tools/docs/scenarios/${slug}.mjs`;
+const pathOf = (slug) => `src/elements/${slug}/docs/scenarios.mjs`;
 
 async function load(slug) {
   const { summaries = {} } = existsSync(join(root, pathOf(slug))) ? await importFile(pathOf(slug)) : {};

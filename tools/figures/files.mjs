@@ -25,7 +25,7 @@ export const cardAttributes = (element) => ({
 });
 
 function readFigure(slug, scenario) {
-  const path = `figures/${slug}/${scenario}.html`;
+  const path = `src/elements/${slug}/figures/${scenario}.html`;
   const source = readFileSync(join(root, path), 'utf8');
   const element = parseFragment(source).childNodes.find(({ tagName }) => tagName === `ds-${slug}`);
   const attribute = (name) => attributeIn(element, name);
@@ -44,10 +44,10 @@ function readFigure(slug, scenario) {
 }
 
 /** The elements whose figures are scenarios. Those of `<ds-script>` are Mermaid texts. */
-export const figureSlugs = () => readdirSync(join(root, 'figures')).filter((slug) => slug !== 'script');
+export const figureSlugs = () => readdirSync(join(root, 'src/elements')).filter((slug) => scenarioNames(slug).length > 0);
 
 export function scenarioNames(slug) {
-  const folder = join(root, 'figures', slug);
+  const folder = join(root, 'src/elements', slug, 'figures');
   const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.html')) : [];
   return files.map((file) => basename(file, '.html'));
 }

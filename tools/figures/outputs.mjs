@@ -8,7 +8,7 @@ import { bundleForNode } from '../serve/bundler.mjs';
 import { figureSlugs, scenarioNames } from './files.mjs';
 
 export const scenariosPath = (slug) => `src/elements/${slug}/stories/figures.ts`;
-export const stringsPath = (slug) => `src/story/languages/en/figures/${slug}.ts`;
+export const stringsPath = (slug) => `src/languages/en/figures/${slug}.ts`;
 export const summariesPath = 'src/story/source/summaries.ts';
 export const rehearsalsPath = 'src/story/figure/rehearsals.ts';
 export const stripsPath = 'src/loader/strips.ts';

@@ -1,4 +1,4 @@
-/** The figures in `figures/script`. Each is a Mermaid text, whose `%% card` comments describe its gallery card. */
+/** The figures in `src/elements/script/figures`. Each is a Mermaid text, whose `%% card` comments describe its gallery card. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { root } from '../paths.mjs';
@@ -31,8 +31,8 @@ export function readScriptFile(path, source) {
 }
 
 export const scriptFiles = () =>
-  readdirSync(join(root, 'figures/script'))
+  readdirSync(join(root, 'src/elements/script/figures'))
     .filter((file) => file.endsWith('.mmd'))
     .sort()
-    .map((file) => `figures/script/${file}`)
+    .map((file) => `src/elements/script/figures/${file}`)
     .map((path) => readScriptFile(path, readFileSync(join(root, path), 'utf8')));

@@ -12,7 +12,7 @@ const read = (path) => readFileSync(join(root, path), 'utf8');
 
 /** Each script has its text, and what some participants hold at its ending. */
 const fromGallery = {
-  text: read('figures/script/fan-out-on-write.mmd').replace(/^%% card .*$/gm, ''),
+  text: read('src/elements/script/figures/fan-out-on-write.mmd').replace(/^%% card .*$/gm, ''),
   holds: { n2: { followers: '1,000,000' }, n3: { copies: '1,000,002' }, n4: { Ben: '[Hi, Tour]', Eve: '[Hi, Tour]' } },
 };
 const starter = { text: read('templates/script.mmd'), holds: { n3: { balance: '60', payments: '[20, 20]' } } };

@@ -6,27 +6,26 @@ import { posix, relative } from 'node:path';
 import { protocolSlugs } from '../build/entries.mjs';
 import { root, toPosix } from '../paths.mjs';
 
-const belowElements = ['models', 'scene', 'story'];
+const belowElements = ['models', 'scene', 'languages', 'story'];
 
 /** The other folders of `src` that each folder may import. */
 const layers = {
   models: [],
   scene: [],
-  story: ['models', 'scene'],
+  languages: ['models'],
+  story: ['models', 'scene', 'languages'],
   elements: belowElements,
   fences: belowElements,
-  seeds: belowElements,
-  compat: belowElements,
   loader: [...belowElements, 'elements', 'fences'],
-  authoring: [...belowElements, 'elements'],
+  preview: [...belowElements, 'elements'],
   // A page's reader loads each diagram's concept from its element's folder.
-  document: [...belowElements, 'elements', 'fences', 'loader', 'authoring'],
+  document: [...belowElements, 'elements', 'fences', 'loader', 'preview'],
   // The Markdown plugins measure their diagrams as `build` does.
   plugins: ['fences', 'document'],
-  cli: [...belowElements, 'elements', 'fences', 'loader', 'authoring', 'document'],
-  editor: [...belowElements, 'elements', 'fences', 'loader', 'authoring', 'document', 'seeds'],
+  cli: [...belowElements, 'elements', 'fences', 'loader', 'preview', 'document'],
+  editor: [...belowElements, 'elements', 'fences', 'loader', 'preview', 'document'],
   // The block edits a post's text with the editor's functions.
-  wordpress: [...belowElements, 'elements', 'fences', 'authoring', 'document', 'editor'],
+  wordpress: [...belowElements, 'elements', 'fences', 'preview', 'document', 'editor'],
 };
 
 /** In these layers, each folder is one concept, except for the one that all concepts share. */

@@ -4,7 +4,7 @@ import { machine } from '../../bin/machine.mjs';
 import { bundle, bundleForNode, cachedBundle } from './bundler.mjs';
 import { cdnFromSources } from './cdn.mjs';
 
-const client = ['shell', 'frame'].map((name) => `authoring/preview/${name}`);
+const client = ['shell', 'frame'].map((name) => `preview/${name}`);
 
 /** Writes the bundled command to a temporary file, and returns its URL. */
 export const bundleCommand = () => bundleForNode('src/cli/main.ts');

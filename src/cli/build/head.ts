@@ -1,6 +1,6 @@
 /** The `<head>` of a built page: its style, and what search engines and link previews read. */
 import { serializeOuter } from 'parse5';
-import { articleStyles } from '../../authoring/preview/messages.ts';
+import { articleStyles } from '../../preview/messages.ts';
 import { withoutLinks } from '../../document/article/front-matter.ts';
 import { unreadLink } from '../../document/article/markdown.ts';
 import { attributeOf, descendants, hasWord, insert, remove, setText, textOf } from '../../document/article/tree.ts';
@@ -89,7 +89,7 @@ export function summaryOf(document: Parent, { fields, isArticle, path }: Post): 
 /** The preview's style sheet. A reader's system chooses the theme, in place of the preview's switch. */
 async function articleCss(library: Library): Promise<string> {
   const [theme, article] = await Promise.all(
-    ['theme', 'article'].map((name) => library.read(`dist/authoring/preview/${name}.css`)),
+    ['theme', 'article'].map((name) => library.read(`dist/preview/${name}.css`)),
   );
   const themed = theme!.replace(
     /:root\[data-ds-preview-theme='dark'\] (\{[^}]*\})/,

@@ -4,7 +4,7 @@ import type { Folder } from '../assets/folder.ts';
 import { decodeUrl, isLoader, isLocal, libraryPathOf, lineOf, mapUrls, pathOf } from '../assets/references.ts';
 import { attributeOf, descendants, hasWord, parseDocument } from '../../document/article/tree.ts';
 import type { Element } from '../../document/article/tree.ts';
-import { ownPath } from '../../authoring/preview/messages.ts';
+import { ownPath } from '../../preview/messages.ts';
 import type { SourceProblem } from '../../document/source/diagnostics.ts';
 import { posterClass } from '../../document/source/figures.ts';
 import type { Page } from '../../document/source/page.ts';

@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import type { Report } from '../../authoring/preview/messages.ts';
+import type { Report } from '../../preview/messages.ts';
 import { Checker } from './checker.ts';
 
 const clean: Report = { problems: [], notes: [], diagrams: [] };

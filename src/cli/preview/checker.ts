@@ -1,5 +1,5 @@
 /** Runs `check` in a background process. A story can take seconds to check, and the next save must not wait for that. */
-import type { Report } from '../../authoring/preview/messages.ts';
+import type { Report } from '../../preview/messages.ts';
 import { reasonOf } from '../../document/errors.ts';
 import type { Background } from '../host.ts';
 import type { Job } from './report.ts';

@@ -1,7 +1,7 @@
 /** Turns an author's file into the document that the preview's frame shows. */
 import { parse } from 'parse5';
-import { ownPath, versionMeta } from '../../authoring/preview/messages.ts';
-import type { Rendered } from '../../authoring/preview/messages.ts';
+import { ownPath, versionMeta } from '../../preview/messages.ts';
+import type { Rendered } from '../../preview/messages.ts';
 import { documentOf, sourceOf } from '../../document/article/document.ts';
 import { quoted } from '../../scene/escape.ts';
 import type { Folder } from '../assets/folder.ts';
@@ -17,7 +17,7 @@ function withPreviewScripts(html: string, version: string, modules: readonly str
   const readsFences = loaders.some((loader) => attributeOf(loader, 'data-ds-fences') !== undefined);
   const scripts =
     `<meta name="${versionMeta}" content="${version}">` +
-    `<script type="module" src="${ownPath}authoring/preview/frame.js"></script>` +
+    `<script type="module" src="${ownPath}preview/frame.js"></script>` +
     `<script type="module" src="/cdn/ds-elements.js"${readsFences ? ' data-ds-fences' : ''}></script>` +
     modules.map((url) => `<script type="module" src=${quoted(url)}></script>`).join('');
   // An import map must come before any module. Otherwise ours go first, to run before the author's.

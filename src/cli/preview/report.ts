@@ -1,5 +1,5 @@
 /** Builds the report for the preview's panel. This runs in the background process. */
-import type { DiagramReport, Finding, Report } from '../../authoring/preview/messages.ts';
+import type { DiagramReport, Finding, Report } from '../../preview/messages.ts';
 import { assumptionsOf } from '../../elements/system/explain/index.ts';
 import { translator } from '../../story/text/strings.ts';
 import { checkPage } from '../../document/check/page.ts';

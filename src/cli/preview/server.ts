@@ -1,5 +1,5 @@
 /** Handles the preview's HTTP requests. */
-import { ownPath } from '../../authoring/preview/messages.ts';
+import { ownPath } from '../../preview/messages.ts';
 import { reasonOf } from '../../document/errors.ts';
 import { isPageFile } from '../../document/source/page.ts';
 import type { Checker } from './checker.ts';
@@ -92,7 +92,7 @@ export class PreviewServer {
   async #route(pathname: string, query: URLSearchParams): Promise<HttpReply> {
     const path = pathname.slice(1);
     if (!isPublic(path)) return notFound;
-    if (path === '') return (await this.#fromPackage('dist/authoring/preview/shell.html')) ?? notFound;
+    if (path === '') return (await this.#fromPackage('dist/preview/shell.html')) ?? notFound;
     if (pathname === `${ownPath}events`) return this.#events(query.get('page') ?? this.#firstPage);
     if (pathname.startsWith(ownPath))
       return (await this.#fromPackage(`dist/${pathname.slice(ownPath.length)}`)) ?? notFound;

@@ -1,5 +1,5 @@
 /** Keeps one browser tab up to date with one page. */
-import type { Message } from '../../authoring/preview/messages.ts';
+import type { Message } from '../../preview/messages.ts';
 import type { Entry } from '../host.ts';
 import { reasonOf } from '../../document/errors.ts';
 import type { Checker } from './checker.ts';

@@ -1,5 +1,5 @@
 /** A real folder and a real server on loopback, for tests in Node. */
-import type { Message } from '../../authoring/preview/messages.ts';
+import type { Message } from '../../preview/messages.ts';
 import { Arguments } from '../arguments.ts';
 import type { Host, Listener } from '../host.ts';
 import type { Machine } from '../machine.ts';

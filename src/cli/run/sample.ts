@@ -11,7 +11,7 @@ import type { ModelEvent, Plain } from '../../models/kernel/model.ts';
 import { assertReachable } from '../../document/source/advance.ts';
 import { suggestion } from '../arguments.ts';
 import { toMs } from '../../story/run/time.ts';
-import type { StringId } from '../../story/languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import { onlyNodes } from '../../story/text/names.ts';
 import { formerNamesOf } from './former-columns.ts';
 

@@ -2,7 +2,7 @@
 import { readChart } from '../../elements/chart/chart.poster.ts';
 import { Sampler } from '../../elements/chart/sampler.ts';
 import type { Moment } from '../../story/concept.ts';
-import { fetchWords } from '../../story/languages/index.ts';
+import { fetchWords } from '../../story/text/languages.ts';
 import { group } from '../../story/plot/shapes.ts';
 import type { Band, StillLook } from '../../story/still/still.ts';
 import type { Diagram } from '../../document/source/diagram.ts';

@@ -1,7 +1,7 @@
 /** Stills of charts and sequence diagrams, drawn from the runs of the diagrams they belong to. */
 import { colour, group, shape } from '../../story/plot/shapes.ts';
 import { translator } from '../../story/text/strings.ts';
-import { fetchWords } from '../../story/languages/index.ts';
+import { fetchWords } from '../../story/text/languages.ts';
 import { portable } from '../../scene/flat/portable.ts';
 import { defaults } from '../../scene/palette.ts';
 import type { Drawn, DrawOptions } from '../../document/still/draw.ts';

@@ -1,5 +1,5 @@
 /** Turns an author's file into an HTML document. `preview` shows it, and `build` publishes it. */
-import { articleStyles } from '../../authoring/preview/messages.ts';
+import { articleStyles } from '../../preview/messages.ts';
 import { escapeText, quoted } from '../../scene/escape.ts';
 import { dialectOf } from '../source/commonmark.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';

@@ -5,7 +5,7 @@ import { listedProblem } from '../../story/checks/listed-for.ts';
 import { reportBadSettings, reportUnusedNames } from '../../story/checks/report-bad-input.ts';
 import { unknownAttributes } from '../../story/checks/unknown-attributes.ts';
 import { missingDiagram, unclosedValue, unknownReadout } from '../../story/checks/value.ts';
-import { timelineMessages } from '../../story/languages/en/timeline.ts';
+import { timelineMessages } from '../../languages/en/timeline.ts';
 import { diagramOf, diagramWithId, idsIn, isDiagram, isUndefined } from '../../story/markup/find-diagram.ts';
 import type { Link } from '../../story/markup/find-diagram.ts';
 import { readSettings } from '../../story/settings/specs.ts';

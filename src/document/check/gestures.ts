@@ -4,7 +4,7 @@ import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { gestureProblem } from '../../story/checks/gestures.ts';
 import { gestureAttribute, gestureControls, gestureOf, isSlider, stepOf } from '../../story/gestures/gesture.ts';
 import { trackOf } from '../../story/gestures/track.ts';
-import { gestureMessages } from '../../story/languages/en/messages.ts';
+import { gestureMessages } from '../../languages/en/messages.ts';
 import { parseStep } from '../../story/markup/parse-step.ts';
 import { momentOf } from '../../story/moment.ts';
 import { namingOf } from '../../story/naming.ts';

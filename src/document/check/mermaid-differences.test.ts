@@ -106,7 +106,7 @@ describe('our reader and Mermaid', () => {
 
   it('need no note for a script in the docs, the gallery or the templates', () => {
     const root = new URL('../../../', import.meta.url);
-    const scripts = ['docs', 'figures/script', 'templates']
+    const scripts = ['docs', 'src/elements/script/figures', 'templates']
       .flatMap((folder) => readdirSync(new URL(folder, root), { recursive: true }).map((name) => `${folder}/${name}`))
       .filter((path) => /\.(?:m?md|html)$/.test(path))
       .flatMap((path) => readFileSync(new URL(path, root), 'utf8').split(/```|<\/?(?:pre|ds-)/))

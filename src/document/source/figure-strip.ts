@@ -2,7 +2,7 @@
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { chosenReadouts } from '../../story/figure/readouts.ts';
 import { namedFigure, stripSpan } from '../../story/figure/span.ts';
-import { fetchWords } from '../../story/languages/index.ts';
+import { fetchWords } from '../../story/text/languages.ts';
 import { shows } from '../../story/picture/layers.ts';
 import type { Enclosing } from '../../story/plot/poster.ts';
 import { translator } from '../../story/text/strings.ts';

@@ -1,7 +1,7 @@
 /** What a `<ds-value>` shows at a moment. */
 import { parseDuration } from '../../models/kernel/grammar.ts';
-import { strings } from '../../story/languages/en/value.ts';
-import { fetchWords } from '../../story/languages/index.ts';
+import { strings } from '../../languages/en/value.ts';
+import { fetchWords } from '../../story/text/languages.ts';
 import { textIn } from '../../story/markup/element.ts';
 import type { MarkupElement } from '../../story/markup/element.ts';
 import { momentOf } from '../../story/moment.ts';

@@ -5,7 +5,7 @@ import '../shell/layout.css';
 import '../share/share.css';
 import '../code/code.css';
 import '../panels/problems.css';
-import { byId, setText } from '../../authoring/preview/dom.ts';
+import { byId, setText } from '../../preview/dom.ts';
 import { codeExtensions } from '../code/extensions.ts';
 import { Drafts } from '../drafts/drafts.ts';
 import { showOpenDialog } from '../drafts/open-dialog.ts';

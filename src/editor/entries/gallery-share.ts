@@ -1,7 +1,7 @@
 /** Connects the Share menu to the gallery, which imports this on demand. */
 import '../share/gallery.css';
 import '../share/share.css';
-import type { Diagram } from '../../authoring/story-lines.ts';
+import type { Diagram } from '../../preview/story-lines.ts';
 import { withLineBreaks } from '../../document/source/line-breaks.ts';
 import { escapeText } from '../../scene/escape.ts';
 import { readPost } from '../post/post.ts';

@@ -1,6 +1,6 @@
 /** `view.html?theme=dark&lang=de#<link>`: a whole story for readers, by itself or in another site's frame. */
 import '../preview/view.css';
-import { byId } from '../../authoring/preview/dom.ts';
+import { byId } from '../../preview/dom.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { textOfFragment } from '../links/open.ts';
 import { readPost } from '../post/post.ts';

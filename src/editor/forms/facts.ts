@@ -1,6 +1,6 @@
 /** What the forms need to know about a figure that only its model can tell. This runs in a worker. */
-import { attributesToKeep, hasAuto } from '../../authoring/keep-story.ts';
-import type { Attributes } from '../../authoring/keep-story.ts';
+import { attributesToKeep, hasAuto } from '../../preview/keep-story.ts';
+import type { Attributes } from '../../preview/keep-story.ts';
 import { prepare } from '../../document/source/diagram.ts';
 import type { Diagram } from '../../document/source/diagram.ts';
 import { introductionCaptions, playsIntroduction } from '../../document/source/introduction-captions.ts';

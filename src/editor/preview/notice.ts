@@ -1,5 +1,5 @@
 /** The line below a preview. It is outside the frame, where the post's styles cannot hide or change it. */
-import { setText } from '../../authoring/preview/dom.ts';
+import { setText } from '../../preview/dom.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { Post } from '../post/post.ts';
 import { listed } from '../share/form.ts';

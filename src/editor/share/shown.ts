@@ -1,5 +1,5 @@
 /** What a live diagram shows, in a form that the code of the `image` command can draw again. */
-import type { Diagram } from '../../authoring/story-lines.ts';
+import type { Diagram } from '../../preview/story-lines.ts';
 import { readColours } from '../../elements/base/style/tokens.ts';
 import type { StepView } from '../../story/moment.ts';
 import { askedPicture } from '../../story/picture/choose-picture.ts';

@@ -1,6 +1,6 @@
 /** The tabs that switch between the text and the panels. The menu's tools share one, so that the row fits a phone. */
 import { html, render } from 'lit';
-import { byId } from '../../authoring/preview/dom.ts';
+import { byId } from '../../preview/dom.ts';
 import type { Panel, Session } from '../session.ts';
 
 const idOf = (name: string): string => name.toLowerCase();

@@ -1,6 +1,6 @@
 /** Undo, redo, the choice of figure and the preview's size, which apply to the text and to every panel. */
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
-import { byId } from '../../authoring/preview/dom.ts';
+import { byId } from '../../preview/dom.ts';
 import type { Session } from '../session.ts';
 
 export function connectHistory(session: Session): void {

@@ -5,7 +5,7 @@ import { fit, readersOf } from './stories/sizes.ts';
 import type { Definition } from '../../models/protocol/definition.ts';
 import type { Packet, ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolNodeView } from '../../models/protocol/types.ts';
-import { strings } from '../../story/languages/en/abd.ts';
+import { strings } from '../../languages/en/abd.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';

@@ -1,6 +1,6 @@
 /** An element that operates on the diagrams named in `for`, or on its enclosing diagram. */
 import { excerpt } from '../../models/kernel/grammar.ts';
-import { attachedWords } from '../../story/languages/en/attached.ts';
+import { attachedWords } from '../../languages/en/attached.ts';
 import type { Change } from '../base/changes.ts';
 import { reportMissingControls, reportModelError } from '../../story/checks/report-bad-input.ts';
 import { isReadersRun } from '../base/playback/authored.ts';

@@ -4,7 +4,7 @@ import { html, type PropertyValues, type TemplateResult } from 'lit';
 import type { ActionResult, ActionArguments } from '../../models/kernel/model.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingValue } from '../../models/kernel/settings.ts';
-import { commonWords } from '../../story/languages/en/base.ts';
+import { commonWords } from '../../languages/en/base.ts';
 import type { Readouts as AnyReadouts } from '../../story/concept.ts';
 import type { FindViolationOptions, SearchResult } from '../../story/search/types.ts';
 import { DiagramSettings } from './diagram-settings.ts';

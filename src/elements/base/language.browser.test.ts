@@ -1,9 +1,9 @@
 /** Tests localization on a real diagram. */
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
-import { addStrings } from '../../compat/add-strings.ts';
-import { languages } from '../../story/languages/index.ts';
-import type { Language } from '../../story/languages/language.ts';
+import { addStrings } from '../../story/text/former-ids/add-strings.ts';
+import { languages } from '../../story/text/languages.ts';
+import type { Language } from '../../languages/language.ts';
 import { forgetWarnings } from './checks/problems.ts';
 import { DsRaftCluster } from '../raft-cluster/ds-raft-cluster.ts';
 

@@ -69,7 +69,7 @@ export class Language implements ReactiveController {
     }
     if (this.#words !== 'wanted') return;
     this.#words = 'there';
-    loadPart(() => import('../../story/languages/index.ts'))
+    loadPart(() => import('../../story/text/languages.ts'))
       .then(({ fetchWords }) => fetchWords(tag, this.#slug(), loadPart))
       .then(
         () => {

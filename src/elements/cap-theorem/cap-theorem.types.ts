@@ -2,8 +2,8 @@
 import type { CapState } from '../../models/cap-theorem/state.ts';
 import type { settings } from '../../models/cap-theorem/settings.ts';
 import type { MomentOf } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/cap-theorem.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/cap-theorem.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

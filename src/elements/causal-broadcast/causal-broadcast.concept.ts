@@ -1,6 +1,6 @@
 import { definition } from '../../models/causal-broadcast/definition.js';
 import { figures } from './stories/figures.ts';
-import { strings } from '../../story/languages/en/causal-broadcast.ts';
+import { strings } from '../../languages/en/causal-broadcast.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
 import { withTimelines } from '../protocol/timelines/with-timelines.ts';

@@ -4,7 +4,7 @@ import type { Definition } from '../../models/protocol/definition.ts';
 import type { ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolOperation } from '../../models/protocol/types.ts';
 import type { SettingValues } from '../../story/concept.ts';
-import { strings } from '../../story/languages/en/chain-replication.ts';
+import { strings } from '../../languages/en/chain-replication.ts';
 import { isolated } from '../../story/text/strings.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';

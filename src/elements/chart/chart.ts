@@ -11,7 +11,7 @@ import type { ParameterTargets } from '../../story/parameter.ts';
 import type { Measures, Unit } from '../../story/text/measures.ts';
 import type { PhraseValues, Translate } from '../../story/text/strings.ts';
 import type { Readouts } from './sampler.ts';
-import { chartMessages } from '../../story/languages/en/chart.ts';
+import { chartMessages } from '../../languages/en/chart.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import type { Settler } from '../../story/figure/settle.ts';
 

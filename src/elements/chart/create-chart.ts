@@ -1,6 +1,6 @@
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Translate } from '../../story/text/strings.ts';
-import { parameterWords, strings } from '../../story/languages/en/chart.ts';
+import { parameterWords, strings } from '../../languages/en/chart.ts';
 import type { ChartSettings } from './chart.settings.ts';
 import { problem } from './chart.ts';
 import type { Chart, Subject } from './chart.ts';

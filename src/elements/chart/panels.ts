@@ -7,7 +7,7 @@ import { isPlaceholder, unknownReadout } from './readout-names.ts';
 import type { ReadoutName } from './readout-names.ts';
 import type { NamedColumn } from './recording.ts';
 import { textIfAny } from '../../story/text/strings.ts';
-import type { KeyIn, StringId } from '../../story/languages/words.ts';
+import type { KeyIn, StringId } from '../../languages/words.ts';
 
 export interface Line extends ChartSeries {
   /** Index of its subject. */

@@ -6,7 +6,7 @@ import { isRunning } from '../../models/protocol/state.ts';
 import type { ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolNodeView } from '../../models/protocol/types.ts';
 import type { Fact } from '../../story/concept.ts';
-import { strings } from '../../story/languages/en/checkout.ts';
+import { strings } from '../../languages/en/checkout.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';

@@ -4,7 +4,7 @@ import type { Bank } from '../../models/checkout/protocol.ts';
 import { drawTwoRows, ROW_LENGTH } from '../../scene/kits/two-rows.ts';
 import type { RowItem, TitledRow } from '../../scene/kits/two-rows.ts';
 import type { PictureSpec } from '../../story/concept.ts';
-import type { StringId } from '../../story/languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import { cargoOf } from '../../story/picture/bodies.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { dataOf } from './labels.ts';

@@ -3,7 +3,7 @@ import { figures } from './stories/figures.ts';
 import type { Definition } from '../../models/protocol/definition.ts';
 import { isRunning } from '../../models/protocol/state.ts';
 import type { Untyped } from '../../models/protocol/types.ts';
-import { strings } from '../../story/languages/en/chord.ts';
+import { strings } from '../../languages/en/chord.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
 import { redrawn } from '../protocol/redrawn.ts';

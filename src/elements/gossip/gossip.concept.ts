@@ -4,7 +4,7 @@ import type { Definition } from '../../models/protocol/definition.ts';
 import { presentIn } from '../../models/protocol/state.ts';
 import type { Packet, ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolNodeView, Untyped } from '../../models/protocol/types.ts';
-import { strings } from '../../story/languages/en/gossip.ts';
+import { strings } from '../../languages/en/gossip.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';

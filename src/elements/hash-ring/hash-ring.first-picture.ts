@@ -9,7 +9,7 @@ import { ringMarks } from '../../scene/flat/ring.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/hash-ring/settings.ts';
 import { hashRingConfig } from '../../models/hash-ring/config.ts';
-import { firstWords } from '../../story/languages/en/hash-ring.ts';
+import { firstWords } from '../../languages/en/hash-ring.ts';
 import { optionalLayers } from './drawing/layers.ts';
 import { letteredPattern } from './drawing/racks.ts';
 import { drawRing, drawSpecks, drawStill, ringLayout } from './drawing/ring.ts';

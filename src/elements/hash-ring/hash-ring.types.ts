@@ -2,8 +2,8 @@
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { settings } from '../../models/hash-ring/settings.ts';
 import type { MomentOf, PictureSpec } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/hash-ring.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/hash-ring.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

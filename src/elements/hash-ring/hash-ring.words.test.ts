@@ -6,7 +6,7 @@ import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import { Timeline } from '../../models/kernel/timeline.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/hash-ring.ts';
+import { firstWords, liveWords, panelWords } from '../../languages/en/hash-ring.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { firstPicture } from './hash-ring.first-picture.ts';
 import { cards, inspect, table } from './hash-ring.panels.ts';

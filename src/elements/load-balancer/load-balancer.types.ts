@@ -2,8 +2,8 @@
 import type { LoadBalancerState } from '../../models/load-balancer/state.ts';
 import type { settings } from '../../models/load-balancer/settings.ts';
 import type { MomentOf } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/load-balancer.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/load-balancer.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

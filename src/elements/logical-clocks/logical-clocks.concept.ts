@@ -1,6 +1,6 @@
 import { definition } from '../../models/logical-clocks/definition.js';
 import { figures } from './stories/figures.ts';
-import { strings } from '../../story/languages/en/logical-clocks.ts';
+import { strings } from '../../languages/en/logical-clocks.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
 import { withTimelines } from '../protocol/timelines/with-timelines.ts';

@@ -14,7 +14,7 @@ import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
 import type { Key, QueueMoment } from './message-queue.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 
-export { inspectorWords as strings } from '../../story/languages/en/message-queue.ts';
+export { inspectorWords as strings } from '../../languages/en/message-queue.ts';
 
 type Values = { readonly [column in Key<'column.'>]?: string | number | null };
 

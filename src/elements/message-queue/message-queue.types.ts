@@ -2,8 +2,8 @@
 import type { QueueState } from '../../models/message-queue/cluster.ts';
 import type { settings } from '../../models/message-queue/settings.ts';
 import type { MomentOf, PictureSpec } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/message-queue.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/message-queue.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

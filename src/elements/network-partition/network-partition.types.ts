@@ -2,8 +2,8 @@
 import type { PartitionState } from '../../models/network-partition/state.ts';
 import type { settings } from '../../models/network-partition/settings.ts';
 import type { MomentOf } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/network-partition.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/network-partition.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

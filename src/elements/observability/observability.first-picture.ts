@@ -13,7 +13,7 @@ import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/observability/settings.ts';
-import { firstWords } from '../../story/languages/en/observability.ts';
+import { firstWords } from '../../languages/en/observability.ts';
 import { layers } from './drawing/layers.ts';
 import { clientId } from './drawing/layout.ts';
 import { implied, neededServices, subjects, usualServices as usual } from './stories/subjects.ts';

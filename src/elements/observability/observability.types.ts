@@ -2,8 +2,8 @@
 import type { ObservabilityState } from '../../models/observability/state.ts';
 import type { settings } from '../../models/observability/settings.ts';
 import type { MomentOf } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/observability.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/observability.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

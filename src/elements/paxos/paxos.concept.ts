@@ -5,7 +5,7 @@ import { fit } from './stories/sizes.ts';
 import type { Definition } from '../../models/protocol/definition.ts';
 import type { Arrow, Member, ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolMessage } from '../../models/protocol/types.ts';
-import { strings } from '../../story/languages/en/paxos.ts';
+import { strings } from '../../languages/en/paxos.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';

@@ -4,7 +4,7 @@ import { figures } from './stories/figures.ts';
 import type { Definition } from '../../models/protocol/definition.ts';
 import type { Packet } from '../../models/protocol/state.ts';
 import type { ProtocolMessage, ProtocolNodeView } from '../../models/protocol/types.ts';
-import { strings } from '../../story/languages/en/pbft.ts';
+import { strings } from '../../languages/en/pbft.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';

@@ -8,7 +8,7 @@ import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import { defineMessages } from '../../story/text/message.ts';
-import { strings, presenterMessages } from '../../story/languages/en/presenter.ts';
+import { strings, presenterMessages } from '../../languages/en/presenter.ts';
 import { own } from './presenter.settings.ts';
 import { problemList } from '../base/ui/problem-list.ts';
 import { presenterStyles } from './presenter.styles.ts';

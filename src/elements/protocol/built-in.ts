@@ -2,7 +2,7 @@
 import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { ProtocolState } from '../../models/protocol/state.ts';
 import type { SettingValues } from '../../story/concept.ts';
-import type { StringId } from '../../story/languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { Strings, Translate } from '../../story/text/strings.ts';
 import { phrasebook } from './phrasebook.ts';
 import { protocolConcept } from './protocol.concept.ts';

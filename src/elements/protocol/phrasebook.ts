@@ -2,7 +2,7 @@
  * Translates what a built-in protocol's code says. The code is a file that authors copy, and its texts are part of the
  * run, so it speaks English and knows no string ids. A text is recognized by its English template instead.
  */
-import type { StringId } from '../../story/languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { Strings, Translate } from '../../story/text/strings.ts';
 
 const placeholder = /\{(\w+)(?:\|([^{}]*))?\}/g;

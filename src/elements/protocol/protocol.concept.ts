@@ -16,7 +16,7 @@ import { isOurs } from '../../story/markup/tags.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import type { SearchSpace } from '../../story/search/space.ts';
 import { faultActions, faultButton } from '../../story/text/faults.ts';
-import { strings } from '../../story/languages/en/protocol.ts';
+import { strings } from '../../languages/en/protocol.ts';
 import { describeTable, legendOf, titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 import { sizeOf } from './drawing/layout.ts';
@@ -36,7 +36,7 @@ import {
   undecided,
   verdicts,
 } from './protocol.words.ts';
-import type { StringId } from '../../story/languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 
 const isAnyRunning = (state: ProtocolState): boolean => presentIn(state).some(isRunning);
 const isAnyDown = (state: ProtocolState): boolean => presentIn(state).some(({ up }) => !up);

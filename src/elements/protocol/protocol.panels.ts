@@ -10,7 +10,7 @@ import type { Field } from '../../story/text/format.ts';
 import { keyName, withNames } from '../../story/text/node-names.ts';
 import { describeItem, describePacket, statusOf, titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
-import type { KeyIn, StringId } from '../../story/languages/words.ts';
+import type { KeyIn, StringId } from '../../languages/words.ts';
 import { withNodeNames } from '../../story/text/names.ts';
 import { isolated } from '../../story/text/strings.ts';
 

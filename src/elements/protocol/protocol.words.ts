@@ -10,15 +10,15 @@ import { shows, showsNode } from '../../story/picture/layers.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultEvents } from '../../story/text/faults.ts';
 import { formatTime } from '../../story/text/format.ts';
-import { strings } from '../../story/languages/en/protocol.ts';
+import { strings } from '../../languages/en/protocol.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import { valueText } from '../../story/text/value-text.ts';
 import type { Measures, Unit } from '../../story/text/measures.ts';
 import { titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 import { withNames } from '../../story/text/node-names.ts';
-import type { IdsOf } from '../../story/languages/words.ts';
-import type * as english from '../../story/languages/en/protocol.ts';
+import type { IdsOf } from '../../languages/words.ts';
+import type * as english from '../../languages/en/protocol.ts';
 import { isUndecided } from '../../models/protocol/run-view.ts';
 import { isSettling } from '../../models/protocol/liveness.ts';
 

@@ -4,7 +4,7 @@ import type { ProtocolConfig, ProtocolState } from '../../models/protocol/state.
 import type { DiagramParts } from '../base/parts.ts';
 import { Run } from '../../story/run/run.ts';
 import { defineMessages } from '../../story/text/message.ts';
-import { strings } from '../../story/languages/en/protocol.ts';
+import { strings } from '../../languages/en/protocol.ts';
 import { problemsIn } from './protocol.words.ts';
 
 type Parts = DiagramParts<ProtocolConfig, ProtocolState>;

@@ -2,8 +2,8 @@
 import type { ClusterState } from '../../models/raft-cluster/cluster.ts';
 import type { settings } from '../../models/raft-cluster/settings.ts';
 import type { MomentOf, PictureSpec } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/raft-cluster.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/raft-cluster.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

@@ -3,8 +3,8 @@ import type { ReplicationState } from '../../models/replication/state.ts';
 import type { PeerState } from '../../models/replication/peers/state.ts';
 import type { settings } from '../../models/replication/settings.ts';
 import type { MomentOf, PictureSpec } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/replication.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/replication.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

@@ -5,7 +5,7 @@ import type { ScriptConfig, ScriptState } from '../../models/script/model.ts';
 import { idOf, indexOf, isHarmless } from '../../models/script/script.ts';
 import { detourOf, hasOption, stretchTo } from '../../models/script/steps.ts';
 import type { Concept } from '../../story/concept.ts';
-import { strings } from '../../story/languages/en/script.ts';
+import { strings } from '../../languages/en/script.ts';
 import type { GivenValues } from '../../story/scripted.ts';
 import { children } from './children.ts';
 import { loadLayout, sizeOf } from './drawing/layout.ts';

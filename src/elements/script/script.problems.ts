@@ -1,6 +1,6 @@
 /** Words the problems in a script. It loads only for a script that has some. */
 import type { Problem } from '../../models/script/script.ts';
-import { problemWords } from '../../story/languages/en/script.ts';
+import { problemWords } from '../../languages/en/script.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import type { Phrase } from '../../story/text/strings.ts';
 

@@ -10,7 +10,7 @@ import { isReadersRun } from '../base/playback/authored.ts';
 import { define } from '../base/page/define.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
-import { strings } from '../../story/languages/en/sequence.ts';
+import { strings } from '../../languages/en/sequence.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import { rectOf } from './geometry.ts';
 import { figureHeight, naturalHeight, phoneWidth } from './room.ts';

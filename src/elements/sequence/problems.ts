@@ -1,6 +1,6 @@
 /** The problems with a sequence's attributes that show without a recording. */
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { sequenceMessages } from '../../story/languages/en/sequence.ts';
+import { sequenceMessages } from '../../languages/en/sequence.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';

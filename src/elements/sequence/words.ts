@@ -3,7 +3,7 @@ import type { Term } from '../../story/notation.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Translate } from '../../story/text/strings.ts';
-import { strings } from '../../story/languages/en/sequence.ts';
+import { strings } from '../../languages/en/sequence.ts';
 import type { Excerpt } from './excerpt.ts';
 import type { TimeWindow } from './window.ts';
 import { keyName, valueName, withNames } from '../../story/text/node-names.ts';

@@ -2,8 +2,8 @@
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { settings } from '../../models/service-mesh/settings.ts';
 import type { MomentOf, PictureSpec } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/service-mesh.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/service-mesh.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 import type { Layout } from './drawing/layout.ts';
 
 export type Id = IdsOf<typeof english>;

@@ -21,7 +21,7 @@ import type { SettingProperties } from '../../story/settings/settings.ts';
 import type { Parameter, ParameterTargets } from '../../story/parameter.ts';
 import { vars } from '../base/style/vars.ts';
 import { addDefaults } from '../../story/text/strings.ts';
-import { parameterWords, strings } from '../../story/languages/en/slider.ts';
+import { parameterWords, strings } from '../../languages/en/slider.ts';
 import { labelsIn } from '../../story/slider/labels.ts';
 import { offerOf } from '../../story/slider/offer.ts';
 import type { Offer, SliderHandle } from '../../story/slider/offer.ts';

@@ -6,7 +6,7 @@ import type { Arrow, Member, Packet, ProtocolState } from '../../models/protocol
 import type { ProtocolLabel, ProtocolNodeView, Untyped } from '../../models/protocol/types.ts';
 import { definition } from '../../models/swim/definition.js';
 import { figures } from './stories/figures.ts';
-import { strings } from '../../story/languages/en/swim.ts';
+import { strings } from '../../languages/en/swim.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';

@@ -7,7 +7,7 @@ import { DsDiagram } from '../base/diagram.ts';
 import { define } from '../base/page/define.ts';
 import { loadPart } from '../base/page/load-part.ts';
 import { ownSheets } from '../base/ui/controls/custom-sheet.ts';
-import { fetchWords } from '../../story/languages/index.ts';
+import { fetchWords } from '../../story/text/languages.ts';
 import type { Story } from '../../story/story.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';

@@ -3,7 +3,7 @@ import { isEmpty } from '../../models/system/config.ts';
 import { diagnose } from '../../models/system/diagnosis/diagnosis.ts';
 import type { Finding, FindingKey } from '../../models/system/diagnosis/finding.ts';
 import type { Sentence } from '../../story/concept.ts';
-import { liveWords } from '../../story/languages/en/system.ts';
+import { liveWords } from '../../languages/en/system.ts';
 import { isOwnSystem } from './description.ts';
 import { isWhatIf } from './stories/intro.ts';
 import { isFounded } from './metrics.ts';

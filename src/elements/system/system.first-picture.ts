@@ -8,7 +8,7 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, SettingValues } from '../../story/concept.ts';
-import { firstWords } from '../../story/languages/en/system.ts';
+import { firstWords } from '../../languages/en/system.ts';
 import { children } from './children.ts';
 import { isDrawn, settings, systemOf } from './description.ts';
 import { sizing } from './drawing/layout.ts';

@@ -2,11 +2,11 @@
 import type { SystemState } from '../../models/system/state.ts';
 import type { settings } from './description.ts';
 import type { MomentOf } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/system.ts';
-import type * as explain from '../../story/languages/en/explain.ts';
-import type * as whatIf from '../../story/languages/en/what-if.ts';
-import type { IdsIn } from '../../story/languages/language.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/system.ts';
+import type * as explain from '../../languages/en/explain.ts';
+import type * as whatIf from '../../languages/en/what-if.ts';
+import type { IdsIn } from '../../languages/language.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english> | IdsIn<typeof explain> | IdsIn<typeof whatIf>;
 

@@ -3,7 +3,7 @@ import { css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Case } from '../../models/system/verdicts/failures.ts';
 import { extremeReading } from '../../models/system/verdicts/readings.ts';
-import { fetchWords } from '../../story/languages/index.ts';
+import { fetchWords } from '../../story/text/languages.ts';
 import type { Snapshot } from '../../story/run/snapshot.ts';
 import type { Story } from '../../story/story.ts';
 import { loadPart } from '../base/page/load-part.ts';

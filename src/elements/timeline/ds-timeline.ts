@@ -11,7 +11,7 @@ import type { SettingProperties } from '../../story/settings/settings.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { defineMessages } from '../../story/text/message.ts';
-import { strings, timelineMessages } from '../../story/languages/en/timeline.ts';
+import { strings, timelineMessages } from '../../languages/en/timeline.ts';
 import { rowsOf } from './rows.ts';
 import type { Row, Rows } from './rows.ts';
 import { badge, diamond, tableOf } from './table.ts';

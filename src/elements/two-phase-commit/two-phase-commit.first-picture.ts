@@ -10,7 +10,7 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { FirstPictureOf } from '../../story/concept.ts';
-import { firstWords } from '../../story/languages/en/two-phase-commit.ts';
+import { firstWords } from '../../languages/en/two-phase-commit.ts';
 import { impliedPicture, pictures } from './pictures/index.ts';
 import type { Id } from './two-phase-commit.types.ts';
 

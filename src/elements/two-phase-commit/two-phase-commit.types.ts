@@ -2,8 +2,8 @@
 import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import type { settings } from '../../models/two-phase-commit/settings.ts';
 import type { MomentOf, PictureSpec } from '../../story/concept.ts';
-import type * as english from '../../story/languages/en/two-phase-commit.ts';
-import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type * as english from '../../languages/en/two-phase-commit.ts';
+import type { IdsOf, KeyIn } from '../../languages/words.ts';
 
 export type Id = IdsOf<typeof english>;
 

@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import { strings } from '../languages/en/challenge.ts';
+import { strings } from '../../languages/en/challenge.ts';
 import { addStrings, translator } from '../text/strings.ts';
 import { parseGoal, standings } from './goal.ts';
 import { onlyNodes } from '../text/names.ts';

@@ -3,12 +3,12 @@ import { excerpt } from '../../models/kernel/grammar.ts';
 import { BadAttribute } from '../checks/bad-attribute.ts';
 import { conditionsIn, readCondition } from '../checks/readout-conditions.ts';
 import type { Measured } from '../checks/readout-conditions.ts';
-import { challengeMessages, strings } from '../languages/en/challenge.ts';
+import { challengeMessages, strings } from '../../languages/en/challenge.ts';
 import { readoutNames } from '../text/measures.ts';
 import { defineMessages } from '../text/message.ts';
 import { addDefaults } from '../text/strings.ts';
 import type { Phrase } from '../text/strings.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 
 addDefaults('en', strings);
 

@@ -1,6 +1,6 @@
 /** The `for` attribute of a chart, sequence diagram or slider. */
 import { excerpt } from '../../models/kernel/grammar.ts';
-import { attachedMessages } from '../languages/en/attached.ts';
+import { attachedMessages } from '../../languages/en/attached.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import { diagramIds, idsIn } from '../markup/find-diagram.ts';
 import type { Link } from '../markup/find-diagram.ts';

@@ -12,7 +12,7 @@ import {
 } from '../gestures/gesture.ts';
 import type { Gesture } from '../gestures/gesture.ts';
 import { endsOf, linksOf, nodesNamed, objectsOf } from '../gestures/targets.ts';
-import { gestureMessages } from '../languages/en/messages.ts';
+import { gestureMessages } from '../../languages/en/messages.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import { parseStep } from '../markup/parse-step.ts';
 import { momentOf } from '../moment.ts';

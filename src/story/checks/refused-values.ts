@@ -1,6 +1,6 @@
 /** Tries a slider's values on its timed action, since only the model knows what the action accepts. */
 import type { SettingValue } from '../../models/kernel/settings.ts';
-import { sliderMessages } from '../languages/en/slider.ts';
+import { sliderMessages } from '../../languages/en/slider.ts';
 import type { Parameter } from '../parameter.ts';
 import { dryRun } from '../run/dry-run.ts';
 import type { Limit } from '../run/dry-run.ts';

@@ -1,6 +1,6 @@
 /** Mistakes in a `<ds-value>`. */
 import { excerpt } from '../../models/kernel/grammar.ts';
-import { valueMessages } from '../languages/en/value.ts';
+import { valueMessages } from '../../languages/en/value.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import { diagramIds } from '../markup/find-diagram.ts';
 import type { Measured } from '../text/comparisons.ts';

@@ -1,6 +1,6 @@
 /** The captions of a figure: those of the scenario that it names, with the author's in between. */
 import type { Moment } from '../concept.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { Caption } from '../markup/timed-children.ts';
 import { lastMerged } from '../text/choose-caption.ts';
 import { undoubled } from '../text/doubled.ts';

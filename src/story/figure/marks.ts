@@ -1,7 +1,7 @@
 /** The marks that captions put on a figure's chart or sequence diagram. */
 import { exactMs } from '../../models/kernel/grammar.ts';
 import type { Moment } from '../concept.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { Caption } from '../markup/timed-children.ts';
 import { conditionsIn } from '../text/comparisons.ts';
 import { withIds } from '../text/node-ids.ts';

@@ -1,4 +1,4 @@
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import { parseReadout } from '../markup/parse-step.ts';
 import type { StepReadout } from '../markup/reading-plan.ts';
 import type { Translate } from '../text/strings.ts';

@@ -3,7 +3,7 @@
  * apart from its subjects, because the first picture needs none of them.
  */
 import type { SettingValue } from '../../models/kernel/settings.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { IsWritten } from '../settings/subject.ts';
 import type { Translate } from '../text/strings.ts';
 

@@ -1,6 +1,6 @@
 /** The switch in a diagram's toolbar: a `<ds-slider>` among its children, or else the named figure's or a script's question. */
 import type { Question } from '../../models/kernel/figure.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { ParameterTargets, SwitchOffer } from '../parameter.ts';
 import { actionParameter } from '../run/action-parameter.ts';
 import type { SpecOfArgument } from '../run/action-parameter.ts';

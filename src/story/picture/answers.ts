@@ -1,6 +1,6 @@
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { Moment } from '../concept.ts';
-import type { SharedId } from '../languages/words.ts';
+import type { SharedId } from '../../languages/words.ts';
 
 /** The most recent event of any of these types that matches. */
 export function latest(

@@ -4,7 +4,7 @@ import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { fitCamera } from '../../scene/camera.ts';
 import { layoutLabels } from '../../scene/layout/labels.ts';
 import type { Picture } from '../../scene/picture.ts';
-import { commonWords } from '../languages/en/base.ts';
+import { commonWords } from '../../languages/en/base.ts';
 import { momentOf } from '../moment.ts';
 import type { StepView } from '../moment.ts';
 import { startRun } from '../story.ts';

@@ -2,7 +2,7 @@
 import type { Extent } from '../../scene/focus.ts';
 import type { Picture } from '../../scene/picture.ts';
 import type { Frame, Pose } from '../../scene/view.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 
 /** `Box` is `HTMLElement` on a page. This layer only passes it on. */
 export interface ViewportHost<Box = unknown> {

@@ -4,7 +4,7 @@ import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { coerceSetting } from '../../models/kernel/settings.ts';
 import type { SettingSpec, SettingValue } from '../../models/kernel/settings.ts';
 import { badChoice } from '../checks/bad-attribute.ts';
-import { sliderMessages } from '../languages/en/slider.ts';
+import { sliderMessages } from '../../languages/en/slider.ts';
 import type { Actions, Parameter } from '../parameter.ts';
 import { startWithIds, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';

@@ -9,7 +9,7 @@ import type { PhraseValues, Translate } from '../text/strings.ts';
 import { BadAttribute, badChoice } from '../checks/bad-attribute.ts';
 import { exactText } from '../plot/quantity.ts';
 import type { Story } from '../story.ts';
-import { parameterMessages } from '../languages/en/parameter.ts';
+import { parameterMessages } from '../../languages/en/parameter.ts';
 import { defineMessages } from '../text/message.ts';
 import { unsettled } from './timing.ts';
 

@@ -15,7 +15,7 @@ import { sidesByIds } from '../text/node-names.ts';
 import { coerceSetting, fallbackOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import { toMs, toUs } from './time.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { isWritten, onClock } from './timing.ts';
 import type { Timing, Waits } from './timing.ts';

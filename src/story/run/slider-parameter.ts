@@ -2,7 +2,7 @@
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { badChoice } from '../checks/bad-attribute.ts';
-import { sliderMessages } from '../languages/en/slider.ts';
+import { sliderMessages } from '../../languages/en/slider.ts';
 import { asChild, timedChildrenOf } from '../markup/children.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import { parseEach } from '../markup/timed-children.ts';

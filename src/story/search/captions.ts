@@ -1,6 +1,6 @@
 /** Turns a run that a search found into a story: a caption for each action, and a pace at which they can be read. */
 import type { Action } from '../../models/kernel/model.ts';
-import { strings } from '../languages/en/search.ts';
+import { strings } from '../../languages/en/search.ts';
 import { viewCommands } from '../markup/commands.ts';
 import type { Caption } from '../markup/timed-children.ts';
 import { momentOf } from '../moment.ts';
@@ -12,7 +12,7 @@ import { formatTime } from '../text/format.ts';
 import { addDefaults } from '../text/strings.ts';
 import { guaranteeTitle } from '../text/titles.ts';
 import { listedActions } from '../action-spec.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 
 addDefaults('en', strings);
 

@@ -1,6 +1,6 @@
 /** What a search may do to a diagram. Each concept that has guarantees describes its own. */
 import type { Action, Model } from '../../models/kernel/model.ts';
-import type { strings } from '../languages/en/search.ts';
+import type { strings } from '../../languages/en/search.ts';
 
 type Named<Id> = Id extends `search.why.${infer Name}` ? Name : never;
 

@@ -1,7 +1,7 @@
 /** The `labels` of a slider that shows its values as radio buttons. */
 import type { SettingValue } from '../../models/kernel/settings.ts';
 import { BadAttribute } from '../checks/bad-attribute.ts';
-import { sliderMessages } from '../languages/en/slider.ts';
+import { sliderMessages } from '../../languages/en/slider.ts';
 import type { Parameter } from '../parameter.ts';
 import { parseValues } from '../run/parameters.ts';
 import { defineMessages } from '../text/message.ts';

@@ -4,7 +4,7 @@ import { BadAttribute } from '../checks/bad-attribute.ts';
 import { isAutomatic, parseValue } from '../run/parameters.ts';
 import { timeUnit } from '../plot/quantity.ts';
 import type { Parameter } from '../parameter.ts';
-import { sliderMessages } from '../languages/en/slider.ts';
+import { sliderMessages } from '../../languages/en/slider.ts';
 import { defineMessages } from '../text/message.ts';
 
 export interface Range {

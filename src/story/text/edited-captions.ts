@@ -1,6 +1,6 @@
 /** The captions of an introduction that the author has edited, which `scenario="auto"` allows. */
 import type { ScenarioNote } from '../../models/kernel/scenario.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { Caption } from '../markup/timed-children.ts';
 
 type Note = ScenarioNote<StringId>;

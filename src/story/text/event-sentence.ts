@@ -1,7 +1,7 @@
 /** Describes an event with the string `<slug>.say.<key>`, filled with node names and the event's data. */
 import type { ModelEvent, Plain } from '../../models/kernel/model.ts';
 import type { EventSpec } from '../concept.ts';
-import type { KeyIn, SharedId } from '../languages/words.ts';
+import type { KeyIn, SharedId } from '../../languages/words.ts';
 import { allOf } from './lists.ts';
 import { keyName, valueName } from './node-names.ts';
 import type { Translate } from './strings.ts';

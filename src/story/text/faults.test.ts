@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import { commonWords } from '../languages/en/base.ts';
+import { commonWords } from '../../languages/en/base.ts';
 import { faultActions, faultEvents } from './faults.ts';
 import { eventSentences } from './event-sentence.ts';
 import { addStrings, translator } from './strings.ts';

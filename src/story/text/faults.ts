@@ -1,7 +1,7 @@
 /** Faults that every system can have, as reader actions and as events with shared descriptions. */
 import type { ListedAction, Verb } from '../action-spec.ts';
 import type { EventSpec } from '../concept.ts';
-import type { SharedId } from '../languages/words.ts';
+import type { SharedId } from '../../languages/words.ts';
 import { eventSentences } from './event-sentence.ts';
 import type { EventSentence } from './event-sentence.ts';
 

@@ -1,5 +1,5 @@
 /** Builds and formats warnings and errors for authors. */
-import { messages } from '../languages/en/messages.ts';
+import { messages } from '../../languages/en/messages.ts';
 import { fill } from './strings.ts';
 import type { Phrase, PhraseValues } from './strings.ts';
 

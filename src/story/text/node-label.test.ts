@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import { roleWords } from '../languages/en/base.ts';
+import { roleWords } from '../../languages/en/base.ts';
 import { nodeLabel } from './node-label.ts';
 import { addStrings, translator } from './strings.ts';
 

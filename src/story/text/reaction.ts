@@ -2,7 +2,7 @@
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { Cuts } from '../../models/kernel/network-state.ts';
 import type { Moment, Sentence } from '../concept.ts';
-import type { SharedId } from '../languages/words.ts';
+import type { SharedId } from '../../languages/words.ts';
 
 type Played = Pick<Moment<{ readonly network: Cuts }, SharedId>, 'state' | 'text' | 'name' | 'readerActions'>;
 

@@ -1,5 +1,5 @@
 import type { Moment } from '../concept.ts';
-import type { SharedId } from '../languages/words.ts';
+import type { SharedId } from '../../languages/words.ts';
 import type { Field } from './format.ts';
 
 interface End {

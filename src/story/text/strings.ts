@@ -3,7 +3,7 @@
  * (`languages/index.ts`).
  */
 import { rightToLeft } from '../../scene/layout/right-to-left.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import { formatDecimal, isPlainEnglish } from './decimal.ts';
 import { undoubled } from './doubled.ts';
 

@@ -2,7 +2,7 @@ import type { FirstPicture } from '../concept.ts';
 import { scenarioOf } from '../settings/resolved-settings.ts';
 import type { ValuesInMode } from '../settings/resolved-settings.ts';
 import type { Translate } from './strings.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import { ownText } from './strings.ts';
 
 /** A diagram's heading, accessible name and description. `label` wins over titles in the author's content. */

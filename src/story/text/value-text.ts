@@ -1,6 +1,6 @@
 /** Formats readouts for use in a sentence. */
 import type { Plain } from '../../models/kernel/model.ts';
-import type { StringId } from '../languages/words.ts';
+import type { StringId } from '../../languages/words.ts';
 import type { Unit } from './measures.ts';
 import { formatDecimal } from './decimal.ts';
 import type { Translate } from './strings.ts';

@@ -1,7 +1,7 @@
 /** Finds the trail that leads to a moment: replays the run, applies the diagram's rule, and orders the steps. */
 import type { Moment } from '../concept.ts';
-import { strings } from '../languages/en/trail.ts';
-import { fetchWords } from '../languages/index.ts';
+import { strings } from '../../languages/en/trail.ts';
+import { fetchWords } from '../text/languages.ts';
 import { choosePicture } from '../picture/choose-picture.ts';
 import { toMs } from '../run/time.ts';
 import type { Story } from '../story.ts';

@@ -45,7 +45,7 @@ const successors: Record<string, string> = {
 export async function plotOf(slug: string, name: string): Promise<Plot> {
   // A scenario may share the file of another.
   const file = successors[name] ?? (await conceptOf(slug)).scenarios.get(name)!.figure!.id.split('.').at(-1);
-  const source = await readFile(new URL(`../../../figures/${slug}/${file}.html`, import.meta.url), 'utf8');
+  const source = await readFile(new URL(`../../../src/elements/${slug}/figures/${file}.html`, import.meta.url), 'utf8');
   const marked = async () => markedPlot(await sharedFigure(slug, name), findFigures(source).figures[0]!);
   if (source.includes('data-plot=')) return marked();
   const { stories } = (await import(`../ten-seconds/plots/${slug}.ts`)) as { stories: Stories };

@@ -5,7 +5,7 @@ import { drawPoster } from '../../../src/elements/chart/chart.poster.ts';
 import { readSheet } from '../../../src/elements/sequence/sequence.poster.ts';
 import { Sheet } from '../../../src/elements/sequence/sheet.ts';
 import { overlaps } from '../../../src/scene/layout/boxes.ts';
-import { fetchWords } from '../../../src/story/languages/index.ts';
+import { fetchWords } from '../../../src/story/text/languages.ts';
 import type { Shape } from '../../../src/story/plot/shapes.ts';
 import { assert } from '../../assert.ts';
 import { sequenceDefects, sheetAtEnd, textsOf } from './sequence-defects.ts';

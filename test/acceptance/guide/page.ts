@@ -16,7 +16,7 @@ import { resolveSettings } from '../../../src/story/settings/resolve-settings.ts
 import { WrittenSettings } from '../../../src/story/settings/settings.ts';
 import { specsOf } from '../../../src/story/settings/specs.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
-import { commonWords } from '../../../src/story/languages/en/base.ts';
+import { commonWords } from '../../../src/languages/en/base.ts';
 import { conceptOf, slugs } from '../../golden.ts';
 import type { Child } from '../../../src/story/markup/element.ts';
 import { scenarioFor } from '../../../src/models/kernel/scenario.ts';

@@ -4,7 +4,7 @@ import { camelCase } from '../../../src/story/markup/commands.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { nodeNames } from '../../../src/story/text/node-names.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
-import { commonWords } from '../../../src/story/languages/en/base.ts';
+import { commonWords } from '../../../src/languages/en/base.ts';
 import { runOf, sharedRunOf } from '../../golden.ts';
 import type { AnyConcept } from './moments.ts';
 

@@ -11,7 +11,7 @@ import { importers } from '../../../src/loader/elements.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, goldenRuns, sharedRunOf, slugs } from '../../golden.ts';
 import type { PhraseValues, Strings, Translate } from '../../../src/story/text/strings.ts';
-import { commonWords } from '../../../src/story/languages/en/base.ts';
+import { commonWords } from '../../../src/languages/en/base.ts';
 import { onlyNodes } from '../../../src/story/text/names.ts';
 
 /** Every painter draws the ground, so it needs no renderer. */

@@ -2,7 +2,7 @@
 import { listedActions, offeredActions } from '../../../src/story/action-spec.ts';
 import { placeActions, rowsOf, splitFields } from '../../../src/story/inspector-places.ts';
 import type { ActionPlaces } from '../../../src/story/inspector-places.ts';
-import { controlWords } from '../../../src/story/languages/en/base.ts';
+import { controlWords } from '../../../src/languages/en/base.ts';
 import { addDefaults } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';

@@ -82,7 +82,7 @@ describe('a built-in protocol', () => {
   ] as const)
     for (const [before, after] of edits)
       it(`${figure} keeps its captions with ${after.trim()}`, async () => {
-        const source = readFileSync(`figures/${figure}.html`, 'utf8');
+        const source = readFileSync(`src/elements/${figure.replace('/', '/figures/')}.html`, 'utf8');
         assert.ok(source.includes(before));
         assert.deepEqual(await captionsOf(source.replace(before, after)), await captionsOf(source));
       });

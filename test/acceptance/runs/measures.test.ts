@@ -1,6 +1,6 @@
 /** Each element's `measures` table lists exactly its readouts, with their units. */
 import type { Plain } from '../../../src/models/kernel/model.ts';
-import { strings as chartStrings } from '../../../src/story/languages/en/chart.ts';
+import { strings as chartStrings } from '../../../src/languages/en/chart.ts';
 import { entryOf } from '../../../src/story/text/measures.ts';
 import type { Measures, Unit } from '../../../src/story/text/measures.ts';
 import { assert } from '../../assert.ts';

@@ -1,5 +1,5 @@
 /** Every event that a scenario emits has a complete description. */
-import { commonWords } from '../../../src/story/languages/en/base.ts';
+import { commonWords } from '../../../src/languages/en/base.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, sharedRunOf, slugs } from '../../golden.ts';

@@ -217,7 +217,7 @@ function randomScript(seed: number): string {
 }
 
 describe('the picture of a script', () => {
-  const folder = new URL('../../../figures/script/', import.meta.url);
+  const folder = new URL('../../../src/elements/script/figures/', import.meta.url);
 
   for (const name of readdirSync(folder)) {
     const source = readFileSync(new URL(name, folder), 'utf8');

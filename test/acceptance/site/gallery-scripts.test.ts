@@ -21,7 +21,7 @@ const page = parseTree(read('demo/elements.html'), []);
 describe('a script of the gallery', () => {
   for (const [name, text] of scriptTexts) {
     it(`is valid Mermaid, with and without its card: ${name}`, async () => {
-      for (const each of [text, read(`figures/script/${name}.mmd`)])
+      for (const each of [text, read(`src/elements/script/figures/${name}.mmd`)])
         assert.equal((await mermaid.parse(each)).diagramType, 'sequence');
     });
 

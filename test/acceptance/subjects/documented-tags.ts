@@ -7,7 +7,7 @@ import { assert } from '../../assert.ts';
 import { conceptOf, slugs } from '../../golden.ts';
 
 async function attributesOf(slug: string): Promise<string[]> {
-  const { examples } = (await import(`../../../tools/docs/examples/${slug}.mjs`)) as {
+  const { examples } = (await import(`../../../src/elements/${slug}/docs/examples.mjs`)) as {
     examples: readonly { attributes: string }[];
   };
   return ['', ...examples.map(({ attributes }) => attributes).filter((each) => each && !/\bscenario=/.test(each))];

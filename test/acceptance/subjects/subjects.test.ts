@@ -1,5 +1,5 @@
 /** A tag tells a story about the attributes that its author wrote. */
-import { attributesToKeep } from '../../../src/authoring/keep-story.ts';
+import { attributesToKeep } from '../../../src/preview/keep-story.ts';
 import { checkEnding } from '../../../src/document/check/introduction.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { Stream } from '../../../src/models/kernel/random.ts';

@@ -1,7 +1,7 @@
 /** A button that names its subject acts on exactly the nodes that it names. */
 import { parse } from 'parse5';
 import { offeredActions, subjectOf } from '../../../src/story/action-spec.ts';
-import { controlWords } from '../../../src/story/languages/en/base.ts';
+import { controlWords } from '../../../src/languages/en/base.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { startRun, type Story } from '../../../src/story/story.ts';
 import { addDefaults } from '../../../src/story/text/strings.ts';

@@ -1,8 +1,8 @@
 /** Reads the answers of a diagram's reading steps from a page's source. */
 import { readAnswers } from '../../../story/answers/answers.ts';
 import type { Answers } from '../../../story/answers/answers.ts';
-import { strings } from '../../../story/languages/en/value.ts';
-import { fetchWords } from '../../../story/languages/index.ts';
+import { strings } from '../../../languages/en/value.ts';
+import { fetchWords } from '../../../story/text/languages.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 import { hasAnswers } from '../../../story/markup/parse-step.ts';
 import { openStory, prepare } from '../../source/diagram.ts';

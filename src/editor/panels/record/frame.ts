@@ -1,7 +1,7 @@
 /** In the preview's frame: turns actions and captions into lines for the text. */
-import { isDiagram } from '../../../authoring/preview/playheads.ts';
-import { chosenFor, chosenForAction, introductionEnd, laterEnd } from '../../../authoring/story-lines.ts';
-import type { Diagram } from '../../../authoring/story-lines.ts';
+import { isDiagram } from '../../../preview/playheads.ts';
+import { chosenFor, chosenForAction, introductionEnd, laterEnd } from '../../../preview/story-lines.ts';
+import type { Diagram } from '../../../preview/story-lines.ts';
 import type { ActDetail } from '../../../elements/base/events.ts';
 import type { Action, ActedBy } from '../../../models/kernel/model.ts';
 import { hasAutoPace } from '../../../story/settings/resolved-settings.ts';

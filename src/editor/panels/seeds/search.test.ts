@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import type { Found } from '../../../seeds/search.ts';
+import type { Found } from './run-seeds.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { diagramSlugs } from '../../../story/markup/tags.ts';
 import { startRun } from '../../../story/story.ts';

@@ -1,7 +1,7 @@
 /** Searches for seeds with which a figure, as it is written, meets a condition. */
 import type { Diagram } from '../../../document/source/diagram.ts';
-import { seedsOf, whenMet } from '../../../seeds/search.ts';
-import type { Found, Wish } from '../../../seeds/search.ts';
+import { seedsOf, whenMet } from './run-seeds.ts';
+import type { Found, Wish } from './run-seeds.ts';
 import { loadSettler } from '../../../story/figure/settle.ts';
 import { duration } from '../../../story/markup/write-markup.ts';
 import { startRun, storyLength } from '../../../story/story.ts';

@@ -1,6 +1,6 @@
 /** Reads the fields of the seed search. */
 import { excerpt } from '../../../models/kernel/grammar.ts';
-import type { Wish } from '../../../seeds/search.ts';
+import type { Wish } from './run-seeds.ts';
 import { parseAmount } from '../../../story/text/comparisons.ts';
 import type { Unit } from '../../../story/text/measures.ts';
 

@@ -1,5 +1,5 @@
 /** The branches of a script that the cursor has picked. They vary the run as its switch does, so a press replaces them. */
-import type { Diagram } from '../../../authoring/story-lines.ts';
+import type { Diagram } from '../../../preview/story-lines.ts';
 import { startedDiagram } from './figures.ts';
 
 export type Branches = Diagram['engine']['session']['reader']['choice'];

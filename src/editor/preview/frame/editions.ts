@@ -2,7 +2,7 @@
  * A diagram reads its steps and controls when it starts, and they keep state from its run. So that the preview equals a
  * fresh page, an edit to any of them replaces them all.
  */
-import type { Mirror } from '../../../authoring/preview/patch.ts';
+import type { Mirror } from '../../../preview/patch.ts';
 import { referrersTo } from '../../../story/markup/find-diagram.ts';
 
 /** Each figure with whatever names it. Figures that follow each other or share a control are in one group. */

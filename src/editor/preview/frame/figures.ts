@@ -1,6 +1,6 @@
 /** Finds the live element of a figure by its index in the post, and the other way round. */
-import { elementOf, isDiagram, tagOf, whenLoaded } from '../../../authoring/preview/playheads.ts';
-import type { Diagram } from '../../../authoring/story-lines.ts';
+import { elementOf, isDiagram, tagOf, whenLoaded } from '../../../preview/playheads.ts';
+import type { Diagram } from '../../../preview/story-lines.ts';
 import { isOurs } from '../../../story/markup/tags.ts';
 
 let figures: readonly Element[] = [];

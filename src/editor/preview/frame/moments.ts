@@ -1,6 +1,6 @@
 /** Carries the time, reading step and branches of diagrams through an edit, or over to the elements that replace them. */
-import type { Patch } from '../../../authoring/preview/patch.ts';
-import { Playheads, tagOf } from '../../../authoring/preview/playheads.ts';
+import type { Patch } from '../../../preview/patch.ts';
+import { Playheads, tagOf } from '../../../preview/playheads.ts';
 import { isHiddenScene } from '../../../elements/base/page/scene.ts';
 import { branchesOf, setBranches } from './branches.ts';
 import type { Branches } from './branches.ts';

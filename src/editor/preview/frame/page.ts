@@ -1,8 +1,8 @@
 /** Updates the frame to a new version of the post. */
-import { anchorOf } from '../../../authoring/preview/anchor.ts';
-import { diff, isIntact, mirrorOf } from '../../../authoring/preview/patch.ts';
-import type { Mirror } from '../../../authoring/preview/patch.ts';
-import { tagOf } from '../../../authoring/preview/playheads.ts';
+import { anchorOf } from '../../../preview/anchor.ts';
+import { diff, isIntact, mirrorOf } from '../../../preview/patch.ts';
+import type { Mirror } from '../../../preview/patch.ts';
+import { tagOf } from '../../../preview/playheads.ts';
 import { protocolsIn } from '../../protocols.ts';
 import type { Head } from '../head.ts';
 import { cover, isInView } from './cover.ts';

@@ -1,5 +1,5 @@
 /** Reads and sets the moment that a figure shows. */
-import { elementOf } from '../../../authoring/preview/playheads.ts';
+import { elementOf } from '../../../preview/playheads.ts';
 import { isHiddenScene } from '../../../elements/base/page/scene.ts';
 import { coveredBy } from '../../../elements/base/place/reading-line.ts';
 import type { Readouts } from '../../../story/concept.ts';

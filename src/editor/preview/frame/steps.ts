@@ -1,5 +1,5 @@
 /** Takes a diagram to one of its reading steps, as scrolling does for a reader, but without playing it. */
-import type { Diagram } from '../../../authoring/story-lines.ts';
+import type { Diagram } from '../../../preview/story-lines.ts';
 import { waitFor } from './figures.ts';
 
 /** The code that tracks steps loads on demand. Until it has, no step is current. */

@@ -1,5 +1,5 @@
 /** Counts syntax errors in flows, flowcharts and sequence diagrams, before a diagram would draw only a part of them. */
-import { tagOf } from '../../../authoring/preview/playheads.ts';
+import { tagOf } from '../../../preview/playheads.ts';
 import { children as script } from '../../../elements/script/children.ts';
 import { children as system } from '../../../elements/system/children.ts';
 import { setFlowchartParser, systemOf } from '../../../elements/system/description.ts';

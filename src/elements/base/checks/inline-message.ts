@@ -20,7 +20,7 @@ export function reportInline(
   const problems = new Problems(element, say);
   show(said);
   problems.report(topic, { code: 'bad-child', topic, phrase });
-  loadPart(() => import('../../../story/languages/index.ts'))
+  loadPart(() => import('../../../story/text/languages.ts'))
     .then(({ fetchWords }) => fetchWords(language, '', loadPart))
     .then(say, () => undefined);
 }

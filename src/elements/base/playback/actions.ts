@@ -17,7 +17,7 @@ import type { CameraLooks } from './camera-targets.ts';
 import type { Playhead } from './playhead.ts';
 import { inTurn, runViewCommand } from './view-commands.ts';
 import type { SessionState } from './session.contract.ts';
-import type { KeyIn, StringId } from '../../../story/languages/words.ts';
+import type { KeyIn, StringId } from '../../../languages/words.ts';
 import { loadPart } from '../page/load-part.ts';
 
 /** Maximum length of a rejection reason, in characters. */

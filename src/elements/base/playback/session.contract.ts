@@ -20,7 +20,7 @@ import type { ReaderChanges } from './reader-changes.ts';
 import type { Selection } from './selection.ts';
 import type { Scripted } from '../../../story/scripted.ts';
 import type { ViewControls } from './view-commands.ts';
-import type { StringId } from '../../../story/languages/words.ts';
+import type { StringId } from '../../../languages/words.ts';
 
 /** Takes over Previous and Next, in a diagram whose handlers can be shown one by one. */
 export interface HandlerStepping<State> {

@@ -42,7 +42,7 @@ import { StepDriver } from './step-driver.ts';
 import { WhatIf } from './what-if.ts';
 import type { HandlerStepping, SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
-import type { StringId } from '../../../story/languages/words.ts';
+import type { StringId } from '../../../languages/words.ts';
 import { scenarioFor } from '../../../models/kernel/scenario.ts';
 import { placedChildren } from '../../../story/markup/placed-children.ts';
 

@@ -1,5 +1,5 @@
 /** Connects the search for violations to a diagram. Lazy-loaded. */
-import { fetchWords } from '../../../story/languages/index.ts';
+import { fetchWords } from '../../../story/text/languages.ts';
 import type { Recipe } from '../../../story/run/run.ts';
 import { withCaptions } from '../../../story/search/captions.ts';
 import { findViolation } from '../../../story/search/find.ts';

@@ -16,7 +16,7 @@ import type { Measures } from '../../../story/text/measures.ts';
 import type { Phrase } from '../../../story/text/strings.ts';
 import { setting } from '../../../story/settings/settings.ts';
 import type { SettingProperties } from '../../../story/settings/settings.ts';
-import { strings } from '../../../story/languages/en/value.ts';
+import { strings } from '../../../languages/en/value.ts';
 import { own } from '../../../story/settings/value.settings.ts';
 import { diagramOf } from '../../../story/markup/find-diagram.ts';
 import { answerSelector } from '../../../story/markup/parse-step.ts';

@@ -9,7 +9,7 @@ import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
-import { firstWords, liveWords, panelWords } from '../../../story/languages/en/cap-theorem.ts';
+import { firstWords, liveWords, panelWords } from '../../../languages/en/cap-theorem.ts';
 import { inspect } from '../cap-theorem.inspector.ts';
 import { cards, table } from '../cap-theorem.panels.ts';
 import { concept } from '../cap-theorem.concept.ts';

@@ -4,7 +4,7 @@ import { capConfig } from '../../../models/cap-theorem/config.ts';
 import { capTheorem } from '../../../models/cap-theorem/model.ts';
 import { Timeline } from '../../../models/kernel/timeline.ts';
 import type { Picture } from '../../../scene/picture.ts';
-import { firstWords, liveWords } from '../../../story/languages/en/cap-theorem.ts';
+import { firstWords, liveWords } from '../../../languages/en/cap-theorem.ts';
 import { parseCommands } from '../../../story/markup/commands.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';

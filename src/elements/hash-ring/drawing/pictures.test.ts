@@ -9,7 +9,7 @@ import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import type { Translate } from '../../../story/text/strings.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
-import { firstWords, liveWords } from '../../../story/languages/en/hash-ring.ts';
+import { firstWords, liveWords } from '../../../languages/en/hash-ring.ts';
 import { firstPicture } from '../hash-ring.first-picture.ts';
 import { whole } from '../pictures/whole.ts';
 import { radii } from './ring.ts';

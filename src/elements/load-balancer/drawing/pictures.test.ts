@@ -12,7 +12,7 @@ import { PictureBuilder } from '../../../scene/picture.ts';
 import { nodeSolids } from '../../../scene/node-body.ts';
 import { onCircle } from '../../../scene/shapes.ts';
 import { addStrings, translator } from '../../../story/text/strings.ts';
-import { firstWords } from '../../../story/languages/en/load-balancer.ts';
+import { firstWords } from '../../../languages/en/load-balancer.ts';
 import type { Moment } from '../../../story/concept.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { concept } from '../load-balancer.concept.ts';

@@ -10,7 +10,7 @@ import { plottedScenarios } from '../stories/plots.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
-import { firstWords, liveWords, panelWords, inspectorWords } from '../../../story/languages/en/message-queue.ts';
+import { firstWords, liveWords, panelWords, inspectorWords } from '../../../languages/en/message-queue.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { concept } from '../message-queue.concept.ts';
 import { bandsLayout } from './bands.ts';

@@ -9,7 +9,7 @@ import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
-import { firstWords, liveWords, panelWords } from '../../../story/languages/en/network-partition.ts';
+import { firstWords, liveWords, panelWords } from '../../../languages/en/network-partition.ts';
 import { sidesLayout } from '../drawing/layout.ts';
 import { inspect } from '../network-partition.inspector.ts';
 import { cards, table } from '../network-partition.panels.ts';

@@ -6,7 +6,7 @@ import { rootCauseOf } from '../../../models/observability/views.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { addStrings, translator } from '../../../story/text/strings.ts';
-import { firstWords } from '../../../story/languages/en/observability.ts';
+import { firstWords } from '../../../languages/en/observability.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { concept } from '../observability.concept.ts';
 import { subtitle } from '../observability.subtitle.ts';

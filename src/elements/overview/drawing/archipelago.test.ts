@@ -9,7 +9,7 @@ import { cameraOf } from '../../../scene/camera.ts';
 import { overlaps } from '../../../scene/layout/boxes.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import { translator, addDefaults } from '../../../story/text/strings.ts';
-import { firstWords } from '../../../story/languages/en/overview.ts';
+import { firstWords } from '../../../languages/en/overview.ts';
 import { islands, layoutOf } from './islands.ts';
 import { growth } from './lazy-shop.ts';
 import { drawOverview } from './archipelago.ts';

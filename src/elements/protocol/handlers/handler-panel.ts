@@ -2,7 +2,7 @@
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Step } from '../../../models/protocol/trace.ts';
-import type { StringId } from '../../../story/languages/words.ts';
+import type { StringId } from '../../../languages/words.ts';
 import { addStyles } from '../../base/page/styled-element.ts';
 import { ICONS } from '../../base/ui/controls/icons.ts';
 import { CLOSE, icon } from '../../base/ui/icons.ts';

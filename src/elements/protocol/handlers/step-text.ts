@@ -2,7 +2,7 @@
 import { print, shorten } from '../../../models/protocol/data.ts';
 import type { Packet, ProtocolState } from '../../../models/protocol/state.ts';
 import type { Effect, Step } from '../../../models/protocol/trace.ts';
-import { strings } from '../../../story/languages/en/handlers.ts';
+import { strings } from '../../../languages/en/handlers.ts';
 import { toMs } from '../../../story/run/time.ts';
 import { actionSentence } from '../../../story/search/captions.ts';
 import type { Story } from '../../../story/story.ts';

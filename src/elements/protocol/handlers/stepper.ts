@@ -5,7 +5,7 @@
 import type { Command } from '../../../models/kernel/model.ts';
 import type { ProtocolConfig, ProtocolState } from '../../../models/protocol/state.ts';
 import type { Step } from '../../../models/protocol/trace.ts';
-import { fetchWords } from '../../../story/languages/index.ts';
+import { fetchWords } from '../../../story/text/languages.ts';
 import type { ShownHandler } from '../../../story/notation.ts';
 import { toMs, toUs } from '../../../story/run/time.ts';
 import { loadPart } from '../../base/page/load-part.ts';

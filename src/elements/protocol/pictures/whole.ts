@@ -1,7 +1,7 @@
 /** Every node, with as much of its data as fits. */
 import type { Protocol } from '../../../models/protocol/definition.ts';
 import type { PictureSpec } from '../../../story/concept.ts';
-import type { StringId } from '../../../story/languages/words.ts';
+import type { StringId } from '../../../languages/words.ts';
 import type { ProtocolMoment } from '../appearance.ts';
 import { layoutOf, regular } from '../drawing/layout.ts';
 import type { Sizing } from '../drawing/layout.ts';

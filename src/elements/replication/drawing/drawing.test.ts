@@ -13,7 +13,7 @@ import { PictureBuilder } from '../../../scene/picture.ts';
 import type { Moment } from '../../../story/concept.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
-import { firstWords, liveWords, panelWords } from '../../../story/languages/en/replication.ts';
+import { firstWords, liveWords, panelWords } from '../../../languages/en/replication.ts';
 import { firstShown } from '../lanes.ts';
 import { crossing } from '../../../scene/cracks.ts';
 import { pitchOf } from '../../../scene/kits/log-rail.ts';

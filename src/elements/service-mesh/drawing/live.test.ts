@@ -7,7 +7,7 @@ import { hitTest } from '../../../scene/hit.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { addStrings, translator } from '../../../story/text/strings.ts';
-import { firstWords } from '../../../story/languages/en/service-mesh.ts';
+import { firstWords } from '../../../languages/en/service-mesh.ts';
 import { withIds } from '../../../story/text/node-ids.ts';
 import { nodeNames } from '../../../story/text/node-names.ts';
 import { choosePicture } from '../../../story/picture/choose-picture.ts';

@@ -2,7 +2,7 @@
 import type { Kind } from '../../../models/system/config.ts';
 import { assumedNumbers } from '../../../models/system/configuration/assumed.ts';
 import { isDecision, sendersOf } from '../../../models/system/verdicts/traffic.ts';
-import { strings } from '../../../story/languages/en/what-if.ts';
+import { strings } from '../../../languages/en/what-if.ts';
 import { allOf } from '../../../story/text/lists.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 import type { Translate } from '../../../story/text/strings.ts';
@@ -14,7 +14,7 @@ import type { Period } from './observation.ts';
 import { percentageOf, shareOf } from './shares.ts';
 import type { Subject } from './subject.ts';
 import type { TrialOptions } from './trial.ts';
-import type { KeyIn } from '../../../story/languages/words.ts';
+import type { KeyIn } from '../../../languages/words.ts';
 import type { Id } from '../system.types.ts';
 
 addDefaults('en', strings);

@@ -9,7 +9,7 @@ import { guessKind } from '../../../models/system/reading/kinds.ts';
 import { keyOf } from '../../../models/system/reading/names.ts';
 import { escapeCode, reference } from '../../../scene/escape.ts';
 import type { Translate } from '../../../story/text/strings.ts';
-import type { KeyIn } from '../../../story/languages/words.ts';
+import type { KeyIn } from '../../../languages/words.ts';
 import { isolated } from '../../../story/text/strings.ts';
 import type { Id } from '../system.types.ts';
 

@@ -4,8 +4,8 @@ import type { AssumedNumber } from '../../../models/system/configuration/assumed
 import type { NodeConfig } from '../../../models/system/config.ts';
 import { isNamedIn } from '../../../models/system/verdicts/index.ts';
 import { sendersOf } from '../../../models/system/verdicts/traffic.ts';
-import { strings } from '../../../story/languages/en/explain.ts';
-import { fetchWords } from '../../../story/languages/index.ts';
+import { strings } from '../../../languages/en/explain.ts';
+import { fetchWords } from '../../../story/text/languages.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
 import { nextTask } from '../../../story/run/slices.ts';
 import type { Story } from '../../../story/story.ts';

@@ -9,7 +9,7 @@ import type { Evidence, NodeEvidence, RoutingEvidence } from '../../../models/sy
 import { systemConfig } from '../../../models/system/configuration/index.ts';
 import { readSystem } from '../../../models/system/reading/children.ts';
 import { readFlowchart } from '../../../models/system/reading/flowchart/system.ts';
-import { strings } from '../../../story/languages/en/explain.ts';
+import { strings } from '../../../languages/en/explain.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { linkGuesses, partGuesses } from './guesses.ts';
 import type { Named } from './guesses.ts';

@@ -10,7 +10,7 @@ import type { Subject } from './subject.ts';
 import { advance, reachableParts, startTrial } from './trial.ts';
 import type { TrialOptions } from './trial.ts';
 import type { Id } from '../system.types.ts';
-import type { KeyIn } from '../../../story/languages/words.ts';
+import type { KeyIn } from '../../../languages/words.ts';
 
 export interface SuspectedProblem {
   readonly about: 'idle' | 'database' | 'overload' | 'process';

@@ -5,7 +5,7 @@ import type { CapState } from '../../../../src/models/cap-theorem/state.ts';
 import type { Action } from '../../../../src/models/kernel/model.ts';
 import { isCut } from '../../../../src/models/kernel/network-state.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
-import { firstWords, liveWords } from '../../../../src/story/languages/en/cap-theorem.ts';
+import { firstWords, liveWords } from '../../../../src/languages/en/cap-theorem.ts';
 import { begin, note } from './ledger.ts';
 import type { Asked, Ledger } from './ledger.ts';
 import { counted, indexes, isConsistent, readouts } from './readouts.ts';

@@ -7,7 +7,7 @@ import type { PartitionNode, PartitionState } from '../../../../src/models/netwo
 import { localClockUs } from '../../../../src/models/network-partition/state.ts';
 import { isCut } from '../../../../src/models/kernel/network-state.ts';
 import { timeOfDay } from '../../../../src/scene/kits/dial.ts';
-import { firstWords, liveWords } from '../../../../src/story/languages/en/network-partition.ts';
+import { firstWords, liveWords } from '../../../../src/languages/en/network-partition.ts';
 import { beginLock, lockClaims, noteLock } from './lock.ts';
 import type { Lock } from './lock.ts';
 import { beginTotals, noteTotals, readouts } from './readouts.ts';

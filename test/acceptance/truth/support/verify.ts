@@ -3,7 +3,7 @@
  * and check times in every JavaScript engine.
  */
 import { common } from '../../../../src/story/settings/common-settings.ts';
-import { commonWords } from '../../../../src/story/languages/en/base.ts';
+import { commonWords } from '../../../../src/languages/en/base.ts';
 import type { Concept, Fact, Moment } from '../../../../src/story/concept.ts';
 import { coerceSetting } from '../../../../src/models/kernel/settings.ts';
 import { changedUsOf } from '../../../../src/story/moment.ts';

@@ -12,7 +12,7 @@ import { Stream } from '../../../../src/models/kernel/random.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
 import type { SystemConfig } from '../../../../src/models/system/config.ts';
 import { linkKinds } from '../../../../src/models/system/kinds.ts';
-import { firstWords, liveWords, panelWords } from '../../../../src/story/languages/en/system.ts';
+import { firstWords, liveWords, panelWords } from '../../../../src/languages/en/system.ts';
 import { assert } from '../../../assert.ts';
 import { Audit, auditRandom } from './audit.ts';
 import type { Subject } from './audit.ts';

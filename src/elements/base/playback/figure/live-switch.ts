@@ -3,7 +3,7 @@ import type { BadAttribute } from '../../../../story/checks/bad-attribute.ts';
 import { reportBadChildren, reportMissingControls } from '../../../../story/checks/report-bad-input.ts';
 import { namedFigure } from '../../../../story/figure/span.ts';
 import type { Switch } from '../../../../story/figure/switch.ts';
-import type { StringId } from '../../../../story/languages/words.ts';
+import type { StringId } from '../../../../languages/words.ts';
 import { isReadersRun } from '../authored.ts';
 import type { DiagramContext } from '../../context.ts';
 import { fire } from '../../events.ts';

@@ -6,7 +6,7 @@ import type { SwitchView, ViewModel } from '../../view-model.ts';
 import { icon } from '../icons.ts';
 import { figureSwitch } from './figure-switch.ts';
 import { ICONS } from './icons.ts';
-import type { StringId } from '../../../../story/languages/words.ts';
+import type { StringId } from '../../../../languages/words.ts';
 
 export type Act = ViewModel['act'];
 

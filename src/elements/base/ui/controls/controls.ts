@@ -1,7 +1,7 @@
 /** The transport bar and the cards. A separate chunk, loaded after the first render. Sheets are loaded later still. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { controlWords } from '../../../../story/languages/en/base.ts';
+import { controlWords } from '../../../../languages/en/base.ts';
 import type { Covered } from '../../stage/stage-shell.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { addDefaults } from '../../../../story/text/strings.ts';

@@ -1,7 +1,7 @@
 /** A sheet specific to one kind of diagram. It opens from the ⋯ menu, and its code loads when it is first opened. */
 import type { TemplateResult } from 'lit';
 import type { ViewModel } from '../../view-model.ts';
-import type { StringId } from '../../../../story/languages/words.ts';
+import type { StringId } from '../../../../languages/words.ts';
 
 export interface OwnSheet {
   /** The string id of its button's label. */

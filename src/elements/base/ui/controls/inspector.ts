@@ -19,7 +19,7 @@ import { textAction } from './text-action.ts';
 import { listedActions } from '../../../../story/action-spec.ts';
 import { placeActions, rowsOf, splitFields } from '../../../../story/inspector-places.ts';
 import type { ActionPlace, ActionPlaces } from '../../../../story/inspector-places.ts';
-import type { StringId } from '../../../../story/languages/words.ts';
+import type { StringId } from '../../../../languages/words.ts';
 import type { Field } from '../../../../story/text/format.ts';
 
 type Selection = NonNullable<ViewModel['selection']>;

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Translate } from '../../../../story/text/strings.ts';
 import { CLOSE, icon } from '../icons.ts';
-import type { StringId } from '../../../../story/languages/words.ts';
+import type { StringId } from '../../../../languages/words.ts';
 import { isolated } from '../../../../story/text/strings.ts';
 
 /** Key labels (literal, or ids in the string table), with what they do. */

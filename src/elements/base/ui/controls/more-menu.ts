@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { ListedAction } from '../../../../story/action-spec.ts';
-import type { StringId } from '../../../../story/languages/words.ts';
+import type { StringId } from '../../../../languages/words.ts';
 import { loadPart } from '../../page/load-part.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { icon, PLAY, REPLAY } from '../icons.ts';

@@ -1,5 +1,5 @@
 /** The "Find a violation" item of the ⋯ menu. */
-import { fetchWords } from '../../../../story/languages/index.ts';
+import { fetchWords } from '../../../../story/text/languages.ts';
 import { loadPart } from '../../page/load-part.ts';
 import type { OwnSheet } from './custom-sheet.ts';
 import type { Searchable } from './search-sheet.ts';

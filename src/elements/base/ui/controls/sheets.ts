@@ -1,7 +1,7 @@
 /** Sheets and drag gestures over the diagram. A separate chunk, loaded at the first sign of interaction. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { sheetWords } from '../../../../story/languages/en/base.ts';
+import { sheetWords } from '../../../../languages/en/base.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { addDefaults } from '../../../../story/text/strings.ts';
 import { adopt } from './adopt-styles.ts';

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { ReactiveController, TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import { clamp } from '../../../../scene/clamp.ts';
-import { controlWords } from '../../../../story/languages/en/base.ts';
+import { controlWords } from '../../../../languages/en/base.ts';
 import type { Tempo } from '../../../../story/pacing/tempo.ts';
 import { formatTime } from '../../../../story/text/format.ts';
 import { addDefaults } from '../../../../story/text/strings.ts';
