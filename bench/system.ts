@@ -1,7 +1,7 @@
 /** Throughput of the system model with all checks enabled: 2,000 requests per second through six parts. */
 import { Simulation } from '../src/models/kernel/simulation.ts';
 import { system } from '../src/models/system/model.ts';
-import { configOf } from '../src/models/system/testing/systems.ts';
+import { configOf } from '../test/models/system.ts';
 import { processorMs } from './result.ts';
 import type { Result } from './result.ts';
 

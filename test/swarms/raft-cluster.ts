@@ -12,7 +12,7 @@ import { raftCluster } from '../../src/models/raft-cluster/model.ts';
 import type { Rules } from '../../src/models/raft-cluster/rules.ts';
 import { raftRules } from '../../src/models/raft-cluster/rules.ts';
 import { settings } from '../../src/models/raft-cluster/settings.ts';
-import { reconfigure } from '../../src/models/raft-cluster/testing.ts';
+import { reconfigure } from '../models/raft-cluster.ts';
 
 export interface SwarmOptions {
   readonly schedules: number;

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Stream } from '../../src/models/kernel/random.ts';
-import { configOf, run } from '../../src/models/system/testing/systems.ts';
+import { configOf, run } from '../../test/models/system.ts';
 
 const [workers, workMs, limit, burst, seconds] = [4, 40, 90, 10, 20];
 const host = '127.0.0.1';

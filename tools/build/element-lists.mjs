@@ -25,8 +25,7 @@ const linesWithoutSystem = (lineOf) =>
 const protocolLines = (lineOf) => lines(lineOf, protocolSlugs());
 
 /** A diagram without a table for a language falls back to English. */
-const translatedInto = (tag) =>
-  slugs().filter((slug) => existsSync(join(root, `src/languages/${tag}/${slug}.ts`)));
+const translatedInto = (tag) => slugs().filter((slug) => existsSync(join(root, `src/languages/${tag}/${slug}.ts`)));
 
 /** The code for each generated region, by file. */
 const lists = {

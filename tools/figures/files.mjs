@@ -44,7 +44,8 @@ function readFigure(slug, scenario) {
 }
 
 /** The elements whose figures are scenarios. Those of `<ds-script>` are Mermaid texts. */
-export const figureSlugs = () => readdirSync(join(root, 'src/elements')).filter((slug) => scenarioNames(slug).length > 0);
+export const figureSlugs = () =>
+  readdirSync(join(root, 'src/elements')).filter((slug) => scenarioNames(slug).length > 0);
 
 export function scenarioNames(slug) {
   const folder = join(root, 'src/elements', slug, 'figures');

@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { observabilityExports } from '../../src/models/observability/exporters/exporters.ts';
-import { play, systemOf } from '../../src/models/observability/testing.ts';
+import { play, systemOf } from '../../test/models/observability.ts';
 import { root } from '../paths.mjs';
 import { countsLine } from './summary.mjs';
 

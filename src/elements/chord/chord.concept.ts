@@ -57,6 +57,7 @@ export const concept: ProtocolConcept = {
   // A node is known by its place on the ring.
   plainName: (id, text) => text('chord.node.node', { number: ringSize * turnOf({ id }) }),
   pictures: redrawn(plain, withKey, drawRoute),
+  usualChart: () => 'correctSuccessors hops',
   // A fault or a repair shows only in what it does to a lookup.
   freePlay: ({ state, nowUs }) => {
     const { origin, key } = latestIn(state);

@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import { play, scenarioSystem } from '../../models/observability/testing.ts';
+import { play, scenarioSystem } from '../../../test/models/observability.ts';
 import type { Card } from '../../story/concept.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords } from '../../languages/en/observability.ts';

@@ -93,6 +93,7 @@ const when =
 export const concept: ProtocolConcept = {
   ...plain,
   pictures: redrawn(plain, withDetours),
+  usualChart: () => 'suspicions messagesInFlight',
   captions: {
     'swim.note.pings': when(({ target }) => target === 'n3'),
     'swim.note.no-ack': when(({ target, missed }) => target === 'n3' && missed?.target === 'n3'),

@@ -1,8 +1,8 @@
 import { assert } from '../../../test/assert.ts';
 import { vectors } from '../../../test/vectors.ts';
 import { afterProbe, bestHealth, healthLabel, isHealthy, strikes } from './health.ts';
-import { play, siteOf } from './testing.ts';
-import type { Site } from './testing.ts';
+import { play, siteOf } from '../../../test/models/load-balancer.ts';
+import type { Site } from '../../../test/models/load-balancer.ts';
 
 interface HAProxy {
   defaults: { inter_ms: number; rise: number; fall: number };

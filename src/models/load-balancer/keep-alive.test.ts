@@ -3,8 +3,8 @@ import type { Scenario } from '../kernel/scenario.ts';
 import { setAt } from '../kernel/scenario.ts';
 import { actAt } from '../kernel/storyboard.ts';
 import type { LoadBalancerSettings } from './config.ts';
-import { play, siteOf } from './testing.ts';
-import type { Site } from './testing.ts';
+import { play, siteOf } from '../../../test/models/load-balancer.ts';
+import type { Site } from '../../../test/models/load-balancer.ts';
 
 const connected = (actions: Scenario['actions'], settings: LoadBalancerSettings = {}): Site =>
   siteOf({ layer: '4', keepAlive: true, backends: 2, clients: 1, latency: 1, ...settings }, 1, actions);

@@ -4,8 +4,8 @@ import type { ModelEvent } from '../kernel/model.ts';
 import { progressOf } from '../kernel/progress.ts';
 import { loadBalancerConfig, routesOf } from './config.ts';
 import { floorRing, loadBalancerReadouts, waitingAt } from './readouts.ts';
-import { play, siteOf } from './testing.ts';
-import type { Site } from './testing.ts';
+import { play, siteOf } from '../../../test/models/load-balancer.ts';
+import type { Site } from '../../../test/models/load-balancer.ts';
 
 const eventsOf = (site: Site, type: string): readonly ModelEvent[] =>
   site.events(0, site.nowUs + 1).filter((event) => event.type === type);

@@ -2,8 +2,8 @@ import { assert } from '../../../test/assert.ts';
 import type { TimedAction } from '../kernel/scenario.ts';
 import type { LoadBalancerSettings } from './config.ts';
 import { loadBalancerReadouts } from './readouts.ts';
-import { play, siteOf } from './testing.ts';
-import type { Site } from './testing.ts';
+import { play, siteOf } from '../../../test/models/load-balancer.ts';
+import type { Site } from '../../../test/models/load-balancer.ts';
 
 const at = (timeMs: number, action: string, target: string): TimedAction => ({ timeMs, action, target });
 const unchecked = { passiveErrors: 0, healthInterval: 3_600_000 } as const;

@@ -14,7 +14,7 @@ import {
   valuesOf,
 } from './series.ts';
 import type { ObservabilityState, Span, StoredTrace } from './state.ts';
-import { play, systemOf } from './testing.ts';
+import { play, systemOf } from '../../../test/models/observability.ts';
 import { calleesOf, callerOf, callersOf } from './topology.ts';
 
 const tracesOf = ({ stores }: ObservabilityState): readonly StoredTrace[] => [...stores.traces.values()];

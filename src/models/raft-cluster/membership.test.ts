@@ -3,7 +3,7 @@ import type { Simulation } from '../kernel/simulation.ts';
 import type { ClusterConfig, ClusterState } from './cluster.ts';
 import { leaderOf } from './cluster.ts';
 import type { ClusterSettings } from './config.ts';
-import { ms, simulate } from './testing.ts';
+import { ms, simulate } from '../../../test/models/raft-cluster.ts';
 
 describe('Non-disruptive elections', () => {
   /** Returns the highest term after one server has been cut off from the leader, but not its peers, for two seconds. */

@@ -4,7 +4,7 @@ import { becomeLeader } from './election.ts';
 import { loseDisk } from './node.ts';
 import type { AppendEntries, AppendReply } from './messages.ts';
 import { raftRules } from './rules.ts';
-import { Bench } from './testing.ts';
+import { Bench } from '../../../test/models/raft-cluster.ts';
 
 interface PaperVectors {
   voterTable: { voterLog: number[]; candidateTerm: number; candidateIndex: number; granted: boolean }[];

@@ -1,6 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { vectors } from '../../../test/vectors.ts';
-import { Bench } from './testing.ts';
+import { Bench } from '../../../test/models/raft-cluster.ts';
 
 type After = [role: string, term: number, votedFor: number, commitIndex: number, terms: number[]];
 interface Step {

@@ -1,6 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { leaderOf } from './cluster.ts';
-import { ms, readAtOldLeader, simulate } from './testing.ts';
+import { ms, readAtOldLeader, simulate } from '../../../test/models/raft-cluster.ts';
 
 describe('Raft reads', () => {
   it('are stale if a partitioned leader responds without confirming its leadership', () => {

@@ -1,7 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import type { Action } from '../kernel/model.ts';
 import type { ClusterSettings } from './config.ts';
-import { ms, simulate } from './testing.ts';
+import { ms, simulate } from '../../../test/models/raft-cluster.ts';
 
 const order = (command: string): Action => ({ action: 'write', args: { command, node: 'leader' } });
 

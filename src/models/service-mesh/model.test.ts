@@ -1,8 +1,8 @@
 import { assert } from '../../../test/assert.ts';
 import type { ModelEvent } from '../kernel/model.ts';
 import { serviceMeshReadouts } from './readouts.ts';
-import { meshOf, play } from './testing.ts';
-import type { Mesh } from './testing.ts';
+import { meshOf, play } from '../../../test/models/service-mesh.ts';
+import type { Mesh } from '../../../test/models/service-mesh.ts';
 
 const all = (mesh: Mesh, type: string): readonly ModelEvent[] =>
   mesh.events(0, mesh.nowUs + 1).filter((event) => event.type === type);

@@ -8,8 +8,8 @@ import { system } from './model.ts';
 import type { LinkReadouts, PartReadouts } from './measures/readouts.ts';
 import { linkReadouts, partFor, partReadouts, systemReadouts, tracesOf } from './measures/readouts.ts';
 import type { SystemState } from './state.ts';
-import { configOf, run } from './testing/systems.ts';
-import type { Links, Parts } from './testing/systems.ts';
+import { configOf, run } from '../../../test/models/system.ts';
+import type { Links, Parts } from '../../../test/models/system.ts';
 
 type Running = Simulation<SystemConfig, SystemState>;
 

@@ -12,8 +12,8 @@ import type { Rules } from './rules.ts';
 import { commitRules } from './rules.ts';
 import type { Scenario } from '../kernel/scenario.ts';
 import { twoPhaseCommitScenarios } from '../../elements/two-phase-commit/stories/scenarios.ts';
-import { play, scenarioSystem, systemOf } from './testing.ts';
-import type { System } from './testing.ts';
+import { play, scenarioSystem, systemOf } from '../../../test/models/two-phase-commit.ts';
+import type { System } from '../../../test/models/two-phase-commit.ts';
 
 type Acts = Scenario['actions'];
 

@@ -1,5 +1,5 @@
 import { notesOnCalls } from '../../../src/document/check/advice/calls.ts';
-import { labelCounts } from '../../../src/document/check/advice/label-counts.ts';
+import { ownNotes } from '../../../src/document/check/advice/own-rules.ts';
 import type { ObservabilityState } from '../../../src/models/observability/state.ts';
 import { settingAttributes } from '../../../src/story/markup/write-markup.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
@@ -87,7 +87,7 @@ describe('An observability tag', () => {
   it('multiplies its labels, and gets a note that names the scenario about them', async () => {
     const { tag, moment } = await ending('focus="metrics" labels="method:4,status:5,tenant:400"');
     assert.match(tag.concept.subtitle(moment), /method\s\(4\) × status\s\(5\) × tenant\s\(400\).* = 8,000 label/);
-    assert.match(labelCounts(tag)[0]!.text, /scenario="cardinality-explosion"/);
+    assert.match(ownNotes(tag)[0]!.text, /scenario="cardinality-explosion"/);
   });
 
   it('keeps the boards of its subjects in markup that calls their picture `signals`', async () => {

@@ -8,7 +8,8 @@ import type { Diagram, Prepared } from '../../source/diagram.ts';
 import { checkEnding } from '../introduction.ts';
 import { adviceOn, isWritten, markupFor, writtenName } from './advice.ts';
 import type { Advice } from './advice.ts';
-import { nodeLists, unevenLists } from './list-lengths.ts';
+import { unevenLists } from './list-lengths.ts';
+import { rulesOf } from './own-rules.ts';
 
 const counts = ['nodes', 'servers', 'replicas', 'backends', 'clients', 'brokers', 'producers'];
 
@@ -26,8 +27,9 @@ async function drawnNodes(diagram: Diagram): Promise<number> {
 }
 
 /** Whether a setting has a use for more than the usual number of nodes. */
-function asksForMore({ figure, concept, settings }: Diagram, name: string, count: string, usual: number): boolean {
-  const perNode = nodeLists.get(figure.slug);
+function asksForMore(diagram: Diagram, name: string, count: string, usual: number): boolean {
+  const { concept, settings } = diagram;
+  const perNode = rulesOf(diagram).nodeLists;
   if (perNode?.count === count && perNode.lists.includes(name))
     return parseList(String(settings.get(name))).value!.length > usual;
 
@@ -58,12 +60,12 @@ async function addedTo(diagram: Diagram, count: string): Promise<Advice[]> {
 }
 
 export async function addedNodes(diagram: Diagram): Promise<Advice[]> {
-  const { figure, concept, settings } = diagram;
+  const { concept, settings } = diagram;
   // A follower's story is its leader's choice.
   if (!settings.introduction || settings.get('sync') !== '') return [];
 
   // The note on a list of the wrong length has the same cure.
-  const explained = unevenLists(diagram).length > 0 && nodeLists.get(figure.slug)!.count;
+  const explained = unevenLists(diagram).length > 0 && rulesOf(diagram).nodeLists!.count;
   const found: Advice[] = [];
   for (const count of counts)
     if (count in concept.settings && count !== explained && !isWritten(diagram, count))

@@ -1,20 +1,14 @@
 /** Says who calls whom if `services` is a plain list, because the diagram then chooses the calls itself. */
 import { callTreeText, hasArrows } from '../../../models/kernel/call-tree.ts';
 import { distinct, parseList } from '../../../models/kernel/grammar.ts';
-import { callersOf } from '../../../models/observability/topology.ts';
 import type { Diagram } from '../../source/diagram.ts';
 import { adviceOn, isWritten } from './advice.ts';
 import type { Advice } from './advice.ts';
-
-/** The caller of each service of a plain list, by the element's slug. */
-const usualCallers = new Map([
-  ['observability', callersOf],
-  ['service-mesh', (count: number) => Array.from({ length: count }, (_, at) => Math.min(at, 2))],
-]);
+import { rulesOf } from './own-rules.ts';
 
 export function notesOnCalls(diagram: Diagram): Advice[] {
   const { concept, settings, teller } = diagram;
-  const callersFor = usualCallers.get(concept.slug);
+  const callersFor = rulesOf(diagram).usualCallers;
   // Whoever wrote reading steps or a challenge has built them on the tree that they saw.
   if (!callersFor || !isWritten(diagram, 'services') || teller === 'page') return [];
 

@@ -6,7 +6,7 @@ import { checkAttributes } from '../attributes.ts';
 import { checkPage } from '../page.ts';
 import { markupFor } from './advice.ts';
 import { checkAdvice } from './check.ts';
-import { mechanisms } from './unused-mechanisms.ts';
+import { rulesBySlug } from './own-rules.ts';
 
 const tag = (slug: string, attributes: string, children = ''): string =>
   `<ds-${slug} id="a" ${attributes}>${children}</ds-${slug}>`;
@@ -80,13 +80,14 @@ describe('a guessed attribute', () => {
 });
 
 describe('a mechanism that the story does not use', () => {
-  for (const { slug, name, values, scenario } of mechanisms)
-    for (const value of values)
-      it(`gets one note, which the scenario that it names cures: ${name}=${value} on ${slug}`, async () => {
-        const written = markupFor(await diagramOf(tag(slug, '')), name, value);
-        assert.match(await notesOn(tag(slug, written)), new RegExp(`^.* is not used .*scenario="${scenario}".*$`));
-        assert.equal(await notesOn(tag(slug, `${written} scenario="${scenario}"`)), '');
-      });
+  for (const [slug, { mechanisms = [] }] of rulesBySlug)
+    for (const { name, values, scenario } of mechanisms)
+      for (const value of values)
+        it(`gets one note, which the scenario that it names cures: ${name}=${value} on ${slug}`, async () => {
+          const written = markupFor(await diagramOf(tag(slug, '')), name, value);
+          assert.match(await notesOn(tag(slug, written)), new RegExp(`^.* is not used .*scenario="${scenario}".*$`));
+          assert.equal(await notesOn(tag(slug, `${written} scenario="${scenario}"`)), '');
+        });
 
   it('gets no note once an action uses it', async () => {
     assert.equal(await notesOn(tag('raft-cluster', 'reads="lease"', '<ds-at time="1s" do="read"></ds-at>')), '');

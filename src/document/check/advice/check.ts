@@ -5,14 +5,11 @@ import type { Diagram } from '../../source/diagram.ts';
 import { addedNodes } from './added-nodes.ts';
 import type { Advice } from './advice.ts';
 import { notesOnCalls } from './calls.ts';
-import { cappedWeights } from './capped-weights.ts';
-import { equalTimeouts } from './equal-timeouts.ts';
 import { idleSettings } from './idle-settings.ts';
 import { ignoredAttributes, overruledAliases } from './ignored-attributes.ts';
-import { labelCounts } from './label-counts.ts';
 import { unevenLists } from './list-lengths.ts';
 import { misplacedNames } from './misplaced-names.ts';
-import { removedServers } from './removed-servers.ts';
+import { ownNotes } from './own-rules.ts';
 import { tooFewNodes } from './too-few-nodes.ts';
 import { unusedMechanisms } from './unused-mechanisms.ts';
 import { waitingSettings } from './waiting-settings.ts';
@@ -25,13 +22,10 @@ const advisers: readonly ((diagram: Diagram) => Advice[] | Promise<Advice[]>)[] 
   unusedMechanisms,
   unevenLists,
   tooFewNodes,
-  cappedWeights,
-  removedServers,
-  equalTimeouts,
+  ownNotes,
   misplacedNames,
   addedNodes,
   notesOnCalls,
-  labelCounts,
 ];
 
 export async function checkAdvice(diagram: Diagram): Promise<SourceProblem[]> {

@@ -2,15 +2,13 @@
 import { assert } from '../../../../test/assert.ts';
 import { conceptOf } from '../../../../test/golden.ts';
 import type { SettingValue } from '../../../models/kernel/settings.ts';
+import type { IdleRule } from '../../../story/checks/advice-rules.ts';
 import type { SettingValues } from '../../../story/concept.ts';
 import { parseCommands } from '../../../story/markup/commands.ts';
 import { Run } from '../../../story/run/run.ts';
 import { WrittenSettings } from '../../../story/settings/settings.ts';
 import { specsOf } from '../../../story/settings/specs.ts';
-import { idleRules } from './idle-rules.ts';
-import type { IdleRule } from './idle-rules.ts';
-import { nodeLists } from './list-lengths.ts';
-import { waiting } from './waiting-settings.ts';
+import { rulesBySlug } from './own-rules.ts';
 
 /** A run with enough load and faults that every setting matters if the model uses it. */
 interface Trial {
@@ -174,8 +172,8 @@ async function withEffect(slug: string, { idle, on }: IdleRule, settings: Settin
 }
 
 describe('a setting that is noted as having no effect', () => {
-  for (const [slug, rules] of idleRules)
-    for (const rule of rules) {
+  for (const [slug, { idle = [] }] of rulesBySlug)
+    for (const rule of idle) {
       const cause = Object.keys(rule.under)[0]!;
 
       it(`changes no event of ${slug} until ${cause} is cured: ${rule.idle.join(', ')}`, async () => {
@@ -187,19 +185,22 @@ describe('a setting that is noted as having no effect', () => {
       });
     }
 
-  for (const { slug, name, command } of waiting)
-    it(`changes no event of ${slug} without the action "${command}": ${name}`, async () => {
-      const { other, commands } = trials[slug]!;
-      const changed = { [name]: other[name]! };
-      assert.ok((await played(slug, changed)) === (await played(slug, {})));
+  for (const [slug, { waiting = [] }] of rulesBySlug)
+    for (const { name, command } of waiting)
+      it(`changes no event of ${slug} without the action "${command}": ${name}`, async () => {
+        const { other, commands } = trials[slug]!;
+        const changed = { [name]: other[name]! };
+        assert.ok((await played(slug, changed)) === (await played(slug, {})));
 
-      const cured = { ...commands, 1000: command };
-      assert.ok((await played(slug, changed, cured)) !== (await played(slug, {}, cured)));
-    });
+        const cured = { ...commands, 1000: command };
+        assert.ok((await played(slug, changed, cured)) !== (await played(slug, {}, cured)));
+      });
 });
 
 describe('a list of the wrong length', () => {
-  for (const [slug, { lists, count, missing }] of nodeLists)
+  const withLists = [...rulesBySlug].flatMap(([slug, { nodeLists }]) => (nodeLists ? { slug, ...nodeLists } : []));
+
+  for (const { slug, lists, count, missing } of withLists)
     it(`is padded or cut off in ${slug}, as its note says`, async () => {
       const others: SettingValues =
         slug === 'load-balancer' ? { algorithm: 'weighted-round-robin' } : { resolve: 'lww' };

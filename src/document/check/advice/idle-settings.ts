@@ -1,11 +1,11 @@
 /** Notes each written setting that the model does not use under the other settings. */
 import { fallbackOf } from '../../../models/kernel/settings.ts';
+import type { IdleRule } from '../../../story/checks/advice-rules.ts';
 import type { Diagram } from '../../source/diagram.ts';
 import { adviceOn, isWritten, markupFor, quote, writtenName } from './advice.ts';
 import type { Advice } from './advice.ts';
 import { changesOf } from './changes.ts';
-import { idleRules } from './idle-rules.ts';
-import type { IdleRule } from './idle-rules.ts';
+import { rulesOf } from './own-rules.ts';
 
 /** The source of a built-in story spells out all its values, although the author who copies it chose none of them. */
 function isCopied({ under }: IdleRule, { concept, settings }: Diagram, name: string): boolean {
@@ -41,10 +41,10 @@ function explain({ under, on, because, cure }: IdleRule, diagram: Diagram, name:
 }
 
 export function idleSettings(diagram: Diagram): Advice[] {
-  const { figure, concept, settings } = diagram;
+  const { concept, settings } = diagram;
   // A value that was replaced has its own message, and is not what the author meant.
   const replaced = [...settings.bad, ...settings.adjustments].map(({ name }) => name);
-  const rules = (idleRules.get(figure.slug) ?? []).filter(({ under }) => !replaced.some((name) => name in under));
+  const rules = (rulesOf(diagram).idle ?? []).filter(({ under }) => !replaced.some((name) => name in under));
 
   return Object.keys(concept.settings)
     .filter((name) => isWritten(diagram, name) && !replaced.includes(name))

@@ -1,26 +1,12 @@
 /** Notes a list with a value for each node that is longer or shorter than the number of nodes. */
 import { parseList } from '../../../models/kernel/grammar.ts';
+import type { NodeLists } from '../../../story/checks/advice-rules.ts';
 import type { Diagram } from '../../source/diagram.ts';
 import { adviceOn, counted, isWritten, markupFor } from './advice.ts';
 import type { Advice } from './advice.ts';
 import { changesOf } from './changes.ts';
 import { idleSettings } from './idle-settings.ts';
-
-interface NodeLists {
-  readonly lists: readonly string[];
-  /** The setting with the number of nodes. */
-  readonly count: string;
-  readonly noun: string;
-  /** The value of a node beyond the end of the list. By default, the last value repeats. */
-  readonly missing?: string;
-}
-
-export const nodeLists: ReadonlyMap<string, NodeLists> = new Map([
-  ['hash-ring', { lists: ['weights'], count: 'servers', noun: 'server', missing: '1' }],
-  ['load-balancer', { lists: ['weights', 'capacity', 'serviceTime'], count: 'backends', noun: 'backend' }],
-  ['network-partition', { lists: ['clockSkew'], count: 'nodes', noun: 'node' }],
-  ['replication', { lists: ['latency', 'flushTime', 'applyTime'], count: 'replicas', noun: 'replica' }],
-]);
+import { rulesOf } from './own-rules.ts';
 
 function unevenList(diagram: Diagram, name: string, { count, noun, missing }: NodeLists): Advice[] {
   const { settings } = diagram;
@@ -44,7 +30,7 @@ function unevenList(diagram: Diagram, name: string, { count, noun, missing }: No
 }
 
 export function unevenLists(diagram: Diagram): Advice[] {
-  const own = nodeLists.get(diagram.figure.slug);
+  const own = rulesOf(diagram).nodeLists;
   if (!own || diagram.problems.length > 0) return [];
 
   const idle = idleSettings(diagram).map(({ attribute }) => attribute);

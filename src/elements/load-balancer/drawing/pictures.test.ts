@@ -5,7 +5,7 @@ import type { LoadBalancerSettings } from '../../../models/load-balancer/config.
 import { loadBalancer } from '../../../models/load-balancer/model.ts';
 import { loadBalancerScenarios } from '../stories/scenarios.ts';
 import type { LoadBalancerConfig, LoadBalancerState } from '../../../models/load-balancer/state.ts';
-import { play, siteOf } from '../../../models/load-balancer/testing.ts';
+import { play, siteOf } from '../../../../test/models/load-balancer.ts';
 import { waitingAt } from '../../../models/load-balancer/views.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';

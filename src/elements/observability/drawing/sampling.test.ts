@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import { play, systemOf } from '../../../models/observability/testing.ts';
+import { play, systemOf } from '../../../../test/models/observability.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
 import { translator } from '../../../story/text/strings.ts';

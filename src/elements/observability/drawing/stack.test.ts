@@ -1,7 +1,7 @@
 import { assert } from '../../../../test/assert.ts';
 import { recentMetrics } from '../../../models/observability/alerts.ts';
-import { play, scenarioSystem, systemOf } from '../../../models/observability/testing.ts';
-import type { Observed } from '../../../models/observability/testing.ts';
+import { play, scenarioSystem, systemOf } from '../../../../test/models/observability.ts';
+import type { Observed } from '../../../../test/models/observability.ts';
 import { rootCauseOf } from '../../../models/observability/views.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';

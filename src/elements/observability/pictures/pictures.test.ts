@@ -1,6 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
 import { recentMetrics } from '../../../models/observability/alerts.ts';
-import { play, scenarioSystem } from '../../../models/observability/testing.ts';
+import { play, scenarioSystem } from '../../../../test/models/observability.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import { addStrings, translator } from '../../../story/text/strings.ts';
 import { concept } from '../observability.concept.ts';

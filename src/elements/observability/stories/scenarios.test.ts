@@ -1,7 +1,7 @@
 import { assert } from '../../../../test/assert.ts';
 import { observabilityReadouts } from '../../../models/observability/readouts.ts';
 import { observabilityScenarios } from './scenarios.ts';
-import { play, scenarioSystem } from '../../../models/observability/testing.ts';
+import { play, scenarioSystem } from '../../../../test/models/observability.ts';
 import { columnsOf, isWorthFollowing } from '../../../models/observability/views.ts';
 
 function at(name: string, ms: number) {

@@ -1,7 +1,7 @@
 import { assert } from '../../../../test/assert.ts';
 import { vectors } from '../../../../test/vectors.ts';
 import type { RaftMessage } from '../../../models/raft-cluster/messages.ts';
-import { Bench } from '../../../models/raft-cluster/testing.ts';
+import { Bench } from '../../../../test/models/raft-cluster.ts';
 
 type After = [
   id: number,

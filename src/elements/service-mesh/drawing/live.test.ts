@@ -1,6 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
-import { scenarioMesh, meshOf, play } from '../../../models/service-mesh/testing.ts';
-import type { Mesh } from '../../../models/service-mesh/testing.ts';
+import { scenarioMesh, meshOf, play } from '../../../../test/models/service-mesh.ts';
+import type { Mesh } from '../../../../test/models/service-mesh.ts';
 import { ejectionOf } from '../../../models/service-mesh/views.ts';
 import { fitCamera } from '../../../scene/camera.ts';
 import { hitTest } from '../../../scene/hit.ts';

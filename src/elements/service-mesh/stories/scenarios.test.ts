@@ -2,8 +2,8 @@ import { assert } from '../../../../test/assert.ts';
 import type { ModelEvent } from '../../../models/kernel/model.ts';
 import { serviceMeshReadouts } from '../../../models/service-mesh/readouts.ts';
 import { plottedScenarios } from './plots.ts';
-import { play, scenarioMesh } from '../../../models/service-mesh/testing.ts';
-import type { Mesh } from '../../../models/service-mesh/testing.ts';
+import { play, scenarioMesh } from '../../../../test/models/service-mesh.ts';
+import type { Mesh } from '../../../../test/models/service-mesh.ts';
 import { figures } from './figures.ts';
 
 const all = (mesh: Mesh, type: string, fromMs = 0, toMs = Infinity): readonly ModelEvent[] =>

@@ -3,8 +3,8 @@ import { assert } from '../../../../test/assert.ts';
 import type { PartReadouts } from '../../../models/system/measures/readouts.ts';
 import { partFor, partReadouts, systemReadouts } from '../../../models/system/measures/readouts.ts';
 import { systemScenarios } from './scenarios.ts';
-import { play, scenarioRun, successWithin } from '../../../models/system/testing/systems.ts';
-import type { Running } from '../../../models/system/testing/systems.ts';
+import { play, scenarioRun, successWithin } from '../../../../test/models/system.ts';
+import type { Running } from '../../../../test/models/system.ts';
 
 const at = (running: Running, name: string): PartReadouts =>
   partReadouts(running.state, partFor(running.state, name), running.nowUs);

@@ -1,6 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
-import { play, scenarioSystem, systemOf } from '../../../models/two-phase-commit/testing.ts';
-import type { System } from '../../../models/two-phase-commit/testing.ts';
+import { play, scenarioSystem, systemOf } from '../../../../test/models/two-phase-commit.ts';
+import type { System } from '../../../../test/models/two-phase-commit.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';

@@ -3,7 +3,7 @@ import { vectors } from '../../../../test/vectors.ts';
 import { batchBytes } from '../bytes.ts';
 import { readTraces } from '../reader.ts';
 import type { ObservabilityState } from '../state.ts';
-import { play, systemOf } from '../testing.ts';
+import { play, systemOf } from '../../../../test/models/observability.ts';
 import { samplesOf } from './testing.ts';
 import { jaegerJson } from './jaeger.ts';
 import { isoDate, nanoseconds } from './moments.ts';

@@ -7,8 +7,8 @@ import { pick } from '../../kernel/testing.ts';
 import { keysOf, slotOf, store } from './cache.ts';
 import { check } from '../invariants.ts';
 import type { SystemState } from '../state.ts';
-import { configOf, run } from '../testing/systems.ts';
-import type { Links, Parts } from '../testing/systems.ts';
+import { configOf, run } from '../../../../test/models/system.ts';
+import type { Links, Parts } from '../../../../test/models/system.ts';
 
 type Attributes = Parts[string];
 

@@ -4,8 +4,8 @@ import { Stream } from '../../kernel/random.ts';
 import { slotOf, store, touch } from './cache.ts';
 import type { SystemConfig } from '../config.ts';
 import { lruHitRatio } from '../testing/formulas.ts';
-import { configOf, run } from '../testing/systems.ts';
-import type { Parts } from '../testing/systems.ts';
+import { configOf, run } from '../../../../test/models/system.ts';
+import type { Parts } from '../../../../test/models/system.ts';
 import { keyOf, popularities } from './zipf.ts';
 
 type Attributes = Parts[string];

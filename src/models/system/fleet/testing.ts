@@ -4,7 +4,7 @@ import { systemConfig } from '../configuration/index.ts';
 import { capacityOf } from '../measures/capacity.ts';
 import { diagnose } from '../diagnosis/diagnosis.ts';
 import { readSystem } from '../reading/children.ts';
-import { run } from '../testing/systems.ts';
+import { run } from '../../../../test/models/system.ts';
 import { TimeWindow } from '../measures/window.ts';
 import { fleetReadouts } from './readouts.ts';
 

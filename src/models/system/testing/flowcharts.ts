@@ -7,7 +7,7 @@ import { diagnose } from '../diagnosis/diagnosis.ts';
 import { system } from '../model.ts';
 import { readSystem } from '../reading/children.ts';
 import { readFlowchart } from '../reading/flowchart/system.ts';
-import { successWithin } from './systems.ts';
+import { successWithin } from '../../../../test/models/system.ts';
 
 type Attributes = Readonly<Record<string, string>>;
 

@@ -8,7 +8,7 @@ import { Stream } from '../../kernel/random.ts';
 import { meterAt } from '../measures/meters.ts';
 import { compare, measure } from './queueing.ts';
 import type { QueueingCase } from './queueing.ts';
-import { configOf, run } from './systems.ts';
+import { configOf, run } from '../../../../test/models/system.ts';
 import { textbook } from './textbook.ts';
 
 /** Cases whose means converge quickly, with the number of requests that they need. */

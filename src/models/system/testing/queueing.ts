@@ -5,8 +5,8 @@ import type { Histogram } from '../measures/latencies.ts';
 import { quantileOf } from '../measures/latencies.ts';
 import { meterAt } from '../measures/meters.ts';
 import type { SystemState } from '../state.ts';
-import { configOf, run } from './systems.ts';
-import type { Parts } from './systems.ts';
+import { configOf, run } from '../../../../test/models/system.ts';
+import type { Parts } from '../../../../test/models/system.ts';
 
 export interface QueueingCase {
   readonly kind: string;

@@ -1,7 +1,7 @@
 import { assert } from '../../../../test/assert.ts';
 import { Fleet } from '../fleet/testing.ts';
 import { quantileOf } from '../measures/latencies.ts';
-import { configOf, run } from '../testing/systems.ts';
+import { configOf, run } from '../../../../test/models/system.ts';
 import { runSwarm } from '../../../../test/swarms/system/traffic.ts';
 
 const link = 'users > api';

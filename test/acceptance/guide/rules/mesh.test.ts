@@ -1,6 +1,6 @@
 /** The rules of the chapter on the service mesh hold beyond the runs that it shows. */
 import { serviceMeshReadouts } from '../../../../src/models/service-mesh/readouts.ts';
-import { meshOf, play } from '../../../../src/models/service-mesh/testing.ts';
+import { meshOf, play } from '../../../models/service-mesh.ts';
 import { ejectionOf } from '../../../../src/models/service-mesh/views.ts';
 import { momentOf } from '../../../../src/story/moment.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';

@@ -3,7 +3,7 @@ import { recentMetrics } from '../../../../src/models/observability/alerts.ts';
 import { decisionWaitUs } from '../../../../src/models/observability/collector.ts';
 import { slowTraceUs } from '../../../../src/models/observability/durations.ts';
 import type { Finished } from '../../../../src/models/observability/state.ts';
-import { play, systemOf } from '../../../../src/models/observability/testing.ts';
+import { play, systemOf } from '../../../models/observability.ts';
 import { assert } from '../../../assert.ts';
 
 const shop = { services: 'shop,payment,stock', errorRate: 0, requestRate: 100 };

@@ -4,7 +4,7 @@ import { concept } from '../../../../src/elements/system/system.concept.ts';
 import type { Action } from '../../../../src/models/kernel/model.ts';
 import { Stream } from '../../../../src/models/kernel/random.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
-import { run } from '../../../../src/models/system/testing/systems.ts';
+import { run } from '../../../models/system.ts';
 import type { SystemState } from '../../../../src/models/system/state.ts';
 import { PictureBuilder } from '../../../../src/scene/picture.ts';
 import type { Fact, Moment, Readouts, SettingValues } from '../../../../src/story/concept.ts';

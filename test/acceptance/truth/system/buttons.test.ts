@@ -5,7 +5,7 @@ import { inspect } from '../../../../src/elements/system/system.inspector.ts';
 import { at, momentAt } from '../../../../src/elements/system/testing.ts';
 import type { Action } from '../../../../src/models/kernel/model.ts';
 import { Stream } from '../../../../src/models/kernel/random.ts';
-import { run } from '../../../../src/models/system/testing/systems.ts';
+import { run } from '../../../models/system.ts';
 import { offeredActions } from '../../../../src/story/action-spec.ts';
 import { assert } from '../../../assert.ts';
 import { drawAction, drawSystem } from './schema.ts';

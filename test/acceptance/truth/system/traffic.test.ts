@@ -3,7 +3,7 @@ import { Stream } from '../../../../src/models/kernel/random.ts';
 import { Simulation } from '../../../../src/models/kernel/simulation.ts';
 import type { SystemConfig } from '../../../../src/models/system/config.ts';
 import type { Message, SystemState } from '../../../../src/models/system/state.ts';
-import { configOf } from '../../../../src/models/system/testing/systems.ts';
+import { configOf } from '../../../models/system.ts';
 import { trafficSwarm } from '../../../swarms/system/traffic.ts';
 import { assert } from '../../../assert.ts';
 import { watchMap } from './watch-map.ts';

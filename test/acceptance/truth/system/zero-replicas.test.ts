@@ -9,7 +9,7 @@ import { analysisAt } from '../../../../src/elements/system/outage.ts';
 import { Stream } from '../../../../src/models/kernel/random.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
 import { cutShare } from '../../../../src/models/system/requests/reach.ts';
-import { run } from '../../../../src/models/system/testing/systems.ts';
+import { run } from '../../../models/system.ts';
 import type { SystemState } from '../../../../src/models/system/state.ts';
 import type { Moment } from '../../../../src/story/concept.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';

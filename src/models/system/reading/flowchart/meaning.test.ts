@@ -6,7 +6,7 @@ import { diagnose } from '../../diagnosis/diagnosis.ts';
 import { check } from '../../invariants.ts';
 import { system } from '../../model.ts';
 import { configure, simulate } from '../../testing/flowcharts.ts';
-import { play, successWithin } from '../../testing/systems.ts';
+import { play, successWithin } from '../../../../../test/models/system.ts';
 import { TimeWindow } from '../../measures/window.ts';
 import { readFlowchart } from './system.ts';
 

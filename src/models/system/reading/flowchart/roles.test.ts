@@ -1,6 +1,6 @@
 import { assert } from '../../../../../test/assert.ts';
 import { configure, simulate } from '../../testing/flowcharts.ts';
-import { successWithin } from '../../testing/systems.ts';
+import { successWithin } from '../../../../../test/models/system.ts';
 
 const senders = (chart: string): string =>
   configure(chart)

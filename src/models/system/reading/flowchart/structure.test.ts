@@ -1,6 +1,6 @@
 import { assert } from '../../../../../test/assert.ts';
 import { configure, simulate } from '../../testing/flowcharts.ts';
-import { play, successWithin } from '../../testing/systems.ts';
+import { play, successWithin } from '../../../../../test/models/system.ts';
 import { readChart } from './chart.ts';
 
 const senders = (chart: string): string =>

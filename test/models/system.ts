@@ -1,14 +1,14 @@
 /** Test helpers that build a system from page-style attributes. */
-import type { Action } from '../../kernel/model.ts';
-import { Simulation } from '../../kernel/simulation.ts';
-import { Timeline } from '../../kernel/timeline.ts';
-import type { SystemConfig } from '../config.ts';
-import { systemConfig } from '../configuration/index.ts';
-import { problemMessage } from '../configuration/advice.ts';
-import type { Calls } from '../configuration/description.ts';
-import { system } from '../model.ts';
-import { described, systemScenarios } from '../../../elements/system/stories/scenarios.ts';
-import type { SystemState } from '../state.ts';
+import type { Action } from '../../src/models/kernel/model.ts';
+import { Simulation } from '../../src/models/kernel/simulation.ts';
+import { Timeline } from '../../src/models/kernel/timeline.ts';
+import type { SystemConfig } from '../../src/models/system/config.ts';
+import { systemConfig } from '../../src/models/system/configuration/index.ts';
+import { problemMessage } from '../../src/models/system/configuration/advice.ts';
+import type { Calls } from '../../src/models/system/configuration/description.ts';
+import { system } from '../../src/models/system/model.ts';
+import { described, systemScenarios } from '../../src/elements/system/stories/scenarios.ts';
+import type { SystemState } from '../../src/models/system/state.ts';
 
 export type Parts = {
   readonly [name: string]: { readonly calls?: string; readonly [attribute: string]: string | undefined };

@@ -1,12 +1,12 @@
 /** Test helpers that create timelines from settings or scenarios. */
-import type { Plain } from '../kernel/model.ts';
-import { Timeline } from '../kernel/timeline.ts';
-import type { TwoPhaseCommitConfig } from './config.ts';
-import { twoPhaseCommitConfig } from './config.ts';
-import { twoPhaseCommit } from './model.ts';
-import type { Scenario } from '../kernel/scenario.ts';
-import { twoPhaseCommitScenarios } from '../../elements/two-phase-commit/stories/scenarios.ts';
-import type { TwoPhaseCommitState } from './state.ts';
+import type { Plain } from '../../src/models/kernel/model.ts';
+import { Timeline } from '../../src/models/kernel/timeline.ts';
+import type { TwoPhaseCommitConfig } from '../../src/models/two-phase-commit/config.ts';
+import { twoPhaseCommitConfig } from '../../src/models/two-phase-commit/config.ts';
+import { twoPhaseCommit } from '../../src/models/two-phase-commit/model.ts';
+import type { Scenario } from '../../src/models/kernel/scenario.ts';
+import { twoPhaseCommitScenarios } from '../../src/elements/two-phase-commit/stories/scenarios.ts';
+import type { TwoPhaseCommitState } from '../../src/models/two-phase-commit/state.ts';
 
 export type System = Timeline<TwoPhaseCommitConfig, TwoPhaseCommitState>;
 type Settings = Parameters<typeof twoPhaseCommitConfig>[0];

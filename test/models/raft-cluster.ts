@@ -2,26 +2,26 @@
  * Test helpers: a clockless cluster whose messages wait in a list until the test delivers or drops them, and factories
  * for full simulations.
  */
-import type { LogEntry } from './log.ts';
-import { append, emptyLog, entriesFrom } from './log.ts';
-import type { RaftMessage } from './messages.ts';
-import { changeMembership } from './leadership.ts';
-import { membershipOf } from './membership-state.ts';
-import type { RaftNode } from './node.ts';
-import { loseVolatileState, makeNode } from './node.ts';
-import type { Outbox, ProtocolSettings, Report } from './outbox.ts';
-import { electionTimeout, heartbeat, propose, receive } from './protocol.ts';
-import type { Rules } from './rules.ts';
-import { raftRules } from './rules.ts';
-import type { ModelEvent, Plain } from '../kernel/model.ts';
-import { Simulation } from '../kernel/simulation.ts';
-import { Timeline } from '../kernel/timeline.ts';
-import type { ClusterConfig, ClusterState } from './cluster.ts';
-import { leaderOf } from './cluster.ts';
-import { clusterConfig } from './config.ts';
-import type { ClusterSettings } from './config.ts';
-import { raftCluster } from './model.ts';
-import { raftScenarios } from '../../elements/raft-cluster/stories/scenarios.ts';
+import type { LogEntry } from '../../src/models/raft-cluster/log.ts';
+import { append, emptyLog, entriesFrom } from '../../src/models/raft-cluster/log.ts';
+import type { RaftMessage } from '../../src/models/raft-cluster/messages.ts';
+import { changeMembership } from '../../src/models/raft-cluster/leadership.ts';
+import { membershipOf } from '../../src/models/raft-cluster/membership-state.ts';
+import type { RaftNode } from '../../src/models/raft-cluster/node.ts';
+import { loseVolatileState, makeNode } from '../../src/models/raft-cluster/node.ts';
+import type { Outbox, ProtocolSettings, Report } from '../../src/models/raft-cluster/outbox.ts';
+import { electionTimeout, heartbeat, propose, receive } from '../../src/models/raft-cluster/protocol.ts';
+import type { Rules } from '../../src/models/raft-cluster/rules.ts';
+import { raftRules } from '../../src/models/raft-cluster/rules.ts';
+import type { ModelEvent, Plain } from '../../src/models/kernel/model.ts';
+import { Simulation } from '../../src/models/kernel/simulation.ts';
+import { Timeline } from '../../src/models/kernel/timeline.ts';
+import type { ClusterConfig, ClusterState } from '../../src/models/raft-cluster/cluster.ts';
+import { leaderOf } from '../../src/models/raft-cluster/cluster.ts';
+import { clusterConfig } from '../../src/models/raft-cluster/config.ts';
+import type { ClusterSettings } from '../../src/models/raft-cluster/config.ts';
+import { raftCluster } from '../../src/models/raft-cluster/model.ts';
+import { raftScenarios } from '../../src/elements/raft-cluster/stories/scenarios.ts';
 
 /** Applies a live setting change from a schedule. */
 export function reconfigure(config: ClusterConfig, name: string, value: Plain | undefined): ClusterConfig {

@@ -1,12 +1,12 @@
 /** Test helpers that build timelines from settings or scenarios. */
-import type { Plain } from '../kernel/model.ts';
-import { Timeline } from '../kernel/timeline.ts';
-import { serviceMeshConfig } from './config.ts';
-import type { ServiceMeshConfig, ServiceMeshSettings } from './config.ts';
-import { serviceMesh } from './model.ts';
-import { plottedScenarios } from '../../elements/service-mesh/stories/plots.ts';
-import type { Scenario } from '../kernel/scenario.ts';
-import type { ServiceMeshState } from './state.ts';
+import type { Plain } from '../../src/models/kernel/model.ts';
+import { Timeline } from '../../src/models/kernel/timeline.ts';
+import { serviceMeshConfig } from '../../src/models/service-mesh/config.ts';
+import type { ServiceMeshConfig, ServiceMeshSettings } from '../../src/models/service-mesh/config.ts';
+import { serviceMesh } from '../../src/models/service-mesh/model.ts';
+import { plottedScenarios } from '../../src/elements/service-mesh/stories/plots.ts';
+import type { Scenario } from '../../src/models/kernel/scenario.ts';
+import type { ServiceMeshState } from '../../src/models/service-mesh/state.ts';
 
 export type Mesh = Timeline<ServiceMeshConfig, ServiceMeshState>;
 

@@ -1,12 +1,12 @@
 /** Test helpers that build timelines from settings or scenarios. */
-import type { Plain } from '../kernel/model.ts';
-import { Timeline } from '../kernel/timeline.ts';
-import { loadBalancerConfig } from './config.ts';
-import type { LoadBalancerSettings } from './config.ts';
-import { loadBalancer } from './model.ts';
-import { loadBalancerScenarios } from '../../elements/load-balancer/stories/scenarios.ts';
-import type { Scenario } from '../kernel/scenario.ts';
-import type { LoadBalancerConfig, LoadBalancerState } from './state.ts';
+import type { Plain } from '../../src/models/kernel/model.ts';
+import { Timeline } from '../../src/models/kernel/timeline.ts';
+import { loadBalancerConfig } from '../../src/models/load-balancer/config.ts';
+import type { LoadBalancerSettings } from '../../src/models/load-balancer/config.ts';
+import { loadBalancer } from '../../src/models/load-balancer/model.ts';
+import { loadBalancerScenarios } from '../../src/elements/load-balancer/stories/scenarios.ts';
+import type { Scenario } from '../../src/models/kernel/scenario.ts';
+import type { LoadBalancerConfig, LoadBalancerState } from '../../src/models/load-balancer/state.ts';
 
 export type Site = Timeline<LoadBalancerConfig, LoadBalancerState>;
 

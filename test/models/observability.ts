@@ -1,12 +1,12 @@
 /** Test helpers that build timelines from settings or scenarios. */
-import type { Plain } from '../kernel/model.ts';
-import { Timeline } from '../kernel/timeline.ts';
-import { observabilityConfig } from './config.ts';
-import type { ObservabilitySettings } from './config.ts';
-import { observability } from './model.ts';
-import { observabilityScenarios } from '../../elements/observability/stories/scenarios.ts';
-import type { Scenario } from '../kernel/scenario.ts';
-import type { ObservabilityConfig, ObservabilityState } from './state.ts';
+import type { Plain } from '../../src/models/kernel/model.ts';
+import { Timeline } from '../../src/models/kernel/timeline.ts';
+import { observabilityConfig } from '../../src/models/observability/config.ts';
+import type { ObservabilitySettings } from '../../src/models/observability/config.ts';
+import { observability } from '../../src/models/observability/model.ts';
+import { observabilityScenarios } from '../../src/elements/observability/stories/scenarios.ts';
+import type { Scenario } from '../../src/models/kernel/scenario.ts';
+import type { ObservabilityConfig, ObservabilityState } from '../../src/models/observability/state.ts';
 
 export type Observed = Timeline<ObservabilityConfig, ObservabilityState>;
 
