@@ -1,4 +1,4 @@
-/** What a reader's action ends, and what it leaves alone. */
+/** What a reader's action ends, and what it leaves alone, beyond the documented table in `reader-acts.test.ts`. */
 import { markupOf } from '../../../src/elements/base/sharing/run-markup.ts';
 import { choosePicture } from '../../../src/story/picture/choose-picture.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
@@ -47,41 +47,12 @@ describe('a built-in story', () => {
     assert.deepEqual(faultsUntil(session, 3000), ['cut', 'heal']);
   });
 
-  it("leaves the author's own actions in place", async () => {
-    const children = '<ds-at time="3s" do="freeze n2"></ds-at>';
-    const session = await opened('raft-cluster', '', children);
-    press(session, { action: 'crash', target: 'n1' });
-    assert.deepEqual(faultsUntil(session, 3001), ['freeze']);
-  });
-
-  for (const slug of ['cap-theorem', 'network-partition'])
-    it(`of ${slug} leaves the cut and the heal that the author timed`, async () => {
-      const session = await opened(slug, 'partition-at="3s" heal-at="5s"');
-      press(session, { action: 'crash', target: 'n2' });
-      assert.deepEqual(faultsUntil(session, 6000), ['cut', 'heal']);
-    });
-
-  it('adds no traffic where the author has turned it off', async () => {
-    const session = await opened('load-balancer', 'request-rate="0"');
-    press(session, { action: 'crash', target: 'b1' });
-    assert.equal(session.run.settings['requestRate'], 0);
-  });
-
   it('sends no single request of a kind that the author has turned off', async () => {
     const session = await opened('cap-theorem', 'scenario="default" read-rate="0" write-rate="0"');
     press(session, { action: 'cut' });
     assert.deepEqual(
       session.run.actions.filter(({ by, action }) => by === 'script' && action !== 'set'),
       [],
-    );
-  });
-
-  it("gives up its picture for a write, but the author's picture stays", async () => {
-    const sessions = [await opened('raft-cluster'), await opened('raft-cluster', 'picture="failover"')];
-    for (const session of sessions) press(session, write);
-    assert.deepEqual(
-      sessions.map((session) => pictureName(session) === 'failover'),
-      [false, true],
     );
   });
 
