@@ -10,6 +10,7 @@ import type { MeasuredMoment } from '../checks/readout-conditions.ts';
 import { viewCommands } from '../markup/commands.ts';
 import { detourFor, isDetour } from '../markup/detour.ts';
 import { runInSlices } from '../run/slices.ts';
+import { withSteps } from '../run/telling.ts';
 import { startWithIds } from '../story.ts';
 import { withIds } from '../text/node-ids.ts';
 import type { Answers } from './answers.ts';
@@ -47,7 +48,7 @@ export async function play({ planned, ...answers }: Answers, attempt: Attempt): 
       const defaults = concept.actions.find(({ action }) => action === command.action)?.defaults?.(state);
       const asked = defaults ? { ...command, args: { ...defaults, ...command.args } } : command;
       const action = withIds(asked, concept.nodes(state), story.nameOf.at(state));
-      const result = run.act(action, 'user', true);
+      const result = run.act(action, 'user', withSteps(run.telling));
       if (!result.ok) refusal = result.reason;
     }
     if (!(await runTo(run.nowMs + turnMs))) return null;

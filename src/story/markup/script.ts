@@ -12,6 +12,8 @@ import { planReading } from './reading-plan.ts';
 import type { ReadingPlan, StepRequest } from './reading-plan.ts';
 import type { TimedChildren } from './timed-children.ts';
 import { hasWaits, placedChildren } from './placed-children.ts';
+import { tellingOf } from '../run/telling.ts';
+import type { Staging } from '../run/telling.ts';
 import type { Waits } from '../run/timing.ts';
 import { isReaders, schedulingSettings } from '../run/yielding.ts';
 import { camelCase } from './commands.ts';
@@ -20,6 +22,7 @@ import { camelCase } from './commands.ts';
 export interface Markup {
   readonly concept: Pick<Concept<object, unknown>, 'scenarios' | 'pace' | 'actions'> & {
     readonly scripted?: Pick<Scripted<never>, 'stretchTo' | 'endMs' | 'hasState'> | undefined;
+    readonly freePlay?: unknown;
   };
   readonly settings: ResolvedSettings;
   readonly children: TimedChildren;
@@ -79,14 +82,16 @@ export const withScripted = (recipe: Recipe, more: readonly TimedAction[]): Reci
 export const isCaptioned = ({ settings, children }: Pick<Markup, 'settings' | 'children'>): boolean =>
   settings.mode === 'plain' && children.notes.length > 0;
 
-/** What a run must know about its page in order to yield. A saved run takes it from the page that opens it. */
-export function authorsPartOf(markup: Markup): Pick<Recipe, 'hasSteps' | 'isEdited' | 'isCaptioned' | 'ownSchedule'> {
-  const ownSchedule = schedulingSettings.filter((name) => markup.settings.textOf(name) !== null);
+/** What a diagram's own markup says about how its story is told. */
+export function stagingOf(markup: Markup): Staging {
+  const { settings, steps } = markup;
   return {
-    ...(markup.steps.length > 0 && { hasSteps: true }),
-    ...(markup.settings.isEdited && { isEdited: true }),
-    ...(isCaptioned(markup) && { isCaptioned: true }),
-    ...(ownSchedule.length > 0 && { ownSchedule }),
+    scenario: String(settings.values['scenario']),
+    mode: settings.mode,
+    hasSteps: steps.length > 0,
+    isEdited: settings.isEdited,
+    isCaptioned: isCaptioned(markup),
+    ownSchedule: schedulingSettings.filter((name) => settings.textOf(name) !== null),
   };
 }
 
@@ -97,7 +102,7 @@ export function recipeOf(markup: Markup, plan = planOf(markup)): Recipe {
   const seed = String(values['seed']);
   const scenario = String(values['scenario']);
   const recipe = { settings: values, mode, seed, scenario, actions: timedActions(markup), ...(waits && { waits }) };
-  return withScripted({ ...recipe, ...authorsPartOf(markup) }, plan.actions);
+  return withScripted({ ...recipe, telling: tellingOf(markup.concept, stagingOf(markup)) }, plan.actions);
 }
 
 /** Filters a leader's actions to those that the follower supports. */

@@ -19,19 +19,19 @@ import type { StringId } from '../../languages/words.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { isWritten, onClock } from './timing.ts';
 import type { Timing, Waits } from './timing.ts';
-import type { Telling } from './yielding.ts';
+import { tellingOf } from './telling.ts';
+import type { Telling } from './telling.ts';
 import {
   cancellations,
   endsStory,
   hasLostEvents,
-  isAuthorsStory,
   isReaders,
   messageCancellations,
   yieldedCommands,
   yieldOf,
 } from './yielding.ts';
 
-/** Everything a run is made from; what `snapshot()` saves. */
+/** Everything a run is made from. A saved run takes the fields that are not saved from the page that opens it. */
 export interface Recipe {
   readonly settings: SettingValues;
   /** Defaults to `plain`. Not saved. */
@@ -41,14 +41,8 @@ export interface Recipe {
   readonly scenario: string;
   /** All actions in order, including the scenario's and the children's. */
   readonly actions: readonly (TimedAction & { readonly by?: ActedBy })[];
-  /** Set if reading steps tell the story. Not saved. */
-  readonly hasSteps?: boolean | undefined;
-  /** Set if the author's children edit an introduction. Not saved. */
-  readonly isEdited?: boolean | undefined;
-  /** Set if the author has captioned this diagram, or one that shares its clock. Not saved. */
-  readonly isCaptioned?: boolean | undefined;
-  /** The settings with which the author has timed a cut or a heal. Not saved. */
-  readonly ownSchedule?: readonly string[] | undefined;
+  /** Defaults to that of a tag without children, steps or followers. Not saved. */
+  readonly telling?: Telling | undefined;
   /** Set if the story waits for events. Not saved. */
   readonly waits?: Waits;
   /** Set once `actions` have been moved by those waits. Not saved. */
@@ -186,14 +180,14 @@ export class Run<Config extends object, State> {
 
   /** When the reader took over from a figure or a built-in story. Undefined while an author's own story goes on. */
   get freePlayUs(): number | undefined {
-    const { commands } = this.#timeline;
-    const { mode, hasSteps, scenario, paces } = this.#recipe;
-    const first = commands.find(isReaders);
-    if (!first || this.#concept.scripted) return undefined;
-    if (mode === 'figure' || paces?.length) return first.timeUs;
+    const first = this.#timeline.commands.find(isReaders);
+    if (!first) return undefined;
 
-    const isAuthors =
-      hasSteps || scenario === 'none' || (this.#hasOwnActions && !this.#recipe.isEdited) || !this.hasYielded;
+    const { pacedBy, hasEdits } = this.telling;
+    if (pacedBy === 'script') return undefined;
+    if (pacedBy === 'figure' || this.#recipe.paces?.length) return first.timeUs;
+
+    const isAuthors = pacedBy === 'author' || (this.#hasOwnActions && !hasEdits) || !this.hasYielded;
     return isAuthors ? undefined : first.timeUs;
   }
 
@@ -201,21 +195,25 @@ export class Run<Config extends object, State> {
     return this.#recipe.actions.filter(isWritten).length > (this.scenario?.actions.length ?? 0);
   }
 
-  /** What the reader has done up to now. Reading steps tell the results themselves. */
+  /** What the reader has done up to now, if the pictures and sentences are to report it. */
   get readerActions(): readonly Command[] {
     const { commands, nowUs } = this.#timeline;
-    return this.#recipe.hasSteps ? [] : commands.filter((each) => isReaders(each) && each.timeUs <= nowUs);
+    return this.telling.reportsActions ? commands.filter((each) => isReaders(each) && each.timeUs <= nowUs) : [];
   }
 
   /** Whether the built-in story has ended on this branch, because it yielded to an action. */
   get hasYielded(): boolean {
     const { scenario } = this;
     const hasActed = this.#timeline.commands.some((each) => each.by !== 'scenario' && endsStory(each, scenario));
-    return hasActed && (!isAuthorsStory(this.#recipe) || hasLostEvents(this));
+    return hasActed && (this.telling.onAction.ends !== 'nothing' || hasLostEvents(this));
   }
 
   get recipe(): Recipe {
     return this.#recipe;
+  }
+
+  get telling(): Telling {
+    return this.#recipe.telling ?? tellingOf(this.#concept, this.#recipe);
   }
 
   get scenario(): Scenario<StringId> | undefined {
@@ -306,23 +304,23 @@ export class Run<Config extends object, State> {
   /**
    * Acts now. If that ends the story, the run goes on along a new branch, so that the story can be played again.
    *
-   * @param hasSteps - Reading steps describe the current branch, so it must stay unchanged.
-   * @param telling - What the page knows now. Captions and synchronized diagrams may have come after the run began.
+   * @param telling - As the page has it now. Steps, captions and followers may have come after the run began.
    */
-  act(action: Omit<Command, 'timeUs' | 'by'>, by: ActedBy, hasSteps = false, telling: Telling = {}) {
+  act(action: Omit<Command, 'timeUs' | 'by'>, by: ActedBy, telling = this.telling) {
     const timeline = this.#timeline;
-    if (!hasSteps && !endsStory({ ...action, by }, this.scenario)) return timeline.act(action, by);
-    if (hasSteps && !this.#recipe.hasSteps) this.#recipe = { ...this.#recipe, hasSteps };
-    if (telling.isCaptioned && !this.#recipe.isCaptioned) this.#recipe = { ...this.#recipe, isCaptioned: true };
-    if (isAuthorsStory(this.#recipe)) return timeline.act(action, by);
+    if (!endsStory({ ...action, by }, this.scenario)) return timeline.act(action, by);
 
-    const { scenario, mode } = this.#recipe;
-    const { survives, dropsAny } = yieldOf(this.#concept, this, { ...telling, scenario, mode, hasSteps });
-    const result = timeline.act(action, by, (hasSteps || dropsAny) && survives);
+    // Charts and checks cache their work by the recipe, so an equal one must not replace it.
+    if (JSON.stringify(telling) !== JSON.stringify(this.telling)) this.#recipe = { ...this.#recipe, telling };
+    const yielding = action.isForReader ? telling.onRepeatedAction : telling.onAction;
+    if (yielding.ends === 'nothing') return timeline.act(action, by);
+
+    const { survives, dropsAny } = yieldOf(this.#concept, this, yielding);
+    const result = timeline.act(action, by, (yielding.isApart || dropsAny) && survives);
     if (!result.ok) return result;
 
     // A step's button may send the very message that its story is waiting to lose.
-    const waiting = hasSteps ? [] : messageCancellations(this);
+    const waiting = yielding.isApart ? [] : messageCancellations(this);
     for (const each of [...cancellations(this, this.nowMs), ...waiting]) timeline.act(each, 'script');
     return result;
   }

@@ -7,6 +7,7 @@ import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { protocolSlugs } from '../../golden.ts';
 import { figureNames, sharedFigure } from './support.ts';
+import { withSteps } from '../../../src/story/run/telling.ts';
 
 /** A figure's ending, and the same moment after the reader's action. */
 async function around(slug: string, name: string, action: Action) {
@@ -21,7 +22,7 @@ async function around(slug: string, name: string, action: Action) {
   };
   run.seek(playedSpan(diagram)!.endMs);
   const before = await look();
-  assert.ok(run.act(action, 'user', true).ok);
+  assert.ok(run.act(action, 'user', withSteps(run.telling)).ok);
   return { before, after: await look() };
 }
 

@@ -212,7 +212,10 @@ async function outcomes(example: Case, isTouched: boolean): Promise<unknown[]> {
   const leader = await open();
   const follower = isPair && (await open());
 
-  if (hasStep) leader.useSteps([parseStep({ localName: 'p', attributes: [{ name: 'data-ds-time', value: '0ms' }] })]);
+  if (hasStep)
+    leader.useSteps([
+      parseStep({ localName: 'p', textContent: '', attributes: [{ name: 'data-ds-time', value: '0ms' }] }),
+    ]);
   if (follower) leader.figure.followers.add(follower.figure);
   if (isTouched) assert.ok(press(leader, action).ok);
   if (!follower) return [watch(leader)];

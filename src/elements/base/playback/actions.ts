@@ -215,12 +215,10 @@ export class Actions<Config extends object, State> {
   /** @param asked - The target as the caller named it. */
   #apply(action: Action, by: ActedBy, isForReader: boolean, asked?: string): ActionResult {
     const { language, announcer } = this.#context;
-    // Leave the branch that the reading steps describe unchanged.
-    const apart = by === 'user' && this.#session.steps.length > 0;
     const { over } = this.#session.clock;
-    const { figure, telling } = this.#session;
+    const { figure, isSynced } = this.#session;
     const command = { ...action, ...(isForReader && { isForReader }) };
-    const result = this.#session.guard(() => this.#session.run.act(command, by, apart, telling));
+    const result = this.#session.guard(() => this.#session.run.act(command, by, this.#session.telling));
     if (!result) return { ok: false, id: 'refused.stopped', reason: language.text('refused.stopped') };
     if (!result.ok) {
       // A node that does not exist has no display name, and the caller may not know its id.
@@ -236,9 +234,9 @@ export class Actions<Config extends object, State> {
     if (by === 'user') this.#looks.follow(result.events);
     if (by === 'user' || isForReader) this.#session.outcome.await(action, result.events);
     this.#events.report(result.events, 'act', by === 'user');
-    if (by === 'user' && !telling.isSynced) this.#addRequests();
+    if (by === 'user' && !isSynced) this.#addRequests();
     if (by === 'user' && this.#maySkip && this.#context.preferences.reduced) {
-      if (apart) this.#skipToOutcome();
+      if (this.#session.telling.onAction.isApart) this.#skipToOutcome();
       else if (figure.span && !this.#session.concept.scripted) this.#skipAhead();
     }
     return { ok: true, ...(result.value !== undefined && { value: result.value }) };

@@ -10,7 +10,7 @@ import type { Caption } from '../../../story/markup/timed-children.ts';
 import type { ShownHandler } from '../../../story/notation.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
 import type { Recipe, Run } from '../../../story/run/run.ts';
-import type { Telling } from '../../../story/run/yielding.ts';
+import type { Telling } from '../../../story/run/telling.ts';
 import type { Request, Retelling } from '../../../story/settings/retelling.ts';
 import type { Story } from '../../../story/story.ts';
 import type { Descriptions } from '../descriptions/descriptions.ts';
@@ -83,9 +83,11 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly touched: boolean;
   /** A reader has made a fault or a request on this branch, or left the story, and not only changed settings. */
   readonly hasExperiment: boolean;
-  /** Whether it shares its clock with other diagrams, and whether the author has captioned one of them. */
-  readonly telling: Pick<Telling, 'isSynced' | 'isCaptioned'>;
-  /** Which timed actions and captions have ended on this branch, by the rule in `story/run/yielding.ts`. */
+  /** It shares its clock with another diagram. */
+  readonly isSynced: boolean;
+  /** How its story is told, with the steps, captions and followers that the page has now. */
+  readonly telling: Telling;
+  /** Which timed actions and captions have ended on this branch, by the rule in `story/run/telling.ts`. */
   readonly yielded: 'nothing' | 'built-in' | 'all';
   readonly state: State;
   readonly nowMs: number;

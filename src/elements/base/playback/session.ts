@@ -15,11 +15,12 @@ import type { SettingValue } from '../../../models/kernel/settings.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
 import { Run } from '../../../story/run/run.ts';
 import type { Recipe } from '../../../story/run/run.ts';
-import { isChoice, isReaders, yieldsWhole } from '../../../story/run/yielding.ts';
-import type { Telling } from '../../../story/run/yielding.ts';
+import { tellingOf } from '../../../story/run/telling.ts';
+import type { Telling } from '../../../story/run/telling.ts';
+import { isChoice, isReaders } from '../../../story/run/yielding.ts';
 import { foundRunEnd, storyEnd } from '../../../story/times.ts';
 import type { Outline } from '../../../story/markup/outline.ts';
-import { authorsPartOf, withScripted } from '../../../story/markup/script.ts';
+import { stagingOf, withScripted } from '../../../story/markup/script.ts';
 import { startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
 import type { ResolvedSettings } from '../../../story/settings/resolved-settings.ts';
@@ -185,21 +186,28 @@ export class Session<Config extends object, State> implements SessionState<Confi
     return this.run.timeline.commands.some((command) => isReaders(command) && !isChoice(command));
   }
 
-  get telling(): Pick<Telling, 'isSynced' | 'isCaptioned'> {
-    const { leader, figure } = this;
-    return {
-      isSynced: leader !== null || figure.followers.size > 0,
-      isCaptioned: figure.isCaptioned || leader?.figure.isCaptioned === true,
-    };
+  get isSynced(): boolean {
+    return this.leader !== null || this.figure.followers.size > 0;
+  }
+
+  get telling(): Telling {
+    return this.#tellingOf(this.run.recipe);
+  }
+
+  /** @param recipe - A saved run may have another scenario than the markup. */
+  #tellingOf({ scenario, mode }: Recipe): Telling {
+    const { concept, figure, leader, isSynced } = this;
+    // Captions on one of several synchronized diagrams keep all their stories going, so that they stay comparable.
+    const isCaptioned = figure.isCaptioned || leader?.figure.isCaptioned;
+    return tellingOf(concept, { ...stagingOf(this), scenario, mode, isSynced, isCaptioned });
   }
 
   get yielded(): 'nothing' | 'built-in' | 'all' {
     if (!this.#run?.hasYielded) return 'nothing';
 
-    const { recipe, timeline } = this.#run;
-    const telling = { ...recipe, ...this.telling, hasSteps: this.steps.length > 0 };
-    const isWhole = telling.isCaptioned || yieldsWhole(this.concept, telling);
-    return isWhole && timeline.commands.some(isReaders) ? 'all' : 'built-in';
+    // A story that goes on after an action has yielded only in a saved run, whose events its captions do not describe.
+    const isWhole = this.telling.onAction.ends !== 'built-in';
+    return isWhole && this.#run.timeline.commands.some(isReaders) ? 'all' : 'built-in';
   }
 
   get naming(): Naming {
@@ -228,12 +236,11 @@ export class Session<Config extends object, State> implements SessionState<Confi
 
   /** The recipe for the current settings, children and steps. */
   get recipe(): Recipe {
-    return this.#withCaptions(withScripted(this.markup.shown.recipe, this.repeated));
+    return this.#withTelling(withScripted(this.markup.shown.recipe, this.repeated));
   }
 
-  /** Captions on one of several synchronized diagrams keep all their stories going, so that they stay comparable. */
-  #withCaptions(recipe: Recipe): Recipe {
-    return this.telling.isCaptioned ? { ...recipe, isCaptioned: true } : recipe;
+  #withTelling(recipe: Recipe): Recipe {
+    return { ...recipe, telling: this.#tellingOf(recipe) };
   }
 
   get settings(): ResolvedSettings {
@@ -378,7 +385,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   restore(recipe: Recipe, timeMs: number, isAuthors = false): void {
     const from = this.hasRun ? this.nowMs : 0;
     const adopted = this.markup.adopt(recipe, isAuthors);
-    this.#run = new Run(this.concept, this.settings.specs, this.#withCaptions({ ...adopted, ...authorsPartOf(this) }));
+    this.#run = new Run(this.concept, this.settings.specs, this.#withTelling(adopted));
     this.#run.watch(() => this.onInstant?.());
     this.playhead.enter(timeMs, from);
   }

@@ -38,7 +38,7 @@ export class WhatIf<Config extends object, State> {
 
   /** Synchronized diagrams are a comparison already, which would be lost if one of them went its own way. */
   get isOffered(): boolean {
-    return this.#playsSubject && !this.#session.telling.isSynced && !this.#session.actions.readonly;
+    return this.#playsSubject && !this.#session.isSynced && !this.#session.actions.readonly;
   }
 
   #questionFor(settings: ResolvedSettings): SubjectQuestion | undefined {

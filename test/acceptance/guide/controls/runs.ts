@@ -10,6 +10,7 @@ import { conditionsIn, readCondition, readValue } from '../../../../src/story/ch
 import { parseCommands, viewCommands } from '../../../../src/story/markup/commands.ts';
 import { momentOf } from '../../../../src/story/moment.ts';
 import { withValue } from '../../../../src/story/run/parameters.ts';
+import { withSteps } from '../../../../src/story/run/telling.ts';
 import { startRun } from '../../../../src/story/story.ts';
 import type { Story, StoryRun } from '../../../../src/story/story.ts';
 import { inEnglish } from '../../../../src/story/text/message.ts';
@@ -95,7 +96,7 @@ function press(step: Step, row: Row, story: Story, run: StoryRun, pressed: Press
     const defaults = story.concept.actions.find(({ action }) => action === command.action)?.defaults?.(state);
     const asked = defaults ? { ...command, args: { ...defaults, ...command.args } } : command;
     const action = withIds(asked, story.concept.nodes(state), story.nameOf.at(state));
-    const result = run.act(action, 'user', true);
+    const result = run.act(action, 'user', withSteps(run.telling));
     assert.ok(result.ok || row.mayRefuse, `"${text}" is refused: ${JSON.stringify({ ...result, events: undefined })}`);
   }
   run.runOn(run.nowMs + turnMs!, () => true);
