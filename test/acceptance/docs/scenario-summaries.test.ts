@@ -27,7 +27,7 @@ describe('the summaries of scenarios', () => {
   it('name the file to edit if a scenario has no sentence', () => {
     assert.throws(
       () => scenarioSummary(paxosWith('default', 'duel'), 'duel'),
-      /"duel" has no summary.*scenarios\/paxos\.mjs/,
+      /"duel" has no summary.*paxos\/docs\/scenarios\.mjs/,
     );
   });
 
