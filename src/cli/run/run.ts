@@ -32,7 +32,7 @@ async function vary(variants: readonly Variant[], written: string): Promise<Vari
   const [, key = '', list = ''] = /^([^=]*)=?(.*)$/s.exec(written)!;
   const dot = key.lastIndexOf('.');
   const first = variants[0]!.story;
-  const parameter = findParameter(first, await first.concept.targets?.(), {
+  const parameter = findParameter(first, await first.concept.forSystem?.targets?.(), {
     attribute: 'name',
     name: key.slice(dot + 1),
     target: key.slice(0, Math.max(0, dot)),

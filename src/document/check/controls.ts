@@ -34,7 +34,7 @@ import { withWaits } from '../source/diagram.ts';
  */
 export async function readSlider(get: (attribute: string) => string, { story, figure }: Diagram) {
   const named = { name: get('name'), target: get('target'), values: get('values') };
-  const parameter = sliderParameter(story, await story.concept.targets?.(), named, figure.element);
+  const parameter = sliderParameter(story, await story.concept.forSystem?.targets?.(), named, figure.element);
   const initial = parameter.read(story.recipe.settings);
   const written = { min: get('min'), max: get('max'), step: get('step'), values: get('values'), labels: get('labels') };
   const offer = offerOf(parameter, initial, written);

@@ -31,7 +31,7 @@ export function measure(element: SourceElement): CarriedHeight[] {
   try {
     return element.localName === 'ds-script'
       ? carriedHeights({ size: sizeOf, scripted: script.scripted, code: { sheet }, strip }, momentOf(element, script))
-      : carriedHeights({ ...system.sizing!, strip }, momentOf(element, system));
+      : carriedHeights({ ...system.forSystem!.sizing, strip }, momentOf(element, system));
   } catch {
     // The diagram reports its own mistake on the page.
     return [];

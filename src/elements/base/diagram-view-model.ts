@@ -295,7 +295,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#session.concept.needsLegend === true && !this.compact && !this.unboxed;
   }
   get rules(): readonly string[] {
-    const { rules = [], sayOwn } = this.#session.concept;
+    const { rules = [], sayOwn } = this.#session.concept.forProtocol ?? {};
     return rules.map((rule) => sayOwn?.(rule, this.text) ?? this.text.wording?.label(rule) ?? rule);
   }
 

@@ -35,7 +35,7 @@ export function menuView<Config extends object, State>(
     startHealthy: () => session.actions.startHealthy(),
 
     get zones() {
-      return read(({ state }) => session.concept.zones?.(state) ?? [], []);
+      return read(({ state }) => session.concept.forSystem?.zones(state) ?? [], []);
     },
 
     get isCut() {

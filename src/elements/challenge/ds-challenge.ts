@@ -160,7 +160,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
 
   #parse({ source }: Game, attribute: string, written: string): Attempt {
     const story = authoredStory(source);
-    const targets = this.fetched(story.concept.targets) ?? undefined;
+    const targets = this.fetched(story.concept.forSystem?.targets) ?? undefined;
     return parseAttempt(attribute, written, controlsOf(this), this.actions, (slider) =>
       sliderParameter(story, targets, slider, source.element),
     );
@@ -200,7 +200,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     const [source] = this.isConnected ? this.sources : [];
     if (this.#game?.source !== source) this.#stop();
     const { concept } = source?.parts.session ?? {};
-    const isLoaded = source && ![this.#grammar(source), this.fetched(concept?.targets)].includes(null);
+    const isLoaded = source && ![this.#grammar(source), this.fetched(concept?.forSystem?.targets)].includes(null);
     const current = isLoaded
       ? this.checked(() => {
           const { session } = source.parts;

@@ -33,7 +33,7 @@ export async function readChart({
     endMs: Math.max(figure?.endMs ?? storyLength(story), nowMs),
     measures: (await story.concept.measures?.()) ?? {},
     settler: story.recipe.waits && (await settlerOf(story.concept)()),
-    targets: await story.concept.targets?.(),
+    targets: await story.concept.forSystem?.targets?.(),
   }));
   return createChart(await Promise.all(subjects), settings.values as ChartSettings, text);
 }

@@ -157,7 +157,7 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
     const { sources, text } = this;
     const found = sources.flatMap(({ id, element, story, endMs }) => {
       const measures = this.fetched(story.concept.measures);
-      const targets = this.fetched(this.vary ? story.concept.targets : undefined);
+      const targets = this.fetched(this.vary ? story.concept.forSystem?.targets : undefined);
       const settler = this.fetched(this.vary && story.recipe.waits ? settlerOf(story.concept) : undefined);
       return measures && targets !== null && settler !== null
         ? { id, label: element.label || id, story, endMs, measures, targets, settler }

@@ -213,7 +213,7 @@ export function markTexts({ action: { action, args = {} }, name }: Mark, story: 
   if (/^(scale|choose)$/.test(action) && chosen) return withName(chosen.join(' → '));
   if (action.startsWith('set-')) return [`${action.slice('set-'.length)} → ${name || String(chosen?.[1] ?? '…')}`];
   if (action === 'cut' && args['link'] !== undefined) return withName(text('chart.mark.cut-link'));
-  const said = action === 'violation' ? story.concept.sayOwn?.(name, text) : undefined;
+  const said = action === 'violation' ? story.concept.forProtocol?.sayOwn?.(name, text) : undefined;
   const labels = ownTexts({ action, args }, said ?? name, text);
   if (labels.length > 0) return labels;
   // If several buttons do this action, each label describes only one use of it.

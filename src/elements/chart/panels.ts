@@ -186,7 +186,7 @@ export function panelsOf(all: readonly Measured[], translate: Translate, title =
     const name = /^chart\.readout\.(?!messages(?:Sent|InFlight)$)(.*)/.exec(key)?.[1];
     if (!name) return translate(key, values);
     const words = name[0]!.toUpperCase() + name.slice(1).replace(/[A-Z]/g, ' $&').toLowerCase();
-    const said = all[0]!.subject.story.concept.sayOwn?.(words, translate) ?? words;
+    const said = all[0]!.subject.story.concept.forProtocol?.sayOwn?.(words, translate) ?? words;
     return said === words ? key : said;
   };
   const text = isOwn ? Object.assign(ownText, translate) : translate;

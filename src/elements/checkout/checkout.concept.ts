@@ -113,7 +113,7 @@ export const concept: ProtocolConcept = {
         : null,
   }),
   following: { label: messageText },
-  hasOwnLabels: false,
+  forProtocol: { ...plain.forProtocol!, hasOwnLabels: false },
   defaultName: (id, text) => (Object.hasOwn(nameIds, id) ? text(nameIds[id as keyof typeof nameIds]) : id),
   actions: [recover!, order, ...faults],
   events: new Map(plain.events).set('protocol.action', {

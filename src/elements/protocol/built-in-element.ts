@@ -30,7 +30,7 @@ export abstract class BuiltInProtocol extends DsDiagram<
 
   override connectedCallback(): void {
     // The handlers are worth stepping through if the menu has the rules that they follow.
-    if (!this.#hasConnected && this.concept.rules) stepByHandler(this.engine);
+    if (!this.#hasConnected && this.concept.forProtocol?.rules) stepByHandler(this.engine);
     this.#hasConnected = true;
     super.connectedCallback();
   }

@@ -59,11 +59,14 @@ export function builtInProtocol(
       ['none', none],
     ]),
     intro: (settings) => intro?.(settings) ?? first,
-    ...(hasSwitch && { hasSwitch }),
     subtitle: () => '',
-    sayOwn: say,
     plainName: (id, text, state) => namesOf(id, text, state)[0],
-    numberedName: (id, text, state) => namesOf(id, text, state)[1],
+    forProtocol: {
+      ...plain.forProtocol!,
+      ...(hasSwitch && { hasSwitch }),
+      sayOwn: say,
+      numberedName: (id, text, state) => namesOf(id, text, state)[1],
+    },
     actions: plain.actions.map((spec) => {
       const label = plain.protocol.commands.has(spec.action) && idOf(spec.verb!.label);
       return label && spec.label ? { ...spec, label, verb: { ...spec.verb!, label } } : spec;

@@ -146,14 +146,11 @@ export function protocolConcept(
     defaultName: (id, _, state) =>
       ownNameOf(protocol, state?.members.get(id) ?? { index: Number(/^n(\d+)$/.exec(id)?.[1]) - 1 }) ??
       id.toUpperCase(),
-    hasOwnLabels: true,
     givenBody: ({ state }, id) => state.members.get(id)?.label.body,
     actions: actionsOf(protocol),
     events,
     legend: (moment) => legendOf(protocol, moment),
     needsLegend: definition.legend !== undefined,
-    rules: definition.rules,
-    restsAtEnd: true,
     spoken: describeTable,
     facts: (moment) => factsOf(protocol, moment),
     cards: (moment) => cardsOf(factsOf(protocol, moment)),
@@ -167,8 +164,12 @@ export function protocolConcept(
     expects: guarantees.map(kebabCase),
     verdicts: (moment) => verdicts(protocol, moment),
     undecided: (moment, isEnd) => undecided(protocol, moment, isEnd),
-    problems: problemsIn,
-    searchSpace: async () => (await import('./protocol.search.ts')).searchSpaceOf(protocol) as SearchSpace,
+    forProtocol: {
+      hasOwnLabels: true,
+      rules: definition.rules,
+      problems: problemsIn,
+      searchSpace: async () => (await import('./protocol.search.ts')).searchSpaceOf(protocol) as SearchSpace,
+    },
     strings,
   };
 }

@@ -120,7 +120,7 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
 
   protected override refresh(): void {
     const stories = this.sources.map(({ story }) => story);
-    const targets = stories.map(({ concept }) => this.fetched(concept.targets));
+    const targets = stories.map(({ concept }) => this.fetched(concept.forSystem?.targets));
     if (stories.length === 0 || targets.includes(null)) {
       if (this.#control) this.requestUpdate();
       this.#control = null;

@@ -49,7 +49,6 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
   model: { create: start },
   settings,
   children,
-  sizing,
   titles(values, text) {
     const { title, accTitle, accDescr } = systemOf(values).source.chart ?? {};
     const example = !isFounded({ settings: values }, 'outcome') && text('system.example');
@@ -65,10 +64,13 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
   marks: [nodeMarks, linkMarks, solidMarks, paintMarks],
   subtitle,
   nodes: ({ config }) => config.nodes.map(({ id }) => id),
-  zones: ({ config }) => [...new Set(config.nodes.flatMap(({ zones }) => zones))],
   defaultName: (id, _text, state) => state?.config.nodes.find((node) => node.id === id)?.label ?? id,
-  writtenName: (id, { config }) => config.nodes.find((node) => node.id === id)?.name,
-  wordIds: (values) => [...systemOf(values).source.nodes.keys()],
   givenBody: (moment, id) => systemOf(moment.settings).source.nodes.get(id)?.body,
+  forSystem: {
+    sizing,
+    zones: ({ config }) => [...new Set(config.nodes.flatMap(({ zones }) => zones))],
+    writtenName: (id, { config }) => config.nodes.find((node) => node.id === id)?.name,
+    wordIds: (values) => [...systemOf(values).source.nodes.keys()],
+  },
   strings: firstWords,
 };

@@ -63,7 +63,7 @@ export async function readAnswers(place: StepPlace): Promise<Answers> {
   const { step, diagram, story } = place;
   const { sliders, buttons } = controlsIn(place);
   const controls = { sliders: sliders.map(sliderOf), buttons: buttons.map(stepButtonOf) };
-  const targets = await story.concept.targets?.();
+  const targets = await story.concept.forSystem?.targets?.();
   const parameterOf = (slider: Slider): Parameter => sliderParameter(story, targets, slider, diagram);
   const elements = answersIn(step);
   const bare = elements.filter((each) => conditionsIn(each.getAttribute('data-ds-when') ?? '').length === 0);

@@ -73,7 +73,7 @@ async function explain(refusal: Refusal, command: Action, story: Story, nodes: r
   const sides = id.endsWith('.invalid-groups') && sidesMeant(args?.['groups']);
   if (sides) return withMeant(why, sides);
   if (id.endsWith('.fixed-attribute')) {
-    const targets = (await story.concept.targets?.())?.(story.recipe.settings) ?? [];
+    const targets = (await story.concept.forSystem?.targets?.())?.(story.recipe.settings) ?? [];
     const names = targets.find((each) => each.names.includes(String(values?.['id'])))?.parameters ?? [];
     const other = nearest(
       String(args?.['name']),

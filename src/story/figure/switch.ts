@@ -68,9 +68,10 @@ export async function loadSwitch(
     const offer = story.concept.scripted?.switchOf(markup.settings.values, story.text);
     return offer ? switchFor(offer) : null;
   }
-  if (!markup.children.question && story.concept.hasSwitch?.(markup.settings.values) === false) return null;
+  if (!markup.children.question && story.concept.forProtocol?.hasSwitch?.(markup.settings.values) === false)
+    return null;
   const { name, actions, target = '', labels = '' } = question;
-  const targets = await story.concept.targets?.();
+  const targets = await story.concept.forSystem?.targets?.();
   const own = new Set(actions?.map((action) => JSON.stringify(action)));
   const others = story.recipe.actions.filter((action) => !own.has(JSON.stringify(action)));
   const parameter = actions

@@ -4,7 +4,7 @@ import type { SearchSpace } from './space.ts';
 
 /** A concept's own search space, or one made from its `workload`. */
 export async function searchSpaceOf(concept: Concept<object, unknown>): Promise<SearchSpace> {
-  if (concept.searchSpace) return concept.searchSpace();
+  if (concept.forProtocol) return concept.forProtocol.searchSpace();
   const { workload = [], actions } = concept;
   const specs = new Map(workload.map((action) => [action, actions.find((spec) => spec.action === action)]));
   // An operator acts only while the diagram offers the button, as in promoting a replica after the primary has failed.

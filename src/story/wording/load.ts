@@ -27,15 +27,19 @@ const made = new Map<string, Wording>();
 
 /** The same object for the same words. Undefined if there are none, and until the code has loaded. */
 export function wordingOf(
-  concept: Pick<FirstPicture<object, unknown>, 'slug' | 'wordIds' | 'hasOwnLabels'>,
+  concept: Pick<FirstPicture<object, never>, 'slug' | 'forSystem' | 'forProtocol'>,
   settings: SettingValues,
 ): Wording | undefined {
   if (!code) return undefined;
   const words = wordsIn(
     String(settings['names'] ?? ''),
-    (key) => isNoWord(key) || !!concept.wordIds?.(settings).includes(key),
+    (key) => isNoWord(key) || !!concept.forSystem?.wordIds(settings).includes(key),
   );
-  const options = { slug: concept.slug, hasOwnLabels: concept.hasOwnLabels, goods: otherGoods({ settings }) };
+  const options = {
+    slug: concept.slug,
+    hasOwnLabels: concept.forProtocol?.hasOwnLabels,
+    goods: otherGoods({ settings }),
+  };
   const key = JSON.stringify([options, code.lacksFormerWords(words.keys()), ...words]);
   if ((words.size > 0 || options.goods) && !made.has(key)) made.set(key, code.createWording(words, options));
   return made.get(key);

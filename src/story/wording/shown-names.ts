@@ -50,7 +50,7 @@ export class ShownNames<Config extends object, State> {
           for (const { one, many } of termsOf(noun, text.words)) this.#others.add(one).add(many);
       }
     }
-    if (concept.hasOwnLabels)
+    if (concept.forProtocol?.hasOwnLabels)
       for (const { label = '' } of concept.actions) if (!label.includes('.')) this.#labels.add(label);
   }
 
@@ -82,7 +82,7 @@ export class ShownNames<Config extends object, State> {
     };
     const name = Object.assign(withNodeNames(given.name, given.name), {
       label(own: string): string {
-        if (concept.hasOwnLabels) (concept.sayOwn ?? label)(own, moment.text);
+        if (concept.forProtocol?.hasOwnLabels) (concept.forProtocol.sayOwn ?? label)(own, moment.text);
         return given.name.label(own);
       },
       key: (key: string): string => {

@@ -256,7 +256,7 @@ describe('a sweep', () => {
 
 describe('a varied setting', () => {
   const find = (story: Story, name: string, target = '') =>
-    findParameter(story, story.concept.targets && targets, { attribute: 'name', name, target });
+    findParameter(story, story.concept.forSystem?.targets && targets, { attribute: 'name', name, target });
 
   it('parses values in common formats', async () => {
     const story = await storyOf('system', { scenario: 'retry-storm' });

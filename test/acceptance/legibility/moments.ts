@@ -101,7 +101,7 @@ export function* moments(
         ...(picture && { stepPicture: picture }),
       };
       // The protocols of the collection have a taller stage.
-      const stage = concept.rules && grownStage(concept, moment, width);
+      const stage = concept.forProtocol?.rules && grownStage(concept, moment, width);
       if (!stage && !drawn.has(moment.tall)) drawn.set(moment.tall, shownMarks(concept, moment));
       yield seenAt(
         stage ? shownMarks(concept, { ...moment, room: freeSize(stage) }) : drawn.get(moment.tall)!,

@@ -49,7 +49,7 @@ describe('an exported image', () => {
         assert.equal(svg.getAttribute('width'), String(width));
         const [height, usual] = [Number(svg.getAttribute('height')), width === 360 ? 360 : width * 0.625];
         // The protocols of the collection have a taller stage.
-        const most = figure.engine.session.concept.rules ? 1.5 * usual : usual;
+        const most = figure.engine.session.concept.forProtocol?.rules ? 1.5 * usual : usual;
         assert.ok(height >= usual && height <= most, `${height} px high at ${width} px`);
         assert.equal(svg.getAttribute('role'), 'img');
         assert.equal(svg.getAttribute('lang'), 'en-GB');

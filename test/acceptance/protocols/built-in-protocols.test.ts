@@ -56,7 +56,7 @@ const captionsOf = async (source: string) => (await open(source)).rehearsal!.bea
 const concepts = await Promise.all(protocolSlugs.map(conceptOf));
 
 describe('a built-in protocol', () => {
-  for (const concept of concepts.filter(({ hasOwnLabels }) => hasOwnLabels))
+  for (const concept of concepts.filter(({ forProtocol }) => forProtocol?.hasOwnLabels))
     it(`${concept.slug} sends the same messages as its definition`, async () => {
       const { definition } = await import(`../../../src/models/${concept.slug}/definition.js`);
       const plain = protocolConcept('plain-protocol', definition);
@@ -87,7 +87,7 @@ describe('a built-in protocol', () => {
         assert.deepEqual(await captionsOf(source.replace(before, after)), await captionsOf(source));
       });
 
-  for (const each of concepts.filter(({ hasOwnLabels }) => hasOwnLabels))
+  for (const each of concepts.filter(({ forProtocol }) => forProtocol?.hasOwnLabels))
     it(`${each.slug} has a template for every word that it shows`, async () => {
       const concept = await learnWords(each);
       const unknown = new Set<string>();
@@ -98,7 +98,7 @@ describe('a built-in protocol', () => {
       };
       const text = translator('en', { ...createWording(new Map()), label });
       const nameOf = nodeNames(concept, text, '');
-      for (const rule of concept.rules!) concept.sayOwn!(rule, text);
+      for (const rule of concept.forProtocol!.rules!) concept.forProtocol!.sayOwn!(rule, text);
       for (const { verb } of concept.actions) if (verb) text(verb.label);
       for (const { run, events } of runsOf(concept)) {
         const moment: Moment<unknown> = momentOf({ text, nameOf }, run);

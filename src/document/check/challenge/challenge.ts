@@ -36,7 +36,7 @@ export async function readChallenge(element: SourceElement, diagram: Diagram): P
   const controls = controlsOf(element);
   if (controls.sliders.length + controls.buttons.length === 0)
     throw new BadAttribute('for', advice('challenge.error.no-controls'));
-  const targets = await story.concept.targets?.();
+  const targets = await story.concept.forSystem?.targets?.();
   const parameterOf = (slider: Slider): Parameter => sliderParameter(story, targets, slider, diagram.figure.element);
   const maxMoves = Number(settings.get('actions'));
   const parse = (attribute: string, written: string): Attempt =>

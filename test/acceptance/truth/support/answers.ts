@@ -208,7 +208,7 @@ export function untrueAnswer(
 ): Answer | undefined {
   return answersOf(concept, view).find(({ node, text: shown }) => {
     // A protocol answers with the node's latest operation.
-    if (concept.hasOwnLabels && !rows[concept.slug])
+    if (concept.forProtocol?.hasOwnLabels && !rows[concept.slug])
       return !events.some(
         ({ type, node: at, data }) => at === node && shown === `${data['text']}${type === 'protocol.end' ? '' : ' …'}`,
       );

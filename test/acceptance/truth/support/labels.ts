@@ -166,7 +166,7 @@ export function untrueLabel(concept: Concept<object, unknown>, { moment, layout 
   for (const { message } of following?.label ? moment.state.network.inFlight.values() : []) {
     const label = following!.label!(message as never, moment, layout);
     // A protocol leaves the label empty where another message of the same broadcast has it.
-    if (label === undefined || (concept.hasOwnLabels && !label)) continue;
+    if (label === undefined || (concept.forProtocol?.hasOwnLabels && !label)) continue;
     const kind = message.kind ?? message.body.type;
     const text = ungrouped(label);
     const fits = ([pattern, kinds, isTrue]: Row): boolean => {

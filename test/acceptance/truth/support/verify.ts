@@ -389,7 +389,7 @@ class Verifier {
     const say = (key: string, values?: PhraseValues) =>
       (key in this.#oracle.claims ? text : this.#english)(key as never, values);
     const claimed = Object.assign(say, { tag: 'en', words: 'en', comma: ', ' });
-    const { sayOwn } = this.#concept;
+    const sayOwn = this.#concept.forProtocol?.sayOwn;
     return Object.assign(onlyNodes(), { label: (own: string) => sayOwn?.(own, claimed) ?? own });
   }
 
@@ -401,7 +401,7 @@ class Verifier {
       asked.push([key, values]);
       return this.#english(key, values);
     };
-    this.#concept.sayOwn?.(own, Object.assign(say, { tag: 'en', words: 'en', comma: ', ' }));
+    this.#concept.forProtocol?.sayOwn?.(own, Object.assign(say, { tag: 'en', words: 'en', comma: ', ' }));
     // The whole sentence is translated last, after the values in its placeholders.
     const [key, values] = asked.at(-1) ?? this.#fail('status', own, 'no template translates this sentence');
     this.#checkSentence(key, values, own, null);

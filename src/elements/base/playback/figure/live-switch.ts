@@ -14,7 +14,7 @@ import type { SwitchView } from '../../view-model.ts';
 
 /** Null if it has a mistake, or fails to load. */
 async function load({ problems }: DiagramContext, session: FigureSession): Promise<Switch | null> {
-  const { targets } = session.concept;
+  const targets = session.concept.forSystem?.targets;
   try {
     const [{ loadSwitch }] = await Promise.all([
       loadPart(() => import('../../../../story/figure/switch.ts')),
