@@ -1,8 +1,8 @@
 /** A story is everything needed to run a diagram and describe it, with or without a page. */
 import type { SettingSpecs } from '../models/kernel/settings.ts';
 import type { Concept } from './concept.ts';
+import type { StagedRecipe } from './run/recipe.ts';
 import { Run } from './run/run.ts';
-import type { Recipe } from './run/run.ts';
 import type { Translate } from './text/strings.ts';
 import { foundRunEnd, storyEnd } from './times.ts';
 import type { NameOf } from './text/names.ts';
@@ -12,7 +12,7 @@ import { scenarioFor } from '../models/kernel/scenario.ts';
 export interface Story<Config extends object = object, State = unknown> {
   readonly concept: Concept<Config, State>;
   readonly specs: SettingSpecs;
-  readonly recipe: Recipe;
+  readonly recipe: StagedRecipe;
   readonly text: Translate;
   readonly nameOf: NameOf<State>;
 }
@@ -34,7 +34,7 @@ export function startWithIds<Config extends object, State>(story: Story<Config, 
 }
 
 /** The end of the story that a recipe tells. Infinity if it has none. */
-export function recipeEnd<Config extends object, State>(concept: Concept<Config, State>, recipe: Recipe): number {
+export function recipeEnd<Config extends object, State>(concept: Concept<Config, State>, recipe: StagedRecipe): number {
   const { settings, actions, timing, violation } = recipe;
   if (violation) return foundRunEnd(violation.timeMs, concept.pace);
   return storyEnd(settings, scenarioFor(concept, recipe), concept.scripted?.endMs(settings, actions), timing);

@@ -5,7 +5,7 @@ import { findViolation, prepareSearch } from '../../src/story/search/find.ts';
 import { runsOf } from '../../src/story/search/batch.ts';
 import type { FindViolationOptions, SearchResult } from '../../src/story/search/types.ts';
 import { momentOf } from '../../src/story/moment.ts';
-import type { Recipe } from '../../src/story/run/run.ts';
+import type { Recipe } from '../../src/story/run/recipe.ts';
 import { readSnapshot } from '../../src/story/run/snapshot.ts';
 import { startRun } from '../../src/story/story.ts';
 import type { Story } from '../../src/story/story.ts';

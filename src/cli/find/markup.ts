@@ -8,7 +8,7 @@ import type { MarkupElement, MarkupNode } from '../../story/markup/element.ts';
 import { noteLength } from '../../story/markup/timed-children.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 import { actionLine, decimal, duration, noteLine } from '../../story/markup/write-markup.ts';
-import type { Recipe } from '../../story/run/run.ts';
+import type { Recipe } from '../../story/run/recipe.ts';
 import type { FoundRun } from '../../story/search/find.ts';
 import { storyOf } from '../../story/search/story-of.ts';
 import { startRun } from '../../story/story.ts';

@@ -6,7 +6,7 @@ import { findFigures } from '../../document/source/figures.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import { commandsLine, duration, settingText } from '../../story/markup/write-markup.ts';
-import type { Recipe } from '../../story/run/run.ts';
+import type { Recipe, StagedRecipe } from '../../story/run/recipe.ts';
 import { readSnapshot, recipeInAddress } from '../../story/run/snapshot.ts';
 import { markupOf } from './written-tag.ts';
 import type { WrittenTag } from './written-tag.ts';
@@ -37,7 +37,7 @@ function writeSettings(written: WrittenTag, concept: AnyConcept, values: Setting
 }
 
 /** The saved actions that the markup lacks, and whether the run has all that the markup has. */
-function compare(saved: Recipe['actions'], { actions, waits }: Recipe) {
+function compare(saved: Recipe['actions'], { actions, waits }: StagedRecipe) {
   const left = [...actions];
   const missing = saved.filter(({ action, timeMs, by }) => {
     // A wait moves the actions after it.

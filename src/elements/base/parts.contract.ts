@@ -2,7 +2,7 @@
  * A diagram as a chart, sequence diagram, slider or challenge sees it. They must not import `DiagramParts`, even as a
  * type: a figure loads its strip on demand, so that would close an import cycle.
  */
-import type { Recipe } from '../../story/run/run.ts';
+import type { StagedRecipe } from '../../story/run/recipe.ts';
 import type { DiagramContext } from './context.ts';
 import type { ReadingSteps } from './input/reading-steps.ts';
 import type { Clock } from './playback/clock.ts';
@@ -19,9 +19,9 @@ interface SessionForCompanions<Config extends object, State> extends SessionStat
   readonly markup: MarkupState<Config, State> & { writeForReader(name: string, value: unknown): void };
   readonly handlers: HandlerStepping<State> | undefined;
   /** The recipe for the current markup, whichever run is shown. */
-  readonly recipe: Recipe;
+  readonly recipe: StagedRecipe;
   /** Replaces the current run with a saved one. */
-  restore(recipe: Recipe, timeMs: number): void;
+  restore(recipe: StagedRecipe, timeMs: number): void;
   /** Replaces a saved run with the one that the markup describes. */
   unrestore(): void;
 }

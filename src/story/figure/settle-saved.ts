@@ -1,7 +1,7 @@
 /** A saved run has only times on the clock. This finds the waits that led to them, for its captions, end and switch. */
 import { recipeOf } from '../markup/script.ts';
 import type { Markup } from '../markup/script.ts';
-import type { Recipe } from '../run/run.ts';
+import type { StagedRecipe } from '../run/recipe.ts';
 import { isWritten } from '../run/timing.ts';
 import { startWithIds } from '../story.ts';
 import type { Story } from '../story.ts';
@@ -16,7 +16,7 @@ export async function settleSaved(markup: Markup, saved: Story, isWanted?: () =>
   const control = await loadSwitch(markup, written).catch(() => null);
   const positions = control?.parameter.action ? control.values.map((_, at) => control.vary(story, at)) : [];
   const leftMs = actions.find(({ by }) => by === 'user')?.timeMs ?? Infinity;
-  const keyOf = (recipe: Recipe): string =>
+  const keyOf = (recipe: StagedRecipe): string =>
     recipe.actions
       .filter((each) => isWritten(each) && !each.when && each.timeMs < leftMs)
       .map(({ timeMs, action, target, args }) => JSON.stringify([timeMs, action, target, args ?? {}]))

@@ -2,7 +2,8 @@
 import { exactMs } from '../../models/kernel/grammar.ts';
 import type { TimedAction, Wait } from '../../models/kernel/timed.ts';
 import { momentOf } from '../moment.ts';
-import type { Recipe, Run } from '../run/run.ts';
+import type { Recipe } from '../run/recipe.ts';
+import type { Run } from '../run/run.ts';
 import { runInSlices } from '../run/slices.ts';
 import { isWritten, movedAction, onClock, unsettled } from '../run/timing.ts';
 import type { Delay, Waits } from '../run/timing.ts';

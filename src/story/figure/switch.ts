@@ -5,7 +5,7 @@ import type { ParameterTargets, SwitchOffer } from '../parameter.ts';
 import { actionParameter } from '../run/action-parameter.ts';
 import type { SpecOfArgument } from '../run/action-parameter.ts';
 import { findParameter, keyOf, parseValues, scaledTo, settingText, withValue } from '../run/parameters.ts';
-import type { Recipe } from '../run/run.ts';
+import type { Recipe } from '../run/recipe.ts';
 import { labelledValues, labelsIn } from '../slider/labels.ts';
 import type { Story } from '../story.ts';
 import type { Translate } from '../text/strings.ts';

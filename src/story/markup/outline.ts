@@ -2,7 +2,7 @@
 import type { Concept } from '../concept.ts';
 import { playedSpan } from '../figure/span.ts';
 import type { Span } from '../figure/span.ts';
-import type { Recipe } from '../run/run.ts';
+import type { StagedRecipe } from '../run/recipe.ts';
 import { resolveSettings } from '../settings/resolve-settings.ts';
 import type { Surroundings } from '../settings/resolve-settings.ts';
 import { isSameSettings } from '../settings/resolved-settings.ts';
@@ -29,7 +29,7 @@ export interface Outline<Config extends object = object, State = unknown> extend
   readonly teller: Teller;
   readonly plan: ReadingPlan;
   /** With targets and times as the author wrote them. */
-  readonly recipe: Recipe;
+  readonly recipe: StagedRecipe;
   /** What plays of a figure or an introduction. Null for any other diagram. */
   readonly span: Span | null;
   /** Infinity if the story has no end. */
@@ -61,7 +61,7 @@ export function outlineOf<Config extends object, State>(
 /** The outline with its children, span and end at the times that the waits of a settled recipe have found. */
 export function placedOutline<Config extends object, State, More>(
   outline: Outline<Config, State> & More,
-  { timing }: Recipe,
+  { timing }: StagedRecipe,
 ): Outline<Config, State> & More {
   const placed = { ...outline, children: placedChildren(outline.children, timing) };
   return { ...placed, span: playedSpan(placed), endMs: recipeEnd(outline.concept, { ...outline.recipe, timing }) };

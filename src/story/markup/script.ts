@@ -1,8 +1,8 @@
 /** Turns what an author wrote in and around a diagram into the recipe of a run. */
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import type { Concept } from '../concept.ts';
+import type { StagedRecipe } from '../run/recipe.ts';
 import { paceAt } from '../run/run.ts';
-import type { Recipe } from '../run/run.ts';
 import type { Scripted } from '../scripted.ts';
 import { scenarioOf } from '../settings/resolved-settings.ts';
 import type { ResolvedSettings } from '../settings/resolved-settings.ts';
@@ -70,7 +70,7 @@ export function waitsOf(markup: Markup): Waits | undefined {
 }
 
 /** The recipe with more actions, such as those of the diagram that this one follows. */
-export const withScripted = (recipe: Recipe, more: readonly TimedAction[]): Recipe => ({
+export const withScripted = (recipe: StagedRecipe, more: readonly TimedAction[]): StagedRecipe => ({
   ...recipe,
   actions: [
     ...recipe.actions,
@@ -96,7 +96,7 @@ export function stagingOf(markup: Markup): Staging {
 }
 
 /** The scenario's actions come first, then the children's and the steps'. Targets and times are as the author wrote them. */
-export function recipeOf(markup: Markup, plan = planOf(markup)): Recipe {
+export function recipeOf(markup: Markup, plan = planOf(markup)): StagedRecipe {
   const { values, mode } = markup.settings;
   const waits = waitsOf(markup);
   const seed = String(values['seed']);

@@ -12,8 +12,8 @@ import type { IdleAction } from '../checks/suggestions.ts';
 import { viewCommands } from '../markup/commands.ts';
 import type { Concept } from '../concept.ts';
 import { watchingCuts } from './reconnection.ts';
+import type { StagedRecipe } from './recipe.ts';
 import { Run } from './run.ts';
-import type { Recipe } from './run.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import { runWhenIdle } from './slices.ts';
 import { tableArguments, unheededArgument } from './table-arguments.ts';
@@ -21,7 +21,7 @@ import { tableArguments, unheededArgument } from './table-arguments.ts';
 interface DryRunInput<Config extends object, State> {
   readonly concept: Concept<Config, State>;
   readonly specs: SettingSpecs;
-  readonly recipe: Recipe;
+  readonly recipe: StagedRecipe;
   /** Index range of the author's actions in the recipe, end exclusive. */
   readonly own: readonly [number, number];
   /** End of the run in simulated ms. */

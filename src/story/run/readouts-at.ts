@@ -4,11 +4,11 @@ import { momentOf } from '../moment.ts';
 import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
-import type { Recipe } from './run.ts';
+import type { StagedRecipe } from './recipe.ts';
 import { runInSlices } from './slices.ts';
 
 /** Cached, since several values often request the same time. */
-const known = new WeakMap<Recipe, Map<number, Promise<Readouts>>>();
+const known = new WeakMap<StagedRecipe, Map<number, Promise<Readouts>>>();
 
 export function readoutsAt<Config extends object, State>(
   story: Story<Config, State>,

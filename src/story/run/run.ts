@@ -7,18 +7,17 @@ import { parseSeed } from '../../models/kernel/fnv.ts';
 import type { Branch, TimelineContract } from '../../models/kernel/timeline.contract.ts';
 import { Timeline } from '../../models/kernel/timeline.ts';
 import { viewCommands } from '../markup/commands.ts';
-import type { Caption } from '../markup/timed-children.ts';
 import type { Concept, SettingValues } from '../concept.ts';
-import type { Mode, Scenario, TimedAction } from '../../models/kernel/scenario.ts';
+import type { Scenario, TimedAction } from '../../models/kernel/scenario.ts';
 import type { Pace } from '../../models/kernel/timed.ts';
 import { sidesByIds } from '../text/node-names.ts';
 import { coerceSetting, fallbackOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
+import type { Recipe, StagedRecipe } from './recipe.ts';
 import { toMs, toUs } from './time.ts';
 import type { StringId } from '../../languages/words.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
 import { isWritten, onClock } from './timing.ts';
-import type { Timing, Waits } from './timing.ts';
 import { tellingOf } from './telling.ts';
 import type { Telling } from './telling.ts';
 import {
@@ -30,28 +29,6 @@ import {
   yieldedCommands,
   yieldOf,
 } from './yielding.ts';
-
-/** Everything a run is made from. A saved run takes the fields that are not saved from the page that opens it. */
-export interface Recipe {
-  readonly settings: SettingValues;
-  /** Defaults to `plain`. Not saved. */
-  readonly mode?: Mode;
-  /** As the author wrote it. */
-  readonly seed: string;
-  readonly scenario: string;
-  /** All actions in order, including the scenario's and the children's. */
-  readonly actions: readonly (TimedAction & { readonly by?: ActedBy })[];
-  /** Defaults to that of a tag without children, steps or followers. Not saved. */
-  readonly telling?: Telling | undefined;
-  /** Set if the story waits for events. Not saved. */
-  readonly waits?: Waits;
-  /** Set once `actions` have been moved by those waits. Not saved. */
-  readonly timing?: Timing | undefined;
-  /** A figure's paces, which replace the scenario's. They are not saved. */
-  readonly paces?: readonly Pace[] | undefined;
-  /** Set if a search found this run. Its captions and end then replace the author's. */
-  readonly violation?: { readonly guarantee: string; readonly timeMs: number; readonly notes?: readonly Caption[] };
-}
 
 /** A view command that runs when the clock passes its time. */
 export interface Cue extends Action {
@@ -67,7 +44,7 @@ export class Run<Config extends object, State> {
   readonly #concept: Concept<Config, State>;
   readonly #specs: SettingSpecs;
   readonly #refused: ((action: Action, result: ActionResult) => void) | undefined;
-  #recipe: Recipe;
+  #recipe: StagedRecipe;
   #timeline: TimelineContract<Config, State>;
   #cues: readonly Cue[] = [];
   /** The commands that the run was built with. Any others were added later. */
@@ -80,7 +57,7 @@ export class Run<Config extends object, State> {
   constructor(
     concept: Concept<Config, State>,
     specs: SettingSpecs,
-    recipe: Recipe,
+    recipe: StagedRecipe,
     refused?: (action: Action, result: ActionResult) => void,
   ) {
     this.#concept = concept;
@@ -90,7 +67,7 @@ export class Run<Config extends object, State> {
     this.#timeline = this.#build(recipe);
   }
 
-  #build(recipe: Recipe): TimelineContract<Config, State> {
+  #build(recipe: StagedRecipe): TimelineContract<Config, State> {
     const timed = recipe.actions.filter(({ when }) => !when);
     const systemActions = timed.filter((action) => !viewCommands.includes(action.action));
     this.#cues = timed.filter((action) => viewCommands.includes(action.action));
@@ -133,7 +110,7 @@ export class Run<Config extends object, State> {
   }
 
   /** Restarts at time 0. */
-  restart(recipe: Recipe = this.#recipe): void {
+  restart(recipe: StagedRecipe = this.#recipe): void {
     this.#recipe = recipe;
     this.#timeline = this.#build(recipe);
     this.#timeline.watch(this.#watcher);
@@ -159,7 +136,7 @@ export class Run<Config extends object, State> {
     this.#timeline.watch(this.#watcher);
   }
 
-  usePaces(paces: Recipe['paces']): void {
+  usePaces(paces: StagedRecipe['paces']): void {
     if (paces !== this.#recipe.paces) this.#recipe = { ...this.#recipe, paces };
   }
 
@@ -208,7 +185,7 @@ export class Run<Config extends object, State> {
     return hasActed && (this.telling.onAction.ends !== 'nothing' || hasLostEvents(this));
   }
 
-  get recipe(): Recipe {
+  get recipe(): StagedRecipe {
     return this.#recipe;
   }
 

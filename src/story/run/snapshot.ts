@@ -2,7 +2,7 @@
 import type { Action, ActedBy, Command, Plain } from '../../models/kernel/model.ts';
 import type { SettingValues } from '../concept.ts';
 import { asTheyWereSaved, forSaving } from './former-arguments.ts';
-import type { Recipe } from './run.ts';
+import type { Recipe } from './recipe.ts';
 import type { Acting } from './table-arguments.ts';
 import { coerceSetting, fallbackOf, wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs, SettingValue } from '../../models/kernel/settings.ts';

@@ -4,7 +4,7 @@ import { strings } from '../../languages/en/search.ts';
 import { viewCommands } from '../markup/commands.ts';
 import type { Caption } from '../markup/timed-children.ts';
 import { momentOf } from '../moment.ts';
-import type { Recipe } from '../run/run.ts';
+import type { StagedRecipe } from '../run/recipe.ts';
 import { runInSlices } from '../run/slices.ts';
 import { startRun } from '../story.ts';
 import type { Story, StoryRun } from '../story.ts';
@@ -87,7 +87,7 @@ export function actionSentence(
 }
 
 /** Adds captions and paces to a recipe with a `violation`, or removes the claim if it is false. */
-export async function withCaptions(story: Story): Promise<Recipe> {
+export async function withCaptions(story: Story): Promise<StagedRecipe> {
   const { violation, ...recipe } = story.recipe;
   const replayed = await replayViolation(story);
   if (!replayed) return recipe;

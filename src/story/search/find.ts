@@ -1,7 +1,7 @@
 /** Searches for a run that violates a guarantee, and returns it as a short story. */
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { actionLine } from '../markup/write-markup.ts';
-import type { Recipe } from '../run/run.ts';
+import type { Recipe } from '../run/recipe.ts';
 import { runInSlices } from '../run/slices.ts';
 import { takeSnapshot } from '../run/snapshot.ts';
 import { toMs } from '../run/time.ts';

@@ -7,7 +7,7 @@ import type { Concept } from '../concept.ts';
 import { momentOf } from '../moment.ts';
 import type { Networked } from '../notation.ts';
 import { roundStep } from '../plot/axis.ts';
-import type { Recipe } from '../run/run.ts';
+import type { Recipe } from '../run/recipe.ts';
 import { toUs } from '../run/time.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';

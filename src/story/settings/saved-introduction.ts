@@ -1,4 +1,4 @@
-import type { Recipe } from '../run/run.ts';
+import type { Recipe } from '../run/recipe.ts';
 import { introOf } from './resolve-settings.ts';
 import type { ResolvedSettings } from './resolved-settings.ts';
 import type { Retelling } from './retelling.ts';

@@ -2,7 +2,7 @@ import { assert } from '../../assert.ts';
 import { open, tagOf } from './support.ts';
 import type { Caption } from '../../../src/story/markup/timed-children.ts';
 import { momentOf } from '../../../src/story/moment.ts';
-import type { Recipe } from '../../../src/story/run/run.ts';
+import type { StagedRecipe } from '../../../src/story/run/recipe.ts';
 import { loadCaptions } from '../../../src/story/still/captions.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { chooseCaption } from '../../../src/story/text/choose-caption.ts';
@@ -15,7 +15,11 @@ const note = (text: string, fromMs: number, untilMs = Infinity, when?: string): 
 });
 
 /** The captions that an image of the markup has at some times. Each of the author's ends in its time. */
-async function captionsAt(markup: string, times: readonly number[], change: Partial<Recipe> = {}): Promise<string[]> {
+async function captionsAt(
+  markup: string,
+  times: readonly number[],
+  change: Partial<StagedRecipe> = {},
+): Promise<string[]> {
   const { story, children, rehearsal } = await open(markup);
   const changed = { ...story, recipe: { ...story.recipe, ...change } };
   const captionAt = await loadCaptions(changed, {

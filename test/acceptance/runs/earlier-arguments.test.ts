@@ -1,7 +1,7 @@
 /** A saved run replays as it was saved, even if a model now reads one of its arguments differently. */
 import { parseCommands } from '../../../src/story/markup/commands.ts';
+import type { Recipe } from '../../../src/story/run/recipe.ts';
 import { Run } from '../../../src/story/run/run.ts';
-import type { Recipe } from '../../../src/story/run/run.ts';
 import { readSnapshot, takeSnapshot } from '../../../src/story/run/snapshot.ts';
 import { specsOf } from '../../../src/story/settings/specs.ts';
 import { assert } from '../../assert.ts';

@@ -1,7 +1,7 @@
 /** What a reader has changed with sliders, buttons and the switch. It lies over the author's markup, and leaves that alone. */
 import type { Outline } from '../../../story/markup/outline.ts';
 import type { PlannedStep } from '../../../story/markup/reading-plan.ts';
-import type { Recipe } from '../../../story/run/run.ts';
+import type { Recipe, StagedRecipe } from '../../../story/run/recipe.ts';
 import type { Retelling } from '../../../story/settings/retelling.ts';
 import type { WrittenSettings } from '../../../story/settings/settings.ts';
 import type { Story } from '../../../story/story.ts';
@@ -29,7 +29,7 @@ export class ReaderChanges {
   }
 
   /** The story's recipe with the edits and the choice. */
-  vary(story: Story): Recipe {
+  vary(story: Story): StagedRecipe {
     let { recipe } = story;
     for (const edit of this.edits.values()) if (edit) recipe = { ...recipe, actions: edit(recipe.actions) };
     return this.choice?.vary({ ...story, recipe }).recipe ?? recipe;

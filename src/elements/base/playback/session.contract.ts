@@ -9,7 +9,8 @@ import type { Markup } from '../../../story/markup/script.ts';
 import type { Caption } from '../../../story/markup/timed-children.ts';
 import type { ShownHandler } from '../../../story/notation.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
-import type { Recipe, Run } from '../../../story/run/run.ts';
+import type { Recipe, StagedRecipe } from '../../../story/run/recipe.ts';
+import type { Run } from '../../../story/run/run.ts';
 import type { Telling } from '../../../story/run/telling.ts';
 import type { Request, Retelling } from '../../../story/settings/retelling.ts';
 import type { Story } from '../../../story/story.ts';
@@ -35,7 +36,7 @@ export interface MarkupState<Config extends object = object, State = unknown> {
   /** With the reader's settings. */
   readonly shown: Outline<Config, State>;
   /** Set while a saved run replaces the markup's. `authors` is the one that the page has opened, if any. */
-  readonly saved: { readonly authors: Recipe | undefined; readonly isOtherStory: boolean } | undefined;
+  readonly saved: { readonly authors: StagedRecipe | undefined; readonly isOtherStory: boolean } | undefined;
   /** Set while the story plays with values that a reader has chosen. */
   readonly retelling: Retelling | undefined;
   /** Chooses the story for the reader's values. The caller restarts the run. */

@@ -13,8 +13,8 @@ import type { TimedChildren } from '../../../story/markup/timed-children.ts';
 import type { ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
 import type { SettingValue } from '../../../models/kernel/settings.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
+import type { Recipe, StagedRecipe } from '../../../story/run/recipe.ts';
 import { Run } from '../../../story/run/run.ts';
-import type { Recipe } from '../../../story/run/run.ts';
 import { tellingOf } from '../../../story/run/telling.ts';
 import type { Telling } from '../../../story/run/telling.ts';
 import { isChoice, isReaders } from '../../../story/run/yielding.ts';
@@ -195,7 +195,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   /** @param recipe - A saved run may have another scenario than the markup. */
-  #tellingOf({ scenario, mode }: Recipe): Telling {
+  #tellingOf({ scenario, mode }: StagedRecipe): Telling {
     const { concept, figure, leader, isSynced } = this;
     // Captions on one of several synchronized diagrams keep all their stories going, so that they stay comparable.
     const isCaptioned = figure.isCaptioned || leader?.figure.isCaptioned;
@@ -235,11 +235,11 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   /** The recipe for the current settings, children and steps. */
-  get recipe(): Recipe {
+  get recipe(): StagedRecipe {
     return this.#withTelling(withScripted(this.markup.shown.recipe, this.repeated));
   }
 
-  #withTelling(recipe: Recipe): Recipe {
+  #withTelling(recipe: StagedRecipe): StagedRecipe {
     return { ...recipe, telling: this.#tellingOf(recipe) };
   }
 
@@ -252,7 +252,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     return this.#storyOf(this.run.recipe);
   }
 
-  #storyOf(recipe: Recipe): Story<Config, State> {
+  #storyOf(recipe: StagedRecipe): Story<Config, State> {
     const { concept, settings, descriptions } = this;
     const { text } = this.#context.language;
     return { concept, specs: settings.specs, recipe, text, nameOf: descriptions.nameOf };
@@ -382,7 +382,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   // ---- Saved runs
 
   /** Replaces the current run with a saved one. */
-  restore(recipe: Recipe, timeMs: number, isAuthors = false): void {
+  restore(recipe: StagedRecipe, timeMs: number, isAuthors = false): void {
     const from = this.hasRun ? this.nowMs : 0;
     const adopted = this.markup.adopt(recipe, isAuthors);
     this.#run = new Run(this.concept, this.settings.specs, this.#withTelling(adopted));

@@ -1,6 +1,6 @@
 /** Connects the search for violations to a diagram. Lazy-loaded. */
 import { fetchWords } from '../../../story/text/languages.ts';
-import type { Recipe } from '../../../story/run/run.ts';
+import type { StagedRecipe } from '../../../story/run/recipe.ts';
 import { withCaptions } from '../../../story/search/captions.ts';
 import { findViolation } from '../../../story/search/find.ts';
 import type { FindViolationOptions, SearchResult } from '../../../story/search/types.ts';
@@ -38,7 +38,7 @@ export async function search<Config extends object, State>(
 }
 
 /** The recipe of a run that a search found, with captions in the diagram's language. */
-export async function captioned<Config extends object, State>(story: Story<Config, State>): Promise<Recipe> {
+export async function captioned<Config extends object, State>(story: Story<Config, State>): Promise<StagedRecipe> {
   await fetchWords(story.text.tag, 'search', loadPart).catch(() => undefined);
   return withCaptions(story as unknown as Story);
 }

@@ -5,7 +5,7 @@ import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { idInUrl, runsInUrl } from './permalink.ts';
 import { readSnapshot, recipeInAddress } from '../../../story/run/snapshot.ts';
-import type { Recipe } from '../../../story/run/run.ts';
+import type { StagedRecipe } from '../../../story/run/recipe.ts';
 import type { SavedRun } from '../../../story/run/snapshot.ts';
 import type { Session } from '../playback/session.ts';
 import { message, errorMessage } from '../../../story/text/message.ts';
@@ -118,7 +118,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     const saved = readSnapshot(snapshot, host.localName, settings.specs, settings.values, this.#session.concept);
     const coming = this.#session.concept.loadDependencies?.(saved.recipe.settings);
     if (coming) await coming;
-    let recipe: Recipe = { ...saved.recipe, mode: settings.mode };
+    let recipe: StagedRecipe = { ...saved.recipe, mode: settings.mode };
     if (recipe.violation) {
       const { captioned } = await loadPart(() => import('../search/search.ts'));
       recipe = await captioned({ ...this.#session.story, recipe });

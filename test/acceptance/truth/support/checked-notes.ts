@@ -1,7 +1,7 @@
 /** Plays the introduction of a tag, and has its oracle check the captions and the picture. */
 import { scenarioFor } from '../../../../src/models/kernel/scenario.ts';
 import type { Span } from '../../../../src/story/figure/span.ts';
-import type { Recipe } from '../../../../src/story/run/run.ts';
+import type { StagedRecipe } from '../../../../src/story/run/recipe.ts';
 import { assert } from '../../../assert.ts';
 import { openedTag } from '../../subjects/tags.ts';
 import { loadOracle } from './oracles.ts';
@@ -9,7 +9,7 @@ import { verifyFigure } from './verify.ts';
 
 type Claims = Awaited<ReturnType<typeof loadOracle>>['oracle']['claims'];
 
-async function verify(slug: string, recipe: Recipe, span: Span, claims: Claims): Promise<void> {
+async function verify(slug: string, recipe: StagedRecipe, span: Span, claims: Claims): Promise<void> {
   const { concept, oracle } = await loadOracle(slug);
   const { fit: _, ...fitted } = scenarioFor(concept, recipe)!;
   const untruth = verifyFigure(
@@ -21,7 +21,7 @@ async function verify(slug: string, recipe: Recipe, span: Span, claims: Claims):
 }
 
 /** Checks the captions of an introduction that has a reader's values. Each element's own tests check its picture. */
-export async function checkCaptions(slug: string, recipe: Recipe, span: Span): Promise<void> {
+export async function checkCaptions(slug: string, recipe: StagedRecipe, span: Span): Promise<void> {
   const { oracle } = await loadOracle(slug);
   const claims = new Proxy(oracle.claims, {
     has: () => true,

@@ -41,7 +41,7 @@ import type { Conditions } from '../../../../src/story/figure/conditions.ts';
 import type { Span } from '../../../../src/story/figure/span.ts';
 import type { Caption } from '../../../../src/story/markup/timed-children.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
-import type { Recipe } from '../../../../src/story/run/run.ts';
+import type { StagedRecipe } from '../../../../src/story/run/recipe.ts';
 import { onlyNodes } from '../../../../src/story/text/names.ts';
 import type { DisplayNames } from '../../../../src/story/text/names.ts';
 
@@ -76,7 +76,7 @@ export interface VerifyOptions {
 }
 
 export interface FigurePlay {
-  readonly recipe: Recipe;
+  readonly recipe: StagedRecipe;
   readonly span: Span;
   /** When the reader presses a button, as shares of the story. */
   readonly presses: readonly number[];
@@ -136,7 +136,7 @@ class Verifier {
       script,
       sensitivity,
       recipe,
-    }: { recipe?: Recipe; alone?: string; script?: Script; sensitivity?: Sensitivity | undefined },
+    }: { recipe?: StagedRecipe; alone?: string; script?: Script; sensitivity?: Sensitivity | undefined },
   ) {
     this.#concept = concept;
     this.#oracle = oracle;

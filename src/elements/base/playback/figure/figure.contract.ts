@@ -2,7 +2,7 @@
 import type { Span } from '../../../../story/figure/span.ts';
 import type { Beat, Rehearsal } from '../../../../story/figure/rehearse.ts';
 import type { Caption } from '../../../../story/markup/timed-children.ts';
-import type { Recipe } from '../../../../story/run/run.ts';
+import type { StagedRecipe } from '../../../../story/run/recipe.ts';
 
 export interface FigureState {
   /** Whether captions set the pace. False for an introduction. */
@@ -40,5 +40,5 @@ export interface FigureState {
   /** Lets it play although little of it is in view, because someone has asked for that. */
   insist(): void;
   /** Keeps the times that a story's waits have found, so that a replay has them at once. */
-  remember(written: Recipe, settled: Recipe): void;
+  remember(written: StagedRecipe, settled: StagedRecipe): void;
 }
