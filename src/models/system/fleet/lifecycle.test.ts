@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import { Fleet } from './testing.ts';
+import { Fleet } from '../../../../test/models/system-fleet.ts';
 
 const probed = { replicas: '1', 'health-interval': '10s' };
 

@@ -1,6 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
 import { desiredReplicas } from './autoscaler.ts';
-import { Fleet } from './testing.ts';
+import { Fleet } from '../../../../test/models/system-fleet.ts';
 
 function assertNear(actual: number | null, expected: number, tolerance = 0.03): void {
   assert.ok(Math.abs(actual! / expected - 1) <= tolerance, `${actual} is not about ${expected}`);

@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import { Fleet } from '../fleet/testing.ts';
+import { Fleet } from '../../../../test/models/system-fleet.ts';
 import { quantileOf } from '../measures/latencies.ts';
 import { configOf, run } from '../../../../test/models/system.ts';
 import { runSwarm } from '../../../../test/swarms/system/traffic.ts';

@@ -1,12 +1,12 @@
 /** A test fixture in which `users` calls `api`, advanced step by step. */
-import type { ActionArguments } from '../../kernel/model.ts';
-import { systemConfig } from '../configuration/index.ts';
-import { capacityOf } from '../measures/capacity.ts';
-import { diagnose } from '../diagnosis/diagnosis.ts';
-import { readSystem } from '../reading/children.ts';
-import { run } from '../../../../test/models/system.ts';
-import { TimeWindow } from '../measures/window.ts';
-import { fleetReadouts } from './readouts.ts';
+import type { ActionArguments } from '../../src/models/kernel/model.ts';
+import { systemConfig } from '../../src/models/system/configuration/index.ts';
+import { capacityOf } from '../../src/models/system/measures/capacity.ts';
+import { diagnose } from '../../src/models/system/diagnosis/diagnosis.ts';
+import { readSystem } from '../../src/models/system/reading/children.ts';
+import { run } from './system.ts';
+import { TimeWindow } from '../../src/models/system/measures/window.ts';
+import { fleetReadouts } from '../../src/models/system/fleet/readouts.ts';
 
 type Attributes = Readonly<Record<string, string>>;
 
