@@ -205,6 +205,10 @@ function ownTexts({ action, args = {} }: Action, name: string, text: Translate):
   return [name, ''].flatMap((each) => labelOf(each) ?? []);
 }
 
+/** A protocol names its guarantees in its own code. */
+const guaranteeName = (name: string, { concept }: Story, text: Translate): string =>
+  concept.forProtocol?.sayOwn?.(name, text) ?? name;
+
 /** A mark's label, and a shorter one for when there is little room. */
 export function markTexts({ action: { action, args = {} }, name }: Mark, story: Story, text: Translate): string[] {
   const withName = (short: string): string[] => (name ? [`${name}: ${short}`, short] : [short]);
@@ -213,8 +217,7 @@ export function markTexts({ action: { action, args = {} }, name }: Mark, story: 
   if (/^(scale|choose)$/.test(action) && chosen) return withName(chosen.join(' → '));
   if (action.startsWith('set-')) return [`${action.slice('set-'.length)} → ${name || String(chosen?.[1] ?? '…')}`];
   if (action === 'cut' && args['link'] !== undefined) return withName(text('chart.mark.cut-link'));
-  const said = action === 'violation' ? story.concept.forProtocol?.sayOwn?.(name, text) : undefined;
-  const labels = ownTexts({ action, args }, said ?? name, text);
+  const labels = ownTexts({ action, args }, action === 'violation' ? guaranteeName(name, story, text) : name, text);
   if (labels.length > 0) return labels;
   // If several buttons do this action, each label describes only one use of it.
   const [spec, other] = story.concept.actions.filter((each) => each.action === action);
