@@ -109,7 +109,9 @@ export async function withWordPress(work) {
     );
     run(site, 'php', '-r', `(new mysqli('localhost', 'root', '', '', 0, '${socket}'))->query('CREATE DATABASE wp');`);
     const webServer = ['-S', `${loopback}:0`, '-t', site, join(site, 'router.php')];
-    const address = await start(/http:[^)]+(?=\))/, 'php', '-d', defaultUploadLimit, ...webServer);
+    // `install()` runs in another process, so it cannot tell the server's OPcache that the plugin has changed.
+    const options = ['-d', defaultUploadLimit, '-d', 'opcache.revalidate_freq=0'];
+    const address = await start(/http:[^)]+(?=\))/, 'php', ...options, ...webServer);
     append(site, { 'wp-config.php': config(socket, address) });
     /** Runs PHP inside WordPress, with arguments in `$argv`. */
     const php = (code, ...args) => run(site, 'php', '-r', `require 'wp-load.php'; ${code}`, '--', ...args);
