@@ -10,7 +10,7 @@ import type { Translate } from './text/strings.ts';
 
 /** A `Run`, or the initial state that a first picture has before the timeline's code loads. */
 interface Source<State> {
-  readonly timeline: Pick<Moment<State>, 'state' | 'nowUs' | 'last'>;
+  readonly timeline: Pick<Moment<State>, 'state' | 'nowUs' | 'last' | 'commands'>;
   readonly pace: number;
   readonly freePlayUs?: number | undefined;
   readonly readerActions?: Moment<State>['readerActions'];
@@ -88,6 +88,7 @@ export function momentOf<State>(
     ...(step?.picture && { stepPicture: settings?.pictureNamed(step.picture) ?? step.picture }),
     settings: step ? withStep(values, step) : values,
     mode: (settings ?? run.recipe)?.mode,
+    ...(timeline.commands && { commands: timeline.commands }),
     ...(timeline.last && { last: timeline.last.bind(timeline) }),
   };
   if (readerActions.length === 0) return moment;

@@ -84,6 +84,8 @@ export interface Sentence {
   readonly rest: string;
   /** Stays visible under a caption that began at or before `untilMs`, although captions replace the sentence. */
   readonly kept?: { readonly text: string; readonly untilMs: number };
+  /** Stands for the faults and takeovers in it. When it changes, a playing diagram shows the new sentence at once. */
+  readonly news?: string;
 }
 
 /** The same facts as the picture, for the data table. */

@@ -1,0 +1,145 @@
+/** Reads the faults that are in force from a system's state, and puts each kind into one sentence. */
+import { sidesAmong } from '../../models/kernel/network-state.ts';
+import type { Addressed, NetworkState } from '../../models/kernel/network-state.ts';
+import type { Moment } from '../concept.ts';
+import type { SharedId } from '../../languages/words.ts';
+import { allOf } from './lists.ts';
+
+/** The condition of one node. */
+export interface Health {
+  readonly id: string;
+  readonly up: boolean;
+  readonly frozen: boolean;
+  /** How many times as long its own work takes. The network knows whose messages are slow. */
+  readonly slow?: number | undefined;
+  readonly skewUs?: number | undefined;
+}
+
+/** One kind of fault, with the nodes that have it. */
+export interface FaultInForce {
+  /** The action that causes it, such as `crash`. */
+  readonly action: string;
+  readonly ids: readonly string[];
+  /** Says that these nodes have it. */
+  readonly say: (ids: readonly string[]) => string;
+}
+
+export type Networked = {
+  readonly network?: Pick<NetworkState<Addressed>, 'groups' | 'outside' | 'cutLinks' | 'slow'>;
+};
+
+type Said = Pick<Moment<unknown, SharedId>, 'text' | 'name'>;
+
+const mostNames = 3;
+
+/** The values for a string about some nodes. A long list names the first two, and counts the others. */
+export function namesOf({ text, name }: Said, ids: readonly string[]): { names: string; count: number } {
+  const named = ids.length > mostNames ? ids.slice(0, 2) : ids;
+  const others = named === ids ? [] : [text('fault.now.others', { count: ids.length - named.length })];
+  return { names: allOf([...named.map((id) => name(id)), ...others], text), count: ids.length };
+}
+
+export const idsOf = (nodes: readonly { readonly id: string }[]): string[] => nodes.map(({ id }) => id);
+
+function stopped(moment: Said, nodes: readonly Health[]): FaultInForce[] {
+  const saying = (key: 'down' | 'frozen') => (ids: readonly string[]) =>
+    moment.text(`fault.now.${key}`, namesOf(moment, ids));
+
+  return [
+    { action: 'crash', ids: idsOf(nodes.filter(({ up }) => !up)), say: saying('down') },
+    { action: 'freeze', ids: idsOf(nodes.filter(({ up, frozen }) => up && frozen)), say: saying('frozen') },
+  ];
+}
+
+function slowed(moment: Said, running: readonly Health[], { network }: Networked): FaultInForce {
+  const { text, name } = moment;
+  const workOf = (id: string): number => running.find((node) => node.id === id)!.slow ?? 1;
+  const travelOf = (id: string): number => network?.slow.get(id) ?? 1;
+
+  function say(ids: readonly string[]): string {
+    const [id = '', another] = ids;
+    if (another) return text('fault.now.slow', namesOf(moment, ids));
+
+    const node = name(id);
+    return workOf(id) > 1
+      ? text('fault.say.slow', { node, factor: workOf(id) })
+      : text('fault.now.slow-messages', { node, factor: travelOf(id) });
+  }
+  return { action: 'slow', ids: idsOf(running).filter((id) => workOf(id) > 1 || travelOf(id) > 1), say };
+}
+
+function skewed(moment: Said, running: readonly Health[]): FaultInForce {
+  const { text, name } = moment;
+
+  function say(ids: readonly string[]): string {
+    const [id = '', another] = ids;
+    if (another) return text('fault.now.clocks', namesOf(moment, ids));
+
+    const ms = Math.abs(running.find((node) => node.id === id)!.skewUs!) / 1000;
+    return text('fault.now.clock', { node: name(id), ms });
+  }
+  return { action: 'skew', ids: idsOf(running.filter(({ skewUs }) => skewUs)), say };
+}
+
+/** Blames the smaller side, and names the other one only if it is as easy to name. */
+function partitionWords(moment: Said, sides: readonly (readonly string[])[]): string {
+  const { text } = moment;
+  if (sides.length > 2) return text('fault.now.sides', { count: sides.length });
+
+  const [fewer = [], more = []] = [...sides].sort((a, b) => a.length - b.length);
+  return more.length < mostNames
+    ? text('fault.now.cut-from', { ...namesOf(moment, fewer), others: namesOf(moment, more).names })
+    : text('fault.now.cut', namesOf(moment, fewer));
+}
+
+/** Names the node that all the cut links share. Links that share none are counted. */
+function linkWords(moment: Said, ways: ReadonlySet<string>): string {
+  const { text, name } = moment;
+  const links = [...ways].map((way) => way.split('>') as [from: string, to: string]);
+  const hub = links[0]!.find((id) => links.every((ends) => ends.includes(id))) ?? '';
+  const unreached = links.flatMap(([from, to]) => (from === hub ? to : []));
+  const unheard = links.flatMap(([from, to]) => (to === hub ? from : []));
+  const [names, others] = [unheard, unreached].map((ids) => namesOf(moment, ids).names);
+
+  if (hub && unheard.length === 0) return text('fault.now.one-way', { names: name(hub), others: others! });
+  if (hub && unreached.length === 0) return text('fault.now.one-way', { names: names!, others: name(hub) });
+  if (hub && unreached.length === unheard.length && unreached.every((id) => unheard.includes(id)))
+    return text('fault.now.cut-from', { names: name(hub), count: 1, others: others! });
+
+  return text('fault.now.links', { count: new Set(links.map((ends) => [...ends].sort().join())).size });
+}
+
+function cuts(moment: Said, nodes: readonly Health[], clients: readonly string[], { network }: Networked) {
+  if (!network) return [];
+
+  const amongNodes = sidesAmong(network, idsOf(nodes));
+  const inside = [...idsOf(nodes), ...clients].filter((id) => !network.outside.includes(id));
+  const sides = amongNodes.length > 1 ? amongNodes : sidesAmong(network, inside);
+  const ends = [...network.cutLinks].flatMap((way) => way.split('>'));
+  return [
+    { action: 'cut', ids: sides.length > 1 ? sides.flat() : [], say: () => partitionWords(moment, sides) },
+    { action: 'cut', ids: ends, say: () => linkWords(moment, network.cutLinks) },
+  ];
+}
+
+/**
+ * The faults that every system can have.
+ *
+ * @param clients - They are named only if a partition divides none of `nodes`.
+ */
+export function commonFaults(
+  moment: Said & { readonly state: Networked },
+  nodes: readonly Health[],
+  clients: readonly string[] = [],
+): FaultInForce[] {
+  const { state } = moment;
+  const running = nodes.filter(({ up, frozen }) => up && !frozen);
+  const runningClients = clients.map((id) => ({ id, up: true, frozen: false }));
+
+  return [
+    ...stopped(moment, nodes),
+    ...cuts(moment, nodes, clients, state),
+    slowed(moment, [...running, ...runningClients], state),
+    skewed(moment, running),
+  ];
+}

@@ -1,0 +1,151 @@
+/**
+ * The rule for every status sentence: it names the faults that are in force, then who has taken over, and then the
+ * effect on the system's users. It is the same whether a reader, an author or a story caused the fault.
+ */
+import type { Command } from '../../models/kernel/model.ts';
+import type { Moment, Sentence } from '../concept.ts';
+import type { SharedId } from '../../languages/words.ts';
+import { changedUsOf } from '../moment.ts';
+import { isRepair } from '../own-write.ts';
+import { latestChange } from '../reader-actions.ts';
+import { namesOf } from './faults-in-force.ts';
+import type { FaultInForce } from './faults-in-force.ts';
+
+/** What a system does now. Its `strong` part has the effect on users, because a long sentence loses its `rest`. */
+export interface Effect extends Sentence {
+  /** Set if `strong` names a fault of these nodes instead, so that it is not named twice. `rest` then has the effect. */
+  readonly names?: Pick<FaultInForce, 'action' | 'ids'>;
+}
+
+export interface Takeover {
+  readonly heirs: readonly string[];
+  readonly old: string;
+  readonly timeUs: number;
+}
+
+/** What an element supplies. */
+export interface StatusParts<At> {
+  /** A fault without `ids` is not in force. */
+  readonly faults: (moment: At) => readonly FaultInForce[];
+  /** The latest change of a leader or an owner, if its heir still has that role. */
+  readonly takeover?: (moment: At) => Takeover | null | undefined;
+  /** @param faults - The actions whose faults are in force, newest first. */
+  readonly effect: (moment: At, faults: readonly string[]) => Effect;
+}
+
+type Told = Pick<
+  Moment<unknown, SharedId>,
+  'text' | 'name' | 'nowUs' | 'last' | 'commands' | 'readerActions' | 'changedUs'
+>;
+
+/** Marks a sentence whose `strong` part names a fault. */
+export const naming = (action: string, ids: readonly string[], sentence: Sentence): Effect => ({
+  ...sentence,
+  names: { action, ids },
+});
+
+/** Four lines on a phone. */
+export const mostLetters = 170;
+
+/** A Chinese character is as wide as two letters. */
+export const lettersIn = (text: string): number =>
+  text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
+
+const joined = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' ');
+
+/** Faults, repairs and changes of membership. A story's requests and settings are only its stage. */
+const plotActions =
+  /^(?:crash|recover|freeze|thaw|slow|cut|heal|wipe|skew|fail|fail-probe|strip-context|expire-cert|add|remove|drain|add-member|remove-member|promote|transfer|fence)$/;
+
+/** The moment as if the reader had also taken those actions of the author's. */
+function withPlot<At extends Told>(moment: At): At {
+  const { commands = [], readerActions = [], nowUs } = moment;
+  const counts = (each: Command): boolean =>
+    each.timeUs <= nowUs && (plotActions.test(each.action) || readerActions.includes(each));
+  const actions = commands.filter(counts);
+
+  if (actions.length <= readerActions.length) return moment;
+  return { ...moment, readerActions: actions, changedUs: changedUsOf(actions) };
+}
+
+/** A lost disk leaves no mark on most nodes, so it counts as a fault until the next change, other than a restart. */
+function lostDisk(moment: Told): FaultInForce[] {
+  const wipe = latestChange(moment, ({ action }) => plotActions.test(action) && action !== 'recover');
+  const id = wipe?.action === 'wipe' && moment.last?.('fault.wipe')?.node;
+  return id ? [{ action: 'wipe', ids: [id], say: () => moment.text('fault.say.wipe', { node: moment.name(id) }) }] : [];
+}
+
+function newestFirst(moment: Told, all: readonly FaultInForce[]): FaultInForce[] {
+  const actions = (moment.readerActions ?? []).map(({ action }) => action);
+  const faults = all.filter(({ ids }) => ids.length > 0);
+  const isWipeKnown = faults.some(({ action }) => action === 'wipe');
+
+  return [...faults, ...(isWipeKnown ? [] : lostDisk(moment))].sort(
+    (a, b) => actions.lastIndexOf(b.action) - actions.lastIndexOf(a.action),
+  );
+}
+
+/** A takeover is news while its cause is in force, and until someone does anything but repair that cause. */
+function takeoverWords(moment: Told, faults: readonly FaultInForce[], takeover: Takeover | null | undefined): string {
+  if (!takeover) return '';
+
+  const { heirs, old, timeUs } = takeover;
+  const cause = latestChange(moment, (each) => !isRepair(each));
+  const isLasting = faults.some(({ action, ids }) => /^(?:crash|freeze|cut)$/.test(action) && ids.includes(old));
+  const isNews = isLasting || (cause !== undefined && timeUs >= cause.timeUs);
+  return isNews ? moment.text('fault.now.took-over', { ...namesOf(moment, heirs), old: moment.name(old) }) : '';
+}
+
+/** The sentences for the faults that the effect does not name. */
+function causesBeside({ names }: Effect, faults: readonly FaultInForce[]): string[] {
+  return faults.flatMap(({ action, ids, say }) => {
+    const others = action === names?.action ? ids.filter((id) => !names.ids.includes(id)) : ids;
+    return others.length > 0 ? say(others) : [];
+  });
+}
+
+/** The wordings from the fullest to the shortest. The explanation goes first, and then all but the two newest faults. */
+function wordings(causes: readonly string[], takeover: string, { strong, rest, names }: Effect): Sentence[] {
+  const withCauses = (count: number, explanation: string): Sentence => {
+    const lead = joined(...causes.slice(0, count));
+    if (names) return { strong: joined(lead, strong), rest: joined(rest, takeover) };
+    if (lead) return { strong: lead, rest: joined(takeover, strong, explanation) };
+    return { strong: takeover, rest: joined(strong, explanation) };
+  };
+  return [withCauses(Infinity, rest), withCauses(Infinity, ''), withCauses(names ? 1 : 2, '')];
+}
+
+/** Makes a concept's `sentence`. */
+export const statusSentence =
+  <At extends Told>(parts: StatusParts<At>) =>
+  (given: At): Sentence => {
+    const moment = withPlot(given);
+    const faults = newestFirst(moment, parts.faults(moment));
+    const actions = faults.map(({ action }) => action);
+    const effect = parts.effect(moment, actions);
+    const { names: _, ...plain } = effect;
+
+    const mayHaveFailedOver = faults.length > 0 || moment.readerActions !== undefined;
+    const takeover = mayHaveFailedOver ? takeoverWords(moment, faults, parts.takeover?.(moment)) : '';
+    if (faults.length === 0 && !takeover) return plain;
+
+    const all = wordings(causesBeside(effect, faults), takeover, effect);
+    const fitting = all.find(({ strong, rest }) => lettersIn(joined(strong, rest)) <= mostLetters) ?? all.at(-1)!;
+    const news = joined(...faults.map(({ action, ids }) => `${action} ${ids.join()}`), takeover, effect.news);
+    return { ...plain, ...fitting, news };
+  };
+
+/**
+ * The result of a reader's action, followed by the status. The status loses its explanation if both would not fit. If
+ * the status may report the same, give the result in its words, so that it is not reported twice.
+ */
+export function leadWith(result: string | undefined, status: Effect): Effect {
+  const whole = joined(status.strong, status.rest);
+  // The status may say the same already, perhaps as the start of a longer sentence.
+  if (!result || whole.startsWith(result.slice(0, -1)) || whole.includes(result)) return status;
+
+  // A fault comes first.
+  const fits = lettersIn(joined(result, whole)) <= mostLetters;
+  if (status.names) return { ...status, rest: fits ? joined(result, status.rest) : result };
+  return { strong: result, rest: fits ? whole : status.strong };
+}
