@@ -169,6 +169,8 @@ describe('<ds-script>', () => {
     fold.scrollIntoView();
     await tapOrClick(centreOf(fold));
     await until(() => fold.ariaExpanded === 'true' && drawnIn(sequence) !== '', 'the sequence');
+    // Chromium ends a tap's active state up to 150 ms after the click. If Space is down then, its release does not click.
+    await until(() => !fold.matches(':active'), 'the end of the tap');
     fold.focus();
     await sendKeys({ press: ' ' });
     await until(() => drawnIn(sequence) === '', 'the folded sequence');
