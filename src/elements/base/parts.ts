@@ -28,6 +28,7 @@ import { Expectations } from './playback/expectations.ts';
 import { LookAhead } from './playback/look-ahead.ts';
 import { Session } from './playback/session.ts';
 import { SettingChecks } from './playback/setting-checks.ts';
+import { TextCues } from './playback/text-cues.ts';
 import { Sync } from './playback/sync.ts';
 import type { WrittenSettings } from '../../story/settings/settings.ts';
 import { PictureExport } from './sharing/picture-export.ts';
@@ -169,10 +170,12 @@ export class DiagramParts<Config extends object, State> implements PartsForCompa
     this.#sync = new Sync(context, session);
     this.visibility = new Visibility(host, () => this.#seen());
     session.figure.onWaiting = () => (this.#sync.seen = this.visibility.state.visible && !session.figure.isWaiting);
+    const cues = new TextCues(session);
     context.changes.listen((change) => {
       announcer.follow(change);
       // Throttle text updates during playback.
-      if (/^(frame|events|words)$/.test(change) && session.clock.running) updates.soon();
+      const isPlayback = /^(frame|events|words)$/.test(change) && session.clock.running;
+      if (isPlayback && !cues.isCue(change)) updates.soon();
       else updates.ask();
     });
 

@@ -14,6 +14,8 @@ import { eventsSinceChange, isEarlier, wasAskedEarlier } from '../../story/reade
 import { harmFact } from '../../story/text/harm-fact.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { agreedCopy, newFailure, readsStale, recentFailure, settledSentence } from './cap-theorem.present.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 const isConsistent = ({ history }: CapState): boolean => history.first === null;
 const isUndecided = ({ history }: CapState): boolean => consistencyOf(history) === null;
@@ -213,6 +215,8 @@ function apSentence(moment: CapMoment): Sentence {
   }
   if (hasNewLoss(moment)) return lostSentence(moment);
   const isAlone = state.readQuorum === 1 && state.writeQuorum === 1;
+  if (![...state.replicas.values()].every(isRunning))
+    return quorumSentence(moment, 'cp-enough', isAlone ? 'whole.ap' : 'ap-waits');
   return quorumSentence(moment, isAlone ? 'whole.ap' : 'ap-waits', isAlone ? 'whole-rest.ap' : 'ap-waits-rest');
 }
 
@@ -231,12 +235,15 @@ function caSentence(moment: CapMoment, running: readonly Replica[]): Sentence {
   }
   if (silent.length > 0) return { strong: text('cap-theorem.ca-disagree'), rest: text('cap-theorem.ca-disagree-rest') };
   if (hasNewLoss(moment)) return lostSentence(moment);
+  if (running.length < state.replicas.size) return quorumSentence(moment, 'ca-fewer', 'whole.ca');
   return quorumSentence(moment, 'whole.ca', 'whole-rest.ca');
 }
 
 /** Describes the current state and its cause. */
-export function sentence(moment: CapMoment): Sentence {
+export function effect(moment: CapMoment): Effect {
   const { state, text, name, readerActions } = moment;
+  if ([...state.replicas.values()].every(({ up }) => !up))
+    return naming('crash', [...state.replicas.keys()], quorumSentence(moment, 'all-down', 'all-down-rest'));
   if (
     readerActions &&
     isLinearizable(state) &&
@@ -260,13 +267,7 @@ export function sentence(moment: CapMoment): Sentence {
 function cornerSentence(moment: CapMoment): Sentence {
   const { state, text } = moment;
   const running = [...state.replicas.values()].filter(isRunning);
-  if (running.length === 0)
-    return {
-      strong: text(
-        [...state.replicas.values()].some(({ up }) => up) ? 'cap-theorem.none-runs' : 'cap-theorem.all-down',
-      ),
-      rest: text('cap-theorem.all-down-rest'),
-    };
+  if (running.length === 0) return quorumSentence(moment, 'none-runs', 'all-down-rest');
   if (isUndecided(state)) return { strong: text('cap-theorem.cannot-decide'), rest: '' };
   if (state.replicas.size === 1)
     return {

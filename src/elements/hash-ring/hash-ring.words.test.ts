@@ -10,7 +10,8 @@ import { firstWords, liveWords, panelWords } from '../../languages/en/hash-ring.
 import { titlesOf } from '../../story/text/titles.ts';
 import { firstPicture } from './hash-ring.first-picture.ts';
 import { cards, inspect, table } from './hash-ring.panels.ts';
-import { facts, readouts, sentence } from './hash-ring.words.ts';
+import { sentence } from './hash-ring.status.ts';
+import { facts, readouts } from './hash-ring.words.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 import { onlyNodes } from '../../story/text/names.ts';
 

@@ -19,6 +19,8 @@ import { keyName } from '../../story/text/node-names.ts';
 import { isRenamed } from './renamed-key.ts';
 import { storyFacts } from '../../story/story-facts.ts';
 import { hashRingScenarios } from './stories/scenarios.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 /** How long the status sentence describes a change. */
 export const changeShownUs = 5_500_000;
@@ -120,12 +122,15 @@ function changeRest(state: HashRingState, ledger: MoveReport, text: RingMoment['
     return text('hash-ring.compared-rest', { other: text(`hash-ring.by-${compare}`), count: lastCompared.count });
   if (ledger.count === 0) return '';
   if (algorithm === 'modulo') return text(`hash-ring.modulo-${ledger.count > 0.7 * keys ? 'changed' : 'some'}-rest`);
+  if (algorithm === 'slots' && lastChange!.kind === 'crash') return text('hash-ring.slots-crash-rest');
+  if (algorithm === 'slots' && lastChange!.kind === 'recover') return text('hash-ring.slots-back-rest');
   if (schemes[algorithm].tokens && lastChange!.retokened) return text('hash-ring.retokened', values);
   const came = lastChange!.kind === 'join' || lastChange!.kind === 'recover';
   const others = ledger.pairs.reduce(
     (sum, pair) => sum + ((came ? pair.to : pair.from) === serverId(lastChange!.server) ? 0 : pair.count),
     0,
   );
+  if (others > 0 && algorithm === 'jump') return text('hash-ring.jump-rest');
   if (others > 0) return text('hash-ring.others-rest', { ...values, others });
   return text(`hash-ring.${came ? 'joined-rest' : algorithm === 'ring' ? 'left-rest' : 'left-own-rest'}`, values);
 }
@@ -133,7 +138,7 @@ function changeRest(state: HashRingState, ledger: MoveReport, text: RingMoment['
 /** A sentence has room for this many moves of named keys. The table has them all. */
 const mostMovesTold = 2;
 
-function changeSentence(moment: RingMoment): Sentence | null {
+function changeSentence(moment: RingMoment): Effect | null {
   const { state, nowUs, text } = moment;
   const { lastChange, lastMove } = state;
   const { algorithm } = state.config;
@@ -162,7 +167,8 @@ function changeSentence(moment: RingMoment): Sentence | null {
   const named = showsNamedKeys(moment) ? namedKeys(moment) : [];
   const moves = named.flatMap((key) => (key.move ? moveSentence(moment, key.name, key.move) : []));
   const rest = moves[0] && moves.length <= mostMovesTold ? moves.join(' ') : changeRest(state, lastMove, text);
-  return { strong: text(`hash-ring.${strong}`, values), rest };
+  const said = { strong: text(`hash-ring.${strong}`, values), rest };
+  return strong === 'crashed' ? naming('crash', [serverId(lastChange.server)], said) : said;
 }
 
 /** Explains why the algorithm maps a key to its owner. */
@@ -274,7 +280,7 @@ function quietSentence(moment: RingMoment): Sentence {
   };
 }
 
-export function sentence(moment: RingMoment): Sentence {
+export function effect(moment: RingMoment): Effect {
   const { state, text } = moment;
   if (liveServers(state.servers).length === 0)
     return { strong: text('hash-ring.empty'), rest: text('hash-ring.empty-rest') };

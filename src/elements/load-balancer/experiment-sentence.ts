@@ -1,14 +1,18 @@
 /** Explains what a reader has done to the system, before or without any sign of it in the queues and probes. */
 import { isSevered } from '../../models/kernel/network-state.ts';
-import { longFactor } from '../../models/load-balancer/clients.ts';
+import { balancerOf, longFactor } from '../../models/load-balancer/clients.ts';
 import { capacityOf, itemFor, pinsConnections } from '../../models/load-balancer/state.ts';
-import type { Backend, LoadBalancerState } from '../../models/load-balancer/state.ts';
+import type { Backend, Balancer, Client, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import { isInRotation, waitingAt } from '../../models/load-balancer/views.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { topicsOf } from '../../story/reader-actions.ts';
 import { faultOf } from './backend-fault.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 import { presentPicks } from './present-readouts.ts';
+import { idsOf, namesOf } from '../../story/text/faults-in-force.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
+import { isHealthy } from '../../models/load-balancer/counter.ts';
 
 /** How a backend is chosen. */
 export function how({ state, text }: BalancingMoment): string {
@@ -30,35 +34,45 @@ function throughputOf(state: LoadBalancerState): number {
   return working(state).reduce((sum, backend) => sum + (1e6 * capacityOf(state, backend)) / meanUs(backend), 0);
 }
 
-/** A frozen balancer, or one that is cut off from any of these nodes. */
-function blockage({ state, name, text }: BalancingMoment, nodes: readonly { readonly id: string }[]): Sentence | null {
-  for (const { id, up, frozen } of state.balancers.values()) {
-    const lost = up && nodes.find((each) => isSevered(state, id, each.id));
-    if (!frozen && !lost) continue;
+/** Counts the clients whose balancer is not running, or is cut off from them or from every backend. */
+function strandedClients(moment: BalancingMoment): Sentence | null {
+  const { state, text } = moment;
+  const { balancers, backends, clients } = state;
+  const isWorking = ({ id, up, frozen }: Balancer): boolean =>
+    up && !frozen && ![...backends.keys()].every((backend) => isSevered(state, id, backend));
+  const serves = (balancer: Balancer, client: Client) =>
+    isWorking(balancer) && !isSevered(state, client.id, balancer.id);
 
-    const key = lost ? 'severed' : 'still';
-    const values = { name: name(lost ? lost.id : id), balancer: name(id) };
-    return { strong: text(`load-balancer.${key}`, values), rest: text(`load-balancer.${key}-rest`, values) };
-  }
-  return null;
+  const stranded = [...clients.values()].filter((each) => !serves(balancers.get(balancerOf(moment, each))!, each));
+  if (stranded.length === 0) return null;
+
+  const hasOther = [...balancers.values()].some((balancer) => serves(balancer, stranded[0]!));
+  const values = { count: stranded.length, clients: clients.size };
+  return {
+    strong: text(stranded.length === clients.size ? 'load-balancer.none-served' : 'load-balancer.stranded', values),
+    rest: hasOther ? text('load-balancer.stranded-rest') : '',
+  };
 }
 
-/** Counts the faulty backends by cause, if there are several. */
-function severalFaults({ state, text }: BalancingMoment, rotation: readonly Backend[]): Sentence | null {
-  const faults = [...state.backends.values()].flatMap((backend) => faultOf(state, backend) ?? []);
-  if (faults.length < 2) return null;
+/** The backends that a running balancer still uses, although it is cut off from them. */
+function unreached(moment: BalancingMoment, used: readonly Backend[]): Sentence | null {
+  const { state, text } = moment;
+  const isTriedBy = ({ id, up, views }: Balancer, backend: Backend): boolean =>
+    up && isSevered(state, id, backend.id) && isHealthy(views.get(backend.id)?.health ?? 0, state.config);
 
-  const causes = [...new Set(faults)].map((fault) =>
-    text(`load-balancer.several.${fault}`, { count: faults.filter((each) => each === fault).length }),
-  );
+  const lost = used.filter((backend) => [...state.balancers.values()].some((each) => isTriedBy(each, backend)));
+  return lost[0] ? { strong: text('load-balancer.unreached', namesOf(moment, idsOf(lost))), rest: '' } : null;
+}
+
+/** How many of the faulty backends are still in use, if there are several. */
+function severalFaults(moment: BalancingMoment, rotation: readonly Backend[]): Sentence | null {
+  const { state, text } = moment;
+  if ([...state.backends.values()].filter((backend) => faultOf(state, backend)).length < 2) return null;
+
   const count = rotation.filter((backend) => faultOf(state, backend)).length;
-  return {
-    strong: causes.join(' '),
-    rest:
-      count > 0
-        ? text('load-balancer.several.unnoticed', { count })
-        : text('load-balancer.pool', { count: rotation.length }),
-  };
+  return count > 0
+    ? { strong: text('load-balancer.unnoticed-faults', { count }), rest: '' }
+    : { strong: text('load-balancer.taken-out', { count: rotation.length }), rest: '' };
 }
 
 /** A full queue explains a backend's removal if it has rejected a request this shortly before. */
@@ -89,28 +103,23 @@ export function overloadSentence({ state, name, text, last }: BalancingMoment): 
 /** How many of the latest requests show a backend's share. */
 const counted = { least: 3, most: 30 };
 
-/** The slowed node and, for a backend, its part of the requests since the last change. */
-function slowdown(moment: BalancingMoment): Sentence | undefined {
+/** A slowed backend's part of the requests since the last change, or the effect of another slowed node. */
+function slowdown(moment: BalancingMoment): Effect | undefined {
   const { state, name, text, readerActions } = moment;
-  const slowed = (id: string, factor: number): Sentence => ({
-    strong: text('fault.say.slow', { node: name(id), factor }),
-    rest: '',
-  });
   const slow = working(state).filter((backend) => backend.slow > 1 && isInRotation(state, backend));
   const backend = slow.find(({ id }) => id === readerActions?.at(-1)?.target) ?? slow[0];
   if (!backend) {
-    const [balancer] = state.network.slow;
-    return balancer && slowed(...balancer);
+    const [id] = [...state.network.slow].find(([, factor]) => factor > 1) ?? [];
+    return id === undefined ? id : { strong: text('load-balancer.delayed', { name: name(id) }), rest: '' };
   }
 
   const picks = presentPicks(moment).slice(-counted.most);
-  if (picks.length < counted.least) return slowed(backend.id, backend.slow);
+  if (picks.length < counted.least)
+    return { strong: text('load-balancer.delayed', { name: name(backend.id) }), rest: '' };
 
   const count = picks.filter((pick) => pick.backend === backend.id).length;
-  return {
-    strong: text('load-balancer.lags', { name: name(backend.id), count, total: picks.length }),
-    rest: how(moment),
-  };
+  const strong = text('load-balancer.lags', { name: name(backend.id), count, total: picks.length });
+  return naming('slow', [backend.id], { strong, rest: how(moment) });
 }
 
 /**
@@ -121,17 +130,17 @@ function slowdown(moment: BalancingMoment): Sentence | undefined {
  */
 export function experimentSentence(
   moment: BalancingMoment,
-  trouble: () => Sentence | null,
+  trouble: () => Effect | null,
   queues: () => Sentence | null,
-): Sentence {
+): Effect {
   const { state, text } = moment;
   const topic = topicsOf(moment).at(-1)!;
   const isAboutLoad = /^(?:slow|add|remove|clients|requestRate)$|algorithm/.test(topic);
   const rotation = [...state.backends.values()].filter((backend) => isInRotation(state, backend));
   const used = working(state).filter((backend) => rotation.includes(backend));
-  const cut = () => blockage(moment, used);
+  const cut = () => unreached(moment, used);
   const fault =
-    blockage(moment, [...state.clients.values()]) ??
+    strandedClients(moment) ??
     (isAboutLoad
       ? (cut() ?? overloadSentence(moment))
       : (severalFaults(moment, rotation) ?? cut() ?? overloadSentence(moment) ?? trouble()));

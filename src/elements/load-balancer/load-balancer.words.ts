@@ -20,6 +20,8 @@ import { experimentSentence, how, overloadSentence } from './experiment-sentence
 import { errorShare, presentReadouts } from './present-readouts.ts';
 import { percentOf } from './backend-fields.ts';
 import type { BalancingMoment, Key } from './load-balancer.types.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 /** Formats ms as seconds, such as `0.15 s`, or as a dash if unknown. */
 export const seconds = (ms: number | null, { text }: Pick<BalancingMoment, 'text'>): string =>
@@ -109,8 +111,18 @@ type Say = (
   rest?: Key<'', '-rest'>,
 ) => Sentence;
 
+function unseenCrash(moment: BalancingMoment, crashed: Backend, used: readonly Backend[], say: Say): Sentence {
+  const { config } = moment.state;
+  const { retries = 0, retryBackend } = config;
+  if (!used.includes(crashed)) return say('unseen', crashed, {}, 'unseen-idle');
+  // Its clients reconnect, so it does not keep its share.
+  if (pinsConnections(config)) return { ...say('unseen', crashed), rest: how(moment) };
+  if (retries > 0 && retryBackend === 'same') return say('unseen', crashed, { retries }, 'unseen-same');
+  return say('unseen', crashed, {}, retries > 0 && used.length > 1 ? 'unseen-retried' : undefined);
+}
+
 /** The sentence for a faulty backend that still receives requests. */
-function faultyBackendSentence(moment: BalancingMoment, all: readonly Backend[], say: Say): Sentence | null {
+function faultyBackendSentence(moment: BalancingMoment, all: readonly Backend[], say: Say): Effect | null {
   const { state, nowUs } = moment;
   const used = all.filter((backend) => getsRequests(state, backend));
   const failing = used.find((backend) => statusOf(state, backend, nowUs).word === 'failing');
@@ -121,16 +133,10 @@ function faultyBackendSentence(moment: BalancingMoment, all: readonly Backend[],
   }
   const crashed =
     used.find(({ up }) => !up) ?? all.find((each) => !each.up && each.draining === null && isTrusted(state, each));
-  if (crashed !== undefined) {
-    const { retries = 0, retryBackend } = state.config;
-    if (!used.includes(crashed)) return say('unseen', crashed, {}, 'unseen-idle');
-    // Its clients reconnect, so it does not keep its share.
-    if (pinsConnections(state.config)) return { ...say('unseen', crashed), rest: how(moment) };
-    if (retries > 0 && retryBackend === 'same') return say('unseen', crashed, { retries }, 'unseen-same');
-    return say('unseen', crashed, {}, retries > 0 && used.length > 1 ? 'unseen-retried' : undefined);
-  }
-  const frozen = all.find(({ frozenSinceUs }) => frozenSinceUs !== null);
-  return frozen === undefined ? null : say('still', frozen);
+  if (crashed !== undefined) return naming('crash', [crashed.id], unseenCrash(moment, crashed, used, say));
+
+  const frozen = used.find(({ frozenSinceUs }) => frozenSinceUs !== null);
+  return frozen === undefined ? null : naming('freeze', [frozen.id], say('still', frozen));
 }
 
 function waits({ state }: BalancingMoment, all: readonly Backend[], say: Say): Sentence | null {
@@ -162,7 +168,7 @@ const sayAt =
     return { strong: text(`load-balancer.${key}`, values), rest: text(`load-balancer.${rest}-rest`, values) };
   };
 
-function troubled(moment: BalancingMoment): Sentence | null {
+function troubled(moment: BalancingMoment): Effect | null {
   const { state, nowUs } = moment;
   const all = [...state.backends.values()];
   const say = sayAt(moment);
@@ -172,8 +178,10 @@ function troubled(moment: BalancingMoment): Sentence | null {
   return (
     faultyBackendSentence(moment, all, say) ??
     (open > 0 ? drains() : null) ??
-    waits(moment, all, say) ??
+    // A short queue must not hide what a fault has led to.
+    (all.some((backend) => waitingAt(backend) >= Math.max(1, state.config.queue)) ? waits(moment, all, say) : null) ??
     outOfRotationSentence(moment, all, say) ??
+    waits(moment, all, say) ??
     // A backend that has finished draining must not hide a later fault.
     drains() ??
     overdue(moment) ??
@@ -206,11 +214,14 @@ function starts(state: LoadBalancerState, nowUs: number, all: readonly Backend[]
 }
 
 /** Describes the current state and its cause. */
-export function sentence(moment: BalancingMoment): Sentence {
+export function effect(moment: BalancingMoment): Effect {
   const { state, text } = moment;
   const backends = [...state.backends.values()];
   if (balancersUp(state).length === 0)
-    return { strong: text('load-balancer.no-balancer'), rest: text('load-balancer.no-balancer-rest') };
+    return naming('crash', [...state.balancers.keys()], {
+      strong: text('load-balancer.no-balancer'),
+      rest: text('load-balancer.no-balancer-rest'),
+    });
   if (!backends.some((backend) => getsRequests(state, backend)) && backends.every((each) => !isInRotation(state, each)))
     return {
       strong: text(backends.length === 0 ? 'load-balancer.none' : 'load-balancer.nobody'),

@@ -33,15 +33,18 @@ export function presentShares(moment: BalancingMoment): { readonly [backend: str
 export const endings = ['lb.response', 'lb.drop', 'lb.queue-full', 'lb.no-backend'];
 
 /**
- * The share of failures among the requests that have ended since the change. They count by their end, because a
- * rejection comes at once, and would otherwise outweigh the successes that are still in a queue.
+ * The share of failures among the requests that have ended since the change, or since a backend last left or joined
+ * the rotation. They count by their end, because a rejection comes at once, and would otherwise outweigh the successes
+ * that are still in a queue.
  */
 export function errorShare({ last, changedUs = 0 }: BalancingMoment): number | null {
+  // The probes' verdict comes seconds after a fault or a repair, and the failures until then say nothing about now.
+  const sinceUs = Math.max(changedUs, ...['lb.up', 'lb.down'].map((type) => last?.(type)?.timeUs ?? 0));
   const ended = new Set<unknown>();
   const failed = new Set<unknown>();
   for (const type of endings)
     last?.(type, ({ timeUs, data: { id, status = 500 } }) => {
-      if (timeUs < changedUs) return true;
+      if (timeUs < sinceUs) return true;
       ended.add(id);
       if (Number(status) >= 500) failed.add(id);
       return false;

@@ -2,12 +2,12 @@
 import type { Action } from '../../models/kernel/model.ts';
 import { memberState } from '../../models/message-queue/lanes.ts';
 import { POISON } from '../../models/message-queue/queue-rules.ts';
-import type { Sentence } from '../../story/concept.ts';
 import { adds } from '../../story/picture/layers.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
-import { lastingFault, leadWith } from '../../story/text/reaction.ts';
+import { leadWith } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 import type { QueueMoment } from './message-queue.types.ts';
-import { guaranteeKey, membersOf, ownedWords, sentence, whoIsDown } from './message-queue.words.ts';
+import { guaranteeKey, membersOf, ownedWords, sentence } from './message-queue.words.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import { queueHost } from '../../models/message-queue/queue.ts';
 import { openDeliveries } from '../../models/message-queue/queue-ledger.ts';
@@ -117,26 +117,6 @@ function latestResult(moment: QueueMoment): string | undefined {
   }
 }
 
-/** The node that the reader has just crashed, or else a fault that the status may not name. */
-function otherFault(moment: QueueMoment): string | undefined {
-  const { state, text, name, readerActions } = moment;
-  const { brokers, producers, members, network, controller, config } = state;
-  const all = [...brokers.values(), ...producers.values(), ...members.values()];
-  const nodes = all.filter(({ up }) => up).map(({ id, frozen }) => ({ id, frozen, factor: network.slow.get(id) ?? 1 }));
-  const links = [...brokers.keys()].flatMap((broker) => all.map(({ id }) => [broker, id] as const));
-  const lasting = lastingFault(moment, nodes, links);
-
-  // A crash may name a role, so its event tells the node.
-  const crash = moment.last?.('fault.crash', ({ timeUs }) => timeUs === readerActions!.at(-1)!.timeUs);
-  const crashed = all.find(({ id, up }) => !up && id === crash?.node);
-  const gone = crashed ?? (lasting ? undefined : all.find(({ id, up }) => !up && !members.has(id)));
-  if (!gone) return lasting;
-  if (members.has(gone.id)) return whoIsDown(moment);
-
-  const isLeader = config.mode === 'stream' && controller.parts.some(({ leader }) => leader === gone.id);
-  return text(`message-queue.${isLeader ? 'silent' : 'gone'}`, { name: name(gone.id) });
-}
-
 /** A lost acknowledgement blocks a healthy consumer for seconds, with no cause in the picture. */
 function blockedConsumer({ state, text, name }: QueueMoment): string | undefined {
   const host = state.brokers.get(queueHost(state))!;
@@ -150,7 +130,7 @@ function blockedConsumer({ state, text, name }: QueueMoment): string | undefined
 }
 
 /** How far a group has got since the reader reset its offsets, unless a fault may be holding it up. */
-function resetSentence(moment: QueueMoment, resetUs: number): Sentence {
+function resetSentence(moment: QueueMoment, resetUs: number, hasFaults: boolean): Effect {
   const { state, text, last } = moment;
   const reset = last?.('mq.committed', ({ timeUs }) => timeUs === resetUs)?.data;
   if (!reset) return sentence(moment);
@@ -158,7 +138,7 @@ function resetSentence(moment: QueueMoment, resetUs: number): Sentence {
   const { name, index, committed } = state.groups.get(String(reset['group']))!;
   const offset = Number(reset['offset']);
   const strong = text('message-queue.now.reset', { group: name, offset });
-  const canRead = membersOf(state, name).some(({ up }) => up) && !otherFault(moment);
+  const canRead = membersOf(state, name).length > 0 && !hasFaults;
   if (offset > 0 || !canRead) return leadWith(strong, sentence(moment));
 
   const count = state.ledger.effects[index]!.reduce(
@@ -169,10 +149,10 @@ function resetSentence(moment: QueueMoment, resetUs: number): Sentence {
   return { strong, rest: `${progress} ${text('message-queue.now.deliberate')}` };
 }
 
-export function freeSentence(moment: QueueMoment): Sentence {
+export function effect(moment: QueueMoment, faults: readonly string[]): Effect {
   const latest = moment.readerActions?.at(-1);
-  if (latest?.action === 'seek-offset') return resetSentence(moment, latest.timeUs);
+  if (latest?.action === 'seek-offset') return resetSentence(moment, latest.timeUs, faults.length > 0);
 
-  const result = latest && (blockedConsumer(moment) ?? latestResult(moment) ?? otherFault(moment));
-  return leadWith(result, sentence(moment));
+  const result = latest && (blockedConsumer(moment) ?? latestResult(moment));
+  return leadWith(result, sentence(moment, faults.length > 0));
 }

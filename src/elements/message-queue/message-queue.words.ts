@@ -1,7 +1,7 @@
 /** The message queue's main text: facts, status sentence and readouts. */
 import { isCooperative } from '../../models/message-queue/assignors/index.ts';
 import type { Member, QueueConfig, QueueState } from '../../models/message-queue/cluster.ts';
-import { effectiveAcks, isInput } from '../../models/message-queue/cluster.ts';
+import { controllerId, effectiveAcks, isInput } from '../../models/message-queue/cluster.ts';
 import { leadingReplica, memberState } from '../../models/message-queue/lanes.ts';
 import { lagOf, readouts as readoutsOf } from '../../models/message-queue/measures.ts';
 import type { PartitionState } from '../../models/message-queue/messages.ts';
@@ -16,6 +16,10 @@ import { quantileOf } from '../../models/kernel/quantile.ts';
 import { eventsSinceChange, isEarlier } from '../../story/reader-actions.ts';
 import { withDamage } from '../../story/story-facts.ts';
 import { harmFact } from '../../story/text/harm-fact.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
+import { isSevered } from '../../models/kernel/network-state.ts';
+import { queueHost } from '../../models/message-queue/queue.ts';
 
 /** How long a loss or duplicate counts as recent, in µs. */
 export const FRESH_US = 1_500_000;
@@ -167,19 +171,28 @@ function justNow(moment: QueueMoment): Sentence | null {
 const inSyncAt = (state: QueueState, { leader, partition, isr }: PartitionState): readonly string[] =>
   state.brokers.get(leader ?? '')?.replicas.get(partition)?.state.isr ?? isr;
 
+const runs = ({ up, frozen }: { readonly up: boolean; readonly frozen: boolean }): boolean => up && !frozen;
+
+/** Whether a producer or a consumer is stopped, or cut off from every broker. */
+const isAway = (state: QueueState, client: Pick<Member, 'id' | 'up' | 'frozen'>): boolean =>
+  !runs(client) || [...state.brokers.keys()].every((broker) => isSevered(state, client.id, broker));
+
 /** The sentence for a leaderless or under-replicated partition. */
 function brokerTrouble(moment: QueueMoment): Sentence | null {
-  const { state, name } = moment;
+  const { state, name, text } = moment;
   const parts = state.controller.parts.filter(({ partition }) => isInput(state.config, partition));
   const offline = parts.find(({ leader }) => leader === null);
   if (offline) return say(moment, 'offline-now', laneValues(name, offline.partition));
-  const silent = parts.find(({ leader }) => leader !== null && state.brokers.get(leader)?.up === false);
-  if (silent)
-    return say(moment, 'silent', {
-      name: name(silent.leader!),
-      ...laneValues(name, silent.partition),
-      seconds: seconds(state.config.brokerSessionUs),
-    });
+  const silent = parts.find(
+    ({ leader }) => !runs(state.brokers.get(leader!)!) || isSevered(state, leader!, controllerId),
+  );
+  if (silent) {
+    const values = { name: name(silent.leader!), ...laneValues(name, silent.partition) };
+    return {
+      strong: text(`message-queue.${runs(state.brokers.get(silent.leader!)!) ? 'unheard' : 'unled'}`, values),
+      rest: text('message-queue.unled-rest', { seconds: seconds(state.config.brokerSessionUs) }),
+    };
+  }
   const [thin] = parts
     .filter((part) => inSyncAt(state, part).length < part.replicas.length)
     .sort((a, b) => inSyncAt(state, a).length - inSyncAt(state, b).length);
@@ -195,36 +208,35 @@ function brokerTrouble(moment: QueueMoment): Sentence | null {
   return say(moment, effectiveAcks(state.config) === 'all' ? 'too-few' : 'stalled', values);
 }
 
-const downMembers = (state: QueueState): readonly Member[] => [...state.members.values()].filter(({ up }) => !up);
-
-/** Names the consumer that is down, or counts several. */
-export function whoIsDown({ state, name, text }: QueueMoment): string {
-  const down = downMembers(state);
-  return down.length === 1
-    ? text('message-queue.gone', { name: name(down[0]!.id) })
-    : text('message-queue.several-down', { count: down.length });
+/** How many of a queue's consumers are working, and how many messages wait for them. */
+function workforce({ state, text }: QueueMoment): Sentence {
+  const all = [...state.members.values()];
+  const values = {
+    up: all.filter((each) => !isAway(state, each)).length,
+    of: all.length,
+    count: state.queue.ready.length,
+  };
+  return { strong: text('message-queue.down-queue-rest', values), rest: '' };
 }
 
-/** The sentence for consumers that stay down after their work has gone to the others. */
+/** The sentence for consumers that stay away after their work has gone to the others. */
 function shortHanded(moment: QueueMoment): Sentence | null {
   const { state, text } = moment;
-  const groups = downMembers(state).map(({ group }) => ({ group, lag: lagInAll(state, group) }));
-  const [worst] = groups.sort((a, b) => b.lag - a.lag);
+  const away = [...state.members.values()].filter((each) => isAway(state, each));
+  const [worst] = away.map(({ group }) => ({ group, lag: lagInAll(state, group) })).sort((a, b) => b.lag - a.lag);
   if (!worst) return null;
-  const isQueue = state.config.mode === 'queue';
-  const members = isQueue ? [...state.members.values()] : membersOf(state, worst.group);
-  const values = { up: members.filter(({ up }) => up).length, of: members.length };
-  return {
-    strong: whoIsDown(moment),
-    rest: isQueue
-      ? text('message-queue.down-queue-rest', { ...values, count: state.queue.ready.length })
-      : text('message-queue.down-group-rest', { ...values, ...worst }),
-  };
+  if (state.config.mode === 'queue') return workforce(moment);
+
+  const members = membersOf(state, worst.group);
+  const up = members.filter((each) => !away.includes(each)).length;
+  return { strong: text('message-queue.down-group-rest', { up, of: members.length, ...worst }), rest: '' };
 }
 
-/** Adds the consumers that are down to a sentence about something else. `named` is how many it mentions already. */
-function withDown(moment: QueueMoment, { strong, rest }: Sentence, named = 0): Sentence {
-  return { strong, rest: downMembers(moment.state).length > named ? `${rest} ${whoIsDown(moment)}` : rest };
+/** Without this, a group that has nothing more to read would seem to keep up. */
+function noProducer({ state, text }: QueueMoment): Sentence | null {
+  const producers = [...state.producers.values()];
+  const isSilent = producers.length > 0 && producers.every((each) => isAway(state, each));
+  return isSilent ? { strong: text('message-queue.no-producer'), rest: '' } : null;
 }
 
 /** The names of a few partitions, or the number of many. */
@@ -237,25 +249,25 @@ function groupTrouble(moment: QueueMoment): Sentence | null {
   const { state, name, text } = moment;
   for (const group of state.groups.values()) {
     const members = membersOf(state, group.name);
-    const gone = members.find((member) => !member.up && assignedTo(state, member).length > 0);
+    const gone = members.find((member) => isAway(state, member) && assignedTo(state, member).length > 0);
     if (gone) {
       const owned = ownedWords(moment, assignedTo(state, gone));
       const values = { name: name(gone.id), owned, seconds: seconds(state.config.sessionTimeoutUs) };
-      return withDown(moment, say(moment, 'gone', values), 1);
+      return say(moment, 'unowned', values);
     }
     if (isRebalancing(state, group.name) && group.generation > 0) {
-      return withDown(moment, {
+      return {
         strong: text('message-queue.rebalances', { group: group.name }),
         rest: text(
           isCooperative(state.config.assignor) ? 'message-queue.rebalances-sticky' : 'message-queue.rebalances-rest',
         ),
-      });
+      };
     }
     const stuck = members.find(isStuck);
     if (stuck?.working) {
       const { partition, record } = stuck.working;
       const values = { name: name(stuck.id), offset: record.offset, ...laneValues(name, partition) };
-      return withDown(moment, say(moment, 'stuck', values));
+      return say(moment, 'stuck', values);
     }
     const idle = members.find((member) => memberState(state, member) === 'idle');
     if (idle && group.state === 'Stable' && members.length > state.config.partitions)
@@ -280,10 +292,10 @@ function slowConsumer(moment: QueueMoment): Sentence | null {
     .filter(({ id, frozen, claims }) => state.network.slow.has(id) && !frozen && claims.size > 0)
     .map((member) => ({ name: name(member.id), lag: lagIn(state, member.group, assignedTo(state, member)) }))
     .sort((a, b) => b.lag - a.lag);
-  return worst ? withDown(moment, say(moment, 'now.delayed', worst)) : null;
+  return worst ? say(moment, 'now.delayed', worst) : null;
 }
 
-function queueSentence(moment: QueueMoment): Sentence {
+function queueSentence(moment: QueueMoment, hasFaults: boolean): Effect {
   const { state, name, nowUs, text } = moment;
   const { queue, config, ledger } = state;
   const held = [...queue.messages.values()].filter(({ member }) => member !== null);
@@ -294,23 +306,26 @@ function queueSentence(moment: QueueMoment): Sentence {
     const wait = config.receive === 'poll' && orphan.untilUs <= nowUs ? 'due' : config.receive;
     const fate = orphan.attempts >= config.maxDeliveries ? 'last' : wait;
     const rest = text(`message-queue.orphan-${fate}-rest`, values);
-    return withDown(moment, { strong: text('message-queue.orphan', values), rest }, 1);
+    return naming('crash', [orphan.member!], { strong: text('message-queue.orphan', values), rest });
   }
-  if (![...state.brokers.values()].some(({ up }) => up)) return withDown(moment, say(moment, 'no-broker'));
+  if (![...state.brokers.values()].some(runs)) return say(moment, 'no-broker');
+  if (!runs(state.brokers.get(queueHost(state))!))
+    return { strong: text('message-queue.unhosted', { name: name(queueHost(state)) }), rest: '' };
   const both = doubleHold(moment);
-  if (both) return withDown(moment, say(moment, 'both-hold', both));
+  if (both) return say(moment, 'both-hold', both);
   const again = held.find(({ attempts }) => attempts > 1 && attempts <= config.maxDeliveries);
   if (again) {
     const { member, payload, attempts: attempt } = again;
     const values = { name: name(member!), id: payload.id, attempt, most: config.maxDeliveries };
-    return withDown(moment, say(moment, 'again', values));
+    return say(moment, 'again', values);
   }
-  const down = shortHanded(moment);
+  const down = shortHanded(moment) ?? noProducer(moment);
   if (down) return down;
   // A reader who goes on to something else needs to see the backlog, and not an old dead letter.
   if (ledger.deadLetters > 0 && !isEarlier(moment, moment.last?.('mq.dead-letter')))
     return say(moment, 'set-aside', { count: ledger.deadLetters });
   if (queue.ready.length > 3) return say(moment, 'backlog', { count: queue.ready.length });
+  if (hasFaults) return workforce(moment);
   return {
     strong: text('message-queue.takes'),
     rest: text(effectiveAcks(config) === '0' ? 'message-queue.takes-once-rest' : 'message-queue.takes-rest', {
@@ -326,14 +341,13 @@ export function guaranteeKey({ delivery, commit }: QueueConfig): Key<'how.'> {
 }
 
 /** Describes the current state and its cause. */
-export function sentence(moment: QueueMoment): Sentence {
+export function sentence(moment: QueueMoment, hasFaults = false): Effect {
   const { state, text } = moment;
   const now = justNow(moment);
-  if (now) return withDown(moment, now);
-  if (state.config.mode === 'queue') return queueSentence(moment);
-  const brokers = brokerTrouble(moment);
-  if (brokers) return withDown(moment, brokers);
-  const trouble = groupTrouble(moment) ?? slowConsumer(moment) ?? shortHanded(moment);
+  if (now) return now;
+  if (state.config.mode === 'queue') return queueSentence(moment, hasFaults);
+  const trouble =
+    brokerTrouble(moment) ?? groupTrouble(moment) ?? slowConsumer(moment) ?? shortHanded(moment) ?? noProducer(moment);
   if (trouble) return trouble;
   const groups = readingGroups(state);
   if (groups.length === 0) return say(moment, 'unread');

@@ -8,6 +8,8 @@ import { tilesOf } from '../../models/network-partition/views.ts';
 import { ownConfirmation } from '../../story/own-write.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { valueName } from '../../story/text/node-names.ts';
+import { leadWith, naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 /** A service that the policy needs, and that is down. */
 function serviceDown({ config: { policy }, fencer, lock, storage }: PartitionState) {
@@ -84,17 +86,17 @@ function clientCutSentence({ state, text, name }: PartitionMoment): Sentence | n
   };
 }
 
-export function experimentSentence(moment: PartitionMoment, system: Sentence): Sentence {
+export function experimentSentence(moment: PartitionMoment, system: Effect): Effect {
   const { state, text, name } = moment;
   const id = serviceDown(state);
   if (id)
-    return {
+    return naming('crash', [id], {
       strong: text('network-partition.service-down', { name: name(id) }),
       rest: text(`network-partition.service-down.${id}`),
-    };
+    });
 
-  const usual = clientCutSentence(moment) ?? system;
+  const usual: Effect = clientCutSentence(moment) ?? system;
   const fate = hasTimedOut(moment) ? text('network-partition.timed-out') : replacedWords(moment);
-  if (fate) return { strong: fate, rest: usual.strong };
+  if (fate) return leadWith(fate, { ...usual, rest: '' });
   return { ...usual, rest: reason(moment) ?? usual.rest };
 }

@@ -20,6 +20,9 @@ import { keyShown } from './drawing/tiles.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
 import { isEarlier } from '../../story/reader-actions.ts';
 import { experimentSentence } from './network-partition.experiment.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
+import { idsOf } from '../../story/text/faults-in-force.ts';
 
 const nodesOf = ({ nodes }: PartitionState): readonly PartitionNode[] => [...nodes.values()];
 
@@ -66,7 +69,7 @@ export function facts(moment: PartitionMoment): readonly Fact[] {
 }
 
 /** The sentence for `fencing-token`: which node holds the lock, and which wrongly believes it does. */
-function tokenSentence({ state, text, name, nowUs }: PartitionMoment): Sentence {
+function tokenSentence({ state, text, name, nowUs }: PartitionMoment): Effect {
   const { lock, storage } = state;
   const unchecked = state.config.noTokenCheck ? 'unchecked' : undefined;
   const stale = nodesOf(state).find(
@@ -80,7 +83,10 @@ function tokenSentence({ state, text, name, nowUs }: PartitionMoment): Sentence 
       newest: lock.token,
     };
     if (stale.frozen)
-      return { strong: text('network-partition.paused', values), rest: text('network-partition.paused-rest', values) };
+      return naming('freeze', [stale.id], {
+        strong: text('network-partition.paused', values),
+        rest: text('network-partition.paused-rest', values),
+      });
     const isRefused = storage.highest > stale.volatile.epoch;
     return {
       strong: text('network-partition.stale-holder', values),
@@ -138,7 +144,7 @@ function partedSentence(
   const isRule =
     away.length === 0 || (policy === 'dual-primary' && away.some(({ volatile }) => volatile.primary !== one.id));
   return {
-    strong: text('network-partition.one-side', { name: name(one.id) }),
+    strong: text(`network-partition.${away.length > 0 ? 'one-side' : 'goes-on'}`, { name: name(one.id) }),
     rest: text(`network-partition.${isRule ? 'whole-rest' : 'one-side-rest'}.${policy}`),
   };
 }
@@ -197,27 +203,28 @@ function healedSentence(moment: PartitionMoment, running: readonly PartitionNode
 }
 
 /** Describes the current state and its cause. */
-export function sentence(moment: PartitionMoment): Sentence {
+export function effect(moment: PartitionMoment): Effect {
   const usual = systemSentence(moment);
   return moment.readerActions ? experimentSentence(moment, usual) : usual;
 }
 
-function systemSentence(moment: PartitionMoment): Sentence {
+function systemSentence(moment: PartitionMoment): Effect {
   const { state, text, name } = moment;
   const { policy, detectTimeoutUs } = state.config;
   const nodes = nodesOf(state);
   const running = nodes.filter(({ up, frozen }) => up && !frozen);
-  if (running.length === 0)
-    return {
-      strong: text(nodes.some(({ up }) => up) ? 'network-partition.none-runs' : 'network-partition.all-down'),
-      rest: text('network-partition.all-down-rest'),
-    };
+  const nobodyWrites = (strong: Key<''>): Sentence => ({
+    strong: text(`network-partition.${strong}`),
+    rest: text('network-partition.all-down-rest'),
+  });
+  if (nodes.every(({ up }) => !up)) return naming('crash', idsOf(nodes), nobodyWrites('all-down'));
+  if (running.length === 0) return nobodyWrites('none-runs');
   if (policy === 'fencing-token') return tokenSentence(moment);
   const able = nodes.filter((node) => canAccept(state, node));
   if (able.length > 1) return splitSentence(moment, able);
   const fenced = nodes.filter(({ fencedBy }) => fencedBy !== null);
   if (fenced.length > 0)
-    return {
+    return naming('crash', idsOf(fenced), {
       strong: text(`network-partition.fenced-${fenced.length === 1 ? 'one' : 'several'}`, {
         names: allOf(
           fenced.map(({ id }) => name(id)),
@@ -225,7 +232,7 @@ function systemSentence(moment: PartitionMoment): Sentence {
         ),
       }),
       rest: text('network-partition.fenced-rest', { count: fenced.length }),
-    };
+    });
   const isCutNow = running.some((a) => running.some((b) => isCut(state.network, a.id, b.id)));
   if (isCutNow && running.every(({ volatile }) => volatile.suspects.size === 0))
     return {

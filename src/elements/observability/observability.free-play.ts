@@ -1,17 +1,20 @@
 /** The requests, picture and sentence that show a reader what their action has done to the signals. */
 import type { Action, Command } from '../../models/kernel/model.ts';
-import { recentMetrics, windowUs } from '../../models/observability/alerts.ts';
+import { windowUs } from '../../models/observability/alerts.ts';
 import { collectorId } from '../../models/observability/state.ts';
-import { callerOf } from '../../models/observability/topology.ts';
 import { queuedBatches } from '../../models/observability/views.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { fullerPicture } from '../../story/picture/fuller-picture.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
-import { lastingFault, leadWith } from '../../story/text/reaction.ts';
+import { leadWith } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 import { followedIn } from './drawing/columns.ts';
 import type { ObservingMoment } from './observability.types.ts';
-import { faultSentence, keptLately, sentence, showsTraces, slowestSpan } from './observability.words.ts';
+import { countedWords, faultSentence, keptLately, sentence, showsTraces, slowestSpan } from './observability.words.ts';
 import { pictures } from './pictures/index.ts';
+import { isSevered } from '../../models/kernel/network-state.ts';
+import { callerOf } from '../../models/observability/topology.ts';
+import { idsOf, namesOf } from '../../story/text/faults-in-force.ts';
 
 export function freePlay(moment: ObservingMoment): readonly Action[] {
   const { config, recording } = moment.state;
@@ -24,41 +27,15 @@ const needs = { [collectorId]: 'collector', partition: 'collector' };
 export const freePicture = (moment: ObservingMoment): string | undefined => fullerPicture(moment, { pictures, needs });
 
 function latestResult(moment: ObservingMoment, latest: Command): string | undefined {
-  const { state, text, name } = moment;
+  const { state, text } = moment;
   const topic = topicOf(latest);
-  if (topic === 'requestRate' || topic === 'errorRate') {
-    const { count, errorShare } = recentMetrics(state);
-    return text('observability.now.counted', { count, errors: Math.round(count * (errorShare ?? 0)) });
-  }
+  if (topic === 'requestRate' || topic === 'errorRate') return countedWords(moment);
 
   const isRepair = ['recover', 'thaw', 'heal'].includes(topic);
   if (isRepair && moment.nowUs - latest.timeUs < 1.5 * windowUs && state.alerts.some(({ firing }) => firing))
     return text('observability.now.lags');
-
-  const service = state.services.get(latest.target ?? '');
-  if (service?.up === false) return text('observability.way-in-down', { name: name(service.id) });
-  if (service?.failShare && topic === 'fail')
-    return text('observability.say.fail', { node: name(service.id), share: Math.round(service.failShare * 100) });
   return undefined;
 }
-
-function otherFault(moment: ObservingMoment): string | undefined {
-  const { collector, callers } = moment.state;
-  const services = [...moment.state.services.values()];
-  const nodes = [
-    // A service that is slow for only some requests has no single factor.
-    ...services.map((each) => ({ ...each, factor: each.slow.share === 1 ? each.slow.factor : 1 })),
-    { ...collector, factor: collector.slow },
-  ].filter(({ up }) => up);
-  const calls = services.slice(1).map(({ id, number }) => [`s${callerOf(number, callers)}`, id] as const);
-  return lastingFault(moment, nodes, [...calls, ...services.map(({ id }) => [collectorId, id] as const)]);
-}
-
-/** A second slow service explains why the trace may blame another one than the reader expects. */
-const slowServices = ({ state, text, name }: ObservingMoment): readonly string[] =>
-  [...state.services.values()]
-    .filter(({ up, slow }) => up && slow.factor > 1 && slow.share === 1)
-    .map(({ id, slow }) => text('fault.say.slow', { node: name(id), factor: slow.factor }));
 
 function samplingSentence(moment: ObservingMoment): Sentence {
   const { state, text } = moment;
@@ -77,37 +54,51 @@ function showsOlderTrace(moment: ObservingMoment, { action, target, timeUs }: Co
   return followedIn(moment.state, moment.selected)?.trace?.spans.some(({ startUs }) => startUs < timeUs) ?? false;
 }
 
-/** Follows a slowdown with the place where it shows: the collector's queue, or the trace. */
-function slowdownSentence(moment: ObservingMoment, { action, target }: Command, result: string): Sentence | undefined {
-  const { state, text } = moment;
-  if (action === 'freeze' || action === 'cut') return undefined;
-  if (target === collectorId && action === 'slow' && !state.collector.frozen)
-    return { strong: result, rest: text('observability.now.queued', { count: queuedBatches(state) }) };
-
-  const rest = slowestSpan(moment);
-  const causes = [...new Set([result, ...slowServices(moment)])];
-  return rest ? { strong: causes.slice(0, 2).join(' '), rest } : undefined;
+/** Where a slowdown shows: in the collector's queue, or in the trace. */
+function slowdownWords(moment: ObservingMoment): string | undefined {
+  const { state, text, readerActions } = moment;
+  const isCollector = state.collector.slow > 1 && readerActions!.at(-1)!.target === collectorId;
+  return isCollector ? text('observability.now.queued', { count: queuedBatches(state) }) : slowestSpan(moment);
 }
 
-export function freeSentence(moment: ObservingMoment): Sentence {
-  const { state, text, readerActions } = moment;
+/** Names the services that are stopped, or cut off from their caller. */
+function blockedWords(moment: ObservingMoment): string | undefined {
+  const { state, text } = moment;
+  const blocked = [...state.services.values()].filter(
+    ({ id, number, up, frozen }) =>
+      !up || frozen || (number > 1 && isSevered(state, `s${callerOf(number, state.callers)}`, id)),
+  );
+  return blocked[0] && text('observability.now.blocked', namesOf(moment, idsOf(blocked)));
+}
+
+/** What the signals show of the faults. Until a trace does, it says what the trace will find. */
+function faultEffect(moment: ObservingMoment, latest: Command, faults: readonly string[]): Effect {
+  if (showsOlderTrace(moment, latest)) {
+    const older = moment.text('observability.now.older');
+    const blocked = blockedWords(moment);
+    return blocked ? { strong: blocked, rest: older } : { strong: older, rest: '' };
+  }
+
+  const strong = faults[0] === 'slow' && slowdownWords(moment);
+  return strong ? { strong, rest: '' } : sentence(moment, true);
+}
+
+export function effect(moment: ObservingMoment, faults: readonly string[]): Effect {
+  const { state, readerActions } = moment;
   const latest = readerActions?.at(-1);
   if (!latest || state.recording.length > 0) return sentence(moment);
 
   const isSampling = ['sampling', 'tailSampling'].includes(topicOf(latest));
-  const fault = faultSentence(moment);
-  if (isSampling) return fault ? leadWith(samplingSentence(moment).strong, fault) : samplingSentence(moment);
-  // A service that has long been slow must not crowd out why the signals are missing.
-  if (fault && (latest.action === 'strip-context' || !state.collector.up)) return fault;
+  const missing = faultSentence(moment);
+  if (isSampling) return missing ? leadWith(samplingSentence(moment).strong, missing) : samplingSentence(moment);
 
-  const own = latestResult(moment, latest);
-  const result = own ?? otherFault(moment);
+  const result = latestResult(moment, latest);
+  if (missing) return missing.names ? missing : leadWith(result, missing);
+
   // The board of verdicts opens no trace that a sentence could point to.
-  if (!fault && (moment.stepPicture ?? moment.settings.picture) === 'verdicts') {
+  if ((moment.stepPicture ?? moment.settings.picture) === 'verdicts') {
     const sampled = samplingSentence(moment);
     return { strong: result ?? sampled.strong, rest: sampled.rest };
   }
-  if (!result || fault) return leadWith(result, sentence(moment));
-  if (showsOlderTrace(moment, latest)) return { strong: result, rest: text('observability.now.older') };
-  return (!own && slowdownSentence(moment, latest, result)) || leadWith(result, sentence(moment));
+  return leadWith(result, faults.length > 0 ? faultEffect(moment, latest, faults) : sentence(moment));
 }

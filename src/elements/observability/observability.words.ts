@@ -17,6 +17,10 @@ import type { ObservingMoment, SentenceKey } from './observability.types.ts';
 import { observabilityScenarios } from './stories/scenarios.ts';
 import { sampledShare, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { keptSinceChange } from './present-verdicts.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
+import { isSevered } from '../../models/kernel/network-state.ts';
+import { boundsUs } from '../../models/observability/histogram.ts';
 
 /** Formats ms, such as `62 ms`, or a dash if unknown. */
 export const inMs = (ms: number | null, { text }: Pick<ObservingMoment, 'text'>): string =>
@@ -56,11 +60,31 @@ export function slowestSpan(moment: ObservingMoment, leastUs = 0): string | unde
 export const showsTraces = ({ settings: { signals } }: ObservingMoment): boolean =>
   signals !== 'logs' && signals !== 'metrics';
 
+/**
+ * The bucket of an estimate, if no other requests bear out where in it the estimate lies. Interpolation would turn
+ * traces of 1,005 ms into a median of 1,750 ms. The requests from before a change do not count as such evidence.
+ */
+function bucketWords(moment: ObservingMoment, counts: readonly number[], ms: number): string | undefined {
+  const at = boundsUs.findIndex((us) => ms * 1000 <= us);
+  const isTop = counts.slice(at + 1).every((count) => count === 0);
+  const isAlone = moment.changedUs !== undefined || counts.slice(0, at).every((count) => count === 0);
+  if (!isTop || !isAlone) return undefined;
+
+  const from = boundsUs[at - 1] ?? 0;
+  const to = boundsUs[at]!;
+  return to > 1e6
+    ? moment.text('observability.bucket-seconds', { from: from / 1e6, to: to / 1e6 })
+    : moment.text('observability.bucket-ms', { from: from / 1000, to: to / 1000 });
+}
+
 function percentile(moment: ObservingMoment, rank: 'p50' | 'p95' | 'p99'): Fact {
-  const { count, isExact, [rank]: ms } = recentMetrics(moment.state);
+  const { counts, count, isExact, [rank]: ms } = recentMetrics(moment.state);
+  const label = moment.text(`observability.${rank}`);
+  if (isExact) return { label, value: inMs(ms, moment) };
+
   // Buckets would give one request of 338 ms a median of 375 ms.
-  const value = isExact ? inMs(ms, moment) : count < fewest ? '–' : `≈${inMs(ms, moment)}`;
-  return { label: moment.text(`observability.${rank}`), value };
+  if (count < fewest) return { label, value: '–' };
+  return { label, value: bucketWords(moment, counts, ms!) ?? `≈${inMs(ms, moment)}` };
 }
 
 export const readoutFacts = {
@@ -127,20 +151,22 @@ export const facts = (moment: ObservingMoment): readonly Fact[] =>
   withSignalDamage(moment, storyFacts(observabilityScenarios, moment, readoutFacts) ?? usualFacts(moment));
 
 /** The sentence for a fault in the services or the collector. */
-export function faultSentence({ state, nowUs, name, text }: ObservingMoment): Sentence | null {
+export function faultSentence({ state, nowUs, name, text }: ObservingMoment): Effect | null {
   const { collector, stats, services } = state;
   const say = (key: SentenceKey, values: { readonly [name: string]: string | number } = {}): Sentence => ({
     strong: text(`observability.${key}`, values),
     rest: text(`observability.${key}-rest`, values),
   });
-  if (!collector.up) return say('collector-down');
+  if (!collector.up) return naming('crash', [collector.id], say('collector-down'));
   const wayIn = services.get('s1');
-  if (wayIn?.up === false) return say('way-in-down', { name: name('s1') });
+  if (wayIn?.up === false) return naming('crash', ['s1'], say('way-in-down', { name: name('s1') }));
   const overdue = overdueRequests(state, nowUs);
   if (overdue > 0) return say('overdue', { count: overdue });
   const torn = [...services.values()].find(({ strips }) => strips);
-  if (torn !== undefined) return say('torn', { name: name(torn.id) });
+  if (torn !== undefined) return naming('strip-context', [torn.id], say('torn', { name: name(torn.id) }));
   if (isOverloaded(state)) return say('overloaded', { count: queuedBatches(state), dropped: stats.dropped });
+  if (collector.frozen || [...services.keys()].every((id) => isSevered(state, id, collector.id)))
+    return { strong: text('observability.now.held-up'), rest: '' };
   const ageUs = nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
   return ageUs > windowUs ? say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) }) : null;
 }
@@ -258,9 +284,16 @@ function failed(moment: ObservingMoment, { logs }: Column, culprit: Span): Sente
   };
 }
 
+/** What the metrics count, while nothing else shows a fault. */
+export function countedWords({ state, text }: ObservingMoment): string {
+  const { count, errorShare } = recentMetrics(state);
+  return text('observability.now.counted', { count, errors: Math.round(count * (errorShare ?? 0)) });
+}
+
 /** Describes the current state and its cause. */
-export function sentence(moment: ObservingMoment): Sentence {
-  return faultSentence(moment) ?? signalSentence(moment) ?? plain(moment);
+export function sentence(moment: ObservingMoment, hasFaults = false): Effect {
+  const told = faultSentence(moment) ?? signalSentence(moment);
+  return told ?? (hasFaults ? { strong: countedWords(moment), rest: '' } : plain(moment));
 }
 
 /** The default sentence when there is no trace to follow. */

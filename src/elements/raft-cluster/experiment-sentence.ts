@@ -28,12 +28,8 @@ export function networkSentence(moment: RaftMoment): Sentence | null {
 
 /** The sentence for the reader's latest action, while a leader can commit. */
 export function experimentSentence(moment: RaftMoment): Sentence | null {
-  const { state, text, name, readerActions } = moment;
+  const { state, text } = moment;
   const { loss, preVote } = state.config;
-  const id = readerActions?.at(-1)?.target ?? '';
-  const leader = leaderOf(state)!.node.id;
-  const skewUs = state.members.get(id)?.skewUs;
-  const factor = state.network.slow.get(id);
   if (state.members.size < 2) return null;
 
   switch (topicsOf(moment).at(-1)) {
@@ -46,15 +42,6 @@ export function experimentSentence(moment: RaftMoment): Sentence | null {
         strong: text(`raft-cluster.pre-vote-${preVote ? 'on' : 'off'}`),
         rest: text('raft-cluster.pre-vote-rest'),
       };
-    case 'skew':
-      return skewUs ? explained(moment, 'skewed', { name: name(id), ms: Math.abs(skewUs) / 1000 }) : null;
-    case 'slow':
-      return factor
-        ? {
-            strong: text('raft-cluster.say.slow', { node: name(id), factor }),
-            rest: leader === id ? '' : text('raft-cluster.reaches-rest'),
-          }
-        : null;
     case 'align-timers':
     case 'spread-timers':
       return timersSentence(moment, 'timers-reset');

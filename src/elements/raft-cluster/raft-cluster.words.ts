@@ -16,6 +16,8 @@ import { isDeposed, nextToTimeOut } from './drawing/roles.ts';
 import { experimentSentence, explained, networkSentence, successionSentence } from './experiment-sentence.ts';
 import { firstPicture } from './raft-cluster.first-picture.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 export const members = (state: ClusterState): readonly Member[] => [...state.members.values()];
 export const inMs = (us: number): number => Math.max(0, Math.round(us / 1000));
@@ -86,11 +88,11 @@ function listed(ids: readonly string[], { text, name }: RaftMoment): string {
 const areEnough = ({ node: { membership } }: Member, ids: readonly string[]): boolean =>
   jointVote(membership.voters, membership.outgoing, (id) => ids.includes(id)) === 'won';
 
-function electionSentence(moment: RaftMoment): Sentence {
+function electionSentence(moment: RaftMoment): Effect {
   const { state, text, name, nowUs } = moment;
   const { voters, quorum } = quorumNow(state);
   const up = members(state).filter((member) => member.up && voters.includes(member.node.id));
-  if (up.length === 0) return { strong: text('raft-cluster.all-down'), rest: text('raft-cluster.all-down-rest') };
+  if (up.length === 0) return naming('crash', voters, explained(moment, 'all-down', {}));
   const running = members(state).filter((member) => member.up);
   const ids = running.map(({ node }) => node.id);
   if (up.length < quorum && !running.some((member) => mayCampaign(member.node) && areEnough(member, ids))) {
@@ -99,6 +101,9 @@ function electionSentence(moment: RaftMoment): Sentence {
       rest: text('raft-cluster.no-majority-rest', { quorum }),
     };
   }
+
+  if (!running.some((member) => canCommit(state, member)))
+    return { strong: text('raft-cluster.no-reach'), rest: text('raft-cluster.no-majority-rest', { quorum }) };
 
   const hindered = networkSentence(moment);
   if (hindered) return hindered;
@@ -201,8 +206,37 @@ function changeSentence(moment: RaftMoment, { node: { id, volatile, configIndex 
       };
 }
 
+/** What the faults mean for writes, while the leader reaches a majority. */
+function faultEffect(moment: RaftMoment, leader: Member, faults: readonly string[]): Sentence {
+  const { state, text, name } = moment;
+  const { voters, quorum } = quorumNow(state);
+  const counted = reachedBy(state, leader).filter((id) => state.members.get(id)!.node.durable.voter);
+  const values = { name: name(leader.node.id), reach: counted.length, servers: voters.length, quorum };
+  if (!areEnough(leader, counted)) return explained(moment, 'too-few-votes', values);
+
+  const isFast = (id: string): boolean => (state.network.slow.get(id) ?? 1) <= 1;
+  const isDelayed = !isFast(leader.node.id) || !areEnough(leader, counted.filter(isFast));
+  if (voters.length > 1 && isDelayed) return { strong: text('raft-cluster.slow-commits'), rest: '' };
+
+  const reasons = { slow: 'reaches-rest', skew: 'skewed-rest' } as const;
+  const reason = faults[0] === 'slow' || faults[0] === 'skew' ? text(`raft-cluster.${reasons[faults[0]]}`) : '';
+  return { strong: text('raft-cluster.carries-on', values), rest: reason };
+}
+
+/** What the reader's actions and the faults have done, while the leader reaches a majority. */
+function aftermath(moment: RaftMoment, leader: Member, faults: readonly string[]): Sentence | null {
+  const { state, name } = moment;
+  const { client, config } = state;
+  const tried = experimentSentence(moment);
+  if (tried) return tried;
+
+  if (config.clientRate > 0 && state.members.get(client.leader)?.up === false)
+    return explained(moment, 'misdirected', { name: name(client.leader) });
+  return faults.length > 0 ? faultEffect(moment, leader, faults) : null;
+}
+
 /** Describes the current state and its cause. */
-export function sentence(moment: RaftMoment): Sentence {
+export function effect(moment: RaftMoment, faults: readonly string[]): Effect {
   const { state, text, name } = moment;
   const leader = leaderOf(state);
   if (leader === null) return electionSentence(moment);
@@ -219,10 +253,9 @@ export function sentence(moment: RaftMoment): Sentence {
     reach,
     ms: inMs(state.config.heartbeatUs),
   };
-  if (leader.frozen)
-    return { strong: text('raft-cluster.leader-frozen', values), rest: text('raft-cluster.leader-frozen-rest') };
+  if (leader.frozen) return naming('freeze', [leader.node.id], explained(moment, 'leader-frozen', values));
   const works = canCommit(state, leader);
-  const old = works ? members(state).find((member) => isDeposed(state, member)) : undefined;
+  const old = works ? members(state).find((member) => !member.frozen && isDeposed(state, member)) : undefined;
   if (!works && reach < quorum)
     return { strong: text('raft-cluster.isolated', values), rest: text('raft-cluster.isolated-rest', values) };
   if (old !== undefined)
@@ -230,22 +263,12 @@ export function sentence(moment: RaftMoment): Sentence {
       strong: text('raft-cluster.deposed-strong', { old: name(old.node.id) }),
       rest: text('raft-cluster.deposed-rest', { ...values, old: name(old.node.id) }),
     };
-  const change = changeSentence(moment, leader) ?? (works ? experimentSentence(moment) : null);
+  const change = changeSentence(moment, leader) ?? (works ? aftermath(moment, leader, faults) : null);
   if (change !== null) return change;
   if (volatile.commitIndex < durable.log.lastIndex) return entrySentence(moment, leader);
 
-  if (moment.readerActions && works) {
-    const { client, config } = state;
-    if (config.clientRate > 0 && state.members.get(client.leader)?.up === false)
-      return explained(moment, 'misdirected', { name: name(client.leader) });
-
-    const wiped = members(state).find(({ up, node }) => up && !node.durable.voter);
-    if (wiped) return { strong: text('raft-cluster.say.wipe', { node: name(wiped.node.id) }), rest: '' };
-
-    const succession = successionSentence(moment);
-    if (succession) return succession;
-    if (reach < servers) return explained(moment, 'reaches', values);
-  }
+  const elected = moment.readerActions && works && successionSentence(moment);
+  if (elected) return elected;
   return {
     // Authors' translations may have the count.
     strong: text('raft-cluster.quiet', { count: volatile.commitIndex }),

@@ -24,6 +24,8 @@ import { eventsSinceChange, isEarlier, wasAskedEarlier } from '../../story/reade
 import { latest } from '../../story/picture/answers.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import { ownConfirmation } from '../../story/own-write.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 /** How long a lost write is reported, in simulated µs. */
 const LOSS_SHOWN_US = 1_000_000;
@@ -160,7 +162,7 @@ function steadySentence({ state, text, name, readerActions, mode: telling }: Pee
   const values = { read, write, servers };
   const strong = text(`replication.peers.level-${mode === 'leaderless' ? 'quorums' : 'leaders'}`, values);
   const stopped = [...state.peers.values()].filter((peer) => !runs(peer)).map(({ id }) => name(id));
-  if (stopped.length > 0) return { strong, rest: text('replication.without', { names: allOf(stopped, text) }) };
+  if (stopped.length > 0) return { strong: text('replication.without', { names: allOf(stopped, text) }), rest: strong };
 
   const isAboutConflicts = mode === 'multi-leader' || readerActions.at(-1)!.args?.['name'] === 'resolve';
   const rule = isAboutConflicts ? (`rule-${resolve}` as const) : overlaps(state) ? 'behind-overlap' : 'behind-apart';
@@ -188,8 +190,14 @@ function replacedWords(moment: PeersMoment): string | undefined {
 }
 
 /** Describes the current state and its cause, and what has become of the reader's latest action. */
-export function sentence(moment: PeersMoment): Sentence {
+export function effect(moment: PeersMoment): Effect {
   const { state, text, readerActions } = moment;
+  if ([...state.peers.values()].every(({ up }) => !up))
+    return naming('crash', [...state.peers.keys()], {
+      strong: text('replication.peers.down'),
+      rest: text('replication.peers.down-rest'),
+    });
+
   const { servers, writeQuorum } = state.config;
   const usual = systemSentence(moment);
   const replaced = replacedWords(moment);
@@ -206,13 +214,8 @@ function systemSentence(moment: PeersMoment): Sentence {
   const { state, text } = moment;
   const { mode, readQuorum: read, writeQuorum: write, servers } = state.config;
   const running = [...state.peers.values()].filter(runs);
-  if (running.length === 0) {
-    const isDown = [...state.peers.values()].every(({ up }) => !up);
-    return {
-      strong: text(isDown ? 'replication.peers.down' : 'replication.peers.none-runs'),
-      rest: text('replication.peers.down-rest'),
-    };
-  }
+  if (running.length === 0)
+    return { strong: text('replication.peers.none-runs'), rest: text('replication.peers.down-rest') };
   const special = cutSentence(moment, running) ?? lostSentence(moment);
   if (special !== null) return special;
   const [key] = siblingsIn(state);

@@ -17,6 +17,8 @@ import { isRead, latestRequest, recordWords, valueWords } from './values.ts';
 import { isEarlier, wasAskedEarlier } from '../../story/reader-actions.ts';
 import { harmFact } from '../../story/text/harm-fact.ts';
 import { isSevered } from '../../models/kernel/network-state.ts';
+import { leadWith, naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 /** How long the status sentence describes a fenced primary. */
 const fencedShownUs = 600_000;
@@ -153,6 +155,10 @@ const isStillHeard = ({ network, primary }: ReplicationState): boolean =>
     ({ message: { from, kind }, lostUs }) => from === primary && kind !== 'reset' && lostUs === null,
   );
 
+/** Whether the absence of lost writes is down to the instant of the fault, and is not a promise of the mode. */
+const isLucky = (state: ReplicationState): boolean =>
+  state.config.mode === 'async' && qualified(state, 'safe') === 'safe';
+
 /** The sentence for an unavailable primary: which replica could take over, and when. */
 function downSentence({ state, text, name, nowUs }: ReplicationMoment): Sentence {
   const primary = primaryOf(state);
@@ -171,16 +177,17 @@ function downSentence({ state, text, name, nowUs }: ReplicationMoment): Sentence
     : due === null
       ? text('replication.down-manual', { name: name(next) })
       : text('replication.down-auto', { name: name(next), ms: inMs(due - nowUs) });
-  const what = missing === 0 ? qualified(state, 'safe') : missing === 1 ? 'risk-one' : 'risk';
-  return { strong, rest: `${who} ${text(`replication.down-${what}`, { count: missing })}` };
+  const safe = isLucky(state) ? 'lucky' : qualified(state, 'safe');
+  const what = missing === 0 ? safe : missing === 1 ? 'risk-one' : 'risk';
+  return { strong, rest: `${who} ${text(`replication.down-${what}`, { count: missing, old: name(state.primary) })}` };
 }
 
 /** The sentence for the aftermath of a failover, until the old primary rejoins. Null if there is nothing to report. */
-function afterFailover(moment: ReplicationMoment): Sentence | null {
+function afterFailover(moment: ReplicationMoment): Effect | null {
   const { state, text, name, last } = moment;
   const servers = [...state.servers.values()];
   const values = { primary: name(state.primary), count: state.stats.lastLost ?? 0 };
-  const old = servers.find((server) => server.up && isDeposed(state, server));
+  const old = servers.find((server) => server.up && !server.frozen && isDeposed(state, server));
   if (old)
     return {
       strong: text('replication.two', { old: name(old.id) }),
@@ -204,17 +211,33 @@ function afterFailover(moment: ReplicationMoment): Sentence | null {
     const names = allOf(String(holders).split(',').map(name), text);
     return { strong, rest: text('replication.gone-rest-held', { ...values, names, held: Number(held) }) };
   }
-  return fencedSentence(moment);
+  return fencedSentence(moment) ?? losslessSentence(moment);
 }
 
-function fencedSentence({ state, text, name, last, nowUs }: ReplicationMoment): Sentence | null {
+/** The result of a failover that has lost nothing, for as long as it is the latest news. */
+function losslessSentence(moment: ReplicationMoment): Sentence | null {
+  const { state, text, name, last } = moment;
+  const failover = last?.('replication.failover');
+  const old = failover && state.servers.get(String(failover.data['from']));
+  if (!old || (old.up && !old.frozen) || isEarlier(moment, failover) || lostInAll(state) > 0) return null;
+  if (primaryOf(state).waiting.some(({ blocked }) => blocked)) return null;
+
+  return isLucky(state)
+    ? { strong: text('replication.lucky', { old: name(old.id) }), rest: text('replication.lucky-rest') }
+    : {
+        strong: text('replication.lossless'),
+        rest: '',
+      };
+}
+
+function fencedSentence({ state, text, name, last, nowUs }: ReplicationMoment): Effect | null {
   const failover = last?.('replication.failover');
   const fenced = state.servers.get(String(failover?.data['from']));
   if (failover && fenced?.fenced && nowUs - failover.timeUs < fencedShownUs)
-    return {
+    return naming('crash', [fenced.id], {
       strong: text('replication.fenced', { old: name(fenced.id) }),
       rest: text('replication.fenced-rest', { primary: name(state.primary) }),
-    };
+    });
   return null;
 }
 
@@ -241,7 +264,7 @@ function waitingSentence(moment: ReplicationMoment, primary: Server): Sentence {
   };
 }
 
-/** Names the replica that lags most, or else the servers that are not running. */
+/** Names the replica that lags most, or else the servers that the writes do without. */
 function replicasSentence(moment: ReplicationMoment): string {
   const { state, text, name } = moment;
   const lag = furthestBehind(moment, true);
@@ -249,12 +272,12 @@ function replicasSentence(moment: ReplicationMoment): string {
     return text('replication.safe-lag', { name: name(lag.id), count: lag.entries, ms: Math.round(lag.ms) });
   const stopped = [...state.servers.values()].filter(({ up, frozen }) => !up || frozen).map(({ id }) => name(id));
   return stopped.length > 0
-    ? text('replication.safe-stopped', { names: allOf(stopped, text), count: stopped.length })
+    ? text('replication.without', { names: allOf(stopped, text) })
     : text('replication.safe-level');
 }
 
 /** Describes the current state and its cause, after the value that the client has just read. */
-export function sentence(moment: ReplicationMoment): Sentence {
+export function effect(moment: ReplicationMoment): Effect {
   const { state, text, name } = moment;
   const usual = systemSentence(moment);
   const system = { ...usual, rest: settingWords(moment) ?? usual.rest };
@@ -262,12 +285,10 @@ export function sentence(moment: ReplicationMoment): Sentence {
   if (!read || !isRead(read) || !('key' in read.data)) return system;
   const { key, value, saved } = read.data;
   const values = { node: name(read.node!), key: keyName(name, String(key)), value: valueWords(moment, value) };
-  return {
-    strong: saved
-      ? text('replication.say.stale-read-value', { ...values, saved: valueWords(moment, saved) })
-      : text('replication.say.read-value', values),
-    rest: `${system.strong} ${system.rest}`,
-  };
+  const answer = saved
+    ? text('replication.say.stale-read-value', { ...values, saved: valueWords(moment, saved) })
+    : text('replication.say.read-value', values);
+  return leadWith(answer, system);
 }
 
 const isAway = (state: ReplicationState, { id, up, frozen }: Server): boolean =>
@@ -303,10 +324,9 @@ function steadySentence(moment: ReplicationMoment): Sentence | null {
     text,
   );
   const faults = [slowWords(moment, replicas), names && text('replication.without', { names })].filter(Boolean);
-  return {
-    strong: text('replication.waits-rest-remaining', { rule: ruleWords(moment) }),
-    rest: faults.join(' ') || text(`replication.${count > 0 ? 'round-trip' : 'copies-later'}`),
-  };
+  const rule = text('replication.waits-rest-remaining', { rule: ruleWords(moment) });
+  if (faults.length > 0) return { strong: faults.join(' '), rest: rule };
+  return { strong: rule, rest: text(`replication.${count > 0 ? 'round-trip' : 'copies-later'}`) };
 }
 
 /** Whether the network's latency delays the client, only the replicas, or nothing at all. */
@@ -341,10 +361,11 @@ function settingWords(moment: ReplicationMoment): string | undefined {
   });
 }
 
-function systemSentence(moment: ReplicationMoment): Sentence {
+function systemSentence(moment: ReplicationMoment): Effect {
   const { state, text, name } = moment;
   const primary = primaryOf(state);
-  if (!primary.up || primary.frozen || primary.role !== 'primary') return downSentence(moment);
+  const stop = primary.up ? (primary.frozen ? 'freeze' : primary.role !== 'primary' && 'wipe') : 'crash';
+  if (stop) return naming(stop, [primary.id], downSentence(moment));
   const after = afterFailover(moment);
   if (after) return after;
   if (primary.degraded)

@@ -2,18 +2,18 @@
 import type { Action } from '../../models/kernel/model.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
-import { ejectionOf, waysOf } from '../../models/service-mesh/views.ts';
-import type { Moment, Sentence } from '../../story/concept.ts';
+import { ejectionOf } from '../../models/service-mesh/views.ts';
+import type { Moment } from '../../story/concept.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { includesNode } from '../../story/picture/layers.ts';
 import { fullerPicture } from '../../story/picture/fuller-picture.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
-import { lastingFault, leadWith } from '../../story/text/reaction.ts';
+import { leadWith } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 import { pictures } from './pictures/index.ts';
 import { firstPicture } from './service-mesh.first-picture.ts';
 import { secondsLeft, sentence, splitSentence } from './service-mesh.words.ts';
-import { allOf } from '../../story/text/lists.ts';
 import { statusOf } from './drawing/hosts.ts';
 
 const latestTopic = ({ readerActions }: MeshMoment): string => (readerActions ? topicOf(readerActions.at(-1)!) : '');
@@ -83,31 +83,15 @@ function latestResult(moment: MeshMoment): string | undefined {
   const certificate = state.identities.get(target)?.certificate;
   if (topic === 'rotate-cert' && certificate && certificate.notBeforeUs >= timeUs && certificate.notAfterUs > nowUs)
     return text('service-mesh.now.rotated', { name: name(target) });
-  if (topic === 'expire-cert' && certificate && certificate.notAfterUs <= nowUs)
-    return text('service-mesh.expired-sentence', { name: name(target) });
-  if (state.hosts.get(target)?.up === false) return text('service-mesh.gone', { name: name(target) });
-  return topic === 'fail' ? failingHosts(moment) : undefined;
+  return undefined;
 }
 
-function failingHosts({ state, text, name }: MeshMoment): string | undefined {
-  const names = [...state.hosts.values()].filter(({ up, failing }) => up && failing).map(({ id }) => name(id));
-  return names[0] && text('service-mesh.now.failing', { names: allOf(names, text), count: names.length });
-}
+export function effect(moment: MeshMoment, faults: readonly string[]): Effect {
+  if (!moment.readerActions) return sentence(moment);
 
-function otherFault(moment: MeshMoment): string | undefined {
-  const { hosts, proxies, plane, frozen, network, config } = moment.state;
-  const nodes = [...proxies.values(), ...hosts.values(), { id: 'p1', up: plane.up }]
-    .filter(({ up }) => up)
-    .map(({ id }) => ({ id, frozen: frozen.has(id), factor: hosts.get(id)?.slow ?? network.slow.get(id) ?? 1 }));
-  const calls =
-    config.mode === 'ambient'
-      ? [...hosts.keys()].map((id) => ['w1', id] as const)
-      : waysOf(moment.state).map(({ from, to }) => [from, to] as const);
-  return lastingFault(moment, nodes, [...calls, ...[...proxies.keys()].map((id) => ['p1', id] as const)]);
-}
-
-export function freeSentence(moment: MeshMoment): Sentence {
-  const result = moment.readerActions && (latestResult(moment) ?? otherFault(moment) ?? failingHosts(moment));
+  const result = latestResult(moment);
   const rest = latestTopic(moment) === 'retries' && moment.state.plane.up && heldOff(moment);
-  return result && rest ? { strong: result, rest } : leadWith(result, sentence(moment, Boolean(result)));
+  if (result && rest) return { strong: result, rest };
+
+  return leadWith(result, sentence(moment, Boolean(result) || faults.length > 0));
 }

@@ -18,6 +18,8 @@ import type { Key, MeshMoment } from './service-mesh.types.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { latestRequests, presentReadouts } from './present-readouts.ts';
+import { naming } from '../../story/text/status.ts';
+import type { Effect } from '../../story/text/status.ts';
 
 export const percentOf = (share: number | null | undefined, { text }: Pick<MeshMoment, 'text'>, digits = 0): string => {
   if (share === null || share === undefined) return '–';
@@ -50,15 +52,16 @@ export const othersOf = (state: ServiceMeshState, { id, service, version }: Host
     .filter((host) => host.id !== id && host.version === version && host.up && ejectionOf(state, host.id) === null);
 
 /** The sentence for a failure in the mesh's own infrastructure. */
-function broken({ state, name }: MeshMoment, say: Say): Sentence | null {
-  if (!state.plane.up) return say('plane-down');
-  if (state.config.mode !== 'ambient') return null;
-  const gone = [...state.proxies.values()].find(({ up }) => !up);
-  return gone === undefined
-    ? null
-    : gone.id === 'w1'
-      ? say('waypoint-down')
-      : say('tunnel-down', { name: name(gone.id) });
+function broken({ state, name }: MeshMoment, say: Say): Effect | null {
+  if (!state.plane.up) return naming('crash', ['p1'], say('plane-down'));
+
+  const gone = state.config.mode === 'ambient' && [...state.proxies.values()].find(({ up }) => !up);
+  if (!gone) return null;
+  return naming(
+    'crash',
+    [gone.id],
+    gone.id === 'w1' ? say('waypoint-down') : say('tunnel-down', { name: name(gone.id) }),
+  );
 }
 
 /** The sentence for a classic circuit breaker that is open or half-open. */
@@ -126,7 +129,8 @@ function blockedRetries({ last, nowUs, text }: MeshMoment): string | undefined {
 }
 
 /** The sentence for a host whose last response was an error, and its consequences. */
-function failing({ state, name }: MeshMoment, say: Say): Sentence | null {
+function failing(moment: MeshMoment, say: Say): Sentence | null {
+  const { state, name, readerActions } = moment;
   const all = [...state.hosts.values()].filter(({ id }) => failingAt(state, id));
   const [host] = all;
   if (host === undefined || all.length > 1) return null;
@@ -138,7 +142,7 @@ function failing({ state, name }: MeshMoment, say: Say): Sentence | null {
   const { views } = [...clusters.values()].find((cluster) => cluster.views.has(host.id))!;
   if (policy === null) return null;
   const isEjectable = policy.breaker === 'envoy' && 1 / views.size <= policy.maxEjection;
-  return say(
+  const said = say(
     'fails',
     { name: name(host.id), errors: policy.outlierErrors },
     policy.retries === 0
@@ -149,10 +153,12 @@ function failing({ state, name }: MeshMoment, say: Say): Sentence | null {
           ? undefined
           : 'fails-retried',
   );
+  // One call says little about what the users get.
+  return readerActions && latestRequests(moment).length > 0 ? { ...said, strong: served(moment, say).strong } : said;
 }
 
 /** The sentence for a fault in a service. */
-function serviceFaultSentence(moment: MeshMoment, say: Say): Sentence | null {
+function serviceFaultSentence(moment: MeshMoment, say: Say): Effect | null {
   const { state, nowUs, name } = moment;
   // Of several hosts with the same fault, it is about the one that the reader has just acted on.
   const own = state.hosts.get(moment.readerActions?.at(-1)?.target ?? '');
@@ -162,16 +168,16 @@ function serviceFaultSentence(moment: MeshMoment, say: Say): Sentence | null {
   if (crashed !== undefined) {
     const others = othersOf(state, crashed);
     const isHelped = others.some(({ failing }) => failing === null);
-    return say(
-      'gone',
-      { name: name(crashed.id) },
-      isHelped ? 'gone' : others.length > 0 ? 'gone-failing' : 'gone-alone',
-    );
+    const why = isHelped ? 'gone' : others.length > 0 ? 'gone-failing' : 'gone-alone';
+    const { strong, rest } = say('gone', { name: name(crashed.id) }, why);
+    const outcome = isHelped && moment.readerActions ? ` ${served(moment, say).strong}` : '';
+    return naming('crash', [crashed.id], { strong, rest: rest + outcome });
   }
   const expired = policiesOf(state).every(({ mtls }) => mtls !== 'off') ? first('expired') : undefined;
   if (expired !== undefined) {
     const has = state.identities.get(expired.id)?.certificate ?? null;
-    return say(has === null ? 'uncertified' : 'expired-sentence', { name: name(expired.id) }, 'expired-sentence');
+    const said = say(has === null ? 'uncertified' : 'expired-sentence', { name: name(expired.id) }, 'expired-sentence');
+    return naming('expire-cert', [expired.id], said);
   }
   return (
     circuitTrouble(moment, say) ??
@@ -253,7 +259,7 @@ function policySentence({ name: nameOf, state, text }: MeshMoment, say: Say): Se
 /** How the latest requests have ended. */
 function served(moment: MeshMoment, say: Say): Sentence {
   const ended = latestRequests(moment);
-  if (ended.length === 0) return { strong: '', rest: '' };
+  if (ended.length === 0) return { strong: moment.text('service-mesh.now.unfinished'), rest: '' };
   const ms = Math.round(Math.max(...ended.map((each) => each.ms)));
   const ok = ended.filter((each) => each.ok).length;
 
@@ -269,9 +275,9 @@ function served(moment: MeshMoment, say: Say): Sentence {
 /**
  * Describes the current state and its cause.
  *
- * @param followsResult - It follows the result of a reader's action, so it tells the effect on requests.
+ * @param followsResult - It follows a fault or the result of a reader's action, so it tells the effect on requests.
  */
-export function sentence(moment: MeshMoment, followsResult = false): Sentence {
+export function sentence(moment: MeshMoment, followsResult = false): Effect {
   const { state, text } = moment;
   const say: Say = (key: Key<''>, values: PhraseValues = {}, rest: Key<'', '-rest'> = key as Key<'', '-rest'>) => ({
     strong: text(`service-mesh.${key}`, values),
@@ -282,7 +288,7 @@ export function sentence(moment: MeshMoment, followsResult = false): Sentence {
     serviceFaultSentence(moment, say) ??
     overdue(moment, say) ??
     stale(moment, say) ??
-    policySentence(moment, say) ??
+    (followsResult ? null : policySentence(moment, say)) ??
     outage(moment, say) ??
     (followsResult ? served(moment, say) : null);
   if (special !== null) return special;

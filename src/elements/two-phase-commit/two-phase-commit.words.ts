@@ -5,6 +5,8 @@ import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
+import { commonFaults } from '../../story/text/faults-in-force.ts';
+import { statusSentence, succession } from '../../story/text/status.ts';
 
 export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
   const { committed, aborted, awaitingDecision, inDoubt, longestLock, messages, forcedWrites } = readoutsOf(
@@ -39,7 +41,7 @@ export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
 type Say = (strong: Key<''>, rest: Key<''>, values?: PhraseValues) => Sentence;
 
 /** Describes the current state: any participants in doubt, otherwise what the coordinator is doing. */
-export function sentence(moment: CommitMoment): Sentence {
+function effect(moment: CommitMoment): Sentence {
   const { state, text, name } = moment;
   const say: Say = (strong, rest, values = {}) => ({
     strong: text(`two-phase-commit.${strong}`, values),
@@ -85,6 +87,19 @@ function aftermath({ state, name }: CommitMoment, latest: string, say: Say): Sen
   }
   return committed + aborted === 0 ? say('none', 'none-rest') : say('idle', 'idle-rest', { committed, aborted });
 }
+
+export const sentence = statusSentence({
+  faults: (moment: CommitMoment) =>
+    commonFaults(moment, [...moment.state.coordinators.values(), ...moment.state.participants.values()]),
+  takeover: (moment) =>
+    succession(
+      moment,
+      'tpc.leader',
+      leaderOf(moment.state)?.id,
+      moment.last?.('tpc.leader')?.data['term'] === 2 && 'c1',
+    ),
+  effect,
+});
 
 /**
  * `committed`, `aborted`, `inDoubt` (participants now), `longestLock` (ms), `messages` and `forcedWrites` (of the latest

@@ -127,10 +127,10 @@ export const strings: CapTheoremWords = {
   'cap-theorem.cp-both': 'Jede Seite macht weiter.',
   'cap-theorem.cp-both-rest':
     'Mit R = {read} und W = {write} von {copies} braucht keine Seite eine andere, und ein Lesen verfehlt vielleicht den letzten Schreibvorgang.',
-  'cap-theorem.cp-still': 'Das Netz ist partitioniert, aber jeder laufende Knoten erreicht ein Quorum.',
+  'cap-theorem.cp-still': 'Jeder laufende Knoten erreicht noch ein Quorum.',
   'cap-theorem.cp-still-rest':
     'Mit R = {read} und W = {write} von {copies} trifft jedes Lesen auf den letzten Schreibvorgang.',
-  'cap-theorem.cp-enough': '{running} von {copies} Replikaten laufen, und das genügt.',
+  'cap-theorem.cp-enough': '{running} von {copies} Replikaten {running|läuft|laufen}, und das genügt.',
   'cap-theorem.ap-silent': 'AP: Jeder laufende Knoten antwortet.',
   'cap-theorem.ap-silent-rest':
     'Jeder antwortet aus den Replikaten, die er erreicht, und verpasst, was anderswo geschrieben wird.',
@@ -149,6 +149,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.ca-parted': 'CA: Laufende Knoten halten einander für tot.',
   'cap-theorem.ca-suspects': 'CA: Ein laufender Knoten gilt als tot.',
   'cap-theorem.ca-alone': 'Knoten machen ohne die weiter, die sie nicht hören.',
+  'cap-theorem.ca-fewer': 'Anfragen laufen weiter, sobald die stummen Knoten als ausgefallen gelten.',
   'cap-theorem.ca-contradict':
     'Knoten machten ohne die weiter, die sie nicht hören, und ihre Antworten widersprechen sich.',
   'cap-theorem.ca-disagree': 'Laufende Knoten gelten noch als tot.',

@@ -98,6 +98,12 @@ export const strings: HashRingWords = {
     'Zusammen waren 16.384 Token erreicht, also wurden die jedes Servers neu bemessen, und auch andere Schlüssel zogen um. Mit Hash mod N wären es {modulo}.',
   'hash-ring.left-own-rest': 'Nur seine eigenen. Mit Hash mod N wären es {modulo}.',
   'hash-ring.others-rest': '{others} davon zwischen Servern, die geblieben sind. Mit Hash mod N wären es {modulo}.',
+  'hash-ring.slots-crash-rest':
+    'Hier wandern seine Slots sofort. Redis Cluster würde ein Replikat befördern und keinen verschieben.',
+  'hash-ring.slots-back-rest':
+    'Hier wandern Slots sofort. Redis Cluster verschiebt sie nur auf Wunsch eines Operators.',
+  'hash-ring.jump-rest':
+    'Hier werden die späteren Server neu nummeriert. Jump Hash selbst kann nur den letzten ändern.',
   'hash-ring.compared-rest': 'Nach dem Verfahren {other} bewegt dieselbe Änderung {count}.',
   'hash-ring.left-rest': 'Nur seine eigenen, zu den im Uhrzeigersinn nächsten Token. Mit Hash mod N wären es {modulo}.',
   'hash-ring.modulo-changed': '{count} von {keys} Schlüsseln sind umgezogen.',

@@ -164,13 +164,16 @@ export const strings: LoadBalancerWords = {
   'load-balancer.overloaded-rest': 'Es bekommt erst wieder Anfragen, wenn es sie besteht.',
   'load-balancer.idle': 'Der Verkehr ist abgeschaltet.',
   'load-balancer.pool': '{count} {count|Backend ist|Backends sind} in Rotation.',
-  'load-balancer.severed': '{name} ist von {balancer} getrennt.',
-  'load-balancer.severed-rest': 'Anfragen zwischen ihnen bleiben ohne Antwort.',
-  'load-balancer.several.crashed': '{count} {count|Backend ist|Backends sind} abgestürzt.',
-  'load-balancer.several.frozen': '{count} {count|Backend ist|Backends sind} eingefroren.',
-  'load-balancer.several.cut': '{count} {count|Backend ist|Backends sind} getrennt.',
-  'load-balancer.several.failing': '{count} {count|Backend besteht|Backends bestehen} keine Probe.',
-  'load-balancer.several.unnoticed': 'Der Balancer hat noch {count} davon in Rotation.',
+  'load-balancer.fails-probes': '{names} {count|beantwortet|beantworten} Proben mit einem Fehler.',
+  'load-balancer.stranded': '{count} von {clients} Clients {count|wird|werden} nicht bedient.',
+  'load-balancer.none-served': 'Kein Client wird bedient.',
+  'load-balancer.stranded-rest': 'Hier behält ein Client die Adresse seines Balancers und versucht keine andere.',
+  'load-balancer.unreached': '{names} {count|ist|sind} noch in Rotation, also bleiben Anfragen dorthin ohne Antwort.',
+  'load-balancer.unnoticed-faults':
+    'Der Balancer hat noch {count} {count|gestörtes Backend|gestörte Backends} in Rotation.',
+  'load-balancer.taken-out':
+    'Die gestörten Backends sind aus der Rotation, und {count} {count|anderes trägt|andere tragen} den Verkehr.',
+  'load-balancer.delayed': 'Anfragen, an denen {name} beteiligt ist, dauern länger.',
   'load-balancer.probing': 'Der Balancer wartet {seconds}\u00a0s zwischen den Proben.',
   'load-balancer.probing-rest': 'Je länger er wartet, desto später zeigen sie einen Absturz.',
   'load-balancer.follow.waiting': 'wartet',
@@ -180,7 +183,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.how.weighted-round-robin': 'Sie sind nach Gewicht reihum dran, gleichmäßig gemischt.',
 
   'load-balancer.how.least-connections': 'Jede Anfrage geht an das Backend mit den wenigsten offenen Anfragen.',
-  'load-balancer.how.ip-hash': 'Die Adresse des Clients entscheidet: gleicher Client, gleiches Backend.',
+  'load-balancer.how.ip-hash':
+    'Die Adresse des Clients entscheidet, also kann ein neues Backend die meisten Clients verschieben.',
   'load-balancer.how.random': 'Der Zufall entscheidet, und Zufall ist ungleichmäßig.',
   'load-balancer.how.two-choices': 'Zwei werden gezogen, und das weniger belastete wird genommen.',
   'load-balancer.how.ewma': 'Zwei werden gezogen, und das für seine Last schnellere wird genommen.',

@@ -150,9 +150,13 @@ export const strings: MessageQueueWords = {
   'message-queue.offline-now': '{lane} hat keinen Leader.',
   'message-queue.offline-now-rest':
     'Von keinem laufenden Replikat ist bekannt, dass es alle committeten Records hat. Nichts wird geschrieben oder gelesen, bis eines zurück ist oder jemand ein anderes wählt.',
-  'message-queue.silent': '{name} ist abgestürzt.',
-  'message-queue.silent-rest':
-    'Er ist Leader von {lane}. Nach {seconds}\u00a0s Schweigen sucht der Controller einen anderen.',
+  'message-queue.unled': '{lane} ist weder lesbar noch schreibbar, denn {name} ist noch Leader.',
+  'message-queue.unheard': '{name} ist noch Leader von {lane}, aber für den Controller unerreichbar.',
+  'message-queue.unled-rest': 'Nach {seconds}\u00a0s Schweigen sucht der Controller einen anderen Leader.',
+  'message-queue.unowned': 'Kein Consumer liest {owned}, denn {name} ist noch zuständig.',
+  'message-queue.unowned-rest': 'Nach {seconds}\u00a0s ohne Heartbeat teilt die Gruppe die Partitionen neu auf.',
+  'message-queue.no-producer': 'Kein Producer kann schreiben, also bekommen die Consumer nichts Neues.',
+  'message-queue.unhosted': 'Die Queue liegt auf {name}, also nimmt sie nichts an und stellt nichts zu.',
   'message-queue.too-few': '{lane} nimmt keine Schreibvorgänge an.',
   'message-queue.too-few-rest':
     '{count} von {of} Replikaten {count|ist|sind} in Sync, und {least} {least|muss|müssen} es sein. Bei acks=all lehnt der Leader ab, und Producer versuchen es erneut.',
@@ -162,12 +166,8 @@ export const strings: MessageQueueWords = {
   'message-queue.thin': '{count} von {of} Replikaten von {lane} {count|ist|sind} in Sync.',
   'message-queue.thin-rest': '{leader} ist Leader. Ein Record ist committet, sobald ihn alle haben, die in Sync sind.',
   'message-queue.owned': '{count} {count|Partition|Partitionen}',
-  'message-queue.gone': '{name} ist ausgefallen.',
-  'message-queue.gone-rest':
-    'Es besitzt {owned}. Nach {seconds}\u00a0s ohne Heartbeat teilt seine Gruppe die Partitionen neu auf.',
-  'message-queue.several-down': '{count} Consumer sind ausgefallen.',
   'message-queue.down-queue-rest':
-    '{up} von {of} {of|Consumer|Consumern} {up|läuft|laufen}, und {count} {count|Nachricht wartet|Nachrichten warten}.',
+    '{up} von {of} {of|Consumer|Consumern} {up|arbeitet|arbeiten}, und {count} {count|Nachricht wartet|Nachrichten warten}.',
   'message-queue.down-group-rest':
     'In Gruppe {group} {up|läuft|laufen} {up} von {of} {of|Consumer|Consumern}, und sie liegt {lag} {lag|Record|Records} zurück.',
   'message-queue.rebalances': 'Gruppe {group} verteilt neu (Rebalancing).',

@@ -129,7 +129,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.all-down': 'Alle Knoten sind ausgefallen.',
   'network-partition.all-down-rest': 'Kein Knoten nimmt Schreibvorgänge an.',
   'network-partition.none-runs': 'Kein Knoten läuft.',
-  'network-partition.unnoticed': 'Das Netz ist partitioniert, aber kein Knoten hat es bemerkt.',
+  'network-partition.unnoticed': 'Noch hat kein Knoten die Partition bemerkt.',
   'network-partition.unnoticed-rest':
     'Es könnte auch ein langsames Netz sein. Nach {ms}\u00a0ms Stille gilt ein Knoten als tot.',
   'network-partition.split': 'Split Brain: {count} Primaries nehmen Schreibvorgänge an.',
@@ -143,6 +143,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.nobody': 'Gerade nimmt kein Knoten Schreibvorgänge an.',
   'network-partition.nobody-rest.quorum': 'Ein Primary wird nur gewählt, wo eine Mehrheit aller Knoten zu hören ist.',
   'network-partition.one-side': 'Nur {name} nimmt Schreibvorgänge an.',
+  'network-partition.goes-on': '{name} ist Primary und nimmt Schreibzugriffe an.',
   'network-partition.one-side-rest.dual-primary': 'Die andere Seite hat ihn noch nicht aufgegeben.',
   'network-partition.one-side-rest.quorum':
     'Er erreicht eine Mehrheit. Die Minderheit lehnt Schreibvorgänge ab: dort kein Dienst, aber später nichts aufzulösen.',
@@ -171,8 +172,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.free': 'Kein Knoten hält das Lock: Das Lease von {name} ist abgelaufen.',
   'network-partition.free-rest': 'Wer es als Nächster bekommt, erhält ein höheres Token.',
   'network-partition.paused': '{name} steht still und glaubt, das Lock zu halten.',
-  'network-partition.paused-rest':
-    'Das Lock hat einen neuen Besitzer, mit Token {newest}. Ein angehaltener Prozess schaut nicht auf die Uhr.',
+  'network-partition.paused-rest': 'Er sieht weder seine Uhr noch, dass Token {newest} vergeben ist.',
   'network-partition.stale-holder': '{name} glaubt noch, das Lock zu halten, mit Token {token}.',
   'network-partition.stale-holder-rest':
     'Der Speicher hat Token {highest} gesehen und lehnt ab, was er schreibt. Das Lock allein könnte es nicht verhindern.',

@@ -88,12 +88,17 @@ export const strings: ObservabilityWords = {
   'chart.readout.traceDuration': 'Trace-Dauer',
   'observability.now.counted':
     'Die Metriken der letzten Sekunde zählen {count} {count|Anfrage|Anfragen} und {errors} Fehler.',
+  'observability.now.partly-slow': '{node} braucht für {share}\u00a0% der Anfragen {factor}-mal so lange.',
+  'observability.now.held-up': 'Neue Telemetrie kommt nicht durch, also fehlen den Signalen die letzten Anfragen.',
+  'observability.now.blocked': 'Aufrufe an {names} können jetzt nicht gelingen.',
+  'observability.bucket-ms': '{from}–{to}\u00a0ms',
+  'observability.bucket-seconds': '{from}–{to}\u00a0s',
   'observability.now.head': 'Head-Sampling zeichnet {percent}\u00a0% der Traces auf.',
   'observability.now.tail-errors': 'Der Collector behält gescheiterte Traces und wenige andere.',
   'observability.now.tail-slow': 'Der Collector behält langsame Traces und wenige andere.',
   'observability.now.tail-errors-and-slow': 'Der Collector behält gescheiterte oder langsame Traces und wenige andere.',
   'observability.now.kept': 'Zuletzt {kept|wurde|wurden} {kept} von {all} Traces behalten.',
-  'observability.now.queued': 'Er kommt noch nach; {count} {count|Batch wartet|Batches warten}.',
+  'observability.now.queued': 'Der Collector kommt noch nach, mit {count} {count|Batch|Batches} in der Queue.',
   'observability.now.slowest': 'Im gezeigten Trace braucht {name} am längsten: {own} von {ms} ms.',
   'observability.now.older': 'Der gezeigte Trace begann vor dieser Änderung.',
   'observability.now.error-alert': 'Alarm: Fehlerrate',
@@ -101,10 +106,10 @@ export const strings: ObservabilityWords = {
   'observability.now.window': 'Er beruht auf den Metriken der ganzen letzten Sekunde.',
   'observability.collector-down': 'Der Collector ist ausgefallen.',
   'observability.collector-down-rest':
-    'Die Dienste arbeiten weiter; was sie nicht loswerden, halten sie und verwerfen es, wenn kein Platz mehr ist.',
+    'Laufende Dienste puffern ihre Telemetrie und verwerfen sie, wenn der Puffer voll ist.',
   'observability.way-in-down': '{name} ist ausgefallen.',
   'observability.way-in-down-rest':
-    'Anfragen werden abgewiesen, und keine Telemetrie meldet es: Das zeigte nur ein Blick von außen.',
+    'Anfragen scheitern, aber keine Telemetrie zeigt es, denn hier werden Metriken gesendet, nicht abgefragt.',
   'observability.torn': '{name} bekommt keinen Trace-Kontext.',
   'observability.torn-rest':
     'Der Dienst beginnt einen eigenen Trace, also lässt sich eine Anfrage nicht durchgehend verfolgen.',

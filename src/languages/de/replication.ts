@@ -99,7 +99,8 @@ export const strings: ReplicationWords = {
   'replication.round-trip': 'Das kostet den Client einen Roundtrip zu einem Replikat.',
   'replication.slow-lag':
     'Nachrichten an {name} brauchen {ms}\u00a0ms, und der Rückstand beträgt {count} {count|Schreibvorgang|Schreibvorgänge}.',
-  'replication.without': 'Also wird ohne {names} weitergeschrieben.',
+  'replication.without': 'Es wird ohne {names} weitergeschrieben.',
+  'replication.slow-way': 'Nachrichten von {from} an {to} brauchen {factor}-mal so lange.',
   'replication.blocked-alone':
     'Der Primary wartet auf ein Replikat, hat aber keines, bis ein anderer Server wieder beitritt.',
   'replication.reads.nobody': 'Kein Replikat kann jetzt Lesevorgänge bedienen.',
@@ -126,12 +127,12 @@ export const strings: ReplicationWords = {
   'replication.down-auto': 'Hält das Schweigen an, übernimmt in {ms} ms {name}, das am meisten hat.',
   'replication.down-arriving': 'Seine letzten Nachrichten sind noch unterwegs. Bisher ist {name} am aktuellsten.',
   'replication.down-safe': 'Es hat jeden bestätigten Schreibvorgang.',
+  'replication.down-lucky': 'Es hat alles Bestätigte, aber nur, weil {old} alles gesendet hatte.',
   'replication.down-safe-remaining': 'Es hat die bestätigten Schreibvorgänge des aktuellen Logs.',
   'replication.down-risk-one': 'Ein bestätigter Schreibvorgang fehlt ihm.',
   'replication.down-risk': '{count} bestätigte Schreibvorgänge fehlen ihm.',
   'replication.two': '{old} hält sich noch für den Primary.',
-  'replication.two-rest':
-    'Was dort jetzt angenommen wird, steht nicht im Log von {primary} und wird verworfen. Der Client geht zu {primary}.',
+  'replication.two-rest': 'Was dort jetzt angenommen wird, wird verworfen. Hier nutzt der Client schon {primary}.',
   'replication.parted': 'Das Log von {old} ist von dem von {primary} abgezweigt.',
   'replication.parted-rest':
     'Der Server kann erst folgen, wenn er auf den Punkt zurückgesetzt ist, an dem die Logs divergierten.',
@@ -144,6 +145,9 @@ export const strings: ReplicationWords = {
   'replication.gone-rest-one':
     '{primary} hat ohne ihn übernommen: Der Client hatte sein Ok, kein Replikat den Datensatz.',
   'replication.gone-rest-held': '{primary} wurde ohne sie befördert, obwohl {held} davon auf {names} {held|lag|lagen}.',
+  'replication.lossless': 'Nichts Bestätigtes ist verloren.',
+  'replication.lucky': 'Nichts ist verloren, aber nur, weil {old} alles gesendet hatte.',
+  'replication.lucky-rest': 'Ungesendetes wäre verloren.',
   'replication.blocked-one': 'Ein Schreibvorgang wartet.',
   'replication.blocked': '{count} Schreibvorgänge warten.',
   'replication.blocked-rest': 'Ein Schreibvorgang gilt als bestätigt, wenn {rule}; zu wenige quittieren ihn.',
@@ -166,7 +170,6 @@ export const strings: ReplicationWords = {
     '{count} {count|bestätigter Schreibvorgang ist|bestätigte Schreibvorgänge sind} verloren gegangen.',
   'replication.safe-lag': '{name} liegt um {count} zurück ({ms}\u00a0ms): Lesen kann dort veraltet sein.',
   'replication.safe-level': 'Alle Replikate zeigen dasselbe.',
-  'replication.safe-stopped': '{names} {count|läuft|laufen} nicht.',
   'replication.alone': 'Es gibt kein Replikat.',
   'replication.alone-rest': 'Jeder Schreibvorgang liegt nur auf einer Platte.',
   'replication.no-heir': '{name} hat kein Replikat.',

@@ -98,13 +98,15 @@ export const strings: ServiceMeshWords = {
     '{name} ist noch mindestens {seconds}\u00a0s ausgeschlossen. Die Wirkung zeigt sich erst danach.',
   'service-mesh.now.rotated': 'Die Control Plane hat ein neues Zertifikat für {name} signiert.',
   'service-mesh.now.failing': '{names} {count|antwortet|antworten} mit Fehlern.',
+  'service-mesh.now.expired': 'Die Zertifikate von {names} sind abgelaufen.',
+  'service-mesh.now.unfinished': 'Noch ist keine neue Anfrage fertig.',
   'service-mesh.now.served': 'Zuletzt {ok|gelang|gelangen} {ok} von {count} {count|Anfrage|Anfragen}.',
   'service-mesh.now.served-rest': 'Die langsamste dauerte {ms} ms.',
   'service-mesh.now.out': '{name} ist wegen gescheiterter Aufrufe ausgeschlossen.',
   'service-mesh.now.spared': '{name} ist ausgeschlossen, {other} wegen der Ausschlussgrenze von {limit} nicht.',
   'service-mesh.now.budget': 'Das Retry-Budget begrenzt die Retrys.',
   'service-mesh.now.in-time': 'Anfragen dauern bis zu {ms} ms, bei {timeout} ms Timeout.',
-  'service-mesh.now.in-time-rest': 'Proxys meiden Hosts nur nach Fehlern.',
+  'service-mesh.now.in-time-rest': 'Hier meiden Proxys einen Host nur nach Fehlern.',
   'service-mesh.now.proxy': 'Proxy: {count} {count|Retry|Retries}',
   'service-mesh.plane-down': 'Die Control Plane ist ausgefallen.',
   'service-mesh.plane-down-rest':
@@ -113,10 +115,9 @@ export const strings: ServiceMeshWords = {
   'service-mesh.tunnel-down-rest':
     'Jeder Dienst auf dieser Maschine ist vom Mesh abgeschnitten, auch wenn es ihm selbst gut geht.',
   'service-mesh.waypoint-down': 'Der Waypoint ist ausgefallen.',
-  'service-mesh.waypoint-down-rest': 'Nichts wird geroutet: Jeder Aufruf zwischen Diensten geht durch ihn.',
+  'service-mesh.waypoint-down-rest': 'Nichts wird geroutet, denn hier geht jeder Aufruf zwischen Diensten durch ihn.',
   'service-mesh.gone': '{name} ist abgestürzt.',
-  'service-mesh.gone-rest':
-    'Er nimmt keine Verbindungen an. Andere Hosts seiner Version können seine Aufrufe übernehmen.',
+  'service-mesh.gone-rest': 'Andere Hosts seiner Version können seine Aufrufe übernehmen.',
   'service-mesh.gone-alone-rest':
     'Er nimmt keine Verbindungen an, und kein anderer Host kann seine Aufrufe übernehmen.',
   'service-mesh.gone-failing-rest':
@@ -144,7 +145,7 @@ export const strings: ServiceMeshWords = {
     'Retries gehen nach kurzer zufälliger Wartezeit an einen anderen Host. Nach {errors} {errors|Fehler|Fehlern in Folge} wird {name} ausgeschlossen.',
   'service-mesh.fails-retried-rest': 'Retries gehen nach kurzer zufälliger Wartezeit an einen anderen Host.',
   'service-mesh.fails-alone-rest': 'Es gibt keinen anderen Host, also gehen Retries an denselben.',
-  'service-mesh.fails-passed-rest': 'Retries sind abgeschaltet, also bekommt der Aufrufer den Fehler.',
+  'service-mesh.fails-passed-rest': 'Wiederholungen sind aus, also bekommt der Aufrufer den Fehler.',
   'service-mesh.storm': 'Retries vervielfachen die Last: {attempts} Versuche je Aufruf.',
   'service-mesh.storm-rest':
     'Jeder Retry ist mehr Arbeit für Dienste, die schon scheitern. Ein Retry-Budget würde sie begrenzen.',

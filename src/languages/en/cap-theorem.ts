@@ -125,9 +125,9 @@ export const liveWords = {
   'cap-theorem.cp-both': 'Each side keeps working.',
   'cap-theorem.cp-both-rest':
     'With R = {read} and W = {write} of {copies}, no side needs another, and a read may miss the latest write.',
-  'cap-theorem.cp-still': 'The network is partitioned, but every running node reaches a quorum.',
+  'cap-theorem.cp-still': 'Every running node still reaches a quorum.',
   'cap-theorem.cp-still-rest': 'With R = {read} and W = {write} of {copies}, each read sees the latest write.',
-  'cap-theorem.cp-enough': '{running} of {copies} replicas are up, which is enough.',
+  'cap-theorem.cp-enough': '{running} of {copies} replicas {running|is|are} running, which is enough.',
   'cap-theorem.ap-silent': 'AP: every running node answers.',
   'cap-theorem.ap-silent-rest': 'Each answers from the replicas that it reaches, and misses what is written elsewhere.',
   'cap-theorem.ap-stale': 'AP: every running node answers, but some answers are stale.',
@@ -145,6 +145,7 @@ export const liveWords = {
   'cap-theorem.ca-parted': 'CA: running nodes assume each other dead.',
   'cap-theorem.ca-suspects': 'CA: a running node is assumed dead.',
   'cap-theorem.ca-alone': 'Nodes continue without the peers they cannot reach.',
+  'cap-theorem.ca-fewer': 'Requests go on once the running nodes assume that the silent ones are dead.',
   'cap-theorem.ca-contradict':
     'Nodes continued without the peers they could not reach, and their answers contradict each other.',
   'cap-theorem.ca-disagree': 'Running nodes are still assumed dead.',

@@ -96,6 +96,10 @@ export const liveWords = {
     'The ring reached 16,384 tokens, so every server’s tokens were rescaled and other keys moved too. Hash mod N would have moved {modulo}.',
   'hash-ring.left-own-rest': 'Only its own keys moved. Hash mod N would have moved {modulo}.',
   'hash-ring.others-rest': '{others} of them moved between unchanged servers. Hash mod N would have moved {modulo}.',
+  'hash-ring.slots-crash-rest': 'Here, its slots move at once. Redis Cluster would promote a replica, and move none.',
+  'hash-ring.slots-back-rest': 'Here, slots move at once. Redis Cluster moves them only at an operator’s request.',
+  'hash-ring.jump-rest':
+    'Here, the later servers are renumbered. Jump hash itself can only add or remove the last one.',
   'hash-ring.compared-rest': 'With {other}, the same change moves {count}.',
   'hash-ring.left-rest': 'Only its own keys moved, to the next tokens clockwise. Hash mod N would have moved {modulo}.',
   'hash-ring.modulo-changed': '{count} of {keys} keys moved.',

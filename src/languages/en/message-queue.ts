@@ -136,9 +136,13 @@ export const liveWords = {
   'message-queue.offline-now': '{lane} has no leader.',
   'message-queue.offline-now-rest':
     'No live replica is known to have every committed record. Reads and writes stop until one recovers or an operator elects another.',
-  'message-queue.silent': '{name} has crashed.',
-  'message-queue.silent-rest':
-    'It leads {lane}. After {seconds} s of silence, the controller looks for another leader.',
+  'message-queue.unled': '{lane} cannot be read or written, because {name} still leads it.',
+  'message-queue.unheard': '{name} still leads {lane}, but the controller cannot reach it.',
+  'message-queue.unled-rest': 'After {seconds} s of silence, the controller looks for another leader.',
+  'message-queue.unowned': 'No consumer is fetching from {owned}, which {name} still owns.',
+  'message-queue.unowned-rest': 'After {seconds} s without a heartbeat, its group reassigns the partitions.',
+  'message-queue.no-producer': 'No producer can write, so consumers get nothing new.',
+  'message-queue.unhosted': 'The queue is on {name}, so it accepts and delivers nothing now.',
   'message-queue.too-few': '{lane} rejects writes.',
   'message-queue.too-few-rest':
     '{count} of {of} replicas {count|is|are} in sync, but {least} {least|is|are} required. With acks=all, writes fail and producers retry.',
@@ -148,14 +152,10 @@ export const liveWords = {
   'message-queue.thin': '{count} of {of} replicas of {lane} {count|is|are} in sync.',
   'message-queue.thin-rest': '{leader} leads it. A record is committed once all in-sync replicas have it.',
   'message-queue.owned': '{count} {count|partition|partitions}',
-  'message-queue.gone': '{name} is down.',
-  'message-queue.gone-rest':
-    'It owns {owned}. After {seconds} s without a heartbeat, its group reassigns the partitions.',
-  'message-queue.several-down': '{count} consumers are down.',
   'message-queue.down-queue-rest':
-    '{up} of {of} {of|consumer|consumers} {up|is|are} up, and {count} {count|message is|messages are} waiting.',
+    '{up} of {of} {of|consumer|consumers} {up|is|are} working, and {count} {count|message is|messages are} waiting.',
   'message-queue.down-group-rest':
-    'Group {group} has {up} of {of} {of|consumer|consumers} up, and is {lag} {lag|record|records} behind.',
+    'Group {group} has {up} of {of} {of|consumer|consumers} working, and is {lag} {lag|record|records} behind.',
   'message-queue.rebalances': 'Group {group} is rebalancing.',
   'message-queue.rebalances-rest': 'Members release their partitions and rejoin, then each gets a new assignment.',
   'message-queue.rebalances-sticky':

@@ -131,7 +131,7 @@ export const liveWords = {
   'network-partition.all-down': 'Every node is down.',
   'network-partition.all-down-rest': 'No node accepts writes.',
   'network-partition.none-runs': 'No node is running.',
-  'network-partition.unnoticed': 'The network is partitioned, but no node has noticed.',
+  'network-partition.unnoticed': 'No node has noticed the partition yet.',
   'network-partition.unnoticed-rest': 'It could be a slow network. After {ms} ms of silence, a node is assumed dead.',
   'network-partition.split': 'Split brain: {count} primaries accept writes.',
   'network-partition.split-rest':
@@ -143,6 +143,7 @@ export const liveWords = {
   'network-partition.nobody': 'No node accepts writes now.',
   'network-partition.nobody-rest.quorum': 'Electing a primary requires a majority of all nodes.',
   'network-partition.one-side': 'Only {name} accepts writes.',
+  'network-partition.goes-on': '{name} is the primary, and accepts writes.',
   'network-partition.one-side-rest.dual-primary': 'The other side has not yet assumed that it is dead.',
   'network-partition.one-side-rest.quorum':
     'It reaches a majority. The minority rejects writes, so it is unavailable but creates no conflicts.',
@@ -170,8 +171,7 @@ export const liveWords = {
   'network-partition.free': 'No node holds the lock: {name}’s lease has expired.',
   'network-partition.free-rest': 'The next holder gets a higher token.',
   'network-partition.paused': '{name} is paused, and believes that it holds the lock.',
-  'network-partition.paused-rest':
-    'The lock has a new holder, with token {newest}. A paused process cannot check the clock.',
+  'network-partition.paused-rest': 'It cannot check its clock, or notice that token {newest} has been issued.',
   'network-partition.stale-holder': '{name} still believes that it holds the lock, with token {token}.',
   'network-partition.stale-holder-rest':
     'Storage has seen token {highest} and rejects its writes. The lock alone could not stop them.',

@@ -122,9 +122,9 @@ export const strings: CapTheoremWords = {
   'cap-theorem.cp-both': 'Cada lado sigue adelante.',
   'cap-theorem.cp-both-rest':
     'Con R = {read} y W = {write} de {copies}, ningún lado necesita a otro, y una lectura puede no ver la última escritura.',
-  'cap-theorem.cp-still': 'La red está particionada, pero cada nodo activo alcanza un quórum.',
+  'cap-theorem.cp-still': 'Cada nodo activo sigue alcanzando un quórum.',
   'cap-theorem.cp-still-rest': 'Con R = {read} y W = {write} de {copies}, cada lectura encuentra la última escritura.',
-  'cap-theorem.cp-enough': '{running} de {copies} réplicas funcionan, y eso basta.',
+  'cap-theorem.cp-enough': '{running} de {copies} réplicas {running|funciona|funcionan}, y eso basta.',
   'cap-theorem.ap-silent': 'AP: todos los nodos en marcha responden.',
   'cap-theorem.ap-silent-rest':
     'Cada uno responde con las réplicas que alcanza, y se pierde lo que se escribe en otra parte.',
@@ -143,6 +143,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.ca-parted': 'CA: nodos en marcha se dan mutuamente por muertos.',
   'cap-theorem.ca-suspects': 'CA: se da por muerto a un nodo en marcha.',
   'cap-theorem.ca-alone': 'Los nodos siguen sin aquellos a los que no oyen.',
+  'cap-theorem.ca-fewer': 'Las peticiones siguen cuando los nodos en silencio se dan por caídos.',
   'cap-theorem.ca-contradict': 'Los nodos siguieron sin aquellos a los que no oyen, y sus respuestas se contradicen.',
   'cap-theorem.ca-disagree': 'Todavía se da por muertos a nodos en marcha.',
   'cap-theorem.ca-disagree-rest': 'En cuanto se les oiga, un solo nodo volverá a ordenar todas las peticiones.',

@@ -98,6 +98,12 @@ export const strings: HashRingWords = {
     'Entre todos se alcanzaron 16\u00a0384 tokens, así que se recalcularon los de cada servidor y se mudaron también otras claves. Con hash mod N serían {modulo}.',
   'hash-ring.left-own-rest': 'Solo las suyas. Con hash mod N serían {modulo}.',
   'hash-ring.others-rest': '{others} de ellas entre servidores que se quedaron. Con hash mod N serían {modulo}.',
+  'hash-ring.slots-crash-rest':
+    'Aquí, sus slots se mueven de inmediato. Redis Cluster promovería una réplica y no movería ninguno.',
+  'hash-ring.slots-back-rest':
+    'Aquí, los slots se mueven de inmediato. Redis Cluster solo los mueve si lo pide un operador.',
+  'hash-ring.jump-rest':
+    'Aquí se renumeran los servidores posteriores. Jump hash solo puede añadir o quitar el último.',
   'hash-ring.compared-rest': 'Según {other}, el mismo cambio mueve {count}.',
   'hash-ring.left-rest': 'Solo las suyas, a los siguientes tokens en sentido horario. Con hash mod N serían {modulo}.',
   'hash-ring.modulo-changed': 'Se han mudado {count} de {keys} claves.',

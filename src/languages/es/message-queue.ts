@@ -147,9 +147,13 @@ export const strings: MessageQueueWords = {
   'message-queue.offline-now': '{lane} no tiene líder.',
   'message-queue.offline-now-rest':
     'De ninguna réplica activa se sabe que tenga todos los registros confirmados. No se escribe ni se lee hasta que vuelva una, o alguien elija otra.',
-  'message-queue.silent': '{name} ha caído.',
-  'message-queue.silent-rest':
-    'Es líder de {lane}. Tras {seconds}\u00a0s de silencio, el controlador busca otro líder.',
+  'message-queue.unled': '{lane} no admite lecturas ni escrituras, porque {name} sigue siendo su líder.',
+  'message-queue.unheard': '{name} sigue siendo líder de {lane}, pero el controlador no lo alcanza.',
+  'message-queue.unled-rest': 'Tras {seconds}\u00a0s de silencio, el controlador busca otro líder.',
+  'message-queue.unowned': 'Ningún consumidor lee {owned}, que sigue a cargo de {name}.',
+  'message-queue.unowned-rest': 'Tras {seconds}\u00a0s sin latido, el grupo reparte de nuevo las particiones.',
+  'message-queue.no-producer': 'Ningún productor puede escribir, así que los consumidores no reciben nada nuevo.',
+  'message-queue.unhosted': 'La cola está en {name}, así que ahora no acepta ni entrega nada.',
   'message-queue.too-few': '{lane} no acepta escrituras.',
   'message-queue.too-few-rest':
     'En sincronía: {count} de {of} réplicas, y deben ser {least}. Con acks=all el líder rechaza, y los productores reintentan.',
@@ -160,12 +164,8 @@ export const strings: MessageQueueWords = {
   'message-queue.thin-rest':
     '{leader} es líder. Un registro se confirma en cuanto lo tienen las que están en sincronía.',
   'message-queue.owned': '{count} {count|partición|particiones}',
-  'message-queue.gone': '{name} está caído.',
-  'message-queue.gone-rest':
-    'Posee {owned}. Tras {seconds}\u00a0s sin latido, su grupo reparte de nuevo las particiones.',
-  'message-queue.several-down': '{count} consumidores están caídos.',
   'message-queue.down-queue-rest':
-    '{up|Funciona|Funcionan} {up} de {of} {of|consumidor|consumidores}, y {count} {count|mensaje espera|mensajes esperan}.',
+    '{up|Trabaja|Trabajan} {up} de {of} {of|consumidor|consumidores}, y {count} {count|mensaje espera|mensajes esperan}.',
   'message-queue.down-group-rest':
     'En el grupo {group} {up|funciona|funcionan} {up} de {of} {of|consumidor|consumidores}, y lleva {lag} {lag|registro|registros} de retraso.',
   'message-queue.rebalances': 'El grupo {group} se reparte de nuevo (rebalanceo).',

@@ -130,7 +130,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.all-down': 'Todos los nodos están caídos.',
   'network-partition.all-down-rest': 'Ningún nodo acepta escrituras.',
   'network-partition.none-runs': 'No funciona ningún nodo.',
-  'network-partition.unnoticed': 'Hay una partición en la red, pero ningún nodo lo ha notado.',
+  'network-partition.unnoticed': 'Ningún nodo ha notado aún la partición.',
   'network-partition.unnoticed-rest':
     'Podría ser una red lenta. Tras {ms}\u00a0ms de silencio, un nodo se da por muerto.',
   'network-partition.split': 'Split brain: {count} primarios aceptan escrituras.',
@@ -143,6 +143,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.nobody': 'Ahora ningún nodo acepta escrituras.',
   'network-partition.nobody-rest.quorum': 'Solo se elige un primario donde se oye a una mayoría de todos los nodos.',
   'network-partition.one-side': 'Solo {name} acepta escrituras.',
+  'network-partition.goes-on': '{name} es el primario y acepta escrituras.',
   'network-partition.one-side-rest.dual-primary': 'El otro lado aún no lo ha dado por perdido.',
   'network-partition.one-side-rest.quorum':
     'Alcanza a una mayoría. La minoría rechaza escrituras: allí no hay servicio, pero después nada que resolver.',
@@ -171,8 +172,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.free': 'Ningún nodo tiene el bloqueo: el lease de {name} ha vencido.',
   'network-partition.free-rest': 'El próximo que lo reciba obtiene un token mayor.',
   'network-partition.paused': '{name} está parado y cree tener el bloqueo.',
-  'network-partition.paused-rest':
-    'El bloqueo tiene otro titular, con el token {newest}. Un proceso parado no mira el reloj.',
+  'network-partition.paused-rest': 'No puede mirar su reloj, ni notar que se ha emitido el token {newest}.',
   'network-partition.stale-holder': '{name} aún cree tener el bloqueo, con el token {token}.',
   'network-partition.stale-holder-rest':
     'El almacenamiento ha visto el token {highest} y rechaza sus escrituras. El bloqueo solo no podría impedirlas.',

@@ -98,7 +98,8 @@ export const strings: ReplicationWords = {
   'replication.round-trip': 'Eso le cuesta al cliente una ida y vuelta a una réplica.',
   'replication.slow-lag':
     'Los mensajes a {name} tardan {ms}\u00a0ms, y lleva {count} {count|escritura|escrituras} de retraso.',
-  'replication.without': 'Así que las escrituras siguen sin {names}.',
+  'replication.without': 'Las escrituras siguen sin {names}.',
+  'replication.slow-way': 'Los mensajes de {from} a {to} tardan {factor} veces más.',
   'replication.blocked-alone':
     'El primario espera a una réplica, pero no tiene ninguna hasta que otro servidor se reincorpore.',
   'replication.reads.nobody': 'Ninguna réplica puede atender lecturas ahora.',
@@ -126,12 +127,12 @@ export const strings: ReplicationWords = {
   'replication.down-auto': 'Si sigue el silencio, en {ms} ms toma el relevo {name}, que es la que más tiene.',
   'replication.down-arriving': 'Sus últimos mensajes siguen en tránsito. Por ahora, {name} es la más actualizada.',
   'replication.down-safe': 'Tiene todas las escrituras confirmadas.',
+  'replication.down-lucky': 'Tiene todo lo confirmado, pero solo porque {old} lo había enviado.',
   'replication.down-safe-remaining': 'Tiene las escrituras confirmadas del registro actual.',
   'replication.down-risk-one': 'Le falta una escritura confirmada.',
   'replication.down-risk': 'Le faltan {count} escrituras confirmadas.',
   'replication.two': '{old} todavía se cree el primario.',
-  'replication.two-rest':
-    'Lo que acepte ahora no está en el registro de {primary} y se descartará. El cliente va a {primary}.',
+  'replication.two-rest': 'Lo que acepte ahora se descartará. Aquí, el cliente ya usa {primary}.',
   'replication.parted': 'El registro de {old} se ha bifurcado del de {primary}.',
   'replication.parted-rest':
     'No puede seguir al primario hasta que se rebobine al punto en que los registros divergieron.',
@@ -144,6 +145,9 @@ export const strings: ReplicationWords = {
     '{primary} tomó el relevo sin ella: el cliente tenía su ok; ninguna réplica, el registro.',
   'replication.gone-rest-held':
     'Se promovió a {primary} sin ellas, aunque {held} de ellas {held|estaba|estaban} en {names}.',
+  'replication.lossless': 'No se perdió ninguna escritura confirmada.',
+  'replication.lucky': 'No se perdió nada, pero solo porque {old} lo había enviado todo.',
+  'replication.lucky-rest': 'Lo no enviado se habría perdido.',
   'replication.blocked-one': 'Una escritura espera.',
   'replication.blocked': '{count} escrituras esperan.',
   'replication.blocked-rest': 'Una escritura se confirma cuando {rule}; muy pocas acusan recibo.',
@@ -165,7 +169,6 @@ export const strings: ReplicationWords = {
   'replication.lost-so-far': 'Se {count|ha|han} perdido {count} {count|escritura confirmada|escrituras confirmadas}.',
   'replication.safe-lag': '{name} lleva {count} de retraso ({ms}\u00a0ms): leer allí puede dar datos obsoletos.',
   'replication.safe-level': 'Todas las réplicas muestran lo mismo.',
-  'replication.safe-stopped': '{names} no {count|está|están} en marcha.',
   'replication.alone': 'No hay ninguna réplica.',
   'replication.alone-rest': 'Cada escritura está en un solo disco.',
   'replication.no-heir': '{name} no tiene réplica.',

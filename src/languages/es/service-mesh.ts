@@ -98,13 +98,15 @@ export const strings: ServiceMeshWords = {
     '{name} sigue expulsado al menos {seconds}\u00a0s, así que el efecto solo se verá cuando vuelva.',
   'service-mesh.now.rotated': 'El plano de control firmó un certificado nuevo para {name}.',
   'service-mesh.now.failing': '{names} {count|devuelve|devuelven} errores.',
+  'service-mesh.now.expired': 'Los certificados de {names} han caducado.',
+  'service-mesh.now.unfinished': 'Aún no ha terminado ninguna solicitud nueva.',
   'service-mesh.now.served': 'Solicitudes recientes con éxito: {ok} de {count}.',
   'service-mesh.now.served-rest': 'La más lenta tardó {ms} ms.',
   'service-mesh.now.out': '{name} está expulsado porque las llamadas fallaron.',
   'service-mesh.now.spared': '{name} está expulsado, pero {other} no, por el límite de expulsión del {limit}.',
   'service-mesh.now.budget': 'El presupuesto limita los reintentos.',
   'service-mesh.now.in-time': 'Las peticiones tardan hasta {ms} ms, de {timeout} ms permitidos.',
-  'service-mesh.now.in-time-rest': 'Un host solo se evita tras errores.',
+  'service-mesh.now.in-time-rest': 'Aquí, un host solo se evita tras errores.',
   'service-mesh.now.proxy': 'Proxy: {count} {count|reintento|reintentos}',
   'service-mesh.plane-down': 'El plano de control está caído.',
   'service-mesh.plane-down-rest':
@@ -113,9 +115,9 @@ export const strings: ServiceMeshWords = {
   'service-mesh.tunnel-down-rest':
     'Todos los servicios de su máquina quedan fuera de la malla, aunque ellos estén bien.',
   'service-mesh.waypoint-down': 'El waypoint está caído.',
-  'service-mesh.waypoint-down-rest': 'No se enruta nada: todas las llamadas entre servicios pasan por él.',
+  'service-mesh.waypoint-down-rest': 'No se enruta nada, porque aquí todas las llamadas entre servicios pasan por él.',
   'service-mesh.gone': '{name} se ha caído.',
-  'service-mesh.gone-rest': 'No acepta conexiones. Otros hosts de su versión pueden atender sus llamadas.',
+  'service-mesh.gone-rest': 'Otros hosts de su versión pueden atender sus llamadas.',
   'service-mesh.gone-alone-rest': 'No acepta conexiones, y ningún otro host puede atender sus llamadas.',
   'service-mesh.gone-failing-rest':
     'No acepta conexiones, y todos los hosts que pueden atender sus llamadas están fallando.',
@@ -142,7 +144,7 @@ export const strings: ServiceMeshWords = {
     'Los reintentos van a otro host tras una breve espera aleatoria. Tras {errors} {errors|error|errores seguidos}, {name} queda expulsado.',
   'service-mesh.fails-retried-rest': 'Los reintentos van a otro host tras una breve espera aleatoria.',
   'service-mesh.fails-alone-rest': 'No hay otro host, así que los reintentos van al mismo.',
-  'service-mesh.fails-passed-rest': 'Los reintentos están desactivados, así que quien llama recibe el error.',
+  'service-mesh.fails-passed-rest': 'No hay reintentos, así que quien llama recibe el error.',
   'service-mesh.storm': 'Los reintentos multiplican la carga: {attempts} intentos por llamada.',
   'service-mesh.storm-rest':
     'Cada reintento es más trabajo para servicios que ya fallan. Un presupuesto de reintentos los limitaría.',

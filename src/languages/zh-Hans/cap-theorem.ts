@@ -116,7 +116,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.cp-both': '每一侧都继续工作。',
   'cap-theorem.cp-both-rest':
     '在 {copies} 个中 R = {read}、W = {write}，没有哪一侧需要另一侧，读取可能看不到最新的写入。',
-  'cap-theorem.cp-still': '网络有分区，但每个运行中的节点都能联系到法定数量。',
+  'cap-theorem.cp-still': '每个运行中的节点仍能联系到法定数量。',
   'cap-theorem.cp-still-rest': '在 {copies} 个中 R = {read}、W = {write}，每次读取都会遇到最新的写入。',
   'cap-theorem.cp-enough': '{copies} 个副本中有 {running} 个在运行，这就够了。',
   'cap-theorem.ap-silent': 'AP：每个运行中的节点都应答。',
@@ -134,6 +134,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.ca-parted': 'CA：正在运行的节点互相认为对方已死。',
   'cap-theorem.ca-suspects': 'CA：一个正在运行的节点被认为已死。',
   'cap-theorem.ca-alone': '节点不再理会听不到的节点，继续工作。',
+  'cap-theorem.ca-fewer': '沉默的节点被认定宕机后，请求就会继续。',
   'cap-theorem.ca-contradict': '节点撇开听不到的节点继续工作，它们的答复互相矛盾。',
   'cap-theorem.ca-disagree': '仍有正在运行的节点被认为已死。',
   'cap-theorem.ca-disagree-rest': '一旦听到它们，就又由一个节点给所有请求排序。',

@@ -26,7 +26,7 @@ export function onArrival(context: Context, timer: number): void {
 }
 
 /** Each client sticks to one balancer, as if it had cached a DNS lookup. */
-function balancerOf({ state }: Context, { id }: Client): string {
+export function balancerOf({ state }: Pick<Context, 'state'>, { id }: Client): string {
   const ids = [...state.balancers.keys()];
   return ids[(Number(id.slice(1)) - 1) % ids.length] ?? 'm1';
 }

@@ -112,9 +112,10 @@ function linkWords(moment: Said, ways: ReadonlySet<string>): string {
 function cuts(moment: Said, nodes: readonly Health[], clients: readonly string[], { network }: Networked) {
   if (!network) return [];
 
-  const amongNodes = sidesAmong(network, idsOf(nodes));
-  const inside = [...idsOf(nodes), ...clients].filter((id) => !network.outside.includes(id));
-  const sides = amongNodes.length > 1 ? amongNodes : sidesAmong(network, inside);
+  const isInside = (id: string): boolean => !network.outside.includes(id);
+  const amongNodes = sidesAmong(network, idsOf(nodes).filter(isInside));
+  const sides =
+    amongNodes.length > 1 ? amongNodes : sidesAmong(network, [...idsOf(nodes), ...clients].filter(isInside));
   const ends = [...network.cutLinks].flatMap((way) => way.split('>'));
   return [
     { action: 'cut', ids: sides.length > 1 ? sides.flat() : [], say: () => partitionWords(moment, sides) },

@@ -44,6 +44,25 @@ export const naming = (action: string, ids: readonly string[], sentence: Sentenc
   names: { action, ids },
 });
 
+/**
+ * The takeover that the latest event of a type reports, such as an election.
+ *
+ * @param holder - The node that has the role now.
+ * @param first - The node that had it without an event, if the latest event is the only one of the run.
+ */
+export function succession(
+  { last }: Pick<Told, 'last'>,
+  type: string,
+  holder: string | null | undefined,
+  first?: string | false,
+): Takeover | undefined {
+  const won = last?.(type);
+  if (!won || won.node !== holder) return undefined;
+
+  const old = last!(type, ({ seq }) => seq < won.seq)?.node ?? first;
+  return old ? { heirs: [won.node!], old, timeUs: won.timeUs } : undefined;
+}
+
 /** Four lines on a phone. */
 export const mostLetters = 170;
 
@@ -87,7 +106,7 @@ function newestFirst(moment: Told, all: readonly FaultInForce[]): FaultInForce[]
 
 /** A takeover is news while its cause is in force, and until someone does anything but repair that cause. */
 function takeoverWords(moment: Told, faults: readonly FaultInForce[], takeover: Takeover | null | undefined): string {
-  if (!takeover) return '';
+  if (!takeover || takeover.heirs.includes(takeover.old)) return '';
 
   const { heirs, old, timeUs } = takeover;
   const cause = latestChange(moment, (each) => !isRepair(each));
@@ -98,8 +117,13 @@ function takeoverWords(moment: Told, faults: readonly FaultInForce[], takeover: 
 
 /** The sentences for the faults that the effect does not name. */
 function causesBeside({ names }: Effect, faults: readonly FaultInForce[]): string[] {
+  const wiped = faults.find(({ action }) => action === 'wipe')?.ids ?? [];
+  // A node loses its disk in a crash, so one sentence is enough for both.
+  const isTold = (action: string, id: string): boolean =>
+    (action === names?.action && names.ids.includes(id)) || (action === 'crash' && wiped.includes(id));
+
   return faults.flatMap(({ action, ids, say }) => {
-    const others = action === names?.action ? ids.filter((id) => !names.ids.includes(id)) : ids;
+    const others = ids.filter((id) => !isTold(action, id));
     return others.length > 0 ? say(others) : [];
   });
 }

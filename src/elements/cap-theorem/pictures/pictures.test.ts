@@ -13,7 +13,7 @@ import { firstWords, liveWords, panelWords } from '../../../languages/en/cap-the
 import { inspect } from '../cap-theorem.inspector.ts';
 import { cards, table } from '../cap-theorem.panels.ts';
 import { concept } from '../cap-theorem.concept.ts';
-import { sentence } from '../cap-theorem.words.ts';
+import { sentence } from '../cap-theorem.status.ts';
 import { triangleLayout } from '../drawing/layout.ts';
 import type { CapMoment } from '../cap-theorem.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';

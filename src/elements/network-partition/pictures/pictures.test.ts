@@ -14,7 +14,7 @@ import { sidesLayout } from '../drawing/layout.ts';
 import { inspect } from '../network-partition.inspector.ts';
 import { cards, table } from '../network-partition.panels.ts';
 import { concept } from '../network-partition.concept.ts';
-import { sentence } from '../network-partition.words.ts';
+import { sentence } from '../network-partition.status.ts';
 import { stripOf } from '../drawing/tiles.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';

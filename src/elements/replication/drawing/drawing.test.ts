@@ -21,7 +21,8 @@ import { rowsOf } from './rows-layout.ts';
 import { inspect } from '../replication.inspector.ts';
 import { cards, table } from '../replication.panels.ts';
 import { concept } from '../replication.concept.ts';
-import { facts, sentence } from '../replication.words.ts';
+import { sentence } from '../replication.status.ts';
+import { facts } from '../replication.words.ts';
 import type { ReplicationMoment } from '../replication.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
 

@@ -193,6 +193,7 @@ export const oracle: Oracle<CapState, Ledger> = {
     'cap-theorem.whole.ap': both(corner('ap'), everybodyAnswers, (_, { state }) => state.readQuorum === 1),
     'cap-theorem.whole-rest.ap': both(corner('ap'), whole),
     'cap-theorem.whole.ca': both(corner('ca'), (_, seen) => !suspects(seen)),
+    'cap-theorem.ca-fewer': both(corner('ca'), (_, seen) => running(seen).length < seen.state.replicas.size),
     'cap-theorem.whole-rest.ca': both(corner('ca'), whole),
     'cap-theorem.no-overlap': both(
       quorums,

@@ -13,6 +13,7 @@ import { isClose, part } from '../support/oracle.ts';
 import { RequestLog } from '../support/request-log.ts';
 import { at as timed, setAt } from '../support/scripts.ts';
 import { isSampled, isWithin, ratio, sum, Tally } from '../support/tally.ts';
+import { idsIn } from '../support/fault-claims.ts';
 
 /** Consecutive probe results. */
 interface Row {
@@ -31,6 +32,8 @@ interface Ledger {
   readonly upSinceUs: Map<string, number>;
   backends: readonly string[];
   failures: number;
+  /** When a backend last left or joined a balancer's rotation. */
+  judgedUs: number;
   /** How requests ended at the backends, which is before their clients know. */
   readonly answers: Tally<'done' | 'failed'>;
   /** The numbers of the requests that a backend has served. */
@@ -68,6 +71,7 @@ const begin = ({ config, backends }: LoadBalancerState): Ledger => ({
   upSinceUs: new Map(),
   backends: [...backends.keys()],
   failures: 0,
+  judgedUs: 0,
   answers: new Tally(),
   doneNumbers: new Set(),
   requests: new RequestLog(),
@@ -92,6 +96,7 @@ function noteSettings(ledger: Ledger, { state: { config }, action }: Step<LoadBa
 }
 
 function noteHealth(ledger: Ledger, { state, nowUs, events, action }: Step<LoadBalancerState>): void {
+  if (events.some(({ type }) => type === 'lb.up' || type === 'lb.down')) ledger.judgedUs = nowUs;
   const forget = (isStale: (balancer: string) => boolean): void => {
     for (const map of [ledger.out, ledger.probes, ledger.upSinceUs])
       for (const key of map.keys()) if (isStale(key.split(' ')[0]!)) map.delete(key);
@@ -252,10 +257,18 @@ function faultRank(seen: Sight, { id, up, frozenSinceUs, failingProbes }: Backen
 const picksSinceChange = ({ ledger, changedUs = 0 }: Sight): readonly string[] =>
   [...ledger.requests.startedUs].flatMap(([id, us]) => (us >= changedUs && ledger.attempts.get(id)?.backend) || []);
 
-const countsFault =
-  (rank: number): Says =>
-  ({ count }, seen) =>
-    count === pool(seen).filter((each) => faultRank(seen, each) === rank).length;
+const isApart = ({ state: { network } }: Sight, a: string, b: string): boolean =>
+  isCut(network, a, b) || isCut(network, b, a);
+
+/** The clients whose next request would not reach a backend, because of their balancer. */
+function unserved(seen: Sight): string[] {
+  const { clients, balancers: all } = seen.state;
+  return [...clients.keys()].filter((client) => {
+    const sent = seen.tryOut([{ action: 'request', args: { client } }], 0).find(({ type }) => type === 'lb.request');
+    const { id, up, frozen } = all.get(sent!.peer!)!;
+    return !up || frozen || isApart(seen, client, id) || pool(seen).every((each) => isApart(seen, id, each.id));
+  });
+}
 
 const sentences: { readonly [key: string]: Says | typeof part } = {
   seconds: part,
@@ -339,15 +352,20 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   },
   idle: (_, { state }) => state.config.requestRate === 0,
   pool: ({ count }, seen) => count === inRotation(seen).length,
-  severed: ({ name, balancer }, { state: { network } }) =>
-    isCut(network, String(name), String(balancer)) || isCut(network, String(balancer), String(name)),
-  'severed-rest': part,
-  'several.crashed': countsFault(0),
-  'several.frozen': countsFault(1),
-  'several.cut': countsFault(2),
-  'several.failing': countsFault(3),
-  'several.unnoticed': ({ count }, seen) =>
+  'fails-probes': ({ names }, seen) => idsIn(names).every((id) => backend(seen, id).failingProbes !== 0),
+  stranded: ({ count, clients }, seen) => unserved(seen).length === count && seen.state.clients.size === clients,
+  'none-served': (_, seen) => unserved(seen).length === seen.state.clients.size,
+  'stranded-rest': (_, seen) => balancers(seen).length > 0 && seen.state.balancers.size > 1,
+  unreached: ({ names }, seen) =>
+    idsIn(names).every((id) =>
+      balancers(seen).some((by) => isApart(seen, by, id) && !seen.ledger.out.has(`${by} ${id}`)),
+    ),
+  'unnoticed-faults': ({ count }, seen) =>
     count === inRotation(seen).filter((each) => faultRank(seen, each) >= 0).length,
+  'taken-out': ({ count }, seen) =>
+    count === inRotation(seen).length && inRotation(seen).every((each) => faultRank(seen, each) < 0),
+  delayed: ({ name }, { state }) =>
+    (state.backends.get(String(name))?.slow ?? state.network.slow.get(String(name))!) > 1,
   probing: ({ seconds }, { state }) => seconds === state.config.healthIntervalUs / 1e6,
   'probing-rest': part,
   'how.cookie': (_, seen) => seen.state.config.sticky && !isRouted(seen),
@@ -831,7 +849,7 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
   },
   factsAfterChange: {
     'Error rate'({ value }, { ledger, changedUs }) {
-      const ended = ledger.requests.ended.filter(({ endUs }) => endUs >= changedUs!);
+      const ended = ledger.requests.ended.filter(({ endUs }) => endUs >= Math.max(changedUs!, ledger.judgedUs));
       return isSampled(value, ended.filter(({ ok }) => !ok).length, ended.length);
     },
     'Latency p99'({ value }, { ledger: { requests }, nowUs, changedUs }) {

@@ -10,6 +10,8 @@ import { part } from '../support/oracle.ts';
 import { at } from '../support/scripts.ts';
 import { sum } from '../support/tally.ts';
 import { subjectClaims, subjectFacts } from './subjects.ts';
+import { isSevered } from '../../../../src/models/kernel/network-state.ts';
+import { idsIn } from '../support/fault-claims.ts';
 
 type Says = Claim<QueueState, Ledger>;
 
@@ -47,8 +49,28 @@ const causedBy =
     const possible = ledger.causes.possible.get(event ? `${type} ${String(event.data['id'])}` : type) ?? [];
     return possible.includes(reason) || `the possible causes are: ${possible.join(', ')}`;
   };
-const upOf = (members: readonly Member[], { up, of: all }: Parameters<Says>[0]): boolean =>
-  members.length === all && members.filter((each) => each.up).length === up && Number(up) < Number(all);
+const isStopped = ({ state }: Sight, id: unknown): boolean => {
+  const { up, frozen } = (state.members.get(String(id)) ??
+    state.brokers.get(String(id)) ??
+    state.producers.get(String(id)))!;
+  return !up || frozen;
+};
+const isAbsent = (seen: Sight, id: string): boolean =>
+  isStopped(seen, id) || [...seen.state.brokers.keys()].every((broker) => isSevered(seen.state, id, broker));
+const upOf = (seen: Sight, members: readonly Member[], { up, of: all }: Parameters<Says>[0]): boolean =>
+  members.length === all && members.filter(({ id }) => !isAbsent(seen, id)).length === up;
+
+const tookOver: Says = ({ names, old }, { state }) => {
+  const heirs = idsIn(names);
+  const former = state.members.get(String(old));
+  const owners = former && state.groups.get(former.group)!.members;
+  if (owners) return !owners.has(former.id) && heirs.every((id) => owners.get(id)!.assigned.length > 0);
+  if (state.config.mode === 'queue')
+    return state.controller.fenced.has(String(old)) && !state.controller.fenced.has(heirs[0]!);
+  return state.controller.parts.some(
+    (each) => each.leader === names && each.epoch > 0 && each.replicas.includes(String(old)),
+  );
+};
 /** For sentences that suggest that nothing has failed. */
 const allUp: Says = (_, { state }) => [...state.members.values()].every(({ up }) => up) || 'a consumer is down';
 const commits =
@@ -102,8 +124,10 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     const { isr } = partition(seen, number);
     return isr.every((id) => seen.state.controller.fenced.has(id));
   },
-  silent: ({ name }, seen) => isDown(seen, name),
-  'silent-rest': ({ partition: number }, seen) => isDown(seen, partition(seen, number).leader),
+  unled: ({ name, partition: number }, seen) => partition(seen, number).leader === name && isStopped(seen, name),
+  unheard: ({ name, partition: number }, seen) =>
+    partition(seen, number).leader === name && isSevered(seen.state, String(name), 'k1'),
+  'unled-rest': ({ seconds }, { state }) => Math.abs(Number(seconds) * 1e6 - state.config.brokerSessionUs) <= 50_000,
   'too-few': ({ partition: number }, seen) => inSync(seen, number) < seen.state.config.minInsyncReplicas,
   'too-few-rest': (values, seen) => counts(values, seen, null) === true && acks(seen) === 'all',
   stalled: ({ partition: number }, seen) => inSync(seen, number) < seen.state.config.minInsyncReplicas,
@@ -111,14 +135,19 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   thin: ({ partition: number, count, of: all }, seen) =>
     inSync(seen, number) === count && partition(seen, number).replicas.length === all && Number(count) < Number(all),
   'thin-rest': ({ partition: number, leader: name }, seen) => partition(seen, number).leader === name,
-  gone: ({ name }, seen) => isDown(seen, name),
-  'gone-rest': ({ seconds }, { state }) => Number(seconds) * 1e6 === state.config.sessionTimeoutUs,
-  'several-down': ({ count }, { state }) => [...state.members.values()].filter(({ up }) => !up).length === count,
-  'down-queue-rest': (values, { state }) =>
-    upOf([...state.members.values()], values) &&
-    [...state.queue.messages.values()].filter(({ member }) => member === null).length === values['count'],
+  unowned: ({ name }, seen) => {
+    const { id, group } = seen.state.members.get(String(name))!;
+    return isAbsent(seen, id) && seen.state.groups.get(group)!.members.get(id)!.assigned.length > 0;
+  },
+  'unowned-rest': ({ seconds }, { state }) => Number(seconds) * 1e6 === state.config.sessionTimeoutUs,
+  'no-producer': (_, seen) => [...seen.state.producers.keys()].every((id) => isAbsent(seen, id)),
+  unhosted: ({ name }, seen) =>
+    isStopped(seen, name) && seen.tryOut([{ action: 'produce' }], 1).every(({ type }) => type !== 'mq.delivered'),
+  'down-queue-rest': (values, seen) =>
+    upOf(seen, [...seen.state.members.values()], values) &&
+    [...seen.state.queue.messages.values()].filter(({ member }) => member === null).length === values['count'],
   'down-group-rest': (values, seen) =>
-    upOf(of(seen, values['group']), values) && lag(seen, values['group']) === values['lag'],
+    upOf(seen, of(seen, values['group']), values) && lag(seen, values['group']) === values['lag'],
   rebalances: ({ group }, { state }) => state.groups.get(String(group))!.state !== 'Stable',
   'rebalances-rest': (_, { state }) => ['range', 'round-robin'].includes(state.config.assignor),
   'rebalances-sticky': (_, { state }) => ['cooperative-sticky', 'uniform'].includes(state.config.assignor),
@@ -175,7 +204,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     ),
   'set-aside': ({ count }, { ledger }) => count === ledger.events.of('mq.dead-letter'),
   'set-aside-rest': allUp,
-  'no-broker': (_, { state }) => [...state.brokers.values()].every(({ up }) => !up),
+  'no-broker': (_, seen) => [...seen.state.brokers.keys()].every((id) => isStopped(seen, id)),
   'no-broker-rest': (_, { state }) => state.config.mode === 'queue',
   backlog: ({ count }, { state }) =>
     [...state.queue.messages.values()].filter(({ member }) => member === null).length === count,
@@ -471,6 +500,7 @@ export const oracle: Oracle<QueueState, Ledger> = {
   note,
   hasReactions: true,
   claims: {
+    'fault.now.took-over': tookOver,
     ...keyed('', sentences),
     ...keyed('', pictureWords),
     ...keyed('', subjectClaims),

@@ -370,6 +370,11 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.nobody': (_, seen) => takers(seen).length === 0,
     'network-partition.nobody-rest.quorum': policy('quorum'),
     'network-partition.one-side': ({ name }, seen) => takers(seen).join() === name,
+    'network-partition.goes-on': ({ name }, seen) => takers(seen).join() === name,
+    'fault.now.took-over': ({ names, old }, seen) =>
+      old !== names &&
+      seen.state.nodes.get(String(names))!.volatile.epoch !== 1 &&
+      (seen.state.config.policy === 'fencing-token' ? seen.state.lock.holder === names : takers(seen).join() === names),
     'network-partition.one-side-rest.dual-primary': (_, seen) =>
       isParted(seen) &&
       running(seen).some(

@@ -9,6 +9,8 @@ import { settings } from './settings.ts';
 import type { Claim, Oracle } from '../support/oracle.ts';
 import { part } from '../support/oracle.ts';
 import { at } from '../support/scripts.ts';
+import { isSevered } from '../../../../src/models/kernel/network-state.ts';
+import { idsIn } from '../support/fault-claims.ts';
 
 type Says = Claim<ObservabilityState, Ledger>;
 
@@ -153,6 +155,15 @@ const reactions: { readonly [key: string]: Says } = {
   },
   queued: ({ count }, { state: { collector }, ledger }) =>
     collector.up && !collector.frozen && count === ledger.accepted.length,
+  'partly-slow': ({ node, share, factor }, seen) =>
+    service(seen, node).slow.factor === factor && Math.round(100 * service(seen, node).slow.share) === share,
+  'held-up': (_, { state }) =>
+    state.collector.frozen || [...state.services.keys()].every((id) => isSevered(state, id, 'o1')),
+  blocked: ({ names }, seen) =>
+    idsIn(names).every((id) => {
+      const { up, frozen } = service(seen, id);
+      return !up || frozen || [...seen.state.services.keys()].some((other) => isSevered(seen.state, id, other));
+    }),
   slowest: sentences['slow-one-rest'] as Says,
   older: (_, seen) => traces(seen).some(({ spans }) => spans.some(({ startUs }) => startUs < seen.actedUs!)),
   'error-alert': (_, seen) => fires(seen, 'HighErrorRate'),

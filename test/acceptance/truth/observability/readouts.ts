@@ -65,11 +65,21 @@ const quantile =
     return isClose(under, share) || (value === 10_000 && under < share);
   };
 
-/** A percentile from buckets can exceed the slowest request. It must say that it is an estimate, of several requests. */
-const estimate = ({ value }: { readonly value: string }, seen: Sight): boolean =>
-  increase(seen).count < 3 ? value === '–' : value.startsWith('≈');
+/**
+ * A percentile from buckets can exceed the slowest request. It must say that it is an estimate, of several requests, or
+ * give a range that holds it.
+ */
+const estimate =
+  (share: number) =>
+  ({ value }: { readonly value: string }, seen: Sight): boolean => {
+    if (increase(seen).count < 3) return value === '–';
 
-export const facts = { p50: estimate, p95: estimate, p99: estimate };
+    const [, from, to, unit] = /^([\d.]+)–([\d.]+) (m?s)$/.exec(value) ?? [];
+    const under = (bound?: string): number => shareUnder(Number(bound) * (unit === 's' ? 1000 : 1), seen);
+    return unit ? under(from) <= share && share <= under(to) : value.startsWith('≈');
+  };
+
+export const facts = { p50: estimate(0.5), p95: estimate(0.95), p99: estimate(0.99) };
 
 /** The samples that Prometheus would scrape from each service's latest export, which is immutable. */
 const samples = new WeakMap<Point, number>();

@@ -78,6 +78,10 @@ const partners = (seen: Sight, { node: { id } }: Member): readonly string[] =>
 const canCommit = (seen: Sight, member: Member | undefined): boolean =>
   member !== undefined && runs(member) && decides(member, partners(seen, member));
 
+/** The leader's partners that have kept their disks. */
+const voting = (seen: Sight): readonly string[] =>
+  partners(seen, chief(seen)!).filter((id) => of(seen, id).node.durable.voter);
+
 const holdersOf = (seen: Sight, index: number, term: number): readonly string[] =>
   all(seen)
     .filter((member) => entryOf(member, index)?.term === term || member.node.durable.log.snapshotIndex >= index)
@@ -282,12 +286,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
           member.node.membership.voters.length === 0 ||
           member.node.membership.learners.includes(member.node.id) ||
           !member.node.durable.voter ||
-          !decides(
-            member,
-            all(seen)
-              .filter(({ up }) => up)
-              .map(({ node }) => node.id),
-          ),
+          !canCommit(seen, member),
       ) || 'enough are up',
     'raft-cluster.no-leader': (_, { ledger }) => ledger.leaders.size === 0,
     'raft-cluster.no-leader-now': both(noLeader, (_, { ledger }) => ledger.leaders.size > 0),
@@ -344,11 +343,22 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       termOf(chief(seen)!) === term,
     'raft-cluster.quiet': (_, seen) => commits(chief(seen)!) === chief(seen)!.node.durable.log.lastIndex,
     'raft-cluster.quiet-rest': both(leading, (_, seen) => canCommit(seen, chief(seen))),
-    'raft-cluster.reaches': both(
+    'raft-cluster.carries-on': both(
       leading,
-      ({ reach, servers }, seen) =>
-        partners(seen, chief(seen)!).length >= Number(reach) && Number(reach) < Number(servers),
+      ({ reach }, seen) => decides(chief(seen)!, voting(seen)) && voting(seen).length >= Number(reach),
     ),
+    'raft-cluster.slow-commits': (_, seen) => {
+      const fast = voting(seen).filter((id) => !seen.state.network.slow.has(id));
+      return !fast.includes(chief(seen)!.node.id) || !decides(chief(seen)!, fast);
+    },
+    'raft-cluster.too-few-votes': (_, seen) => !decides(chief(seen)!, voting(seen)),
+    'raft-cluster.too-few-votes-rest': both(leading, ({ reach }, seen) => voting(seen).length >= Number(reach)),
+    'raft-cluster.no-reach': both(noLeader, (_, seen) => all(seen).every((member) => !canCommit(seen, member))),
+    'raft-cluster.wiped': ({ names }, seen) => idsIn(names).every((id) => !of(seen, id).node.durable.voter),
+    'fault.now.took-over': ({ names, old }, seen) => {
+      const earlier = [...seen.ledger.leaders].filter(([term]) => term !== termOf(chief(seen)!));
+      return chief(seen)!.node.id === names && old !== names && earlier.some(([, id]) => id === old);
+    },
     'raft-cluster.reaches-rest': (_, seen) => canCommit(seen, chief(seen)),
     'raft-cluster.elected': ({ name, term }, seen) => chief(seen)?.node.id === name && termOf(chief(seen)!) === term,
     'raft-cluster.elected-rest': part,
@@ -367,7 +377,6 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.pre-vote-on': (_, { state }) => state.config.preVote,
     'raft-cluster.pre-vote-off': (_, { state }) => !state.config.preVote,
     'raft-cluster.pre-vote-rest': part,
-    'raft-cluster.skewed': ({ name, ms }, { state }) => Math.abs(state.members.get(String(name))!.skewUs) / 1000 === ms,
     'raft-cluster.skewed-rest': part,
     'raft-cluster.timers-reset': ({ name }, seen) => chief(seen)?.node.id === name && runs(chief(seen)!),
     'raft-cluster.timers-reset-rest': part,

@@ -57,6 +57,7 @@ const reached = (seen: Sight, { id }: Server): boolean =>
 const endOf = ({ log }: Server): number => log.base + log.records.length;
 const whole = ({ state: { network } }: Sight): boolean => network.groups === null && network.cutLinks.size === 0;
 
+const isAsync: Checked = (_, { state }) => state.config.mode === 'async';
 const both =
   (...claims: readonly Checked[]): Checked =>
   (values, seen, event) =>
@@ -91,6 +92,7 @@ const risk = (seen: Sight): number =>
 
 const allSafe: Checked = (_, seen) =>
   seen.ledger.confirmed.every((record) => heirs(seen).some((server) => has(server, record)));
+const noneLost: Checked = (_, seen) => seen.ledger.confirmed.every((record) => has(chief(seen), record));
 /** A sentence about the replicas' copies must not hide that clients are stuck. */
 const unblocked: Checked = (_, { ledger: { totals } }) =>
   [...totals.open.get(totals.primary)!.values()].every(({ isBlocked }) => !isBlocked);
@@ -276,9 +278,15 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     },
     'replication.safe-level': (_, seen) =>
       servers(seen).every((server) => server === chief(seen) || (runs(server) && server.applied >= endOf(chief(seen)))),
-    'replication.safe-stopped': ({ names, count }, seen) =>
-      servers(seen).filter((server) => !runs(server)).length === count &&
-      servers(seen).every((server) => runs(server) !== String(names).includes(server.id)),
+    'replication.without': ({ names }, seen) =>
+      leads(seen) && servers(seen).every((server) => runs(server) !== String(names).includes(server.id)),
+    'replication.lossless': noneLost,
+    'replication.lucky': both(noneLost, isAsync),
+    'replication.lucky-rest': isAsync,
+    'replication.down-lucky': both(allSafe, isAsync),
+    'replication.slow-way': ({ from, to, factor }, { state }) => state.slowLinks.get(`${from}>${to}`) === factor,
+    'fault.now.took-over': ({ names, old }, { state, ledger }) =>
+      ledger.heir === names && state.primary === names && old !== names,
     'replication.alone': (_, seen) => servers(seen).length === 1,
     'replication.alone-rest': (_, seen) => servers(seen).length === 1,
     'replication.subtitle': ({ replicas: count }, seen) => servers(seen).length - 1 === count,

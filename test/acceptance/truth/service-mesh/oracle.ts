@@ -10,6 +10,7 @@ import { begin, note, overdue } from './ledger.ts';
 import type { Ledger, Sight } from './ledger.ts';
 import { checks, outsidersServed, successShare } from './readouts.ts';
 import { settingClaims, subjectClaims } from './subjects.ts';
+import { idsIn } from '../support/fault-claims.ts';
 
 type Says = Claim<ServiceMeshState, Ledger>;
 
@@ -166,7 +167,9 @@ const reactions: { readonly [key: string]: Says | typeof part } = {
   proxy: ({ count }, { state }) => state.proxies.get('h1')!.policy?.retries === count,
   rotated: ({ name }, seen) => isCertified(seen, name) && certificate(seen, name)!.notBeforeUs >= seen.actedUs!,
   failing: ({ names, count }, seen) =>
-    failing(seen).length === count && failing(seen).every(({ id }) => String(names).includes(id)),
+    failing(seen).length === count && idsIn(names).every((id) => failing(seen).includes(host(seen, id))),
+  expired: ({ names }, seen) => idsIn(names).every((id) => certificate(seen, id) !== null && !isCertified(seen, id)),
+  unfinished: (_, seen) => sinceChange(seen).length === 0,
   out: ({ name }, seen) => isOut(seen, String(name)),
   'held-off': ({ name, seconds }, seen) =>
     failing(seen)

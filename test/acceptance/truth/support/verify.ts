@@ -44,6 +44,7 @@ import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import type { StagedRecipe } from '../../../../src/story/run/recipe.ts';
 import { onlyNodes } from '../../../../src/story/text/names.ts';
 import type { DisplayNames } from '../../../../src/story/text/names.ts';
+import { faultClaims } from './fault-claims.ts';
 
 /** A reader does not see the characters that isolate a right-to-left value. */
 const withoutIsolates = (text: Translate<string>): Translate<string> =>
@@ -123,6 +124,7 @@ class Verifier {
   /** Newest first. */
   readonly #events: ModelEvent[] = [];
   readonly #arrived: Message[] = [];
+  readonly #checkedFaults = new Set<string>();
   readonly #english = translator('en');
   readonly #visible = withoutIsolates(this.#english);
 
@@ -361,6 +363,7 @@ class Verifier {
     const say = (key: string, values: PhraseValues = {}): string => {
       const text = this.#english(key, values);
       if (this.#prefixes.some((prefix) => key.startsWith(prefix))) this.#checkSentence(key, values, text, event);
+      if (key.startsWith('fault.now.')) this.#checkFault(key, values, text);
       return text;
     };
     return Object.assign(say, { tag: 'en', words: 'en', comma: ', ' });
@@ -371,6 +374,17 @@ class Verifier {
     if (claim === part) return;
     const verdict = claim === undefined ? 'no oracle checks this sentence' : this.#ask(claim, values, event);
     if (verdict !== true) this.#fail(key, text, verdict);
+  }
+
+  /** Faults last, and finding one out takes an experiment, so each clause is checked once between two actions. */
+  #checkFault(key: string, values: PhraseValues, text: string): void {
+    const stamp = `${this.#commands.length} ${text}`;
+    if (key === 'fault.now.others' || this.#checkedFaults.has(stamp)) return;
+    this.#checkedFaults.add(stamp);
+
+    const claim = faultClaims[key];
+    if (!claim) return this.#checkSentence(key, values, text, null);
+    if (!claim(values, this.#seen() as never, this.#events)) this.#fail(key, text, false);
   }
 
   #ask(claim: Claim<unknown, unknown>, values: PhraseValues, event: ModelEvent | null): boolean | string {

@@ -312,6 +312,8 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.say.mixed': disagrees,
     'two-phase-commit.say.leader': (_, { state }, event) =>
       state.coordinators.get(event?.node ?? '')?.role === 'leader',
+    'fault.now.took-over': ({ names, old }, { state }) =>
+      state.coordinators.get(String(names))!.role === 'leader' && state.coordinators.has(String(old)) && old !== names,
     'two-phase-commit.note.prepare': (_, { ledger }) => ledger.transactions.size > 0,
     'two-phase-commit.note.committed': first('t1', 'commit'),
     'two-phase-commit.note.crashed': both(

@@ -1,0 +1,66 @@
+/** The faults and takeovers that lead the status sentence of a stream or queue. */
+import { controllerId, isInput } from '../../models/message-queue/cluster.ts';
+import type { Member } from '../../models/message-queue/cluster.ts';
+import { commonFaults } from '../../story/text/faults-in-force.ts';
+import { statusSentence } from '../../story/text/status.ts';
+import type { Takeover } from '../../story/text/status.ts';
+import { effect } from './message-queue.free-play.ts';
+import type { QueueMoment } from './message-queue.types.ts';
+import { queueHost } from '../../models/message-queue/queue.ts';
+
+function faults(moment: QueueMoment) {
+  const { brokers, producers, members } = moment.state;
+  return commonFaults(moment, [...brokers.values(), ...producers.values(), ...members.values()], [controllerId]);
+}
+
+/** The broker that has most recently become the leader of a partition. */
+function brokerTakeover({ state, last }: QueueMoment): Takeover | undefined {
+  const won = last?.('mq.leader');
+  const part = won && state.controller.parts[Number(won.data['partition'])];
+  if (!part || part.leader !== won.node || !isInput(state.config, part.partition)) return undefined;
+
+  const before = last!('mq.leader', ({ seq, data }) => seq < won.seq && data['partition'] === part.partition);
+  // The first leader has no event.
+  const old = before?.node ?? (part.epoch === 1 ? part.replicas[0] : undefined);
+  return old ? { heirs: [part.leader!], old, timeUs: won.timeUs } : undefined;
+}
+
+/** The consumers that now own the partitions of one that has dropped out of its group. */
+function heirsOf({ state, last }: QueueMoment, old: Member): Takeover | undefined {
+  const owners = [...state.groups.get(old.group)!.members.values()];
+  const ownerOf = (partition: string) => owners.find(({ assigned }) => assigned.includes(Number(partition)))?.id;
+  const heirs = new Set<string>();
+  const traced = new Set<string>();
+
+  // Going back, the first other owner of a partition is the one that the present owner replaced.
+  last?.('mq.rebalance', ({ data }) => {
+    const given = data['group'] === old.group ? (data['assigned'] as readonly string[]) : [];
+    for (const [id, partition = ''] of given.map((entry) => entry.split(':'))) {
+      const heir = ownerOf(partition);
+      if (!heir || id === heir || traced.has(partition)) continue;
+
+      traced.add(partition);
+      if (id === old.id) heirs.add(heir);
+    }
+    return false;
+  });
+
+  const timeUs = last?.('mq.rebalance', ({ data }) => data['group'] === old.group)?.timeUs ?? 0;
+  return heirs.size > 0 ? { heirs: [...heirs].sort(), old: old.id, timeUs } : undefined;
+}
+
+/** A queue starts on the first broker, and moves once the controller has given that one up. */
+function queueTakeover({ state }: QueueMoment): Takeover {
+  return { heirs: [queueHost(state)], old: 'b1', timeUs: 0 };
+}
+
+function takeover(moment: QueueMoment): Takeover | undefined {
+  const { members, groups, config } = moment.state;
+  if (config.mode === 'queue') return queueTakeover(moment);
+
+  const dropped = [...members.values()].filter(({ id, group }) => groups.get(group)?.members.has(id) === false);
+  const all = [brokerTakeover(moment), ...dropped.map((member) => heirsOf(moment, member))];
+  return all.flatMap((each) => each ?? []).sort((a, b) => b.timeUs - a.timeUs)[0];
+}
+
+export const sentence = statusSentence({ faults, takeover, effect });
