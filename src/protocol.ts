@@ -22,5 +22,6 @@ export type {
   ProtocolOptions,
   ProtocolRole,
   ProtocolRun,
+  ProtocolStatusRun,
   ProtocolTolerance,
 } from './models/protocol/types.ts';

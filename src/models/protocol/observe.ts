@@ -7,7 +7,7 @@ import { guard, synchronous, warn } from './guard.ts';
 import { View } from './identity.ts';
 import { arrowsOf, labelOf, placeOf, rowsOf } from './labels.ts';
 import { observeLiveness } from './liveness.ts';
-import { objectionOf, RunView } from './run-view.ts';
+import { objectionOf, RunView, statusRunOf } from './run-view.ts';
 import { presentIn, roleOf, violate } from './state.ts';
 import type { Context, Member, ProtocolState, Violation } from './state.ts';
 import { units } from './types.ts';
@@ -76,8 +76,7 @@ export function observeStatus(context: Context): void {
   if (definition.status && context.detail === 'everything')
     guard(context, 'status()', 'observer', () => {
       const views = presentIn(context.state).map((member) => new View(context, member));
-      // Reading `run.messages` leaves a mark in the state. It goes to a copy, because a status must not change the hash.
-      const run = new RunView({ ...context, state: { ...context.state } });
+      const run = statusRunOf(context);
       context.state.status = textOf(synchronous(definition.status!(views, run)) ?? '', 'the result', 280);
     });
 }

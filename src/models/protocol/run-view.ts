@@ -1,10 +1,12 @@
 /** Calls the author's functions that judge the whole run: invariants, `eventually` and goals. */
+import { isCut } from '../kernel/network-state.ts';
 import { inSendingOrder } from './channels.ts';
 import { copyData, shorten } from './data.ts';
 import { guard, synchronous } from './guard.ts';
 import { View } from './identity.ts';
+import { isRunning } from './state.ts';
 import type { Context, Member, ProtocolState } from './state.ts';
-import type { ProtocolCheckRun, ProtocolRun } from './types.ts';
+import type { ProtocolCheckRun, ProtocolRun, ProtocolStatusRun } from './types.ts';
 import { mustBe } from './validation.ts';
 
 const noHistory = Object.freeze([]);
@@ -29,6 +31,17 @@ export class RunView implements ProtocolRun {
       ({ message: { from, to, body } }) => ({ from, to, message: body }),
     );
   }
+}
+
+export function statusRunOf(context: Context): ProtocolStatusRun {
+  const { members, network } = context.state;
+  const runs = (id: string): boolean => members.has(id) && isRunning(members.get(id)!);
+
+  // Reading `run.messages` leaves a mark in the state. It goes to a copy, because a status must not change the hash.
+  return Object.assign(new RunView({ ...context, state: { ...context.state } }), {
+    isRunning: runs,
+    reaches: (from: string, to: string) => runs(from) && runs(to) && !isCut(network, from, to),
+  });
 }
 
 class CheckView extends RunView implements ProtocolCheckRun {

@@ -166,6 +166,17 @@ export interface ProtocolCheckRun<Message = ProtocolMessage, Settings = object> 
   readonly memory: Record<string, Untyped>;
 }
 
+/** The second argument of `status`. */
+export interface ProtocolStatusRun<Message = ProtocolMessage, Settings = object> extends ProtocolRun<
+  Message,
+  Settings
+> {
+  /** Whether a node is neither crashed nor frozen. */
+  readonly isRunning: (id: string) => boolean;
+  /** Whether both nodes are running, and no cut stops messages in this direction. */
+  readonly reaches: (from: string, to: string) => boolean;
+}
+
 type Check<State, Message, Settings, Result = boolean | string> = (
   nodes: ProtocolNodeView<State, Settings>[],
   run: ProtocolCheckRun<Message, Settings>,
@@ -277,8 +288,8 @@ interface SharedOptions<
     nodes: ProtocolNodeView<State, Settings>[],
     run: ProtocolRun<Message, Settings>,
   ): readonly (readonly ProtocolCell[])[];
-  /** Returns a sentence about the whole system, such as what follows from a crash, or nothing for the usual one. */
-  status?(nodes: ProtocolNodeView<State, Settings>[], run: ProtocolRun<Message, Settings>): string | undefined;
+  /** Returns a sentence about the whole system, such as the effect of a fault, or nothing for the usual one. */
+  status?(nodes: ProtocolNodeView<State, Settings>[], run: ProtocolStatusRun<Message, Settings>): string | undefined;
   /** Defaults to the message's `type`. */
   messageLabel?(message: Message): string | ProtocolMessageLabel;
   /** Delivers the messages of each link in order, even without the `fifo` attribute. */
