@@ -11,7 +11,7 @@ import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
 import { following } from '../protocol/protocol.following.ts';
 import { arrow, redrawn, withMembers } from '../protocol/redrawn.ts';
-import { status } from './status.ts';
+import { status, takeover } from './status.ts';
 
 type Client = {
   writes: number;
@@ -73,6 +73,7 @@ const withRequests = (moment: ProtocolMoment): ProtocolState =>
 
 const plain = builtInProtocol('chain-replication', {
   definition: shown,
+  takeover,
   figures,
   // The first figure needs a client that reads during another's write, and a middle server to crash.
   intro: ({ clients, servers }) => (clients === 1 ? 'chain-repair' : servers === 2 ? 'slow-link' : undefined),

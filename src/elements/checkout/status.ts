@@ -2,6 +2,7 @@
 import { BANK, SHOP, STOCK } from '../../models/checkout/protocol.ts';
 import type { Bank, Shop } from '../../models/checkout/protocol.ts';
 import type { ProtocolNodeView } from '../../models/protocol/types.ts';
+import type { Reach } from '../protocol/reach.ts';
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -19,31 +20,40 @@ function unfinished({ orders, outbox, memory }: Shop): string | undefined {
     : undefined;
 }
 
-export function status(nodes: ProtocolNodeView[]): string | undefined {
-  const nodeOf = (id: string) => nodes.find((node) => node.id === id)!;
-  const isDown = (id: string): boolean => !nodeOf(id).up;
-  const shop = nodeOf(SHOP).state as Shop;
+/** What the shop cannot do without one of its services. */
+function without(isMissing: (id: string) => boolean): string | undefined {
+  if (isMissing(BANK)) return `No card can be charged without ${BANK}.`;
+  return isMissing(STOCK) ? `No mug can be reserved or released without ${STOCK}.` : undefined;
+}
 
-  if (isDown(SHOP)) {
+function totals({ orders }: Shop, { charges }: Bank): string | undefined {
+  if (orders.length === 0) return undefined;
+  return `${SHOP} has saved ${counted(orders.length, 'order')}, and ${BANK} has made ${counted(charges.length, 'charge')}.`;
+}
+
+export function status(nodes: ProtocolNodeView[], { isRunning, reaches }: Reach): string | undefined {
+  const stateOf = (id: string) => nodes.find((node) => node.id === id)!.state;
+  const shop = stateOf(SHOP) as Shop;
+
+  if (!isRunning(SHOP)) {
     const kept = Object.keys(shop.outbox).length;
-    if (kept > 0) return `${SHOP} is down, but its outbox still holds ${counted(kept, 'message')}.`;
-    const isLost = shop.orders.at(-1)?.status === 'unpaid';
-    return isLost ? unfinished(shop) : `${SHOP} is down, so it cannot take orders.`;
+    if (kept > 0) return `The outbox of ${SHOP} still holds ${counted(kept, 'message')}.`;
+    const isUnpaid = shop.orders.at(-1)?.status === 'unpaid';
+    return (isUnpaid && unfinished(shop)) || `${SHOP} cannot take orders.`;
   }
 
   const awaited = Object.values({ ...shop.outbox, ...shop.memory })
     .filter(({ tries }) => tries > 0)
     .map(({ step }) => (step === 'charge' ? BANK : STOCK));
-  const silent = awaited.find(isDown);
-  if (silent) return `${silent} is down, but ${SHOP} does not know that, and is waiting for its reply.`;
-  if (isDown(BANK)) return `${BANK} is down, so no card can be charged.`;
-  if (isDown(STOCK)) return `${STOCK} is down, so no mug can be reserved or released.`;
-  if (awaited[0]) return `${SHOP} is waiting for a reply from ${awaited[0]}.`;
+  const silent = awaited.find((id) => !reaches(SHOP, id) || !reaches(id, SHOP));
+  if (silent) return `${SHOP} cannot see the fault, and is waiting for a reply from ${silent}.`;
 
-  if (shop.orders.length === 0) return undefined;
-  const { charges } = nodeOf(BANK).state as Bank;
   return (
+    without((id) => !isRunning(id)) ??
+    (awaited[0] && `${SHOP} is waiting for a reply from ${awaited[0]}.`) ??
+    // What a cut has done to an order says more than what it would do to the next one.
     unfinished(shop) ??
-    `${SHOP} has saved ${counted(shop.orders.length, 'order')}, and ${BANK} has made ${counted(charges.length, 'charge')}.`
+    without((id) => !reaches(SHOP, id)) ??
+    totals(shop, stateOf(BANK) as Bank)
   );
 }

@@ -1,5 +1,7 @@
 import { definition } from '../../models/chord/definition.js';
 import type { ProtocolNodeView } from '../../models/protocol/types.ts';
+import { firstGap } from '../protocol/reach.ts';
+import type { Reach } from '../protocol/reach.ts';
 
 type Node = ProtocolNodeView<{ fingers: (string | null)[]; lookup: { key: number; owner?: string } | null }>;
 
@@ -9,12 +11,13 @@ export const turnOf = definition.layout as (node: { id: string }) => number;
 const successorOf = ({ state }: Node) => state.fingers[0];
 
 /** Says whether the successors still form one ring, which is all that a correct lookup needs of them. */
-export function status(nodes: Node[]): string | undefined {
-  const crashed = nodes.filter(({ up }) => !up).map(({ id }) => id);
-  if (crashed.length === nodes.length) return undefined;
-  const stranded = nodes.find((node) => node.up && crashed.includes(successorOf(node)!));
+export function status(nodes: Node[], run: Reach): string | undefined {
+  const running = nodes.filter(({ id }) => run.isRunning(id));
+  if (running.length === 0) return undefined;
+
+  const stranded = running.find((node) => successorOf(node) && !run.reaches(node.id, successorOf(node)!));
   if (stranded)
-    return `${successorOf(stranded)} has crashed, so the ring is broken after ${stranded.id}, and lookups can be lost.`;
+    return `The ring is broken after ${stranded.id}, so lookups can fail. This model leaves out the successor lists that repair it.`;
 
   const ring = [...nodes].sort((a, b) => turnOf(a) - turnOf(b));
   for (const [at, node] of ring.entries()) {
@@ -24,6 +27,7 @@ export function status(nodes: Node[]): string | undefined {
 
   const asking = nodes.find(({ state: { lookup } }) => lookup && !lookup.owner);
   if (asking)
-    return `${asking.id} is waiting to learn who owns key ${asking.state.lookup!.key}. A lost lookup is not retried.`;
+    return `${asking.id} is waiting to learn who owns key ${asking.state.lookup!.key}. Here, a lost lookup is not retried.`;
+  if (firstGap(run, nodes[0]!.all)) return 'Lookups can fail, because this model does not route around a fault.';
   return 'Every node knows its successor, so the nodes form one ring.';
 }

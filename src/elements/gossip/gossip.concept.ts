@@ -64,6 +64,7 @@ const plain = builtInProtocol('gossip', {
   figures,
   // With two nodes, neither has a second peer to tell.
   hasSwitch: ({ nodes }) => nodes !== 2,
+  ignoresClocks: false,
   strings,
 });
 

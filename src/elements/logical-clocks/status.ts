@@ -1,4 +1,5 @@
 import type { ProtocolNodeView } from '../../models/protocol/types.ts';
+import type { Reach } from '../protocol/reach.ts';
 
 /** An event's node, by its index, and how many events that node had had by then. */
 type Place = readonly [index: number, count: number];
@@ -15,11 +16,11 @@ function reach(nodes: readonly Node[], [index, count]: Place, known = nodes.map(
   return known;
 }
 
-/** Says what a crash does to the clocks, or else how the latest events of two nodes relate. */
-export function status(nodes: Node[]): string | undefined {
-  const crashed = nodes.find(({ up }) => !up);
-  if (crashed)
-    return `${crashed.id} is down, and its Lamport clock stays at ${crashed.state.lamport}. No other clock waits for it.`;
+/** Says what a crash or a pause does to the clocks, or else how the latest events of two nodes relate. */
+export function status(nodes: Node[], { isRunning }: Reach): string | undefined {
+  const stopped = nodes.find(({ id }) => !isRunning(id));
+  if (stopped)
+    return `The Lamport clock of ${stopped.id} stays at ${stopped.state.lamport}. No other clock waits for it.`;
 
   const active = nodes.filter(({ state }) => state.events.length > 0);
   const pasts = nodes.map(({ index, state }) => reach(nodes, [index, state.events.length]));

@@ -3,12 +3,15 @@ import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { ProtocolState } from '../../models/protocol/state.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import type { StringId } from '../../languages/words.ts';
+import { choosePicture } from '../../story/picture/choose-picture.ts';
 import type { Strings, Translate } from '../../story/text/strings.ts';
 import { phrasebook } from './phrasebook.ts';
 import { protocolConcept } from './protocol.concept.ts';
 import type { ProtocolConcept } from './protocol.concept.ts';
+import { sentence } from './protocol.words.ts';
+import type { Insight } from './protocol.words.ts';
 
-interface Parts {
+interface Parts extends Insight {
   /** As for `defineProtocol()`. */
   readonly definition: object;
   /** The bare tag plays the first, unless `intro` names another. */
@@ -30,7 +33,7 @@ const none = { actions: [], stillMs: 0 };
 
 export function builtInProtocol(
   slug: string,
-  { definition, figures = {}, intro, hasSwitch, strings, originals }: Parts,
+  { definition, figures = {}, intro, hasSwitch, strings, originals, ...insight }: Parts,
 ): ProtocolConcept {
   const playsFigure = Object.keys(figures).length > 0;
   const { titles: _titles, ...plain } = protocolConcept(`ds-${slug}`, definition, undefined, playsFigure);
@@ -60,6 +63,8 @@ export function builtInProtocol(
     ]),
     intro: (settings) => intro?.(settings) ?? first,
     subtitle: () => '',
+    sentence: (moment) =>
+      sentence(plain.protocol, choosePicture(plain, moment).moment, { ignoresClocks: true, ...insight }),
     plainName: (id, text, state) => namesOf(id, text, state)[0],
     forProtocol: {
       ...plain.forProtocol!,

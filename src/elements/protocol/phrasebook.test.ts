@@ -21,6 +21,7 @@ describe('a phrasebook', () => {
     ['keeps an author’s value', 'Wants {x} $&', 'Wil {x} $&'],
     ['prefers the longer template', 'Wants nothing', 'Tevreden'],
     ['reads punctuation literally, and counts as numbers', 'find(1 hop)?', '1 stap'],
+    ['joins a list of nodes in the reader’s language', 'Wants n1, n2 and n3', 'Wil n1, n2 en n3'],
     ['matches only whole texts', 'teapot', 'teapot'],
   ] as const)
     it(what, () => assert.equal(say(own, translator('nl')), expected));

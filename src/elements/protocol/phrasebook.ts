@@ -3,9 +3,13 @@
  * run, so it speaks English and knows no string ids. A text is recognized by its English template instead.
  */
 import type { StringId } from '../../languages/words.ts';
+import { namesOf } from '../../story/text/faults-in-force.ts';
+import { onlyNodes } from '../../story/text/names.ts';
 import type { Strings, Translate } from '../../story/text/strings.ts';
 
 const placeholder = /\{(\w+)(?:\|([^{}]*))?\}/g;
+/** Such as `n1, n2 and n3`. */
+const nodeList = /^n\d+(?:, n\d+)* and n\d+$/;
 
 function patternOf(template: string): RegExp {
   const source = template.replace(/[.*+?^$()[\]\\]|\|(?![^{}]*\})/g, '\\$&');
@@ -24,6 +28,8 @@ export function phrasebook(templates: Strings) {
   const phraseOf = (own: string) => phrases.find(({ pattern }) => pattern.test(own));
 
   function say(own: string, text: Translate): string {
+    if (nodeList.test(own)) return namesOf({ text, name: onlyNodes() }, own.split(/, | and /)).names;
+
     const phrase = phraseOf(own);
     if (!phrase) return text.wording?.label(own) ?? own;
     const values = Object.entries(phrase.pattern.exec(own)!.groups ?? {}).map(

@@ -4,14 +4,17 @@ import { kebabCase } from '../../models/protocol/definition.ts';
 import type { Protocol, Readout } from '../../models/protocol/definition.ts';
 import { violationsAt } from '../../models/protocol/observe.ts';
 import { isRunning, presentIn } from '../../models/protocol/state.ts';
-import type { ProtocolState, Violation } from '../../models/protocol/state.ts';
+import type { ProtocolState, TimedText, Violation } from '../../models/protocol/state.ts';
 import type { Breach, EventSpec, Fact, Sentence } from '../../story/concept.ts';
 import { shows, showsNode } from '../../story/picture/layers.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultEvents } from '../../story/text/faults.ts';
+import { commonFaults } from '../../story/text/faults-in-force.ts';
 import { formatTime } from '../../story/text/format.ts';
 import { strings } from '../../languages/en/protocol.ts';
 import { defineMessages } from '../../story/text/message.ts';
+import { statusSentence } from '../../story/text/status.ts';
+import type { StatusParts } from '../../story/text/status.ts';
 import { valueText } from '../../story/text/value-text.ts';
 import type { Measures, Unit } from '../../story/text/measures.ts';
 import { titleOf } from './appearance.ts';
@@ -93,31 +96,71 @@ function explanationOf({ text, name }: ProtocolMoment, violation: Violation): st
   return `${text('protocol.still-false', { time: formatTime(violation.settledUs / 1000, text.tag) })} ${own}`.trim();
 }
 
-export function sentence(protocol: Protocol, moment: ProtocolMoment): Sentence {
+const timeOf = ({ text }: ProtocolMoment, { timeUs }: TimedText): string => formatTime(timeUs / 1000, text.tag);
+
+/** A stopped run or a violated invariant. */
+function alarm(protocol: Protocol, moment: ProtocolMoment): Sentence | undefined {
   const { state, text, name } = moment;
-  const { failure, lastLog, network } = state;
+  if (state.failure) return { strong: text('refused.stopped'), rest: state.failure.text, news: 'stopped' };
+
+  const [first] = violationsAt(protocol, state, moment.nowUs);
+  if (!first) return undefined;
+
+  const [invariant, violation] = first;
+  // Between events, the moment at which it became false is not known.
+  const id = state.violations.has(invariant) ? 'protocol.violated-at' : 'protocol.violated-now';
+  const strong = text(id, { invariant: withNames(titleOf(invariant), name), time: timeOf(moment, violation) });
+  const rest = explanationOf(moment, violation);
+  const kept = { text: `${strong} ${rest}`.trim(), untilMs: Infinity };
+  return { strong, rest, kept, news: `violated ${invariant}` };
+}
+
+function headcount(moment: ProtocolMoment): string {
+  const { state, text } = moment;
   const shown = presentIn(state).filter(({ id }) => showsNode(moment, id));
   // The reader counts the nodes in the picture, unless it is about a single one.
   const members = shown.length > 1 ? shown : presentIn(state);
-  const time = ({ timeUs }: { readonly timeUs: number }): string => formatTime(timeUs / 1000, text.tag);
-  if (failure) return { strong: text('refused.stopped'), rest: failure.text };
-  for (const [invariant, violation] of violationsAt(protocol, state, moment.nowUs)) {
-    // Between events, the moment at which it became false is not known.
-    const id = state.violations.has(invariant) ? 'protocol.violated-at' : 'protocol.violated-now';
-    const strong = text(id, { invariant: withNames(titleOf(invariant), name), time: time(violation) });
-    const rest = explanationOf(moment, violation);
-    return { strong, rest, kept: { text: `${strong} ${rest}`.trim(), untilMs: Infinity } };
-  }
-  const status = text('protocol.status', {
+
+  return text('protocol.status', {
     running: members.filter(isRunning).length,
     nodes: members.length,
-    messages: network.inFlight.size,
+    messages: state.network.inFlight.size,
   });
-  if (state.status) return { strong: withNames(state.status, name), rest: status };
-  if (!lastLog || !shows(moment, 'log')) return { strong: status, rest: '' };
+}
+
+/** The protocol's own words are the `strong` part, which is never dropped for length. */
+function effectOf(moment: ProtocolMoment, faults: readonly string[]): Sentence {
+  const { state, text, name } = moment;
+  const { status, lastLog } = state;
+  // After the faults have been named, a count of the running nodes would only repeat them.
+  const rest = faults.length > 0 ? '' : headcount(moment);
+
+  if (status) return { strong: withNames(status, name), rest };
+  if (!lastLog || !shows(moment, 'log')) return { strong: headcount(moment), rest: '' };
+
   // Including the time keeps the sentence true after the state changes.
-  const strong = text('protocol.logged', { time: time(lastLog), text: withNames(lastLog.text, name) });
-  return { strong, rest: status, kept: { text: strong, untilMs: lastLog.timeUs / 1000 } };
+  const strong = text('protocol.logged', { time: timeOf(moment, lastLog), text: withNames(lastLog.text, name) });
+  return { strong, rest, kept: { text: strong, untilMs: lastLog.timeUs / 1000 } };
+}
+
+/** What is known only about a built-in protocol. */
+export interface Insight extends Pick<StatusParts<ProtocolMoment>, 'takeover'> {
+  /** True if no handler reads `node.clock`, which is the default for a built-in protocol. */
+  readonly ignoresClocks?: boolean;
+}
+
+export function sentence(protocol: Protocol, moment: ProtocolMoment, insight: Insight = {}): Sentence {
+  const status = statusSentence<ProtocolMoment>({
+    ...insight,
+    faults: (at) => commonFaults(at, presentIn(at.state)),
+    effect(at, faults) {
+      const effect = effectOf(at, faults);
+      const isHarmless = insight.ignoresClocks && faults.join() === 'skew';
+      return isHarmless ? { ...effect, strong: at.text('protocol.no-effect'), rest: effect.strong } : effect;
+    },
+  });
+
+  return alarm(protocol, moment) ?? status(moment);
 }
 
 const message = defineMessages(strings);

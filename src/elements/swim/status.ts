@@ -1,4 +1,5 @@
 import type { ProtocolNodeView } from '../../models/protocol/types.ts';
+import { listed } from '../protocol/reach.ts';
 
 export type View = Readonly<Record<string, { readonly status: 'alive' | 'suspect' | 'failed' }>>;
 type Member = ProtocolNodeView<{ readonly view: View }>;
@@ -10,18 +11,19 @@ export function status(nodes: Member[]): string | undefined {
   if (group.length === 0) return undefined;
   const cases = nodes.map(({ id, up }) => {
     const holding = (belief: string): string =>
-      group.flatMap((other) => (other.state.view[id]!.status === belief ? other.id : [])).join(', ');
+      listed(group.flatMap((other) => (other.state.view[id]!.status === belief ? other.id : [])));
     return { id, up, suspectedBy: holding('suspect'), removedBy: holding('failed') };
   });
 
   const unnoticed = cases.find(({ up, suspectedBy, removedBy }) => !up && !suspectedBy && !removedBy);
-  if (unnoticed) return `${unnoticed.id} has crashed, but the group has not noticed yet.`;
+  if (unnoticed) return `The group has not noticed yet, and still considers ${unnoticed.id} alive.`;
   const suspect = cases.find(({ suspectedBy }) => suspectedBy);
   if (suspect?.up) return `${suspect.id} is alive, but is suspected by ${suspect.suspectedBy}.`;
-  if (suspect) return `${suspect.id} has crashed, and is suspected by ${suspect.suspectedBy}.`;
+  if (suspect) return `${suspect.id} is now suspected by ${suspect.suspectedBy}.`;
   const removed = cases.filter(({ removedBy }) => removedBy);
   const alive = removed.find(({ up }) => up);
-  if (alive) return `${alive.id} is alive, but has been removed by ${alive.removedBy}. A removal is final.`;
-  if (removed[0]) return `${removed[0].id} has crashed, and has been removed by ${removed[0].removedBy}.`;
+  if (alive)
+    return `${alive.id} is alive, but has been removed by ${alive.removedBy}. Here, a removed member cannot rejoin.`;
+  if (removed[0]) return `${removed[0].id} has been removed by ${removed[0].removedBy}.`;
   return group.length === nodes.length ? 'Every member considers all the others alive.' : undefined;
 }

@@ -40,11 +40,13 @@ export const strings: Translation<typeof english> = {
   'abd.text.has-written': '{node} hat {value} geschrieben.',
   'abd.text.minority': '{node} findet {value} bei einer Minderheit und schreibt den Wert zuerst zurück.',
   'abd.text.call-by': 'n{number}: {call}',
-  'abd.text.no-majority':
-    'Nach dem Absturz von {count} von {countAll} {countAll|Replikat|Replikaten} bleibt keine Mehrheit. Neue Lese- und Schreibvorgänge müssen auf einen Neustart warten.',
-  'abd.text.majority-remains':
-    'Nach dem Absturz von {count} von {countAll} Replikaten bleibt eine Mehrheit, und mehr brauchen Lese- und Schreibvorgänge nicht.',
-  'abd.text.client-crashed': '{node} ist abgestürzt, aber für eine Mehrheit zählen nur Replikate.',
+  'abd.text.blocked':
+    'Kein Client erreicht eine Mehrheit der Replikate, also müssen neue Lese- und Schreibvorgänge warten.',
+  'abd.text.divided':
+    'Für {nodes} ist keine Mehrheit der Replikate erreichbar, aber ein anderer Client kann weiter lesen und schreiben.',
+  'abd.text.tolerated':
+    'Eine Mehrheit der Replikate bleibt erreichbar, und mehr brauchen Lese- und Schreibvorgänge nicht.',
+  'abd.text.client-stopped': 'Für eine Mehrheit zählen nur Replikate, also ist kein anderer Client betroffen.',
   'abd.text.at-rest':
     'Kein Client liest oder schreibt. Jeder Vorgang braucht eine Mehrheit, also {count} von {countAll} {countAll|Replikat|Replikaten}.',
   'abd.text.awaits-acks': '{node} wartet darauf, dass eine Mehrheit der Replikate {value} bestätigt.',

@@ -45,11 +45,9 @@ export const strings: Translation<typeof english> = {
   'causal-broadcast.text.holds': '{node} hält {post} zurück: Eine Nachricht fehlt.',
   'causal-broadcast.text.early': '{node} hat {post} vor der Ursache {other} zugestellt.',
   'causal-broadcast.text.stranded':
-    '{peer} hat Nachricht {post} nicht erhalten. Nur {node} kann sie erneut senden, ist aber ausgefallen.',
-  'causal-broadcast.text.missed':
-    '{peer} ist ausgefallen und hat Nachricht {post} nicht erhalten, also bewahrt {node} sie zum erneuten Senden auf.',
+    '{peer} fehlt Nachricht {post}. Nur {node} kann sie erneut senden, weil dieses Modell das Weiterleiten auslässt.',
   'causal-broadcast.text.down':
-    '{node} ist ausgefallen, aber keinem Knoten fehlt eine Nachricht von dort, also können die anderen weitermachen.',
+    'Keinem Knoten fehlt eine Nachricht von {node}, also wartet keine Zustellung auf diesen Knoten.',
   'causal-broadcast.text.holding': '{node} hält Nachricht {post} zurück, bis ihre Ursachen angekommen sind.',
   'causal-broadcast.text.pending':
     '{peer} hat Nachricht {post} noch nicht erhalten, also bewahrt {node} sie zum erneuten Senden auf.',

@@ -44,16 +44,20 @@ export const strings: Translation<typeof english> = {
   'chain-replication.text.confirms': '{node} bestätigt {peer} den Schreibvorgang.',
   'chain-replication.text.removes': 'Der Master entfernt {node} aus der Kette.',
   'chain-replication.text.call-by': 'n{number}: {call}',
-  'chain-replication.text.status-lost':
-    'Alle Server der Kette sind abgestürzt, also hat die Kette ihre Daten verloren.',
+  'chain-replication.text.status-lost': 'Kein Server der Kette hat noch sein Log, also sind die Daten verloren.',
   'chain-replication.text.status-broken':
-    '{node} ist abgestürzt. Kein neuer Schreibvorgang kann enden, bis der Master diesen Server entfernt.',
+    '{node} hat sein Log verloren. Kein neuer Schreibvorgang kann enden, bis der Master diesen Server entfernt.',
   'chain-replication.text.status-unrepaired':
-    '{node} und der Master sind abgestürzt, also kann kein neuer Schreibvorgang enden.',
+    'Kein neuer Schreibvorgang kann enden, weil der Master {node} nicht entfernen kann.',
+  'chain-replication.text.status-paused': 'Neue Schreibvorgänge müssen auf {node} warten.',
+  'chain-replication.text.status-severed':
+    'Neue Schreibvorgänge müssen warten, weil {node} sie nicht an {peer} weitergeben kann.',
+  'chain-replication.text.status-stranded':
+    'Anfragen von {nodes} können unbeantwortet bleiben, weil ein Client Kopf und Ende der Kette braucht.',
   'chain-replication.text.status-no-master':
-    'Der Master ist abgestürzt und kann daher keinen ausgefallenen Server entfernen.',
+    'Ohne den Master kann kein ausgefallener Server aus der Kette entfernt werden.',
   'chain-replication.text.status-mistaken':
-    '{node} ist nicht abgestürzt, wurde aber entfernt, weil der Master keine Heartbeats erhielt.',
+    'Hier traut der Master nur Heartbeats und hat {node} ohne Absturz entfernt.',
   'chain-replication.text.status-single': 'Nur {node} ist noch in der Kette und damit zugleich Kopf und Ende.',
   'chain-replication.text.status-whole': 'Die Kette führt von ihrem Kopf, {head}, zu ihrem Ende, {tail}.',
   'chain-replication.text.status-shortened':

@@ -39,7 +39,9 @@ export const strings: Translation<typeof english> = {
   'chandy-lamport.text.lost':
     'Der Marker von {peer} an {node} ging verloren, also kann der letzte Schnappschuss nie fertig werden.',
   'chandy-lamport.text.down':
-    '{node} ist ausgefallen. Ein neuer Schnappschuss braucht einen Marker von jeder Filiale und kann ohne diese nicht fertig werden.',
+    'Ein neuer Schnappschuss braucht einen Marker von jeder Filiale und kann ohne {node} nicht fertig werden.',
+  'chandy-lamport.text.cut':
+    'Ein neuer Schnappschuss kann nicht fertig werden, weil er einen Marker von {peer} an {node} braucht.',
   'chandy-lamport.text.unfinished':
     'Der letzte Schnappschuss ist nicht fertig, weil {node} den Marker von {peer} noch nicht empfangen hat.',
   'chandy-lamport.text.finished':

@@ -17,11 +17,12 @@ export const strings: Translation<typeof english> = {
   'chord.note.many-hops':
     'Die Suche lief über jeden Knoten vor dem Schlüssel. Ohne Finger bedeuten doppelt so viele Knoten etwa doppelt so viele Hops.',
   'chord.node.node': 'Knoten {number}',
-  'chord.text.status-broken':
-    '{node} ist abgestürzt, also ist der Ring nach {peer} unterbrochen, und Anfragen können verloren gehen.',
+  'chord.text.status-gap':
+    'Der Ring ist nach {node} unterbrochen, also können Suchen scheitern. Nachfolgerlisten, die ihn reparieren, fehlen in diesem Modell.',
+  'chord.text.status-no-detour': 'Suchen können scheitern, weil dieses Modell keine Störung umgeht.',
   'chord.text.status-incomplete': 'Der Ring ist unvollständig: {node} hat {peer} nicht als Nachfolger.',
   'chord.text.status-waiting':
-    '{node} wartet auf die Antwort, wem Schlüssel {number} gehört. Eine verlorene Suche wird nicht wiederholt.',
+    '{node} wartet auf die Antwort, wem Schlüssel {number} gehört. Hier wird eine verlorene Suche nicht wiederholt.',
   'chord.text.status-whole': 'Jeder Knoten kennt seinen Nachfolger, also bilden die Knoten einen Ring.',
   'chord.text.rule-ring':
     'Knoten und Schlüssel haben IDs auf einem Ring, hier von 0 bis 31. Ein Schlüssel gehört dem ersten Knoten ab seiner Position.',

@@ -17,13 +17,11 @@ export const strings: Translation<typeof english> = {
   'gossip.text.the-rumor': 'das Gerücht',
   'gossip.text.the-certificate': 'den Löschvermerk',
   'gossip.text.status-none': 'Kein Knoten hat ein Gerücht, das er verbreiten könnte.',
-  'gossip.text.status-stranded': 'Nur abgestürzte Knoten haben {news}, also stockt die Verbreitung.',
+  'gossip.text.status-stranded': 'Kein laufender Knoten hat {news}, also stockt die Verbreitung.',
   'gossip.text.status-spreading':
     '{count} von {number} Knoten {count|hat|haben} {news}. Die übrigen erfahren nur davon, wenn eine Nachricht ankommt.',
-  'gossip.text.status-except':
-    'Alle Knoten außer {nodes} haben {news}. Ein abgestürzter Knoten erfährt erst nach dem Neustart davon.',
-  'gossip.text.status-survives':
-    'Alle Knoten haben {news} bereits, also geht durch den Absturz von {nodes} nichts verloren.',
+  'gossip.text.status-except': 'Alle Knoten außer {nodes} haben {news}. Dorthin kommt keine Nachricht durch.',
+  'gossip.text.status-safe': 'Alle Knoten haben {news} bereits, also geht nichts verloren.',
   'gossip.text.status-everywhere': 'Alle Knoten haben {news}.',
   'gossip.text.rule-start': 'Der Knoten, der ein Gerücht startet, gibt ihm einen Zeitstempel.',
   'gossip.text.rule-push':

@@ -45,8 +45,7 @@ export const strings: Translation<typeof english> = {
   'logical-clocks.text.receives': '{node} empfängt {other} und stellt die Uhren auf {stamp}.',
   'logical-clocks.text.works': '{node} hat bei {stamp} ein lokales Ereignis.',
   'logical-clocks.text.too-low': '{node} gab einem Ereignis {stamp}, obwohl {other} davor geschah.',
-  'logical-clocks.text.down':
-    '{node} ist ausgefallen, und die Lamport-Uhr dort bleibt bei {number}. Keine andere Uhr wartet darauf.',
+  'logical-clocks.text.down': 'Die Lamport-Uhr von {node} bleibt bei {number}. Keine andere Uhr wartet darauf.',
   'logical-clocks.text.concurrent': 'Die letzten Ereignisse auf {node} und {peer} sind nebenläufig.',
   'logical-clocks.text.ordered': 'Das letzte Ereignis auf {node} geschah vor dem letzten Ereignis auf {peer}.',
   'logical-clocks.text.rule-1':

@@ -42,16 +42,15 @@ export const strings: Translation<typeof english> = {
   'paxos.text.oslo': 'Oslo',
   'paxos.text.lima': 'Lima',
   'paxos.text.list': '{first}, {rest}',
-  'paxos.text.stays-chosen':
-    'Nach dem Absturz von {count} von {countAll} {countAll|Akzeptor|Akzeptoren} bleibt keine Mehrheit für einen neuen Vorschlag, aber {value} bleibt gewählt.',
-  'paxos.text.no-majority':
-    'Nach dem Absturz von {count} von {countAll} {countAll|Akzeptor|Akzeptoren} bleibt keine Mehrheit. Ein neuer Vorschlag muss auf einen Neustart warten.',
-  'paxos.text.majority-knows':
-    'Nach dem Absturz von {count} von {countAll} {countAll|Akzeptor|Akzeptoren} bleibt eine Mehrheit, in der mindestens einer den gewählten Wert {value} akzeptiert hat.',
-  'paxos.text.majority-remains':
-    'Nach dem Absturz von {count} von {countAll} {countAll|Akzeptor|Akzeptoren} bleibt eine Mehrheit, und mehr braucht ein Vorschlag nicht.',
-  'paxos.text.proposer-crashed':
-    '{node} ist abgestürzt, aber die Akzeptoren behalten, was sie zugesagt und akzeptiert haben.',
+  'paxos.text.blocked-chosen': 'Kein Proposer erreicht eine Mehrheit der Akzeptoren, aber {value} bleibt gewählt.',
+  'paxos.text.blocked': 'Kein Proposer erreicht eine Mehrheit der Akzeptoren, also muss ein neuer Vorschlag warten.',
+  'paxos.text.divided':
+    'Für {nodes} ist keine Mehrheit der Akzeptoren erreichbar, für einen anderen Proposer aber schon.',
+  'paxos.text.tolerated-chosen':
+    'Eine Mehrheit bleibt erreichbar, in der mindestens einer den gewählten Wert {value} akzeptiert hat.',
+  'paxos.text.tolerated': 'Eine Mehrheit der Akzeptoren bleibt erreichbar, und mehr braucht ein Vorschlag nicht.',
+  'paxos.text.proposer-stopped':
+    'Die Akzeptoren behalten, was sie zugesagt und akzeptiert haben, auch wenn ein Proposer anhält.',
   'paxos.text.awaits-promises': '{node} wartet auf Zusagen von einer Mehrheit der Akzeptoren.',
   'paxos.text.awaits-votes': '{node} wartet auf die Nachricht, dass eine Mehrheit {value} akzeptiert hat.',
   'paxos.text.is-chosen': '{value} ist gewählt, weil eine Mehrheit der Akzeptoren den Wert akzeptiert hat.',

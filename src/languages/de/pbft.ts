@@ -40,15 +40,15 @@ export const strings: Translation<typeof english> = {
   'pbft.text.request': 'Anfrage {value}',
   'pbft.text.order': 'Pre-Prepare {value}',
   'pbft.text.vote': 'Prepare {value}',
-  'pbft.text.no-quorum':
-    'Nach dem Absturz von {count} von {countAll} Replikaten bleibt kein Quorum von {countNeeded}, also kann keine neue Anfrage committet werden.',
+  'pbft.text.blocked':
+    'Keine neue Anfrage kann enden, denn sie braucht den Primary und ein Quorum von {countNeeded} verbundenen Replikaten.',
+  'pbft.text.divided': 'Keine neue Anfrage von {nodes} kann enden, aber ein anderer Client erreicht noch ein Quorum.',
   'pbft.text.no-primary':
-    'Der Primary ist abgestürzt, also erhält keine neue Anfrage eine Sequenznummer. PBFT würde ihn durch einen View-Wechsel ersetzen, den dieses Modell auslässt.',
-  'pbft.text.needs-liar':
-    'Nach dem Absturz von {count} von {countAll} Replikaten bleibt ein Quorum von {countNeeded}, aber es hängt von der Stimme des Lügners ab.',
-  'pbft.text.quorum-remains':
-    'Nach dem Absturz von {count} von {countAll} Replikaten bleiben genug ehrliche Replikate für ein Quorum von {countNeeded}.',
-  'pbft.text.client-crashed': '{node} ist abgestürzt, aber für ein Quorum zählen nur Replikate.',
+    'Ohne den Primary wird keine neue Anfrage committet. PBFT würde ihn durch einen View-Wechsel ersetzen, den dieses Modell auslässt.',
+  'pbft.text.liar-decides':
+    'Ein Quorum von {countNeeded} bleibt verbunden, aber es hängt von der Stimme des Lügners ab.',
+  'pbft.text.tolerated': 'Es bleiben genug ehrliche Replikate für ein Quorum von {countNeeded} verbunden.',
+  'pbft.text.client-stopped': 'Für ein Quorum zählen nur Replikate, also ist kein anderer Client betroffen.',
   'pbft.text.awaits-replies':
     '{node} wartet auf {count} gleiche Antworten, damit mindestens eine von einem ehrlichen Replikat stammt.',
   'pbft.text.at-rest':

@@ -8,6 +8,7 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'protocol.status':
     '{running} von {nodes} Knoten {running|läuft|laufen}, {messages} {messages|Nachricht ist|Nachrichten sind} unterwegs.',
   'protocol.logged': 'Bei {time}: {text}',
+  'protocol.no-effect': 'Das hat hier keine Folgen.',
   'protocol.holds': 'Gilt',
   'protocol.limit.three-nodes': 'bis zu drei Knoten, in einem Protokoll ohne links()',
   'protocol.limit.three-lines': 'bis zu drei Knoten',

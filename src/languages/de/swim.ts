@@ -15,11 +15,12 @@ export const strings: Translation<typeof english> = {
     '{n1} hat {n3} indirekt erreicht und schöpft keinen Verdacht. Jeder indirekte Ping kostet vier Nachrichten.',
   'swim.note.suspected':
     '{n1} verdächtigt ein intaktes Mitglied. Widerspricht {n3} nicht rechtzeitig, wird es aus der Gruppe entfernt.',
-  'swim.text.status-unnoticed': '{node} ist abgestürzt, aber die Gruppe hat es noch nicht bemerkt.',
+  'swim.text.status-unnoticed': 'Die Gruppe hat es noch nicht bemerkt und hält {node} weiter für aktiv.',
   'swim.text.status-wrongly-suspected': '{node} ist aktiv, wird aber von {nodes} verdächtigt.',
-  'swim.text.status-suspected': '{node} ist abgestürzt und wird von {nodes} verdächtigt.',
-  'swim.text.status-wrongly-removed': '{node} ist aktiv, wurde aber von {nodes} entfernt. Das ist endgültig.',
-  'swim.text.status-removed': '{node} ist abgestürzt und wurde von {nodes} entfernt.',
+  'swim.text.status-suspected': '{node} wird jetzt von {nodes} verdächtigt.',
+  'swim.text.status-wrongly-removed':
+    '{node} ist aktiv, wurde aber von {nodes} entfernt. Hier kann ein entferntes Mitglied nicht wieder beitreten.',
+  'swim.text.status-removed': '{node} wurde von {nodes} entfernt.',
   'swim.text.status-alive': 'Jedes Mitglied hält alle anderen für aktiv.',
   'swim.text.rule-ping': 'In jeder Periode pingt ein Mitglied ein anderes an, reihum nach einer gemischten Liste.',
   'swim.text.rule-indirect':

@@ -39,11 +39,10 @@ export const strings = {
   'abd.text.has-written': '{node} has written {value}.',
   'abd.text.minority': '{node} finds {value} on a minority, and writes it back before it returns.',
   'abd.text.call-by': 'n{number} {call}',
-  'abd.text.no-majority':
-    'With {count} of {countAll} {countAll|replica|replicas} crashed, no majority remains, so a new read or write must wait for a recovery.',
-  'abd.text.majority-remains':
-    'With {count} of {countAll} replicas crashed, a majority remains, which is all that reads and writes need.',
-  'abd.text.client-crashed': '{node} has crashed, but only replicas count towards a majority.',
+  'abd.text.blocked': 'No client can reach a majority of the replicas, so a new read or write must wait.',
+  'abd.text.divided': '{nodes} cannot reach a majority of the replicas, but another client can still read and write.',
+  'abd.text.tolerated': 'A majority of the replicas remains within reach, which is all that reads and writes need.',
+  'abd.text.client-stopped': 'Only replicas count towards a majority, so no other client is affected.',
   'abd.text.at-rest':
     'No client is reading or writing. Each operation needs a majority, which is {count} of {countAll} {countAll|replica|replicas}.',
   'abd.text.awaits-acks': '{node} is waiting for a majority of the replicas to acknowledge {value}.',

@@ -29,11 +29,8 @@ export const strings = {
   'causal-broadcast.text.holds': '{node} holds {post} back: a message is missing.',
   'causal-broadcast.text.early': '{node} delivered {post} before {other}, which it depends on.',
   'causal-broadcast.text.stranded':
-    '{peer} has not received message {post}. Only {node} can send it again, but that node is down.',
-  'causal-broadcast.text.missed':
-    '{peer} is down and has not received message {post}, so {node} keeps it to send it again.',
-  'causal-broadcast.text.down':
-    '{node} is down, but no node lacks a message from that sender, so the others can continue.',
+    '{peer} lacks message {post}. Only {node} can send it again, because this model leaves out relaying.',
+  'causal-broadcast.text.down': 'No node lacks a message from {node}, so no delivery waits for that node.',
   'causal-broadcast.text.holding': '{node} holds message {post} back until its causes have arrived.',
   'causal-broadcast.text.pending': '{peer} has not received message {post} yet, so {node} keeps it to send it again.',
   'causal-broadcast.text.all-delivered': 'Every node has delivered every message.',

@@ -43,12 +43,18 @@ export const strings = {
   'chain-replication.text.confirms': '{node} confirms the write to {peer}.',
   'chain-replication.text.removes': 'The master removes {node} from the chain.',
   'chain-replication.text.call-by': 'n{number} {call}',
-  'chain-replication.text.status-lost': 'Every server in the chain has crashed, so the chain has lost its data.',
-  'chain-replication.text.status-broken': '{node} has crashed, so no new write can finish until the master removes it.',
-  'chain-replication.text.status-unrepaired': '{node} and the master have crashed, so no new write can finish.',
-  'chain-replication.text.status-no-master': 'The master has crashed, so it cannot remove a server that fails.',
+  'chain-replication.text.status-lost': 'No server in the chain has its log any more, so the data is lost.',
+  'chain-replication.text.status-broken':
+    'No new write can finish until the master removes {node}, which has lost its log.',
+  'chain-replication.text.status-unrepaired': 'No new write can finish, because the master cannot remove {node}.',
+  'chain-replication.text.status-paused': 'New writes must wait for {node}.',
+  'chain-replication.text.status-severed': 'New writes must wait, because {node} cannot pass them on to {peer}.',
+  'chain-replication.text.status-stranded':
+    'Requests from {nodes} can go unanswered, because a client needs both ends of the chain.',
+  'chain-replication.text.status-no-master':
+    'Without the master, a server that fails cannot be removed from the chain.',
   'chain-replication.text.status-mistaken':
-    '{node} has not crashed, but the master missed its heartbeats and removed it.',
+    'Here, the master relies on heartbeats, so it removed {node}, which had not crashed.',
   'chain-replication.text.status-single': 'Only {node} is left in the chain, so it is both the head and the tail.',
   'chain-replication.text.status-whole': 'The chain leads from its head, {head}, to its tail, {tail}.',
   'chain-replication.text.status-shortened':

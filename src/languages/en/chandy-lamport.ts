@@ -27,8 +27,8 @@ export const strings = {
   'chandy-lamport.text.in-flight': '{node} records that {amount} was in flight from {peer}.',
   'chandy-lamport.text.wrong': 'The snapshot adds up to {amount}, but the bank has {total}.',
   'chandy-lamport.text.lost': 'The marker from {peer} to {node} was lost, so the latest snapshot can never finish.',
-  'chandy-lamport.text.down':
-    '{node} is down. A new snapshot needs a marker from every branch, so it cannot finish without this one.',
+  'chandy-lamport.text.down': 'A new snapshot needs a marker from every branch, so it cannot finish without {node}.',
+  'chandy-lamport.text.cut': 'A new snapshot cannot finish, because it needs a marker from {peer} to {node}.',
   'chandy-lamport.text.unfinished':
     'The latest snapshot is not finished, because {node} has yet to receive the marker from {peer}.',
   'chandy-lamport.text.finished': 'The latest snapshot is finished, because a marker has arrived on every channel.',

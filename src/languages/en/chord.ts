@@ -6,9 +6,11 @@ export const strings = {
   ...titles,
   ...captions,
   'chord.node.node': 'Node {number}',
-  'chord.text.status-broken': '{node} has crashed, so the ring is broken after {peer}, and lookups can be lost.',
+  'chord.text.status-gap':
+    'The ring is broken after {node}, so lookups can fail. This model leaves out the successor lists that repair it.',
+  'chord.text.status-no-detour': 'Lookups can fail, because this model does not route around a fault.',
   'chord.text.status-incomplete': 'The ring is incomplete: {node} does not have {peer} as its successor.',
-  'chord.text.status-waiting': '{node} is waiting to learn who owns key {number}. A lost lookup is not retried.',
+  'chord.text.status-waiting': '{node} is waiting to learn who owns key {number}. Here, a lost lookup is not retried.',
   'chord.text.status-whole': 'Every node knows its successor, so the nodes form one ring.',
   'chord.text.rule-ring':
     'Nodes and keys have IDs on a ring, here from 0 to 31. A key belongs to the first node at or after it.',

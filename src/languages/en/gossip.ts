@@ -8,11 +8,11 @@ export const strings = {
   'gossip.text.the-rumor': 'the rumor',
   'gossip.text.the-certificate': 'the death certificate',
   'gossip.text.status-none': 'No node has a rumor to spread.',
-  'gossip.text.status-stranded': 'Only crashed nodes have {news}, so no node is passing it on.',
+  'gossip.text.status-stranded': 'No running node has {news}, so no node is passing it on.',
   'gossip.text.status-spreading':
     '{count} of {number} nodes {count|has|have} {news}. The rest can learn it only if a message gets through.',
-  'gossip.text.status-except': 'Every node has {news} except {nodes}, which must recover to learn it.',
-  'gossip.text.status-survives': 'Every node already has {news}, so it survives the crash of {nodes}.',
+  'gossip.text.status-except': 'Every node has {news} except {nodes}, which cannot be reached.',
+  'gossip.text.status-safe': 'Every node already has {news}, so it is not lost.',
   'gossip.text.status-everywhere': 'Every node has {news}.',
   'gossip.text.rule-start': 'The node that starts a rumor gives it a timestamp.',
   'gossip.text.rule-push':

@@ -26,7 +26,7 @@ export const strings = {
   'logical-clocks.text.receives': '{node} receives {other} and moves its clocks to {stamp}.',
   'logical-clocks.text.works': '{node} does some work of its own at {stamp}.',
   'logical-clocks.text.too-low': '{node} stamped an event {stamp}, although {other} happened before it.',
-  'logical-clocks.text.down': '{node} is down, and its Lamport clock stays at {number}. No other clock waits for it.',
+  'logical-clocks.text.down': 'The Lamport clock of {node} stays at {number}. No other clock waits for it.',
   'logical-clocks.text.concurrent': 'The latest events on {node} and {peer} are concurrent.',
   'logical-clocks.text.ordered': 'The latest event on {node} happened before the latest event on {peer}.',
   'logical-clocks.text.rule-1':

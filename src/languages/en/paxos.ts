@@ -41,15 +41,13 @@ export const strings = {
   'paxos.text.oslo': 'Oslo',
   'paxos.text.lima': 'Lima',
   'paxos.text.list': '{first}, {rest}',
-  'paxos.text.stays-chosen':
-    'With {count} of {countAll} {countAll|acceptor|acceptors} crashed, no majority remains for a new proposal, but {value} stays chosen.',
-  'paxos.text.no-majority':
-    'With {count} of {countAll} {countAll|acceptor|acceptors} crashed, no majority remains, so a new proposal must wait for a recovery.',
-  'paxos.text.majority-knows':
-    'With {count} of {countAll} {countAll|acceptor|acceptors} crashed, a majority remains, and at least one of its members has accepted the chosen value, {value}.',
-  'paxos.text.majority-remains':
-    'With {count} of {countAll} {countAll|acceptor|acceptors} crashed, a majority remains, which is all that a proposal needs.',
-  'paxos.text.proposer-crashed': '{node} has crashed, but the acceptors keep what they promised and accepted.',
+  'paxos.text.blocked-chosen': 'No proposer can reach a majority of the acceptors, but {value} stays chosen.',
+  'paxos.text.blocked': 'No proposer can reach a majority of the acceptors, so a new proposal must wait.',
+  'paxos.text.divided': '{nodes} cannot reach a majority of the acceptors, but another proposer can.',
+  'paxos.text.tolerated-chosen':
+    'A majority remains within reach, and at least one of its members has accepted the chosen value, {value}.',
+  'paxos.text.tolerated': 'A majority of the acceptors remains within reach, which is all that a proposal needs.',
+  'paxos.text.proposer-stopped': 'The acceptors keep what they promised and accepted, even if a proposer stops.',
   'paxos.text.awaits-promises': '{node} is waiting for promises from a majority of the acceptors.',
   'paxos.text.awaits-votes': '{node} is waiting to hear that a majority has accepted {value}.',
   'paxos.text.is-chosen': '{value} is chosen, because a majority of the acceptors has accepted it.',

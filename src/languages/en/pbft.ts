@@ -39,15 +39,14 @@ export const strings = {
   'pbft.text.request': 'request {value}',
   'pbft.text.order': 'pre-prepare {value}',
   'pbft.text.vote': 'prepare {value}',
-  'pbft.text.no-quorum':
-    'With {count} of {countAll} replicas crashed, no quorum of {countNeeded} remains, so no new request can commit.',
+  'pbft.text.blocked':
+    'No new request can finish, because it needs the primary and a quorum of {countNeeded} connected replicas.',
+  'pbft.text.divided': 'No new request from {nodes} can finish, but another client still reaches a quorum.',
   'pbft.text.no-primary':
-    'The primary has crashed, so no new request gets a sequence number. PBFT would replace it in a view change, which this model leaves out.',
-  'pbft.text.needs-liar':
-    'With {count} of {countAll} replicas crashed, a quorum of {countNeeded} remains, but it depends on the vote of the liar.',
-  'pbft.text.quorum-remains':
-    'With {count} of {countAll} replicas crashed, enough honest replicas remain for a quorum of {countNeeded}.',
-  'pbft.text.client-crashed': '{node} has crashed, but only replicas count towards a quorum.',
+    'Without the primary, no new request can commit. PBFT would replace it in a view change, which this model leaves out.',
+  'pbft.text.liar-decides': 'A quorum of {countNeeded} remains connected, but it depends on the vote of the liar.',
+  'pbft.text.tolerated': 'Enough honest replicas remain connected for a quorum of {countNeeded}.',
+  'pbft.text.client-stopped': 'Only replicas count towards a quorum, so no other client is affected.',
   'pbft.text.awaits-replies':
     '{node} is waiting for {count} matching replies, so that at least one is from an honest replica.',
   'pbft.text.at-rest':

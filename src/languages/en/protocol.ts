@@ -5,6 +5,7 @@ export const strings = {
   'protocol.status':
     '{running} of {nodes} nodes {running|is|are} running, with {messages} {messages|message|messages} in flight.',
   'protocol.logged': 'At {time}: {text}',
+  'protocol.no-effect': 'That has no effect here.',
   'protocol.holds': 'Holds',
   'protocol.limit.three-nodes': 'up to three nodes, in a protocol without links()',
   'protocol.limit.three-lines': 'up to three nodes',

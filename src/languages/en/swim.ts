@@ -5,11 +5,12 @@ export const strings = {
   'swim.title': 'SWIM',
   ...titles,
   ...captions,
-  'swim.text.status-unnoticed': '{node} has crashed, but the group has not noticed yet.',
+  'swim.text.status-unnoticed': 'The group has not noticed yet, and still considers {node} alive.',
   'swim.text.status-wrongly-suspected': '{node} is alive, but is suspected by {nodes}.',
-  'swim.text.status-suspected': '{node} has crashed, and is suspected by {nodes}.',
-  'swim.text.status-wrongly-removed': '{node} is alive, but has been removed by {nodes}. A removal is final.',
-  'swim.text.status-removed': '{node} has crashed, and has been removed by {nodes}.',
+  'swim.text.status-suspected': '{node} is now suspected by {nodes}.',
+  'swim.text.status-wrongly-removed':
+    '{node} is alive, but has been removed by {nodes}. Here, a removed member cannot rejoin.',
+  'swim.text.status-removed': '{node} has been removed by {nodes}.',
   'swim.text.status-alive': 'Every member considers all the others alive.',
   'swim.text.rule-ping': 'In each period, a member pings one other member. It takes them in turn from a shuffled list.',
   'swim.text.rule-indirect':

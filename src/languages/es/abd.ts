@@ -40,11 +40,13 @@ export const strings: Translation<typeof english> = {
   'abd.text.has-written': '{node} ha escrito {value}.',
   'abd.text.minority': '{node} encuentra {value} en una minoría y lo reescribe antes de devolverlo.',
   'abd.text.call-by': 'n{number}: {call}',
-  'abd.text.no-majority':
-    'Tras la caída de {count} de {countAll} {countAll|réplica|réplicas} no queda una mayoría, así que una nueva lectura o escritura debe esperar a una recuperación.',
-  'abd.text.majority-remains':
-    'Tras la caída de {count} de {countAll} réplicas queda una mayoría, que es todo lo que necesitan las lecturas y escrituras.',
-  'abd.text.client-crashed': '{node} se ha caído, pero solo las réplicas cuentan para la mayoría.',
+  'abd.text.blocked':
+    'Ningún cliente llega a una mayoría de las réplicas, así que una nueva lectura o escritura debe esperar.',
+  'abd.text.divided':
+    'No hay una mayoría de réplicas al alcance de {nodes}, pero otro cliente aún puede leer y escribir.',
+  'abd.text.tolerated':
+    'Sigue al alcance una mayoría de las réplicas, que es todo lo que necesitan las lecturas y escrituras.',
+  'abd.text.client-stopped': 'Solo las réplicas cuentan para la mayoría, así que ningún otro cliente se ve afectado.',
   'abd.text.at-rest':
     'Ningún cliente está leyendo ni escribiendo. Cada operación necesita una mayoría, es decir, {count} de {countAll} {countAll|réplica|réplicas}.',
   'abd.text.awaits-acks': '{node} espera a que una mayoría de las réplicas confirme {value}.',

@@ -45,11 +45,9 @@ export const strings: Translation<typeof english> = {
   'causal-broadcast.text.holds': '{node} retiene {post}: falta un mensaje.',
   'causal-broadcast.text.early': '{node} entregó {post} antes que {other}, del que depende.',
   'causal-broadcast.text.stranded':
-    '{peer} no ha recibido el mensaje {post}. Solo {node} puede reenviarlo, pero ese nodo está caído.',
-  'causal-broadcast.text.missed':
-    '{peer} está fuera de servicio y no ha recibido el mensaje {post}, así que {node} lo guarda para reenviarlo.',
+    'A {peer} le falta el mensaje {post}. Solo {node} puede reenviarlo, porque en este modelo ningún otro nodo lo hace.',
   'causal-broadcast.text.down':
-    '{node} está fuera de servicio, pero a ningún nodo le falta un mensaje suyo, así que los demás pueden continuar.',
+    'A ningún nodo le falta un mensaje de {node}, así que ninguna entrega espera a ese nodo.',
   'causal-broadcast.text.holding': '{node} retiene el mensaje {post} hasta que lleguen sus causas.',
   'causal-broadcast.text.pending':
     '{peer} aún no ha recibido el mensaje {post}, así que {node} lo guarda para reenviarlo.',

@@ -45,13 +45,18 @@ export const strings: Translation<typeof english> = {
   'chain-replication.text.removes': 'El maestro saca a {node} de la cadena.',
   'chain-replication.text.call-by': 'n{number}: {call}',
   'chain-replication.text.status-lost':
-    'Todos los servidores de la cadena se han caído, así que la cadena ha perdido sus datos.',
+    'Ningún servidor de la cadena conserva su log, así que los datos se han perdido.',
   'chain-replication.text.status-broken':
-    '{node} se ha caído, así que ninguna escritura nueva puede terminar hasta que el maestro lo saque.',
+    'Ninguna escritura nueva puede terminar hasta que el maestro saque a {node}, que ha perdido su log.',
   'chain-replication.text.status-unrepaired':
-    '{node} y el maestro se han caído, así que ninguna escritura nueva puede terminar.',
-  'chain-replication.text.status-no-master': 'El maestro se ha caído, así que no puede sacar a un servidor que falle.',
-  'chain-replication.text.status-mistaken': '{node} no se ha caído, pero el maestro no recibió sus latidos y lo sacó.',
+    'Ninguna escritura nueva puede terminar, porque el maestro no puede sacar a {node}.',
+  'chain-replication.text.status-paused': 'Las escrituras nuevas deben esperar a {node}.',
+  'chain-replication.text.status-severed':
+    'Las escrituras nuevas deben esperar, porque {node} no puede pasarlas a {peer}.',
+  'chain-replication.text.status-stranded':
+    'Las solicitudes de {nodes} pueden quedar sin respuesta, porque un cliente necesita ambos extremos de la cadena.',
+  'chain-replication.text.status-no-master': 'Sin el maestro, no se puede sacar de la cadena a un servidor que falle.',
+  'chain-replication.text.status-mistaken': 'Aquí, el maestro se guía por latidos y sacó a {node}, que no había caído.',
   'chain-replication.text.status-single': 'Solo queda {node} en la cadena, así que es a la vez la cabeza y la cola.',
   'chain-replication.text.status-whole': 'La cadena va de su cabeza, {head}, a su cola, {tail}.',
   'chain-replication.text.status-shortened': 'El maestro ha sacado a {nodes}. La cabeza es {head} y la cola es {tail}.',

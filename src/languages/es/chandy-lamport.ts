@@ -40,7 +40,8 @@ export const strings: Translation<typeof english> = {
   'chandy-lamport.text.lost':
     'El marcador de {peer} a {node} se perdió, así que la última instantánea nunca podrá terminar.',
   'chandy-lamport.text.down':
-    '{node} está fuera de servicio. Una nueva instantánea necesita un marcador de cada sucursal, así que no puede terminar sin esta.',
+    'Una nueva instantánea necesita un marcador de cada sucursal, así que no puede terminar sin {node}.',
+  'chandy-lamport.text.cut': 'Una nueva instantánea no puede terminar, porque necesita un marcador de {peer} a {node}.',
   'chandy-lamport.text.unfinished':
     'La última instantánea no ha terminado, porque {node} aún no ha recibido el marcador de {peer}.',
   'chandy-lamport.text.finished': 'La última instantánea ha terminado, porque ha llegado un marcador por cada canal.',

@@ -17,11 +17,12 @@ export const strings: Translation<typeof english> = {
   'chord.note.many-hops':
     'La búsqueda pasó por cada nodo anterior a la clave. Sin fingers, el doble de nodos supone cerca del doble de saltos.',
   'chord.node.node': 'Nodo {number}',
-  'chord.text.status-broken':
-    '{node} se ha caído, así que el anillo está roto después de {peer} y pueden perderse búsquedas.',
+  'chord.text.status-gap':
+    'El anillo se corta tras {node}, así que pueden fallar búsquedas. Este modelo omite las listas de sucesores que lo reparan.',
+  'chord.text.status-no-detour': 'Pueden fallar búsquedas, porque este modelo no busca otra ruta ante un fallo.',
   'chord.text.status-incomplete': 'El anillo está incompleto: {node} no tiene a {peer} como sucesor.',
   'chord.text.status-waiting':
-    '{node} espera saber a quién pertenece la clave {number}. Una búsqueda perdida no se reintenta.',
+    '{node} espera saber a quién pertenece la clave {number}. Aquí, una búsqueda perdida no se reintenta.',
   'chord.text.status-whole': 'Cada nodo conoce a su sucesor, así que los nodos forman un solo anillo.',
   'chord.text.rule-ring':
     'Los nodos y las claves tienen ID en un anillo, aquí de 0 a 31. Una clave pertenece al primer nodo a partir de su posición.',

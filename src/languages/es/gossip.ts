@@ -18,12 +18,11 @@ export const strings: Translation<typeof english> = {
   'gossip.text.the-rumor': 'el rumor',
   'gossip.text.the-certificate': 'la marca de borrado',
   'gossip.text.status-none': 'Ningún nodo tiene un rumor que difundir.',
-  'gossip.text.status-stranded': 'Solo los nodos caídos tienen {news}, así que la difusión está detenida.',
+  'gossip.text.status-stranded': 'Ningún nodo en ejecución tiene {news}, así que la difusión está detenida.',
   'gossip.text.status-spreading':
     '{count} de {number} nodos {count|tiene|tienen} {news}. Los demás solo pueden enterarse si les llega un mensaje.',
-  'gossip.text.status-except':
-    'Todos los nodos tienen {news}, salvo {nodes}. Un nodo caído debe recuperarse para enterarse.',
-  'gossip.text.status-survives': 'Todos los nodos tienen ya {news}, así que sobrevive a la caída de {nodes}.',
+  'gossip.text.status-except': 'Todos los nodos tienen {news}, salvo {nodes}, adonde no llega ningún mensaje.',
+  'gossip.text.status-safe': 'Todos los nodos tienen ya {news}, así que no se pierde.',
   'gossip.text.status-everywhere': 'Todos los nodos tienen {news}.',
   'gossip.text.rule-start': 'El nodo que inicia un rumor le pone una marca de tiempo.',
   'gossip.text.rule-push':

@@ -45,8 +45,7 @@ export const strings: Translation<typeof english> = {
   'logical-clocks.text.receives': '{node} recibe {other} y avanza sus relojes a {stamp}.',
   'logical-clocks.text.works': '{node} tiene un evento local en {stamp}.',
   'logical-clocks.text.too-low': '{node} marcó un evento con {stamp}, aunque {other} sucedió antes.',
-  'logical-clocks.text.down':
-    '{node} está caído, y su reloj de Lamport se queda en {number}. Ningún otro reloj lo espera.',
+  'logical-clocks.text.down': 'El reloj de Lamport de {node} se queda en {number}. Ningún otro reloj lo espera.',
   'logical-clocks.text.concurrent': 'Los últimos eventos de {node} y {peer} son concurrentes.',
   'logical-clocks.text.ordered': 'El último evento de {node} sucedió antes que el último evento de {peer}.',
   'logical-clocks.text.rule-1':

@@ -42,15 +42,15 @@ export const strings: Translation<typeof english> = {
   'paxos.text.oslo': 'Oslo',
   'paxos.text.lima': 'Lima',
   'paxos.text.list': '{first}, {rest}',
-  'paxos.text.stays-chosen':
-    'Tras la caída de {count} de {countAll} {countAll|aceptador|aceptadores} no queda mayoría para una nueva propuesta, pero {value} sigue elegido.',
-  'paxos.text.no-majority':
-    'Tras la caída de {count} de {countAll} {countAll|aceptador|aceptadores} no queda una mayoría, así que una nueva propuesta debe esperar a una recuperación.',
-  'paxos.text.majority-knows':
-    'Tras la caída de {count} de {countAll} {countAll|aceptador|aceptadores} queda una mayoría, y al menos uno de sus miembros ha aceptado el valor elegido, {value}.',
-  'paxos.text.majority-remains':
-    'Tras la caída de {count} de {countAll} {countAll|aceptador|aceptadores} queda una mayoría, que es todo lo que necesita una propuesta.',
-  'paxos.text.proposer-crashed': '{node} se ha caído, pero los aceptadores conservan lo que prometieron y aceptaron.',
+  'paxos.text.blocked-chosen': 'Ningún proponente llega a una mayoría de los aceptadores, pero {value} sigue elegido.',
+  'paxos.text.blocked':
+    'Ningún proponente llega a una mayoría de los aceptadores, así que una nueva propuesta debe esperar.',
+  'paxos.text.divided': 'No hay una mayoría de aceptadores al alcance de {nodes}, pero sí de otro proponente.',
+  'paxos.text.tolerated-chosen':
+    'Sigue al alcance una mayoría, y al menos uno de sus miembros ha aceptado el valor elegido, {value}.',
+  'paxos.text.tolerated': 'Sigue al alcance una mayoría de los aceptadores, que es todo lo que necesita una propuesta.',
+  'paxos.text.proposer-stopped':
+    'Los aceptadores conservan lo que prometieron y aceptaron, aunque un proponente se detenga.',
   'paxos.text.awaits-promises': '{node} espera las promesas de una mayoría de los aceptadores.',
   'paxos.text.awaits-votes': '{node} espera la noticia de que una mayoría ha aceptado {value}.',
   'paxos.text.is-chosen': 'El valor {value} está elegido, porque una mayoría de los aceptadores lo ha aceptado.',

@@ -40,15 +40,14 @@ export const strings: Translation<typeof english> = {
   'pbft.text.request': 'solicitud {value}',
   'pbft.text.order': 'propuesta {value}',
   'pbft.text.vote': 'preparación {value}',
-  'pbft.text.no-quorum':
-    'Tras la caída de {count} de {countAll} réplicas no queda un cuórum de {countNeeded}, así que no se puede confirmar ninguna solicitud nueva.',
+  'pbft.text.blocked':
+    'Ninguna solicitud nueva puede terminar, porque necesita al primario y un cuórum de {countNeeded} réplicas conectadas.',
+  'pbft.text.divided': 'Ninguna solicitud nueva de {nodes} puede terminar, pero otro cliente aún llega a un cuórum.',
   'pbft.text.no-primary':
-    'El primario se ha caído, así que ninguna solicitud nueva recibe un número de secuencia. PBFT lo sustituiría con un cambio de vista, que este modelo omite.',
-  'pbft.text.needs-liar':
-    'Tras la caída de {count} de {countAll} réplicas queda un cuórum de {countNeeded}, pero depende del voto del mentiroso.',
-  'pbft.text.quorum-remains':
-    'Tras la caída de {count} de {countAll} réplicas quedan suficientes réplicas honestas para un cuórum de {countNeeded}.',
-  'pbft.text.client-crashed': '{node} se ha caído, pero solo las réplicas cuentan para el cuórum.',
+    'Sin el primario no se confirma ninguna solicitud nueva. PBFT lo sustituiría con un cambio de vista, que este modelo omite.',
+  'pbft.text.liar-decides': 'Sigue conectado un cuórum de {countNeeded}, pero depende del voto del mentiroso.',
+  'pbft.text.tolerated': 'Siguen conectadas suficientes réplicas honestas para un cuórum de {countNeeded}.',
+  'pbft.text.client-stopped': 'Solo las réplicas cuentan para el cuórum, así que ningún otro cliente se ve afectado.',
   'pbft.text.awaits-replies':
     '{node} espera {count} respuestas iguales, para que al menos una sea de una réplica honesta.',
   'pbft.text.at-rest':

@@ -7,6 +7,7 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'protocol.subtitle': '{nodes} nodos',
   'protocol.status': '{running} de {nodes} nodos en ejecución, con {messages} {messages|mensaje|mensajes} en tránsito.',
   'protocol.logged': 'En {time}: {text}',
+  'protocol.no-effect': 'Aquí eso no tiene efecto.',
   'protocol.holds': 'Se cumple',
   'protocol.limit.three-nodes': 'hasta tres nodos, en un protocolo sin links()',
   'protocol.limit.three-lines': 'hasta tres nodos',

@@ -14,12 +14,12 @@ export const strings: Translation<typeof english> = {
   'swim.note.reached':
     '{n1} ha llegado a {n3} evitando el enlace roto y no sospecha de él. Cada sondeo indirecto cuesta cuatro mensajes.',
   'swim.note.suspected': '{n1} sospecha de un miembro sano. Si {n3} no lo desmiente a tiempo, se le expulsa del grupo.',
-  'swim.text.status-unnoticed': '{node} se ha caído, pero el grupo aún no lo ha notado.',
+  'swim.text.status-unnoticed': 'El grupo aún no lo ha notado y sigue considerando vivo a {node}.',
   'swim.text.status-wrongly-suspected': '{node} está vivo, pero es sospechoso para {nodes}.',
-  'swim.text.status-suspected': '{node} se ha caído y es sospechoso para {nodes}.',
+  'swim.text.status-suspected': '{node} es ahora sospechoso para {nodes}.',
   'swim.text.status-wrongly-removed':
-    '{node} está vivo, pero ha sido expulsado por {nodes}. La expulsión es definitiva.',
-  'swim.text.status-removed': '{node} se ha caído y ha sido expulsado por {nodes}.',
+    '{node} está vivo, pero ha sido expulsado por {nodes}. Aquí, un miembro expulsado no puede volver.',
+  'swim.text.status-removed': '{node} ha sido expulsado por {nodes}.',
   'swim.text.status-alive': 'Cada miembro considera vivos a todos los demás.',
   'swim.text.rule-ping': 'En cada periodo, un miembro hace ping a otro. Los toma por turno de una lista barajada.',
   'swim.text.rule-indirect':

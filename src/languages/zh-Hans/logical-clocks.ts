@@ -42,7 +42,7 @@ export const strings: Translation<typeof english> = {
   'logical-clocks.text.receives': '{node} 收到 {other}，把时钟推进到 {stamp}。',
   'logical-clocks.text.works': '{node} 在 {stamp} 发生一个本地事件。',
   'logical-clocks.text.too-low': '{node} 把一个事件标为 {stamp}，但 {other} 先于它发生。',
-  'logical-clocks.text.down': '{node} 已宕机，它的 Lamport 时钟停在 {number}。其他时钟不会等待它。',
+  'logical-clocks.text.down': '{node} 的 Lamport 时钟停在 {number}。其他时钟不会等待它。',
   'logical-clocks.text.concurrent': '{node} 和 {peer} 上最新的事件是并发的。',
   'logical-clocks.text.ordered': '{node} 上最新的事件先发生于 {peer} 上最新的事件。',
   'logical-clocks.text.rule-1': '每个节点有一个 Lamport 计数器和一个向量，向量中每个节点各占一项。初始值都是 0。',

@@ -1,15 +1,7 @@
 /** Judges the register by its clients' calls and the messages that they sent and received. */
 import { arrived, claimsOf, equals, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
-import {
-  countsCrashes,
-  countsMajority,
-  hasCrashedAs,
-  hasMajority,
-  idsOf,
-  isWaiting,
-  lastSentBy,
-} from '../protocol/quorums.ts';
+import { countsMajority, idsOf, isWaiting, lastSentBy, majorityClaims } from '../protocol/quorums.ts';
 import { callsOf, hasEnded, lastRead, linearizability, writesOf } from '../protocol/register-log.ts';
 
 /** The reads in the order in which they began, including unfinished ones. */
@@ -41,6 +33,8 @@ const wentBack = (now: Now) => follows(now) && hasNew(now, 0) && readAt(now, 1).
 const hasOneReader = (now: Now) => readAt(now, 0).node === readAt(now, 1).node;
 const hasOneReplica = (now: Now) => idsOf(now, 'replica').length === 1;
 
+const majority = majorityClaims('client', 'replica');
+
 export const oracle = protocolOracle({
   invariants: { linearizability },
   readouts: { lastRead: equals(lastRead) },
@@ -49,9 +43,10 @@ export const oracle = protocolOracle({
     'abd.text.source': ({ node }, now) => arrived(now, 'store').some(({ from }) => from === node),
     'abd.text.write-back': (_, now) =>
       callsOf(now).some(({ node, isWrite }) => !isWrite && arrived(now, 'store').some(({ from }) => from === node)),
-    'abd.text.no-majority': (values, now) => countsCrashes(values, now, 'replica') && !hasMajority(now, 'replica'),
-    'abd.text.majority-remains': (values, now) => countsCrashes(values, now, 'replica') && hasMajority(now, 'replica'),
-    'abd.text.client-crashed': (values, now) => hasCrashedAs(values, now, 'client'),
+    'abd.text.blocked': majority.blocked,
+    'abd.text.divided': majority.divided,
+    'abd.text.tolerated': majority.tolerated,
+    'abd.text.client-stopped': majority.clientStopped,
     'abd.text.at-rest': (values, now) =>
       countsMajority(values, now, 'replica') && !idsOf(now, 'client').some((id) => isWaiting(now, id)),
     'abd.text.awaits-versions': ({ node }, now) => isWaiting(now, node) && lastSentBy(now, node)?.type === 'query',

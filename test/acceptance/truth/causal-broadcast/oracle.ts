@@ -1,6 +1,6 @@
 /** Rebuilds what each node delivers from the arrivals, with lists of causes in place of vectors. */
 import type { PhraseValues } from '../../../../src/story/text/strings.ts';
-import { arrived, claimsOf, equals, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
+import { arrived, claimsOf, equals, getsThrough, protocolOracle, runs, sent } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
 
 interface Own {
@@ -32,11 +32,10 @@ const lacks = ({ node, peer, post }: PhraseValues, now: Now<Own>) =>
   gapsIn(now).some(({ from, to, body }) => from === node && to === peer && body['name'] === post);
 
 const statusClaims: Record<string, (values: PhraseValues, now: Now<Own>) => boolean> = {
-  'causal-broadcast.text.stranded': (values, now) => lacks(values, now) && !isUp(now, String(values['node'])),
-  'causal-broadcast.text.missed': (values, now) => lacks(values, now) && !isUp(now, String(values['peer'])),
+  'causal-broadcast.text.stranded': (values, now) =>
+    lacks(values, now) && !getsThrough(now, values['node'], values['peer']),
   'causal-broadcast.text.pending': lacks,
-  'causal-broadcast.text.down': ({ node }, now) =>
-    !isUp(now, String(node)) && gapsIn(now).every(({ from }) => from !== node),
+  'causal-broadcast.text.down': ({ node }, now) => !runs(now, node) && gapsIn(now).every(({ from }) => from !== node),
   'causal-broadcast.text.holding': ({ node, post }, now) => heldBy(now, String(node)).includes(String(post)),
   'causal-broadcast.text.all-delivered': (_, { ledger }) =>
     Object.values(ledger.logs).every(({ length }) => length === ledger.causes.size),

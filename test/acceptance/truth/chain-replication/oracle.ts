@@ -1,5 +1,16 @@
 /** Judges the chain by its clients' calls and the master's announcements. */
-import { arrived, claimsOf, equals, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
+import {
+  areLinked,
+  arrived,
+  claimsOf,
+  equals,
+  getsThrough,
+  inWords,
+  isUp,
+  protocolOracle,
+  runs,
+  sent,
+} from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
 import { hasEnded, lastRead, linearizability, readsOf, writesOf } from '../protocol/register-log.ts';
 
@@ -18,9 +29,16 @@ const masterOf = ({ ledger }: Now) => [...ledger.nodes].at(-1)!;
 const hasCrashed = ({ ledger }: Now, id: string) =>
   ledger.events.some(({ type, node }) => type === 'fault.crash' && node === id);
 const removed = (now: Now) => serversOf(now).filter((id) => !chainOf(now).includes(id));
-const isWorking = (now: Now) => !chainOf(now).some((id) => hasCrashed(now, id));
+const isWorking = (now: Now) => chainOf(now).every((id) => !hasCrashed(now, id) && runs(now, id));
 const leads = (now: Now, head: unknown, tail: unknown) =>
   isWorking(now) && head === chainOf(now)[0] && tail === chainOf(now).at(-1);
+
+/** According to the last chain that the server has heard of. */
+function successorOf(now: Now, id: string): string | undefined {
+  const heard = arrived(now, 'chain').filter(({ to }) => to === id);
+  const chain = (heard.at(-1)?.body['chain'] as string[] | undefined) ?? serversOf(now);
+  return chain[chain.indexOf(id) + 1];
+}
 
 /** The server is in the chain, and no write that began after its crash has been confirmed. */
 function blocks(now: Now, id: string): boolean {
@@ -39,16 +57,23 @@ export const oracle = protocolOracle({
   readouts: { lastRead: equals(lastRead), chainLength: equals((now) => chainOf(now).length) },
   claims: {
     'chain-replication.text.status-lost': (_, now) => chainOf(now).every((id) => hasCrashed(now, id)),
-    'chain-replication.text.status-broken': ({ node }, now) => blocks(now, String(node)) && isUp(now, masterOf(now)),
+    'chain-replication.text.status-broken': ({ node }, now) => blocks(now, String(node)) && runs(now, masterOf(now)),
     'chain-replication.text.status-unrepaired': ({ node }, now) =>
-      blocks(now, String(node)) && !isUp(now, masterOf(now)),
-    'chain-replication.text.status-no-master': (_, now) => !isUp(now, masterOf(now)),
+      blocks(now, String(node)) && !runs(now, masterOf(now)),
+    'chain-replication.text.status-paused': ({ node }, now) => chainOf(now).includes(String(node)) && !runs(now, node),
+    'chain-replication.text.status-severed': ({ node, peer }, now) =>
+      chainOf(now).includes(String(node)) && successorOf(now, String(node)) === peer && !getsThrough(now, node, peer),
+    'chain-replication.text.status-stranded': ({ nodes }, now) =>
+      String(nodes)
+        .split(' and ')
+        .every((id) => !areLinked(now, id, chainOf(now)[0]) || !areLinked(now, id, chainOf(now).at(-1))),
+    'chain-replication.text.status-no-master': (_, now) => !runs(now, masterOf(now)),
     'chain-replication.text.status-mistaken': ({ node }, now) =>
       removed(now).includes(String(node)) && !hasCrashed(now, String(node)),
     'chain-replication.text.status-single': ({ node }, now) => leads(now, node, node),
     'chain-replication.text.status-whole': ({ head, tail }, now) => leads(now, head, tail) && removed(now).length === 0,
     'chain-replication.text.status-shortened': ({ nodes, head, tail }, now) =>
-      leads(now, head, tail) && nodes === removed(now).join(', '),
+      leads(now, head, tail) && nodes === inWords(removed(now)),
     ...claimsOf('chain-replication.note', {
       delayed: (now) => stuck(now).length > 0 && sent(now, 'update').length > arrived(now, 'update').length,
       repaired: (now) => removed(now).length > 0 && writesOf(now).every(hasEnded),

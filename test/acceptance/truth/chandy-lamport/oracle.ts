@@ -1,7 +1,7 @@
 /** Rebuilds each snapshot from the order in which transfers and markers left and reached each branch. */
 import type { Packet } from '../../../../src/models/protocol/state.ts';
 import type { PhraseValues } from '../../../../src/story/text/strings.ts';
-import { arrived, claimsOf, equals, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
+import { arrived, claimsOf, equals, getsThrough, protocolOracle, runs, sent } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
 
 /** A message that left or reached `node`. */
@@ -71,7 +71,8 @@ export const oracle = protocolOracle<Own>({
     inSnapshot: equals((now) => totalsOf(now).at(-1) ?? null),
   },
   claims: {
-    'chandy-lamport.text.down': ({ node }, now) => !isUp(now, String(node)),
+    'chandy-lamport.text.down': ({ node }, now) => !runs(now, node),
+    'chandy-lamport.text.cut': ({ node, peer }, now) => !getsThrough(now, peer, node),
     'chandy-lamport.text.unfinished': (values, now) => markerOn(values, now) === 'travelling',
     'chandy-lamport.text.lost': (values, now) => markerOn(values, now) === 'lost',
     ...claimsOf<Own>('chandy-lamport', {

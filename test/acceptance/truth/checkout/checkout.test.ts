@@ -124,15 +124,33 @@ describe('<ds-checkout>', () => {
   });
 
   for (const [attributes, actions, said] of [
-    ['keep-note="outbox"', 'order; crash n1', 'Shop is down, but its outbox still holds 1 message.'],
-    ['', 'order; crash n1', 'The latest order stays marked as unpaid, because Shop lost its message in a crash.'],
-    ['', 'crash n1', 'Shop is down, so it cannot take orders.'],
-    ['retries="5"', 'order; crash n2', 'Bank is down, but Shop does not know that, and is waiting for its reply.'],
-    ['', 'crash n2', 'Bank is down, so no card can be charged.'],
-    ['', 'crash n3', 'Stock is down, so no mug can be reserved or released.'],
-    ['retries="5"', 'order; cut n1-n2', 'Shop is waiting for a reply from Bank.'],
-    ['', 'order; cut n1-n2', 'Shop has stopped waiting, and cannot tell whether the latest order was charged.'],
-    ['', 'order reserve=after; cut n1-n3', 'Shop has stopped waiting for Stock, so the latest order is unfinished.'],
+    ['keep-note="outbox"', 'order; crash n1', 'Shop is down. The outbox of Shop still holds 1 message.'],
+    [
+      '',
+      'order; crash n1',
+      'Shop is down. The latest order stays marked as unpaid, because Shop lost its message in a crash.',
+    ],
+    ['', 'crash n1', 'Shop is down. Shop cannot take orders.'],
+    ['', 'order; freeze n1', 'Shop is frozen. Shop cannot take orders.'],
+    [
+      'retries="5"',
+      'order; crash n2',
+      'Bank is down. Shop cannot see the fault, and is waiting for a reply from Bank.',
+    ],
+    ['', 'crash n2', 'Bank is down. No card can be charged without Bank.'],
+    ['', 'cut n1-n2', 'Shop is cut off from Bank. No card can be charged without Bank.'],
+    ['', 'crash n3', 'Stock is down. No mug can be reserved or released without Stock.'],
+    ['retries="5"', 'order; drop n1>n2 count=5', 'Shop is waiting for a reply from Bank.'],
+    [
+      '',
+      'order; cut n1-n2',
+      'Shop is cut off from Bank. Shop has stopped waiting, and cannot tell whether the latest order was charged.',
+    ],
+    [
+      '',
+      'order reserve=after; cut n1-n3',
+      'Shop is cut off from Stock. Shop has stopped waiting for Stock, so the latest order is unfinished.',
+    ],
     ['retries="1"', 'order; drop n2>n1', 'Shop has saved 1 order, and Bank has made 2 charges.'],
   ])
     it(`says “${said}”`, async () => {
@@ -141,7 +159,8 @@ describe('<ds-checkout>', () => {
       );
       const run = startRun(story);
       run.seek(1500);
-      assert.equal(story.concept.sentence(momentOf(story, run)).strong, said);
+      const { strong, rest } = story.concept.sentence(momentOf(story, run));
+      assert.equal(`${strong} ${rest}`.slice(0, said!.length), said);
     });
 
   it('refuses to add or remove a node', async () => {

@@ -3,7 +3,7 @@ import type { Message } from '../../../../src/models/checkout/protocol.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';
 import type { Packet, ProtocolState } from '../../../../src/models/protocol/state.ts';
 import type { Claim } from '../support/oracle.ts';
-import { claimsOf, equals, isUp, protocolOracle } from '../protocol/oracle.ts';
+import { areLinked, claimsOf, equals, getsThrough, isUp, protocolOracle, runs } from '../protocol/oracle.ts';
 import type { Now as NowWith, ProtocolStep, Traffic } from '../protocol/oracle.ts';
 
 interface Order {
@@ -121,15 +121,15 @@ const hasEndedAs = ({ ledger }: Now, outcome: Order['outcome']) =>
 /** The status sentences. */
 const statuses: Record<string, Claim<ProtocolState, Ledger>> = {
   'checkout.text.kept': ({ shop, count }, now) =>
-    shop === 'n1' && !isUp(now, 'n1') && hasOutbox(now) && count === open(now),
-  'checkout.text.shop-down': ({ shop }, now) => shop === 'n1' && !isUp(now, 'n1'),
+    shop === 'n1' && !runs(now, 'n1') && hasOutbox(now) && count === open(now),
+  'checkout.text.shop-down': ({ shop }, now) => shop === 'n1' && !runs(now, 'n1'),
   'checkout.text.lost': ({ shop }, now) => shop === 'n1' && hasEndedAs(now, 'unpaid'),
   'checkout.text.unknown': ({ shop }, now) => shop === 'n1' && hasEndedAs(now, 'unknown'),
   'checkout.text.no-mug': ({ shop, stock }, now) => shop === 'n1' && stock === 'n3' && hasEndedAs(now, 'no-mug'),
   'checkout.text.silent': ({ shop, node }, now) =>
-    shop === 'n1' && isUp(now, 'n1') && !isUp(now, String(node)) && isAwaited(now, node),
-  'checkout.text.bank-down': ({ bank }, now) => bank === 'n2' && !isUp(now, 'n2'),
-  'checkout.text.stock-down': ({ stock }, now) => stock === 'n3' && !isUp(now, 'n3'),
+    shop === 'n1' && runs(now, 'n1') && !areLinked(now, 'n1', node) && isAwaited(now, node),
+  'checkout.text.bank-down': ({ bank }, now) => bank === 'n2' && !getsThrough(now, 'n1', 'n2'),
+  'checkout.text.stock-down': ({ stock }, now) => stock === 'n3' && !getsThrough(now, 'n1', 'n3'),
   'checkout.text.waiting': ({ shop, node }, now) => shop === 'n1' && isUp(now, 'n1') && isAwaited(now, node),
   'checkout.text.totals': ({ shop, bank, count, countCharges }, now) =>
     shop === 'n1' && bank === 'n2' && count === now.ledger.orders.length && countCharges === charges(now),

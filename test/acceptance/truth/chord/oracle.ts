@@ -1,6 +1,16 @@
 /** Follows lookups through the messages, and compares the stored successors with the nodes' order on the ring. */
 import type { Packet } from '../../../../src/models/protocol/state.ts';
-import { arrived, claimsOf, equals, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
+import {
+  areAllLinked,
+  arrived,
+  claimsOf,
+  equals,
+  getsThrough,
+  isUp,
+  protocolOracle,
+  runs,
+  sent,
+} from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
 
 interface Own {
@@ -70,14 +80,14 @@ export const oracle = protocolOracle<Own>({
       latest(now) ? value === latest(now)!.body['hops'] && took(now, Number(value)) : value === null,
   },
   claims: {
-    'chord.text.status-broken': ({ node, peer }, now) =>
-      !isUp(now, String(node)) && isUp(now, String(peer)) && successorOf(now, peer) === node,
+    'chord.text.status-gap': ({ node }, now) => runs(now, node) && !getsThrough(now, node, successorOf(now, node)),
+    'chord.text.status-no-detour': (_, now) => !areAllLinked(now),
     'chord.text.status-incomplete': ({ node, peer }, now) =>
       nextTo(now, node) === peer && successorOf(now, node) !== peer,
     'chord.text.status-waiting': ({ node, number }, now) =>
       isUp(now, String(node)) && isWaiting(now, String(node), Number(number)),
     'chord.text.status-whole': (_, now) =>
-      [...now.ledger.nodes].every((id) => isUp(now, id) && successorOf(now, id) === nextTo(now, id)),
+      areAllLinked(now) && [...now.ledger.nodes].every((id) => successorOf(now, id) === nextTo(now, id)),
     ...claimsOf<Own>('chord.note', {
       'looks-up': (now) => looksUp(now) && hasFingers(now),
       'no-shortcuts': (now) => looksUp(now) && !hasFingers(now),

@@ -1,5 +1,5 @@
 /** Works out what each node knows from the actions and the delivered messages. It never reads a node's data. */
-import { claimsOf, equals, isUp, protocolOracle } from '../protocol/oracle.ts';
+import { claimsOf, equals, getsThrough, inWords, isUp, protocolOracle, runs } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
 
 interface Version {
@@ -24,7 +24,8 @@ const holders = ({ ledger }: Now<Own>, news: unknown) =>
   [...ledger.held].flatMap(([id, { deleted }]) => (deleted === (news === 'the death certificate') ? id : []));
 const lacking = (now: Now<Own>, news: unknown) =>
   [...now.ledger.nodes].filter((id) => !holders(now, news).includes(id));
-const crashed = (now: Now<Own>) => [...now.ledger.nodes].filter((id) => !isUp(now, id));
+const canSpread = (now: Now<Own>, news: unknown) =>
+  lacking(now, news).some((to) => holders(now, news).some((from) => getsThrough(now, from, to)));
 
 /** For the readout, which counts from the first node that heard what it holds. */
 function rounds({ ledger, state }: Now<Own>): number[] {
@@ -62,13 +63,12 @@ export const oracle = protocolOracle<Own>({
   claims: {
     'gossip.text.status-none': (_, { ledger }) => ledger.held.size === 0,
     'gossip.text.status-stranded': ({ news }, now) =>
-      holders(now, news).length > 0 && !holders(now, news).some((id) => isUp(now, id)),
+      holders(now, news).length > 0 && !holders(now, news).some((id) => runs(now, id)),
     'gossip.text.status-spreading': ({ count, number, news }, now) =>
-      count === holders(now, news).length && Number(number) === now.ledger.nodes.size && lacking(now, news).length > 0,
+      count === holders(now, news).length && Number(number) === now.ledger.nodes.size && canSpread(now, news),
     'gossip.text.status-except': ({ news, nodes }, now) =>
-      nodes === lacking(now, news).join(', ') && !lacking(now, news).some((id) => isUp(now, id)),
-    'gossip.text.status-survives': ({ news, nodes }, now) =>
-      lacking(now, news).length === 0 && nodes === crashed(now).join(', '),
+      nodes === inWords(lacking(now, news)) && !canSpread(now, news),
+    'gossip.text.status-safe': ({ news }, now) => lacking(now, news).length === 0,
     'gossip.text.status-everywhere': ({ news }, now) => lacking(now, news).length === 0,
     'gossip.repeat': (_, { state, ledger }) =>
       [...state.network.inFlight.values()].some(

@@ -1,6 +1,6 @@
 /** Rebuilds happens-before from actions and arrivals. A Lamport time is the length of the longest chain to an event. */
 import type { Packet } from '../../../../src/models/protocol/state.ts';
-import { claimsOf, equals, isUp, protocolOracle } from '../protocol/oracle.ts';
+import { claimsOf, equals, protocolOracle, runs } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
 
 interface Event {
@@ -64,7 +64,7 @@ export const oracle = protocolOracle<Own>({
   },
   claims: {
     'logical-clocks.text.down': ({ node, number }, now) =>
-      !isUp(now, String(node)) && Number(number) === (lastOn(now.ledger, String(node))?.time ?? 0),
+      !runs(now, node) && Number(number) === (lastOn(now.ledger, String(node))?.time ?? 0),
     'logical-clocks.text.concurrent': ({ node, peer }, now) =>
       node !== peer && !leads(now, node, peer) && !leads(now, peer, node),
     'logical-clocks.text.ordered': ({ node, peer }, now) => leads(now, node, peer),

@@ -1,14 +1,7 @@
 /** Counts the acceptors' votes from the messages that they sent. It never reads a node's data. */
 import { arrived, claimsOf, equals, protocolOracle, sent } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
-import {
-  countsCrashes,
-  countsMajority,
-  hasCrashedAs,
-  hasMajority,
-  lastSentBy,
-  survivors,
-} from '../protocol/quorums.ts';
+import { countsMajority, lastSentBy, majorityClaims, running } from '../protocol/quorums.ts';
 import type { Packet, ProtocolState } from '../../../../src/models/protocol/state.ts';
 
 interface Proposers {
@@ -45,6 +38,8 @@ const hasAdopted = (id: string) => (now: Now) =>
     .filter(({ from }) => from === id)
     .at(-1)?.body['value'] === chosen(now);
 
+const majority = majorityClaims('proposer', 'acceptor');
+
 export const oracle = protocolOracle<Proposers>({
   begin: () => ({ wanted: {}, votes: {}, learned: {} }),
   note({ wanted, votes, learned }, step) {
@@ -71,19 +66,17 @@ export const oracle = protocolOracle<Proposers>({
     'paxos.text.reported': ({ value }, now) => arrived(now, 'promise').some((each) => reports(each, value)),
     'paxos.text.had-wanted': ({ value }, { ledger }) =>
       ledger.actions.some(({ node, args }) => value === (args?.['value'] || 'xyzw'[Number(node.slice(1)) - 1])),
-    'paxos.text.stays-chosen': (values, now) =>
-      countsCrashes(values, now, 'acceptor') && !hasMajority(now, 'acceptor') && chosen(now) === values['value'],
-    'paxos.text.no-majority': (values, now) => countsCrashes(values, now, 'acceptor') && !hasMajority(now, 'acceptor'),
-    'paxos.text.majority-knows': (values, now) =>
-      countsCrashes(values, now, 'acceptor') &&
-      hasMajority(now, 'acceptor') &&
+    'paxos.text.blocked-chosen': (values, now) => majority.blocked(values, now) && chosen(now) === values['value'],
+    'paxos.text.blocked': majority.blocked,
+    'paxos.text.divided': majority.divided,
+    'paxos.text.tolerated-chosen': (values, now) =>
+      majority.tolerated(values, now) &&
       chosen(now) === values['value'] &&
       sent(now, 'accepted').some(
-        ({ from, body }) => survivors(now, 'acceptor').includes(from) && body['value'] === chosen(now),
+        ({ from, body }) => running(now, 'acceptor').includes(from) && body['value'] === chosen(now),
       ),
-    'paxos.text.majority-remains': (values, now) =>
-      countsCrashes(values, now, 'acceptor') && hasMajority(now, 'acceptor'),
-    'paxos.text.proposer-crashed': (values, now) => hasCrashedAs(values, now, 'proposer'),
+    'paxos.text.tolerated': majority.tolerated,
+    'paxos.text.proposer-stopped': majority.clientStopped,
     'paxos.text.awaits-promises': ({ node }, now) =>
       !!now.ledger.wanted[String(node)] && lastSentBy(now, node)?.type === 'prepare',
     'paxos.text.awaits-votes': ({ node, value }, now) =>

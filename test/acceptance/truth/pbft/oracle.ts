@@ -1,9 +1,9 @@
 /** Works out what each replica has committed from the messages that it sent and received. */
 import type { Packet } from '../../../../src/models/protocol/state.ts';
 import type { PhraseValues } from '../../../../src/story/text/strings.ts';
-import { arrived, claimsOf, equals, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
+import { areLinked, arrived, claimsOf, equals, getsThrough, protocolOracle, sent } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
-import { countsCrashes, hasCrashedAs, idsOf, isWaiting, survivors } from '../protocol/quorums.ts';
+import { hasStopped, idsOf, isWaiting, running } from '../protocol/quorums.ts';
 
 const replicasOf = (now: Now) => idsOf(now, 'replica');
 const quorumOf = (now: Now) => ({ 4: 3, 5: 4, 6: 4, 7: 5 })[replicasOf(now).length]!;
@@ -45,17 +45,41 @@ const haveSent = (now: Now, type: string) =>
     .slice(1)
     .every((id) => sent(now, type).some(({ from, body }) => from === id && body['n'] === 2));
 
-/** A sentence that counts the crashes and a quorum, and says whether the survivors, and the honest ones, are enough. */
-const afterCrashes = (areEnough: boolean, areEnoughHonest: boolean) => (values: PhraseValues, now: Now) => {
-  const running = survivors(now, 'replica');
-  const isQuorum = (ids: readonly string[]): boolean => ids.length >= quorumOf(now);
+// These bound the truth from both sides. `protocol/progress.test.ts` decides the cases between them by running the model.
+
+/** Enough for a request: the primary and a quorum of the voters are all linked to each other and to the client. */
+function hasClique(now: Now, client: string, voters: readonly string[]): boolean {
+  const groups = voters.reduce<string[][]>((all, id) => [...all, ...all.map((group) => [...group, id])], [[]]);
+  return groups
+    .filter(({ length }) => length === quorumOf(now))
+    .some((group) =>
+      [client, replicasOf(now)[0], ...group].every((a, _, all) => all.every((b) => areLinked(now, a, b))),
+    );
+}
+
+/** Necessary for a request: a quorum of the voters hears from both the client and the primary. */
+const isHeard = (now: Now, client: string, voters: readonly string[]): boolean =>
+  voters.filter((id) => getsThrough(now, client, id) && getsThrough(now, replicasOf(now)[0], id)).length >=
+  quorumOf(now);
+
+const honestOf = (now: Now) => replicasOf(now).filter((id) => id !== liarOf(now));
+const allHeard = (now: Now, voters: readonly string[]) =>
+  running(now, 'client').every((id) => isHeard(now, id, voters));
+const allServed = (now: Now, voters: readonly string[]) =>
+  running(now, 'client').every((id) => hasClique(now, id, voters));
+const ofQuorum =
+  (holds: (now: Now) => boolean) =>
+  ({ countNeeded }: PhraseValues, now: Now) =>
+    countNeeded === quorumOf(now) && holds(now);
+
+function isDivided({ nodes }: PhraseValues, now: Now): boolean {
+  const stranded: readonly string[] = String(nodes).match(/n\d+/g)!;
+  const others = running(now, 'client').filter((id) => !stranded.includes(id));
   return (
-    countsCrashes(values, now, 'replica') &&
-    values['countNeeded'] === quorumOf(now) &&
-    isQuorum(running) === areEnough &&
-    isQuorum(running.filter((id) => id !== liarOf(now))) === areEnoughHonest
+    !stranded.some((id) => hasClique(now, id, replicasOf(now))) &&
+    others.some((id) => isHeard(now, id, replicasOf(now)))
   );
-};
+}
 
 export const oracle = protocolOracle({
   events: 100,
@@ -75,11 +99,12 @@ export const oracle = protocolOracle({
       ),
     'pbft.text.not-committed': (_, now) =>
       arrived(now, 'pre-prepare').some(({ to, body }) => !committed(now, to).includes(body['n'])),
-    'pbft.text.no-quorum': afterCrashes(false, false),
-    'pbft.text.needs-liar': afterCrashes(true, false),
-    'pbft.text.quorum-remains': afterCrashes(true, true),
-    'pbft.text.no-primary': (_, now) => !isUp(now, replicasOf(now)[0]!),
-    'pbft.text.client-crashed': (values, now) => hasCrashedAs(values, now, 'client'),
+    'pbft.text.blocked': ofQuorum((now) => !running(now, 'client').some((id) => hasClique(now, id, replicasOf(now)))),
+    'pbft.text.divided': isDivided,
+    'pbft.text.liar-decides': ofQuorum((now) => allHeard(now, replicasOf(now)) && !allServed(now, honestOf(now))),
+    'pbft.text.tolerated': ofQuorum((now) => allHeard(now, honestOf(now))),
+    'pbft.text.no-primary': (_, now) => !isHeard(now, replicasOf(now)[0]!, replicasOf(now)),
+    'pbft.text.client-stopped': (_, now) => hasStopped(now, 'client') && allServed(now, replicasOf(now)),
     'pbft.text.awaits-replies': ({ node, count }, now) =>
       isWaiting(now, node) && count === (replicasOf(now).length < 7 ? 2 : 3),
     'pbft.text.at-rest': ({ count, countAll }, now) =>

@@ -1,5 +1,6 @@
 /** What the oracles of all built-in protocols share: a log of the traffic, and checks for the words that all have. */
 import type { Action, ModelEvent } from '../../../../src/models/kernel/model.ts';
+import { isCut } from '../../../../src/models/kernel/network-state.ts';
 import { kebabCase } from '../../../../src/models/protocol/definition.ts';
 import type { Packet, ProtocolState } from '../../../../src/models/protocol/state.ts';
 import { part } from '../support/oracle.ts';
@@ -39,6 +40,18 @@ export const equals =
 export const sent = ({ ledger }: Now, type: string) => ledger.sent.filter(({ body }) => body.type === type);
 export const arrived = ({ ledger }: Now, type: string) => ledger.arrived.filter(({ body }) => body.type === type);
 export const isUp = ({ ledger }: Now, id: string) => !ledger.down.has(id);
+export const runs = (now: Now, id: unknown) => isUp(now, String(id)) && !now.state.members.get(String(id))!.frozen;
+export const getsThrough = (now: Now, from: unknown, to: unknown) =>
+  runs(now, from) && runs(now, to) && !isCut(now.state.network, String(from), String(to));
+export const areLinked = (now: Now, a: unknown, b: unknown) => getsThrough(now, a, b) && getsThrough(now, b, a);
+export const areAllLinked = (now: Now) =>
+  [...now.ledger.nodes].every((from, _, all) => all.every((to) => getsThrough(now, from, to)));
+
+/** Nodes as a status lists them. */
+export function inWords(ids: readonly string[]): string {
+  if (ids.length > 3) return `${ids[0]}, ${ids[1]} and ${ids.length - 2} others`;
+  return ids.join(', ').replace(/, (\w+)$/, ' and $1');
+}
 
 /** Claims for the ids that start with `prefix`, from conditions that need no placeholders. */
 export const claimsOf = <Own>(prefix: string, conditions: Readonly<Record<string, (now: Now<Own>) => boolean>>) =>
@@ -77,6 +90,11 @@ const claims: Oracle<ProtocolState, Traffic>['claims'] = {
   },
   'protocol.logged': ({ text }, { ledger }) =>
     text === ledger.events.filter(({ type }) => type === 'protocol.log').at(-1)?.data['text'],
+  // Only a skew is said to be harmless, which holds if no handler reads the clock.
+  'protocol.no-effect': (_, now) =>
+    areAllLinked(now) &&
+    now.state.network.slow.size === 0 &&
+    [...now.state.members.values()].some(({ skewUs }) => skewUs),
   'protocol.violated': isViolated,
   'protocol.violated-at': isViolated,
   'protocol.violated-now': isViolated,

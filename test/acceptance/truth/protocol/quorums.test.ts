@@ -2,8 +2,8 @@
 import { playedSpan } from '../../../../src/story/figure/span.ts';
 import { assert } from '../../../assert.ts';
 import { open } from '../../figures/support.ts';
-import { loadOracle } from '../support/oracles.ts';
 import { playScript, verifyFigure } from '../support/verify.ts';
+import { watchedOracle } from './watched-oracle.ts';
 
 const protocols = {
   abd: {
@@ -13,7 +13,7 @@ const protocols = {
     sizes: [1, 2, 3, 4, 7],
     rule: 'skip-write-back',
     tags: ['clients="1"', 'clients="2"', 'clients="4" replicas="6"', 'replicas="1"', 'clients="1" replicas="2"'],
-    statuses: ['no-majority', 'majority-remains', 'client-crashed', 'at-rest', 'awaits-acks', 'awaits-versions'],
+    statuses: ['blocked', 'tolerated', 'client-stopped', 'at-rest', 'awaits-acks', 'awaits-versions'],
   },
   paxos: {
     action: 'propose',
@@ -22,7 +22,7 @@ const protocols = {
     sizes: [1, 2, 3, 4, 7],
     rule: 'ignore-accepted',
     tags: ['proposers="1"', 'proposers="4" acceptors="6"', 'acceptors="1"'],
-    statuses: ['stays-chosen', 'no-majority', 'majority-knows', 'majority-remains', 'proposer-crashed', 'is-chosen'],
+    statuses: ['blocked-chosen', 'blocked', 'tolerated-chosen', 'tolerated', 'proposer-stopped', 'is-chosen'],
   },
   pbft: {
     action: 'append',
@@ -31,22 +31,9 @@ const protocols = {
     sizes: [4, 5, 6, 7],
     rule: 'trust-primary',
     tags: ['replicas="6"', 'clients="3" replicas="7"'],
-    statuses: ['no-quorum', 'no-primary', 'needs-liar', 'quorum-remains', 'client-crashed', 'awaits-replies'],
+    statuses: ['blocked', 'no-primary', 'liar-decides', 'tolerated', 'client-stopped', 'awaits-replies'],
   },
 };
-
-/** The oracle, and the ids of the claims that it has been asked about. */
-async function watchedOracle(slug: string) {
-  const { concept, oracle } = await loadOracle(slug);
-  const checked = new Set<string>();
-  const claims = new Proxy(oracle.claims, {
-    get(all, id: string) {
-      checked.add(id);
-      return all[id];
-    },
-  });
-  return { concept, oracle: { ...oracle, claims }, checked };
-}
 
 for (const [slug, { action, clients, count, sizes, rule, tags, statuses }] of Object.entries(protocols))
   describe(slug, () => {

@@ -1,7 +1,7 @@
 /** What a protocol's `status` returns is the diagram's sentence, and the truth tests judge it like any other. */
 import { builtInProtocol } from '../../../../src/elements/protocol/built-in.ts';
 import { simulate } from '../../../../src/models/protocol/testing.ts';
-import type { Untyped } from '../../../../src/models/protocol/types.ts';
+import type { ProtocolStatusRun, Untyped } from '../../../../src/models/protocol/types.ts';
 import { assert } from '../../../assert.ts';
 import { learnWords, playScript } from '../support/verify.ts';
 import type { AnyConcept, AnyOracle } from '../support/verify.ts';
@@ -20,22 +20,45 @@ const countMessages = (_: unknown, { messages }: Untyped) => `${messages.length}
 const template = { 'roll-call.text.missing': '{node} is missing.' };
 const honest = { 'roll-call.text.missing': ({ node }: Untyped, now: Now) => !isUp(now, node) };
 
-/** Returns a function that plays the actions on `n2`, and gives the first part of the sentence after them. */
+/** Returns a function that plays the actions on `n2`, and gives the sentence after them. */
 async function player(changes: { own?: object; strings?: Untyped; claims?: Untyped } = {}) {
   const { own = definition, strings = template, claims = honest } = changes;
   const concept = await learnWords(builtInProtocol('roll-call', { definition: own, strings }) as unknown as AnyConcept);
   const oracle = protocolOracle({ claims }) as AnyOracle;
   return (...names: string[]): string => {
     const actions = names.map((action, at) => ({ timeMs: at + 1, action, target: 'n2' }));
-    return concept.sentence(playScript(concept, oracle, { settings: {}, actions, untilMs: 10 })).strong;
+    const { strong, rest } = concept.sentence(playScript(concept, oracle, { settings: {}, actions, untilMs: 10 }));
+    return `${strong} ${rest}`.trim();
   };
 }
 
 describe('the status of a protocol', () => {
-  it('is its sentence for as long as it returns one', async () => {
+  it('follows the fault for as long as it returns a sentence', async () => {
     const play = await player();
-    assert.equal(play('crash'), 'n2 is missing.');
+    assert.equal(play('crash'), 'n2 is down. n2 is missing.');
     assert.match(play('crash', 'recover'), /nodes are running/);
+  });
+
+  it('stays whole, however long it is', async () => {
+    const long = `${'This sentence is long. '.repeat(11)}It ends here.`;
+    const play = await player({
+      own: { ...silent, status: () => long },
+      strings: { 'roll-call.text.long': long },
+      claims: { 'roll-call.text.long': () => true },
+    });
+    assert.equal(play('crash'), `n2 is down. ${long}`);
+  });
+
+  it('sees which nodes are running, and which can reach each other', () => {
+    const status = (nodes: Untyped[], { isRunning, reaches }: ProtocolStatusRun) =>
+      nodes.map(({ id, peers }) => (isRunning(id) ? peers.filter((to: string) => reaches(id, to)) : '-')).join(' ');
+    const run = simulate({ ...silent, status }, { nodes: 3 });
+    const after = (action: string, target?: string) => run.do(action, target) && run.state.status;
+
+    assert.equal(after('cut', 'n1>n2'), 'n3 n1,n3 n1,n2');
+    assert.equal(after('freeze', 'n3'), ' n1 -');
+    assert.equal(after('heal'), 'n2 n1 -');
+    assert.equal(after('crash', 'n1'), '-  -');
   });
 
   it('is not part of the hash of a run', () => {

@@ -2,7 +2,7 @@
 import { isCut } from '../../../../src/models/kernel/network-state.ts';
 import type { Packet } from '../../../../src/models/protocol/state.ts';
 import type { PhraseValues } from '../../../../src/story/text/strings.ts';
-import { arrived, claimsOf, equals, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
+import { arrived, claimsOf, equals, inWords, isUp, protocolOracle, sent } from '../protocol/oracle.ts';
 import type { Now } from '../protocol/oracle.ts';
 
 const viewOf = ({ state }: Now, id: string) =>
@@ -13,9 +13,11 @@ const count = (now: Now, wanted: string) =>
 
 /** The running members that have not left the group, and that believe this of a member. */
 const holding = (now: Now, wanted: string, id: unknown) =>
-  running(now)
-    .filter((each) => viewOf(now, each)[each]!.status !== 'failed' && viewOf(now, each)[String(id)]!.status === wanted)
-    .join(', ');
+  inWords(
+    running(now).filter(
+      (each) => viewOf(now, each)[each]!.status !== 'failed' && viewOf(now, each)[String(id)]!.status === wanted,
+    ),
+  );
 const belief =
   (wanted: string, up: boolean) =>
   ({ node, nodes }: PhraseValues, now: Now) =>
