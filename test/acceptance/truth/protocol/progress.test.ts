@@ -8,18 +8,18 @@ import { conceptOf } from '../../../golden.ts';
 import { playScript } from '../support/verify.ts';
 import { watchedOracle } from './watched-oracle.ts';
 
-type Fault = readonly [action: string, target: string];
+type Command = readonly [action: string, target: string];
 
-const nodeFaults = (ids: readonly string[]): Fault[] =>
+const nodeFaults = (ids: readonly string[]): Command[] =>
   ids.flatMap((id) => ['crash', 'freeze', 'cut'].map((action) => [action, id] as const));
-const linkFaults = (ids: readonly string[]): Fault[] =>
+const linkFaults = (ids: readonly string[]): Command[] =>
   ids.flatMap((from) => ids.flatMap((to) => (from === to ? [] : [['cut', `${from}>${to}`] as const])));
 
 /** Each fault alone, and with each later one. */
-const combinations = (faults: readonly Fault[]): Fault[][] =>
+const combinations = (faults: readonly Command[]): Command[][] =>
   faults.flatMap((first, at) => [[first], ...faults.slice(at + 1).map((second) => [first, second])]);
 
-const actionOf = ([action, target]: Fault) => ({
+const actionOf = ([action, target]: Command) => ({
   action,
   target,
   args: action === 'cut' && !target.includes('>') ? { add: true } : {},
@@ -133,7 +133,7 @@ describe('a status under one or two faults', () => {
     it(`of ${slug} passes its oracle`, async () => {
       const { concept, oracle, checked } = await watchedOracle(slug);
       const ids = concept.nodes(playScript(concept, oracle, { settings, actions: [], untilMs: 0 }).state);
-      const faults: Fault[] = [
+      const faults: Command[] = [
         ...nodeFaults([
           'n1',
           ...ids
