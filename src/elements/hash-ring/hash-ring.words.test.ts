@@ -14,6 +14,7 @@ import { sentence } from './hash-ring.status.ts';
 import { facts, readouts } from './hash-ring.words.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 import { onlyNodes } from '../../story/text/names.ts';
+import { wholeOf } from '../../story/text/status.ts';
 
 type Run = Timeline<HashRingConfig, HashRingState>;
 
@@ -53,7 +54,7 @@ function moment(run: Run): RingMoment {
   };
 }
 
-const said = (run: Run): string => Object.values(sentence(moment(run))).join(' ');
+const said = (run: Run): string => wholeOf(sentence(moment(run)));
 
 describe("The ring's text", () => {
   before(() => {

@@ -130,7 +130,7 @@ function changeRest(state: HashRingState, ledger: MoveReport, text: RingMoment['
     (sum, pair) => sum + ((came ? pair.to : pair.from) === serverId(lastChange!.server) ? 0 : pair.count),
     0,
   );
-  if (others > 0 && algorithm === 'jump') return text('hash-ring.jump-rest');
+  if (others > 0 && algorithm === 'jump') return text('hash-ring.jump-rest', { others });
   if (others > 0) return text('hash-ring.others-rest', { ...values, others });
   return text(`hash-ring.${came ? 'joined-rest' : algorithm === 'ring' ? 'left-rest' : 'left-own-rest'}`, values);
 }

@@ -130,7 +130,7 @@ function blockedConsumer({ state, text, name }: QueueMoment): string | undefined
 }
 
 /** How far a group has got since the reader reset its offsets, unless a fault may be holding it up. */
-function resetSentence(moment: QueueMoment, resetUs: number, hasFaults: boolean): Effect {
+function resetSentence(moment: QueueMoment, resetUs: number, faults: readonly string[]): Effect {
   const { state, text, last } = moment;
   const reset = last?.('mq.committed', ({ timeUs }) => timeUs === resetUs)?.data;
   if (!reset) return sentence(moment);
@@ -138,7 +138,8 @@ function resetSentence(moment: QueueMoment, resetUs: number, hasFaults: boolean)
   const { name, index, committed } = state.groups.get(String(reset['group']))!;
   const offset = Number(reset['offset']);
   const strong = text('message-queue.now.reset', { group: name, offset });
-  const canRead = membersOf(state, name).length > 0 && !hasFaults;
+  const isHindered = faults.some((fault) => fault !== 'crash') || [...state.brokers.values()].some(({ up }) => !up);
+  const canRead = membersOf(state, name).some(({ up }) => up) && !isHindered;
   if (offset > 0 || !canRead) return leadWith(strong, sentence(moment));
 
   const count = state.ledger.effects[index]!.reduce(
@@ -151,7 +152,7 @@ function resetSentence(moment: QueueMoment, resetUs: number, hasFaults: boolean)
 
 export function effect(moment: QueueMoment, faults: readonly string[]): Effect {
   const latest = moment.readerActions?.at(-1);
-  if (latest?.action === 'seek-offset') return resetSentence(moment, latest.timeUs, faults.length > 0);
+  if (latest?.action === 'seek-offset') return resetSentence(moment, latest.timeUs, faults);
 
   const result = latest && (blockedConsumer(moment) ?? latestResult(moment));
   return leadWith(result, sentence(moment, faults.length > 0));

@@ -308,7 +308,8 @@ function queueSentence(moment: QueueMoment, hasFaults: boolean): Effect {
     const rest = text(`message-queue.orphan-${fate}-rest`, values);
     return naming('crash', [orphan.member!], { strong: text('message-queue.orphan', values), rest });
   }
-  if (![...state.brokers.values()].some(runs)) return say(moment, 'no-broker');
+  if (![...state.brokers.values()].some(runs))
+    return naming('crash', [...state.brokers.keys()], say(moment, 'no-broker'));
   if (!runs(state.brokers.get(queueHost(state))!))
     return { strong: text('message-queue.unhosted', { name: name(queueHost(state)) }), rest: '' };
   const both = doubleHold(moment);

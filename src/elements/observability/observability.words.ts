@@ -165,10 +165,11 @@ export function faultSentence({ state, nowUs, name, text }: ObservingMoment): Ef
   const torn = [...services.values()].find(({ strips }) => strips);
   if (torn !== undefined) return naming('strip-context', [torn.id], say('torn', { name: name(torn.id) }));
   if (isOverloaded(state)) return say('overloaded', { count: queuedBatches(state), dropped: stats.dropped });
-  if (collector.frozen || [...services.keys()].every((id) => isSevered(state, id, collector.id)))
-    return { strong: text('observability.now.held-up'), rest: '' };
   const ageUs = nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
-  return ageUs > windowUs ? say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) }) : null;
+  if (ageUs > windowUs) return say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) });
+
+  const isHeldUp = collector.frozen || [...services.keys()].every((id) => isSevered(state, id, collector.id));
+  return isHeldUp ? { strong: text('observability.now.held-up'), rest: '' } : null;
 }
 
 /** The sentence for a request that was slow or failed. */

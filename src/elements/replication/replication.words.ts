@@ -277,10 +277,15 @@ function replicasSentence(moment: ReplicationMoment): string {
 }
 
 /** Describes the current state and its cause, after the value that the client has just read. */
-export function effect(moment: ReplicationMoment): Effect {
+export function effect(moment: ReplicationMoment, faults: readonly string[]): Effect {
   const { state, text, name } = moment;
   const usual = systemSentence(moment);
-  const system = { ...usual, rest: settingWords(moment) ?? usual.rest };
+  const setting = settingWords(moment);
+  // After a fault there may be no room for an explanation, and this one answers the reader.
+  const system =
+    setting && faults.length > 0
+      ? leadWith(setting, { ...usual, rest: '' })
+      : { ...usual, rest: setting ?? usual.rest };
   const read = state.keys && latestRequest(moment);
   if (!read || !isRead(read) || !('key' in read.data)) return system;
   const { key, value, saved } = read.data;

@@ -103,7 +103,7 @@ export const strings: HashRingWords = {
   'hash-ring.slots-back-rest':
     'Hier wandern Slots sofort. Redis Cluster verschiebt sie nur auf Wunsch eines Operators.',
   'hash-ring.jump-rest':
-    'Hier werden die späteren Server neu nummeriert. Jump Hash selbst kann nur den letzten ändern.',
+    '{others} davon wanderten zwischen unveränderten Servern, denn hier werden die späteren neu nummeriert.',
   'hash-ring.compared-rest': 'Nach dem Verfahren {other} bewegt dieselbe Änderung {count}.',
   'hash-ring.left-rest': 'Nur seine eigenen, zu den im Uhrzeigersinn nächsten Token. Mit Hash mod N wären es {modulo}.',
   'hash-ring.modulo-changed': '{count} von {keys} Schlüsseln sind umgezogen.',

@@ -134,7 +134,7 @@ export const strings: NetworkPartitionWords = {
     'Es könnte auch ein langsames Netz sein. Nach {ms}\u00a0ms Stille gilt ein Knoten als tot.',
   'network-partition.split': 'Split Brain: {count} Primaries nehmen Schreibvorgänge an.',
   'network-partition.split-rest':
-    'Schweigen sieht wie ein Absturz aus, also wurde {young} befördert, während {old} lebt. Keiner erfährt, was der andere schreibt.',
+    'Schweigen sieht wie ein Absturz aus, also wurde {young} befördert, während {old} lebt.',
   'network-partition.split-rest-told': 'Jeder sagt seinem Client, es sei geschrieben.',
   'network-partition.fenced-one': '{names} wurde abgeschaltet.',
   'network-partition.fenced-several': '{names} wurden abgeschaltet.',

@@ -109,7 +109,7 @@ export const strings: ObservabilityWords = {
     'Laufende Dienste puffern ihre Telemetrie und verwerfen sie, wenn der Puffer voll ist.',
   'observability.way-in-down': '{name} ist ausgefallen.',
   'observability.way-in-down-rest':
-    'Anfragen scheitern, aber keine Telemetrie zeigt es, denn hier werden Metriken gesendet, nicht abgefragt.',
+    'Anfragen scheitern, aber keine Telemetrie zeigt es. Hier werden Metriken gesendet, also sähe es nur ein Check von außen.',
   'observability.torn': '{name} bekommt keinen Trace-Kontext.',
   'observability.torn-rest':
     'Der Dienst beginnt einen eigenen Trace, also lässt sich eine Anfrage nicht durchgehend verfolgen.',

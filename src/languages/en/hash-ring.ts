@@ -99,7 +99,7 @@ export const liveWords = {
   'hash-ring.slots-crash-rest': 'Here, its slots move at once. Redis Cluster would promote a replica, and move none.',
   'hash-ring.slots-back-rest': 'Here, slots move at once. Redis Cluster moves them only at an operator’s request.',
   'hash-ring.jump-rest':
-    'Here, the later servers are renumbered. Jump hash itself can only add or remove the last one.',
+    '{others} of them moved between unchanged servers, because here the later servers are renumbered.',
   'hash-ring.compared-rest': 'With {other}, the same change moves {count}.',
   'hash-ring.left-rest': 'Only its own keys moved, to the next tokens clockwise. Hash mod N would have moved {modulo}.',
   'hash-ring.modulo-changed': '{count} of {keys} keys moved.',

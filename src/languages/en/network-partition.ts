@@ -134,8 +134,7 @@ export const liveWords = {
   'network-partition.unnoticed': 'No node has noticed the partition yet.',
   'network-partition.unnoticed-rest': 'It could be a slow network. After {ms} ms of silence, a node is assumed dead.',
   'network-partition.split': 'Split brain: {count} primaries accept writes.',
-  'network-partition.split-rest':
-    'Silence looks like a crash, so {young} was promoted while {old} is alive. Neither sees the other’s writes.',
+  'network-partition.split-rest': 'Silence looks like a crash, so {young} was promoted while {old} is alive.',
   'network-partition.split-rest-told': 'Each confirms its writes to its client.',
   'network-partition.fenced-one': '{names} was powered off.',
   'network-partition.fenced-several': '{names} were powered off.',

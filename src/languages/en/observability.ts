@@ -107,7 +107,7 @@ export const liveWords = {
   'observability.collector-down-rest': 'Running services buffer their telemetry, and drop it when the buffer is full.',
   'observability.way-in-down': '{name} is down.',
   'observability.way-in-down-rest':
-    'Requests fail, but no telemetry shows it, because here metrics are pushed, not scraped.',
+    'Requests fail, but no telemetry shows it. Here, metrics are pushed, so only an external probe would.',
   'observability.torn': '{name} gets no trace context.',
   'observability.torn-rest': 'It starts a separate trace, so a request cannot be followed end to end.',
   'observability.overloaded': 'The collector cannot keep up.',

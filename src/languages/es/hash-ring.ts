@@ -102,8 +102,7 @@ export const strings: HashRingWords = {
     'Aquí, sus slots se mueven de inmediato. Redis Cluster promovería una réplica y no movería ninguno.',
   'hash-ring.slots-back-rest':
     'Aquí, los slots se mueven de inmediato. Redis Cluster solo los mueve si lo pide un operador.',
-  'hash-ring.jump-rest':
-    'Aquí se renumeran los servidores posteriores. Jump hash solo puede añadir o quitar el último.',
+  'hash-ring.jump-rest': '{others} se movieron entre servidores sin cambios, porque aquí se renumeran los posteriores.',
   'hash-ring.compared-rest': 'Según {other}, el mismo cambio mueve {count}.',
   'hash-ring.left-rest': 'Solo las suyas, a los siguientes tokens en sentido horario. Con hash mod N serían {modulo}.',
   'hash-ring.modulo-changed': 'Se han mudado {count} de {keys} claves.',

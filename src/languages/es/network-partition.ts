@@ -134,8 +134,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.unnoticed-rest':
     'Podría ser una red lenta. Tras {ms}\u00a0ms de silencio, un nodo se da por muerto.',
   'network-partition.split': 'Split brain: {count} primarios aceptan escrituras.',
-  'network-partition.split-rest':
-    'El silencio parece una caída, así que se promovió a {young} con {old} vivo. Ninguno se entera de lo que escribe el otro.',
+  'network-partition.split-rest': 'El silencio parece una caída, así que se promovió a {young} con {old} vivo.',
   'network-partition.split-rest-told': 'Cada uno le dice a su cliente que la escritura está hecha.',
   'network-partition.fenced-one': '{names} ha sido apagado.',
   'network-partition.fenced-several': '{names} han sido apagados.',

@@ -109,7 +109,7 @@ export const strings: ObservabilityWords = {
     'Los servicios activos guardan su telemetría, y la descartan cuando no queda sitio.',
   'observability.way-in-down': '{name} está caído.',
   'observability.way-in-down-rest':
-    'Las peticiones fallan, pero la telemetría no lo muestra, porque aquí las métricas se envían y no se consultan.',
+    'Las peticiones fallan sin que la telemetría lo muestre. Aquí las métricas se envían, así que solo lo vería una sonda externa.',
   'observability.torn': '{name} no recibe contexto de traza.',
   'observability.torn-rest': 'Inicia otra traza, así que no se puede seguir una petición de principio a fin.',
   'observability.overloaded': 'El colector no da abasto.',

@@ -100,7 +100,7 @@ export const strings: HashRingWords = {
   'hash-ring.others-rest': '其中 {others} 个在留下的服务器之间迁移。若用哈希取模 N，则为 {modulo} 个。',
   'hash-ring.slots-crash-rest': '在这里，它的槽会立即迁移。Redis Cluster 会提升一个副本，不迁移任何槽。',
   'hash-ring.slots-back-rest': '在这里，槽会立即迁移。Redis Cluster 只在操作员要求时才迁移。',
-  'hash-ring.jump-rest': '在这里，后面的服务器会重新编号。跳跃哈希本身只能增删最后一台。',
+  'hash-ring.jump-rest': '其中 {others} 个在未变动的服务器之间迁移，因为在这里，后面的服务器会重新编号。',
   'hash-ring.compared-rest': '同一变动若用{other}，则迁移 {count} 个。',
   'hash-ring.left-rest': '只有它自己的键，迁往顺时针方向的下一个令牌。若用哈希取模 N，则为 {modulo} 个。',
   'hash-ring.modulo-changed': '{keys} 个键中迁移了 {count} 个。',

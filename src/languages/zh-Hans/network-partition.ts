@@ -130,7 +130,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.unnoticed': '还没有节点察觉到分区。',
   'network-partition.unnoticed-rest': '也可能只是网络慢。沉默 {ms} ms 之后，节点被认定已死。',
   'network-partition.split': '脑裂：{count} 个主节点在接受写入。',
-  'network-partition.split-rest': '沉默看起来像崩溃，于是提升了 {young}，而 {old} 仍活着。双方都不知道对方写了什么。',
+  'network-partition.split-rest': '沉默看起来像崩溃，于是提升了 {young}，而 {old} 仍活着。',
   'network-partition.split-rest-told': '每个都告诉自己的客户端写入已完成。',
   'network-partition.fenced-one': '{names} 已被断电。',
   'network-partition.fenced-several': '{names} 已被断电。',

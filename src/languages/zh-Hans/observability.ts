@@ -106,7 +106,7 @@ export const strings: ObservabilityWords = {
   'observability.collector-down': '采集器已宕机。',
   'observability.collector-down-rest': '运行中的服务会缓存遥测数据，缓冲区满了就丢弃。',
   'observability.way-in-down': '{name} 已宕机。',
-  'observability.way-in-down-rest': '请求失败，但遥测数据看不出来，因为这里的指标是推送的，不是抓取的。',
+  'observability.way-in-down-rest': '请求失败，但遥测数据看不出来。这里的指标是推送的，所以只有外部探测才能发现。',
   'observability.torn': '{name} 得不到追踪上下文。',
   'observability.torn-rest': '它会另起一条追踪，因此无法端到端地跟踪一个请求。',
   'observability.overloaded': '采集器跟不上。',

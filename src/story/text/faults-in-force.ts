@@ -92,34 +92,49 @@ function partitionWords(moment: Said, sides: readonly (readonly string[])[]): st
     : text('fault.now.cut', namesOf(moment, fewer));
 }
 
-/** Names the node that all the cut links share. Links that share none are counted. */
-function linkWords(moment: Said, ways: ReadonlySet<string>): string {
-  const { text, name } = moment;
-  const links = [...ways].map((way) => way.split('>') as [from: string, to: string]);
-  const hub = links[0]!.find((id) => links.every((ends) => ends.includes(id))) ?? '';
-  const unreached = links.flatMap(([from, to]) => (from === hub ? to : []));
-  const unheard = links.flatMap(([from, to]) => (to === hub ? from : []));
-  const [names, others] = [unheard, unreached].map((ids) => namesOf(moment, ids).names);
+type Way = readonly [from: string, to: string];
 
-  if (hub && unheard.length === 0) return text('fault.now.one-way', { names: name(hub), others: others! });
-  if (hub && unreached.length === 0) return text('fault.now.one-way', { names: names!, others: name(hub) });
-  if (hub && unreached.length === unheard.length && unreached.every((id) => unheard.includes(id)))
-    return text('fault.now.cut-from', { names: name(hub), count: 1, others: others! });
+/** Names the two groups that the cut links separate. Links that have no such pattern are counted. */
+function linkWords(moment: Said, ways: readonly Way[]): string {
+  const { text } = moment;
+  const isCut = (from: string, to: string): boolean => ways.some((way) => way[0] === from && way[1] === to);
+  const ends = [...new Set(ways.flat())].sort();
+  const [first, second] = ways[0]!;
+  const senders = ends.filter((id) => isCut(id, second));
+  const receivers = ends.filter((id) => isCut(first, id));
 
-  return text('fault.now.links', { count: new Set(links.map((ends) => [...ends].sort().join())).size });
+  const pairs = senders.flatMap((from) => receivers.map((to): Way => [from, to]));
+  const isComplete = pairs.every(([from, to]) => isCut(from, to));
+  if (isComplete && ways.length === pairs.length)
+    return text('fault.now.one-way', {
+      names: namesOf(moment, senders).names,
+      others: namesOf(moment, receivers).names,
+    });
+
+  const [fewer = [], more = []] = [senders, receivers].sort((a, b) => a.length - b.length);
+  if (isComplete && ways.length === 2 * pairs.length && pairs.every(([from, to]) => isCut(to, from)))
+    return text('fault.now.cut-from', { ...namesOf(moment, fewer), others: namesOf(moment, more).names });
+
+  return text('fault.now.links', { count: new Set(ways.map((way) => [...way].sort().join())).size });
 }
 
+/** A cut that affects only crashed nodes makes no difference, and one between nodes matters more than a client's. */
 function cuts(moment: Said, nodes: readonly Health[], clients: readonly string[], { network }: Networked) {
   if (!network) return [];
 
+  const live = idsOf(nodes.filter(({ up }) => up));
   const isInside = (id: string): boolean => !network.outside.includes(id);
-  const amongNodes = sidesAmong(network, idsOf(nodes).filter(isInside));
-  const sides =
-    amongNodes.length > 1 ? amongNodes : sidesAmong(network, [...idsOf(nodes), ...clients].filter(isInside));
-  const ends = [...network.cutLinks].flatMap((way) => way.split('>'));
+  const amongNodes = sidesAmong(network, live.filter(isInside));
+  const sides = amongNodes.length > 1 ? amongNodes : sidesAmong(network, [...live, ...clients].filter(isInside));
+
+  const isDown = (id: string): boolean => nodes.some((node) => node.id === id && !node.up);
+  const all = [...network.cutLinks].map((way) => way.split('>') as unknown as Way).filter((way) => !way.some(isDown));
+  const betweenNodes = all.filter((way) => way.every((id) => live.includes(id)));
+  const ways = betweenNodes.length > 0 ? betweenNodes : all;
+
   return [
     { action: 'cut', ids: sides.length > 1 ? sides.flat() : [], say: () => partitionWords(moment, sides) },
-    { action: 'cut', ids: ends, say: () => linkWords(moment, network.cutLinks) },
+    { action: 'cut', ids: [...new Set(ways.flat())], say: () => linkWords(moment, ways) },
   ];
 }
 

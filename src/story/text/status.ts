@@ -5,7 +5,7 @@
 import type { Command } from '../../models/kernel/model.ts';
 import type { Moment, Sentence } from '../concept.ts';
 import type { SharedId } from '../../languages/words.ts';
-import { changedUsOf } from '../moment.ts';
+import { changedUsOf, isChange } from '../moment.ts';
 import { isRepair } from '../own-write.ts';
 import { latestChange } from '../reader-actions.ts';
 import { namesOf } from './faults-in-force.ts';
@@ -72,6 +72,8 @@ export const lettersIn = (text: string): number =>
 
 const joined = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' ');
 
+export const wholeOf = ({ strong, rest }: Sentence): string => joined(strong, rest);
+
 /** Faults, repairs and changes of membership. A story's requests and settings are only its stage. */
 const plotActions =
   /^(?:crash|recover|freeze|thaw|slow|cut|heal|wipe|skew|fail|fail-probe|strip-context|expire-cert|add|remove|drain|add-member|remove-member|promote|transfer|fence)$/;
@@ -104,15 +106,28 @@ function newestFirst(moment: Told, all: readonly FaultInForce[]): FaultInForce[]
   );
 }
 
-/** A takeover is news while its cause is in force, and until someone does anything but repair that cause. */
-function takeoverWords(moment: Told, faults: readonly FaultInForce[], takeover: Takeover | null | undefined): string {
-  if (!takeover || takeover.heirs.includes(takeover.old)) return '';
+interface Succession {
+  readonly words: string;
+  /** It is the result of the latest fault, and that fault is still in force. */
+  readonly isResult: boolean;
+}
+
+/** A takeover is told while its cause is in force, and until someone does anything but repair that cause. */
+function successionOf(
+  moment: Told,
+  faults: readonly FaultInForce[],
+  takeover: Takeover | null | undefined,
+): Succession | undefined {
+  if (!takeover || takeover.heirs.includes(takeover.old)) return undefined;
 
   const { heirs, old, timeUs } = takeover;
-  const cause = latestChange(moment, (each) => !isRepair(each));
+  const cause = latestChange(moment, (each) => isChange(each) && !isRepair(each));
   const isLasting = faults.some(({ action, ids }) => /^(?:crash|freeze|cut)$/.test(action) && ids.includes(old));
-  const isNews = isLasting || (cause !== undefined && timeUs >= cause.timeUs);
-  return isNews ? moment.text('fault.now.took-over', { ...namesOf(moment, heirs), old: moment.name(old) }) : '';
+  const isLatest = cause !== undefined && timeUs >= cause.timeUs;
+  if (!isLasting && !isLatest) return undefined;
+
+  const words = moment.text('fault.now.took-over', { ...namesOf(moment, heirs), old: moment.name(old) });
+  return { words, isResult: isLasting && (isLatest || !cause) };
 }
 
 /** The sentences for the faults that the effect does not name. */
@@ -128,15 +143,27 @@ function causesBeside({ names }: Effect, faults: readonly FaultInForce[]): strin
   });
 }
 
-/** The wordings from the fullest to the shortest. The explanation goes first, and then all but the two newest faults. */
-function wordings(causes: readonly string[], takeover: string, { strong, rest, names }: Effect): Sentence[] {
-  const withCauses = (count: number, explanation: string): Sentence => {
+/**
+ * The wordings from the fullest to the shortest. An earlier takeover is left out first, then the explanation, and then
+ * all but the two newest faults.
+ */
+function wordings(causes: readonly string[], takeover: Succession | undefined, effect: Effect): Sentence[] {
+  const { strong, rest, names } = effect;
+  const result = takeover?.isResult ? takeover.words : '';
+
+  function wording(count: number, heir: string, explanation: string): Sentence {
     const lead = joined(...causes.slice(0, count));
-    if (names) return { strong: joined(lead, strong), rest: joined(rest, takeover) };
-    if (lead) return { strong: lead, rest: joined(takeover, strong, explanation) };
-    return { strong: takeover, rest: joined(strong, explanation) };
-  };
-  return [withCauses(Infinity, rest), withCauses(Infinity, ''), withCauses(names ? 1 : 2, '')];
+    if (names) return { strong: joined(lead, strong), rest: joined(rest, heir) };
+    if (lead) return { strong: lead, rest: joined(heir, strong, explanation) };
+    return heir ? { strong: heir, rest: joined(strong, explanation) } : { strong, rest };
+  }
+
+  return [
+    wording(Infinity, takeover?.words ?? '', rest),
+    wording(Infinity, result, rest),
+    wording(Infinity, result, ''),
+    wording(names ? 1 : 2, result, ''),
+  ];
 }
 
 /** Makes a concept's `sentence`. */
@@ -150,12 +177,12 @@ export const statusSentence =
     const { names: _, ...plain } = effect;
 
     const mayHaveFailedOver = faults.length > 0 || moment.readerActions !== undefined;
-    const takeover = mayHaveFailedOver ? takeoverWords(moment, faults, parts.takeover?.(moment)) : '';
+    const takeover = mayHaveFailedOver ? successionOf(moment, faults, parts.takeover?.(moment)) : undefined;
     if (faults.length === 0 && !takeover) return plain;
 
     const all = wordings(causesBeside(effect, faults), takeover, effect);
-    const fitting = all.find(({ strong, rest }) => lettersIn(joined(strong, rest)) <= mostLetters) ?? all.at(-1)!;
-    const news = joined(...faults.map(({ action, ids }) => `${action} ${ids.join()}`), takeover, effect.news);
+    const fitting = all.find((each) => lettersIn(wholeOf(each)) <= mostLetters) ?? all.at(-1)!;
+    const news = joined(...faults.map(({ action, ids }) => `${action} ${ids.join()}`), takeover?.words, effect.news);
     return { ...plain, ...fitting, news };
   };
 
@@ -164,7 +191,7 @@ export const statusSentence =
  * the status may report the same, give the result in its words, so that it is not reported twice.
  */
 export function leadWith(result: string | undefined, status: Effect): Effect {
-  const whole = joined(status.strong, status.rest);
+  const whole = wholeOf(status);
   // The status may say the same already, perhaps as the start of a longer sentence.
   if (!result || whole.startsWith(result.slice(0, -1)) || whole.includes(result)) return status;
 

@@ -20,7 +20,7 @@ describe('a picture', () => {
   it('highlights the server that its status sentence says will time out first', async () => {
     const { picture, sentence } = await at('raft-cluster', 'default', 700);
     const lit = picture.nodes.filter(({ pool }) => pool).map(({ id, caption }) => `${id} ${caption.toLowerCase()}`);
-    assert.deepEqual(lit, [sentence.rest.split(',')[0]]);
+    assert.deepEqual(lit, [/n\d times out first/.exec(sentence.rest)![0]]);
   });
 
   it('captions lamp C "Consistent", then "No stale read so far", then "Not consistent"', async () => {

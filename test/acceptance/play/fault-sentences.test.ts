@@ -1,11 +1,11 @@
 /** The status sentence names each fault first and says what follows, whether an author or a reader caused it. */
 import { fetchWords, languages } from '../../../src/story/text/languages.ts';
-import { lettersIn, mostLetters } from '../../../src/story/text/status.ts';
+import { lettersIn, mostLetters, wholeOf } from '../../../src/story/text/status.ts';
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { opened, play, press } from './experiments.ts';
 import type { Played } from './experiments.ts';
-import { broken, faultsOffered, healthy, secondsOf, sentenceOf, systems, wholeOf } from './faults.ts';
+import { broken, faultsOffered, healthy, secondsOf, sentenceOf, systems } from './faults.ts';
 import type { System } from './faults.ts';
 
 /** Where a sentence may leave out the name of its target, and why. */

@@ -71,8 +71,6 @@ export async function broken(system: System, action: string, target: string, by:
   return healthy(system, `<ds-at time="${session.nowMs}ms" do="${[action, target, ...written].join(' ')}"></ds-at>`);
 }
 
-export const wholeOf = ({ strong, rest }: Sentence): string => `${strong} ${rest}`.trim();
-
 export const sentenceOf = ({ concept, moment }: Played, language = 'en'): Sentence =>
   concept.sentence(language === 'en' ? moment : { ...moment, text: translator(language) });
 

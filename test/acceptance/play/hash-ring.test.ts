@@ -52,7 +52,7 @@ describe('a reader of the hash ring', () => {
     const reader = await readerOf('hash-ring', 'algorithm="modulo"');
     reader.act('crash', 's2');
     reader.act('remove', 's2');
-    assert.match(reader.sentence(), /^0 of \d+ keys moved\.\s*$/);
+    assert.match(reader.sentence(), /^Server A is down\. 0 of \d+ keys moved\.\s*$/);
   });
 
   it('sees every replica of a key, also without a ring', async () => {

@@ -97,7 +97,7 @@ describe('a reader of the load balancer', () => {
     reader.act('freeze', 'b3');
     assert.equal(
       reader.sentence(),
-      '2 backends have crashed. 1 backend is frozen. The balancer still has 3 of them in rotation.',
+      'Backend 3 is frozen. Backend 1 and Backend 2 are down. The balancer still has 3 faulty backends in rotation.',
     );
   });
 
@@ -122,6 +122,6 @@ describe('a reader of the load balancer', () => {
 
       reader.act('fail-probe', 'b2');
       assert.equal(reader.picture().nodes.find(({ id }) => id === 'b2')!.role, 'down');
-      assert.match(reader.sentence(), /Backend 2 is out of rotation|1 backend fails its probes/);
+      assert.match(reader.sentence(), /^Backend 2 answers probes with an error\..* out of rotation/);
     });
 });

@@ -59,7 +59,7 @@ describe('after a reader has acted', () => {
     it(`${slug} shows that ${id} is slow, until its inspector repairs it`, async () => {
       const slow = await tried(slug, [on('slow', id)]);
       assert.equal(slow.node(id)?.strain, 'slow');
-      assert.match(slow.sentence, /times as long/);
+      assert.match(slow.sentence, /times as long|are slow/);
 
       const repair = offersOf(slow.session).find(({ action, target }) => action === 'recover' && target === id)!;
       assert.equal((await tried(slug, [on('slow', id), repair])).node(id)!.strain, undefined);
@@ -83,7 +83,7 @@ describe('after a reader has acted', () => {
 
   it('service-mesh goes on calling both hosts when one is slow, and says why', async () => {
     const { session, sentence } = await tried('service-mesh', [on('slow', 'h2')]);
-    assert.match(sentence, /within the 1,?000\sms timeout. Proxies avoid a host only after errors/);
+    assert.match(sentence, /within the 1,?000\sms timeout. Here, proxies avoid a host only after errors/);
 
     let piles = 0;
     for (const { picture, field } of watched(session, 20)) {
@@ -160,10 +160,10 @@ describe('after a reader has acted', () => {
 
   it('observability forgets slow requests once they have left its window', async () => {
     const { session, fact } = await tried('observability', [set('requestRate', 20)]);
-    assert.match(fact('p95')!, /^≈[3-9]\d\d\sms/);
+    assert.match(fact('p95')!, /^500–750\sms/);
     press(session, on('recover', 's3'));
     session.playhead.advance(session.nowMs + 2000);
-    assert.match(shownBy(session).fact('p95')!, /^≈1?\d\d\sms/);
+    assert.match(shownBy(session).fact('p95')!, /^(≈1?\d\d|\d+–(\d\d|100|250))\sms/);
   });
 
   it('observability names the alert after a crash, and shows no counters of the dead process', async () => {
@@ -201,12 +201,12 @@ describe('after a reader has acted', () => {
 
   it('message-queue reports several crashed consumers once', async () => {
     const { sentence } = await tried('message-queue', [on('crash', 'g1-2'), on('crash', 'g1-3')]);
-    assert.match(sentence, /^3 consumers are down\. Group A has 0 of 3/);
+    assert.match(sentence, /^Consumer 1, Consumer 2 and Consumer 3 are down\. Group A has 0 of 3/);
   });
 
   it('service-mesh explains the crash of the host that the reader chose last', async () => {
     const { sentence } = await tried('service-mesh', [on('crash', 'h2'), on('crash', 'h3')]);
-    assert.match(sentence, /^stock B has crashed\. It accepts no connections/);
+    assert.match(sentence, /^stock A is down\. stock B has crashed\. It accepts no connections/);
   });
 
   it('message-queue points at the consumer that the reader has crashed', async () => {

@@ -4,6 +4,7 @@ import { choosePicture } from '../../../src/story/picture/choose-picture.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { assert } from '../../assert.ts';
 import { opened, play, press } from './experiments.ts';
+import { wholeOf } from '../../../src/story/text/status.ts';
 
 export async function readerOf(slug: string, attributes = '') {
   const session = await opened(slug, attributes);
@@ -28,7 +29,7 @@ export async function readerOf(slug: string, attributes = '') {
     pictureName: () => choosePicture(concept, session.moment).name,
     label: (id: string) => picture().labels.find((each) => each.id === id)?.text ?? '',
     fact: (label: string) => concept.facts(session.moment).find((each) => each.label === label)?.value ?? '',
-    sentence: () => Object.values(concept.sentence(session.moment)).join(' '),
+    sentence: () => wholeOf(concept.sentence(session.moment)),
     offers: (id: string) => inspect(id).actions,
     title: (id: string) => inspect(id).title,
     field: (id: string, label: string) => inspect(id).fields.find((each) => each.label === label)?.value,

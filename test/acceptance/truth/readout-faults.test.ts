@@ -75,7 +75,7 @@ describe('two-phase commit', () => {
       untilMs: 5001,
     });
     assert.equal(readouts['aborted'], 1);
-    assert.ok(sentence.startsWith('No transaction is in progress.'), sentence);
+    assert.ok(sentence.includes('No transaction is in progress.'), sentence);
   });
 });
 

@@ -17,6 +17,7 @@ import { sentence } from '../cap-theorem.status.ts';
 import { triangleLayout } from '../drawing/layout.ts';
 import type { CapMoment } from '../cap-theorem.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
+import { wholeOf } from '../../../story/text/status.ts';
 
 type Run = Timeline<CapConfig, CapState>;
 const ms = 1000;
@@ -159,7 +160,7 @@ describe('The picture of the CAP theorem', () => {
   });
 
   it('explains which nodes return errors and why, and what healing discarded', () => {
-    const said = (made: Run): string => Object.values(sentence(moment(made))).join(' ');
+    const said = (made: Run): string => wholeOf(sentence(moment(made)));
     assert.match(said(run({}, 1_000)), /n1 returns errors.*reaches 1 of 3 replicas, but needs 2/);
     assert.match(said(run({ replicas: 5, partition: 'n1,n2|n3,n4,n5' }, 1_000)), /n1 and n2 return errors/);
     assert.match(said(run({ choose: 'ap' }, 1_550)), /every running node answers/);

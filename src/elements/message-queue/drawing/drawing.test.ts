@@ -25,6 +25,7 @@ import { windowOf } from './tiles.ts';
 import { topicLayout } from './topic-layout.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
+import { wholeOf } from '../../../story/text/status.ts';
 
 type Run = Timeline<QueueConfig, QueueState>;
 const ms = 1000;
@@ -67,7 +68,7 @@ function scenario(name: string, untilMs: number, more: QueueSettings = {}): Run 
   return run;
 }
 
-const said = (run: Run): string => Object.values(sentence(moment(run))).join(' ');
+const said = (run: Run): string => wholeOf(sentence(moment(run)));
 const solid = (picture: Picture, id: string): Picture['solids'][number] | undefined =>
   picture.solids.find((each) => each.id === id);
 
@@ -353,7 +354,7 @@ describe('The message queue picture', () => {
     // The broker notices the closed connection 250 ms later.
     const soon = said(scenario('queue-vs-stream', 8100));
     assert.ok(/^A1 is down and has not acknowledged message r\d+\./.test(soon), soon);
-    assert.ok(/^Message r\d+ is delivered again\./.test(said(run)), said(run));
+    assert.ok(/^A1 is down\. Message r\d+ is delivered again\./.test(said(run)), said(run));
     const dead = scenario('poison-message', 9200);
     assert.ok(pictureOf(dead).solids.some(({ id, role }) => /^dead\/r\d+$/.test(id) && role === 'fail'));
     assert.ok(said(dead).startsWith('Dead-lettered messages: 1.'));
@@ -361,18 +362,18 @@ describe('The message queue picture', () => {
 
   it('describes crashes, rejected writes, a missing leader, an idle member and a lost record', () => {
     assert.ok(
-      said(scenario('worker-crash', 6500)).startsWith('A2 is down. It owns P1.'),
+      said(scenario('worker-crash', 6500)).startsWith('A2 is down. No consumer is fetching from P1'),
       said(scenario('worker-crash', 6500)),
     );
-    assert.ok(said(scenario('broker-failure', 7000)).startsWith('br1 has crashed. It leads P0.'));
+    assert.ok(said(scenario('broker-failure', 7000)).startsWith('br1 is down. P0 cannot be read or written'));
     assert.ok(
-      said(scenario('isr-shrinks', 17_500)).startsWith('P0 rejects writes.'),
+      said(scenario('isr-shrinks', 17_500)).includes('. P0 rejects writes.'),
       said(scenario('isr-shrinks', 17_500)),
     );
-    assert.ok(said(scenario('unclean-election', 18_000)).startsWith('P0 has no leader.'));
+    assert.ok(said(scenario('unclean-election', 18_000)).includes('. P0 has no leader.'));
     assert.ok(/^A\d has nothing to read\..* 3 partitions and 4 members\.$/.test(said(scenario('idle-member', 5000))));
     assert.ok(
-      /^A group misses record r\d+\. It counted as done/.test(said(scenario('at-most-once-loss', 6300))),
+      /A group misses record r\d+\. It counted as done/.test(said(scenario('at-most-once-loss', 6300))),
       said(scenario('at-most-once-loss', 6300)),
     );
   });

@@ -18,6 +18,7 @@ import { sentence } from '../network-partition.status.ts';
 import { stripOf } from '../drawing/tiles.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
+import { wholeOf } from '../../../story/text/status.ts';
 
 type Run = Timeline<PartitionConfig, PartitionState>;
 const ms = 1000;
@@ -59,7 +60,7 @@ function pictureOf(made: Run, more: Partial<PartitionMoment> = {}): Picture {
 
 const crowned = (picture: Picture): readonly string[] =>
   picture.nodes.filter(({ role }) => role === 'acting-primary').map(({ id }) => id);
-const said = (made: Run): string => Object.values(sentence(moment(made))).join(' ');
+const said = (made: Run): string => wholeOf(sentence(moment(made)));
 
 describe('The network partition picture', () => {
   it('lets a replica wonder about its primary only while heartbeats are missing', () => {
@@ -141,7 +142,7 @@ describe('The network partition picture', () => {
   });
 
   it('describes split brain, quorum, fencing, a stale lock and the results of healing', () => {
-    assert.match(said(run(2_400)), /no node has noticed/);
+    assert.match(said(run(2_400)), /^n1 and n2 are cut off from n3 and n4\. No node has noticed/);
     assert.match(said(run(5_000)), /Split brain.*n3 was promoted while n1 is alive/);
     assert.match(said(run(9_000)), /Nothing is lost, but the conflict is unresolved/);
     assert.match(said(run(5_500, 'quorum-minority')), /Only n3 accepts writes.*majority/);

@@ -25,6 +25,7 @@ import { sentence } from '../replication.status.ts';
 import { facts } from '../replication.words.ts';
 import type { ReplicationMoment } from '../replication.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
+import { wholeOf } from '../../../story/text/status.ts';
 
 type Run = Timeline<ReplicationConfig, ReplicationState>;
 const ms = 1000;
@@ -66,7 +67,7 @@ function scenario(name: string, untilMs: number): Run {
   return run;
 }
 
-const said = (run: Run): string => Object.values(sentence(moment(run))).join(' ');
+const said = (run: Run): string => wholeOf(sentence(moment(run)));
 const labelOf = (picture: Picture, id: string): string | undefined =>
   picture.labels.find((label) => label.id === id)?.text;
 
@@ -177,7 +178,7 @@ describe('The replication picture', () => {
     }
     assert.ok(bracketed > 10);
     assert.equal(labelOf(pictureOf(run), 'p1/row'), `${atRisk(run.state)} at risk`);
-    assert.ok(/^\d+ confirmed writes? (is|are) at risk/.test(said(run)));
+    assert.ok(/\d+ confirmed writes? (is|are) at risk/.test(said(run)));
   });
 
   it('puts the current primary at the back, and a cascading replica directly in front of its upstream', () => {
@@ -255,7 +256,7 @@ describe('The replication picture', () => {
         .sort(),
       ['p1', 'r1'],
     );
-    assert.ok(said(run).startsWith('P1 still acts as the primary.'));
+    assert.ok(said(run).includes('P1 still acts as the primary.'));
     run.advance(2300 * ms);
     assert.equal(
       pictureOf(run).solids.some(({ id, role }) => id.startsWith('p1/') && role === 'fail'),
@@ -290,8 +291,10 @@ describe('The replication picture', () => {
     assert.equal(confirmed(scenario('sync-replica-down', 1500)), 'all 3 replicas have flushed it');
     assert.equal(confirmed(scenario('sync-replica-down', 2500)), 'any 2 of 3 replicas have flushed it');
     assert.equal(confirmed(scenario('semi-sync-degrade', 420)), '1 replica has flushed it');
-    assert.ok(/^\d+ writes are blocked\. .*too few acknowledge it\.$/.test(said(scenario('sync-replica-down', 1500))));
-    assert.ok(said(scenario('semi-sync-degrade', 2400)).startsWith('P1 has stopped waiting.'));
+    assert.ok(
+      /is down\. \d+ writes are blocked\. .*too few acknowledge it\.$/.test(said(scenario('sync-replica-down', 1500))),
+    );
+    assert.ok(said(scenario('semi-sync-degrade', 2400)).includes('. P1 has stopped waiting.'));
   });
 
   it('fills the table with translated rows, and shows that the old primary has records to discard', () => {

@@ -56,6 +56,8 @@ export const oracle = protocolOracle({
   invariants: { linearizability },
   readouts: { lastRead: equals(lastRead), chainLength: equals((now) => chainOf(now).length) },
   claims: {
+    'fault.now.took-over': ({ names, old }, now) =>
+      removed(now).includes(String(old)) && [chainOf(now)[0], chainOf(now).at(-1)].includes(String(names)),
     'chain-replication.text.status-lost': (_, now) => chainOf(now).every((id) => hasCrashed(now, id)),
     'chain-replication.text.status-broken': ({ node }, now) => blocks(now, String(node)) && runs(now, masterOf(now)),
     'chain-replication.text.status-unrepaired': ({ node }, now) =>

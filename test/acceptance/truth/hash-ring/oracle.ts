@@ -174,9 +174,10 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
       others === ledger.moved.filter(([from, to]) => from !== ledger.server && to !== ledger.server).length),
   'slots-crash-rest': (_, { state }) => state.config.algorithm === 'slots' && state.servers.some(({ up }) => !up),
   'slots-back-rest': (_, { state }) => state.config.algorithm === 'slots',
-  'jump-rest': (_, { state, ledger }) =>
+  'jump-rest': ({ others }, { state, ledger }) =>
     state.config.algorithm === 'jump' &&
-    (ledger.several || ledger.moved.some(([from, to]) => from !== ledger.server && to !== ledger.server)),
+    (ledger.several ||
+      others === ledger.moved.filter(([from, to]) => from !== ledger.server && to !== ledger.server).length),
   retokened: ({ modulo }, { ledger }) => ledger.several || modulo === ledger.movedByModulo,
   'compared-rest': ({ count }, { ledger }) => ledger.several || count === ledger.movedBeside,
   'modulo-changed-rest': (_, { ledger }) => ledger.moved.length > ledger.keys * 0.7,

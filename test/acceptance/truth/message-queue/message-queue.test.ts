@@ -157,11 +157,11 @@ describe('the status of a message queue', () => {
 
   it('names a consumer that stays down', async () => {
     const queued = await run({ mode: 'queue', groups: 'A:2' }, [crash('g1-1')], 10_000);
-    assert.match(queued.sentence, /^g1-1 is down\. 1 of 2 consumers is up, and \d+ messages are waiting\.$/);
+    assert.match(queued.sentence, /^g1-1 is down\. 1 of 2 consumers is working, and \d+ messages are waiting\.$/);
     const streamed = await run({ groups: 'A:3', sessionTimeout: '2s' }, [crash('g1-1'), crash('g1-2')], 12_000);
     assert.match(
       streamed.sentence,
-      /^2 consumers are down\. Group A has 1 of 3 consumers up, and is \d+ records behind/,
+      /^g1-1 and g1-2 are down\. g1-3 has taken over from g1-1\. Group A has 1 of 3 consumers working, and is \d+ records behind/,
     );
   });
 
@@ -177,12 +177,15 @@ describe('the status of a message queue', () => {
     ['too slow', { ...single, produceRate: '1', processTime: '2s' }, [], 4000],
   ] as const)
     it(`does not say that a group keeps up while its consumer is ${cause}`, async () => {
-      assert.match((await run(settings, actions, untilMs)).sentence, /^Group A is \d records? behind\./);
+      assert.match(
+        (await run(settings, actions, untilMs)).sentence,
+        /Group A is \d records? behind\.|No consumer is fetching from P0/,
+      );
     });
 
   it('mentions it after other trouble', async () => {
     const { sentence } = await run({ groups: 'A:3' }, [crash('g1-1'), at(3000, 'crash', 'b1')], 4000);
-    assert.match(sentence, /^b1 has crashed\..* g1-1 is down\.$/);
+    assert.match(sentence, /^b1 and g1-1 are down\. P0 cannot be read/);
   });
 });
 

@@ -105,7 +105,7 @@ describe('replication in a reader’s hands', () => {
   it('fails over as it says', async () => {
     const { act, set, says, seen } = await readerOf('replication', 'replicas="2"', 100);
     act('crash', 'r2');
-    says('writes continue without Server 3');
+    says('Writes continue without Server 3');
     assert.ok(seen('replication.confirm', 'lsn').length > 0);
 
     set('failover', 'auto');

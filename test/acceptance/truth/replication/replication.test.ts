@@ -110,9 +110,9 @@ describe('replication after faults', () => {
     const settings = { mode: 'sync', replicas: '1', writeRate: '0' };
     const actions = [at(100, 'write'), at(500, 'crash', 'r1'), at(2000, 'write')];
     const idle = await play('replication', { settings, actions: actions.slice(0, 2), untilMs: 1500 });
-    assert.match(idle.sentence, /^Every confirmed write is on a replica. r1 is not running/i);
+    assert.match(idle.sentence, /^r1 is down. Every confirmed write is on a replica./i);
     const { sentence, readouts } = await play('replication', { settings, actions, untilMs: 3500 });
-    assert.match(sentence, /^One write is blocked/);
+    assert.match(sentence, /^r1 is down\. One write is blocked/);
     assert.deepEqual([readouts['atRisk'], readouts['blockedWrites']], [0, 1]);
   });
 

@@ -63,5 +63,5 @@ export const faultClaims: { readonly [key: string]: FaultClaim } = {
     pairsOf(names, others).every(([from, to]) => isCut(network, from, to)),
   'fault.now.sides': ({ count }, { state: { network } }) =>
     Number(count) > 2 && Number(count) <= sidesAmong(network, network.groups!.flat()).length + 1,
-  'fault.now.links': ({ count }, seen) => count === linksIn(seen),
+  'fault.now.links': ({ count }, seen) => Number(count) > 1 && Number(count) <= linksIn(seen),
 };

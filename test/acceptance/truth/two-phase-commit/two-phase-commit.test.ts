@@ -52,7 +52,7 @@ describe('two-phase commit after faults', () => {
       at(152, 'crash', 'c1'),
       ...byHand(700, 'commit', 'abort', 'abort'),
     );
-    assert.match(sentence, /^The databases differ/);
+    assert.match(sentence, /^c1 is down\. The databases differ/);
     assert.equal(readouts['atomic'], false);
   });
 
@@ -66,8 +66,8 @@ describe('two-phase commit after faults', () => {
     const without = async (...ids: string[]) =>
       (await play('two-phase-commit', { settings, actions: ids.map((id) => at(10, 'crash', id)), untilMs: 50 }))
         .sentence;
-    assert.match(await without('c1'), /^The coordinators have no leader/);
-    assert.match(await without('c1', 'c2', 'c3'), /^No coordinator is running/);
+    assert.match(await without('c1'), /^c1 is down\. The coordinators have no leader/);
+    assert.match(await without('c1', 'c2', 'c3'), /are down\. No coordinator is running/);
   });
 
   it('offers no button that a frozen node would refuse', async () => {
@@ -81,7 +81,7 @@ describe('two-phase commit after faults', () => {
 
   it('names a crashed participant that still holds its lock', async () => {
     const { sentence } = await afterBegin(2000, at(100, 'vote-no', 'p1'), at(130, 'crash', 'p2'));
-    assert.match(sentence, /^p2 still holds its lock for t1/);
+    assert.match(sentence, /^p2 is down\. p2 still holds its lock for t1/);
   });
 
   it('still reports atomicity correctly after 11 s of later transactions', async function () {
