@@ -96,7 +96,10 @@ export function momentOf<State>(
   const changedUs = changedUsOf(readerActions);
   const startSettings = run.recipe?.settings ?? values;
   const played = { ...moment, readerActions, startSettings, ...(changedUs !== undefined && { changedUs }) };
+  // The target of an author's fault is in the picture before it breaks.
+  const coming = timeline.commands?.filter(({ isFault, timeUs }) => isFault && timeUs > nowUs) ?? [];
+  const all = coming.length > 0 ? { ...played, readerActions: [...readerActions, ...coming] } : played;
   const stepPicture =
-    freePlayUs !== undefined && settings && !hasChosenPicture(settings) && concept?.freePicture?.(played);
+    freePlayUs !== undefined && settings && !hasChosenPicture(settings) && concept?.freePicture?.(all);
   return stepPicture ? { ...played, stepPicture } : played;
 }

@@ -5,7 +5,7 @@ import { Stream } from '../models/kernel/random.ts';
 import type { FirstPicture, Moment } from './concept.ts';
 import { switchedIn } from './markup/children.ts';
 import type { MarkupElement } from './markup/element.ts';
-import { tellerOf } from './markup/teller.ts';
+import { hasEndingNote, tellerOf } from './markup/teller.ts';
 import { momentOf } from './moment.ts';
 import { resolveSettings } from './settings/resolve-settings.ts';
 import type { ResolvedSettings } from './settings/resolved-settings.ts';
@@ -23,6 +23,7 @@ export function settingsOf<Config extends object, State>(
   if (children) settings.writeText(children.setting, children.read(element) || null);
   return resolveSettings(settings, firstPicture, {
     teller: tellerOf(element, settings),
+    hasEnding: hasEndingNote(element),
     switched: switchedIn(element),
   });
 }

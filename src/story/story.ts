@@ -50,6 +50,9 @@ export function storyLength<Config extends object, State>({
 }: Pick<Story<Config, State>, 'concept' | 'recipe'>): number {
   const end = recipeEnd(concept, recipe);
   if (Number.isFinite(end)) return Math.max(1, end);
+  const lastStep = recipe.timing?.fault?.steps.at(-1);
+  if (lastStep && recipe.actions.every(({ timeMs }) => timeMs < lastStep.endMs)) return lastStep.endMs;
+
   const unit = (openSeconds * concept.pace) / 6;
   const last = Math.max(0, ...recipe.actions.map(({ timeMs, by }) => (by === 'user' ? 0 : timeMs)));
   return unit * Math.max(6, Math.ceil((last * 1.2) / unit));

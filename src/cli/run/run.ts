@@ -87,7 +87,8 @@ async function planRuns(diagram: Diagram, heading: string, args: Arguments) {
     variants = await inContext(`--vary ${written}`, () => vary(variants, written));
 
   // The captions are those of the tag as it is written, and not of its variants.
-  const hasCaptions = diagram.settings.introduction !== undefined && args.all('vary').length === 0;
+  const hasCaptions =
+    diagram.settings.introduction !== undefined && !diagram.settings.get('fault') && args.all('vary').length === 0;
   const captions = hasCaptions ? await introductionCaptions(diagram) : [];
   return Promise.all(
     variants.map(async (variant) => ({

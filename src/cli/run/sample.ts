@@ -47,7 +47,8 @@ export function sample(
     for (const event of events) {
       const { type, timeUs } = event;
       const spec = concept.events.get(type);
-      if (!spec?.milestone) continue;
+      // The author's fault is the subject of its story.
+      if (!spec || !(spec.milestone || (story.recipe.timing?.fault && type.startsWith('fault.')))) continue;
       const said = spec.say?.(event, text, story.nameOf.at(sampler.run.timeline.state), story.recipe.settings);
       milestones.push({ time: toMs(timeUs), type, text: said ?? text(`event.${type}` as StringId) });
     }

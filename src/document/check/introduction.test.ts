@@ -20,13 +20,14 @@ const captionsOf = async (markup: string) => introductionCaptions([...(await rea
 const raft = (attributes = '', children = ''): string =>
   `<ds-raft-cluster id="r" ${attributes}>${children}</ds-raft-cluster>\n`;
 const note = (time: string, attributes = ''): string => `<ds-note time="${time}" ${attributes}>Mine.</ds-note>`;
+const ending = '<ds-note>Mine.</ds-note>';
 const follower = (attributes = ''): string => `<ds-raft-cluster sync="r" ${attributes}></ds-raft-cluster>`;
 const lost = /Add scenario="auto" to keep the introduction, or scenario="default" if this is intended/;
 
 describe('check, on a tag that loses its introduction', () => {
   const edits: Record<string, (scenario: string) => string> = {
     'a note': (scenario) => raft(scenario, note('0s')),
-    'an action': (scenario) => raft(scenario, '<ds-at time="10ms" do="slow n5"></ds-at>'),
+    'an action': (scenario) => raft(scenario, '<ds-at time="10ms" do="write"></ds-at>'),
     'a follower': (scenario) => raft(scenario) + follower(),
     'a chart inside': (scenario) => raft(scenario, '<ds-chart></ds-chart>'),
     'a value': (scenario) => `${raft(scenario)}<ds-value for="r" name="term"></ds-value>`,
@@ -71,7 +72,17 @@ describe('check, on a tag with scenario="auto"', () => {
 
   it('accepts an ending that the author’s note or action replaces', async () => {
     assert.equal(await notesOn(raft(defeating, note('20s'))), '');
-    assert.equal(await notesOn(raft(auto, '<ds-at time="10ms" do="crash n1; crash n2; crash n3"></ds-at>')), '');
+    assert.ok(!/ending/.test(await notesOn(raft(auto, '<ds-at time="10ms" do="crash n1; crash n2; crash n3"></ds-at>'))));
+  });
+
+  it('advises fault for a fault on top of the story’s own, and accepts the one that it suggests', async () => {
+    const stacked = raft(auto, '<ds-at time="10ms" do="crash n2"></ds-at><ds-at time="1s" do="recover n2"></ds-at>');
+    const [, cure] = /on top of the story's own fault \(crash leader\).* (fault=".+") on the tag/.exec(
+      await notesOn(stacked),
+    )!;
+
+    assert.equal(cure, 'fault="crash n2 then recover n2"');
+    assert.equal(await notesOn(raft(cure)), '');
   });
 
   it('asks for an ending if the author’s action leaves none, and accepts the note that it suggests', async () => {
@@ -79,13 +90,13 @@ describe('check, on a tag with scenario="auto"', () => {
       `<ds-service-mesh services="frontend > search" split="v1:80,v2:20" scenario="auto">
         <ds-at time="6s" do="crash" target="search v2"></ds-at>${more}
       </ds-service-mesh>`;
-    const [, time] = /ends without a caption.*<ds-note time="(\w+)">/.exec(await notesOn(mesh()))!;
-    assert.equal(await notesOn(mesh(note(time!))), '');
+    assert.match(await notesOn(mesh()), /ends without a caption.*<ds-note> without a time/);
+    assert.ok(!/ends without/.test(await notesOn(mesh(ending))));
   });
 
   it('tells a follower without an ending where its own belongs', async () => {
-    const [, time] = /Add a <ds-note time="(\w+)">/.exec(await notesOn(raft(auto) + follower('loss="100%"')))!;
-    assert.equal(await notesOn(raft(auto) + follower('loss="100%"').replace('>', `>${note(time!)}`)), '');
+    assert.match(await notesOn(raft(auto) + follower('loss="100%"')), /Add a <ds-note> without a time/);
+    assert.equal(await notesOn(raft(auto) + follower('loss="100%"').replace('>', `>${ending}`)), '');
   });
 
   it('notes a note that never appears, and one that just misses a built-in caption', async () => {

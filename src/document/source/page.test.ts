@@ -78,11 +78,11 @@ describe('reading a page', () => {
   it('reports a problem of a child once, at the line of that child', async () => {
     const page = await read(
       'a.html',
-      ring('', '\n<ds-at time="soon" do="add"></ds-at>\n<ds-note time="1s"></ds-note>'),
+      ring('', '\n<ds-at time="soon" do="add"></ds-at>\n<ds-note time="1s" for="1s">Hi.</ds-note>'),
     );
     assert.deepEqual(
       page.prepared[0]!.problems.map(({ line, ids }) => `${line} ${ids}`),
-      ['2 child.invalid-time', '3 child.empty'],
+      ['2 child.invalid-time', '3 child.unknown-argument'],
     );
   });
 

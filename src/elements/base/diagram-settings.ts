@@ -53,6 +53,11 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) autoPace!: boolean;
   /** The readouts to show instead of the usual ones, such as `lostUpdates: Writes lost; conflicts: Conflicts`, or `none`. */
   @setting(common) readout!: string;
+  /**
+   * What breaks, in place of the story's own faults: an action and its target, or `none`. The diagram opens healthy and stops on
+   * the result. `;` joins actions, and `then` starts the next step.
+   */
+  @setting(common) fault!: string;
   /** A built-in story, listed on each element's page. A diagram with no story of its own plays an introduction instead of `default`. With `auto`, it keeps that introduction when you add captions, actions or `sync`. With `none`, only your own timed actions run. */
   @setting(common) scenario!: string;
   /** URL of a run saved with `export('ds-json')`, up to 8 MB. `<ds-observability>` also accepts trace files. */

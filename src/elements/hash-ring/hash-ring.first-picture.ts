@@ -113,6 +113,7 @@ export const firstPicture: FirstPictureOf<HashRingConfig, HashRingState, { setti
   reconcile: (settings) => [...fitTokens(settings), ...fitNames(settings)],
   scenarios: hashRingScenarios,
   subjects,
+  usualFaults: ['crash s2', 'add', 'remove s2'],
   intro: (settings, isWritten) => (isSmall(settings, isWritten) ? 'intro' : 'intro-full'),
   implied,
   pictures: {

@@ -20,7 +20,7 @@ export function freePlay(moment: RingMoment): readonly Action[] {
   // The latest key is looked up again, to show where it is now. Replicas need a key even if there was none.
   if (config.lookupRate !== 0 || walks.some(({ arrived }) => !arrived)) return [];
   if (lastLookup) return [{ action: 'lookup', target: lastLookup.key }];
-  return topicsOf(moment).at(-1) === 'replicas' ? [{ action: 'lookup' }] : [];
+  return topicsOf(moment).at(-1) === 'replicas' || moment.settings.picture === 'lookup' ? [{ action: 'lookup' }] : [];
 }
 
 /**

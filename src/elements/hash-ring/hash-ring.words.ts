@@ -145,8 +145,9 @@ function changeSentence(moment: RingMoment): Effect | null {
   if (!lastChange || !lastMove || readersWalk(moment)) return null;
 
   const isReaders = isReadersChange(moment);
+  const latest = moment.readerActions?.at(-1);
   if (lastChange.kind === 'rebuild') {
-    if (!isReaders || moment.readerActions?.at(-1)?.action !== 'set') return null;
+    if (!isReaders || latest?.action !== 'set') return null;
     const strong = text(isRehashed(moment) ? 'hash-ring.rehashed' : 'hash-ring.rebuilt', {
       count: lastMove.count,
       keys: keysAt(lastMove),
@@ -161,7 +162,8 @@ function changeSentence(moment: RingMoment): Effect | null {
     keys: keysAt(lastMove),
   };
   const strong =
-    algorithm === 'modulo'
+    // The ending of a `fault` has no caption that would name its cause.
+    algorithm === 'modulo' && !latest?.isFault
       ? 'modulo-changed'
       : ({ join: 'joined', recover: 'back', leave: 'left', crash: 'crashed' } as const)[lastChange.kind];
   const named = showsNamedKeys(moment) ? namedKeys(moment) : [];

@@ -10,7 +10,7 @@ import { faultOf } from './backend-fault.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 import { presentPicks } from './present-readouts.ts';
 import { idsOf, namesOf } from '../../story/text/faults-in-force.ts';
-import { naming } from '../../story/text/status.ts';
+import { leadWith, naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 import { isHealthy } from '../../models/load-balancer/counter.ts';
 
@@ -122,6 +122,13 @@ function slowdown(moment: BalancingMoment): Effect | undefined {
   return naming('slow', [backend.id], { strong, rest: how(moment) });
 }
 
+/** A backend that has just been removed is no longer in the picture, so only the sentence can name it. */
+function removal({ state, text, name, readerActions }: BalancingMoment): string | undefined {
+  const { action, target = '' } = readerActions!.at(-1)!;
+  const isGone = action === 'remove' && /^b\d+$/.test(target) && !state.backends.has(target);
+  return isGone ? text('load-balancer.removed', { name: name(target) }) : undefined;
+}
+
 /**
  * The sentence in free play. A lasting fault does not hide the answer to a later change.
  *
@@ -163,6 +170,6 @@ export function experimentSentence(
   if (rate >= most) return traffic();
   if (topic === 'requestRate' && Number.isFinite(most)) return queues() ?? traffic();
 
-  const count = rotation.length;
-  return slowdown(moment) ?? { strong: queues()?.strong ?? text('load-balancer.pool', { count }), rest: how(moment) };
+  const pool = queues()?.strong ?? text('load-balancer.pool', { count: rotation.length });
+  return leadWith(removal(moment), slowdown(moment) ?? { strong: pool, rest: how(moment) });
 }

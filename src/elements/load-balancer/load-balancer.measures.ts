@@ -47,6 +47,6 @@ export const measures = unitsOf<typeof readouts>()({
   noBackend: 'count',
   /** The sum of `errors`, `dropped` and `noBackend`. */
   failed: 'count',
-  /** Clients whose backend has changed since the latest crash, judged by the last 200 requests before it and now. Null unless a cookie, a connection or a hash keeps each client on one backend. */
+  /** Clients whose backend has changed since the latest crash, or since a reader or `fault` added, removed or drained a backend, judged by the last 200 requests before it and now. Null unless a cookie, a connection or a hash keeps each client on one backend. */
   clientsMoved: 'count',
 });

@@ -1,6 +1,7 @@
 /** Where the recent requests went. The model keeps only their numbers, so their clients and paths come from its events. */
 import type { LoadBalancerState } from '../../models/load-balancer/state.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
+import { latestChange } from '../../story/reader-actions.ts';
 
 export interface Picked {
   readonly client: string;
@@ -33,13 +34,14 @@ export function picksOf({ last }: BalancingMoment, untilUs = Infinity): Picked[]
 export const homesOf = (moment: BalancingMoment, untilUs?: number): Map<string, string> =>
   new Map(picksOf(moment, untilUs).map(({ client, backend }) => [client, backend]));
 
-/** The clients whose backend has changed since the latest crash, each with its former one. */
+/** The clients whose backend has changed since the latest crash, or since the reader changed the pool, each with its former one. */
 export function movedClients(moment: BalancingMoment): Map<string, string> {
-  const crash = moment.last?.('fault.crash');
-  if (!crash) return new Map();
+  const resized = latestChange(moment, ({ action }) => /^(?:add|remove|drain)$/.test(action));
+  const changeUs = Math.max(moment.last?.('fault.crash')?.timeUs ?? -1, resized?.timeUs ?? -1);
+  if (changeUs < 0) return new Map();
 
   const now = homesOf(moment);
-  const before = homesOf(moment, crash.timeUs);
+  const before = homesOf(moment, changeUs);
   return new Map([...before].filter(([client, home]) => (now.get(client) ?? home) !== home));
 }
 

@@ -7,10 +7,14 @@ import type { BalancingMoment } from './load-balancer.types.ts';
 import { picksOf } from './picks.ts';
 import type { Picked } from './picks.ts';
 
-/** Where the latest requests since the change went, oldest first. */
+/** When the probes last took a backend out of rotation, or brought one back. */
+const judgedUsOf = ({ last }: BalancingMoment): number =>
+  Math.max(...['lb.up', 'lb.down'].map((type) => last?.(type)?.timeUs ?? 0));
+
+/** Where the latest requests went since the change, and since the probes noticed it. Oldest first. */
 export function presentPicks(moment: BalancingMoment): readonly Picked[] {
-  const { changedUs = 0 } = moment;
-  return picksOf(moment).filter(({ sentUs }) => sentUs >= changedUs);
+  const fromUs = moment.changedUs === undefined ? 0 : Math.max(moment.changedUs, judgedUsOf(moment));
+  return picksOf(moment).filter(({ sentUs }) => sentUs >= fromUs);
 }
 
 /**
@@ -32,19 +36,25 @@ export function presentShares(moment: BalancingMoment): { readonly [backend: str
 
 export const endings = ['lb.response', 'lb.drop', 'lb.queue-full', 'lb.no-backend'];
 
+const numberOf = (id: unknown): number => Number(String(id).slice(1));
+
 /**
- * The share of failures among the requests that have ended since the change, or since a backend last left or joined
- * the rotation. They count by their end, because a rejection comes at once, and would otherwise outweigh the successes
- * that are still in a queue.
+ * The share of failures among the requests that have ended since the change. They count by their end, because a
+ * rejection comes at once, and would otherwise outweigh the successes that are still in a queue. The probes' verdict
+ * comes seconds after a fault or a repair, so the requests that were sent before the latest one say nothing about now.
  */
-export function errorShare({ last, changedUs = 0 }: BalancingMoment): number | null {
-  // The probes' verdict comes seconds after a fault or a repair, and the failures until then say nothing about now.
-  const sinceUs = Math.max(changedUs, ...['lb.up', 'lb.down'].map((type) => last?.(type)?.timeUs ?? 0));
+export function errorShare(moment: BalancingMoment): number | null {
+  const { last, changedUs = 0 } = moment;
+  const judgedUs = judgedUsOf(moment);
+  const earlier = judgedUs > 0 && last!('lb.request', ({ timeUs }) => timeUs < judgedUs);
+  const lastEarlier = earlier ? numberOf(earlier.data['id']) : 0;
+
   const ended = new Set<unknown>();
   const failed = new Set<unknown>();
   for (const type of endings)
     last?.(type, ({ timeUs, data: { id, status = 500 } }) => {
-      if (timeUs < sinceUs) return true;
+      if (timeUs < changedUs) return true;
+      if (numberOf(id) <= lastEarlier) return false;
       ended.add(id);
       if (Number(status) >= 500) failed.add(id);
       return false;

@@ -7,11 +7,12 @@ import { hasTried, topicOf } from '../../story/reader-actions.ts';
 import { leadWith } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 import type { QueueMoment } from './message-queue.types.ts';
-import { guaranteeKey, membersOf, ownedWords, sentence } from './message-queue.words.ts';
+import { guaranteeKey, justNow, membersOf, ownedWords, sentence } from './message-queue.words.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import { queueHost } from '../../models/message-queue/queue.ts';
 import { openDeliveries } from '../../models/message-queue/queue-ledger.ts';
 import { effectiveAcks } from '../../models/message-queue/cluster.ts';
+import type { QueueState } from '../../models/message-queue/cluster.ts';
 
 export const freePlay = (moment: QueueMoment): readonly Action[] =>
   moment.state.config.produceRate > 0 || hasTried(moment, 'produceRate')
@@ -43,6 +44,14 @@ function partOf(target = ''): Part | undefined {
   if (/^p\d+$/.test(target)) return 'producers';
   if (/^(?:g\d+-\d+|member)$/.test(target)) return 'consumers';
   return /^(?:b\d+|leader|follower|coordinator|random)$/.test(target) ? 'brokers' : undefined;
+}
+
+/** A consumer that stops between two records loses nothing and repeats nothing, whatever the guarantee. */
+export function isExposed({ members }: QueueState, { action, target = '' }: Action): boolean {
+  if (!/^(?:crash|freeze)$/.test(action) || partOf(target) !== 'consumers') return true;
+
+  const member = members.get(target) ?? [...members.values()].find(({ up, frozen }) => up && !frozen);
+  return !member || member.working !== null || member.hand.length > 0;
 }
 
 /** A picture stays unless it lacks the target or the result of an action. */
@@ -150,10 +159,11 @@ function resetSentence(moment: QueueMoment, resetUs: number, faults: readonly st
   return { strong, rest: `${progress} ${text('message-queue.now.deliberate')}` };
 }
 
-export function effect(moment: QueueMoment, faults: readonly string[]): Effect {
+/** @param cost - What the latest crash has cost. It waits while a loss or a duplicate is being described. */
+export function effect(moment: QueueMoment, faults: readonly string[], cost?: string): Effect {
   const latest = moment.readerActions?.at(-1);
   if (latest?.action === 'seek-offset') return resetSentence(moment, latest.timeUs, faults);
 
-  const result = latest && (blockedConsumer(moment) ?? latestResult(moment));
+  const result = (!justNow(moment) && cost) || (latest && (blockedConsumer(moment) ?? latestResult(moment)));
   return leadWith(result, sentence(moment, faults.length > 0));
 }

@@ -1,5 +1,5 @@
 /** The faults and takeovers that lead the status sentence of a stream or queue. */
-import { controllerId, isInput } from '../../models/message-queue/cluster.ts';
+import { controllerId, effectiveAcks, isInput } from '../../models/message-queue/cluster.ts';
 import type { Member } from '../../models/message-queue/cluster.ts';
 import { commonFaults } from '../../story/text/faults-in-force.ts';
 import { statusSentence } from '../../story/text/status.ts';
@@ -7,6 +7,7 @@ import type { Takeover } from '../../story/text/status.ts';
 import { effect } from './message-queue.free-play.ts';
 import type { QueueMoment } from './message-queue.types.ts';
 import { queueHost } from '../../models/message-queue/queue.ts';
+import type { ModelEvent } from '../../models/kernel/model.ts';
 
 function faults(moment: QueueMoment) {
   const { brokers, producers, members } = moment.state;
@@ -49,8 +50,15 @@ function heirsOf({ state, last }: QueueMoment, old: Member): Takeover | undefine
   return heirs.size > 0 ? { heirs: [...heirs].sort(), old: old.id, timeUs } : undefined;
 }
 
-/** A queue starts on the first broker, and moves once the controller has given that one up. */
-function queueTakeover({ state }: QueueMoment): Takeover {
+export const isRedelivery = ({ data }: ModelEvent): boolean => Number(data['attempt']) > 1;
+
+/** The consumer that has got the message of a stopped one, or else the broker to which the queue has moved. */
+function queueTakeover({ state, last }: QueueMoment): Takeover {
+  const again = last?.('mq.delivered', isRedelivery);
+  const before = again && last!('mq.delivered', ({ seq, data }) => seq < again.seq && data['id'] === again.data['id']);
+  const old = state.members.get(before?.node ?? '');
+  if (again && old && (!old.up || old.frozen)) return { heirs: [again.node!], old: old.id, timeUs: again.timeUs };
+
   return { heirs: [queueHost(state)], old: 'b1', timeUs: 0 };
 }
 
@@ -63,4 +71,24 @@ function takeover(moment: QueueMoment): Takeover | undefined {
   return all.flatMap((each) => each ?? []).sort((a, b) => b.timeUs - a.timeUs)[0];
 }
 
-export const sentence = statusSentence({ faults, takeover, effect });
+/** What the latest crash has cost, once another node has taken over. Without it, a lucky crash would look safe. */
+function costOfCrash(moment: QueueMoment): string | undefined {
+  const { state, text, readerActions } = moment;
+  const { ledger, config, members } = state;
+  const crash = readerActions?.at(-1);
+  const taken = crash?.action === 'crash' ? takeover(moment) : undefined;
+  const old = members.get(taken?.old ?? '') ?? state.brokers.get(taken?.old ?? '');
+  if (!taken || old?.up !== false || taken.timeUs < crash!.timeUs) return undefined;
+
+  if (ledger.losses > 0) return text('message-queue.now.cost-lost', { count: ledger.losses });
+  if (ledger.duplicates > 0) return text('message-queue.now.cost-twice', { count: ledger.duplicates });
+
+  const isSafe = members.has(old.id) ? config.delivery === 'exactly-once' : effectiveAcks(config) === 'all';
+  return isSafe || config.mode === 'queue' ? undefined : text('message-queue.now.lucky');
+}
+
+export const sentence = statusSentence({
+  faults,
+  takeover,
+  effect: (moment, inForce) => effect(moment, inForce, costOfCrash(moment)),
+});

@@ -147,7 +147,7 @@ export const lossOf = (reason: string): 'lost' | 'misses' | 'gives-up' =>
   reason === 'gave-up' ? 'gives-up' : missing.has(reason) ? 'misses' : 'lost';
 
 /** The sentence for a recent loss or duplicate. */
-function justNow(moment: QueueMoment): Sentence | null {
+export function justNow(moment: QueueMoment): Sentence | null {
   const { nowUs, text } = moment;
   const { ledger, config } = moment.state;
   const { latestLoss, latestDuplicate } = ledger;

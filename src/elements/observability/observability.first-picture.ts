@@ -53,6 +53,7 @@ export const firstPicture: FirstPictureOf<ObservabilityConfig, ObservabilityStat
   reconcile,
   scenarios: observabilityScenarios,
   subjects,
+  usualFaults: ['slow s2', 'fail s2', 'crash s2', 'crash collector'],
   intro: (settings) => (neededServices(settings).length < usual.length ? 'intro' : 'intro-full'),
   implied,
   pictures,

@@ -267,7 +267,8 @@ export function effect(moment: RaftMoment, faults: readonly string[]): Effect {
   if (change !== null) return change;
   if (volatile.commitIndex < durable.log.lastIndex) return entrySentence(moment, leader);
 
-  const elected = moment.readerActions && works && successionSentence(moment);
+  // The first election is not the result of the requests that a story with `fault` opens with.
+  const elected = Boolean(moment.readerActions?.at(-1)?.timeUs) && works && successionSentence(moment);
   if (elected) return elected;
   return {
     // Authors' translations may have the count.

@@ -82,6 +82,7 @@ export const firstPicture: FirstPictureOf<ServiceMeshConfig, ServiceMeshState, {
   reconcile,
   scenarios: serviceMeshScenarios,
   subjects,
+  usualFaults: ['crash h2', 'fail h2', 'slow h2 factor=10', 'crash control-plane'],
   intro,
   implied,
   pictures,

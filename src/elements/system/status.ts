@@ -9,6 +9,7 @@ import { isWhatIf } from './stories/intro.ts';
 import { isFounded } from './metrics.ts';
 import { analysisAt, doubtfulPart } from './outage.ts';
 import type { Key, SystemMoment } from './system.types.ts';
+import { causeWords } from './cause.ts';
 
 /** A sentence with a measured metric has a second wording without it. */
 const hasPlainWording = (key: FindingKey): key is FindingKey & Key<'plain.'> => `system.plain.${key}` in liveWords;
@@ -64,6 +65,6 @@ export function sentence(moment: SystemMoment): Sentence {
   const sentences = kept.flatMap((finding) => wordsOf(moment, finding, found[0]!));
   if (doubtful !== undefined)
     sentences.push(text('system.effect-unknown', { name: name(state.config.nodes[doubtful]!.id) }));
-  const [strong = '', ...rest] = sentences;
+  const [strong = '', ...rest] = [causeWords(moment, found) ?? [], ...sentences].flat();
   return { strong, rest: rest.join(' ') };
 }

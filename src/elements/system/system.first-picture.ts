@@ -10,7 +10,7 @@ import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, SettingValues } from '../../story/concept.ts';
 import { firstWords } from '../../languages/en/system.ts';
 import { children } from './children.ts';
-import { isDrawn, settings, systemOf } from './description.ts';
+import { isDrawn, isOwnSystem, settings, systemOf } from './description.ts';
 import { sizing } from './drawing/layout.ts';
 import { impliedPicture, pictures } from './pictures/index.ts';
 import type { SystemMoment, Id } from './system.types.ts';
@@ -57,6 +57,11 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
   configure: (values) => systemOf(values).config,
   reconcile,
   scenarios: new Map([...systemScenarios, ['intro', intro]]),
+  // Of the bare tag. The parts of another system have the names that its author gives them.
+  usualFaults: ['crash redis', 'slow postgres factor=10', 'crash postgres then recover'],
+  // An outage that the author has not asked for would misrepresent their architecture.
+  implied: (values, isWritten): SettingValues =>
+    isWritten('scenario') || !isOwnSystem({ ...values, scenario: 'intro' }) ? {} : { fault: 'none' },
   pictures,
   impliedPicture,
   layers: ['workers', 'rates', 'traced', 'tickets', 'numbers', 'bounces', 'patience', 'relief', 'cause'],

@@ -44,6 +44,7 @@ export const strings: BaseWords = {
   'fault.now.links': '{count} Verbindungen sind getrennt.',
   'fault.now.others': '{count} weitere',
   'fault.now.took-over': '{names} {count|hat|haben} von {old} übernommen.',
+  'fault.now.back': '{names} {count|ist|sind} zurück.',
   'follow.lost': '{label} (verloren)',
   'follow.no-answer': 'Keine Antwort',
   'follow.refused': 'Abgelehnt: {reason}',
@@ -314,7 +315,6 @@ export const strings: BaseWords = {
     '{child} until="{value}" ist keine Zeit nach der eigenen, etwa 2s; der Text bleibt bis zum nächsten',
   'child.invalid-still':
     '{child} still="{value}" muss eine Zeit sein, zu der der Text zu sehen ist, etwa +50ms nach seinem Beginn; die Angabe wird ignoriert',
-  'child.empty': '{child} hat keinen Text und zeigt nichts',
   'child.truncated': '{child} wird nach 280 Zeichen abgeschnitten',
   'child.no-effect': '{child} bewirkt nichts: {why}',
   'child.unknown-argument': '{child}: {action} kennt kein {names}',
@@ -376,6 +376,13 @@ export const strings: BaseWords = {
     '{child}: Für {name} wird {allowed} erwartet, daher wurde der Wert an diese Grenze angepasst',
   'markup.cut-replaces':
     '{child} ersetzt die frühere Trennung, sodass {from} wieder {to} erreicht. Mit add="true" bleiben beide, und add="false" kennzeichnet es als Absicht',
+  'markup.fault-not-taken':
+    'fault="{value}" wird ignoriert, weil dieses Element fault nicht kennt. Schreibe scenario="none" und für jede Anfrage und Störung ein Kind wie <ds-at time="1s" do="crash n1"></ds-at>',
+  'markup.fault-in-script':
+    'fault="{value}" wird ignoriert, weil ein Skript nur zeigt, was sein Text sagt. Schreibe die Störung als Zeile des Skripts',
+  'markup.fault-unread': 'fault="{value}": {why}; der Schritt "{step}" entfällt',
+  'markup.fault-too-long':
+    'fault="{value}" hat mehr als {most} Schritte; die späteren entfallen. Verbinde Aktionen mit einem Semikolon oder nutze ein zweites Diagramm',
   'markup.indented-child':
     '{child} wurde zum Codeblock, weil es nach einer Leerzeile eingerückt ist. Bitte die Leerzeilen oder die Einrückung entfernen',
   'markup.outside-system': '{child} bewirkt hier nichts. Es gehört in <ds-system>',

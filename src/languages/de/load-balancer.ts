@@ -164,6 +164,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.overloaded-rest': 'Es bekommt erst wieder Anfragen, wenn es sie besteht.',
   'load-balancer.idle': 'Der Verkehr ist abgeschaltet.',
   'load-balancer.pool': '{count} {count|Backend ist|Backends sind} in Rotation.',
+  'load-balancer.removed': '{name} wurde entfernt.',
   'load-balancer.fails-probes': '{names} {count|beantwortet|beantworten} Proben mit einem Fehler.',
   'load-balancer.stranded': '{count} von {clients} Clients {count|wird|werden} nicht bedient.',
   'load-balancer.none-served': 'Kein Client wird bedient.',

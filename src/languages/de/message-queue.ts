@@ -97,6 +97,11 @@ export const strings: MessageQueueWords = {
   'message-queue.now.joining': '{name} tritt seiner Gruppe bei.',
   'message-queue.now.reads': '{name} liest jetzt {owned}.',
   'message-queue.now.running': 'Jetzt {count|läuft|laufen} {count} Consumer.',
+  'message-queue.now.cost-lost': 'Bisher {count|ist|sind} {count} {count|Record|Records} verloren.',
+  'message-queue.now.cost-twice':
+    'Bisher {count|wurde|wurden} {count} {count|Record|Records} doppelt geschrieben oder verarbeitet.',
+  'message-queue.now.lucky':
+    'Bisher ist kein Record verloren oder doppelt, aber das hängt vom Zeitpunkt des Absturzes ab.',
   'message-queue.now.load-stream': 'Die Last beträgt {rate} {rate|Record|Records} pro Sekunde mit je {ms} ms Arbeit.',
   'message-queue.now.load-queue':
     'Die Last beträgt {rate} {rate|Nachricht|Nachrichten} pro Sekunde mit je {ms} ms Arbeit.',

@@ -65,6 +65,7 @@ export const commonWords = {
   'fault.now.links': '{count} links are cut.',
   'fault.now.others': '{count} others',
   'fault.now.took-over': '{names} {count|has|have} taken over from {old}.',
+  'fault.now.back': '{names} {count|is|are} back.',
   'follow.lost': '{label} (lost)',
   'follow.no-answer': 'No answer',
   'follow.refused': 'Rejected: {reason}',

@@ -159,6 +159,7 @@ export const liveWords = {
   'load-balancer.overloaded-rest': 'It gets no requests until it passes them again.',
   'load-balancer.idle': 'The traffic is switched off.',
   'load-balancer.pool': '{count} {count|backend is|backends are} in rotation.',
+  'load-balancer.removed': '{name} has been removed.',
   'load-balancer.fails-probes': '{names} {count|answers|answer} probes with an error.',
   'load-balancer.stranded': '{count} of {clients} clients {count|is|are} not being served.',
   'load-balancer.none-served': 'No client is being served.',

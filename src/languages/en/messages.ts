@@ -56,7 +56,6 @@ export const messages = {
     '{child} until="{value}" must be a time after the note starts, such as 2s; it stays until the next note',
   'child.invalid-still':
     '{child} still="{value}" must be a time while the note is shown, such as +50ms after its start; it is ignored',
-  'child.empty': '{child} has no text to show',
   'child.truncated': '{child} is truncated to 280 characters',
   'child.no-effect': '{child} has no effect: {why}',
   'child.unknown-argument': '{child}: {action} does not accept {names}',
@@ -118,6 +117,13 @@ export const checkMessages = {
   'markup.argument-limit': '{child}: {name} must be {allowed}, so it was changed to fit that limit',
   'markup.cut-replaces':
     '{child} replaces the earlier partition, so {from} can reach {to} again. Set add="true" to keep both cuts, or add="false" if this is intended',
+  'markup.fault-not-taken':
+    'fault="{value}" is ignored, because this element does not take fault. Write scenario="none", and a child such as <ds-at time="1s" do="crash n1"></ds-at> for each request and fault',
+  'markup.fault-in-script':
+    'fault="{value}" is ignored, because a script shows only what its text says. Write the fault as a line of the script',
+  'markup.fault-unread': 'fault="{value}": {why}; the step "{step}" is left out',
+  'markup.fault-too-long':
+    'fault="{value}" has more than {most} steps, and the later ones are left out. Join actions with a semicolon, or use a second diagram',
   'markup.indented-child':
     '{child} became a code block, because it is indented after a blank line. Remove the blank lines or the indentation',
   'markup.outside-system': '{child} has no effect here. It must be inside <ds-system>',

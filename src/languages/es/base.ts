@@ -44,6 +44,7 @@ export const strings: BaseWords = {
   'fault.now.links': 'Hay {count} enlaces cortados.',
   'fault.now.others': '{count} más',
   'fault.now.took-over': '{names} {count|ha|han} relevado a {old}.',
+  'fault.now.back': '{names} {count|ha|han} vuelto.',
   'follow.lost': '{label} (perdido)',
   'follow.no-answer': 'Sin respuesta',
   'follow.refused': 'Rechazado: {reason}',
@@ -317,7 +318,6 @@ export const strings: BaseWords = {
     '{child} until="{value}" no es un tiempo posterior al suyo, como 2s; se queda hasta el siguiente',
   'child.invalid-still':
     '{child} still="{value}" debe ser un momento en que se muestra el texto, como +50ms tras su inicio; se ignora',
-  'child.empty': '{child} no tiene texto y no muestra nada',
   'child.truncated': '{child} se corta tras 280 caracteres',
   'child.no-effect': '{child} no hace nada: {why}',
   'child.unknown-argument': '{child}: {action} no conoce {names}',
@@ -377,6 +377,13 @@ export const strings: BaseWords = {
   'markup.argument-limit': '{child}: {name} debe ser {allowed}, así que se ajustó a ese límite',
   'markup.cut-replaces':
     '{child} sustituye la partición anterior, así que {from} vuelve a alcanzar a {to}. Usa add="true" para conservar ambos cortes, o add="false" si es intencionado',
+  'markup.fault-not-taken':
+    'fault="{value}" se ignora, porque este elemento no admite fault. Escribe scenario="none" y un hijo como <ds-at time="1s" do="crash n1"></ds-at> por cada petición y fallo',
+  'markup.fault-in-script':
+    'fault="{value}" se ignora, porque un guion solo muestra lo que dice su texto. Escribe el fallo como una línea del guion',
+  'markup.fault-unread': 'fault="{value}": {why}; se omite el paso "{step}"',
+  'markup.fault-too-long':
+    'fault="{value}" tiene más de {most} pasos, y se omiten los últimos. Une acciones con punto y coma, o usa otro diagrama',
   'markup.indented-child':
     '{child} se convirtió en un bloque de código porque tiene sangría tras una línea en blanco. Quita las líneas en blanco o la sangría',
   'markup.outside-system': '{child} no hace nada aquí. Va en <ds-system>',

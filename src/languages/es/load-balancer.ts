@@ -161,6 +161,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.overloaded-rest': 'No recibe peticiones hasta que vuelva a superarlas.',
   'load-balancer.idle': 'El tráfico está desactivado.',
   'load-balancer.pool': 'Hay {count} {count|backend|backends} en rotación.',
+  'load-balancer.removed': 'Se ha retirado {name}.',
   'load-balancer.fails-probes': '{names} {count|responde|responden} a las sondas con un error.',
   'load-balancer.stranded': '{count} de {clients} clientes no {count|recibe|reciben} servicio.',
   'load-balancer.none-served': 'Ningún cliente recibe servicio.',

@@ -97,6 +97,11 @@ export const strings: MessageQueueWords = {
   'message-queue.now.joining': '{name} se está uniendo a su grupo.',
   'message-queue.now.reads': '{name} lee ahora {owned}.',
   'message-queue.now.running': 'Ahora {count|funciona|funcionan} {count} {count|consumidor|consumidores}.',
+  'message-queue.now.cost-lost': 'Hasta ahora, {count|se ha|se han} perdido {count} {count|registro|registros}.',
+  'message-queue.now.cost-twice':
+    'Hasta ahora, {count} {count|registro se escribió o procesó|registros se escribieron o procesaron} dos veces.',
+  'message-queue.now.lucky':
+    'Aún no se ha perdido ni repetido ningún registro, pero eso depende del instante de la caída.',
   'message-queue.now.load-stream':
     'La carga es de {rate} {rate|registro|registros} por segundo, de {ms} ms de trabajo cada uno.',
   'message-queue.now.load-queue':

@@ -44,6 +44,7 @@ export const strings: BaseWords = {
   'fault.now.links': '{count} 条链路已断开。',
   'fault.now.others': '另外 {count} 个',
   'fault.now.took-over': '{names} 已接替 {old}。',
+  'fault.now.back': '{names} 已恢复。',
   'follow.lost': '已丢失：{label}',
   'follow.no-answer': '无应答',
   'follow.refused': '已拒绝：{reason}',
@@ -309,7 +310,6 @@ export const strings: BaseWords = {
   'child.invalid-command': '{child} do="{value}"：{why}；略去',
   'child.invalid-until': '{child} until="{value}" 不是晚于其自身的时间（如 2s）；一直显示到下一条',
   'child.invalid-still': '{child} still="{value}" 必须是该说明显示期间的时间（如开始后 +50ms）；已忽略',
-  'child.empty': '{child} 没有文字，什么也不显示',
   'child.truncated': '{child} 超过 280 个字符，其余略去',
   'child.no-effect': '{child} 不起作用：{why}',
   'child.unknown-argument': '{child}：{action} 没有 {names} 这个参数',
@@ -364,6 +364,11 @@ export const strings: BaseWords = {
   'markup.argument-limit': '{child}：{name} 必须是{allowed}，因此已按该限制调整',
   'markup.cut-replaces':
     '{child} 会替换之前的分区，因此 {from} 又能到达 {to}。设置 add="true" 可保留两次切割；若是有意为之，请设置 add="false"',
+  'markup.fault-not-taken':
+    'fault="{value}" 被忽略，因为此元素不支持 fault。请写 scenario="none"，并为每个请求和故障写一个子元素，如 <ds-at time="1s" do="crash n1"></ds-at>',
+  'markup.fault-in-script': 'fault="{value}" 被忽略，因为脚本只显示其文本所写的内容。请把故障写成脚本中的一行',
+  'markup.fault-unread': 'fault="{value}"：{why}；略去步骤 "{step}"',
+  'markup.fault-too-long': 'fault="{value}" 超过 {most} 步，后面的步骤被略去。请用分号连接操作，或再用一个图',
   'markup.indented-child': '{child} 在空行之后缩进，因此变成了代码块。请删除空行或缩进',
   'markup.outside-system': '{child} 在这里不起作用，应放在 <ds-system> 里',
   'markup.step-unknown-diagram': 'data-ds-for="{value}"：页面上没有此 id 的图；该步骤不推动任何图',

@@ -156,6 +156,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.overloaded-rest': '再次通过之前，它不会收到请求。',
   'load-balancer.idle': '流量已关闭。',
   'load-balancer.pool': '有 {count} 个后端在轮转中。',
+  'load-balancer.removed': '{name} 已移除。',
   'load-balancer.fails-probes': '{names} 对探测返回错误。',
   'load-balancer.stranded': '{clients} 个客户端中有 {count} 个得不到服务。',
   'load-balancer.none-served': '没有客户端能得到服务。',

@@ -27,6 +27,8 @@ export interface Command extends Action {
   readonly by: ActedBy;
   /** It repeats what a reader did in a synchronized diagram. */
   readonly isForReader?: true;
+  /** It comes from `fault`. Pictures, sentences and readouts treat it as a reader's, but it ends no story. */
+  readonly isFault?: true;
 }
 
 /**

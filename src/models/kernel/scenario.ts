@@ -3,6 +3,8 @@ import type { Figure } from './figure.ts';
 import type { Plain } from './model.ts';
 import type { Pace, TimedAction } from './timed.ts';
 import { scaledFigure } from './figure.ts';
+import { faultPaces, faultSeconds, plannedTimes } from './fault-story.ts';
+import type { FaultTimes } from './fault-story.ts';
 
 export type { TimedAction };
 
@@ -19,6 +21,8 @@ export interface ScenarioNote<Id extends string = string> {
   readonly values?: { readonly [placeholder: string]: string | number };
   /** It states an outcome of an introduction. If none of these holds at the end, the settings have defeated the story. */
   readonly isEnding?: boolean;
+  /** It has no words of its own, and leaves this time to the status sentence. Its `text` only tells it apart. */
+  readonly isStatus?: true;
 }
 
 type Values = { readonly [name: string]: string | number | boolean };
@@ -57,6 +61,10 @@ export interface Scenario<Id extends string = string> {
   readonly figure?: Figure | undefined;
   /** The name that this introduction has in runs that earlier builds saved from a bare tag. */
   readonly formerly?: string;
+  /** The settings that are its fault, such as a consumer that is too slow. The author's `fault` does without them. */
+  readonly faultSettings?: readonly string[];
+  /** Set if the author's `fault` has replaced its plot. */
+  readonly fault?: FaultTimes;
   /** The fields that depend on the settings, such as an action on the last server. */
   fit?(values: Values, mode?: Mode): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
 }
@@ -113,11 +121,64 @@ interface Choice {
   readonly settings: Values;
   readonly scenario?: string;
   readonly mode?: Mode | undefined;
+  /** What a rehearsal has found. */
+  readonly timing?: { readonly fault?: FaultTimes | undefined } | undefined;
 }
 
-/** The scenario of a run, fitted to its settings. */
-export function scenarioFor<Id extends string>(
-  { scenarios }: { readonly scenarios: ReadonlyMap<string, Scenario<Id>> },
+/** What a scenario needs from its concept. */
+export interface Told<Id extends string = string> {
+  readonly scenarios: ReadonlyMap<string, Scenario<Id>>;
+  readonly usualFaults?: readonly string[] | undefined;
+  readonly pace?: number;
+  readonly freePace?: ((settings: never) => number) | undefined;
+}
+
+/** The value of `fault`, if the element takes one. A protocol may have a setting of its own with that name. */
+export const faultOf = ({ usualFaults }: Pick<Told, 'usualFaults'>, settings: Values): string =>
+  usualFaults ? String(settings['fault'] ?? '').trim() : '';
+
+function withFault(told: Scenario, times: FaultTimes): Scenario {
+  const { untilMs: _, figure: __, yieldsToScripts: ___, notes = [], ...system } = told;
+  const { openMs, pace, steps } = times;
+  const opening = notes.filter(({ fromMs }) => fromMs === notes[0]!.fromMs);
+  const statuses = steps.flatMap(({ atMs, resultMs, endMs }, at): ScenarioNote[] => [
+    { fromMs: atMs, untilMs: resultMs, text: `fault-${at + 1}`, isStatus: true },
+    { fromMs: resultMs, untilMs: steps[at + 1]?.atMs ?? endMs, text: `result-${at + 1}`, isStatus: true },
+  ]);
+
+  return {
+    ...system,
+    fault: times,
+    openMs,
+    actions: [],
+    notes: [...opening.map((each) => ({ ...each, fromMs: 0, untilMs: steps[0]?.atMs ?? Infinity })), ...statuses],
+    paces: faultPaces(times),
+    stillMs: steps[0] ? steps.at(-1)!.endMs - 0.001 : openMs + (faultSeconds.healthy / 2) * pace,
+  };
+}
+
+const faulted = new WeakMap<object, readonly [told: Scenario, result: Scenario]>();
+
+/** The scenario of a run, fitted to its settings and its `fault`. */
+export function scenarioFor<Id extends string>(concept: Told<Id>, choice: Choice): Scenario<Id> | undefined {
+  const { settings, timing } = choice;
+  const told = fittedScenario(concept, choice);
+  const fault = faultOf(concept, settings);
+  if (!told || !fault) return told;
+
+  const key = timing?.fault ?? settings;
+  if (faulted.get(key)?.[0] !== told) {
+    const freePace = concept.freePace?.(settings as never);
+    // Without a pace of its own, free play has nothing to warm up.
+    const openMs = freePace ? Math.round(faultSeconds.warmUp * freePace) : (told.openMs ?? 0);
+    const times = timing?.fault ?? plannedTimes(fault, freePace ?? concept.pace ?? 1000, openMs);
+    faulted.set(key, [told, withFault(told, times)]);
+  }
+  return faulted.get(key)![1] as Scenario<Id>;
+}
+
+function fittedScenario<Id extends string>(
+  { scenarios }: Told<Id>,
   { settings, scenario = String(settings['scenario']), mode = settings[standaloneKey] ? 'figure' : 'plain' }: Choice,
 ): Scenario<Id> | undefined {
   const given = scenarios.get(scenario);

@@ -5,6 +5,10 @@ export interface TimedAction extends Action {
   readonly timeMs: number;
   /** The conditions that it is still waiting for. A run leaves such an action out. */
   readonly when?: string;
+  /** It comes from `fault`. */
+  readonly isFault?: true;
+  /** For a repair in `fault`, the index of the command that it undoes. A rehearsal replaces it with a target. */
+  readonly undoes?: number;
 }
 
 /** A change of the playback rate, in simulated ms per second. It does not affect the run. */

@@ -182,7 +182,8 @@ const waysOf = ({ nodes, clients }: PartitionState, target: string): readonly st
 const cut = taking(table.cut, (args, call: Call) => {
   const { state, target, world } = call;
   const { add: isAdded } = args;
-  const text = args.groups ?? (target?.includes('|') === true ? target : undefined);
+  const isolated = args.groups === undefined ? nodeFor(call) : undefined;
+  const text = args.groups ?? (isolated ? `${isolated.id}|rest` : target?.includes('|') === true ? target : undefined);
   if (text === undefined && target !== undefined) {
     const ways = waysOf(state, target);
     if (ways.length === 0 || !ways.every((way) => way.split('>').every((id) => isEnd(state, id))))

@@ -22,6 +22,11 @@ export const isEjected = ({ proxies }: ServiceMeshState, host: string): boolean 
     [...clusters.values()].some(({ views }) => (views.get(host)?.ejected ?? null) !== null),
   );
 
+/** The hosts of a service or a version. */
+export const hostsNamed = (state: ServiceMeshState, target: string | undefined): Host[] =>
+  serviceOf(state, target)?.hosts.map((id) => state.hosts.get(id)!) ??
+  [...state.hosts.values()].filter(({ version }) => version !== '' && version === target);
+
 /**
  * Resolves a host id, a role (`crashed`, `failing`, `ejected`, `random`), or a service or version to its first healthy
  * host.
@@ -30,10 +35,7 @@ export function hostFor({ state, world, target }: Call): Host | undefined {
   const all = [...state.hosts.values()];
   const known = state.hosts.get(target ?? '');
   if (known !== undefined) return known;
-  const service = serviceOf(state, target);
-  const some = service
-    ? service.hosts.map((id) => state.hosts.get(id)!)
-    : all.filter(({ version }) => version !== '' && version === target);
+  const some = hostsNamed(state, target);
   if (some.length > 0) return some.find(({ up, failing }) => up && failing === null) ?? some[0];
   switch (target) {
     case 'crashed':

@@ -14,6 +14,7 @@ import { message } from '../text/message.ts';
 import { attribute, withMeant } from './did-you-mean.ts';
 import { bare, nearest } from './nearest.ts';
 import { checkMessage } from './check-message.ts';
+import type { Story } from '../story.ts';
 
 /** An action that has no effect, has unused arguments, or undoes an earlier cut. */
 export interface IdleAction {
@@ -46,6 +47,25 @@ function written({ timeMs, action, target, args = {}, by }: TimedAction & { read
   }
   const written = [['do', action], ...(target === undefined ? [] : [['target', target]]), ...entries] as const;
   return `<ds-at time="${timeMs}ms" ${written.map(([name, value]) => attribute(kebab(String(name)), value)).join(' ')}>`;
+}
+
+/** Quotes the attribute, and also the command if there are several. */
+function inFault(fault: string, { action, target }: TimedAction): string {
+  const quoted = attribute('fault', fault);
+  return /;|\sthen\s/i.test(fault) ? `${quoted} (${[action, target].filter(Boolean).join(' ')})` : quoted;
+}
+
+/** Turns a suggestion for a `<ds-at>`, such as `target="b2"`, into one for the whole attribute. */
+function correctedFault(fault: string, { action, target = '' }: TimedAction, suggestion: string): string {
+  const [, name, value = ''] = /^(\w+)="(.*)"$/.exec(suggestion) ?? [];
+  const quoted = /\s/.test(value) && name === 'target' ? `'${value}'` : value;
+  const wrong = name === 'target' ? target : value.includes(';') ? `${action} ${target}` : action;
+  return (name === 'do' || name === 'target') && fault.includes(wrong)
+    ? attribute(
+        'fault',
+        fault.replace(wrong, () => quoted),
+      )
+    : suggestion;
 }
 
 /** Why a setting cannot be changed during a run. */
@@ -182,6 +202,11 @@ export function shortStoryMessages(
 export const briefNoteMessage = ({ fromMs }: { readonly fromMs: number }): Phrase =>
   checkMessage('markup.brief-note', { child: `<ds-note time="${fromMs}ms">` });
 
+interface Checked extends Pick<Story, 'specs'>, Partial<Pick<Story, 'recipe'>> {
+  readonly endMs: number;
+  readonly concept?: Pick<Story['concept'], 'usualFaults'> & { readonly forSystem?: unknown };
+}
+
 /**
  * Converts the results of a dry run to messages. `authored` holds the recipe's actions with the author's names. `verbs`
  * and `nodes` list the element's actions and nodes.
@@ -189,13 +214,17 @@ export const briefNoteMessage = ({ fromMs }: { readonly fromMs: number }): Phras
 export function idleActionMessages(
   idle: readonly IdleAction[],
   authored: readonly TimedAction[],
-  { specs, endMs }: { readonly specs: SettingSpecs; readonly endMs: number },
+  { specs, endMs, recipe, concept }: Checked,
   verbs: readonly string[],
   nodes: readonly string[],
 ): readonly Phrase[] {
+  // The usual faults of a system name the parts of the bare tag, and not roles.
+  const usual = concept?.forSystem ? [] : (concept?.usualFaults ?? []);
+  const roles = usual.flatMap((fault) => /^\S+ (?!then)([a-z-]+)(?: |$)/.exec(fault)?.[1] ?? []);
   return idle.map(({ at, refusal, unread, cut, declared, reconnected }) => {
     const done = authored[at]!;
-    const child = written(done);
+    const fault = done.isFault && String(recipe?.settings['fault']);
+    const child = fault ? inFault(fault, done) : written(done);
     if (reconnected) {
       const [from, to] = reconnected.map((id) => (nodes.includes(id) && nodes[nodes.indexOf(id) + 1]) || id);
       return checkMessage('markup.cut-replaces', { child, from: from!, to: to! });
@@ -213,7 +242,7 @@ export function idleActionMessages(
     const other = verb
       ? `do="${verb}"`
       : isMissing
-        ? targetMeant(done, nodes)
+        ? targetMeant(done, [...nodes, ...roles])
         : why.id?.endsWith('.invalid-groups')
           ? sidesMeant(done.args?.['groups'])
           : undefined;
@@ -221,10 +250,11 @@ export function idleActionMessages(
     const isStrange = refusal.values?.['action'] === done.action && !verbs.includes(done.action);
     const names = isStrange ? verbs : [...new Set(nodes.filter((_, at) => at % 2 === 1))];
     const told = other === undefined ? withSyntax(why, done) : why;
+    const meant = fault && other ? correctedFault(fault, done, other) : other;
     const all =
       (isMissing || isStrange) && other === undefined && names.length > 0 && refusal.values
         ? checkMessage('markup.choices', { why: told, names: names.slice(0, 12).join(', ') })
-        : withMeant(told, other);
+        : withMeant(told, meant);
     return message('child.no-effect', { child, why: all });
   });
 }

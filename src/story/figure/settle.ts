@@ -14,6 +14,7 @@ import { loadConditions, nextTestMs } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
 import { setAt } from '../../models/kernel/scenario.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
+import { rehearseFault } from '../fault/rehearse.ts';
 
 /** A wait gives up after this much simulated time, or this many events. Neither depends on the device. */
 const longestMs = 3_600_000;
@@ -27,7 +28,7 @@ type Track = (typeof tracks)[number];
 function tracksOf(actions: Recipe['actions'], waits: Waits): (Track | null)[] {
   const left = tracks.flatMap((track) => waits.actions[track].map((action) => ({ ...action, track })));
   return actions.map((each) => {
-    if (!isWritten(each)) return null;
+    if (!isWritten(each) || each.isFault) return null;
     if (each.when) return 'own';
     const at = left.findIndex(({ action, timeMs }) => action === each.action && timeMs === each.timeMs);
     if (at >= 0) return left.splice(at, 1)[0]!.track;
@@ -103,9 +104,11 @@ function* settling<Config extends object, State>(
   conditions: Conditions<State>,
 ): Generator<void, Story<Config, State>> {
   const recipe = unsettled(story.recipe);
-  const { waits, actions: written } = recipe;
+  const { waits } = recipe;
   if (!waits) return story;
-  const trackAt = tracksOf(written, waits);
+  const fault = waits.fault && (yield* rehearseFault({ ...story, recipe } as Story));
+  const written = fault?.actions ?? recipe.actions;
+  const trackAt = tracksOf(recipe.actions, waits);
   const pending = { builtIn: inOrder(waits.builtIn), own: inOrder([...waits.own, ...written]) };
   const delays = { builtIn: [] as Delay[], own: [] as Delay[] };
   const known = (...underway: Delay[]): Recipe['actions'] => [
@@ -132,8 +135,10 @@ function* settling<Config extends object, State>(
     pending[track].shift();
   }
   const isOnTime = [...delays.builtIn, ...delays.own].every(({ delayMs, missed }) => !delayMs && !missed);
-  if (isOnTime && !written.some(({ when }) => when)) return { ...story, recipe };
-  return { ...story, recipe: { ...recipe, actions: known(), timing: { ...delays, written } } };
+  if (isOnTime && !fault && !written.some(({ when }) => when)) return { ...story, recipe };
+
+  const timing = { ...delays, written: recipe.actions, ...(fault && { fault: fault.times }) };
+  return { ...story, recipe: { ...recipe, actions: known(), timing } };
 }
 
 /** Continues `settling` while there is time. Undefined until it is done. */

@@ -1,5 +1,5 @@
 /** Whether a diagram is a figure, and where its story opens and ends. */
-import type { Scenario } from '../../models/kernel/scenario.ts';
+import type { Told } from '../../models/kernel/scenario.ts';
 import type { TimedChildren } from '../markup/timed-children.ts';
 import type { Scripted } from '../scripted.ts';
 import { hasAutoPace, scenarioOf } from '../settings/resolved-settings.ts';
@@ -9,8 +9,7 @@ import { onClock } from '../run/timing.ts';
 import type { Timing } from '../run/timing.ts';
 
 export interface FigureMarkup {
-  readonly concept: {
-    readonly scenarios: ReadonlyMap<string, Scenario>;
+  readonly concept: Told & {
     readonly settings?: object;
     readonly scripted?: Pick<Scripted<never>, 'endMs' | 'hasState'> | undefined;
   };
@@ -56,8 +55,8 @@ const endAfter = (endMs: number, lastChildMs: number, lengthMs: number): number 
 /** An earlier note rewords the first caption, and does not move the opening. */
 function introductionSpan(markup: FigureMarkup): Span | null {
   const { settings, children } = markup;
-  const { openMs = 0, notes = [] } = scenarioOf(markup) ?? {};
-  const isIntro = settings.mode === 'standalone' && String(settings.get('scenario')).startsWith('intro');
+  const { openMs = 0, notes = [], fault } = scenarioOf(markup) ?? {};
+  const isIntro = settings.mode === 'standalone' && (fault || String(settings.get('scenario')).startsWith('intro'));
   // A note's own end is no longer part of it.
   const endMs = Math.floor(Math.max(...notes.map(({ untilMs }) => untilMs)) * 1000 - 1) / 1000;
   if (!isIntro || endMs <= openMs) return null;

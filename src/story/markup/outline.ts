@@ -16,9 +16,11 @@ import type { ReadingPlan } from './reading-plan.ts';
 import { planOf, recipeOf } from './script.ts';
 import type { Markup } from './script.ts';
 import type { Teller } from './teller.ts';
+import { hasEnding, withEndings } from './endings.ts';
 
 /** What is written in and around a diagram. */
-export interface WrittenMarkup extends Pick<Markup, 'children' | 'steps'>, Omit<Surroundings, 'switched'> {
+export interface WrittenMarkup
+  extends Pick<Markup, 'children' | 'steps' | 'leadersTimes'>, Omit<Surroundings, 'switched' | 'hasEnding'> {
   readonly settings: WrittenSettings;
   readonly teller: Teller;
 }
@@ -42,17 +44,20 @@ export function outlineOf<Config extends object, State>(
   written: WrittenMarkup,
   before?: Outline<Config, State>,
 ): Outline<Config, State> {
-  const { teller, children, steps } = written;
-  const resolved = resolveSettings(written.settings, concept, { ...written, switched: children.question?.name });
+  const { teller, steps, leadersTimes } = written;
+  const around = { ...written, switched: written.children.question?.name, hasEnding: hasEnding(written.children) };
+  const resolved = resolveSettings(written.settings, concept, around);
   const settings = before && isSameSettings(before.settings, resolved) ? before.settings : resolved;
+  const children = withEndings({ concept, settings, children: written.children });
   if (
     settings === before?.settings &&
+    leadersTimes === before.leadersTimes &&
     teller === before.teller &&
     children === before.children &&
     steps === before.steps
   )
     return before;
-  const markup = { concept, settings, children, steps };
+  const markup = { concept, settings, children, steps, leadersTimes };
   const plan = planOf(markup);
   const recipe = recipeOf(markup, plan);
   return { ...markup, teller, plan, recipe, span: playedSpan(markup), endMs: recipeEnd(concept, recipe) };

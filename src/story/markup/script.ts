@@ -15,23 +15,36 @@ import { hasWaits, placedChildren } from './placed-children.ts';
 import { tellingOf } from '../run/telling.ts';
 import type { Staging } from '../run/telling.ts';
 import type { Waits } from '../run/timing.ts';
-import { isReaders, schedulingSettings } from '../run/yielding.ts';
+import { isReaders } from '../run/yielding.ts';
+import { schedulingSettings } from '../settings/scheduling.ts';
 import { camelCase } from './commands.ts';
+import { faultCommands } from '../fault/commands.ts';
+import type { FaultTimes } from '../../models/kernel/fault-story.ts';
 
 /** The parsed markup of one diagram. */
 export interface Markup {
-  readonly concept: Pick<Concept<object, unknown>, 'scenarios' | 'pace' | 'actions'> & {
+  readonly concept: Pick<Concept<object, unknown>, 'scenarios' | 'pace' | 'actions' | 'usualFaults'> & {
     readonly scripted?: Pick<Scripted<never>, 'stretchTo' | 'endMs' | 'hasState'> | undefined;
     readonly freePlay?: unknown;
+    readonly forSystem?: unknown;
   };
   readonly settings: ResolvedSettings;
   readonly children: TimedChildren;
   /** The reading steps that name this diagram. */
   readonly steps: readonly StepRequest[];
+  /** Those of the `fault` of the diagram that this one follows. */
+  readonly leadersTimes?: FaultTimes | undefined;
+}
+
+/** The actions of `fault`, at the times that are planned before its rehearsal. */
+export function faultActions({ concept, settings }: Pick<Markup, 'concept' | 'settings'>): TimedAction[] {
+  const times = scenarioOf({ concept, settings })?.fault;
+  return times ? faultCommands(String(settings.get('fault')), times) : [];
 }
 
 const timedActions = (markup: Markup): readonly TimedAction[] => [
   ...(scenarioOf(markup)?.actions ?? []),
+  ...faultActions(markup),
   ...placedChildren(markup.children).actions,
 ];
 
@@ -55,10 +68,15 @@ export function placedSteps(markup: Markup): readonly StepRequest[] {
 export const planOf = (markup: Markup): ReadingPlan => planFor(markup, placedSteps(markup));
 
 export function waitsOf(markup: Markup): Waits | undefined {
-  const { actions = [], figure } = scenarioOf(markup) ?? {};
+  const { actions = [], figure, fault: times } = scenarioOf(markup) ?? {};
+  // A system with traffic of its own, in which nothing breaks, has nothing to rehearse.
+  const fault = times && (times.steps.length > 0 || !markup.concept.forSystem);
   const children = placedChildren(markup.children);
-  if (!figure?.waits && !hasWaits(children)) return undefined;
+  if (!figure?.waits && !hasWaits(children) && !fault) return undefined;
+
+  const written = [...markup.settings.specs.keys()].filter((name) => markup.settings.textOf(name) !== null);
   return {
+    ...(fault && { fault: { written, leaders: markup.leadersTimes } }),
     // A moment that the author wrote on the tag stays where it is.
     builtIn: (figure?.waits ?? []).map(({ postpones, ...wait }) =>
       postpones && markup.settings.textOf(camelCase(postpones)) === null ? { ...wait, postpones } : wait,
@@ -95,7 +113,7 @@ export function stagingOf(markup: Markup): Staging {
   };
 }
 
-/** The scenario's actions come first, then the children's and the steps'. Targets and times are as the author wrote them. */
+/** The scenario's actions come first, then those of `fault`, the children's and the steps'. Targets and times are as the author wrote them. */
 export function recipeOf(markup: Markup, plan = planOf(markup)): StagedRecipe {
   const { values, mode } = markup.settings;
   const waits = waitsOf(markup);

@@ -14,6 +14,15 @@ export type Teller = 'page' | 'author' | 'library';
 const guides = '[data-ds-for]:not([data-ds]),ds-challenge,[data-ds=challenge i]';
 const storyChildren = ['at', 'note', 'value', 'chart', 'sequence'].map((name) => `ds-${name},[data-ds=${name} i]`);
 
+/** A note with any of these has a time or waits for one, or was meant to have one. */
+export const timeFields = ['time', 'when', 'at', 'from', 'start', 'begin', 'after'];
+
+/** Whether the diagram has a note without a time, which captions its ending. */
+export const hasEndingNote = (diagram: MarkupElement): boolean =>
+  [...diagram.querySelectorAll('ds-note,[data-ds=note i]')].some((note) =>
+    [...note.attributes].every(({ name }) => !timeFields.includes(name.replace(/^data-(?:ds-)?/, ''))),
+  );
+
 type Written = Pick<Settings, 'textOf' | 'get' | 'values'>;
 
 const hasAny = (settings: Written, ...names: string[]): boolean =>

@@ -114,8 +114,8 @@ describe('a note', () => {
     assert.equal(parse(note('time="0"', `${longest}!`)).notes[0]!.text, longest);
   });
 
-  it('is reported as the author wrote it if it is empty, has an unknown attribute or never shows', () => {
-    assert.deepEqual(problemsOf('<p data-ds="note" time="1s"> </p>'), ['<p data-ds="note"> has no text to show']);
+  it('is reported as the author wrote it if it has an unknown attribute or never shows', () => {
+    assert.deepEqual(problemsOf('<p data-ds="note" time="1s"> </p>'), []);
     assert.deepEqual(problemsOf(note('time="1s" colour="red"')), ['<ds-note>: ds-note does not accept colour']);
     assert.deepEqual(problemIdsOf(note('id="a" time="never"')), ['child.invalid-time']);
   });

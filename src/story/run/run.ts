@@ -3,6 +3,7 @@
  * here are simulated ms; the kernel uses µs.
  */
 import type { ActedBy, Action, ActionResult, Command, ModelEvent, Plain } from '../../models/kernel/model.ts';
+import { takeOver } from '../../models/kernel/model.ts';
 import { parseSeed } from '../../models/kernel/fnv.ts';
 import type { Branch, TimelineContract } from '../../models/kernel/timeline.contract.ts';
 import { Timeline } from '../../models/kernel/timeline.ts';
@@ -24,6 +25,7 @@ import {
   cancellations,
   endsStory,
   hasLostEvents,
+  isChoice,
   isReaders,
   messageCancellations,
   yieldedCommands,
@@ -39,6 +41,9 @@ export interface Cue extends Action {
 const stepWithinViewingMs = 60_000;
 /** Kernel events between deadline checks. */
 const batch = 256;
+
+/** A story with `fault` is free play from its start. */
+const opening: Command = { ...takeOver, timeUs: 0, by: 'scenario' };
 
 export class Run<Config extends object, State> {
   readonly #concept: Concept<Config, State>;
@@ -144,19 +149,24 @@ export class Run<Config extends object, State> {
   get paces(): readonly Pace[] {
     const { paces: own, scenario } = this.#recipe;
     const paces = own?.length ? own : (this.scenario?.paces ?? []);
-    const { freePlayUs } = this;
+    const freePlayUs = this.#takenOverUs;
     if (freePlayUs === undefined) return paces;
     if (own?.length) return [{ fromMs: 0, pace: own.at(-1)!.pace }];
 
     // Any other scenario has a subject of its own, which may take hours or microseconds.
-    const isGeneral = /^(?:intro|default$)/.test(scenario);
+    const isGeneral = /^(?:intro|default$)/.test(scenario) || this.scenario?.fault;
     const pace = (isGeneral && this.#concept.freePace?.(this.settings)) || paces.at(-1)?.pace;
     const fromMs = toMs(freePlayUs);
     return pace ? [...paces.filter((each) => each.fromMs < fromMs), { fromMs, pace }] : paces;
   }
 
-  /** When the reader took over from a figure or a built-in story. Undefined while an author's own story goes on. */
+  /** When free play began. Undefined while a built-in story or an author's own goes on. */
   get freePlayUs(): number | undefined {
+    return this.scenario?.fault ? 0 : this.#takenOverUs;
+  }
+
+  /** When the reader took over from a figure or a built-in story. */
+  get #takenOverUs(): number | undefined {
     const first = this.#timeline.commands.find(isReaders);
     if (!first) return undefined;
 
@@ -172,10 +182,13 @@ export class Run<Config extends object, State> {
     return this.#recipe.actions.filter(isWritten).length > (this.scenario?.actions.length ?? 0);
   }
 
-  /** What the reader has done up to now, if the pictures and sentences are to report it. */
+  /** What the reader and the author's `fault` have done up to now, if the pictures and sentences are to report it. */
   get readerActions(): readonly Command[] {
     const { commands, nowUs } = this.#timeline;
-    return this.telling.reportsActions ? commands.filter((each) => isReaders(each) && each.timeUs <= nowUs) : [];
+    if (!this.telling.reportsActions) return [];
+
+    const done = commands.filter((each) => (isReaders(each) || each.isFault) && each.timeUs <= nowUs);
+    return this.scenario?.fault ? [opening, ...done] : done;
   }
 
   /** Whether the built-in story has ended on this branch, because it yielded to an action. */
@@ -285,7 +298,10 @@ export class Run<Config extends object, State> {
    */
   act(action: Omit<Command, 'timeUs' | 'by'>, by: ActedBy, telling = this.telling) {
     const timeline = this.#timeline;
-    if (!endsStory({ ...action, by }, this.scenario)) return timeline.act(action, by);
+    // A choice, such as CAP's, is there to see the author's fault under another rule.
+    const awaitsFault =
+      isChoice(action) && timeline.commands.some((each) => each.isFault && each.timeUs > timeline.nowUs);
+    if (awaitsFault || !endsStory({ ...action, by }, this.scenario)) return timeline.act(action, by);
 
     // Charts and checks cache their work by the recipe, so an equal one must not replace it.
     if (JSON.stringify(telling) !== JSON.stringify(this.telling)) this.#recipe = { ...this.#recipe, telling };

@@ -175,6 +175,7 @@ function readAction(given: unknown): Recipe['actions'][number] {
     action,
     timeMs: time,
     by: by === 'user' || by === 'script' ? by : 'scenario',
+    ...(own(given, 'isFault') === true && { isFault: true }),
     ...(typeof target === 'string' && { target }),
     ...(isRecord(args) && { args: Object.fromEntries(copyPlain(args, 8) as [string, Plain][]) }),
   };

@@ -5,6 +5,7 @@
 import { exactMs } from '../../models/kernel/grammar.ts';
 import type { ActedBy } from '../../models/kernel/model.ts';
 import type { TimedAction, Wait } from '../../models/kernel/timed.ts';
+import type { FaultTimes } from '../../models/kernel/fault-story.ts';
 
 type Actions = readonly (TimedAction & { readonly by?: ActedBy })[];
 
@@ -19,6 +20,13 @@ export interface Waits extends Tracks<readonly Wait[]> {
   readonly actions: Tracks<Actions>;
   /** Those that the built-in switch varies. */
   readonly switched: Actions;
+  /** Set if the story is the author's `fault`, whose steps wait for their results. */
+  readonly fault?: {
+    /** The names of the settings that the author wrote. */
+    readonly written: readonly string[];
+    /** A follower strikes when its leader does. */
+    readonly leaders?: FaultTimes | undefined;
+  };
 }
 
 export interface Delay extends Wait {
@@ -36,6 +44,7 @@ export interface Delay extends Wait {
 export interface Timing extends Tracks<readonly Delay[]> {
   /** The recipe's actions before they were moved. */
   readonly written: Actions;
+  readonly fault?: FaultTimes | undefined;
 }
 
 export const onClock = (writtenMs: number, delays: readonly Delay[] = []): number =>

@@ -11,9 +11,7 @@ import type { Telling, Yielding } from './telling.ts';
 import { toMs, toUs } from './time.ts';
 import { isWritten, onClock } from './timing.ts';
 import type { Timing } from './timing.ts';
-
-/** The settings through which a story schedules a cut or a heal. */
-export const schedulingSettings: readonly string[] = ['partitionAt', 'healAt'];
+import { schedulingSettings } from '../settings/scheduling.ts';
 
 /** What the rule reads from a run. */
 interface Running {

@@ -11,6 +11,7 @@ export const common = {
   autoPace: { kind: 'boolean', change: 'view' },
   readout: { kind: 'string', fallback: '', length: 512, change: 'view' },
   scenario: { kind: 'enum', fallback: 'default', words: [], change: 'restart' },
+  fault: { kind: 'string', fallback: '', length: 512, change: 'restart', isOptional: true },
   src: { kind: 'string', fallback: '', length: 2048, change: 'view' },
   noControls: { kind: 'boolean', change: 'view' },
   panels: {
@@ -53,4 +54,5 @@ export const overridable: readonly string[] = [
   'cargo',
   'autoPace',
   'readout',
+  'fault',
 ];

@@ -116,7 +116,7 @@ function namesOf(markup: FigureMarkup, { concept, text }: Story, copy: SettingVa
  */
 function keptWaits(markup: Markup, { recipe: { timing, actions } }: Story, playheadMs?: number) {
   const waits = waitsOf(markup);
-  if (!waits || !actions.every(isWritten)) return null;
+  if (!waits || waits.fault || !actions.every(isWritten)) return null;
   const { children } = markup;
   const isMixed =
     (namedFigure(markup) || waits.actions.builtIn.length > 0) &&
@@ -171,6 +171,7 @@ export async function writeSource(
       fromMs: asWritten(note.fromMs),
       untilMs: asWritten(Math.min(note.untilMs, leftMs)),
       stillMs: note.stillMs && asWritten(note.stillMs),
+      beforeEnding: undefined,
     }))
     .filter(({ fromMs, untilMs }) => fromMs < untilMs && fromMs <= endMs);
   const pacing = figure?.pacing?.map(({ fromMs, pace }) => ({
@@ -186,6 +187,8 @@ export async function writeSource(
     ...(await concept.spellOut?.(given)),
     ...(figure && { label: titlesOf(concept, { values: given, mode: markup.settings.mode }, story.text).heading }),
     ...(playhead && { paused: !playhead.playing }),
+    // The copy has the actions that a fault came to, and must ask for the picture that they need.
+    ...(timing?.fault && { fault: '', picture: last.stepPicture ?? given['picture']! }),
     scenario: 'none',
     seed: recipe.seed,
   };

@@ -7,12 +7,18 @@ type Note = ScenarioNote<StringId>;
 type BuiltIn = Note & { readonly builtIn: true };
 type Own = Caption & { readonly builtIn?: undefined };
 
-/** A caption may start at a fraction of a millisecond, which an author rounds. */
-const roundingMs = 1;
+/** The last digit that the clock shows at this time, in ms. An author copies times from there. */
+function roundingMs(ms: number, builtIn: readonly Note[]): number {
+  const endMs = Math.max(...builtIn.map(({ untilMs }) => untilMs));
+  return endMs >= 10_000 ? 100 : ms >= 1000 ? 10 : 1;
+}
 
 /** When an author's note starts. One at or before the opening, or at a built-in caption's time, replaces that caption. */
 function startOf({ fromMs }: Caption, builtIn: readonly Note[]): number {
-  const replaced = builtIn.find((each) => Math.abs(each.fromMs - fromMs) < roundingMs);
+  const away = (each: Note): number => Math.abs(each.fromMs - fromMs);
+  const [replaced] = builtIn
+    .filter((each) => away(each) < roundingMs(fromMs, builtIn))
+    .sort((a, b) => away(a) - away(b));
   return Math.max(builtIn[0]?.fromMs ?? 0, replaced?.fromMs ?? fromMs);
 }
 

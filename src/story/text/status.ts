@@ -2,7 +2,6 @@
  * The rule for every status sentence: it names the faults that are in force, then who has taken over, and then the
  * effect on the system's users. It is the same whether a reader, an author or a story caused the fault.
  */
-import type { Command } from '../../models/kernel/model.ts';
 import type { Moment, Sentence } from '../concept.ts';
 import type { SharedId } from '../../languages/words.ts';
 import { changedUsOf, isChange } from '../moment.ts';
@@ -81,11 +80,12 @@ const plotActions =
 /** The moment as if the reader had also taken those actions of the author's. */
 function withPlot<At extends Told>(moment: At): At {
   const { commands = [], readerActions = [], nowUs } = moment;
-  const counts = (each: Command): boolean =>
-    each.timeUs <= nowUs && (plotActions.test(each.action) || readerActions.includes(each));
-  const actions = commands.filter(counts);
+  const others = commands.filter(
+    (each) => each.timeUs <= nowUs && plotActions.test(each.action) && !readerActions.includes(each),
+  );
+  if (others.length === 0) return moment;
 
-  if (actions.length <= readerActions.length) return moment;
+  const actions = [...others, ...readerActions].sort((a, b) => a.timeUs - b.timeUs);
   return { ...moment, readerActions: actions, changedUs: changedUsOf(actions) };
 }
 
@@ -166,6 +166,24 @@ function wordings(causes: readonly string[], takeover: Succession | undefined, e
   ];
 }
 
+/**
+ * A story with `fault` may end on a repair, whose cause is no longer in force.
+ *
+ * @param grouped - Replaces the ids of nodes with those of the groups that they make up.
+ */
+export function repairWords(moment: Told, grouped = (ids: string[]) => ids): string | undefined {
+  const latest = moment.readerActions?.at(-1);
+  if (!latest?.isFault || !isRepair(latest)) return undefined;
+  if (latest.action === 'heal') return latest.target === undefined ? moment.text('fault.say.heal') : undefined;
+
+  const ids: string[] = [];
+  moment.last?.(`fault.${latest.action}`, ({ timeUs, node }) => {
+    if (timeUs === latest.timeUs && node) ids.unshift(node);
+    return timeUs < latest.timeUs;
+  });
+  return ids.length > 0 ? moment.text('fault.now.back', namesOf(moment, grouped(ids))) : undefined;
+}
+
 /** Makes a concept's `sentence`. */
 export const statusSentence =
   <At extends Told>(parts: StatusParts<At>) =>
@@ -178,11 +196,18 @@ export const statusSentence =
 
     const mayHaveFailedOver = faults.length > 0 || moment.readerActions !== undefined;
     const takeover = mayHaveFailedOver ? successionOf(moment, faults, parts.takeover?.(moment)) : undefined;
-    if (faults.length === 0 && !takeover) return plain;
+    const repair = repairWords(moment);
+    const isRepairTold = !repair || effect.strong.startsWith(repair.slice(0, -1));
+    if (faults.length === 0 && !takeover && isRepairTold) return plain;
 
-    const all = wordings(causesBeside(effect, faults), takeover, effect);
+    const all = wordings([...(isRepairTold ? [] : [repair]), ...causesBeside(effect, faults)], takeover, effect);
     const fitting = all.find((each) => lettersIn(wholeOf(each)) <= mostLetters) ?? all.at(-1)!;
-    const news = joined(...faults.map(({ action, ids }) => `${action} ${ids.join()}`), takeover?.words, effect.news);
+    const news = joined(
+      ...faults.map(({ action, ids }) => `${action} ${ids.join()}`),
+      takeover?.words,
+      repair,
+      effect.news,
+    );
     return { ...plain, ...fitting, news };
   };
 

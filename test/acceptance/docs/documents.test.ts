@@ -62,6 +62,24 @@ describe('the examples in the docs', () => {
 });
 
 describe('the docs', () => {
+  it('list the usual faults of exactly the elements that take fault', async () => {
+    const rows = [...read('docs/faults.md').matchAll(/^\| \[`<ds-([\w-]+)>`\]\S+ +\| (.+?) +\|/gm)];
+    const listed = rows.map(([, slug, faults]) => `${slug}: ${faults!.replaceAll('`', '')}`);
+    const concepts = await Promise.all(slugs.map(conceptOf));
+    const usual = concepts.flatMap(({ slug, usualFaults }) =>
+      usualFaults ? `${slug}: ${usualFaults.join(', ')}` : [],
+    );
+    assert.deepEqual(listed.sort(), usual.sort());
+  });
+
+  it('give a fault that passes ds-elements check for each ordinary task', async () => {
+    const tags = [...read('docs/faults.md').matchAll(/\| `(<(ds-[\w-]+) [^`]+>)` +\|$/gm)];
+    const markup = tags.map(([, start, name]) => `${start!.replaceAll('\\|', '|')}</${name}>`);
+    const desk = new FakeMachine({ 'tasks.html': markup.join('\n') });
+    await runCommand(['check', 'tasks.html'], desk);
+    assert.match([...desk.complaints, ...desk.said].join('\n'), /^tasks\.html: \d+ diagrams, no problems$/);
+  });
+
   it('describe every model, and its reference page lists every verdict', async () => {
     const models = read('docs/models.md');
     for (const slug of slugs) {

@@ -21,7 +21,7 @@ describe('a picture beside a panel', () => {
     ['service-mesh', six],
     ['observability', six],
     ['replication', 'replicas="5"'],
-    ['system', 'flow="users > api x2 > redis, postgres"'],
+    ['system', 'flow="users > api x2 > redis, postgres" fault="crash redis"'],
   ] as const)
     it(`has every node and name of <ds-${slug} ${attributes}>`, async () => {
       const diagram = await openedTag(slug, attributes);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { parseTree } from '../../../src/document/source/elements.ts';
 import { parseCommands } from '../../../src/story/markup/commands.ts';
 import { isWritten } from '../../../src/story/run/timing.ts';
-import { schedulingSettings } from '../../../src/story/run/yielding.ts';
+import { schedulingSettings } from '../../../src/story/settings/scheduling.ts';
 import { assert } from '../../assert.ts';
 import { BareDiagram, useIdleObservers } from '../../base/bare-diagram.ts';
 import { conceptOf } from '../../golden.ts';

@@ -103,30 +103,34 @@ const rows: { readonly [page: string]: readonly Case[] } = {
       afterAction: 'freeze',
     },
   ],
-  'Such children in a [figure](figures.md), with `scenario="auto"`, or beside [reading steps](reading-steps.md)': [
-    {
-      slug: 'raft-cluster',
-      attributes: 'scenario="none" auto-pace',
-      children: freeze,
-      untouched: 'freeze',
-      afterAction: '',
-    },
-    {
-      slug: 'raft-cluster',
-      attributes: 'scenario="auto"',
-      children: freeze,
-      watch: (session) => faults(session).includes('freeze'),
-      untouched: true,
-      afterAction: false,
-    },
-    {
-      slug: 'raft-cluster',
-      attributes: 'scenario="none"',
-      children: freeze,
-      hasStep: true,
-      untouched: 'freeze',
-      afterAction: '',
-    },
+  'Such children in a [figure](figures.md), with `scenario="auto"` or `fault`, or beside [reading steps](reading-steps.md)':
+    [
+      {
+        slug: 'raft-cluster',
+        attributes: 'scenario="none" auto-pace',
+        children: freeze,
+        untouched: 'freeze',
+        afterAction: '',
+      },
+      {
+        slug: 'raft-cluster',
+        attributes: 'scenario="auto"',
+        children: freeze,
+        watch: (session) => faults(session).includes('freeze'),
+        untouched: true,
+        afterAction: false,
+      },
+      {
+        slug: 'raft-cluster',
+        attributes: 'scenario="none"',
+        children: freeze,
+        hasStep: true,
+        untouched: 'freeze',
+        afterAction: '',
+      },
+    ],
+  'Your [`fault`](faults.md)': [
+    { slug: 'raft-cluster', attributes: 'fault="freeze n2 then recover"', untouched: 'freeze thaw', afterAction: '' },
   ],
   'Your `partition-at` or `heal-at`': [
     {

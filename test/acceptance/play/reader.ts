@@ -9,7 +9,7 @@ import { wholeOf } from '../../../src/story/text/status.ts';
 export async function readerOf(slug: string, attributes = '') {
   const session = await opened(slug, attributes);
   const { concept, figure, descriptions } = session;
-  if (figure.span) session.playhead.advance(figure.span.endMs - 0.001);
+  if (figure.span && figure.span.endMs < Infinity) session.playhead.advance(figure.span.endMs - 0.001);
   else play(session, 14);
 
   function act(action: string, target?: string, given?: ActionArguments): void {

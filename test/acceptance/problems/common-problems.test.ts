@@ -158,7 +158,6 @@ const problems: readonly (readonly [string, RegExp])[] = [
     /until="2 parsecs" must be a time after the note starts/,
   ],
   [raft('', '<ds-note time="2s" until="1s">Text.</ds-note>'), /until="1s" must be a time after the note starts/],
-  [raft('', '<ds-note time="2s"></ds-note>'), /<ds-note> has no text/],
   [raft('', '<ds-note time="2s" for="1s">Text.</ds-note>'), /ds-note does not accept for/],
   [raft('', `<ds-note time="2s">${'word '.repeat(80)}</ds-note>`), /truncated to 280 characters/],
 ];

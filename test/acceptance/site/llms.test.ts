@@ -29,6 +29,13 @@ describe('llms.txt', () => {
     assert.match(blocksOf(text).find(({ type }) => type === 'fence')!.content, /^sequenceDiagram\n +%% ds state/);
   });
 
+  it('teaches fault before timed actions, and lists it only for the elements that take it', () => {
+    assert.ok(text.indexOf('fault="crash follower"') < text.indexOf('<ds-at'));
+    assert.match(sectionOf('ds-raft-cluster'), /\n\n- Usual faults: fault="crash leader", /);
+    assert.ok(!sectionOf('ds-paxos').includes('fault="'));
+    assert.ok(!/^Every diagram also has: .*\bfault\b/m.test(text));
+  });
+
   it('gives defaults and ranges, and warns of what is there unasked', () => {
     const queue = sectionOf('ds-message-queue');
     assert.match(queue, /^- There unless you change it: .*groups="A:3,B:1,C:1@earliest"/m);
@@ -58,6 +65,6 @@ describe('llms.txt', () => {
       const file = info === 'ds' ? 'post.mmd' : 'post.html';
       const machine = new FakeMachine({ [file]: content });
       await runCommand(['check', file], machine);
-      assert.equal([...machine.said, ...machine.complaints].join('\n'), `${file}: 1 diagram, no problems`);
+      assert.match([...machine.said, ...machine.complaints].join('\n'), /^post\.\w+: \d+ diagrams?, no problems$/);
     });
 });

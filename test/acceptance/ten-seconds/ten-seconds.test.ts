@@ -22,6 +22,10 @@ function* ordinarySettings({ ordinary }: Stories): Generator<Attributes> {
     );
 }
 
+/** An author's own system has its crash only on request. */
+const keepingStory = (attributes: Attributes): Attributes =>
+  'flow' in attributes ? { ...attributes, scenario: 'auto' } : attributes;
+
 async function load(slug: string) {
   const { stories } = (await import(`./plots/${slug}.ts`)) as { stories: Stories };
   return { stories, concept: await learnWords(await conceptOf(slug)) };
@@ -52,7 +56,7 @@ describe('the first ten seconds', () => {
       const { stories, concept } = await load(slug);
       const faults = [];
       for (const attributes of [{}, ...ordinarySettings(stories)].filter((each) => !conflicts(concept, each)))
-        for (const fault of await watch(concept, attributes, stories.bare))
+        for (const fault of await watch(concept, keepingStory(attributes), stories.bare))
           faults.push(`${JSON.stringify(attributes)}: ${fault}`);
       assert.ok(faults.length === 0, `${faults.length} faults:\n${faults.join('\n')}`);
     });

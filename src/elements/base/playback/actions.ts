@@ -10,7 +10,7 @@ import { message, type MessageId } from '../../../story/text/message.ts';
 import type { PhraseValues } from '../../../story/text/strings.ts';
 import { lacksTarget } from '../../../story/full-system.ts';
 import { unheededArgument } from '../../../story/run/table-arguments.ts';
-import { schedulingSettings } from '../../../story/run/yielding.ts';
+import { schedulingSettings } from '../../../story/settings/scheduling.ts';
 import { allowedOf } from '../../../story/settings/allowed-values.ts';
 import type { EventReporter } from './event-reporter.ts';
 import type { CameraLooks } from './camera-targets.ts';
@@ -19,6 +19,7 @@ import { inTurn, runViewCommand } from './view-commands.ts';
 import type { SessionState } from './session.contract.ts';
 import type { KeyIn, StringId } from '../../../languages/words.ts';
 import { loadPart } from '../page/load-part.ts';
+import { freePlayAfter } from '../../../story/run/free-play.ts';
 
 /** Maximum length of a rejection reason, in characters. */
 const longestReason = 300;
@@ -247,15 +248,11 @@ export class Actions<Config extends object, State> {
     const { settings, figure, run } = session;
     if (run.freePlayUs === undefined) return;
 
-    // Outside a figure, a rate that the author wrote is part of the system, and not of the story.
+    // A figure's rates belong to its story, whoever wrote them.
     const isWritten = (name: string): boolean => !figure.isFigure && settings.textOf(name) !== null;
-    const overridesAuthor = ({ action, args }: Action): boolean =>
-      action === 'set'
-        ? isWritten(String(args?.['name']))
-        : isWritten(`${action}Rate`) && run.settings[`${action}Rate`] === 0;
     session.guard(() => {
-      for (const action of session.concept.freePlay?.(session.moment) ?? [])
-        if (!overridesAuthor(action)) this.#events.report(run.act(action, 'script').events, 'act');
+      for (const action of freePlayAfter(session.concept, session.moment, isWritten))
+        this.#events.report(run.act(action, 'script').events, 'act');
     });
   }
 

@@ -16,6 +16,7 @@ import { paceAt } from '../../../story/run/run.ts';
 import { startRun } from '../../../story/story.ts';
 import { isFigure } from '../../../story/figure/span.ts';
 import { briefNotes } from '../../../story/markup/brief-notes.ts';
+import { faultActions } from '../../../story/markup/script.ts';
 
 const paceOf = <Config extends object, State>(authored: Authored<Config, State>, ms: number): number =>
   paceAt(ms, authored.concept.pace, scenarioOf(authored), authored.recipe.actions);
@@ -57,7 +58,7 @@ export class LookAhead<Config extends object, State> {
     const authored = (this.#started = this.#authored);
     const { settings, children, steps, plan } = authored;
     const from = scenarioOf(authored)?.actions.length ?? 0;
-    const to = from + children.actions.length + plan.actions.length;
+    const to = from + faultActions(authored).length + children.actions.length + plan.actions.length;
     const looks = looksOf(children, steps, plan);
     // The run itself reports load failures and model errors.
     if (looks.length === 0) problems.clear('look');

@@ -2,7 +2,7 @@
 import type { Action } from '../../../models/kernel/model.ts';
 import type { Scenario } from '../../../models/kernel/scenario.ts';
 import type { SettingValue } from '../../../models/kernel/settings.ts';
-import type { Concept, Moment, Readouts } from '../../../story/concept.ts';
+import type { Concept, Moment, Readouts, Sentence } from '../../../story/concept.ts';
 import type { ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
 import type { Outline } from '../../../story/markup/outline.ts';
 import type { Markup } from '../../../story/markup/script.ts';
@@ -53,12 +53,17 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly selection: Selection;
   readonly outcome: Outcome;
   readonly figure: FigureState;
-  readonly narration: { readonly narrated: boolean; readonly caption: Caption | null };
+  readonly narration: {
+    readonly narrated: boolean;
+    readonly status: Sentence | undefined;
+    readonly caption: Caption | null;
+  };
   readonly stepDriver: { readonly awaitsStep: boolean };
   /** The diagram that this one follows. */
   readonly leader: {
     readonly seed: string;
     readonly restored: boolean;
+    readonly scenario: Pick<Scenario, 'fault'> | undefined;
     readonly figure: FigureState;
     readonly playhead: { readonly destinationMs: number };
     readonly markup: { readonly authored: Pick<Outline, 'recipe' | 'plan' | 'settings'> };

@@ -50,7 +50,7 @@ import { placedChildren } from '../../../story/markup/placed-children.ts';
 /** A model-independent view of a session, for syncing diagrams. */
 export type AnySession = Pick<
   Session<object, unknown>,
-  'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated' | 'restored'
+  'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated' | 'restored' | 'scenario'
 > & {
   readonly markup: { readonly authored: Pick<Outline, 'recipe' | 'plan' | 'settings'> };
   readonly figure: FigureState;

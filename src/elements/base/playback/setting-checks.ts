@@ -6,6 +6,7 @@ import type { ResolvedSettings } from '../../../story/settings/resolved-settings
 import type { Phrase } from '../../../story/text/strings.ts';
 import type { DiagramContext } from '../context.ts';
 import type { SessionState } from './session.contract.ts';
+import { loadPart } from '../page/load-part.ts';
 
 export class SettingChecks<Config extends object, State> implements ReactiveController {
   readonly #context: DiagramContext;
@@ -53,6 +54,11 @@ export class SettingChecks<Config extends object, State> implements ReactiveCont
         () => undefined,
       );
     };
+    const inFault = () =>
+      loadPart(() => import('../../../story/checks/fault.ts')).then(({ faultProblems }) =>
+        faultProblems(concept, settings),
+      );
+    report(settings.textOf('fault') ? inFault() : null, 'fault');
     report(concept.scripted?.ignored(settings.written.values), 'ignored', true);
     report(
       concept.validate?.(values, (name) => settings.textOf(name)),

@@ -5,11 +5,13 @@
 import type { ReactiveController } from 'lit';
 import type { DiagramContext } from '../context.ts';
 import type { AnySessionState } from './session.contract.ts';
+import { wholeOf } from '../../../story/text/status.ts';
 
 export class SpokenCaptions implements ReactiveController {
   readonly #context: DiagramContext;
   readonly #session: AnySessionState;
   #spoken: string | undefined;
+  #news: string | undefined;
   /** Whether the run has moved since the last render. A reader who only tabs through the diagram hears no caption. */
   #hasMoved = false;
 
@@ -50,9 +52,20 @@ export class SpokenCaptions implements ReactiveController {
     if (this.#hasFocus && figure.span) {
       // The live region also shows the response to the reader's action, which a caption would take off the screen.
       if (clock.underway || figure.isPreparing || this.#context.announcer.look) return;
-      this.#say(narration.caption?.text);
+      this.#say(narration.caption?.text ?? this.#status);
     }
     this.#hasMoved = false;
+  }
+
+  /** A step of `fault` has no caption. Its status sentence is said once for each piece of news, and at the ending. */
+  get #status(): string | undefined {
+    const { scenario, touched, narration, clock } = this.#session;
+    const status = scenario?.fault && !touched && narration.status;
+    if (!status) return undefined;
+
+    const isNews = status.news !== this.#news || clock.isAtEnding;
+    this.#news = status.news;
+    return isNews ? wholeOf(status) : this.#spoken;
   }
 
   #say(text: string | undefined): void {

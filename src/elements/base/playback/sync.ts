@@ -35,7 +35,7 @@ export class Sync implements ReactiveController {
   #release: (() => void) | null = null;
   /** The leader's last known state, to detect when its run changes. */
   #branch = '';
-  #seed = '';
+  #leadersStamp = '';
   #done: readonly TimedAction[] = [];
   readonly #onMoved = () => {
     if (this.#leader) this.#follower.goOn(this.#leader.#session.playhead.destinationMs);
@@ -190,10 +190,16 @@ export class Sync implements ReactiveController {
     return at !== undefined;
   }
 
+  /** What a follower takes from this diagram's run, besides its actions. */
+  get #stamp(): string {
+    const { seed, scenario } = this.#session;
+    return JSON.stringify([seed, scenario?.fault]);
+  }
+
   #remember(leader: Sync): void {
-    const { run, seed } = leader.#session;
+    const { run } = leader.#session;
     this.#branch = run.branch;
-    this.#seed = seed;
+    this.#leadersStamp = leader.#stamp;
     // Reader and script actions on the leader's branch, limited to those that this diagram supports.
     const done = run.actions.filter(({ by }) => by !== 'scenario');
     this.#done = repeatable(done, this.#session.concept);
@@ -202,13 +208,13 @@ export class Sync implements ReactiveController {
   #jump(): void {
     const leader = this.#leader;
     if (!leader) return;
-    const { playhead, run, seed } = leader.#session;
+    const { playhead, run } = leader.#session;
     let other = false;
     // A seek to 0 may come from `Playhead.returnWithNewActions`.
-    if (run.branch !== this.#branch || seed !== this.#seed || playhead.destinationMs === 0) {
-      const before = JSON.stringify([this.#seed, this.#done]);
+    if (run.branch !== this.#branch || leader.#stamp !== this.#leadersStamp || playhead.destinationMs === 0) {
+      const before = JSON.stringify([this.#leadersStamp, this.#done]);
       this.#remember(leader);
-      other = before !== JSON.stringify([this.#seed, this.#done]);
+      other = before !== JSON.stringify([this.#leadersStamp, this.#done]);
     }
     this.#follower.jump(playhead.destinationMs, other ? this.#done : null);
   }

@@ -12,6 +12,7 @@ import { fire } from '../events.ts';
 import type { SwitchView } from '../view-model.ts';
 import type { Actions } from './actions.ts';
 import type { SessionState } from './session.contract.ts';
+import { openingMoment } from '../../../story/opening.ts';
 
 type Session<Config extends object, State> = SessionState<Config, State> & {
   readonly actions: Actions<Config, State>;
@@ -24,6 +25,7 @@ export class WhatIf<Config extends object, State> {
   readonly #session: Session<Config, State>;
   /** The switch keeps its two values while the reader moves between them. */
   #asked: { readonly question: SubjectQuestion; readonly key: string } | undefined;
+  #compared: { readonly settings: ResolvedSettings; readonly differs: boolean } | undefined;
 
   constructor(context: DiagramContext, session: Session<Config, State>) {
     this.#context = context;
@@ -43,7 +45,21 @@ export class WhatIf<Config extends object, State> {
 
   #questionFor(settings: ResolvedSettings): SubjectQuestion | undefined {
     const ask = this.#session.concept.questions?.[String(settings.get('scenario'))];
-    return ask?.(settings.values, (name) => settings.textOf(name) !== null);
+    const question = ask?.(settings.values, (name) => settings.textOf(name) !== null);
+    return question && settings.get('fault') && this.#changesNodes(settings, question) ? undefined : question;
+  }
+
+  /** The author's fault may then have no target in the other position. */
+  #changesNodes(settings: ResolvedSettings, { name, values }: SubjectQuestion): boolean {
+    const { concept } = this.#session;
+    const nodesWith = (value: SettingValue): string => {
+      const varied = { ...settings, values: { ...settings.values, [name]: value } };
+      return concept.nodes(openingMoment(concept, varied, this.#context.language.text, false).state).join();
+    };
+
+    if (this.#compared?.settings !== settings)
+      this.#compared = { settings, differs: new Set(values.map(nodesWith)).size > 1 };
+    return this.#compared.differs;
   }
 
   /** The author's question. If the reader has chosen a third value or another subject, the one that goes with that. */

@@ -92,6 +92,8 @@ export function captionOrSentence(view: ViewModel): TemplateResult {
   const { caption, sentence, narrated, lesson } = view;
   const kept = view.story.isFigure ? nothing : keptSentence({ caption, sentence, narrated });
   const room = lesson.longestCaptions?.map((text) => html`<span data-longest=${text} aria-hidden="true"></span>`);
+  // An empty note leaves the caption's room empty, without the bar that marks a caption.
+  if (caption?.text === '' && kept === nothing) return html`<p>${room}</p>`;
   if (caption) return html`<p class=${sentence.kept ? 'told wide' : 'told'}>${room}${caption.text}${kept}</p>`;
 
   const rest = lesson.shortensSentence ? '' : sentence.rest;

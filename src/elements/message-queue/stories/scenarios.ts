@@ -251,6 +251,7 @@ export const queueScenarios = scenariosByName({
   'intro-timeout': {
     ...unplotted,
     settings: { ...queue, produceRate: 0, processTime: 5000, visibilityTimeout: 3000, mention: 'visibility-timeout' },
+    faultSettings: ['processTime'],
   },
   ...figures,
   redelivery: withFittedActions(figures.redelivery, consumerCrash),

@@ -139,8 +139,15 @@ export const captions: { readonly [id in Id]?: Holds } = {
     verdictsOn(state, ...wantedBy[state.config.tailSampling]).some(({ sampled, isKept }) => sampled && !isKept),
   'observability.note.label-series': ({ state }) => state.config.labels.length > 0,
   'observability.note.full-cost': recordsAll,
-  'observability.note.slow-span': ({ state }) =>
-    [...state.stores.traces.values()].map(rootCauseOf).some((span) => span?.service === lastId(state) && !span.error),
+  'observability.note.slow-span'({ state, selected }) {
+    const isBlamed = [...state.stores.traces.values()]
+      .map(rootCauseOf)
+      .some((span) => span?.service === lastId(state) && !span.error);
+    // The trace shown may be about another slow service.
+    const trace = followedIn(state, selected)?.trace;
+    const shown = (trace && rootCauseOf(trace)?.service) || lastId(state);
+    return isBlamed && (shown === lastId(state) || state.services.get(shown)?.slow.factor === 1);
+  },
   'observability.note.rest-lost': ({ state }) => state.config.sampling < 1,
   'observability.note.all-slow': onLast(({ slow }) => slow.factor > 1 && slow.share === 1),
   'observability.note.all-recorded': recordsAll,

@@ -49,6 +49,7 @@ export const subjectPlots = {
   'intro-sampling': {
     ...introWith({ ...small, errorRate: 0.1 }, sample),
     seed: 14_725,
+    faultSettings: ['errorRate'],
     formerPicture: 'signals',
     facts: ['tracesKeptShare'],
   },

@@ -42,7 +42,7 @@ export const partToCrash = (values: SettingValues): ReturnType<typeof choose> =>
 
 /** Without the caption, which may be screens away, the built-in crash would pass for news. */
 export const isWhatIf = ({ settings }: SystemMoment, at: number | undefined): boolean =>
-  settings['scenario'] === 'intro' && isOwnSystem(settings) && partToCrash(settings)?.at === at;
+  settings['scenario'] === 'intro' && !settings['fault'] && isOwnSystem(settings) && partToCrash(settings)?.at === at;
 
 const openMs = 1000;
 const crashMs = 4000;

@@ -77,7 +77,6 @@ export const sharedKeys = {
   'child.negative-time': '{child} time="{value}" is before the run begins; 0 is used',
   'child.invalid-command': '{child} do="{value}": {why}; it is left out',
   'child.invalid-until': '{child} until="{value}" is not a time after its own, such as 2s; it stays until the next one',
-  'child.empty': '{child} has no text and shows nothing',
   'child.truncated': '{child} is cut after 280 characters',
   'child.no-effect': '{child} does nothing: {why}',
   'child.unknown-argument': '{child}: {action} knows no {names}',

@@ -352,6 +352,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   },
   idle: (_, { state }) => state.config.requestRate === 0,
   pool: ({ count }, seen) => count === inRotation(seen).length,
+  removed: ({ name }, { state }) => !state.backends.has(String(name)),
   'fails-probes': ({ names }, seen) => idsIn(names).every((id) => backend(seen, id).failingProbes !== 0),
   stranded: ({ count, clients }, seen) => unserved(seen).length === count && seen.state.clients.size === clients,
   'none-served': (_, seen) => unserved(seen).length === seen.state.clients.size,
@@ -849,7 +850,9 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
   },
   factsAfterChange: {
     'Error rate'({ value }, { ledger, changedUs }) {
-      const ended = ledger.requests.ended.filter(({ endUs }) => endUs >= Math.max(changedUs!, ledger.judgedUs));
+      const ended = ledger.requests.ended.filter(
+        ({ endUs, latencyUs }) => endUs >= changedUs! && endUs - latencyUs >= ledger.judgedUs,
+      );
       return isSampled(value, ended.filter(({ ok }) => !ok).length, ended.length);
     },
     'Latency p99'({ value }, { ledger: { requests }, nowUs, changedUs }) {

@@ -63,6 +63,9 @@ const upOf = (seen: Sight, members: readonly Member[], { up, of: all }: Paramete
 const tookOver: Says = ({ names, old }, { state }) => {
   const heirs = idsIn(names);
   const former = state.members.get(String(old));
+  if (former && state.config.mode === 'queue')
+    return (!former.up || former.frozen) && heirs.every((id) => state.members.has(id));
+
   const owners = former && state.groups.get(former.group)!.members;
   if (owners) return !owners.has(former.id) && heirs.every((id) => owners.get(id)!.assigned.length > 0);
   if (state.config.mode === 'queue')
@@ -250,6 +253,10 @@ const reactions: { readonly [key: string]: Says } = {
   },
   competes: ({ name }, seen) => seen.state.config.mode === 'queue' && !isDown(seen, name),
   running: ({ count }, { state }) => [...state.members.values()].filter(({ up }) => up).length === count,
+  'cost-lost': ({ count }, { ledger }) => ledger.lost.size === count,
+  'cost-twice': ({ count }, { ledger }) => ledger.repeated.size > 0 && ledger.repeated.size <= Number(count),
+  lucky: (_, { ledger, state }) =>
+    ledger.lost.size + ledger.repeated.size === 0 && state.config.delivery !== 'exactly-once',
   'load-stream': isLoad,
   'load-queue': isLoad,
   'at-most-once': (_, seen) => acks(seen) === '0',

@@ -46,6 +46,7 @@ const linksIn = ({ state }: Networked): number =>
 
 export const faultClaims: { readonly [key: string]: FaultClaim } = {
   'fault.now.down': ofEach((id, seen) => !accepts(seen, 'crash', id)),
+  'fault.now.back': ofEach((id, seen) => accepts(seen, 'crash', id) && !accepts(seen, 'thaw', id)),
   'fault.now.frozen': ofEach((id, seen) => accepts(seen, 'thaw', id)),
   'fault.now.slow': ofEach((id, _, events) => slownessOf(id, events) > 1),
   'fault.now.slow-messages': ({ node, factor }, _, events) => slownessOf(String(node), events) === factor,

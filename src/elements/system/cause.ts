@@ -1,0 +1,52 @@
+/** The causes that lead a system's status sentence, because its diagnosis does not name them. */
+import { replicasFor } from '../../models/system/actions/targets.ts';
+import type { SystemState } from '../../models/system/state.ts';
+import { repairWords } from '../../story/text/status.ts';
+import type { SystemMoment } from './system.types.ts';
+import { aboutClients } from './about-clients.ts';
+
+/** The diagnosis knows only parts, but a zone that has just been crashed as a whole is their common cause. */
+function zoneWords({ state, text, readerActions }: SystemMoment): string | undefined {
+  const { action, target = '' } = readerActions?.at(-1) ?? {};
+  const replicas = action === 'crash' ? replicasFor(state, target, () => 0) : [];
+  const isZone = replicas[0]?.zone.toLowerCase() === target.toLowerCase();
+  return isZone && replicas.every(({ up }) => !up)
+    ? text('fault.now.down', { names: replicas[0]!.zone, count: 1 })
+    : undefined;
+}
+
+const saySurge = aboutClients(({ node, data }, text, name) =>
+  text('system.say.surge', { node: name(node!), factor: Number(data['factor']) }),
+);
+
+/** The author's fault, if the system takes it so well that the diagnosis finds nothing. */
+function harmlessWords({ text, name, last, settings, readerActions }: SystemMoment): string | undefined {
+  const latest = readerActions?.at(-1);
+  if (!latest?.isFault) return undefined;
+
+  const isCaused = ({ timeUs }: { readonly timeUs: number }): boolean => timeUs === latest.timeUs;
+  const slow = last?.('fault.slow', isCaused);
+  if (slow && slow.data['factor'] !== 1) {
+    const node = name(latest.target?.match(/^(?:random|busiest)$/) ? slow.node! : latest.target!);
+    return text('fault.say.slow', { node, factor: Number(slow.data['factor']) });
+  }
+
+  const surge = last?.('system.surge');
+  if (!surge || !isCaused(surge) || surge.data['factor'] === 1) return undefined;
+  return saySurge(surge, text, name, settings);
+}
+
+/** A part stands for its replicas if all of them are meant. */
+function partsAmong({ nodes, config }: SystemState, ids: readonly string[]): string[] {
+  const named = ids.map((id) => {
+    const at = nodes.findIndex(({ replicas }) => replicas.some((replica) => replica.id === id));
+    return nodes[at]?.replicas.every((replica) => ids.includes(replica.id)) ? config.nodes[at]!.id : id;
+  });
+  return [...new Set(named)];
+}
+
+export function causeWords(moment: SystemMoment, found: readonly { readonly key: string }[]): string | undefined {
+  const isSteady = found.every(({ key }) => /^steady(?:-cache|-busy)?$/.test(key));
+  const repair = repairWords(moment, (ids) => partsAmong(moment.state, ids));
+  return repair ?? zoneWords(moment) ?? (isSteady ? harmlessWords(moment) : undefined);
+}

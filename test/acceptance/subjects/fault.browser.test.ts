@@ -1,0 +1,133 @@
+/** `fault` on a page, in copies and in saved runs. `fault.test.ts` checks its stories in Node. */
+import { assert } from '../../assert.ts';
+import { emulateMedia } from '../../driver.ts';
+import { wordsOf } from '../../visible-text.ts';
+import { clear, figureIn, inside, messagesOf, put, show, until, warningsOf } from '../support.ts';
+import type { Figure } from '../support.ts';
+
+const note = '<ds-note>Orders go on.</ds-note>';
+const raft = `<ds-raft-cluster nodes="3" fault="crash follower" view="2d" paused>${note}</ds-raft-cluster>`;
+
+const captionOf = (figure: Figure): string => wordsOf(inside(figure).querySelector('[part~=readouts]')!);
+
+const faultsOf = (figure: Figure): string[] =>
+  figure.events().flatMap(({ type, node, time }) => (type.startsWith('fault.') ? `${type} ${node} at ${time}` : []));
+
+/** The last note is that of the ending. */
+async function toEnd(figure: Figure): Promise<Figure> {
+  await figure.seek(figure.currentTime);
+  await figure.seek(figure.notes.at(-1)!.time + 1);
+  return figure;
+}
+
+const withoutScript = (html: string): string => html.slice(html.indexOf('<ds-'));
+
+describe('a tag with fault on a page', () => {
+  afterEach(async () => {
+    clear();
+    await emulateMedia({});
+  });
+
+  it('opens healthy, and ends on its note at the same height', async () => {
+    const figure = await show(raft, 390);
+    const { offsetHeight } = figure;
+    assert.deepEqual(faultsOf(figure), []);
+
+    await toEnd(figure);
+    await until(() => captionOf(figure).includes('Orders go on.'), 'the note');
+    assert.deepEqual([faultsOf(figure).length, figure.offsetHeight, messagesOf(figure)], [1, offsetHeight, []]);
+  });
+
+  it('shows its ending with reduced motion', async () => {
+    await emulateMedia({ reducedMotion: 'reduce' });
+    const figure = await show(raft.replace(' paused', ''));
+
+    await until(() => captionOf(figure).includes('Orders go on.'), 'the note');
+    assert.equal(faultsOf(figure).length, 1);
+  });
+
+  it('starts anew when the attribute changes', async () => {
+    const figure = await toEnd(await show(raft));
+    figure.setAttribute('fault', 'freeze n3');
+    await figure.updateComplete;
+
+    assert.match(faultsOf(await toEnd(figure)).join(), /^fault\.freeze n3 at [\d.]+$/);
+  });
+
+  it('is kept by Copy HTML, with its note', async () => {
+    const figure = await toEnd(await show(raft));
+    const html = withoutScript(await figure.toHtml());
+    assert.match(html, /fault="crash follower"/);
+    assert.ok(html.includes(note) && !html.includes('<ds-at'), html);
+
+    const copy = await show(html);
+    await until(() => faultsOf(copy).length > 0, 'the crash');
+    assert.deepEqual(faultsOf(copy), faultsOf(figure));
+  });
+
+  it('is written out by Copy HTML once a reader has added a fault', async () => {
+    const figure = await toEnd(await show(raft));
+    figure.act('crash', 'leader');
+    await figure.seek(figure.currentTime + 500);
+
+    const copy = await show(withoutScript(await figure.toHtml()));
+    await until(() => faultsOf(copy).length === 2, 'both crashes');
+    assert.deepEqual([faultsOf(copy), messagesOf(copy)], [faultsOf(figure), []]);
+  });
+
+  it('is written out once by Copy source', async () => {
+    const figure = await toEnd(await show(raft));
+    const copy = await show(withoutScript(await figure.toHtml({ source: true })));
+    await copy.seek(figure.currentTime);
+
+    assert.deepEqual([faultsOf(copy), messagesOf(copy)], [faultsOf(figure), []]);
+  });
+
+  for (const other of [raft, '<ds-raft-cluster view="2d" paused></ds-raft-cluster>'])
+    it(`saves a run that opens in a tag ${other === raft ? 'with' : 'without'} fault`, async () => {
+      const figure = await toEnd(await show(raft));
+      const opened = await show(other);
+
+      assert.ok(await opened.restore(figure.snapshot()));
+      assert.deepEqual(opened.events(), figure.events());
+    });
+
+  it('gives a follower its fault at the same moment, whatever its own timers', async () => {
+    const box = put(`
+      <ds-raft-cluster id="quick" fault="crash n2 then recover" view="2d" paused>${note}</ds-raft-cluster>
+      <ds-raft-cluster id="slow" sync="quick" election-timeout="500ms" view="2d" paused></ds-raft-cluster>`);
+    const [leader, follower] = [figureIn(box, '#quick'), figureIn(box, '#slow')];
+    await Promise.all([leader.ready, follower.ready]);
+
+    await toEnd(leader);
+    await until(() => faultsOf(follower).length === 2, 'the follower');
+    assert.deepEqual(faultsOf(follower), faultsOf(leader));
+  });
+
+  it('opens a run of an own system that was saved with the crash of its introduction', async () => {
+    const tag = (more: string) => `<ds-system flow="users > api > db" view="2d" paused ${more}></ds-system>`;
+    const earlier = await show(tag('scenario="intro"'));
+    await earlier.seek(9000);
+    const opened = await show(tag(''));
+
+    assert.ok(await opened.restore(earlier.snapshot()));
+    assert.notDeepEqual(faultsOf(earlier), []);
+    assert.deepEqual(opened.events(), earlier.events());
+  });
+
+  for (const [markup, said] of [
+    [
+      '<ds-raft-cluster fault="crash folower">',
+      /^fault="crash folower" has no effect: .* Did you mean fault="crash follower"\?/,
+    ],
+    ['<ds-gossip fault="crash n1">', /^fault="crash n1".*<ds-at/],
+    [`<ds-raft-cluster fault="${Array(9).fill('slow n1 factor=2').join(' then ')}">`, /8 steps/],
+  ] as const)
+    it(`reports the mistake in ${markup.slice(0, 50)}`, async () => {
+      await warningsOf(async () => {
+        const figure = await show(markup.replace('>', ' view="2d" paused>'));
+        await until(() => messagesOf(figure).length > 0, 'a message');
+        assert.match(messagesOf(figure).join('\n'), said);
+      });
+    });
+});
