@@ -31,7 +31,7 @@ const timed = {
     [
       'time',
       'string | number',
-      'When the caption appears, such as `500ms`, or `+2s` after the child above it.',
+      'When the caption appears, such as `500ms`, or `+2s` after the child above it. With neither `time` nor `when`, it captions the ending.',
       '',
       time,
     ],

@@ -101,6 +101,10 @@ function describeDiagram({ tagName, summary, attributes, ...element }) {
   const isUnlisted = ({ name }) =>
     unlistedActions.includes(name) || (concept.protocol && /^(?:timeout|duplicate)$/.test(name));
   const lines = [
+    ...listOf(
+      'Usual faults',
+      concept.usualFaults?.map((fault) => `fault="${fault}"`),
+    ),
     ...listOf('Figures', figures.map(figureText)),
     ...listOf(
       'There unless you change it',
@@ -133,7 +137,7 @@ export function describeTags(manifest) {
   const elements = manifest.modules.flatMap(({ declarations }) => declarations).filter(({ tagName }) => tagName);
   const all = elements.filter(({ tagName }) => diagrams.has(tagName));
   const common = all[0].attributes.filter(
-    ({ inheritedFrom, name }) => inheritedFrom && !/^(?:scenario|picture)$/.test(name),
+    ({ inheritedFrom, name }) => inheritedFrom && !/^(?:fault|scenario|picture)$/.test(name),
   );
   const protocol = all.find(({ tagName }) => diagrams.get(tagName).concept.protocol);
   const isSystem = ({ tagName }) => tagName === 'ds-system';

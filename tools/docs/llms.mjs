@@ -22,13 +22,13 @@ After every edit, run \`npx ds-elements check post.md\`, and read its notes too.
 
 const publishing = `**Publish.** Copy the package's \`cdn/\` folder to your site, and add \`<script defer src="/cdn/ds-elements.classic.js" data-ds-fences></script>\` once. A \`ds\` fence can hold a script or any of the markup below. Always close a tag. Its text is for readers without JavaScript.
 
-**Use a model** only if readers should change settings or break things, or you want to find out what happens. A simulation runs behind it, so do not guess times or numbers: \`npx ds-elements run post.md\` prints them. A built-in figure is one tag, such as \`<ds-network-partition scenario="split-brain" names="Europe=Dublin, price=quota"></ds-network-partition>\`. \`names\` renames any node, role, key or item that it shows. \`npx ds-elements list hash slots\` searches the figures, scenarios and settings, and \`npx ds-elements new split-brain\` writes a figure's source.
+**Use a model** only if readers should change settings or break things, or you want to find out what happens. A simulation runs behind it, so do not guess times or numbers: \`npx ds-elements run post.md\` prints them. A built-in figure is one tag, such as \`<ds-network-partition scenario="split-brain" names="Europe=Dublin, price=quota"></ds-network-partition>\`. \`names\` renames any node, role, key or item that it shows. \`npx ds-elements list hash slots\` searches the figures, scenarios and settings, and \`npx ds-elements new split-brain\` writes a figure's source.`;
 
-In your own story, \`<ds-at>\` runs an action, and \`<ds-note>\` shows a caption of up to 280 characters. \`do="slow b2 factor=10"\` is short for \`do="slow" target="b2" factor="10"\`. \`auto-pace\` gives each caption its reading time.`;
+const timedStories = `**Use timed actions** only if the exact times matter, or the element does not take \`fault\`. In your own story, \`<ds-at>\` runs an action, and \`<ds-note>\` shows a caption of up to 280 characters. \`do="slow b2 factor=10"\` is short for \`do="slow" target="b2" factor="10"\`. \`auto-pace\` gives each caption its reading time.`;
 
 const traps = `**Defaults add things that you did not ask for.** \`check\` cannot know what you meant, so go through these:
 
-- Write \`scenario="none"\`. Otherwise a built-in story runs too, usually with a crash or a partition. To keep a tag's built-in story and only add to it, write \`scenario="auto"\`.
+- Beside \`<ds-at>\`, write \`scenario="none"\`. Otherwise a built-in story runs too, usually with a crash or a partition. To keep a tag's built-in story and only add to it, write \`scenario="auto"\`.
 - Random traffic and extra nodes stay even then. Each tag below lists them under "There unless you change it". Set each rate to 0 and send your own requests. \`<ds-message-queue>\` has five consumers in three groups until you write \`groups="A:1"\`. The clients of a \`<ds-system>\` send requests until they get \`rate="0"\`.
 - The shortest timeout acts first. A frozen broker leaves the in-sync replicas after \`broker-session\`, however long \`replica-lag\` is, so raise both.
 - Without \`until\`, a figure with waits ends on its last child. Put a caption after the last action, late enough to show its effect.
@@ -91,6 +91,19 @@ export function llmsText(manifest, place) {
     ),
     ...quote(texts, 'script-reference', 'Values', 'Limits', 'Mistakes'),
     publishing,
+    ...quote(
+      texts,
+      'faults',
+      'Choosing what breaks',
+      'Write a fault',
+      'Usual faults and targets',
+      'Caption it',
+      'Compare two systems',
+      'Break your own system',
+      'What you can rely on',
+      'Limits',
+    ),
+    timedStories,
     ...quote(texts, 'figures', 'Write your own', 'Wait for an event'),
     traps,
     ...quote(texts, 'authors-guide', 'Actions and targets'),

@@ -125,6 +125,11 @@ export function aboutDefaults(declaration) {
     .join(' ');
 }
 
+/** Every diagram inherits `fault`, but only one with usual faults takes it. */
+export const aboutFault = ({ usualFaults }) =>
+  usualFaults &&
+  `To [choose what breaks](../faults.md), write \`fault\`. The usual values are ${codeList(usualFaults)} and \`none\`. It takes any of this element’s [actions and targets](#actions).`;
+
 const mostListedNodes = 10;
 
 /** Says which node gets which of the `names`. */
