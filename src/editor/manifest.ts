@@ -8,6 +8,8 @@ export interface Grammar {
   readonly max?: number;
   readonly never?: boolean;
   readonly words?: readonly string[];
+  /** Usual values of an attribute that also accepts others. */
+  readonly examples?: readonly string[];
   /** Another name for the attribute. */
   readonly alias?: string;
 }
@@ -152,7 +154,10 @@ export function manifestOf(file: ManifestFile): Manifest {
   const common = declared.find(({ name }) => name === 'DsDiagram')?.attributes ?? [];
   return {
     elements: new Map(elements.map((element) => [element.tag, element])),
-    commonAttributes: common.map((entry) => ({ ...attributeOf(entry), common: true })),
+    // A protocol does not take `fault`.
+    commonAttributes: common
+      .filter(({ name }) => name !== 'fault')
+      .map((entry) => ({ ...attributeOf(entry), common: true })),
     stepAttributes: file['x-markup'].attributes.map(attributeOf),
   };
 }

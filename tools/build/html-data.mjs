@@ -10,7 +10,7 @@ const markdown = (value = '') => ({ kind: 'markdown', value });
 const valuesOf = (names) => [...new Set(names)].map((name) => ({ name }));
 
 /** The value set `v` marks a boolean attribute. */
-function attributeOf(name, description, { kind, words } = {}) {
+function attributeOf(name, description, { kind, examples, words = examples } = {}) {
   const values = kind === 'boolean' ? { valueSet: 'v' } : words?.length > 0 && { values: valuesOf(words) };
   return { name, description: markdown(description), ...values };
 }

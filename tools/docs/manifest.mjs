@@ -69,6 +69,7 @@ for (const slug of slugs()) {
   concepts.set(classOf(slug), {
     actions: actionsOf(diagram),
     targets: codeSpans(diagram.targets),
+    usualFaults: concept.usualFaults,
     choices: new Map([
       ['scenario', scenarioWords(concept)],
       ['picture', ['auto', ...Object.keys(concept.pictures)]],
@@ -132,6 +133,20 @@ function actionsOf({ concept, actions }) {
   });
 }
 
+const isCommonFault = ({ name, inheritedFrom }) => name === 'fault' && inheritedFrom !== undefined;
+
+/** Every diagram inherits `fault`, but only one with usual faults takes it. */
+function describeFault(declaration, usualFaults) {
+  if (usualFaults) {
+    const fault = declaration.attributes.find(isCommonFault);
+    fault['x-grammar'] = { ...fault['x-grammar'], examples: [...usualFaults, 'none'] };
+    return;
+  }
+
+  for (const kind of ['attributes', 'members'])
+    declaration[kind] &&= declaration[kind].filter((entry) => !isCommonFault(entry));
+}
+
 /**
  * Adds what the manifest schema lacks, such as actions and targets, and lists the scenarios and pictures as the
  * values of their attributes.
@@ -141,6 +156,7 @@ const conceptExtensions = {
   packageLinkPhase({ customElementsManifest }) {
     for (const declaration of customElementsManifest.modules.flatMap(({ declarations }) => declarations)) {
       const concept = concepts.get(declaration.name);
+      describeFault(declaration, concept?.usualFaults);
       if (!concept) continue;
       const { actions, targets } = concept;
       declaration['x-actions'] = actions;

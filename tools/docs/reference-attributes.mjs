@@ -160,18 +160,28 @@ function commonControls({ tagName }) {
   return usage.has(tagName) ? ['names'] : [];
 }
 
+function controlDescription(declaration, attribute) {
+  if (usage.has(declaration.tagName) && attribute.name === 'names') return aboutNames(declaration);
+
+  // The common description of `fault` has an example that only some elements accept.
+  const { examples } = grammarOf(attribute);
+  if (!examples) return descriptionOf(attribute);
+  return `What breaks, in place of the story’s own faults: ${codeList(examples)}. \`;\` joins actions, and \`then\` starts the next step.`;
+}
+
 /** What the site needs to draw the controls of an element's first example. */
 export function controlsOf(declaration) {
   const isDiagram = usage.has(declaration.tagName);
   const common = commonControls(declaration).map((name) => attributeNamed(declaration, name));
+  const fault = declaration.attributes?.filter(({ name, inheritedFrom }) => name === 'fault' && inheritedFrom) ?? [];
 
-  return [...mainAttributes(declaration), ...common].map((attribute) => {
-    const { kind, min, max, never, words } = grammarOf(attribute);
+  return [...fault, ...mainAttributes(declaration), ...common].map((attribute) => {
+    const { kind, min, max, never, words, examples } = grammarOf(attribute);
     return {
       name: attribute.name,
       property: isDiagram ? attribute.fieldName : undefined,
-      description: isDiagram && attribute.name === 'names' ? aboutNames(declaration) : descriptionOf(attribute),
-      grammar: { kind, min, max, never, words },
+      description: controlDescription(declaration, attribute),
+      grammar: { kind, min, max, never, words, examples },
       fallback: attribute.defaults?.replaceAll('`', '') ?? bareDefault(declaration, attribute),
     };
   });

@@ -58,6 +58,7 @@ function control({ name, grammar, fallback, value, problem, type, settle, set }:
     autocapitalize="off"
     spellcheck="false"
     placeholder=${fallback}
+    list=${grammar.examples ? `${id}-examples` : nothing}
     aria-describedby=${about}
     aria-invalid=${problem !== ''}
     .value=${live(value ?? '')}
@@ -65,6 +66,13 @@ function control({ name, grammar, fallback, value, problem, type, settle, set }:
     @blur=${settle}
   ></${tag}>`;
 }
+
+const examples = ({ grammar }: SettingField, id: string) =>
+  grammar.examples
+    ? html`<datalist id="${id}-examples">
+        ${grammar.examples.map((each) => html`<option value=${each}></option>`)}
+      </datalist>`
+    : nothing;
 
 function slider({ name, grammar, fallback, value, type, settle }: SettingField) {
   const steps = stepsOf(grammar);
@@ -90,7 +98,7 @@ export function settingField(field: SettingField, id = `setting-${field.name}`, 
   return html`<div class="field setting">
     <div class="row">
       <label for=${id}>${name}</label>
-      ${control(field, id)} ${slider(field)}
+      ${control(field, id)} ${slider(field)} ${examples(field, id)}
       <button type="button" aria-label="${verb} ${name}" ?disabled=${value === undefined} @click=${() => set(null)}>
         ${verb}
       </button>

@@ -3,13 +3,14 @@ import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { lineAt } from '../../document/source/html.ts';
+import { commandText } from '../../story/markup/write-markup.ts';
 import { namesIn } from '../../story/picture/layers.ts';
 import { keeping, setKeepingStory } from '../forms/built-in.ts';
 import { offering, slidersOf } from '../forms/controls.ts';
 import { Form } from '../forms/form.ts';
 import '../forms/forms.css';
 import { loadManifest } from '../manifest.ts';
-import type { AttributeInfo, Manifest } from '../manifest.ts';
+import type { AttributeInfo, Grammar, Manifest } from '../manifest.ts';
 import { addLines, remove, setAttributes } from '../post/edits.ts';
 import type { Edit, Figure, Part } from '../post/types.ts';
 import type { Panel, Session } from '../session.ts';
@@ -19,6 +20,9 @@ const strips = Object.entries({ 'ds-chart': 'Chart', 'ds-sequence': 'Sequence di
 
 /** Only the model knows all the words that these accept, such as `auto`. */
 const withOwnWords = ['scenario', 'show', 'mention'];
+
+/** Every diagram that has them gives them other values, so they are listed with its own attributes. */
+const ofItsKind = ['fault', 'scenario', 'picture'];
 
 const follows = ({ element }: Part): string =>
   `The control “${element.textContent.trim()}” follows this setting, so check that its label still fits.`;
@@ -74,6 +78,7 @@ class Settings {
     const listed = elements.get(tag)?.attributes;
     const documented = listed ?? commonAttributes;
     const names = new Set([
+      ...documented.flatMap(({ name }) => (name === 'fault' ? name : [])),
       ...documented.map(({ name }) => name),
       ...(listed ? [] : (known?.keys() ?? [])),
       ...attributes.keys(),
@@ -93,9 +98,25 @@ class Settings {
       const fact = known?.get(name);
       const documentedGrammar = listed && !withOwnWords.includes(name) ? info?.grammar : undefined;
       const grammar = documentedGrammar ?? fact?.grammar ?? info?.grammar ?? { kind: 'string' };
-      const common = name !== 'scenario' && name !== 'picture' && info?.common === true;
-      return { name, grammar, common, description: info?.description ?? '', fallback: fact?.fallback ?? '' };
+      const common = !ofItsKind.includes(name) && info?.common === true;
+      return {
+        name,
+        grammar: this.#fitted(tag, grammar),
+        common,
+        description: info?.description ?? '',
+        fallback: fact?.fallback ?? '',
+      };
     });
+  }
+
+  /** The usual faults of a `<ds-system>` name the parts of the bare tag, which the author's system may lack. */
+  #fitted(tag: string, grammar: Grammar): Grammar {
+    if (tag !== 'ds-system' || !grammar.examples) return grammar;
+
+    const crashes = (this.#form.facts?.nodes ?? []).map(({ id }) =>
+      commandText({ timeMs: 0, action: 'crash', target: id }),
+    );
+    return { ...grammar, examples: [...crashes, 'none'] };
   }
 
   #matches(text: string): boolean {

@@ -117,6 +117,18 @@ describe('the controls at the top of a reference page', () => {
     assert.equal((await restartedWith(page, 'ds-hash-ring:not([weights])')).scenario, 'intro');
   });
 
+  it('start with the usual faults of ds-raft-cluster, and play the one that is chosen', async () => {
+    const page = await openPage('ds-raft-cluster');
+    const field = page.one<HTMLInputElement>('.attribute-fields input');
+    const offered = [...field.list!.options].map(({ value }) => value);
+    assert.equal(field.id, 'control-fault');
+    assert.ok(offered.includes('crash follower') && offered.includes('none'));
+
+    enter(page, 'fault', 'crash follower');
+    assert.match(markupOn(page), /^<ds-raft-cluster fault="crash follower">/);
+    assert.ok((await restartedWith(page, '[fault]')).snapshot().actions.some(({ action }) => action === 'crash'));
+  });
+
   it('copy the markup with its script tag and reserved space, and keep typed text as text', async () => {
     const page = await openPage('ds-message-queue');
     let copied = '';

@@ -2,7 +2,7 @@
 import { runCommand } from '../../../src/cli/main.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
 import { assert } from '../../assert.ts';
-import { conceptOf, modelSlugs } from '../../golden.ts';
+import { conceptOf, modelSlugs, slugs } from '../../golden.ts';
 import { examplesIn } from './docs-examples.ts';
 import { rowsIn, sectionOf } from './reference-page.ts';
 
@@ -12,6 +12,23 @@ const pageOf = (slug: string): string =>
 
 /** Only saved runs write it. */
 const unwritten = ['parts'];
+
+describe('the controls of the reference', () => {
+  const controls = JSON.parse(
+    fs.readFileSync(new URL('../../../docs/reference/controls.json', import.meta.url), 'utf8'),
+  ) as {
+    [tag: string]: { name: string; grammar: { examples?: string[] } }[];
+  };
+
+  for (const slug of slugs)
+    it(`start with the usual faults of ds-${slug} if it has any, and otherwise lack fault`, async () => {
+      const { usualFaults } = await conceptOf(slug);
+      const own = controls[`ds-${slug}`]!;
+
+      if (usualFaults) assert.deepEqual([own[0]!.name, own[0]!.grammar.examples], ['fault', [...usualFaults, 'none']]);
+      else assert.ok(own.every(({ name }) => name !== 'fault'));
+    });
+});
 
 for (const slug of modelSlugs)
   describe(`the reference of ds-${slug}`, () => {
