@@ -91,6 +91,28 @@ function command(value: Value): Offer {
   return { typed, words: [...written, ...followedBy('=|', missing)] };
 }
 
+const noFault: Word = { label: 'none', info: 'Nothing breaks, so the diagram shows a healthy system.' };
+const nextStep: Word = {
+  label: 'then',
+  info: 'Starts the next step, once this one has shown its result.',
+  suffix: ' |',
+  isPartial: true,
+};
+
+/** Each step is written as in `do`, but the diagram finds its own pace and ending. */
+function fault(value: Value): Offer {
+  const step = lastOf(value.typed, /[\s,;]then[\s,]/i);
+  const { typed, words } = command({ ...value, typed: step });
+  const before = lastOf(step.slice(0, step.length - typed.length), /;/);
+
+  if (before === '') {
+    const starts = words.filter(({ label }) => label !== 'pause' && label !== 'pace');
+    return { typed, words: typed === value.typed.trimStart() ? [...starts, noFault] : starts };
+  }
+
+  return { typed, words: /\s$/.test(before) ? [...words, nextStep] : words };
+}
+
 function condition(value: Value): Offer {
   const typed = lastOf(value.typed, /;| or |\|\|/);
   // A goal only compares readouts.
@@ -184,6 +206,9 @@ const kinds: readonly (readonly [RegExp, (value: Value) => Offer])[] = [
 
 export function offerInValue(value: Value): Offer {
   const { owner, attribute, info, figure } = value;
+  // A protocol may have a setting of its own with this name.
+  if (attribute === 'fault' && info?.common) return fault(value);
+
   const [, offer] = kinds.find(([pattern]) => pattern.test(`${owner.tag} ${attribute}`)) ?? [];
   if (offer) return offer(value);
   const own = owner.tag === figure?.tag ? settingsOf(value).find(({ name }) => name === attribute) : undefined;
