@@ -1,4 +1,5 @@
 /** What a tag needs in order to keep its story through an edit. The editor, `preview` and `check` share this rule. */
+import { faultOf } from '../models/kernel/scenario.ts';
 import { resolveSettings } from '../story/settings/resolve-settings.ts';
 import type { ResolvedSettings } from '../story/settings/resolved-settings.ts';
 
@@ -25,7 +26,12 @@ function editedAs({ concept, settings }: Tag, scenario: string): ResolvedSetting
 /** The attributes that keep the story and the picture of a tag that has not been edited yet. */
 export function attributesToKeep(tag: Tag): Attributes {
   const { settings } = tag;
-  if (settings.written.get('scenario') === 'auto') return [];
+  const hasFault = faultOf(tag.concept, settings.written.values) !== '';
+  if (settings.written.get('scenario') === 'auto' || settings.isEdited || hasFault) return [];
+
+  // An author's own system implies `fault="none"`. With `auto`, it would play a crash that nobody has asked for.
+  const implied = faultOf(tag.concept, settings.values);
+  if (implied !== '') return [['fault', implied]];
 
   const scenario = String(settings.get('scenario'));
   if (settings.introduction && scenario !== 'default') return auto;

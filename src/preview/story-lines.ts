@@ -71,7 +71,8 @@ export function chosenForAction(diagram: Recordable): Attributes {
  */
 export function introductionEnd(diagram: Recordable, chosen = chosenFor(diagram)): number | undefined {
   const { figure, settings } = sessionOf(diagram) ?? {};
-  const isKept = hasAuto(chosen) || (chosen.length === 0 && settings?.introduction !== undefined);
+  const isKept =
+    hasAuto(chosen) || (chosen.every(([name]) => name === 'fault') && settings?.introduction !== undefined);
   return isKept && !figure?.isFigure ? figure?.span?.endMs : undefined;
 }
 

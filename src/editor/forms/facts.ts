@@ -8,6 +8,7 @@ import type { BuiltInCaption } from '../../document/source/introduction-captions
 import { attributeOf, wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpec } from '../../models/kernel/settings.ts';
 import { namedFigure, storySpan } from '../../story/figure/span.ts';
+import { scenarioOf } from '../../story/settings/resolved-settings.ts';
 import { writeSource } from '../../story/source/write-source.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { titlesOf } from '../../story/text/titles.ts';
@@ -50,9 +51,12 @@ export interface Facts {
 }
 
 function settingsOf({ figure, concept, settings }: Diagram): Facts['settings'] {
-  const named = [...settings.specs].flatMap(([name, spec]) =>
-    [attributeOf(name, spec)].concat(spec.alias ?? []).map((attribute) => ({ name, spec, attribute })),
-  );
+  const isTaken = (name: string): boolean => name !== 'fault' || name in concept.settings || !!concept.usualFaults;
+  const named = [...settings.specs]
+    .filter(([name]) => isTaken(name))
+    .flatMap(([name, spec]) =>
+      [attributeOf(name, spec)].concat(spec.alias ?? []).map((attribute) => ({ name, spec, attribute })),
+    );
   return new Map(
     named.map(({ name, spec, attribute }) => {
       const attributes = new Map(figure.attributes);
@@ -71,6 +75,8 @@ async function sourceOf(diagram: Diagram): Promise<string | undefined> {
   // A script is all the author's.
   if (figure.element.localName === 'ds-script') return undefined;
   if (settings.get('scenario') === 'none' || !storySpan(diagram)) return undefined;
+  // Where nothing breaks, there is no plot to write out.
+  if (scenarioOf(diagram)?.fault?.steps.length === 0) return undefined;
 
   // The source rewrites the author's children, and so would take an action's id from the slider that names it.
   const hasNamedChild = figure.children.some(({ element }) => element.id !== '') && !diagram.children.question;
@@ -82,6 +88,14 @@ async function sourceOf(diagram: Diagram): Promise<string | undefined> {
     : concept;
   const hasStrip = !figure.element.querySelector('ds-chart,ds-sequence');
   return writeSource(diagram, { ...story, concept: withoutParts }, { tag: figure.element.localName, hasStrip });
+}
+
+/** A note without a time already takes the place of the caption that starts with it. */
+async function captionsOf(diagram: Diagram): Promise<BuiltInCaption[]> {
+  const endings = diagram.children.notes.filter(({ beforeEnding }) => beforeEnding !== undefined);
+  const isReplaced = ({ fromMs }: BuiltInCaption): boolean =>
+    endings.some((note) => Math.round(note.fromMs) === fromMs);
+  return (await introductionCaptions(diagram)).filter((caption) => !isReplaced(caption));
 }
 
 const keepingOf = (diagram: Diagram | undefined): Attributes =>
@@ -112,7 +126,7 @@ export async function factsOf(text: string, index: number): Promise<Facts | unde
     writtenScenario: figure.attributes.get('scenario'),
     keeping,
     keepingAll,
-    captions: settings.introduction || hasAuto(keeping) ? await introductionCaptions(diagram) : [],
+    captions: settings.introduction || hasAuto(keeping) ? await captionsOf(diagram) : [],
     source: await sourceOf(diagram),
   };
 }

@@ -1,6 +1,7 @@
 /** Finds everything in a figure that is the author's own words, whether it is content or part of an attribute. */
 import type { SourceElement } from '../../document/source/elements.ts';
 import { parseDuration } from '../../models/kernel/grammar.ts';
+import { timeFields } from '../../story/markup/teller.ts';
 import { duration } from '../../story/markup/write-markup.ts';
 import { applyEdits, setAttribute } from '../post/edits.ts';
 import type { Edit, Figure, Part, Post, Span } from '../post/types.ts';
@@ -57,8 +58,11 @@ const isInline = (element: SourceElement): boolean =>
     !element.matches('[slot],[data-ds],[data-ds-answer],[data-ds-for]') &&
     element.children.every(isInline));
 
-function labelOf({ tag, attributes, element }: Part, text: string): string {
-  if (tag === 'ds-note') return `Caption at ${attributes.get('time') ?? 0}`;
+const isEnding = ({ attributes }: Part): boolean => !timeFields.some((name) => attributes.has(name));
+
+function labelOf(part: Part, text: string): string {
+  const { tag, attributes, element } = part;
+  if (tag === 'ds-note') return isEnding(part) ? 'Caption of the ending' : `Caption at ${attributes.get('time') ?? 0}`;
   return labels.find(([selector]) => element.matches(selector))?.[1] ?? (/[?？]$/.test(text) ? 'Question' : 'Text');
 }
 
@@ -139,7 +143,8 @@ export function titleOf(post: Post, figure: Figure): Wording {
   };
 }
 
-const startOf = ({ attributes }: Part): number => parseDuration(attributes.get('time') ?? '0').value ?? Infinity;
+const startOf = (note: Part): number =>
+  isEnding(note) ? Infinity : (parseDuration(note.attributes.get('time') ?? '0').value ?? Infinity);
 
 /**
  * The author's notes, with the captions of an introduction in between. A caption and the note that rewords it have the
