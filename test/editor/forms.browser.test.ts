@@ -85,20 +85,6 @@ describe("the editor's forms", function () {
     assert.match(session.post.text, /Set 9\.5\n.*price = 9\.5 \(stale\)$/);
   });
 
-  it('writes a flowchart’s choice of traffic only by keyboard, and undoes it in one step', async () => {
-    const pasted = 'flowchart LR\n  users --> api\n  %% ds view="2d"';
-    const { session, page, one, all } = await sharedEditor(pasted, { width: 390 });
-    const options = all('#crash-choice input') as HTMLInputElement[];
-    assert.deepEqual([...(await pageViolations(page, one('#crash-choice')))], []);
-    options[0]!.focus();
-    await sendKeys({ press: 'ArrowDown' });
-    await until(() => session.post.text === `${pasted} scenario="none"`, 'the choice');
-    one('#undo').click();
-    assert.deepEqual([session.post.text, ...options.map(({ checked }) => checked)], [pasted, true, false]);
-    session.apply([{ from: pasted.length, to: pasted.length, text: ' until="5s"' }]);
-    assert.ok(one('#crash-choice').hidden);
-  });
-
   it('changes names and sentences, and keeps the caret and the markup', async () => {
     const { session, page, focus, press, audit, one } = await openPanel('Words', lesson);
     (await focus('A')).select();

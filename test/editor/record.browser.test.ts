@@ -2,6 +2,7 @@
 import type { Diagram } from '../../src/preview/story-lines.ts';
 import { assert } from '../assert.ts';
 import { pageViolations } from '../axe.ts';
+import { until } from '../until.ts';
 import { closeEditors } from './page.ts';
 import { openTools } from './tools.ts';
 import type { Tools } from './tools.ts';
@@ -64,7 +65,8 @@ describe('the Record panel', () => {
       const isKept = form === 'a bare tag';
       assert.equal(session.figure!.attributes.get('scenario') === 'auto', isKept);
       assert.deepEqual(structuredClone(diagram().engine.session.settings.bad), []);
-      const { notes } = diagram();
+      // A flowchart gets `fault="none"`, which keeps its opening caption.
+      const notes = diagram().notes.slice(form === 'a flowchart' ? 1 : 0);
       // In an introduction, a caption before the opening rewords the first one, and the others stay.
       if (isKept) assert.deepEqual([notes[0]!.text, notes.length > 1], [caption, true]);
       else assert.deepEqual(structuredClone(notes), [{ time: 399.125, until: Infinity, text: caption }]);
@@ -84,6 +86,80 @@ describe('the Record panel', () => {
     page.one('.mode-bar button').click();
     await page.shows('#record', /Start/);
     assert.equal(page.all('.mode-bar').length, 0);
+  });
+
+  describe('while it is not recording', () => {
+    const offered = (): string => (page.one('#offer').hidden ? '' : page.one('#offer span').textContent);
+
+    for (const [form, text, node] of [
+      ['a bare tag', raft(), 'n2'],
+      ['a tag with a note on its ending', raft('fault="none"', '<ds-note>It goes on.</ds-note>'), 'n2'],
+      ['a flowchart', `flowchart LR\n users --> api --> db\n%% ds ${still}`, 'db'],
+    ] as const)
+      it(`offers to keep a crash and a recovery as the fault of ${form}`, async () => {
+        const { session, diagram, one, shows } = page;
+        await page.start(text, 'Text');
+        assert.ok(crash(diagram(), node));
+        await shows('#offer:not([hidden])', new RegExp(`fault="crash ${node}"`));
+        assert.ok(diagram().engine.session.actions.act('recover', node, undefined, 'user').ok);
+        await shows('#offer:not([hidden])', /then recover/);
+        assert.deepEqual([...(await pageViolations(page.page, one('#offer')))], []);
+
+        one('#offer .primary').click();
+        await session.preview.state(0);
+        const fault = `fault="crash ${node} then recover ${node}"`;
+        const without = (each: string) => each.replace(/ fault="[^"]*"/, '');
+        assert.ok(session.post.text.includes(fault));
+        assert.equal(without(session.post.text), without(text));
+        assert.deepEqual([...crashesIn(diagram()), offered()], [node, '']);
+        assert.equal(await session.preview.call('isPlayedWith', 0), false);
+      });
+
+    it('withdraws the offer after a request, and after a replay', async () => {
+      const write = () => page.diagram().engine.session.actions.act('write', undefined, undefined, 'user');
+      for (const spoil of [write, () => page.diagram().reset()]) {
+        await page.start(raft(), 'Text');
+        crash(page.diagram(), 'follower');
+        await page.shows('#offer:not([hidden])', /fault=/);
+        spoil();
+        await until(() => offered() === '', 'the end of the offer');
+      }
+    });
+
+    for (const [why, text, ms] of [
+      ['the story has already crashed a node', raft(), 3000],
+      ['the tag has a fault', raft('fault="crash n1"'), 900],
+      ['a caption has a time', raft('scenario="auto"', '<ds-note time="1s">Hi.</ds-note>'), 0],
+      ['the element does not take it', `<ds-paxos ${still}></ds-paxos>`, 0],
+    ] as const)
+      it(`has no fault to offer if ${why}`, async () => {
+        await open(text, ms);
+        assert.ok(['n2', 'n3'].some((node) => crash(page.diagram(), node)));
+        assert.equal(await page.session.preview.call('triedFault', 0), undefined);
+      });
+  });
+
+  it('keeps an author’s own system healthy when it adds a caption', async () => {
+    await open(`<ds-system ${still} flow="users > db"></ds-system>`, 9000);
+    page.enter('#record-caption input', 'All is well.');
+    page.one('#record-caption button').click();
+    await page.shows('#record-status', /ds-note/);
+
+    assert.deepEqual([...page.session.figure!.attributes.keys()], ['view', 'paused', 'flow', 'fault']);
+    assert.equal(crashesIn(page.diagram()).length, 0);
+  });
+
+  it('adds an action and a caption at their moment to a tag with a fault', async () => {
+    await open(raft('fault="crash n1"', '<ds-note>It goes on.</ds-note>'), 700);
+    await record();
+    assert.ok(crash(page.diagram(), 'n2'));
+    await page.shows('#record-status', /^Added at 700/);
+    page.enter('#record-caption input', 'Two are down.');
+    page.one('#record-caption button').click();
+    await page.shows('#record-status', /ds-note/);
+
+    assert.deepEqual([...page.session.figure!.attributes.keys()], ['view', 'paused', 'fault']);
+    assert.deepEqual([...crashesIn(page.diagram())], ['n1', 'n2']);
   });
 
   it('allows for the time that a story has waited', async () => {

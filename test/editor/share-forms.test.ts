@@ -24,7 +24,6 @@ import { asMarkdownPost } from '../../src/editor/share/markdown.ts';
 import { asStandIns } from '../../src/editor/share/stand-ins.ts';
 import { contentWarnings } from '../../src/editor/share/warnings.ts';
 import { asWordPress } from '../../src/editor/share/wordpress.ts';
-import { crashChoiceOf } from '../../src/editor/shell/crash-choice.ts';
 import { escapeText, quoted } from '../../src/scene/escape.ts';
 import { sourceOf } from '../acceptance/guide/page.ts';
 import { assert } from '../assert.ts';
@@ -145,12 +144,16 @@ describe('every form keeps', () => {
   });
 });
 
-describe('a flowchart’s choice of traffic only', () => {
+describe('a flowchart’s fault', () => {
   const chart = 'flowchart LR\n  users --> api';
-  const choiceIn = (text: string) => crashChoiceOf(readPost(text).figures[0]!);
-  function chosen(text: string, scenario: string | null): string {
+  function chosen(text: string, fault: string | null): string {
     const post = readPost(text);
-    return applyEdits(text, setAttribute(post, post.figures[0]!, 'scenario', scenario));
+    return applyEdits(text, setAttribute(post, post.figures[0]!, 'fault', fault));
+  }
+
+  async function crashedIn(text: string) {
+    const [diagram] = (await pageOf(text)).page.diagrams.values();
+    return diagram!.story.recipe.actions.flatMap(({ action, target }) => (action === 'crash' ? target : []));
   }
 
   for (const [form, text] of Object.entries({
@@ -161,25 +164,16 @@ describe('a flowchart’s choice of traffic only', () => {
     'a stand-in': `<div data-ds="system"><pre>${chart}</pre></div>`,
   }))
     it(`is written into ${form}, travels, and can be taken back`, async () => {
-      const calm = chosen(text, 'none');
-      assert.deepEqual([choiceIn(text), choiceIn(calm), chosen(calm, null)], ['intro', 'none', text]);
-      const [diagram] = (await pageOf(calm)).page.diagrams.values();
-      assert.deepEqual([diagram!.story.recipe.scenario, diagram!.story.recipe.actions], ['none', []]);
-      await assertTravels(calm, readOnly);
+      const broken = chosen(text, 'crash api');
+      assert.equal(chosen(broken, null), text);
+      assert.deepEqual([await crashedIn(text), await crashedIn(broken)], [[], ['api']]);
+      await assertTravels(broken, readOnly);
     });
 
-  it('is a comment for Mermaid', () => assert.equal(chosen(chart, 'none'), `${chart}\n  %% ds scenario="none"`));
+  it('is a comment for Mermaid', () => assert.equal(chosen(chart, 'crash api'), `${chart}\n  %% ds fault="crash api"`));
 
-  it('is not offered beside the author’s own story, or for another diagram', () => {
-    const tag = (attributes: string, more = '') => `<ds-system ${attributes}><pre>${chart}</pre>${more}</ds-system>`;
-    for (const text of [
-      tag('until="5s"'),
-      tag('scenario="none"', '<ds-note time="1s">Hello.</ds-note>'),
-      `${tag('id="s"')}<p data-ds-for="s">A step.</p>`,
-      '<ds-system scenario="retry-storm"></ds-system>',
-      'sequenceDiagram\n  A->>B: Hello',
-    ])
-      assert.equal(choiceIn(text), undefined, text);
+  it('is absent from a stored text that chose traffic only', async () => {
+    assert.deepEqual(await crashedIn(`${chart}\n  %% ds scenario="none"`), []);
   });
 });
 

@@ -8,6 +8,7 @@ import {
   restoreFocus,
   setRecording,
 } from '../../panels/record/frame.ts';
+import { triedFault } from '../../panels/record/tried-fault.ts';
 import { showTrial } from '../../panels/review/frame.ts';
 import { setPlaying, shown } from '../../share/frame.ts';
 import { show } from './page.ts';
@@ -34,6 +35,7 @@ export const commands = {
   restoreFocus,
   setRecording,
   showTrial,
+  triedFault,
 };
 
 export type Commands = typeof commands;
