@@ -3,14 +3,13 @@ import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { lineAt } from '../../document/source/html.ts';
-import { commandText } from '../../story/markup/write-markup.ts';
 import { namesIn } from '../../story/picture/layers.ts';
 import { keeping, setKeepingStory } from '../forms/built-in.ts';
 import { offering, slidersOf } from '../forms/controls.ts';
 import { Form } from '../forms/form.ts';
 import '../forms/forms.css';
 import { loadManifest } from '../manifest.ts';
-import type { AttributeInfo, Grammar, Manifest } from '../manifest.ts';
+import type { AttributeInfo, Manifest } from '../manifest.ts';
 import { addLines, remove, setAttributes } from '../post/edits.ts';
 import type { Edit, Figure, Part } from '../post/types.ts';
 import type { Panel, Session } from '../session.ts';
@@ -19,9 +18,9 @@ import { isAbout, settingField } from './settings-field.ts';
 const strips = Object.entries({ 'ds-chart': 'Chart', 'ds-sequence': 'Sequence diagram' });
 
 /** Only the model knows all the words that these accept, such as `auto`. */
-const withOwnWords = ['scenario', 'show', 'mention'];
+const withOwnWords = ['scenario', 'show', 'mention', 'fault'];
 
-/** Every diagram that has them gives them other values, so they are listed with its own attributes. */
+/** These common attributes have other values for each kind of diagram, so they are listed with its own. */
 const ofItsKind = ['fault', 'scenario', 'picture'];
 
 const follows = ({ element }: Part): string =>
@@ -78,6 +77,7 @@ class Settings {
     const listed = elements.get(tag)?.attributes;
     const documented = listed ?? commonAttributes;
     const names = new Set([
+      // What breaks is the first thing that an author chooses.
       ...documented.flatMap(({ name }) => (name === 'fault' ? name : [])),
       ...documented.map(({ name }) => name),
       ...(listed ? [] : (known?.keys() ?? [])),
@@ -101,22 +101,12 @@ class Settings {
       const common = !ofItsKind.includes(name) && info?.common === true;
       return {
         name,
-        grammar: this.#fitted(tag, grammar),
+        grammar,
         common,
         description: info?.description ?? '',
         fallback: fact?.fallback ?? '',
       };
     });
-  }
-
-  /** The usual faults of a `<ds-system>` name the parts of the bare tag, which the author's system may lack. */
-  #fitted(tag: string, grammar: Grammar): Grammar {
-    if (tag !== 'ds-system' || !grammar.examples) return grammar;
-
-    const crashes = (this.#form.facts?.nodes ?? []).map(({ id }) =>
-      commandText({ timeMs: 0, action: 'crash', target: id }),
-    );
-    return { ...grammar, examples: [...crashes, 'none'] };
   }
 
   #matches(text: string): boolean {
