@@ -245,7 +245,7 @@ describe('the editor’s page', () => {
       assert.deepEqual([...(await pageViolations(editor.page))], []);
       for (const name of ['Text', 'Words', 'Settings', 'Record', 'Seeds', 'Colours', 'Review', 'Problems']) {
         const panel = editor.tab(name);
-        await until(() => panel.querySelector('button, input, [contenteditable]') !== null, name);
+        await until(() => panel.querySelector('button, input, textarea, [contenteditable]') !== null, name);
         assert.deepEqual([...(await pageViolations(editor.page, panel))], [], name);
       }
       editor.one('#more').click();

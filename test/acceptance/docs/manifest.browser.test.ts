@@ -113,20 +113,24 @@ describe('the manifest', () => {
   for (const { tag, type } of elements) {
     it(`matches the attributes, members, events and slots of <${tag}>, and describes each`, async () => {
       const declaration = declared.get(tag) ?? assert.fail(tag);
+      const figure = await show(`<${tag} view="2d" paused loading="eager"></${tag}>`);
+      // Every diagram observes `fault`, but some only in order to say that they do not take it.
+      const isTaken = (name: string): boolean =>
+        name !== 'fault' || figure.engine.session.concept.usualFaults !== undefined;
+
       assert.deepEqual(
         declaration.attributes.flatMap((each) => [each.name].concat(each['x-grammar']?.alias ?? [])).sort(),
         (type as unknown as { readonly observedAttributes: readonly string[] }).observedAttributes
-          .filter((name) => !notSettings.includes(name))
+          .filter((name) => !notSettings.includes(name) && isTaken(name))
           .sort(),
       );
       assert.deepEqual(names(declaration.events), [...events].sort());
       const members = names(declaration.members);
       assert.deepEqual(
-        publicOf(type).filter((name) => !members.includes(name)),
+        publicOf(type).filter((name) => !members.includes(name) && isTaken(name)),
         [],
         'members that it does not name',
       );
-      const figure = await show(`<${tag} view="2d" paused loading="eager"></${tag}>`);
       assert.deepEqual(
         members.filter((name) => !(name in figure)),
         [],
