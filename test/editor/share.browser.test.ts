@@ -183,7 +183,7 @@ describe('the Share menu', () => {
       },
     );
     assert.equal(chosen, 'Moment shown');
-    for (const part of [/is on S2, S3, S4 and S5/, /Own chart/, /One owns \d/]) assert.match(svg, part);
+    for (const part of [/S1 is down\. S2 has taken over/, /Own chart/, /One owns \d/]) assert.match(svg, part);
   });
 
   it('exports a protocol after an action', async () => {
