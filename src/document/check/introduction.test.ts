@@ -72,7 +72,9 @@ describe('check, on a tag with scenario="auto"', () => {
 
   it('accepts an ending that the author’s note or action replaces', async () => {
     assert.equal(await notesOn(raft(defeating, note('20s'))), '');
-    assert.ok(!/ending/.test(await notesOn(raft(auto, '<ds-at time="10ms" do="crash n1; crash n2; crash n3"></ds-at>'))));
+    assert.ok(
+      !/ending/.test(await notesOn(raft(auto, '<ds-at time="10ms" do="crash n1; crash n2; crash n3"></ds-at>'))),
+    );
   });
 
   it('advises fault for a fault on top of the story’s own, and accepts the one that it suggests', async () => {

@@ -83,6 +83,16 @@ describe('a tag with fault on a page', () => {
     assert.deepEqual([faultsOf(copy), messagesOf(copy)], [faultsOf(figure), []]);
   });
 
+  for (const tag of ['<ds-system flow="users > api > db"', '<ds-load-balancer fault="none"'])
+    it(`has a source and a copy in which nothing breaks: ${tag}>`, async () => {
+      const figure = await show(`${tag} view="2d" paused>`);
+      for (const source of [true, false]) {
+        const copy = await show(withoutScript(await figure.toHtml({ source })));
+        await copy.seek(copy.currentTime + 10_000);
+        assert.deepEqual([faultsOf(copy), messagesOf(copy)], [[], []]);
+      }
+    });
+
   for (const other of [raft, '<ds-raft-cluster view="2d" paused></ds-raft-cluster>'])
     it(`saves a run that opens in a tag ${other === raft ? 'with' : 'without'} fault`, async () => {
       const figure = await toEnd(await show(raft));
