@@ -456,3 +456,16 @@ describe('text widths', () => {
     assert.equal(fitted('Follower', 13, 400, 3), '');
   });
 });
+
+describe('a label at the edge of a picture', () => {
+  it('keeps 10 px from the frame', () => {
+    for (const x of [-6, 6]) {
+      const { at } = laidOut(PHONE, (picture) => {
+        picture.plate({ shape: 'rectangle', width: 12, depth: 4, radius: 0.5, headroom: 1 });
+        picture.label(verdict('The last write', x));
+      });
+      const { left, right } = at('label/The last write');
+      assert.ok(left >= 10 && right <= PHONE.width - 10, `${left} to ${right}`);
+    }
+  });
+});

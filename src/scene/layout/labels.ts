@@ -46,6 +46,10 @@ export interface Layout {
   readonly memory: LabelMemory;
 }
 
+/** The least distance from a label to the frame, in px. Below the picture, there is a caption instead of a frame. */
+const MARGIN = 10;
+/** The margin does not affect the label of a subject that is farther than this from the frame, in px. */
+const FRAME_REACH = 100;
 /** How long a label stays in a place before it may switch, in ms of viewing time. */
 const HOLD_MS = 1000;
 /** How much worse a label's place may get before it moves. A new line through it is reason enough, but an edge is not. */
@@ -151,6 +155,26 @@ function placeOne(request: LabelRequest, ground: Ground, past: Past): [Measured,
   return null;
 }
 
+/** Whether a label stands by its subject. One that cannot move must not have been pushed from the frame onto a body. */
+function isWellPlaced(request: LabelRequest, { box }: Place, ground: Ground): boolean {
+  if (!request.sure) return isOwn(box, request, ground);
+
+  const isPushed = box.left <= ground.stage.left + 1 || box.right >= ground.stage.right - 1;
+  return !isPushed || !ground.bodies.some((body) => overlaps(body, box));
+}
+
+/** A label comes closer to the frame only if the margin would cost it a good place. */
+function placeWithMargin(request: LabelRequest, ground: Ground, past: Past): [Measured, Place] | null {
+  const { stage } = ground;
+  const { left, right } = request.around;
+  const inside = placeOne(request, ground, past);
+  const isAtFrame = Math.min(left - stage.left, stage.right - right) < FRAME_REACH;
+  if (!isAtFrame || (inside ? isWellPlaced(request, inside[1], ground) : !request.needed)) return inside;
+
+  const whole = { ...grown(stage, MARGIN - 2, 0), top: stage.top === MARGIN ? 2 : stage.top };
+  return placeOne(request, { ...ground, stage: whole }, past);
+}
+
 /** A text that could not avoid a line or an edge gets a background. */
 const backed = ({ look }: LabelRequest, size: Measured, box: Box, ground: Ground): LaidText =>
   laid(!look.ground && isStruck(box, ground) ? { ...look, ground: 'pill' } : look, size, box);
@@ -179,7 +203,7 @@ function place(requests: readonly LabelRequest[], open: Ground, { previous, nowM
     const texts = [...open.texts, ...lines, ...open.cards.filter(({ node }) => node !== request.node)];
     for (const text of placed.values()) if (text.key !== key) texts.push(text);
     const ground = { ...open, texts };
-    const found = !lost.has(request.group) && placeOne(request, ground, { last, isHeld, own });
+    const found = !lost.has(request.group) && placeWithMargin(request, ground, { last, isHeld, own });
     if (!found) {
       if (last && !own) memory.set(key, last);
       if (request.group) lost.add(request.group);
@@ -263,9 +287,9 @@ function withLines(layout: Layout, lost: readonly LabelRequest[], ground: Ground
 export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOptions = {}): Layout {
   const { width, height, inset, hasFreeTop } = camera.frame;
   const stage = {
-    left: inset.left + 2,
-    top: hasFreeTop ? 2 : Math.max(2, inset.top - 4),
-    right: width - inset.right - 2,
+    left: inset.left + MARGIN,
+    top: hasFreeTop ? MARGIN : Math.max(MARGIN, inset.top - 4),
+    right: width - inset.right - MARGIN,
     bottom: height - inset.bottom - 2,
   };
   const unseen = new Set(picture.nodes.filter((node) => !isInView(camera, node)).map(({ id }) => id));

@@ -38,7 +38,15 @@ export const figures = figureScenarios('message-queue', {
     question: { values: 'never 4s', target: 'restart', actions: [{ action: 'recover', target: 'g1-1' }] },
   },
   redelivery: {
-    settings: { mode: 'queue', brokers: 1, producers: 1, groups: 'A:2', produceRate: 1, processTime: 1000 },
+    settings: {
+      show: 'headings',
+      mode: 'queue',
+      brokers: 1,
+      producers: 1,
+      groups: 'A:2',
+      produceRate: 1,
+      processTime: 1000,
+    },
     picture: 'redelivery',
     actions: [
       { timeMs: 1, action: 'produce' },

@@ -87,7 +87,7 @@ export function roomyLayout({ state: { coordinators, participants }, tall }: Com
   const scale = isPair && !isShared ? 1.25 : 1.05;
   // A row of coordinators must leave room for their disks.
   const back = isShared
-    ? { reach: 5.2, shift: 0.85, scale: 0.9, disk: 1.7, toDisk: 1.55 }
+    ? { reach: 5.2, shift: 0.6, scale: 1, disk: 1, toDisk: 1.25 }
     : { reach: tall && !isPair ? 8 : 6.6, shift: 0, scale, disk: 1.7, toDisk: 0.9 * scale + 0.9 };
   // How far to each side of a participant its things stand.
   const spread = isPair ? 1.45 : 1;
@@ -109,7 +109,7 @@ export function roomyLayout({ state: { coordinators, participants }, tall }: Com
       24,
     );
     // The bridges between coordinators would run through a name under the pillar.
-    const nameOffset = isShared && coordinators.has(id) ? { x: -0.7, z: 0, y: tall ? 2.5 : 2.1 } : underPillar(own);
+    const nameOffset = isShared && coordinators.has(id) ? { x: -0.4, z: 0, y: tall ? 2.7 : 2.6 } : underPillar(own);
     return { scale: own, outline, nameOffset };
   };
   // A label needs some room over a large disk.

@@ -10,15 +10,16 @@ import { disk, ruledOut } from './signs.ts';
 import { decisionAt } from './status.ts';
 import type { Progress } from './status.ts';
 
-/** A smaller disk has no room for a word. */
-const legibleDisk = 1.5;
+/** The least size of a disk that has room for a word, or for a sign. */
+const legibleDisk = { word: 1.5, sign: 1 };
 
 export function drawDecision(moment: CommitMoment, layout: Layout, coordinator: Coordinator, picture: PictureBuilder) {
   const { id } = coordinator;
   const { decision } = decisionAt(moment.state, coordinator) ?? {};
   if (!decision || !shows(moment, 'disks')) return;
   const spot = layout.decisionOf(id);
-  const text = spot.size >= legibleDisk ? moment.text(`two-phase-commit.disk.${decision}`) : '';
+  const sign = spot.size < legibleDisk.sign ? '' : decision === 'commit' ? '✓' : '✕';
+  const text = spot.size < legibleDisk.word ? sign : moment.text(`two-phase-commit.disk.${decision}`);
   picture.prop({
     id: `${id}/decision`,
     node: id,
