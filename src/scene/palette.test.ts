@@ -1,7 +1,7 @@
 import { assert } from '../../test/assert.ts';
 import { lit } from './light.ts';
 import { distance } from '../../test/colour-distance.ts';
-import { blend, channels, colour, contrast, defaults, mix, richGround, TOKENS, type Scheme } from './palette.ts';
+import { blend, channels, colour, contrast, defaults, mix, TOKENS, type Scheme } from './palette.ts';
 import { ROLES } from './roles.ts';
 
 const SCHEMES: readonly Scheme[] = ['dark', 'light'];
@@ -59,19 +59,8 @@ describe('palette', () => {
     }
   });
 
-  it('keeps text and strokes readable on the richer ground of a close picture', () => {
-    const plate = colour(richGround(defaults('light')), 'plate');
-    assert.notEqual(plate, of('light', 'plate'));
-    for (const hue of HUES) {
-      assert.ok(contrast(of('light', `${hue}-text`), plate) >= 4.5, hue);
-      assert.ok(contrast(of('light', hue), plate) >= 3, hue);
-    }
-  });
-
-  it('keeps the ground of a close picture in the colours that an author has set', () => {
-    const own = { ...defaults('light'), plate: '#eeffee' };
-    assert.equal(richGround(own), own);
-    assert.equal(richGround(defaults('dark')), defaults('dark'));
+  it('gives the ground an edge that shows on the page, without a panel', () => {
+    for (const scheme of SCHEMES) for (const back of ['page', 'plate']) least(scheme, 'plate-edge', back, 1.7);
   });
 
   it('keeps coloured text readable on badges tinted in the same hue', () => {

@@ -3,9 +3,9 @@
  * `palette.test.ts` checks their contrast, and that they stay distinguishable with deuteranopia.
  * Each hue has up to three values: `name` for strokes and glyphs (contrast ≥ 3 on ground and sky), `name-body` for
  * lit faces under dark ink, and `name-text` for text. In the dark theme, line and body are the same.
- * The ground is `plate`, with `plate-side` for cliffs, `plate-edge` for rims and `grid` for roads. The sky runs from
- * `surface-lit` to `surface`. `inlay` is the outline behind text. Values are in `ink`, or in `paper-ink` on a white
- * face, which no theme changes.
+ * The ground is `plate`, with `plate-edge` for its rim and sides, `plate-side` for bridges and cliffs, and `grid` for
+ * roads. The sky runs from `surface-lit` to `surface`. `inlay` is the outline behind text. Values are in `ink`, in
+ * `ink-pale` on a dark body, or in `paper-ink` on a white face, which no theme changes.
  */
 
 /**
@@ -29,6 +29,7 @@ const DARK: Colours = {
   text: '#EDF1F8',
   muted: '#ACB7CE',
   ink: '#0B1020',
+  'ink-pale': '#FFFFFF',
   'paper-ink': '#0B1020',
   link: '#8C99C4',
   pill: '#0F1524',
@@ -96,17 +97,18 @@ const DARK: Colours = {
 
 const LIGHT: Colours = {
   page: '#FFFFFF',
-  surface: '#F7F9FC',
-  'surface-lit': '#E4F0FC',
-  plate: '#FBF0DD',
-  'plate-edge': '#E6CCA6',
-  'plate-side': '#EDCDB4',
+  surface: '#F2F6FB',
+  'surface-lit': '#E4EDF9',
+  plate: '#FFFFFF',
+  'plate-edge': '#B6C5DE',
+  'plate-side': '#A1B2D1',
   inlay: '#FFFFFF',
-  lane: '#FFFBF2',
-  grid: '#F1E0C3',
+  lane: '#F4F7FC',
+  grid: '#DCE4F2',
   text: '#131A2A',
   muted: '#515B72',
   ink: '#131A2A',
+  'ink-pale': '#FFFFFF',
   'paper-ink': '#131A2A',
   link: '#69718A',
   pill: '#FFFFFF',
@@ -168,7 +170,7 @@ const LIGHT: Colours = {
   'term-4-line': '#7348AD',
   'term-5-line': '#61690F',
   'term-6-line': '#1F6A6D',
-  shadow: '#5A3560',
+  shadow: '#1F3670',
 };
 
 /** A ring's fifth to eighth servers have tokens of their own, which follow these others until an author sets them. */
@@ -184,16 +186,6 @@ function withFollowers(colours: Colours): Colours {
 }
 
 const schemes = { dark: withFollowers(DARK), light: withFollowers(LIGHT) };
-
-/** Pale ground keeps a busy picture clear. A close one has room for sand and rock. */
-const RICH: Colours = { plate: '#F3DEBC', 'plate-edge': '#E0BB90', 'plate-side': '#D99C7E', grid: '#E5C8A0' };
-
-/** The colours of the ground in a close picture. Those that an author has set stay as they are. */
-export function richGround(colours: Colours): Colours {
-  return Object.keys(RICH).every((token) => colours[token]?.toUpperCase() === LIGHT[token])
-    ? { ...colours, ...RICH }
-    : colours;
-}
 
 /** The default colours, used in Node and wherever a page does not override the custom property. */
 export function defaults(scheme: Scheme): Colours {

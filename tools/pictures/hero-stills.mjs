@@ -17,6 +17,10 @@ const sizes = { wide: { width: 800, height: 750 }, tall: { width: 390, height: 6
 const inset = { top: 0, right: 0, bottom: 0, left: 0 };
 const folder = join(root, 'demo/stills/hero');
 
+/** The sand that the guide's style sheet sets in the light theme. */
+const settings = readFileSync(join(root, 'demo/guide.css'), 'utf8').matchAll(/--ds-(\S+): var\(--by-day\) (#\w+)/g);
+const sand = Object.fromEntries([...settings].map(([, token, colour]) => [token, colour]));
+
 const page = await readPage(join(root, 'demo/index.html'), { read: async (path) => readFileSync(path) });
 const diagram = [...page.diagrams.values()].find(({ figure }) => figure.slug === 'overview');
 const { concept } = diagram;
@@ -24,7 +28,8 @@ mkdirSync(folder, { recursive: true });
 for (const [layout, size] of Object.entries(sizes))
   for (const theme of ['light', 'dark']) {
     const { moment, look } = await frameOf(diagram, { width: size.width, theme, timeMs: null });
-    const { colours, scheme } = look;
+    const { scheme } = look;
+    const colours = { ...look.colours, ...(theme === 'light' && sand) };
     const shot = { picture: pictureOf(concept, moment), frame: { ...size, inset }, colours, scheme };
     const svg = `${squeeze(svgText(shot, concept.marks))}\n`;
     const file = join(folder, `${layout}-${theme}.svg`);

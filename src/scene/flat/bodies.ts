@@ -1,6 +1,7 @@
 /** Draws bodies and their shadows as symbols, so that each copy is one element and moving it changes one attribute. */
 import { drawnAs } from '../bodies/prop.ts';
 import { axesOf, TILT } from '../camera.ts';
+import { shadowOf } from '../ground/shadow.ts';
 import { CONTOUR, SHADOW_OPACITY } from '../light.ts';
 import type { SolidMark } from '../picture.ts';
 import { solidColours } from '../solid-shapes.ts';
@@ -72,15 +73,22 @@ function writeBody(pen: Pen, key: string, solid: SolidMark): void {
 }
 
 export function drawBodyShadow(pen: Pen, key: string, solid: SolidMark): void {
-  pen.memo(key, solid, () => writeShadow(pen, key, solid));
+  pen.memo(key, [solid, pen.footing], () => writeShadow(pen, key, solid));
 }
 
 function writeShadow(pen: Pen, key: string, solid: SolidMark): void {
   const { body, size } = drawnAs(solid);
-  use(pen, key, { ...solid, y: 0, roll: 0 }, size, body.key, solid.tween?.presence ?? 1, (sight) => [
+  const outline = shadowOf(solid, pen.footing);
+  if (outline.length === 0) return;
+
+  const name =
+    outline === body.shadow
+      ? body.key
+      : `shadow ${outline.map(({ x, z }) => `${Math.round(x * 100)} ${Math.round(z * 100)}`).join()}`;
+  use(pen, key, { ...solid, y: 0, roll: 0 }, size, name, solid.tween?.presence ?? 1, (sight) => [
     {
       key: '',
-      d: polygonPath(body.shadow.map(({ x, z }) => seen(sight, [x, 0, z]))),
+      d: polygonPath(outline.map(({ x, z }) => seen(sight, [x, 0, z]))),
       fill: pen.colour('shadow'),
       opacity: SHADOW_OPACITY[pen.scheme],
     },

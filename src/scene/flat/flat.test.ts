@@ -1,5 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { fitCamera } from '../camera.ts';
+import { pillar } from '../ground/outlines.ts';
 import { defaults, type Scheme } from '../palette.ts';
 import { PictureBuilder, type Picture } from '../picture.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
@@ -98,6 +99,7 @@ describe('flat picture', () => {
   it('keeps the shadow of a raised and tilted body flat on the floor', () => {
     const shadowOf = (pose: { y?: number; roll?: number }) => {
       const builder = new PictureBuilder();
+      builder.island({ id: 'land', outline: pillar({ x: 1, z: 1 }, 2) });
       builder.prop({ id: 'a', body: 'record', role: 'log', x: 1, z: 1, shadow: true, ...pose });
       return primitives(shot(builder.picture()), allMarks).find(({ key }) => key === 'shadow/a')!.transform;
     };
@@ -212,4 +214,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: 'd03af21c', ring: 'bba66dbb' };
+const GOLDEN = { cluster: '72daf2fc', ring: 'e0e23d8' };

@@ -3,6 +3,7 @@
  * order.
  */
 import type { Camera, Projected } from '../camera.ts';
+import type { Footing } from '../ground/shadow.ts';
 import { isSame } from '../is-same.ts';
 import type { Spot } from '../marks/point.ts';
 import { colour, type Scheme } from '../palette.ts';
@@ -102,6 +103,8 @@ interface Memo {
 
 /** The drawing context: camera, colours, output list and memo cache. */
 export class Pen {
+  /** The ground of the picture that it is drawing. */
+  footing: Footing = { islands: [], walls: [] };
   camera!: Camera;
   readonly colours: Colours;
   readonly scheme: Scheme;

@@ -1,5 +1,6 @@
 /** Turns a picture into a flat list of paths in paint order: the floor first, then upright objects back to front. */
 import { SteadyCamera } from '../camera.ts';
+import { footingOf } from '../ground/shadow.ts';
 import type { Picture } from '../picture.ts';
 import { byDepth } from '../depth.ts';
 import type { Shot } from '../view.ts';
@@ -71,6 +72,9 @@ function drawParts(
   parts: readonly { readonly pen: Pen; readonly picture: Picture }[],
   marks: readonly FlatMarks[],
 ): void {
+  // The last part has the islands, on which the others stand too.
+  for (const { pen } of parts) pen.footing = footingOf(parts.at(-1)!.picture, pen.footing);
+
   const floor = marks.flatMap((kind) => kind.floor ?? []).sort((a, b) => a.layer - b.layer);
   for (const { draw } of floor) for (const { pen, picture } of parts) if (!pen.isOutOfTime) draw(pen, picture);
   if (parts.some(({ pen }) => pen.isOutOfTime)) return;

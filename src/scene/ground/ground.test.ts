@@ -11,6 +11,7 @@ import { chasmOf, openness } from './chasm.ts';
 import { facesOf, pavingOf } from './land.ts';
 import { block, causeway, pillar, terrace } from './outlines.ts';
 import { linesOf, stretchesOf } from './roads.ts';
+import { shadowOf } from './shadow.ts';
 
 const at = (x: number, z: number): Floor => ({ x, z });
 const wall: WallMark = { id: 'cut', state: 'open', points: [at(0, -3), at(0, 0), at(0, 3)], gap: 1 };
@@ -71,10 +72,21 @@ describe('the ground', () => {
   });
 
   it('draws only the cliffs that face the camera', () => {
-    const islands = [{ id: 'land', outline: block(at(0, 0), 2) }];
+    const islands = [{ id: 'land', outline: block(at(0, 0), 1), cliff: 2 }];
     const cliffs = (azimuth: number): number =>
       facesOf(islands, [], { colours: defaults('dark'), azimuth, front: 1 })[0].filter((face) => 'fade' in face).length;
     assert.deepEqual([cliffs(0), cliffs(10)], [1, 2]);
+  });
+
+  it('keeps a slab and its chasm within a small thickness at the front', () => {
+    const islands = [{ id: 'land', outline: block(at(0, 0), 4) }];
+    const [below] = facesOf(islands, [wall], { colours: defaults('light'), azimuth: 0, front: 2 });
+    const walls = below.filter((face) => 'fade' in face);
+    assert.ok(walls.length > 0);
+    for (const { from, to, height } of walls) assert.ok(height <= 0.1 + 0.62 * (2.01 - Math.max(from.z, to.z)));
+    assert.ok(
+      facesOf(islands, [], { colours: defaults('light'), azimuth: 0, front: 2 })[0].every((face) => 'strips' in face),
+    );
   });
 
   it('ends a blocked road at the banks of a chasm, and elsewhere breaks it in the middle', () => {
@@ -120,6 +132,24 @@ describe('the ground', () => {
     assert.ok(plate.width < 11);
     for (const { x, z } of islands[0]!.outline)
       assert.ok(Math.abs(x) <= plate.width / 2 && Math.abs(z) <= plate.depth / 2);
+  });
+});
+
+describe('a shadow', () => {
+  const islands = [{ id: 'land', outline: block(at(0, 0), 8) }];
+  const rackAt = (x: number) =>
+    pictureWith((picture) => picture.prop({ id: 'rack', body: 'rack', role: 'server', x, z: 0 })).solids[0]!;
+  const endOf = (x: number, walls: readonly WallMark[] = []): number =>
+    x + Math.max(...shadowOf(rackAt(x), { islands, walls }).map((corner) => corner.x));
+
+  it('ends at the rim of its island, and at the bank of a chasm', () => {
+    assert.ok(endOf(0) > 0.6);
+    assert.closeTo(endOf(3.5), 3.95, 0.05);
+    assert.ok(endOf(-1, [wall]) < -0.4);
+  });
+
+  it('is not cast on the sky', () => {
+    assert.deepEqual(shadowOf(rackAt(6), { islands, walls: [] }), []);
   });
 });
 

@@ -3,7 +3,7 @@
  * The view is from above and all ground is level, so deeper faces are always behind: cliffs, then lips, then tops.
  */
 import { byDepth } from '../depth.ts';
-import { channels, colour, contrast, hex, mix, smooth } from '../palette.ts';
+import { colour, contrast, mix, smooth } from '../palette.ts';
 import type { IslandMark, Point, WallMark } from '../picture.ts';
 import type { Colours } from '../view.ts';
 import { carve } from './carve.ts';
@@ -16,16 +16,14 @@ import { causeway } from './outlines.ts';
 /** How the ground is seen. */
 export interface View {
   readonly colours: Colours;
-  /** Whether the picture is cropped to a few bodies, and so has room for stronger cliffs. */
-  readonly isCropped?: boolean;
-  /** The camera's azimuth in degrees, which decides the cliffs that face it. */
+  /** The camera's azimuth in degrees, which decides the sides that face it. */
   readonly azimuth: number;
   /** The z of the scene's front edge. Cliffs near it are shorter, so that they fade out within the frame. */
   readonly front: number;
 }
 
 /** An island or a chasm. `height` is that of its cliff below the lip, or 0 for a slab. */
-type Land = Shape & Partial<IslandMark> & { readonly height: number };
+type Land = Shape & Partial<IslandMark> & { readonly drop: number; readonly height: number };
 type Edge = Shore<Land>;
 
 /** Islands at one height, and the chasms through them. */
@@ -35,9 +33,12 @@ interface Level extends View {
   readonly opacity: number;
 }
 
-const DROP = 1.6;
-const CROPPED_DROP = 2.2;
-const CHASM_WALL = 1.6;
+/** The thickness of a slab. */
+const SLAB = 0.25;
+/** How far the walls of a chasm reach below its lip. */
+const CHASM_WALL = 2;
+/** The height that hides one unit of the depth behind it, from the usual camera. */
+const RISE = 0.62;
 /** The azimuth that the light comes from. */
 const LIGHT = -43;
 
@@ -46,12 +47,6 @@ export function pavingOf(colours: Colours, token: string): string {
   const ground = colour(colours, 'plate');
   const own = colour(colours, token);
   return (token === 'grid' || token === 'plate-edge') && contrast(ground, own) > 3 ? mix(ground, own, 0.15) : own;
-}
-
-/** Squaring deepens the red. Only darkening it would give brown. */
-function abyssOf(colours: Colours): string {
-  const [red, green, blue] = channels(colour(colours, 'fail'));
-  return mix(hex(red ** 2 / 255, green ** 2 / 255, blue), colour(colours, 'shadow'), 0.62);
 }
 
 const shaded = (colours: Colours, of: string, share: number): string => mix(of, colour(colours, 'shadow'), share / 2);
@@ -83,21 +78,23 @@ const curtainOf = ({ from, to, of }: Edge, y: number, fade: Fade, opacity: numbe
   opacity,
 });
 
-/** The glow in a chasm, in the place of the ground that is gone. It stays pale enough for dark text. */
-function glowOf({ lands, colours, azimuth, y, opacity }: Level): Face[] {
-  if (!lands.some(({ cuts }) => cuts)) return [];
-  const abyss = abyssOf(colours);
-  const strength = opacity * (contrast(colour(colours, 'text'), abyss) < 4.5 ? 0.65 : 0.85);
+/** The inside of the chasms: walls that glow at the top, and fade into the dark below. */
+function depthsOf(level: Level, edges: readonly Edge[]): Face[] {
+  const { lands, colours, y, opacity } = level;
+  const banks = edges.filter(({ of }) => of.cuts);
+  if (banks.length === 0) return [];
+
+  const abyss = mix(colour(colours, 'shadow'), colour(colours, 'fail'), 0.14);
   const { strips, shores } = carve(lands, (isInside, isCut) => isInside && isCut);
-  const fade = fadeOf(abyss);
-  const ends = shores.flatMap((edge) => {
-    if (facing(edge, azimuth) > 0) return curtainOf(edge, y, fade, strength);
-    // Behind the ground, it fades upwards into the sky.
-    return edge.of.cuts
-      ? []
-      : { ...curtainOf({ ...edge, from: edge.to, to: edge.from }, y, fade, strength), height: -0.6 };
+  const mouths = seen(shores, level).filter(({ of }) => !of.cuts);
+
+  const fade = fadeOf(mix(colour(colours, 'fail'), abyss, 0.25));
+  const walls = seen(banks, level).map((edge) => {
+    // A wall gets lower towards the chasm's mouth, or it would hang out below the slab.
+    const behind = Math.min(...mouths.map(({ from }) => Math.abs(from.z - Math.max(edge.from.z, edge.to.z))));
+    return { ...curtainOf(edge, y, fade, opacity), height: Math.min(CHASM_WALL, SLAB - LIP + RISE * behind) };
   });
-  return [fill(strips, abyss, y - LIP, strength), ...ends];
+  return [fill(strips, abyss, y - SLAB, 0.88 * opacity), ...walls];
 }
 
 function archesOf({ from, to, height, opacity }: Curtain, of: string): Face[] {
@@ -118,34 +115,31 @@ function archesOf({ from, to, height, opacity }: Curtain, of: string): Face[] {
   }).flat();
 }
 
-function cliffsOf(level: Level, edges: readonly Edge[]): Face[] {
+function cliffsOf(level: Level): Face[] {
   const { lands, colours, y, opacity } = level;
+  const high = lands.filter(({ height }) => height > 0);
+  if (high.length === 0) return [];
+
   const rock = colour(colours, 'plate-side');
-  const fault = mix(colour(colours, 'fail-body'), abyssOf(colours), 0.3);
   const fades = new Map<number, Fade>();
   // A cliff goes on under a bridge.
-  const high = lands.filter(({ height }) => height > 0);
-  return seen(high.length < lands.length ? carve(high).shores : edges, level).flatMap((edge) => {
-    const { cuts, arches } = edge.of;
-    const shade = shadeOf(edge, level.isCropped ? 24 : 8);
-    const key = cuts ? shade + 2 : shade;
-    if (!fades.has(key)) {
-      const wall = shaded(colours, cuts ? fault : rock, shade);
-      fades.set(key, fadeOf(wall, shaded(colours, wall, 0.7)));
-    }
-    // Cliffs are scenery, and names often stand on them.
-    const cliff = curtainOf(edge, y, fades.get(key)!, opacity * (cuts || level.isCropped ? 1 : 0.7));
-    return arches ? [cliff, ...archesOf(cliff, shaded(colours, rock, 1.4 + 0.3 * shade))] : cliff;
+  return seen(carve([...high, ...lands.filter(({ cuts }) => cuts)]).shores, level).flatMap((edge) => {
+    if (edge.of.cuts) return [];
+    const shade = shadeOf(edge, 8);
+    const wall = shaded(colours, rock, shade);
+    if (!fades.has(shade)) fades.set(shade, fadeOf(wall, shaded(colours, wall, 0.7)));
+    const cliff = curtainOf(edge, y, fades.get(shade)!, opacity);
+    return [cliff, ...archesOf(cliff, shaded(colours, rock, 1.4 + 0.3 * shade))];
   });
 }
 
 function lipsOf(level: Level, edges: readonly Edge[]): Face[] {
   const { colours, y, opacity } = level;
-  return grouped(seen(edges, level), (edge) => `${edge.of.cuts} ${shadeOf(edge, 3)}`).map(([, alike]) => {
+  return grouped(seen(edges, level), (edge) => `${edge.of.cuts} ${shadeOf(edge, 6)}`).map(([, alike]) => {
     const { cuts } = alike[0]!.of;
-    const shade = (cuts ? 0.3 : 0) + 0.6 * shadeOf(alike[0]!, 3);
+    const shade = (cuts ? 0.3 : 0) + 0.6 * shadeOf(alike[0]!, 6);
     return {
-      strips: alike.map(({ from, to, of }) => sideOf(from, to, of.height > 0 ? LIP : of.drop!, y)),
+      strips: alike.map(({ from, to, of }) => sideOf(from, to, of.drop, y)),
       colour: shaded(colours, pavingOf(colours, cuts ? 'fail' : 'plate-edge'), shade),
       opacity,
     };
@@ -166,7 +160,7 @@ function levelFaces(level: Level): [below: Face[], on: Face[]] {
     land.tone ? fill(carve([land, ...chasms]).strips, pavingOf(colours, land.tone), y, opacity) : [],
   );
   return [
-    [...glowOf(level), ...cliffsOf(level, shores), ...lipsOf(level, shores)],
+    [...cliffsOf(level), ...depthsOf(level, shores), ...lipsOf(level, shores)],
     [fill(strips, colour(colours, 'plate'), y, opacity), ...toned, ...rimsOf(level, shores)],
   ];
 }
@@ -182,11 +176,12 @@ function faultOf({ points, open = 1 }: WallMark, islands: readonly IslandMark[],
 
 /** The faces below the level of the ground, and those on it. An island that is still rising is below. */
 export function facesOf(islands: readonly IslandMark[], walls: readonly WallMark[], view: View): [Face[], Face[]] {
-  const chasms = chasmsOf(walls).map((outline) => ({ outline, cuts: true, height: CHASM_WALL }));
+  const chasms = chasmsOf(walls).map((outline) => ({ outline, cuts: true, drop: SLAB, height: 0 }));
   const landOf = (island: IslandMark): Land => {
-    const { outline, drop = view.isCropped ? CROPPED_DROP : DROP } = island;
-    const room = 1.35 + 0.62 * Math.max(0, view.front - Math.max(...outline.map(({ z }) => z)));
-    return { ...island, height: drop < 0.5 ? 0 : Math.min(drop, room) - LIP };
+    const { outline, drop = SLAB, cliff } = island;
+    if (!cliff) return { ...island, drop: Math.min(drop, SLAB), height: 0 };
+    const room = 1.35 + RISE * Math.max(0, view.front - Math.max(...outline.map(({ z }) => z)));
+    return { ...island, drop: LIP, height: Math.min(cliff, room) - LIP };
   };
   const facesAt = (presence: number): [Face[], Face[]] => {
     const lands = islands.filter((island) => (island.presence ?? 1) === presence).map(landOf);

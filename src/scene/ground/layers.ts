@@ -1,13 +1,12 @@
 /** The ground of a shot, in layers that a painter can cache separately. */
 import type { Camera } from '../camera.ts';
 import { isSame } from '../is-same.ts';
-import { colour, richGround } from '../palette.ts';
-import type { Picture } from '../picture.ts';
+import { colour } from '../palette.ts';
+import type { Floor, Picture } from '../picture.ts';
 import { LINK } from '../shapes.ts';
 import { dashesOf } from '../solid-shapes.ts';
 import type { Colours, Shot } from '../view.ts';
 import { carve } from './carve.ts';
-import type { Strip } from './carve.ts';
 import { bandOf, fill, raised, sideOf } from './face.ts';
 import type { Face } from './face.ts';
 import { facesOf, pavingOf } from './land.ts';
@@ -21,8 +20,16 @@ export interface Layer {
   readonly faces: () => readonly Face[];
 }
 
+interface Road {
+  readonly from: Floor;
+  readonly to: Floor;
+  readonly width: number;
+}
+
 /** The thickness of a road, which shows where it bridges a gap. */
-const DECK = 0.12;
+const DECK = 0.14;
+/** The width of the rim along a bridge. */
+const KERB = 0.03;
 
 /** The last result of `facesOf`. Two layers need it, and a camera that only zooms or pans does not change it. */
 let last: { readonly inputs: Parameters<typeof facesOf>; readonly faces: ReturnType<typeof facesOf> } | undefined;
@@ -43,22 +50,22 @@ function seamsOf({ islands, walls }: Picture, colours: Colours): Face[] {
   return [fill(carve([...islands, ...dashes], (isInside, isCut) => isInside && isCut).strips, colour(colours, 'link'))];
 }
 
-/** The sides of roads. The ground hides them, except where a road is a bridge. */
-const decksOf = (roads: readonly Strip[], colours: Colours): Face => ({
-  strips: roads.flatMap(([start, end]) =>
+/** The sides and rims of roads. The ground hides them, except where a road is a bridge. */
+function bridgesOf(roads: readonly Road[], colours: Colours): Face[] {
+  const decks = roads.map(({ from, to, width }) => bandOf(from, to, width + 2 * KERB));
+  const sides = decks.flatMap(([start, end]) =>
     [start!, end!, [start![0], end![0]], [start![1], end![1]]].map(([from, to]) => sideOf(from!, to!, DECK)),
-  ),
-  colour: colour(colours, 'plate-side'),
-  opacity: 1,
-});
+  );
+  return [
+    { strips: sides, colour: colour(colours, 'plate-side'), opacity: 1 },
+    fill(decks, colour(colours, 'plate-edge')),
+  ];
+}
 
-export function layersOf({ picture, aside, colours: given }: Shot, { pose }: Camera): Layer[] {
+export function layersOf({ picture, aside, colours }: Shot, { pose }: Camera): Layer[] {
   const { islands, walls, plate } = picture;
-  const isCropped = plate.crop !== undefined;
-  const colours = isCropped ? richGround(given) : given;
   const view = {
     colours,
-    isCropped,
     azimuth: 5 * Math.round(pose.azimuth / 5),
     front: Math.round(plate.depth * 2) / 4,
   };
@@ -67,12 +74,21 @@ export function layersOf({ picture, aside, colours: given }: Shot, { pose }: Cam
     (last = last && isSame(last.inputs, inputs) ? last : { inputs, faces: facesOf(...inputs) }).faces;
   const roads = [...(aside?.picture.links ?? []), ...picture.links].flatMap((link) => {
     const { road = LINK.road } = link;
-    return road > 0 ? stretchesOf(link, walls).map(([from, to]) => bandOf(from, to, road)) : [];
+    return road > 0 ? stretchesOf(link, walls).map(([from, to]) => ({ from, to, width: road })) : [];
   });
   return [
     { id: 'cliffs', inputs, faces: () => land()[0] },
-    { id: 'bridges', inputs: [roads, isCropped], faces: () => [decksOf(roads, colours)] },
+    { id: 'bridges', inputs: roads, faces: () => bridgesOf(roads, colours) },
     { id: 'tops', inputs, faces: () => [...land()[1], ...seamsOf(picture, colours)] },
-    { id: 'roads', inputs: [roads, isCropped], faces: () => [fill(roads, pavingOf(colours, 'grid'))] },
+    {
+      id: 'roads',
+      inputs: roads,
+      faces: () => [
+        fill(
+          roads.map(({ from, to, width }) => bandOf(from, to, width)),
+          pavingOf(colours, 'grid'),
+        ),
+      ],
+    },
   ];
 }

@@ -54,9 +54,6 @@ function arcsOf(sides: readonly (readonly string[])[], across: number, row: numb
   return { places: new Map(places), borders: [0] };
 }
 
-/** Deeper cliffs would hang over the links. */
-const DROP = 0.3;
-
 /** The room for a chasm between two sides. */
 const CHASM = 1;
 
@@ -220,9 +217,9 @@ function islandsOf(
     const log = logs.get(id);
     const outline = log ? rimOf(at, log, length, scale) : pillar(at, 0.9);
     if (log) rims.push(...outline);
-    return { id: `${id}/pillar`, outline, drop: DROP };
+    return { id: `${id}/pillar`, outline };
   });
-  return isSplit ? [...slabs, { id: 'sides', outline: terrace(rims, 0, 24), drop: 1.2 }] : slabs;
+  return isSplit ? [...slabs, { id: 'sides', outline: terrace(rims, 0, 24) }] : slabs;
 }
 
 export function drawGround(picture: PictureBuilder, { plate, islands, cracks }: Layout): void {

@@ -21,6 +21,9 @@ function cornersAt(x: number, z: number, width: number, depth: number, corner: n
 }
 
 /** Draws a recessed area in the lane colour, with a hairline. */
-export function tray(picture: PictureBuilder, { id, x, z, width, depth, corner = 0.1, edge = 'grid' }: TraySpec): void {
+export function tray(
+  picture: PictureBuilder,
+  { id, x, z, width, depth, corner = 0.1, edge = 'plate-edge' }: TraySpec,
+): void {
   picture.paint({ form: 'area', id, tone: 'lane', edge, points: cornersAt(x, z, width, depth, corner) });
 }

@@ -1,15 +1,15 @@
 /** The ground that objects stand on. */
 import type { Floor } from './point.ts';
 
-/** A piece of ground at y = 0, on a cliff that fades out. Islands that overlap or touch form one ground. */
+/** A slab of ground, with its top at y = 0. Islands that overlap or touch form one ground. */
 export interface IslandMark {
   readonly id: string;
   /** Any simple polygon, in either direction. */
   readonly outline: readonly Floor[];
-  /** How far down the cliff reaches. Defaults to 2. Below 0.5 it is a slab of this thickness, as for a bridge. */
+  /** The thickness of a slab that is thinner than usual, such as a bridge. */
   readonly drop?: number;
-  /** Opens arches in the cliff, as in a viaduct. */
-  readonly arches?: boolean;
+  /** The height of a cliff with arches below it. Only for scenery, because names are hard to read on it. */
+  readonly cliff?: number;
   /** The colour token of its top, to set it apart from the ground around it. */
   readonly tone?: string;
   /** The colour token of a line along its rim. */

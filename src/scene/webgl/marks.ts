@@ -1,5 +1,6 @@
 /** Maps the marks of a picture to shapes, in paint order. */
 import { linesOf } from '../ground/roads.ts';
+import type { Footing } from '../ground/shadow.ts';
 import { nodePaints, nodeSolids } from '../node-body.ts';
 import type { Picture, SolidMark } from '../picture.ts';
 import { hasShadow, isGround } from '../solid-shapes.ts';
@@ -31,7 +32,7 @@ export type Add = <Mark extends { readonly id: string }>(
   also?: unknown,
 ) => void;
 
-export function addFloors({ picture, bodies, context }: Part, add: Add): void {
+export function addFloors({ picture, bodies, context }: Part, add: Add, footing: Footing): void {
   const { paints, nodes, links, walls, rings, traces, specks, solids } = picture;
   add('area', paints.filter(isGround), ({ floor }, paint) => drawPaint(floor, context, paint));
   add(
@@ -49,7 +50,12 @@ export function addFloors({ picture, bodies, context }: Part, add: Add): void {
   add('trace', traces, ({ floor }, trace) => drawTrace(floor, context, trace));
   add('specks', specks, ({ floor }, each) => drawSpecks(floor, context, each));
   add('node floor', nodes.flatMap(nodePaints), ({ floor }, paint) => drawPaint(floor, context, paint));
-  add('solid floor', [...bodies, ...solids].filter(hasShadow), ({ floor }, solid) => drawShadow(floor, context, solid));
+  add(
+    'solid floor',
+    [...bodies, ...solids].filter(hasShadow),
+    ({ floor }, solid) => drawShadow(floor, context, solid, footing),
+    footing,
+  );
 }
 
 export function addStanding({ picture, bodies, context }: Part, add: Add): void {

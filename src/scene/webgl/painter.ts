@@ -4,6 +4,7 @@ import type { RawShaderMaterial } from 'three';
 import { SteadyCamera } from '../camera.ts';
 import type { Camera } from '../camera.ts';
 import { layersOf } from '../ground/layers.ts';
+import { footingOf, type Footing } from '../ground/shadow.ts';
 import type { Box } from '../layout/boxes.ts';
 import type { Frame, Shot } from '../view.ts';
 import { Batch } from './batch.ts';
@@ -50,6 +51,7 @@ export class WebglPainter implements Painter {
   #fitted: { readonly shot: Shot; readonly camera: Camera } | null = null;
   readonly #camera = new SteadyCamera();
   /** What the cached shapes were built for. */
+  #footing: Footing | undefined;
   #built: RenderContext | null = null;
 
   constructor(renderer: PainterBackend, document: Document) {
@@ -129,7 +131,8 @@ export class WebglPainter implements Painter {
   #fill(parts: readonly Part[]): void {
     const { picture, context } = parts.at(-1)!;
     const ring = picture.rings[0];
-    for (const [i, part] of parts.entries()) addFloors(part, this.#adder(part, parts.length - i));
+    this.#footing = footingOf(picture, this.#footing);
+    for (const [i, part] of parts.entries()) addFloors(part, this.#adder(part, parts.length - i), this.#footing);
     if (this.#ring.show(ring, context)) this.#pieces.changed();
     if (ring) this.#pieces.add('ring tops', ring, ({ overlay }) => this.#ring.drawTops(ring, overlay, context));
     for (const [i, part] of parts.entries()) addStanding(part, this.#adder(part, parts.length - i));

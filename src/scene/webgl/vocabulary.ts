@@ -1,6 +1,7 @@
 /** Draws solids as instances of one geometry per shape, and paints as polygons in the two batches. */
 import { FINE_FROM } from '../bodies/body.ts';
 import { drawnAs } from '../bodies/prop.ts';
+import { shadowOf, type Footing } from '../ground/shadow.ts';
 import { CONTOUR, SHADOW_OPACITY } from '../light.ts';
 import type { PaintMark, Point, SolidMark } from '../picture.ts';
 import { LINK } from '../shapes.ts';
@@ -19,11 +20,11 @@ import type { Sheet, Paint } from './sheet.ts';
 import { glowPaint, ribbonWidth, tone } from './render-context.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
 
-export function drawShadow(sheet: Sheet, context: RenderContext, solid: SolidMark): void {
-  const { body, size } = drawnAs(solid);
+export function drawShadow(sheet: Sheet, context: RenderContext, solid: SolidMark, footing: Footing): void {
+  const { size } = drawnAs(solid);
   const opacity = SHADOW_OPACITY[context.scheme] * (solid.tween?.presence ?? 1);
-  const outline = body.shadow.map(({ x, z }) => ({ x: x * size, z: z * size }));
-  sheet.polygon(outline, 0.003, { colour: tone(context, 'shadow'), opacity }, solid);
+  const outline = shadowOf(solid, footing).map(({ x, z }) => ({ x: x * size, z: z * size }));
+  if (outline.length > 0) sheet.polygon(outline, 0.003, { colour: tone(context, 'shadow'), opacity }, solid);
 }
 
 export function drawSolid({ instances, overlay }: DrawTargets, context: RenderContext, solid: SolidMark): void {

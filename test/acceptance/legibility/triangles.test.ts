@@ -31,7 +31,7 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
   };
   const shot = { picture, frame: camera.frame, ...context };
   add('ground', layersOf(shot, camera), ({ floor }, { faces }) => faces().forEach((face) => drawFace(floor, face)));
-  addFloors(partOf(picture, context), add);
+  addFloors(partOf(picture, context), add, picture);
   addStanding(partOf(picture, context), add);
   pieces.end();
   const { floor, overlay, bodies } = pieces.within({ left: -1e5, top: -1e5, right: 1e5, bottom: 1e5 });

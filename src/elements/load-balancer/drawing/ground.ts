@@ -21,9 +21,8 @@ export function drawPiers({ state }: BalancingMoment, layout: Layout, picture: P
   const { plate, mouthX, backendScale, nameSide } = layout;
   picture.plate(plate);
   const all = (nodes: ReadonlyMap<string, unknown>): Floor[] => [...nodes.keys()].map((id) => placeOf(layout, id));
-  // Slabs, because a cliff would lie under the next row's labels.
   const slab = (id: string, points: readonly Floor[], margin: number, sides: number): void =>
-    picture.island({ id, outline: terrace(points, margin, sides), drop: 0.3 });
+    picture.island({ id, outline: terrace(points, margin, sides) });
   const balancers = all(state.balancers).flatMap(({ x, z }) => [-0.6, 1.4].map((dz) => ({ x, z: z + dz })));
   const clients = all(state.clients).flatMap((at) => [at, { x: 0.75 - plate.width / 2, z: at.z + 0.4 }]);
   slab('funnel', [...clients, ...balancers], 0.65, 24);
@@ -66,17 +65,17 @@ export function drawFork(moment: BalancingMoment, layout: ForkLayout, picture: P
   ];
   // On a phone, a balancer's name can take two lines.
   const trunk = stands.flatMap((at) => [...across(at, 0.2), { ...at, z: at.z + FRONT + (tall ? 0.4 : 0) }]);
-  picture.island({ id: 'trunk', outline: terrace(trunk, 0.45, 8), drop: 1.6 });
+  picture.island({ id: 'trunk', outline: terrace(trunk, 0.45, 8) });
   clients.forEach((id, at) => road(id, [placeOf(layout, id), outletOf(layout, balancers[at % balancers.length]!)]));
   for (const [id, backend] of state.backends) {
     const unused = 0.85 * (layout.shelf - shelfOf(moment, layout, backend));
     const mouth = mouthOf(layout, id);
     const arm = [mouth, { ...mouth, x: endX - 0.35 - unused }].flatMap((at) => across(at, 0.5));
-    picture.island({ id: `${id}/branch`, outline: terrace(arm, 0.5, 8), drop: 1.6 });
+    picture.island({ id: `${id}/branch`, outline: terrace(arm, 0.5, 8) });
     for (const balancer of balancers) {
       const outlet = outletOf(layout, balancer);
       const ramp = [{ ...outlet, x: outlet.x - 0.7 }, outlet, mouth].flatMap((at) => across(at, 0.8));
-      picture.island({ id: `${balancer}-${id}/ramp`, outline: terrace(ramp, 0.8, 24), drop: 1.6 });
+      picture.island({ id: `${balancer}-${id}/ramp`, outline: terrace(ramp, 0.8, 24) });
       road(`${balancer}-${id}`, [outlet, mouth, placeOf(layout, id)]);
     }
   }

@@ -175,7 +175,7 @@ export function drawDeadLetter(scene: Scene): void {
   if (!dead || !layout.places.has(dead.node!)) return;
   const at = { x: layout.tilesX - 1.3, z: placeOf(layout, dead.node!).z + 0.6 };
   const word = wordOn(layout, { key: null, offset: offsetOf(dead) }, 1.25);
-  picture.island({ id: 'dead/ledge', outline: pillar(at, 0.65), drop: 0.3 });
+  picture.island({ id: 'dead/ledge', outline: pillar(at, 0.65) });
   picture.prop({ ...at, id: 'dead/latest', body: 'record', size: 1.25, role: 'fail', text: word });
   picture.label({
     ...fact('fail', 'below'),

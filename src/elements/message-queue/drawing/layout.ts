@@ -81,7 +81,7 @@ export const ROW = 4.3;
 export const GAP = 0.9;
 /** Half the depth of a viaduct for records of size 1. */
 export const DECK = 0.5;
-/** The thickness of the ground where a cliff would lie behind names and lines. */
+/** The thickness of the ground between rows, which have little room. */
 export const SLAB = 0.16;
 
 /** The number of lanes for the results of transactions. */
@@ -188,13 +188,13 @@ export function finished({ extent, ...draft }: Draft, groundOf: (layout: Layout)
   return { ...layout, islands: groundOf(layout) };
 }
 
-export const pillarsOf = ({ producers }: QueueState, layout: Layout, drop: number): IslandMark[] =>
+export const pillarsOf = ({ producers }: QueueState, layout: Layout, drop?: number): IslandMark[] =>
   [...producers.keys()]
     .filter((id) => layout.places.has(id))
     .map((id) => ({
       id: `${id}/pillar`,
       outline: pillar(placeOf(layout, id), (producers.size > 1 ? 0.75 : 1) * layout.producerScale),
-      drop,
+      ...(drop && { drop }),
     }));
 
 export const placeOf = (layout: Layout, id: string): Floor => layout.places.get(id) ?? { x: 0, z: 0 };

@@ -34,15 +34,15 @@ export function logLayout(moment: QueueMoment): Layout {
   const hasResults = includes(moment, 'results');
   return cached(moment, [hasResults, rowsOf(moment), included(moment, 'producers')], () =>
     finished(arrange(moment, hasResults ? 1 : 2), (layout) => [
-      ...pillarsOf(state, layout, 1.4),
+      ...pillarsOf(state, layout),
       ...[...state.members.keys()].map((id) => {
         const { x, z } = placeOf(layout, id);
         const [left, right] = hasResults ? [layout.tilesX - 0.5, layout.plate.width / 2 - 0.1] : [x - 2, x + 1.15];
-        return { id: `${id}/terrace`, outline: shelf(left, right, z, 2.2), drop: 1.3 };
+        return { id: `${id}/terrace`, outline: shelf(left, right, z, 2.2) };
       }),
       ...layout.rows.map(({ id, z }) => {
         const outline = shelf(-layout.plate.width / 2, layout.plate.width / 2, z, 2 * DECK * SIZE);
-        return { id: `${id}/viaduct`, outline, arches: true, drop: 2.6 };
+        return { id: `${id}/viaduct`, outline };
       }),
     ]),
   );

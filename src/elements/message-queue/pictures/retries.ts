@@ -36,8 +36,8 @@ const layoutOf = (moment: QueueMoment): Layout =>
         marksPoison: true,
       },
       ({ tilesX, endX, middle: z }) => [
-        { id: 'queue/deck', outline: block({ x: (tilesX + endX) / 2, z }, endX - tilesX, 1.5), drop: 0.3 },
-        { id: 'terrace', outline: block({ x: endX + REACH + 0.8, z }, 3.4, 1.5), drop: 0.3 },
+        { id: 'queue/deck', outline: block({ x: (tilesX + endX) / 2, z }, endX - tilesX, 1.5) },
+        { id: 'terrace', outline: block({ x: endX + REACH + 0.8, z }, 3.4, 1.5) },
       ],
     ),
   );
@@ -78,7 +78,7 @@ function drawLedge(
 ): void {
   const { layout, picture } = scene;
   const z = layout.middle + FRONT;
-  picture.island({ id: `${role}/ledge`, outline: block({ x, z }, 3.4, 1.5), drop: 0.3 });
+  picture.island({ id: `${role}/ledge`, outline: block({ x, z }, 3.4, 1.5) });
   // Alone above "Processed", a message's number would read as a count.
   const isBlank = role === 'ok' && all.length === 1;
   all.slice(-3).forEach((payload, nth) => {

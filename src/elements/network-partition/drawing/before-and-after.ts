@@ -102,7 +102,7 @@ export function drawBeforeAndAfter(
     places.set(id, { x: 0.85 * x, z: BEFORE - 0.7 });
     for (const client of state.clients.values())
       if (client.home === id) places.set(client.id, { x: 1.65 * x, z: BEFORE - 0.5 });
-    picture.island({ id: `before-${side}`, outline: groundOf(1.08 * x, BEFORE, 0.7, 1.8), drop: 0.3 });
+    picture.island({ id: `before-${side}`, outline: groundOf(1.08 * x, BEFORE, 0.7, 1.8) });
     drawRow(
       moment,
       merge,
@@ -116,7 +116,7 @@ export function drawBeforeAndAfter(
     const tone = ROLES[sideRoles[side]!].line;
     picture.paint({ form: 'line', id: `before-${side}/merges`, points, width: 0.13, tone, arrow: true, over: true });
   }
-  picture.island({ id: 'after', outline: groundOf(0, AFTER, 2.4, 1.3), drop: 0.3 });
+  picture.island({ id: 'after', outline: groundOf(0, AFTER, 2.4, 1.3) });
   drawRow(moment, merge, { id: 'after', values: merge.after, width: 7, x: 0, z: AFTER + 0.3 }, picture);
   for (const [id, z] of [
     ['before', BEFORE - 2.6],

@@ -175,7 +175,7 @@ function drawTimeArrow({ text }: PartitionMoment, picture: PictureBuilder): void
     { x: 3.5, z: 1.5 },
   ];
   const outline = [...half.map(({ x, z }) => ({ x, z: -z })), { x: 5.2, z: 0 }, ...half.reverse()];
-  picture.island({ id: 'time', outline: outline.map(({ x, z }) => ({ x, z: z + FRONT })), drop: 1.3 });
+  picture.island({ id: 'time', outline: outline.map(({ x, z }) => ({ x, z: z + FRONT })) });
   picture.label({
     id: 'time/name',
     at: { x: 3.1, y: 0, z: FRONT },
@@ -234,7 +234,7 @@ export function drawComparison(
     const { x } = footOf(rivals, column);
     // A person turns to the middle, so on the arrow both stand on the left, and face along it.
     const from = isVector ? { x, z: FRONT + 0.9 } : { x: Math.min(0, x - 2.45), z: FRONT };
-    if (isVector) picture.island({ id: `${client}/pillar`, outline: pillar(from, 0.9), drop: 1.3 });
+    if (isVector) picture.island({ id: `${client}/pillar`, outline: pillar(from, 0.9) });
     places.set(client, from);
     if (isVector && !bothStay) name(isKept ? 'stays' : 'replaced', 0.6 * x);
     else if (!isKept) {

@@ -56,7 +56,7 @@ function drawAxis({ text }: PartitionMoment, id: 'really' | 'stamped', z: number
     [4.6, 1.1],
   ] as const;
   const edge = (sign: number): Floor[] => half.map(([x, out]) => ({ x, z: z + sign * out }));
-  picture.island({ id, outline: [...edge(-1), { x: 5.6, z }, ...edge(1).reverse()], drop: 0.3 });
+  picture.island({ id, outline: [...edge(-1), { x: 5.6, z }, ...edge(1).reverse()] });
   picture.label({ id: `${id}/name`, at: { x: -4, y: 0, z }, text: text(`network-partition.${id}`), ...plain });
 }
 
@@ -95,7 +95,7 @@ function drawFate(moment: PartitionMoment, rival: Rival, { x, z }: Floor, pictur
   const id = isKept ? 'kept' : 'discarded';
   const text = cardText(value);
   const body = isKept ? (bodyOf(moment, 'n1', 'primary') ?? 'drums') : bin;
-  picture.island({ id: `${id}/pillar`, outline: pillar({ x, z }, 1), drop: 0.3 });
+  picture.island({ id: `${id}/pillar`, outline: pillar({ x, z }, 1) });
   picture.prop({ id: `${id}/holder`, body, x, z, size: isKept ? 0.85 : 1.4, role: isKept ? 'database' : 'idle' });
   const size = text.length > 4 ? 1.15 : 1.5;
   picture.prop({

@@ -7,5 +7,5 @@ export const board = (lane: Lane, rows: number, live: 'verdicts' | 'warning'): L
   live,
   room: ({ line }) => ({ above: 0.35, below: (rows + 0.3) * line }),
   drawFinding: (_moment, { boardOf }, _followed, picture) =>
-    picture.island({ id: `${lane}/board`, outline: outlineOf(boardOf(lane, rows), 0.3), drop: 0.8 }),
+    picture.island({ id: `${lane}/board`, outline: outlineOf(boardOf(lane, rows), 0.3) }),
 });

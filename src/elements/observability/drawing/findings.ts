@@ -47,7 +47,7 @@ export const structuredLine: LaneView = {
   drawFinding(moment, { boardOf, lanes }, followed, picture) {
     if (!shows(moment, 'lines')) return;
     const board = { ...boardOf('logs', 2.6), width: lanes.logs.width };
-    picture.island({ id: 'logs/listing', outline: outlineOf(board, 0.3), drop: 0.8 });
+    picture.island({ id: 'logs/listing', outline: outlineOf(board, 0.3) });
     const cause = lineOf(followed);
     if (!followed || !cause || !shows(moment, 'culprit')) return;
     const role = roleOfLog[cause.severity]!;

@@ -107,7 +107,7 @@ interface Listing {
 
 export function drawListing(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
   if (!shows(moment, 'lines')) return;
-  picture.island({ id: 'logs/listing', outline: outlineOf(listing.board, 0.3), drop: 0.8 });
+  picture.island({ id: 'logs/listing', outline: outlineOf(listing.board, 0.3) });
   drawRows(moment, listing, picture);
 }
 

@@ -51,7 +51,6 @@ export function drawService(
   picture.island({
     id: `${id}/pillar`,
     outline: pillar(at, (bodyOf(moment, id, 'service')?.endsWith('orb') === false ? 1 : 0.8) * scale),
-    drop: layout.isFitted ? 0.5 * scale : layout.plate.level ? 0.7 : 2,
   });
   if (culprit !== null) {
     const tone = culprit.error ? 'fail' : 'owner-4';
@@ -88,11 +87,11 @@ export function drawService(
 }
 
 export function drawClient({ name, selected }: ObservingMoment, layout: Layout, picture: PictureBuilder): void {
-  const { client, places, serviceScale: scale, plate, entryNameSide: nameSide } = layout;
+  const { client, places, serviceScale: scale, entryNameSide: nameSide } = layout;
   if (!client) return;
   const id = clientId;
   picture.island({ id: `${id}/road`, outline: causeway([client, places.get('s1')!], 0.6 * scale), drop: 0.12 });
-  picture.island({ id: `${id}/pillar`, outline: pillar(client, 0.55 * scale), drop: plate.level ? 0.7 : 2 });
+  picture.island({ id: `${id}/pillar`, outline: pillar(client, 0.55 * scale) });
   picture.node({
     id,
     role: 'client',
@@ -152,7 +151,7 @@ export function drawCalls({ state }: ObservingMoment, { places, serviceScale }: 
 /** The collector's pillar, and the roads that join the lanes to it. */
 export function drawRoads({ collector, lanes, views }: Layout, shown: readonly Lane[], picture: PictureBuilder): void {
   const { scale, inlet, ...at } = collector!;
-  picture.island({ id: `${collectorId}/pillar`, outline: pillar(at, 1.15 * scale), drop: 1.2 });
+  picture.island({ id: `${collectorId}/pillar`, outline: pillar(at, 1.15 * scale) });
   const road = (id: string, ...path: Floor[]): void =>
     picture.island({ id, outline: causeway(path, 0.6), drop: 0.12, tone: 'grid' });
   if (views.length > 0)

@@ -97,8 +97,7 @@ const waterfall =
     const { text } = moment;
     if (!shows(moment, 'waterfall')) return;
     const board = boardOf('traces', spans);
-    if (followed?.trace || keepsBoard)
-      picture.island({ id: 'traces/waterfall', outline: outlineOf(board, 0.3), drop: 0.8 });
+    if (followed?.trace || keepsBoard) picture.island({ id: 'traces/waterfall', outline: outlineOf(board, 0.3) });
     if (!followed?.trace) return;
     const culprit = includes(moment, 'culprit') ? blamedIn(moment, followed) : null;
     const nameOf = (service: string): string => rowName(moment, service, isFitted ? 22 : undefined);

@@ -98,8 +98,7 @@ export function drawPillar(
   picture.island({
     id: `${slug}/pillar`,
     outline: block(place, side, side, -TURN),
-    drop: isLow ? 0.22 : 3,
-    arches: !isLow,
+    ...(isLow ? { drop: 0.22 } : { cliff: 3 }),
     ...(isSelected && { edge: 'accent' }),
   });
   // The hit target for the parts of the island that no machine covers.

@@ -32,8 +32,7 @@ export function drawShop(moment: OverviewMoment, picture: PictureBuilder, shop: 
   picture.island({
     id: `${id}/ground`,
     outline: block(on(place, 0, -0.15), 7.4 * scale, 6.5 * scale, -TURN),
-    drop: 2.6,
-    arches: true,
+    cliff: 2.6,
   });
   const house = { ...on(place, -0.3, -1.15), size: scale };
   picture.prop({

@@ -163,7 +163,7 @@ export function drawData(moment: ProtocolMoment, layout: Layout, member: Member,
   );
   const across = Math.max(extent.radius, row && row / 2 + rim) * unit.x;
   const outline = pillarOutline({ x, z }, across, extent.radius * unit.x, extent.pillar * unit.z, extent.items > 0);
-  picture.island({ id: `${id}/pillar`, outline, drop: layout.tableLines === 0 ? layout.sizing.drop : slab });
+  picture.island({ id: `${id}/pillar`, outline, drop: slab });
   const patch = (widthPx: number, from: number, to: number): Patch => ({
     ...below((from + to) / 2),
     width: widthPx * unit.x,

@@ -74,7 +74,7 @@ interface Content {
 const sizes = [1.3, 1.15, 1, 0.85, 0.72, 0.62];
 /** With more nodes, there is no room for larger bodies. */
 export const few = 3;
-/** The height of the ground. A cliff would lie behind tables, names and arrows. */
+/** The ground is thin, which leaves room for tables, names and arrows. */
 export const slab = 0.15;
 
 /** How large a picture draws things. */
@@ -83,21 +83,18 @@ export interface Sizing {
   readonly scales: readonly number[];
   /** The most width that a node gets, in px. */
   readonly span: number;
-  /** The height of a pillar that has no table under it. */
-  readonly drop: number;
   readonly plate?: Partial<Plate>;
   /** The largest scale of a message, and the side of its label. */
   readonly packet: { readonly scale: number } & Pick<PacketMark, 'labelSide'>;
 }
 
 /** For any number of nodes. */
-export const regular: Sizing = { scales: sizes, span: Infinity, drop: slab, packet: { scale: 1 } };
+export const regular: Sizing = { scales: sizes, span: Infinity, packet: { scale: 1 } };
 
 /** For a few nodes without arrows between them. */
 export const large: Sizing = {
   scales: [1.75, 1.6, 1.45, ...sizes],
   span: 210,
-  drop: 1.3,
   plate: { frontal: true, crop: { x: 0, z: 0 } },
   packet: { scale: 1.15, labelSide: 'above' },
 };

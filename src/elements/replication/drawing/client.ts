@@ -32,7 +32,7 @@ export function drawClient(moment: ReplicationMoment, layout: Layout, picture: P
   const { at, ground } = layout.client;
   const { state, text, name, selected } = moment;
   const primary = state.servers.get(state.primary)!;
-  picture.island({ id: `${clientId}/pillar`, outline: ground, drop: 0.3 });
+  picture.island({ id: `${clientId}/pillar`, outline: ground });
   // A read on the primary takes the place of the link.
   if (askedRead(moment)?.node !== state.primary)
     picture.link({

@@ -93,8 +93,8 @@ function drawPeer(moment: PeersMoment, peer: Peer, at: Floor, picture: PictureBu
   const { id, up } = peer;
   const key = state.keys![0]!;
   // Two servers leave the height of a second row free.
-  const [scale, drop] = state.peers.size > 2 ? [1.15, 0.3] : [1.6, 1.3];
-  picture.island({ id: `${id}/pillar`, outline: pillar({ ...at, z: at.z + 0.65 }, 1.6), drop });
+  const scale = state.peers.size > 2 ? 1.15 : 1.6;
+  picture.island({ id: `${id}/pillar`, outline: pillar({ ...at, z: at.z + 0.65 }, 1.6) });
   const node = nodeOf(moment, peer);
   // On a phone, a longer name would cover the values that pass it.
   const caption = moment.tall && node.role === 'replica' ? '' : node.caption;

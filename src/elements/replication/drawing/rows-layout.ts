@@ -140,13 +140,10 @@ function terracesOf(
     ...cuts.map((row, at) => ({
       id: `cut-${at}/banks`,
       outline: slab(edge, (zs[row - 1]! + zs[row]!) / 2, zs[row]! - zs[row - 1]!),
-      drop: 1.3 * scale,
     })),
-    // Deeper cliffs would hang over the names and links.
     ...[...places].map(([id, { x, z }]) => ({
       id: `${id}/terrace`,
       outline: slab(x - 0.9 * scale, z, 1.7 * scale),
-      drop: 0.3,
     })),
   ];
 }

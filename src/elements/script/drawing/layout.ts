@@ -83,6 +83,5 @@ export const plateOf = ({ width, height, captionHeight, captionWidth }: Layout):
   radius: 0,
   scale: pxPerUnit,
   level: true,
-  // The ground has room for strong cliffs.
   crop: { x: 0, z: 0 },
 });

@@ -33,7 +33,7 @@ const cornersOf = ({ left, top, right, bottom }: Box): Spot[] => [
 /** The ground, with an area for each of the script's boxes. */
 function drawGround(sketch: Sketch, { width, height, areas }: SeatedLayout): void {
   const ground = { left: -width / 2, top: 0, right: width / 2, bottom: height };
-  sketch.picture.island({ id: 'ground', outline: cornersOf(ground).map(sketch.floor), drop: 0.4 });
+  sketch.picture.island({ id: 'ground', outline: cornersOf(ground).map(sketch.floor) });
 
   for (const [index, area] of areas.entries()) {
     sketch.area(`box-${index}`, cornersOf(area), 'lane', { edge: 'plate-edge', moves: false });

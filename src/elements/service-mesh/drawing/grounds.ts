@@ -5,7 +5,7 @@ import type { Layout } from './layout.ts';
 import { hasMachineRows } from './mesh-layout.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 
-/** The thickness of the ground. Cliffs would lie behind the links and names. */
+/** The thickness of the ground. */
 export const SLAB = 0.22;
 
 /** A pillar would stand empty if what belongs on it is not drawn. */

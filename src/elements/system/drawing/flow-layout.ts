@@ -113,7 +113,6 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean, slop
       ...grounds.map(({ left, right, back, front }, at) => ({
         id: `${nodes[at]!.id}/ground`,
         outline: terraceOf(left, right, back, front, 0.4),
-        drop: 1,
       })),
       ...beds.map((bed, at) => ({
         id: `road/${links[at]!.id}/ground`,

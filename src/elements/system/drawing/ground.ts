@@ -6,7 +6,7 @@ import type { Floor } from '../../../scene/picture.ts';
 /** The ground around a part's footprint in the small layout. */
 export const MARGIN = { x: 0.3, z: 0.4 } as const;
 
-/** A rectangle with its corners cut off, so that its cliff has a lit and a shaded side. */
+/** A rectangle with its corners cut off, so that its edge has a lit and a shaded side. */
 export function terraceOf(left: number, right: number, back: number, front: number, corner: number): Floor[] {
   const deep = 1.3 * corner;
   return [

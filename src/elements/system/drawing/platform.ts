@@ -47,7 +47,7 @@ export function onPlatform(moment: SystemMoment, layout: Layout): Layout {
         ? { ...place, form: { ...place.form, size: 1.25 * place.form.size, bench: place.form.bench - 0.15 } }
         : place,
     ),
-    islands: [{ id: 'road/platform', outline, drop: 1.7 }],
+    islands: [{ id: 'road/platform', outline }],
   };
 }
 
@@ -83,5 +83,5 @@ export const ledgeWay = (_moment: SystemMoment, { roads }: Layout, link: number)
 export function drawLedge(moment: SystemMoment, layout: Layout, link: number, picture: PictureBuilder): void {
   const road = layout.roads[link]!;
   const outline = terrace([...ledgeWay(moment, layout, link), along(road, 0.2), road.at(-1)!], 0.7);
-  picture.island({ id: `road/${moment.state.config.links[link]!.id}/ledge`, outline, drop: 1.2 });
+  picture.island({ id: `road/${moment.state.config.links[link]!.id}/ledge`, outline });
 }

@@ -91,7 +91,7 @@ export function drawRelief(
   if (!hasBin(moment)) return;
   const road = layout.roads[0]!;
   const body = cargoOf(moment, 'request') ?? 'envelope';
-  picture.island({ id: `${id}/yard`, outline: terrace([spot, along(road, 0.2)], 0.75), drop: 0.4 });
+  picture.island({ id: `${id}/yard`, outline: terrace([spot, along(road, 0.2)], 0.75) });
   picture.prop({ ...spot, id: `${id}/bin`, body: bin, role: 'idle', size: 1.05 });
   [-0.22, 0.2, 0].forEach((aside, n) =>
     picture.prop({

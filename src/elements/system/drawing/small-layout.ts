@@ -239,13 +239,12 @@ export function smallLayout(config: SystemConfig, options: Options): Layout & { 
         const { left, right, bottom } = footprints[at]!;
         const back = z - bottom / FORESHORTENING;
         const front = z + bottom / FORESHORTENING;
-        return { id: `${id}/ground`, outline: terraceOf(x - left, x + right, back, front, 0.4), drop: 1.5 };
+        return { id: `${id}/ground`, outline: terraceOf(x - left, x + right, back, front, 0.4) };
       }),
       ...config.links.map(({ id }, at) => ({
         id: `road/${id}/ground`,
         outline: causeway(ends[at]!, roadWidth(ends[at]!, isDown ? 0.6 : 0.85)),
-        drop: isDown ? 0.2 : 1.5,
-        arches: true,
+        drop: 0.2,
       })),
     ],
     beds: ends.map(

@@ -126,7 +126,7 @@ export function drawCard(
   if (isAbsent) return drawAbsent(sketch, placed, status, captionTone ?? 'link');
 
   const outline = roundedBox(plate, radius);
-  sketch.picture.island({ id: `${id}/card`, outline: outline.map(sketch.floor), drop: 0.62, moves: true });
+  sketch.picture.island({ id: `${id}/card`, outline: outline.map(sketch.floor), moves: true });
   if (captionTone) sketch.line(`${id}/note`, outline, captionTone, 2.4, { closed: true });
 
   const values = held.map(({ value }) => value);

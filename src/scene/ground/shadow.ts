@@ -1,0 +1,82 @@
+/** Keeps a body's shadow on the ground, so that none lies on the sky or across a chasm. */
+import { drawnAs } from '../bodies/prop.ts';
+import { isSame } from '../is-same.ts';
+import type { Floor, Picture, SolidMark } from '../picture.ts';
+import { whileStanding } from '../standing.ts';
+import { chasmsOf } from './chasm.ts';
+
+/** The ground that shadows fall on. */
+export type Footing = Pick<Picture, 'islands' | 'walls'>;
+
+/** Returns `before` while the ground stands still, so that comparing it costs each shadow nothing. */
+export function footingOf({ islands, walls }: Footing, before?: Footing): Footing {
+  return before && isSame(before.islands, islands) && isSame(before.walls, walls) ? before : { islands, walls };
+}
+
+type Outline = readonly Floor[];
+
+/** An outline with its bounds, which rule out most points at once. */
+interface Patch {
+  readonly outline: Outline;
+  readonly left: number;
+  readonly right: number;
+  readonly back: number;
+  readonly front: number;
+}
+
+function patchOf(outline: Outline): Patch {
+  const xs = outline.map(({ x }) => x);
+  const zs = outline.map(({ z }) => z);
+  return { outline, left: Math.min(...xs), right: Math.max(...xs), back: Math.min(...zs), front: Math.max(...zs) };
+}
+
+const patchesOf = whileStanding(({ islands, walls }: Footing) => ({
+  lands: islands.map(({ outline }) => patchOf(outline)),
+  chasms: chasmsOf(walls).map(patchOf),
+}));
+
+function contains({ outline, left, right, back, front }: Patch, x: number, z: number): boolean {
+  if (x < left || x > right || z < back || z > front) return false;
+
+  let isInside = false;
+  let a = outline.at(-1)!;
+  for (const b of outline) {
+    if (a.z > z !== b.z > z && x < a.x + ((b.x - a.x) * (z - a.z)) / (b.z - a.z)) isInside = !isInside;
+    a = b;
+  }
+  return isInside;
+}
+
+function isInAny(patches: readonly Patch[], x: number, z: number): boolean {
+  for (const patch of patches) if (contains(patch, x, z)) return true;
+  return false;
+}
+
+/** A corner of a shadow retreats towards its body in this many steps. Few steps let moving bodies share symbols. */
+const STEPS = 16;
+
+/** The share of the way to a corner that lies on the ground, found by halving. */
+function reachTo({ x, z }: Floor, isOnGround: (x: number, z: number) => boolean): number {
+  if (isOnGround(x, z)) return 1;
+
+  let share = 0;
+  for (let step = 0.5; step >= 1 / STEPS; step /= 2)
+    if (isOnGround(x * (share + step), z * (share + step))) share += step;
+  return share;
+}
+
+/**
+ * The outline of a shadow, in the units of its body. It is the body's own `shadow` if all of that lies on the ground,
+ * and empty if the body does not stand on any.
+ */
+export function shadowOf(solid: SolidMark, footing: Footing): Outline {
+  const { body, size } = drawnAs(solid);
+  const { lands, chasms } = patchesOf(footing);
+  const isOnGround = (x: number, z: number): boolean =>
+    isInAny(lands, solid.x + x * size, solid.z + z * size) && !isInAny(chasms, solid.x + x * size, solid.z + z * size);
+  if (!isOnGround(0, 0)) return [];
+
+  const shares = body.shadow.map((corner) => reachTo(corner, isOnGround));
+  if (shares.every((share) => share === 1)) return body.shadow;
+  return body.shadow.map(({ x, z }, at) => ({ x: x * shares[at]!, z: z * shares[at]! }));
+}
