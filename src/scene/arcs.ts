@@ -2,6 +2,7 @@
  * Prepares ring arcs for painting: merges arcs that are too short to see, and compares lists so that an unchanged ring
  * is not rebuilt.
  */
+import { toneIn } from './ink.ts';
 import { colour, dimmed } from './palette.ts';
 import type { ArcMark, Role } from './picture.ts';
 import { ROLES } from './roles.ts';
@@ -27,6 +28,16 @@ export function runColours(
   const faded = (token: string): string =>
     dim ? dimmed(colour(colours, token), colour(colours, 'plate'), dim) : colour(colours, token);
   return { base: faded(ROLES[role].body), line: faded(ROLES[role].line) };
+}
+
+const inks = new WeakMap<Shot['colours'], Map<Run['role'], string>>();
+
+/** The token of the ink for the dots and patterns on a run. A ring has hundreds of runs, but few roles. */
+export function inkOnRun({ colours }: Pick<Shot, 'colours'>, { role }: Pick<Run, 'role'>): string {
+  const known = inks.get(colours) ?? new Map<Run['role'], string>();
+  if (!known.has(role))
+    inks.set(colours, known.set(role, toneIn(colours, { tone: 'ink', on: { tone: ROLES[role].line, isTop: true } })));
+  return known.get(role)!;
 }
 
 /** Arcs shorter than this, in px along the outer edge, are merged. */

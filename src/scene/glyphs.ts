@@ -3,10 +3,10 @@ import type { PacketShape } from './picture.ts';
 
 const circle = (x: number, y: number, r: number): string =>
   `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0-${2 * r} 0`;
-const layer = (y: number, width = 12): string => `M2 ${y}h${width}v3.6H2Zm1.5 1.3v1h${width - 6}v-1Z`;
+const layer = (y: number, width = 12): string => `M2 ${y}h${width}v4H2Zm2 1.3v1.4h${width - 5}v-1.4Z`;
 const drum = (y: number, height = 3): string => `M2 ${y}q6 3 12 0v${height}q-6 3-12 0Z`;
 
-const shortRack = layer(7.4) + layer(11.8);
+const shortRack = layer(7) + layer(12);
 const shortDrums = `M2 8q6-2 12 0v2.2q-6 3-12 0Z${drum(11.2)}`;
 const crown = 'M4 6.4 3 .8l3 2.4L8 0l2 3.2L13 .8l-1 5.6Z';
 const tray = 'M1 8h4l1 2h4l1-2h4l-1 7H2Z';
@@ -14,14 +14,14 @@ const badge = circle(8, 8, 7);
 const bulb = 'M5.5 11a5.5 5.5 0 1 1 5 0v1.5h-5ZM5 13.3h6v2.2H5Z';
 
 export const GLYPHS = {
-  rack: layer(1.8) + layer(6.2) + layer(10.6),
-  'short-rack': layer(5) + layer(9.4),
+  rack: layer(1) + layer(6) + layer(11),
+  'short-rack': layer(4) + layer(9),
   'crowned-rack': crown + shortRack,
   'placard-rack': `M4 0h8v5H8.6v2H7.4V5H4Zm1.2 1.2v2.6h5.6V1.2Z${shortRack}`,
   'capped-rack': `M8 .5l7 2.5-4 1.4v2H5v-2L1 3Z${shortRack}`,
-  'crashed-rack': `M1 3.5 12.5.5l.9 3.4-11.5 3Z${layer(7.4, 6)}${layer(11.8, 6)}`,
-  'frozen-rack': `M1 1h14v3l-2 3-2-3-2 3-2-3-2 3-2-3-2 3Z${layer(7.4, 6)}${layer(11.8, 6)}`,
-  'stopped-rack': layer(3) + layer(7.4, 6) + layer(11.8, 6),
+  'crashed-rack': `M1 3.5 12.5.5l.9 3.4-11.5 3Z${layer(7, 6)}${layer(12, 6)}`,
+  'frozen-rack': `M1 1h14v3l-2 3-2-3-2 3-2-3-2 3-2-3-2 3Z${layer(7, 6)}${layer(12, 6)}`,
+  'stopped-rack': layer(2) + layer(7, 6) + layer(12, 6),
   drums: `M2 2.6q6-4 12 0v3.2q-6 3-12 0Z${drum(6.8)}${drum(10.8)}`,
   'crowned-drums': crown + shortDrums,
   'copy-drums': 'M2 2.6q6-4 12 0v11.2q-6 3-12 0ZM4.5 4.5v5h1.2V5.7h3.8V4.5Zm2.3 2.3v5h5v-5Z',

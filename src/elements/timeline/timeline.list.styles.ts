@@ -121,7 +121,7 @@ export const listStyles = css`
     block-size: calc(20 * var(--u));
     border-radius: 6px;
     background: var(--cb);
-    color: var(--_ink);
+    color: var(--ci, var(--_ink));
     font: 650 calc(12 * var(--u))/1 var(--_mono);
     forced-color-adjust: none;
   }

@@ -1,5 +1,5 @@
 /** Draws the ring, with one path per owner and layer. Arcs too short to see are merged with their neighbours. */
-import { runColours, runsOf, sameArcs, type Run } from '../arcs.ts';
+import { inkOnRun, runColours, runsOf, sameArcs, type Run } from '../arcs.ts';
 import { lit } from '../light.ts';
 import { mix, shade } from '../palette.ts';
 import type { ArcMark, RingMark, Role } from '../picture.ts';
@@ -170,25 +170,27 @@ function paintTops(pen: Pen, key: string, layer: Layers & { role: Role; dim: num
     width: 0.6,
   });
   pen.add(`${key}/edge`, layer.edge, { stroke: '#ffffff', width: 1, opacity: scheme === 'dark' ? 0.22 : 0.3 });
-  const ink = pen.colour('ink');
+  const ink = pen.colour(inkOnRun(pen, layer));
   pen.add(`${key}/stripes`, layer.stripes, { stroke: ink, width: 1.3, opacity: 0.4 });
   pen.add(`${key}/dots`, layer.dots, { fill: ink, opacity: 0.5 });
 }
 
 /** Draws a dot at the clockwise end of each arc that has room for one. */
 function drawTokens(pen: Pen, key: string, ring: RingMark, runs: readonly Run[], turn: number): void {
-  let d = '';
+  const paths = new Map<string, string>();
   const middle = (ring.inner + ring.outer) / 2;
   for (const run of runs) {
     if (!run.token) continue;
     const span = run.to - run.from;
     if (span * turn < 5) continue;
     const room = tokenSpan(ring, span);
-    d += polygonPath(
+    const dot = polygonPath(
       pen.outline(circle(room * Math.PI * middle * 0.72, 20), ring.height + 0.002, onCircle(middle, run.to - room / 2)),
     );
+    const ink = inkOnRun(pen, run);
+    paths.set(ink, (paths.get(ink) ?? '') + dot);
   }
-  pen.add(`${key}/tokens`, d, { fill: pen.colour('ink'), opacity: 0.85 });
+  for (const [ink, d] of paths) pen.add(`${key}/tokens-${ink}`, d, { fill: pen.colour(ink), opacity: 0.85 });
 }
 
 /** Draws rings and the floor marks around them. */

@@ -1,4 +1,5 @@
 /** Converts laid-out labels to SVG paths and text: the callout's box and line, the badge, and the position of each line. */
+import { toneIn } from '../ink.ts';
 import type { LaidText } from '../layout/labels.ts';
 import { badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
 import { hasRim, LINE_HEIGHT } from '../layout/text.ts';
@@ -78,7 +79,7 @@ export function textPrimitives(
     const middle = item.y + size * (at - (lines.length - 1) / 2) * LINE_HEIGHT;
     const look = {
       y: rounded(middle + size * 0.355),
-      fill: of(item.tone),
+      fill: of(toneIn(colours, item)),
       size,
       ...(hasRim(item) && { rim: of('inlay') }),
       // In a font that is wider than estimated, a callout's light text would vanish where it leaves its box.

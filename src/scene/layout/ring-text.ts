@@ -1,6 +1,7 @@
 /** Labels the arcs of a ring that are long enough, abbreviating names that do not fit. */
 import type { Camera } from '../camera.ts';
 import type { ArcMark, RingMark } from '../picture.ts';
+import { ROLES } from '../roles.ts';
 import { onCircle, tokenSpan } from '../shapes.ts';
 import { growthOf, signOf, sizesDown, SMALLEST } from './names.ts';
 import { write, type LaidText } from './text.ts';
@@ -40,6 +41,7 @@ export function ringTexts(camera: Camera, ring: RingMark): LaidText[] {
     const fits = (size: number): boolean => size <= along && textWidth(text, size, 600) <= Math.min(along, across);
     const size = sizesDown(least + growthOf(camera), least).find(fits) ?? least;
     const at = { ...onCircle(radius, middle), y: ring.height };
-    return [write(camera, at, { key: `arc/${id}`, id: node, kind: 'arc', text, role, size, tone: 'ink' })];
+    const on = { tone: ROLES[role].line, isTop: true };
+    return [write(camera, at, { key: `arc/${id}`, id: node, kind: 'arc', text, role, size, tone: 'ink', on })];
   });
 }

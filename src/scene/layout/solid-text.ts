@@ -5,7 +5,7 @@
 import { drawnAs } from '../bodies/prop.ts';
 import type { Camera } from '../camera.ts';
 import type { SolidMark } from '../picture.ts';
-import { solidTextAt } from '../solid-shapes.ts';
+import { solidTextAt, toneOf } from '../solid-shapes.ts';
 import { boxAround, grown, overlaps } from './boxes.ts';
 import { SMALLEST, SMALLEST_FIXED, valueSizes } from './names.ts';
 import { isThere, write, type LaidText } from './text.ts';
@@ -37,6 +37,7 @@ function solidText(camera: Camera, solid: SolidMark, size: number): LaidText {
     role,
     size,
     tone,
+    on: { tone: toneOf(solid), isTop: !body, opacity: solid.opacity },
   });
 }
 

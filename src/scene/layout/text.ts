@@ -1,5 +1,6 @@
 /** Laid-out text, and a helper that centres it on a point in the scene. */
 import type { Camera } from '../camera.ts';
+import type { Backing } from '../ink.ts';
 import type { NodeMark, Point, Role, SolidMark } from '../picture.ts';
 import { boxAround, type Box } from './boxes.ts';
 import { textWidth } from './widths.ts';
@@ -27,6 +28,8 @@ export interface LaidText extends Box {
   readonly weight: number;
   /** Colour token of the text. */
   readonly tone: string;
+  /** The face under a text in `ink`, which turns pale if that face is dark. */
+  readonly on?: Backing | undefined;
   /** Colour token of the background, if it has one. */
   readonly ground?: string | undefined;
   readonly isPadded?: boolean;
@@ -42,7 +45,7 @@ export const hasRim = ({ kind, tone, ground }: Pick<LaidText, 'kind' | 'tone' | 
 export const isThere = ({ tween }: NodeMark | SolidMark): boolean => (tween?.presence ?? 1) >= 0.5;
 
 /** The content and style of a text, without its position. */
-export type Words = Pick<LaidText, 'key' | 'id' | 'kind' | 'text' | 'role' | 'size' | 'tone'>;
+export type Words = Pick<LaidText, 'key' | 'id' | 'kind' | 'text' | 'role' | 'size' | 'tone' | 'on'>;
 
 /** Lists every field, because spreading objects here would double the time of a layout. */
 export function laid(
@@ -53,8 +56,9 @@ export function laid(
     role,
     weight,
     tone,
+    on,
     ground,
-  }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'ground'>,
+  }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'on' | 'ground'>,
   words: Pick<LaidText, 'text' | 'caption' | 'badge' | 'badgeSize' | 'size'>,
   { left, top, right, bottom }: Box,
 ): LaidText {
@@ -62,12 +66,12 @@ export function laid(
   const y = (top + bottom) / 2;
   const { text, caption, badge, badgeSize, size } = words;
   // prettier-ignore
-  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, ground, text, caption, badge, badgeSize, size };
+  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, on, ground, text, caption, badge, badgeSize, size };
 }
 
 export function write(camera: Camera, at: Point, words: Words): LaidText {
   const { x, y } = camera.project(at);
-  const { key, id, kind, role, tone, text, size } = words;
+  const { key, id, kind, role, tone, on, text, size } = words;
   const weight = 700;
-  return laid({ key, id, kind, role, tone, weight }, words, boxAround(x, y, textWidth(text, size, weight), size));
+  return laid({ key, id, kind, role, tone, on, weight }, words, boxAround(x, y, textWidth(text, size, weight), size));
 }

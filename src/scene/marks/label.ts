@@ -1,4 +1,5 @@
 /** Text in a scene. */
+import type { Backing } from '../ink.ts';
 import type { Point } from './point.ts';
 import type { Priority } from './priority.ts';
 import type { Role } from './role.ts';
@@ -42,6 +43,8 @@ export interface LabelMark {
     readonly ground?: string | undefined;
     /** Overrides the colour token of the role. */
     readonly tone?: string | undefined;
+    /** The face under a text in `ink`. */
+    readonly on?: Backing;
     /** Its ground is a rounded plaque, with a margin as around a callout. */
     readonly isPadded?: boolean;
   };

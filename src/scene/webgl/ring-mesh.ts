@@ -1,7 +1,7 @@
 /** Draws a ring's arcs as one mesh, which is rebuilt only when the arcs, colours or zoom change. */
 import { BufferAttribute, BufferGeometry, Mesh } from 'three';
 import type { RawShaderMaterial } from 'three';
-import { runColours, runsOf, sameArcs } from '../arcs.ts';
+import { inkOnRun, runColours, runsOf, sameArcs } from '../arcs.ts';
 import type { Run } from '../arcs.ts';
 import { channels } from '../palette.ts';
 import type { ArcMark, RingMark } from '../picture.ts';
@@ -149,13 +149,13 @@ export class RingMesh {
     const turnPx = 2 * Math.PI * ring.outer * context.camera.scale;
     const middle = (ring.inner + ring.outer) / 2;
     const y = ring.height + 0.008;
-    const ink = { colour: tone(context, 'ink'), opacity: 0.85 };
     for (const run of this.#runs) {
       const span = run.to - run.from;
       const length = span * turnPx;
       if (run.pattern !== 'plain' && length >= 10) drawPattern(sheet, context, ring, run, length, y);
       if (!ring.tokens || !run.token || length < 5) continue;
       const room = tokenSpan(ring, span);
+      const ink = { colour: tone(context, inkOnRun(context, run)), opacity: 0.85 };
       sheet.polygon(circle(room * Math.PI * middle * 0.72, 14), y, ink, onCircle(middle, run.to - room / 2));
     }
   }
@@ -172,7 +172,7 @@ function coloursOf(
 
 function drawPattern(sheet: Sheet, context: RenderContext, ring: RingMark, run: Run, length: number, y: number): void {
   const count = Math.max(1, Math.floor(length / 7));
-  const ink = tone(context, 'ink');
+  const ink = tone(context, inkOnRun(context, run));
   for (let i = 0; i < count; i += 1) {
     const turn = run.from + ((run.to - run.from) * (i + 0.5)) / count;
     if (run.pattern === 'stripes')

@@ -113,3 +113,29 @@ describe('a dark page with colours of its own', () => {
     });
   });
 });
+
+describe('a page with a dark colour for its servers', () => {
+  after(leave);
+
+  it('has white letters on them, also in a saved image, unless it sets the ink', async () => {
+    const visit = await visitWritten(
+      `<!doctype html><script type="module" src="/cdn/ds-elements.js"></script>
+      <ds-hash-ring scenario="none" view="2d" theme="light" paused style="--ds-owner-1: #1f3a5f"></ds-hash-ring>`,
+      { width: 800, height: 700 },
+    );
+    const ring = visit.one<DsDiagram>('ds-hash-ring');
+    await ring.ready;
+    const inkOf = (role: string): string | undefined => {
+      const letter = ring.shadowRoot!.querySelector(`.type > .arc.r-${role}`);
+      return letter ? visit.view.getComputedStyle(letter).color : undefined;
+    };
+
+    await until(() => inkOf('owner-1') === 'rgb(255, 255, 255)', 'a white letter');
+    assert.equal(inkOf('owner-2'), 'rgb(19, 26, 42)');
+    assert.match(await (await ring.toImage({ type: 'svg' })).text(), /<text[^>]* fill="#ffffff"[^>]*>A</i);
+
+    ring.style.setProperty('--ds-ink', '#ff0');
+    await until(() => inkOf('owner-1') === 'rgb(255, 255, 0)', 'a yellow letter');
+    assert.equal(inkOf('owner-2'), 'rgb(255, 255, 0)');
+  });
+});

@@ -75,7 +75,7 @@ export class Overlay {
     this.#picture = picture;
     const { layouts } = this.#texts;
     this.#shown = { texts: this.place(shot, look, now, plays), unit: look.unit };
-    this.#type.update(this.#shown.texts, look.unit);
+    this.#type.update(this.#shown.texts, look.unit, shot.colours);
     // The buttons depend on the same marks as the labels. In a moving picture, they may lag by one layout.
     if (layouts === this.#texts.layouts && this.#camera === before) return;
     this.#places = placesOf(picture, this.#camera, words);

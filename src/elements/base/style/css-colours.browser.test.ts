@@ -94,6 +94,11 @@ describe('an author’s colour', () => {
     assert.equal(coloursWith('--ds-plate: oklch(0 0 0); --ds-text: white')['plate-edge'], '#333333');
   });
 
+  it('keeps all of the ground grey if the plate and the text are grey', () => {
+    const colours = coloursWith('--ds-plate: #eee; --ds-text: #111');
+    for (const token of ['plate-edge', 'plate-side', 'grid', 'shadow']) assert.match(colours[token]!, /^#(..)\1\1$/);
+  });
+
   it('gives way to the default if it is not a colour', () => {
     for (const value of ['banana', '210 40% 98%', 'oklch(1)', 'red, blue'])
       assert.equal(coloursWith(`--ds-leader: ${value}`)['leader'], defaults('light')['leader']);

@@ -3,17 +3,20 @@ import { defaults, FOLLOWED, hex, mix, TOKENS } from '../../../scene/palette.ts'
 import type { Colours, Scheme } from '../../../scene/palette.ts';
 import { componentsOf } from '../page/page-scheme.ts';
 
-/** Where an author sets `--ds-plate`, the rest of the ground follows: this percentage of it, mixed with another token. */
+export const BLACK = '#000';
+
+/** Where an author sets `--ds-plate`, the rest of the ground follows: this percentage of it, mixed with another token or black. */
 export const FROM_PLATE: { readonly [token: string]: readonly [percent: number, other: string] } = {
   'plate-edge': [80, 'text'],
   'plate-side': [75, 'shadow'],
+  shadow: [18, BLACK],
   grid: [90, 'text'],
   lane: [50, 'surface'],
   inlay: [25, 'pill'],
 };
 
 /** A hue's body, text and line colours fall back to the author's `--ds-hue`. */
-export const hueOf = (token: string): string => token.replace(/-(body|text|line|lit)$/, '');
+export const hueOf = (token: string): string => token.replace(/-(body|text|line|lit|pale)$/, '');
 
 /**
  * The colour that a CSS value has inside `parent`, or null if it is not a colour.
@@ -62,7 +65,9 @@ export function authoredColours(element: Element, scheme: Scheme): Colours {
   function valueOf(token: string): string {
     const [percent, other] = FROM_PLATE[token] ?? [];
     const plate = other && written('plate');
-    const derived = plate ? `color-mix(in srgb,${plate} ${percent}%,${valueOf(other)})` : written(hueOf(token));
+    const derived = plate
+      ? `color-mix(in srgb,${plate} ${percent}%,${other === BLACK ? other : valueOf(other)})`
+      : written(hueOf(token));
     const followed = FOLLOWED[token];
     return written(token) || derived || (followed ? valueOf(followed) : defaults(scheme)[token]!);
   }

@@ -6,7 +6,7 @@ import { defaults, FOLLOWED, TOKENS } from '../../../scene/palette.ts';
 import type { Scheme } from '../../../scene/palette.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import type { Colours } from '../../../scene/view.ts';
-import { FROM_PLATE, hueOf, resolveColours } from './css-colours.ts';
+import { BLACK, FROM_PLATE, hueOf, resolveColours } from './css-colours.ts';
 
 /** @param from - The prefix of the properties that hold the author's colours. */
 function property(token: string, usual: string, from: string): string {
@@ -14,7 +14,7 @@ function property(token: string, usual: string, from: string): string {
   const hue = hueOf(token);
   const [percent, other] = FROM_PLATE[token] ?? [];
   if (other)
-    return `--_own-${token}:color-mix(in srgb,var(${from}-plate) ${percent}%,var(--_${other}));--_${token}:var(${from}-${token},var(--_own-${token},${value}));`;
+    return `--_own-${token}:color-mix(in srgb,var(${from}-plate) ${percent}%,${other === BLACK ? other : `var(--_${other})`});--_${token}:var(${from}-${token},var(--_own-${token},${value}));`;
   return `--_${token}:var(${from}-${token},${hue === token ? value : `var(${from}-${hue},${value})`});`;
 }
 
@@ -49,7 +49,7 @@ function paper(): string {
     const lightness = token === 'plate' || token in FROM_PLATE ? 'max(l,.9)' : 'min(l,.53)';
     return `--_print-${token}:oklch(from var(--ds-${token}) ${lightness} c h);`;
   });
-  const isKept = (token: string): boolean => isBody(token) || /ink$|^shadow$/.test(token);
+  const isKept = (token: string): boolean => isBody(token) || /ink(-pale)?$|^shadow$/.test(token);
   return limited.join('') + scheme('light', (token) => (isKept(token) ? '--ds' : '--_print')) + lightPanel;
 }
 
@@ -67,6 +67,7 @@ function forced(): string {
   return (
     TOKENS.map((token) => {
       if (token === 'shadow' || token === 'paper-ink') return '';
+      if (token === 'ink-pale') return '--_ink-pale:var(--_ink);';
       if (isBody(token)) return `--_${token}:color-mix(in srgb,CanvasText var(--_shade,40%),Canvas);`;
       if (token === 'accent' || token === 'focus') return `--_${token}:Highlight;`;
       const ground = /^(page|surface|surface-lit|plate|plate-side|inlay|lane|pill|focus-gap)$/.test(token);
@@ -86,6 +87,11 @@ function roles(): string {
 function terms(): string {
   return [1, 2, 3, 4, 5, 6].map((n) => `.t-${n}{--cb:var(--_term-${n});--c:var(--_term-${n}-line)}`).join('');
 }
+
+/** `--ci` is the ink for a chip or sign in the colour `--cb`. As in the picture, it is white on a dark one. */
+const chipInk =
+  '@supports (color:oklch(from red l c h)){@media (forced-colors:none){' +
+  '.cell,.badge,.glyph{--ci:var(--ds-ink,oklch(from var(--cb) clamp(.2,(.58 - l)*1000,1) 0 0))}}}';
 
 /** A zero-size shadow in every colour that an author can set. Changing any of them triggers a transition event. */
 function colourProbeRule(): string {
@@ -113,6 +119,7 @@ export function tokenRules({ printsOnWhite = false } = {}): string {
     '@media (forced-colors:active){.root.root{--_fail-body:color-mix(in srgb,Mark 62%,#000)}.root .glyph.r-fail{fill:var(--cb);stroke:CanvasText;stroke-width:1.5}}' +
     roles() +
     terms() +
+    chipInk +
     colourProbeRule()
   );
 }

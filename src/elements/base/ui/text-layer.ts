@@ -3,8 +3,10 @@
  * `transform` only when they move. The layer ignores the pointer and is hidden from screen readers, since the buttons
  * and table duplicate it.
  */
+import { toneIn } from '../../../scene/ink.ts';
 import { inOrder } from '../../../scene/layout/direction.ts';
 import { hasRim } from '../../../scene/layout/text.ts';
+import { defaults, type Colours } from '../../../scene/palette.ts';
 import type { Labels, PlacedText } from '../stage/stage-shell.ts';
 
 /** The least distance between a text and the stage's side, in px. */
@@ -27,6 +29,7 @@ export class TextLayer implements Labels {
   readonly #container: HTMLElement;
   readonly #kept = new Map<string, LabelElement>();
   #unit = 1;
+  #colours = defaults('light');
   #shown: readonly PlacedText[] = [];
 
   /** @param container - The shell's `.type`. Nothing else may add children to it. */
@@ -35,14 +38,16 @@ export class TextLayer implements Labels {
   }
 
   /** Shows exactly these texts. Positions and sizes are in multiples of `unit` px. */
-  update(texts: readonly PlacedText[], unit = 1): void {
+  update(texts: readonly PlacedText[], unit = 1, colours: Colours = this.#colours): void {
     if (unit !== this.#unit) {
       this.#unit = unit;
       const { style } = this.#container;
       style.scale = String(unit);
       style.width = style.height = `${100 / unit}%`;
     }
-    const before = this.#shown;
+    // In other colours, a text may need the other ink.
+    const before = colours === this.#colours ? this.#shown : [];
+    this.#colours = colours;
     if (texts === before) return;
     this.#shown = texts;
     const seen = new Set<string>();
@@ -74,11 +79,12 @@ export class TextLayer implements Labels {
 
   #show(kept: LabelElement, text: PlacedText): void {
     const { element } = kept;
-    const look = `${text.kind} r-${text.role} ${text.tone} ${text.size} ${text.badgeSize} ${text.weight} ${text.ground}`;
+    const tone = toneIn(this.#colours, text);
+    const look = `${text.kind} r-${text.role} ${tone} ${text.size} ${text.badgeSize} ${text.weight} ${text.ground}`;
     if (look !== kept.look) {
       kept.look = look;
       element.className = `${text.kind} r-${text.role} ${hasRim(text) ? 'rimmed' : text.isPadded ? 'padded' : text.ground === 'pill' ? 'boxed' : ''}`;
-      element.style.color = `var(--_${text.tone})`;
+      element.style.color = `var(--_${tone})`;
       element.style.background = text.ground ? `var(--_${text.ground})` : '';
       element.style.fontSize = `${text.size}px`;
       element.style.setProperty('--_badge', `${text.badgeSize ?? text.size}px`);

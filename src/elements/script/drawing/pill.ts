@@ -54,6 +54,10 @@ export function pillOf(words: string, room: number, size = smallestSize, badge =
 export const writeIn = (sketch: Sketch, id: string, { lines, size, weight }: Lines, box: Box, tone: string): void =>
   sketch.write(id, lines.join('\n'), centreOf(box), { size, weight, tone });
 
+/** Writes in ink on a block of this tone. */
+export const writeOn = (sketch: Sketch, id: string, { lines, size, weight }: Lines, box: Box, tone: string): void =>
+  sketch.write(id, lines.join('\n'), centreOf(box), { size, weight, tone: 'ink', on: { tone } });
+
 export interface PillLook {
   readonly tone: string;
   /** It has coloured text on a plain ground, instead of the reverse. */

@@ -110,10 +110,17 @@ export const headerStyles = css`
     stroke-width: 1.3;
     stroke-linecap: round;
   }
+  /* As in the picture, a body has an outline. It lies under the fill, and also draws details such as slots. */
+  .light .glyph {
+    fill: var(--cb);
+    stroke: color-mix(in srgb, var(--cb) 38%, var(--ci, var(--_ink)));
+    stroke-width: 1.2;
+    stroke-linejoin: round;
+    paint-order: stroke;
+  }
   .light .glyph.r-key {
-    fill: var(--_key-body);
     stroke: var(--_key-line);
-    stroke-width: 1.3;
+    stroke-width: 1.8;
   }
   .tools {
     display: none;

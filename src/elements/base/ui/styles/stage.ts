@@ -215,7 +215,7 @@ export const stageStyles = css`
   .light .type b {
     background: color-mix(in srgb, var(--cb) 20%, var(--_pill));
   }
-  /* Lines and cliffs pass under the text. */
+  /* Lines and rims pass under the text. */
   .type .rimmed {
     --ground: color-mix(in srgb, var(--_inlay) 80%, transparent);
     border-radius: 4px;

@@ -7,7 +7,7 @@ import type { Sketch } from '../../../../scene/kits/sketch.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import { addedPositions } from '../list-changes.ts';
 import { boxAt, maxBy, plus } from '../packing.ts';
-import { drawPill, pillOf, writeIn } from '../pill.ts';
+import { drawPill, pillOf, writeIn, writeOn } from '../pill.ts';
 import { sharedBy } from '../shared-by.ts';
 import { plainTone } from '../tones.ts';
 import { textsOf } from './contents.ts';
@@ -42,7 +42,7 @@ function drawSpans(sketch: Sketch, id: string, origin: Spot, { spans }: RulerLay
     // Each block leaves 1 px free at either side.
     const box = boxAt(plus(origin, { x: left + 1, y: 0 }), { width: width - 2, height });
     drawBlock(sketch, `${id}/span-${at}`, box, tone);
-    if (fits) writeIn(sketch, `${id}/span-${at}`, text, frontOf(box), 'ink');
+    if (fits) writeOn(sketch, `${id}/span-${at}`, text, frontOf(box), tone);
   }
 }
 
@@ -55,7 +55,7 @@ function drawLabels(sketch: Sketch, rulerId: string, origin: Spot, { labels }: R
 
     if (tone) {
       drawBlock(sketch, id, box, tone);
-      writeIn(sketch, id, text, frontOf(box), 'ink');
+      writeOn(sketch, id, text, frontOf(box), tone);
     } else {
       const end = { x: clamp(x, left + tickInset, left + width - tickInset), y: tickLength };
       sketch.line(id, [plus(origin, { x, y: 0 }), plus(origin, end)], 'text', 1.6);

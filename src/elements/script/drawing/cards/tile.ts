@@ -9,7 +9,7 @@ import { centreOf, grown } from '../../../../scene/layout/boxes.ts';
 import type { Box } from '../../../../scene/layout/boxes.ts';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import { boxAt } from '../packing.ts';
-import { writeIn } from '../pill.ts';
+import { writeIn, writeOn } from '../pill.ts';
 import { smallestSize, typeset } from '../typeset.ts';
 import type { Lines } from '../typeset.ts';
 import type { Item } from './contents.ts';
@@ -84,7 +84,8 @@ export function drawTile(
   // The extra width keeps a rounding error from wrapping a text that just fits.
   const lines = tileOf(text, box.right - box.left + 0.01, fontSize).text;
   drawBlock(sketch, `${id}/tile`, box, tone, look);
-  writeIn(sketch, `${id}/value`, lines, frontOf(box), look.isFramed ? 'paper-ink' : 'ink');
+  if (look.isFramed) writeIn(sketch, `${id}/value`, lines, frontOf(box), 'paper-ink');
+  else writeOn(sketch, `${id}/value`, lines, frontOf(box), tone);
 }
 
 export const markChange = (sketch: Sketch, id: string, box: Box): void =>

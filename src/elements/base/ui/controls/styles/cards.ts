@@ -262,7 +262,7 @@ export const cardStyles = css`
     display: grid;
     place-items: center;
     font: 600 calc(12 * var(--u))/1 var(--_mono);
-    color: var(--_ink);
+    color: var(--ci, var(--_ink));
     background: var(--cb, var(--_idle-body));
     forced-color-adjust: none;
   }
