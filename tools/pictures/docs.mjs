@@ -44,9 +44,9 @@ const times = {
   'story-value': 4000,
 };
 
-/** Unless they have a time above, protocols, the examples of figures and scripts, and the README's stories show their ending. */
+/** Unless they have a time above, protocols, the examples of brands, figures and scripts, and the README's stories show their ending. */
 const showsEnding = (name) =>
-  /^(figure-|script-|readme-(a?sync|fault))/.test(name) || protocolSlugs().includes(name.slice(3));
+  /^(brand-|figure-|script-|readme-(a?sync|fault))/.test(name) || protocolSlugs().includes(name.slice(3));
 
 /** The width in px of a picture that shows the layout of a phone, or that stands beside another. */
 const widths = { 'readme-async': 640, 'readme-sync': 640, 'script-tiers': 390 };

@@ -77,7 +77,7 @@ export type { BranchDetail };
  * @cssprop [--ds-type=1] - Text scale factor, applied on top of the reader's browser font size.
  * @cssprop [--ds-radius=18px] - Radius of the panel's corners.
  * @cssprop [--ds-surface=#111726] - Background colour of the panel.
- * @cssprop [--ds-plate=#2C3669] - Colour of the ground. Cliffs and roads follow it.
+ * @cssprop [--ds-plate=#2C3669] - Colour of the ground. Its edges, roads and shadows follow it, unless you [set those too](../publishing.md#colours-and-background).
  * @cssprop [--ds-text=#EDF1F8] - Text colour.
  * @cssprop [--ds-muted=#ACB7CE] - Secondary text colour.
  * @cssprop [--ds-accent=#86B0FF] - Selection colour.
