@@ -19,6 +19,11 @@ export interface Fact {
   /** Secondary text: `of 7 · needs 3 of 5`. */
   readonly note?: string;
   readonly role?: Role;
+  /**
+   * It shows what a fault or a change has done, although it has no warning colour, so a tag keeps it in view. The `main`
+   * effect also outranks a warning.
+   */
+  readonly effect?: 'main' | 'side';
 }
 
 /** A card of the readout column (container ≥ 861 px). */

@@ -1,6 +1,8 @@
+import type { Command } from '../models/kernel/model.ts';
 import { scenarioFor } from '../models/kernel/scenario.ts';
 import type { Scenario } from '../models/kernel/scenario.ts';
 import type { Concept, Fact, Moment, Readouts, SettingValues } from './concept.ts';
+import { isIntro } from './settings/subject.ts';
 
 /**
  * The readouts that a story names in its `facts`, as the element's `readoutFacts` present them, or undefined if it names
@@ -28,6 +30,42 @@ export function withDamage(
   if (changedUs === undefined) return told;
   return [...told, ...damage().filter(({ label }) => told.every((each) => each.label !== label))];
 }
+
+/** Whether the diagram is a tag that tells its own story, and so shows at most two readouts. */
+export const limitsReadouts = ({ settings, startSettings = settings }: Moment<unknown>): boolean =>
+  isIntro({ settings: startSettings });
+
+const mostReadouts = 2;
+
+function urgencyOf({ role, effect }: Fact): number {
+  const fromLeast = [effect === 'side', role === 'warn', effect === 'main', role === 'fail' || role === 'lamp-dark'];
+  return fromLeast.lastIndexOf(true);
+}
+
+/** The element's readouts. A tag shows the first two, but a later one that shows damage replaces one that does not. */
+export function shownFacts<State>(
+  { facts }: Pick<Concept<object, State>, 'facts'>,
+  moment: Moment<State>,
+): readonly Fact[] {
+  const all = facts(moment);
+  if (!limitsReadouts(moment)) return all;
+
+  const kept = [...all].sort((a, b) => urgencyOf(b) - urgencyOf(a)).slice(0, mostReadouts);
+  return all.filter((fact) => kept.includes(fact));
+}
+
+/** Marks a readout that any change affects, such as a backlog, once a reader or `fault` has made one. */
+export const asEffect = ({ changedUs }: Pick<Moment<unknown>, 'changedUs'>, fact: Fact): Fact =>
+  changedUs === undefined ? fact : { effect: 'side', ...fact };
+
+/** The changes whose damage is a longer wait, which no colour shows. */
+const slowingActions: readonly string[] = ['slow', 'freeze', 'surge'];
+const isSlowing = ({ action, args }: Command): boolean =>
+  slowingActions.includes(action) || (action === 'set' && /latency|rate|time/i.test(String(args?.['name'])));
+
+/** Marks a latency as the main effect, once a reader or `fault` has slowed something down. */
+export const asDelay = ({ readerActions }: Pick<Moment<unknown>, 'readerActions'>, latency: Fact): Fact =>
+  readerActions?.some(isSlowing) ? { ...latency, effect: 'main' } : latency;
 
 /** Just after a change, a share of fewer samples would jump between 0% and 100%. */
 const fewestSamples = 3;

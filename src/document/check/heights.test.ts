@@ -20,6 +20,12 @@ describe('a low height', () => {
     );
   });
 
+  it('is enough once the picture has the room of the frame', async () => {
+    const low = (hide: string) => notesOn(ring(`hide="${hide}" style="height: 220px"`));
+    assert.deepEqual(await low('heading legend readouts captions controls'), []);
+    assert.match((await low('controls')).join(), /Write height: 300px/);
+  });
+
   for (const [name, markup, expected] of [
     ['a greatest height in rem', ring('style="MAX-HEIGHT:15rem!important"'), /max-height: 15rem/],
     ['a wrapper', `<div style="height:300px;overflow:hidden">${ring()}</div>`, /its parent's style attribute/],

@@ -1,11 +1,14 @@
 /** Notes a height that leaves a diagram too little room for its picture on a phone. */
+import { frameShows } from '../../story/picture/layers.ts';
 import { noteOn } from '../source/diagnostics.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';
 import type { SourceElement } from '../source/elements.ts';
 import type { Page } from '../source/page.ts';
 
-/** The least useful heights in px. On a phone, the heading, the readouts, the caption and the bar take about half. */
-const leastHeights = { usual: 360, withoutControls: 300 };
+/** The least useful height in px. On a phone, the heading, the readouts, the caption and the bar take about half. */
+const leastHeight = 360;
+/** How much less is enough without each part of the frame. */
+const savedBy = { heading: 30, readouts: 20, captions: 40, controls: 60 };
 const pxPerEm = 16;
 
 interface Rule {
@@ -72,12 +75,19 @@ function lowLimitOf(diagram: SourceElement, rules: readonly Rule[], least: numbe
     .find(({ value }) => pxOf(value) > 0 && pxOf(value) < least);
 }
 
+function leastHeightOf(attributes: ReadonlyMap<string, string>): number {
+  const settings = { hide: attributes.get('hide') ?? '', minimal: attributes.has('minimal') };
+  const isHidden = (layer: string): boolean =>
+    !frameShows(settings, layer) || (layer === 'controls' && attributes.has('no-controls'));
+  return Object.entries(savedBy).reduce((least, [layer, px]) => least - (isHidden(layer) ? px : 0), leastHeight);
+}
+
 export function checkHeights(page: Page): SourceProblem[] {
   const rules = plainRulesOf(page);
   return page.figures.flatMap(({ element, label, attributes }) => {
     // Reading steps make their diagram compact on a phone.
     if (element.closest('ds-steps')) return [];
-    const least = attributes.has('no-controls') ? leastHeights.withoutControls : leastHeights.usual;
+    const least = leastHeightOf(attributes);
     const limit = lowLimitOf(element, rules, least);
     if (!limit) return [];
 

@@ -9,7 +9,7 @@ import type { CaptionAt } from '../../story/still/captions.ts';
 import { loadChosenFacts, withReadouts } from '../../story/still/readouts.ts';
 import { defaults } from '../../scene/palette.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
-import { showsTrail } from '../../story/picture/layers.ts';
+import { hiddenAt, showsTrail } from '../../story/picture/layers.ts';
 import { stillWithTrail } from '../../story/trail/still.ts';
 import { advance } from '../source/advance.ts';
 import { stepAt } from './steps.ts';
@@ -73,6 +73,7 @@ export async function frameOf(diagram: Diagram, options: DrawOptions, captionAt?
     title: titles.heading,
     clause: concept.subtitle(moment),
     isStacked: saysSettings(concept, settings.mode),
+    hidden: hiddenAt({ settings: settings.values }),
     description,
     language: figure.language,
     rightToLeft: figure.rightToLeft,

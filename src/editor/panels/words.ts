@@ -2,6 +2,7 @@
 import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { frameShows } from '../../story/picture/layers.ts';
 import { counted } from '../check/status.ts';
 import { writeOut } from '../forms/built-in.ts';
 import type { Facts, NamedNode } from '../forms/facts.ts';
@@ -59,8 +60,9 @@ class Words {
     const { post, facts, status } = this.#form;
     const figure = post.figures[this.#session.selected]!;
     const nodes = this.#nodes();
+    const frame = { minimal: figure.attributes.has('minimal'), hide: figure.attributes.get('hide') ?? '' };
     return html`${this.#wording(titleOf(post, figure), { placeholder: facts?.title ?? '' })}
-      ${figure.attributes.has('minimal') ? html`<p class="hint">This diagram shows no title, but screen readers announce it.</p>` : nothing}
+      ${!frameShows(frame, 'heading') ? html`<p class="hint">This diagram shows no title, but screen readers announce it.</p>` : nothing}
       <fieldset class="fields">
         <legend>Names</legend>
         <div class="node-names">

@@ -68,6 +68,13 @@ describe('the preview', () => {
     await until(() => first.notes[0]?.text === 'Oslo is down.', 'the caption');
   });
 
+  it('shows the clock in the bar, so that an author can copy a time', async () => {
+    const { preview, one } = await sharedPreview(ring('a'));
+    await preview.seek(0, 4000);
+    const clock = () => one('#a').shadowRoot!.querySelector('.controls .time');
+    await until(() => clock()?.checkVisibility() === true && clock()!.textContent.startsWith('4.0'), 'the clock');
+  });
+
   it('writes an edit into the running diagram, unless steps or controls depend on that', async () => {
     const { preview, one, edit } = await sharedPreview(ring('a'));
     const diagram = one('#a');

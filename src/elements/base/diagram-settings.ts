@@ -62,7 +62,7 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) scenario!: string;
   /** URL of a run saved with `export('ds-json')`, up to 8 MB. `<ds-observability>` also accepts trace files. */
   @setting(common) src!: string;
-  /** Hides all controls except the pause button. */
+  /** Hides all controls except the pause button, and makes the diagram lower. `hide="controls"` gives their room to the picture instead. */
   @setting(common) noControls!: boolean;
   /**
    * If set, the `legend` and `events` panels appear only when listed. Only `none` hides the readout cards. In your own
@@ -100,7 +100,10 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) picture!: string;
   /** Leaves out the heading, the legend and the toolbar, like `hide="heading legend controls"`. Reading steps then get a scrubber of their own. */
   @setting(common) minimal!: boolean;
-  /** Layers and nodes to leave out of the picture. The run does not change. Each element's page lists its layers. */
+  /**
+   * What to leave out: `heading`, `legend`, `readouts`, `captions`, `controls`, or layers and nodes of the picture. The
+   * run does not change. Each element's page lists its layers.
+   */
   @setting(common) hide!: string;
   /** Optional layers to add to the picture. An introduction chooses some by itself. Each element's page lists them. */
   @setting(common) show!: string;

@@ -27,6 +27,7 @@ import type { Translate } from '../../story/text/strings.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 import { formatTime } from '../../story/text/format.ts';
 import { titlesOf } from '../../story/text/titles.ts';
+import { limitsReadouts, shownFacts } from '../../story/story-facts.ts';
 import { legendOf } from '../../story/picture/legend.ts';
 
 /** Dependencies besides the session. */
@@ -115,7 +116,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   get allowsCards(): boolean {
     const hasRoom = !this.unboxed && !this.compact && this.lesson.shows('picture');
-    return hasRoom && !this.story.isFigure && this.#context.settings.get('panels') !== 'none';
+    const isWanted = this.lesson.shows('readouts') && this.#context.settings.get('panels') !== 'none';
+    return hasRoom && isWanted && !this.story.isFigure;
   }
   get busy(): boolean {
     return this.#parts.savedRuns.loading || this.progress !== null;
@@ -279,7 +281,10 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#say((moment) => this.#session.concept.subtitle(moment), '');
   }
   get facts(): readonly Fact[] {
-    return this.#say((moment) => this.#session.concept.facts(moment), []);
+    return this.#say((moment) => shownFacts(this.#session.concept, moment), []);
+  }
+  get limitsReadouts(): boolean {
+    return this.#say(limitsReadouts, false);
   }
   get cards(): readonly Card[] {
     return this.#say((moment) => this.#session.concept.cards?.(moment) ?? [], []);

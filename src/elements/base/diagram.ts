@@ -55,9 +55,10 @@ export type { BranchDetail };
  * @csspart header - The title and legend above the picture.
  * @csspart legend - The legend.
  * @csspart cards - The column of readout cards in the wide layout.
- * @csspart readouts - The line of readouts that replaces the cards in other layouts.
+ * @csspart readouts - The line below the picture, with the readouts and the story's caption.
  * @csspart strip - The area under the picture that holds a chart or sequence diagram.
  * @csspart scrubber - The time slider, or the area of a built-in chart or sequence diagram that takes its place.
+ * @csspart clock - The clock beside the time slider. It is hidden unless you set its `display`, because the menu has one.
  * @csspart step-scrubber - The scrubber of a reading step, in a diagram without a toolbar. Set its `color` to recolour it.
  * @csspart canvas - The drawing surface.
  * @csspart controls - The playback and action controls.

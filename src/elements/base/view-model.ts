@@ -66,6 +66,8 @@ export interface LessonView {
   readonly hasCaptionLine?: boolean;
   /** A story reserves room for these texts, so that its picture keeps its size. */
   readonly longestCaptions?: readonly string[];
+  /** Whether reading steps drive the diagram. */
+  readonly hasSteps?: boolean;
   /** Whether any step has a readout. If so, space is reserved in all of them. */
   readonly hasReadouts: boolean;
   /** The response to the reader's own request. Empty if there is none. */
@@ -225,6 +227,8 @@ export interface ViewModel {
   // On-screen text
   readonly subtitle: string;
   readonly facts: readonly Fact[];
+  /** Whether `facts` has only two of the element's readouts, as in a tag's story. */
+  readonly limitsReadouts?: boolean;
   readonly cards: readonly Card[];
   readonly sentence: Sentence;
   readonly table: Table;

@@ -3,7 +3,7 @@ import { overlapOf } from '../../models/cap-theorem/journal.ts';
 import { capScenarios } from './stories/scenarios.ts';
 import { keyShown } from '../../models/cap-theorem/service.ts';
 import type { Fact } from '../../story/concept.ts';
-import { storyFacts, withDamage } from '../../story/story-facts.ts';
+import { asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
 import type { CapMoment } from './cap-theorem.types.ts';
 import {
   availableFact,
@@ -29,5 +29,5 @@ export const readoutFacts: { readonly [name: string]: (moment: CapMoment) => Fac
 
 export function shownFacts(moment: CapMoment): readonly Fact[] {
   const told = storyFacts(capScenarios, moment, readoutFacts);
-  return told ? withDamage(moment, told, () => [latencyFact(moment)]) : facts(moment);
+  return told ? withDamage(moment, told, () => [asDelay(moment, latencyFact(moment))]) : facts(moment);
 }

@@ -12,7 +12,7 @@ import {
 import { traits } from '../../models/load-balancer/traits.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { loadBalancerScenarios } from './stories/scenarios.ts';
-import { storyFacts, withDamage } from '../../story/story-facts.ts';
+import { asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { movedClients } from './picks.ts';
 import { statusOf } from './drawing/backends.ts';
 import { hasAffinity } from './drawing/layout.ts';
@@ -40,7 +40,7 @@ export function usualFacts(moment: BalancingMoment): readonly Fact[] {
       role: healthy < backends ? 'warn' : 'backend',
     },
     { label: text('load-balancer.p50'), value: seconds(latencyP50, moment) },
-    { label: text('load-balancer.p99'), value: seconds(latencyP99, moment) },
+    asDelay(moment, { label: text('load-balancer.p99'), value: seconds(latencyP99, moment) }),
   ];
 }
 
@@ -78,7 +78,7 @@ const latencyFact = (moment: BalancingMoment): Fact => ({
 });
 
 export const withBalancerDamage = (moment: BalancingMoment, told: readonly Fact[]): readonly Fact[] =>
-  withDamage(moment, told, () => [errorFact(moment), latencyFact(moment)]);
+  withDamage(moment, told, () => [errorFact(moment), asDelay(moment, latencyFact(moment))]);
 
 export function facts(moment: BalancingMoment): readonly Fact[] {
   const told = storyFacts(loadBalancerScenarios, moment, readoutFacts);

@@ -14,7 +14,7 @@ import type { Key, QueueMoment, SentenceKey } from './message-queue.types.ts';
 import { doubleHold } from './handover.ts';
 import { quantileOf } from '../../models/kernel/quantile.ts';
 import { eventsSinceChange, isEarlier } from '../../story/reader-actions.ts';
-import { withDamage } from '../../story/story-facts.ts';
+import { asEffect, withDamage } from '../../story/story-facts.ts';
 import { harmFact } from '../../story/text/harm-fact.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
@@ -109,17 +109,19 @@ function backlogFacts(moment: QueueMoment): Fact[] {
 
   // A group keeps its readout after its last member has been removed.
   const groups = [...state.groups.values()].flatMap(({ name, nextMember }) => (nextMember > 1 ? name : []));
+  const hit = (moment.readerActions ?? []).map(({ target = '' }) => state.members.get(target)?.group);
   // A group's name tells a reader nothing while it is the only one.
   return groups.slice(0, 3).map((name) => ({
     label: groups.length > 1 ? text('message-queue.lag-of', { name }) : text('message-queue.lag'),
     value: text('{count}', { count: lagInAll(state, name) }),
+    ...(hit.includes(name) && { effect: 'main' as const }),
   }));
 }
 
 /** The story's own readouts if it names any, or else the usual ones. */
 export function facts(moment: QueueMoment, told?: readonly Fact[]): readonly Fact[] {
   const { ledger } = moment.state;
-  const backlog = backlogFacts(moment);
+  const backlog = backlogFacts(moment).map((fact) => asEffect(moment, fact));
   const trouble = [
     ...(ledger.losses > 0 ? [lossesFact(moment)] : []),
     ...(ledger.duplicates > 0 ? [duplicatesFact(moment)] : []),

@@ -15,7 +15,7 @@ import { isOfSignals } from './drawing/layers.ts';
 import { shortId } from './short-id.ts';
 import type { ObservingMoment, SentenceKey } from './observability.types.ts';
 import { observabilityScenarios } from './stories/scenarios.ts';
-import { sampledShare, storyFacts, withDamage } from '../../story/story-facts.ts';
+import { sampledShare, asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { keptSinceChange } from './present-verdicts.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
@@ -91,7 +91,7 @@ export const readoutFacts = {
   latencyP50: (moment: ObservingMoment): Fact => percentile(moment, 'p50'),
   latencyP95(moment: ObservingMoment): Fact {
     const isAlert = moment.state.alerts.some(({ name, firing }) => firing && name === 'HighLatency');
-    return { ...percentile(moment, 'p95'), ...(isAlert && { role: 'warn' }) };
+    return { ...asDelay(moment, percentile(moment, 'p95')), ...(isAlert && { role: 'warn' }) };
   },
   latencyP99: (moment: ObservingMoment): Fact => percentile(moment, 'p99'),
   activeSeries: ({ state, text }: ObservingMoment): Fact => ({

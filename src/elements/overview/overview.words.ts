@@ -1,4 +1,5 @@
 /** The overview's main text: facts, status sentence and readouts. */
+import { asEffect } from '../../story/story-facts.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import { readoutsOf, regionsOf } from '../../models/overview/readouts.ts';
 import { isOpen } from '../../models/overview/shop.ts';
@@ -47,7 +48,12 @@ export function facts(moment: OverviewMoment): readonly Fact[] {
     servedFact(moment),
     // A limit shows in the picture only once a machine exceeds it.
     ...(moment.readerActions && state.capacity > 0
-      ? [{ label: text('overview.capacity-limit'), value: text('{count}', { count: state.capacity }) }]
+      ? [
+          asEffect(moment, {
+            label: text('overview.capacity-limit'),
+            value: text('{count}', { count: state.capacity }),
+          }),
+        ]
       : []),
   ];
   // An introduction follows one request. Uptime is an average over a long run, which its picture does not show.

@@ -1,6 +1,6 @@
 /** The replication diagram's main text: facts, status sentence and readouts. */
 import { replicationScenarios } from './stories/scenarios.ts';
-import { storyFacts, withDamage } from '../../story/story-facts.ts';
+import { asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { atRisk, destroyed, failsOverAtUs, lagOf, lostInAll } from '../../models/replication/lag.ts';
 import { degradesAtUs, ruleFor } from '../../models/replication/mode.ts';
 import { lastWriteLatency, nextPrimary, readoutsOf } from '../../models/replication/readouts.ts';
@@ -92,7 +92,7 @@ function currentLatency(moment: ReplicationMoment): Fact {
   const [oldest] = primaryOf(state).waiting;
   if (readerActions && oldest?.blocked) {
     const ms = Math.floor((nowUs - oldest.atUs) / 10_000) * 10;
-    return { label: text('replication.p50'), value: text('replication.over-ms', { ms }) };
+    return { label: text('replication.p50'), value: text('replication.over-ms', { ms }), effect: 'main' };
   }
   return latencyFact(
     text,
@@ -125,7 +125,7 @@ export function facts(moment: ReplicationMoment): readonly Fact[] {
   const { state, text } = moment;
   const told = storyFacts(replicationScenarios, moment, readoutFacts);
   const lost = lostInAll(state) > 0 ? [readoutFacts.lostInAll(moment)] : [];
-  if (told) return withDamage(moment, told, () => [lagFact(moment), ...lost]);
+  if (told) return withDamage(moment, told, () => [asDelay(moment, lagFact(moment)), ...lost]);
 
   const risk = atRisk(state);
   return [

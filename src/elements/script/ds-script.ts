@@ -13,14 +13,14 @@ import type { readouts } from './script.words.ts';
 const scriptStyles = css`
   /* The picture is as tall as its participants need. */
   .root:not(.compact, .unboxed) .stage {
-    flex-basis: var(--_content, 220px);
+    flex-basis: calc(var(--_content, 220px) + var(--_bar-room, 0px));
   }
   /* The picture has the same words as the sentence. */
   .line p:not(.told) {
     display: none;
   }
   /* These layouts leave out the line that says so, and chosen readouts take its place. */
-  :is(.compact, .unboxed, .root:has(.line .chosen)) .stage::after {
+  :is(.compact, .unboxed, .no-readouts, .root:has(.line .chosen)) .stage::after {
     content: attr(data-kind);
     position: absolute;
     inset-block-end: 2px;
@@ -31,6 +31,10 @@ const scriptStyles = css`
     color: var(--_muted);
     font-size: calc(12 * var(--u));
   }
+  .no-bar.no-readouts .base > .stage::after,
+  .no-readouts .bare > .stage::after {
+    inset-inline-start: 56px;
+  }
   /* Where a page shows the line after all, it would say so again. */
   :is(.compact, .unboxed) .line dl:not(.chosen) > :last-child {
     display: none;
@@ -38,14 +42,9 @@ const scriptStyles = css`
   .line:not(.beside) {
     min-block-size: 0;
   }
-  /* The line above the controls has the step, and going back one matters more on a phone. */
-  .controls > .time {
-    display: none;
-  }
-  /* A figure's step buttons only give way to a switch. */
-  .controls > .step-back,
-  .controls:not(:has(.question)) > button.spare {
-    display: inline-flex;
+  /* The picture has its own height, and the line takes none from it. */
+  .root.no-readouts .base > .line {
+    padding-block: 0;
   }
   /* The switch has the author's words, which may take three lines on a phone. */
   .controls > .button[role='switch'] {
@@ -76,9 +75,6 @@ const scriptStyles = css`
     /* One long word, such as a setting's name, would otherwise push the menu into a second row. */
     .controls > .button[role='switch'] {
       font-size: calc(12 * var(--u));
-    }
-    .controls > .speed {
-      display: none !important;
     }
   }
 `;

@@ -1,7 +1,7 @@
 /** The labels and formats of the readouts that the mesh shows. */
 import { canaryOf } from '../../models/service-mesh/readouts.ts';
 import type { Fact } from '../../story/concept.ts';
-import { storyFacts, withDamage } from '../../story/story-facts.ts';
+import { asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { presentReadouts } from './present-readouts.ts';
 import type { Key, MeshMoment } from './service-mesh.types.ts';
@@ -69,7 +69,7 @@ export function usualFacts(moment: MeshMoment): readonly Fact[] {
 export const withMeshDamage = (moment: MeshMoment, told: readonly Fact[]): readonly Fact[] =>
   withDamage(moment, told, () => {
     const present = presentReadouts(moment);
-    return [success(moment, present), latency(moment, present)];
+    return [success(moment, present), asDelay(moment, latency(moment, present))];
   });
 
 export const facts = (moment: MeshMoment): readonly Fact[] =>

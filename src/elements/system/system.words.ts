@@ -1,4 +1,5 @@
 /** The system's main text: facts, readouts and verdicts. */
+import { asDelay } from '../../story/story-facts.ts';
 import { percent } from '../../models/system/diagnosis/causes.ts';
 import { capacityOf } from '../../models/system/measures/capacity.ts';
 import { undelivered, worstBacklog } from '../../models/system/diagnosis/messages.ts';
@@ -85,7 +86,7 @@ export function facts(moment: SystemMoment): readonly Fact[] {
         },
     // Placed second, because a narrow still has room for only three facts.
     ...messageFacts(moment),
-    { label: text('system.p99'), value: durationOf(p99, moment) },
+    asDelay(moment, { label: text('system.p99'), value: durationOf(p99, moment) }),
     {
       label: text('system.attempts'),
       value: attempts === null ? '–' : text('system.times', { count: Math.round(attempts * 10) / 10 }),

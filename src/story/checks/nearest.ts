@@ -27,6 +27,7 @@ const synonyms: readonly (readonly string[])[] = [
   ['client-rate', 'request-rate', 'produce-rate', 'write-rate', 'rate', 'rps', 'requests', 'throughput'],
   ['latency', 'delay', 'ping', 'rtt'],
   ['loss', 'packet-loss', 'drop-rate'],
+  ['captions', 'caption'],
   ['label', 'caption', 'heading', 'name'],
   ['until', 'end', 'duration', 'stop'],
   ['time', 'start', 'at', 'from'],
@@ -37,6 +38,7 @@ const synonyms: readonly (readonly string[])[] = [
   ['delivery', 'guarantee', 'guarantees', 'semantics'],
   ['groups', 'consumers', 'consumer-groups'],
   ['no-controls', 'hide-controls', 'nocontrols'],
+  ['controls', 'toolbar'],
 ];
 
 /** Lower-cases a word and strips its separators. */

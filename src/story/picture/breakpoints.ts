@@ -9,12 +9,16 @@ export const PHONE = 460;
 export const COLUMN = 286;
 /** Height of the header in px. It overlays the top of the stage. */
 export const HEADER = 44;
+/** The margin in px that remains above the picture if the header has nothing to show. */
+export const EMPTY_HEADER = 10;
 
 /** Width in px of the strip beside the stage of a compact diagram. */
 export const STRIP = 46;
 
 /** Height in px of the readouts and controls below the stage, as reserved by `loader/space-rules.ts`. */
 export const FOOTER = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
+/** Height in px of the controls alone. */
+export const BAR = { usual: 50, phone: 54 };
 /** Height in px of the line that an introduction's caption takes from the stage in the wide layout. */
 export const CAPTION_LINE = 34;
 /** Heights in px of a figure's strip. They do not depend on the run, so that a page can reserve them. */

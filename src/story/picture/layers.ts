@@ -7,6 +7,8 @@ import { meantBy, namesFor } from '../text/node-names.ts';
 export const frameLayers: readonly string[] = [
   'heading',
   'legend',
+  'readouts',
+  'captions',
   'picture',
   'strip',
   'future',
@@ -16,7 +18,7 @@ export const frameLayers: readonly string[] = [
 ];
 
 /** The layers that `minimal` hides. */
-export const minimalLayers: readonly string[] = ['heading', 'legend', 'controls'];
+const minimalLayers: readonly string[] = ['heading', 'legend', 'controls'];
 
 /** The layers that every diagram has. */
 export const commonLayers = [...frameLayers, 'faults'];
@@ -39,9 +41,13 @@ export function hiddenAt({ settings }: Pick<Moment<unknown>, 'settings'>): Reado
   return latest.names;
 }
 
+/** Whether `hide` names anything inside the picture. */
+export const hidesInPicture = (settings: Moment<unknown>['settings']): boolean =>
+  [...hiddenAt({ settings })].some((name) => !frameLayers.includes(name));
+
 /** Whether `hide` and `follow` choose the picture of markup that names none. */
 export const impliesPicture = (settings: Moment<unknown>['settings']): boolean =>
-  settings['follow'] === true || [...hiddenAt({ settings })].some((name) => !frameLayers.includes(name));
+  settings['follow'] === true || hidesInPicture(settings);
 
 /** Changes whenever the markup asks for another picture, or for other layers of it. */
 export const viewKeyOf = ({ stepPicture, settings }: Pick<Moment<unknown>, 'stepPicture' | 'settings'>): string =>
@@ -55,6 +61,10 @@ export const includes = ({ omitted }: Pick<Layered, 'omitted'>, layer: string): 
 /** Whether a layer is drawn. Only the code that draws this layer asks. */
 export const shows = (moment: Layered, layer: string): boolean =>
   includes(moment, layer) && !hiddenAt(moment).has(layer);
+
+/** Whether a live diagram shows a layer of its frame. Unlike an image, it also obeys `minimal`. */
+export const frameShows = (settings: Layered['settings'], layer: string): boolean =>
+  !(settings['minimal'] === true && minimalLayers.includes(layer)) && shows({ settings }, layer);
 
 /** Whether `show` adds an optional layer to the picture. */
 export const adds = ({ settings }: { readonly settings: { readonly show?: unknown } }, layer: string): boolean =>

@@ -6,6 +6,7 @@ import type { StepRequest } from '../markup/reading-plan.ts';
 import type { Run } from '../run/run.ts';
 import { withCaption } from './captions.ts';
 import type { CaptionAt } from './captions.ts';
+import { shownFacts } from '../story-facts.ts';
 import { stillRoom } from './still-size.ts';
 import { readoutRow, withReadouts } from './readouts.ts';
 import type { FactsAt, ReadoutRow } from './readouts.ts';
@@ -73,7 +74,7 @@ export class Film<Config extends object, State> {
   }
 
   #rowAt(moment: Moment<State>): ReadoutRow {
-    const { story, factsAt = story.concept.facts } = this.#source;
+    const { story, factsAt = (at) => shownFacts(story.concept, at) } = this.#source;
     return readoutRow({ ...story.concept, facts: factsAt }, moment, this.#lastMs);
   }
 

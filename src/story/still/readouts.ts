@@ -64,6 +64,8 @@ const widthOf = (text: string, { size, weight }: typeof LABEL): number => SLACK 
  * @param others - The other rows of an animation. Each column gets its widest width, so that nothing jumps.
  */
 export function withReadouts(look: StillLook, row: ReadoutRow, others: readonly ReadoutRow[] = []): StillLook {
+  if (look.hidden?.has('readouts')) return look;
+
   const { width } = look.size.laid;
   const rows = [row, ...others];
   const text = (content: string, x: number, { y, size, weight }: typeof LABEL, token: string, isEnd = false): string =>

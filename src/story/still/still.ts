@@ -6,7 +6,7 @@ import type { Scheme } from '../../scene/palette.ts';
 import type { Picture } from '../../scene/picture.ts';
 import type { Colours } from '../../scene/view.ts';
 import type { StillSize } from './still-size.ts';
-import { HEADER } from '../picture/breakpoints.ts';
+import { EMPTY_HEADER, HEADER } from '../picture/breakpoints.ts';
 import { stackedHeading } from '../picture/subtitle.ts';
 
 /** SVG markup that spans the width of a still. Its origin is its own top left corner. */
@@ -26,6 +26,8 @@ export interface StillLook {
   readonly clause: string;
   /** The clause says the settings, so it stands below the heading, where it always fits. */
   readonly isStacked?: boolean;
+  /** What the diagram's `hide` names. An image obeys `heading`, `readouts` and `captions`. */
+  readonly hidden?: ReadonlySet<string>;
   /** The image's text alternative. */
   readonly description: string;
   /** BCP 47. */
@@ -55,9 +57,13 @@ export function imageSize({ size, footer, grows }: StillLook): { readonly width:
   return { width: size.width, height: size.height + Math.round(added) };
 }
 
-/** Where the clause goes, and the height of the strip that the picture leaves free. */
-export const headingOf = ({ clause, isStacked, size }: StillLook) =>
-  isStacked ? { clause: '', ...stackedHeading(clause, size.laid.width) } : { clause, strip: HEADER };
+/** The title, where the clause goes, and the height of the strip that the picture leaves free. */
+export function headingOf({ title, clause, isStacked, size, hidden }: StillLook) {
+  if (hidden?.has('heading')) return { title: '', clause: '', strip: EMPTY_HEADER };
+  return isStacked
+    ? { title, clause: '', ...stackedHeading(clause, size.laid.width) }
+    : { title, clause, strip: HEADER };
+}
 
 /**
  * Renders a picture as SVG source. The output is identical in every environment.
@@ -81,6 +87,6 @@ export function stillSvg(picture: Picture, marks: readonly FlatMarks[], look: St
     size: imageSize(look),
     badgesOnly: size.tall,
     font: 'Inter, ui-sans-serif, system-ui, sans-serif',
-    panel: { title, ...heading, rightToLeft },
+    panel: { ...heading, rightToLeft },
   });
 }

@@ -17,6 +17,6 @@ export function harmFact<Own extends Slug>(
   { text }: Pick<Moment<unknown, `${NoInfer<Own>}.earlier`>, 'text'>,
   { label, count, role, isEarlier }: Harm,
 ): Fact {
-  if (count > 0 && isEarlier) return { label, value: text(`${slug}.earlier`, { count }) };
+  if (count > 0 && isEarlier) return { label, value: text(`${slug}.earlier`, { count }), effect: 'side' };
   return { label, value: text('{count}', { count }), ...(count > 0 && { role }) };
 }

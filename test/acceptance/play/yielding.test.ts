@@ -2,6 +2,7 @@
 import { markupOf } from '../../../src/elements/base/sharing/run-markup.ts';
 import { choosePicture } from '../../../src/story/picture/choose-picture.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { shownFacts } from '../../../src/story/story-facts.ts';
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { elementIn } from '../../parsed-page.ts';
@@ -203,7 +204,8 @@ describe('an action that takes effect later', () => {
   it('shows the capacity that the reader gave the machines of the overview', async () => {
     const session = await opened('overview');
     press(session, { action: 'capacity', args: { requests: 7 } });
-    assert.deepEqual(session.concept.facts(session.moment).at(-1), { label: 'Machine capacity', value: '7' });
+    const { label, value } = shownFacts(session.concept, session.moment).at(-1)!;
+    assert.deepEqual([label, value], ['Machine capacity', '7']);
   });
 
   it('says that a participant in two-phase-commit will vote no, until it has', async () => {

@@ -221,6 +221,9 @@ describe('a main setting', () => {
   });
 
   it('is hidden by readonly', async () => {
-    assert.deepEqual(seen(await opened('ds-hash-ring', 'readonly'), '.more :is(input, select, .switch)'), []);
+    assert.deepEqual(
+      seen(await opened('ds-hash-ring', 'readonly'), '.more :is(input, select:not(.speed), .switch)'),
+      [],
+    );
   });
 });

@@ -12,6 +12,7 @@ import type { FilmSource } from '../../../story/still/film.ts';
 import { grownStillSize, stillRoom, stillSize } from '../../../story/still/still-size.ts';
 import type { StillLook } from '../../../story/still/still.ts';
 import { loadWording } from '../../../story/wording/load.ts';
+import { hiddenAt } from '../../../story/picture/layers.ts';
 import { saysSettings } from '../../../story/picture/subtitle.ts';
 import { withoutIsolates } from '../../../story/text/without-isolates.ts';
 
@@ -116,6 +117,7 @@ export class PictureExport<Config extends object, State> {
       title: heading,
       clause: subtitle,
       isStacked: saysSettings(this.#session.concept, this.#session.settings.mode),
+      hidden: hiddenAt({ settings: this.#session.settings.values }),
       description: withoutIsolates(this.#view.summary()),
       language,
       rightToLeft,

@@ -23,6 +23,12 @@ const mostUnit = 1.5;
 /** If the page's height for the element leaves the stage less than this, in px, a built-in strip gives way. */
 const leastBesideStrip = 260;
 
+/** By how many px a header is taller than usual. An empty one is lower. */
+const extraHeight = (header: HTMLElement): number =>
+  header.matches('.empty')
+    ? header.offsetHeight - HEADER
+    : Math.max(0, header.offsetHeight - parseFloat(getComputedStyle(header).minHeight));
+
 export class StageSize {
   /** The px at the bottom of the stage that a trail's list covers. */
   footer = 0;
@@ -136,7 +142,9 @@ export class StageSize {
   /** Requests a stage tall enough for a picture. A height that the page sets on the element still wins. */
   fitContent(content: Size | undefined): void {
     this.#content = content;
-    const height = content ? `${Math.ceil(content.height * this.#unit + this.frame(false).inset.top)}px` : '';
+    // The room of an empty header is the picture's, so the diagram is as tall as the space reserved for it.
+    const top = Math.max(this.frame(false).inset.top, this.#isHeaderEmpty && this.#framed ? HEADER : 0);
+    const height = content ? `${Math.ceil(content.height * this.#unit + top)}px` : '';
     if (this.#onPaper || height === this.#contentHeight) return;
     this.#shell?.stage?.style.setProperty('--_content', (this.#contentHeight = height));
     this.#known = false;
@@ -217,12 +225,8 @@ export class StageSize {
     root.toggleAttribute('data-squeezed', clientHeight <= this.#squeezedAt);
     // A frameless diagram hides its header, and its readouts too.
     this.#framed = !header || header.offsetHeight > 0;
-    this.#isHeaderEmpty =
-      header?.matches('.untitled:not(.with-facts)') === true && !header.querySelector('.legend, .loading-badge');
-    this.#lines =
-      header && this.#framed
-        ? Math.max(0, header.offsetHeight - parseFloat(getComputedStyle(header).minHeight))
-        : -HEADER;
+    this.#isHeaderEmpty = header?.matches('.empty') === true;
+    this.#lines = header && this.#framed ? extraHeight(header) : -HEADER;
     this.#hostWidth = this.#element.clientWidth || Math.round(width);
     const seen = stage.getBoundingClientRect().width / width;
     this.#enlarged = seen > 1.01 ? Math.round(seen * 100) / 100 : 1;

@@ -34,7 +34,8 @@ const styles = css`
     margin-block-end: calc(44 * var(--u));
   }
   /* The play button lies over a corner of the stage. */
-  .bare .trail {
+  .bare .trail,
+  .no-bar.no-readouts.no-captions .trail {
     padding-inline-start: 54px;
   }
   .compact .base:not(.bare) .trail {

@@ -72,6 +72,7 @@ export function description(view: ViewModel): TemplateResult {
 /** The facts and the sentence, for stages with no room beside them. */
 export function factLine(view: ViewModel): TemplateResult {
   const { readouts } = view.lesson;
+  if (!view.lesson.shows('readouts')) return captionOrSentence(view);
   return html`<dl class=${readouts ? 'chosen' : ''} aria-hidden=${view.playing}>
       ${(readouts ?? view.facts).slice(0, 4).map(
         (fact) =>
@@ -85,11 +86,14 @@ export function factLine(view: ViewModel): TemplateResult {
     ${captionOrSentence(view)}`;
 }
 
-const showsSentence = (view: ViewModel): boolean => !view.caption && !view.narrated && !view.lesson.hidesSentence;
+const showsSentence = (view: ViewModel): boolean =>
+  !view.caption && !view.narrated && !view.lesson.hidesSentence && view.lesson.shows('captions');
 
 /** The current caption, or else the sentence. */
 export function captionOrSentence(view: ViewModel): TemplateResult {
   const { caption, sentence, narrated, lesson } = view;
+  if (!lesson.shows('captions')) return html``;
+
   const kept = view.story.isFigure ? nothing : keptSentence({ caption, sentence, narrated });
   const room = lesson.longestCaptions?.map((text) => html`<span data-longest=${text} aria-hidden="true"></span>`);
   // An empty note leaves the caption's room empty, without the bar that marks a caption.
@@ -112,21 +116,21 @@ export function keptSentence(
   return isShown && !isQuoted ? html`<span class="kept ${className}"> ${kept.text}</span>` : nothing;
 }
 
-/** Without room for it, the legend opens from a button. A compact diagram has it only in the menu. */
+/** What the picture does not label. Without room, it opens from a button. The menu has the whole legend. */
 function legendOf(view: ViewModel, hasRoom: boolean): TemplateResult | typeof nothing {
-  if (!hasRoom && view.compact) return nothing;
+  if (!view.showsPanel('legend') || !view.lesson.shows('legend') || (!hasRoom && view.compact)) return nothing;
+  const entries = view.legend.filter(({ labelled }) => !labelled);
+  if (entries.length === 0) return nothing;
+
   const label = view.text('ui.legend');
-  const entries = view.legend.filter(({ labelled }) => !(view.unboxed && labelled));
   const list = html`<ul class="legend ${view.keepsLegend ? 'needed' : ''}" part="legend" aria-label=${label}>
     ${legendItems(entries)}
   </ul>`;
   if (hasRoom) return list;
-  return entries.length > 0
-    ? html`<details class="legend-menu">
-        <summary>${label}</summary>
-        ${list}
-      </details>`
-    : nothing;
+  return html`<details class="legend-menu">
+    <summary>${label}</summary>
+    ${list}
+  </details>`;
 }
 
 const unbroken = (setting: string, at: number) => html`${at > 0 ? ' ' : ''}<span>${setting}</span>`;
@@ -135,14 +139,15 @@ const unbroken = (setting: string, at: number) => html`${at > 0 ? ' ' : ''}<span
 export function header(view: ViewModel, hasRoom: boolean, facts: TemplateResult | typeof nothing): TemplateResult {
   const { lesson } = view;
   const isStacked = lesson.saysSettings && !view.compact && !view.unboxed;
+  const legend = legendOf(view, hasRoom);
+  const isEmpty = !lesson.shows('heading') && legend === nothing && facts === nothing;
   return html`<div
-    class="header ${isStacked ? 'stacked' : ''} ${lesson.shows('heading') ? '' : 'untitled'} ${facts === nothing ? '' : 'with-facts'}"
+    class="header ${isStacked ? 'stacked' : ''} ${lesson.shows('heading') ? '' : 'untitled'} ${facts === nothing ? '' : 'with-facts'} ${isEmpty ? 'empty' : ''}"
     part="header"
   >
     <p class="title">${view.heading}</p>
     <span class="subtitle">${isStacked ? settingsIn(view.subtitle).map(unbroken) : view.subtitle}</span>
-    ${facts} ${view.badge ? html`<span class="loading-badge">${view.badge}</span>` : nothing}
-    ${view.showsPanel('legend') && lesson.shows('legend') ? legendOf(view, hasRoom) : nothing}
+    ${facts} ${view.badge ? html`<span class="loading-badge">${view.badge}</span>` : nothing} ${legend}
     <div class="tools"></div>
   </div>`;
 }

@@ -10,7 +10,9 @@ import { readoutStyles } from './styles/readouts.ts';
 import { controlBarStyles } from './styles/controls.ts';
 import { layoutStyles } from './styles/layouts.ts';
 import { unboxedStyles } from './styles/full-window.ts';
+import { hiddenStyles } from './styles/hidden.ts';
 
 export const shellStyles = css`
   ${stageStyles} ${headerStyles} ${problemListStyles} ${readoutStyles} ${controlBarStyles} ${layoutStyles} ${unboxedStyles}
+  ${hiddenStyles}
 `;

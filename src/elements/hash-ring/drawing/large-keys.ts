@@ -53,6 +53,15 @@ function roomOf(moment: RingMoment, layout: KeyLayout, keys: TagRoom['keys']): T
   return { radius: radii.outer + 0.1, aside: 0, taken, keys };
 }
 
+/** A low stage leaves room beside the ring anyway. In a tall one, the ring would fill the width and crop its keys. */
+function widenForKeys({ room }: RingMoment, picture: PictureBuilder): void {
+  if (!room || room.height === Infinity || room.height < 0.95 * room.width) return;
+
+  const { plate } = picture.picture();
+  const spread = 1.1;
+  picture.plate({ ...plate, width: plate.width * spread, depth: plate.depth * spread, radius: plate.radius * spread });
+}
+
 /**
  * Stands keys outside the ring, each tied to its place: all of a few, or else those that have names. After a change, the
  * keys that stay are faded. The others keep their old server's colour until they have arrived.
@@ -64,6 +73,7 @@ export function drawLargeKeys(moment: RingMoment, layout: KeyLayout, picture: Pi
   if (!(layout.hasLargeKeys ? shows(moment, 'keys') : named.length > 0 && showsNamedKeys(moment))) return;
   const shown = layout.hasLargeKeys ? [...positions.keys()] : named.slice(0, mostNamed).map(({ key }) => key);
   const places = placesOf(moment, shown, layout);
+  widenForKeys(moment, picture);
   const flights = flightsOf(state);
   for (const [key, { size, ...place }] of places) {
     const flight = flights.find((each) => each.key === key);

@@ -55,7 +55,9 @@ export function verbsOf(view: ViewModel): Verbs {
   const question = asked ?? switches[0];
   // A tag's question comes first, until the reader has an experiment of their own to repair or continue.
   const isAsking = story.isRetellable && !story.hasExperiment;
-  const ranked = question && isAsking ? [question, main] : [main, question ?? second];
+  // A story's bar is always the same, so a second action stays in the menu.
+  const other = question ?? (view.lesson.hasStory ? undefined : second);
+  const ranked = question && isAsking ? [question, main] : [main, other];
   const [kept, ...bar] = ranked.filter((each) => each !== undefined);
   return { main, kept, bar, all };
 }

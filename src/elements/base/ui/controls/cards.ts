@@ -94,6 +94,12 @@ function card(card: Card, text: Translate): TemplateResult {
 
 export const cards = (view: ViewModel): TemplateResult[] => view.cards.map((each) => card(each, view.text));
 
+/** A tag has the same two readouts at every width. Its charts follow them. */
+function tagCards({ facts, cards: all, text }: ViewModel): TemplateResult[] {
+  const charts = all.filter(({ kind }) => kind !== 'facts');
+  return [factCards(facts), ...charts.map((each) => card(each, text))];
+}
+
 /**
  * The readout column: the concept's cards that fit completely, most important first, and below them an explanation of
  * the current state, unless that has a line below the picture.
@@ -103,12 +109,12 @@ export const cards = (view: ViewModel): TemplateResult[] => view.cards.map((each
 export function cardColumn(view: ViewModel, showAll: () => void): TemplateResult {
   const { readouts } = view.lesson;
   return html`<div class="list" role="group" aria-label=${view.text('ui.readouts')} aria-hidden=${view.playing}>
-      ${readouts ? factCards(readouts) : cards(view)}
+      ${readouts ? factCards(readouts) : view.limitsReadouts ? tagCards(view) : cards(view)}
     </div>
     <button type="button" class="button all" aria-haspopup="dialog" hidden @click=${showAll}>
       ${view.text('ui.readouts.all')}
     </button>
-    ${view.lesson.hasCaptionLine ? nothing : wordCards(view)}`;
+    ${view.lesson.hasCaptionLine || !view.lesson.shows('captions') ? nothing : wordCards(view)}`;
 }
 
 function wordCards(view: ViewModel): TemplateResult {

@@ -140,9 +140,10 @@ describe('the controls', () => {
     const figure = await mount(view, 800);
     button(figure, 'Crash leader').click();
     button(figure, 'Heal').click();
-    button(figure, 'Previous event').click();
     button(figure, 'Next event').click();
-    assert.deepEqual(view.asked, ['act crash leader', 'act heal', 'step -1', 'step 1']);
+    button(figure, 'More actions').click();
+    button(figure, 'Previous event').click();
+    assert.deepEqual(view.asked, ['act crash leader', 'act heal', 'step 1', 'step -1']);
   });
 
   it('show a mode as a switch, with the current choice pressed', async () => {
@@ -207,7 +208,7 @@ describe('the controls', () => {
   });
 
   it('keep one action in a narrow bar, and move the other to the sheet', async () => {
-    const figure = await mount(new FakeViewModel(), 640);
+    const figure = await mount(new FakeViewModel(), 340);
     assert.throws(() => button(figure, 'Heal'), /no button/);
     button(figure, 'Crash leader');
     button(figure, 'More actions').click();
@@ -218,7 +219,8 @@ describe('the controls', () => {
     const view = new FakeViewModel();
     view.speed = 3;
     const figure = await mount(view);
-    const select = figure.find('.controls select') as HTMLSelectElement;
+    button(figure, 'More actions').click();
+    const select = figure.find('.more .speed') as HTMLSelectElement;
     assert.equal(select.selectedOptions[0]?.textContent, '3×');
     select.value = '0.25';
     select.dispatchEvent(new Event('change'));

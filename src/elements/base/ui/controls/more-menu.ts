@@ -24,7 +24,7 @@ import type { Part } from './menu-parts.ts';
 import { MenuSettings } from './menu-settings.ts';
 import { SaveButtons } from './save-buttons.ts';
 import { textAction } from './text-action.ts';
-import { hasReplayInBar, spareClass, speedSelect, stepButton } from './transport.ts';
+import { hasBackInBar, hasReplayInBar, spareClass, speedSelect, stepButton } from './transport.ts';
 
 /** Whether the camera moves, for all diagrams of the page. */
 interface CameraChoice {
@@ -201,16 +201,20 @@ export class MoreSheet {
       .map(({ label, open }) => button(this.#view.text(label), open, 'own'));
   }
 
-  /** The styles show only the controls that the bar has no room for. */
+  /** The clock, the speed and the step buttons. The styles show only those buttons that the bar lacks. */
   #playback(): Part {
     const view = this.#view;
     const { text } = view;
-    const speed = speedSelect(view, '');
+    const speed = speedSelect(view);
     if (view.compact)
       return group(text('ui.playback'), html`<div class="wrap time-row">${this.#requests.time()}${speed}</div>`);
 
-    return html`<div class="setting playback ${spareClass(view)}">
-      <span>${text('ui.playback')}</span>${stepButton(view, 'back')}${stepButton(view, 'forward')}${speed}
+    // A script counts steps, and its readouts already say which one is shown.
+    const clock = view.countsSteps ? '' : view.timeText(view.destination, view.scrubberEnd);
+    const back = stepButton(view, 'back', hasBackInBar(view) ? 'in-both' : '');
+    return html`<div class="setting playback">
+      <span>${text('ui.playback')} <bdi class="clock">${clock}</bdi></span>
+      ${back}${stepButton(view, 'forward', `in-both ${spareClass(view)}`)}${speed}
     </div>`;
   }
 
@@ -233,10 +237,13 @@ export class MoreSheet {
   }
 
   #inspecting(): Part {
-    const { text, unboxed } = this.#view;
+    const { text, unboxed, limitsReadouts } = this.#view;
     const { look, openTable, openReadouts, openKeys } = this.#requests;
-    // The full-window stage has no column of cards, so they open from here.
-    const readouts = unboxed ? button(text('ui.readouts.all'), openReadouts) : nothing;
+    // The full-window stage has no column of cards, and a tag shows only some, so they open from here.
+    const readouts =
+      unboxed || (limitsReadouts && this.#view.cards.length > 0)
+        ? button(text('ui.readouts.all'), openReadouts)
+        : nothing;
 
     return fold(this.#view, 'ui.view', [
       tiles(

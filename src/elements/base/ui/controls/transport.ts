@@ -1,4 +1,4 @@
-/** The transport bar: step buttons, scrubber, time, speed, the concept's verbs, and the More button. */
+/** The transport bar: Next, the scrubber, the switch, the main action and the More button. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
@@ -31,7 +31,7 @@ export function spacedTicks(ticks: readonly Tick[], end: number): Tick[] {
 }
 
 /** The speed select. It includes the current speed even if the author chose a non-standard one. */
-export function speedSelect(view: ViewModel, className: string): TemplateResult {
+export function speedSelect(view: ViewModel): TemplateResult {
   const speeds = [...new Set([...SPEEDS, view.speed])].sort((a, b) => a - b);
   const label = (speed: number): string =>
     view.text('ui.times', {
@@ -42,7 +42,7 @@ export function speedSelect(view: ViewModel, className: string): TemplateResult 
       ),
     });
   return html`<select
-    class="button speed ${className}"
+    class="button speed"
     aria-label=${view.text('ui.speed')}
     @change=${(event: Event) => event.target instanceof HTMLSelectElement && view.setSpeed(Number(event.target.value))}
   >
@@ -67,12 +67,13 @@ export function stepButton(view: ViewModel, way: 'back' | 'forward', className =
   </button>`;
 }
 
-/** The class of the playback controls that give way to the bar's main button. They then show in the menu. */
-export function spareClass(view: ViewModel): string {
-  const { kept, bar } = verbsOf(view);
-  if (!kept) return view.story.isFigure ? 'spare' : '';
-  return bar[0] && !(isVerb(kept) && isVerb(bar[0])) ? 'spare beside-switch' : 'spare';
-}
+/** The class of Next if it gives way to a switch or an action in a narrow bar. It then shows in the menu. */
+export const spareClass = (view: ViewModel): string =>
+  verbsOf(view).kept || (view.story.isFigure && !view.countsSteps) ? 'spare' : '';
+
+/** Previous is in the menu, unless stepping is the usual way to read the diagram. */
+export const hasBackInBar = ({ compact, countsSteps, story }: ViewModel): boolean =>
+  compact || countsSteps || story.stepsByCaption;
 
 /** On a phone, an introduction's scrubber needs the room, so its menu has the button. */
 export const hasReplayInBar = ({ story, compact, width }: ViewModel): boolean =>
@@ -98,12 +99,10 @@ export class Transport {
   /** A compact diagram shows only the More button. Everything else is in the sheet. */
   render(moreOpen: boolean): TemplateResult {
     const view = this.#view;
-    const spare = spareClass(view);
     return html`${
         view.compact
           ? nothing
-          : html`${hasReplayInBar(view) ? this.#replay() : nothing}${this.time(spare)}
-            ${speedSelect(view, `wide-only ${spare}`)} ${this.#offers()}`
+          : html`${hasReplayInBar(view) ? this.#replay() : nothing}${this.time()} ${this.#offers()}`
       }
       <button
         type="button"
@@ -144,20 +143,17 @@ export class Transport {
     return [scrubberStart, Math.max(this.#view.scrubberEnd, scrubberStart + 1)];
   }
 
-  /**
-   * Step buttons, scrubber and time. Render these in only one place at a time.
-   *
-   * @param spare - The class of the parts that give way to the main button.
-   */
-  time(spare = ''): TemplateResult {
+  /** Step buttons, scrubber and clock. Render these in only one place at a time. */
+  time(): TemplateResult {
     const view = this.#view;
     const { text } = view;
-    return html`${stepButton(view, 'back', `step-back ${spare}`)} ${stepButton(view, 'forward', spare)}
-    ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber(spare)}
+    return html`${hasBackInBar(view) ? stepButton(view, 'back') : nothing}
+    ${stepButton(view, 'forward', spareClass(view))}
+    ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber()}
     ${view.lagging ? html`<span class="lagging" role="img" title=${text('ui.lagging')} aria-label=${text('ui.lagging')}>!</span>` : nothing}`;
   }
 
-  #renderScrubber(spare: string): TemplateResult {
+  #renderScrubber(): TemplateResult {
     const view = this.#view;
     const [start, end] = this.#range;
     const ticks = view.ticks.map((tick) => ({ ...tick, timeMs: tick.timeMs - start }));
@@ -180,7 +176,7 @@ export class Transport {
           ></i
         ></span>
       </div>
-      <span class="time ${spare}" aria-hidden="true" ${vars({ '--w': Math.max(widest, 6) })}
+      <span class="time" part="clock" aria-hidden="true" ${vars({ '--w': Math.max(widest, 6) })}
         ><span ${ref(this.#time)}></span
       ></span>`;
   }

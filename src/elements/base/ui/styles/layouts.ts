@@ -62,7 +62,8 @@ export const layoutStyles = css`
     /* A protocol lays itself out for a lower stage, whereas a flowchart would hide some of its parts. */
     :host(:not(ds-system)) .figure.with-strip .stage {
       --left: calc(100svh - 293px - var(--grown, 0px));
-      flex-basis: max(var(--usual), clamp(var(--_content, 0px) - 130px, var(--left), var(--_content, 0px)));
+      --own: clamp(var(--_content, 0px) - 130px, var(--left), var(--_content, 0px));
+      flex-basis: calc(max(var(--usual), var(--own)) + var(--freed));
     }
     .header > .legend:not(.needed) {
       display: none;

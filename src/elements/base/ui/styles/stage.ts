@@ -107,7 +107,8 @@ export const stageStyles = css`
   .stage {
     position: relative;
     --usual: calc(62.5cqi - var(--grown, 0px));
-    flex: 1 1 max(var(--usual), var(--_content, 0px), 180px);
+    --freed: calc(var(--_bar-room, 0px) + var(--_line-room, 0px));
+    flex: 1 1 calc(max(var(--usual), var(--_content, 0px), 180px) + var(--freed));
     min-block-size: 80px;
     min-inline-size: 0;
     touch-action: pan-y pinch-zoom;

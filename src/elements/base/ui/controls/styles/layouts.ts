@@ -14,27 +14,13 @@ export const controlLayoutStyles = css`
       display: none;
     }
   }
-  /* The main button comes first. What gives way to it is in the menu. */
-  @container (max-width: 780px) {
-    .beside-switch:is(.step-back, .speed, .time) {
-      display: none;
-    }
-  }
-  @container (max-width: 620px) {
-    .spare:is(.step-back, .speed) {
-      display: none;
-    }
-  }
+  /* The switch or the main action comes first. Next is then in the menu. */
   @container (max-width: 520px) {
     .controls > .spare {
       display: none;
     }
   }
   @container (max-width: 460px) {
-    .step-back,
-    .button.wide-only {
-      display: none;
-    }
     th {
       white-space: normal;
     }

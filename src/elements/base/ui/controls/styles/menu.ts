@@ -205,39 +205,30 @@ export const menuStyles = css`
     border-inline-start-width: 4px;
   }
 
-  /* The reverse of the rules by which the bar gives these controls up, so that each shows in one place. */
-  .more .playback,
-  .playback > :is(.forward, .by-caption) {
-    display: none;
-  }
   .more .playback {
     padding-block: 5px;
     border-block-start: 1px solid var(--_hairline);
   }
-  .time-row .step-back,
-  [data-fit~='no-back'] ~ .more :is(.playback, .by-caption.back),
+  .clock {
+    margin-inline-start: 4px;
+    color: var(--_muted);
+    font: 500 calc(12.5 * var(--u)) / 1 var(--_mono);
+    white-space: nowrap;
+  }
+  /* The reverse of the rules by which the bar gives its step buttons up, so that each shows in one place. */
+  .playback > :is(.in-both, .by-caption) {
+    display: none;
+  }
+  [data-fit~='no-back'] ~ .more .by-caption.back,
   [data-fit~='no-forward'] ~ .more .by-caption {
     display: flex;
   }
-  @container (max-width: 780px) {
-    .playback.beside-switch {
-      display: flex;
-    }
-  }
-  @container (max-width: 620px) {
-    .playback.spare {
-      display: flex;
-    }
-  }
   @container (max-width: 520px) {
-    .playback.spare > .forward:not(.by-caption) {
+    .playback > .spare {
       display: flex;
     }
   }
   @container (max-width: 460px) {
-    .more .playback {
-      display: flex;
-    }
     .sheet:is(.more, .inspector) {
       --_row: 40px;
     }

@@ -101,6 +101,10 @@ export const transportStyles = css`
     flex: none;
     direction: ltr;
   }
+  /* The menu has the clock. A page that wants it in the bar shows this part. */
+  .controls > .time {
+    display: none;
+  }
   /* Contained, so that updating the time does not lay out the rest of the page. */
   .time > span {
     display: block;
