@@ -38,7 +38,20 @@ const nonsense: readonly string[] = [
   '|',
 ];
 /** Settings that get no sample value, because they control playback or loading. */
-const steering = ['paused', 'time', 'until', 'loop', 'speed', 'scenario', 'src', 'sync', 'expect', 'loading', 'view'];
+const steering = [
+  'fault',
+  'paused',
+  'time',
+  'until',
+  'loop',
+  'speed',
+  'scenario',
+  'src',
+  'sync',
+  'expect',
+  'loading',
+  'view',
+];
 
 /** Whether the element's own code sees the value of a setting. */
 export const reachesConcept = (name: string): boolean =>

@@ -56,11 +56,13 @@ describe('the damage to a load balancer', () => {
     assert.deepEqual([reader.fact('Error rate'), reader.fact('Latency p99')], ['–', '–']);
 
     reader.wait(15);
-    const picks = eventsSince(reader, 'lb.pick').map(({ peer }) => peer);
+    // The shares count from when the probes noticed the crash.
+    const noticedUs = reader.session.moment.last!('lb.down')!.timeUs;
+    const picks = eventsSince(reader, 'lb.pick').flatMap(({ peer, timeUs }) => (timeUs >= noticedUs ? peer : []));
     const next = numberIn(reader.label('b2/share'));
     assert.ok(Math.abs(next - (100 * picks.filter((id) => id === 'b2').length) / picks.length) < 4);
-    assert.equal(reader.label('b1/share'), '– · weight 5');
-    assert.ok(numberIn(reader.fact('Error rate')) > 0);
+    assert.equal(reader.label('b1/share'), '0% · weight 5');
+    assert.equal(reader.fact('Error rate'), '0%');
     assert.ok((reader.session.readouts['share'] as { b1: number }).b1 > 0.35);
     assert.deepEqual(labelsOf(reader), ['Requests sent', 'Error rate', 'Latency p99']);
   });

@@ -36,13 +36,13 @@ describe('a screen reader', () => {
     link.click();
     await until(() => spoken(figure) !== '', 'the result');
     assert.equal(figure.currentTime, 800);
-    assert.match(spoken(figure), /^AP: .* Wrong answers: 1\. Europe, .*mugs=1.*; Asia, .*mugs=0/);
+    assert.match(spoken(figure), /is cut off from .* AP: .* Wrong answers: 1\. Europe, .*mugs=1.*; Asia, .*mugs=0/);
     box.querySelector('ds-slider')!.shadowRoot!.querySelector('input')!.click();
-    await until(() => /^CP: .* Wrong answers: 0\./.test(spoken(figure)), 'the new result');
+    await until(() => / CP: .* Wrong answers: 0\./.test(spoken(figure)), 'the new result');
     const reset = () => box.querySelector('[data-ds-notice]')?.shadowRoot!.querySelector('button');
     await until(() => Boolean(reset()), 'the notice');
     reset()!.click();
-    await until(() => spoken(figure).startsWith('AP: '), "the author's result");
+    await until(() => spoken(figure).includes(' AP: '), "the author's result");
   });
 
   it('hears every command of a button, including a rejected one, and nothing of the button before', async () => {
