@@ -6,7 +6,10 @@ import { settleConsole } from './console.ts';
 import { isSelected } from './selection.ts';
 
 // The runner reuses a page for several files, so one would see what another has stored.
-if (typeof document !== 'undefined') localStorage.clear();
+if (typeof document !== 'undefined') {
+  localStorage.clear();
+  sessionStorage.removeItem('ds-elements:view');
+}
 
 /**
  * Waits two event loop turns, so that a test's unhandled rejections are attributed to it. Browsers queue them after the

@@ -1,6 +1,9 @@
 /** The automatic camera: it turns towards its subjects and moves closer, but keeps the whole system in view. */
 import { cameraOf, fitCamera, poseFor } from './camera.ts';
+import { clamp } from './clamp.ts';
 import { cornersOf, extentOf, turnsTowards } from './focus.ts';
+import type { Box } from './layout/boxes.ts';
+import type { Spot } from './marks/point.ts';
 import type { Picture, Point } from './picture.ts';
 import { onCircle } from './shapes.ts';
 import { solidDepth, solidTop } from './solid-shapes.ts';
@@ -65,6 +68,40 @@ export function showsEverything(picture: Picture, frame: Frame, pose: Pose, room
     .every(
       ({ x, y }) => Math.min(x - inset.left, width - inset.right - x, y - inset.top, height - inset.bottom - y) >= room,
     );
+}
+
+const boundsOf = (spots: readonly Spot[]): Box => ({
+  left: Math.min(...spots.map(({ x }) => x)),
+  right: Math.max(...spots.map(({ x }) => x)),
+  top: Math.min(...spots.map(({ y }) => y)),
+  bottom: Math.max(...spots.map(({ y }) => y)),
+});
+
+/** Moves a turned camera back and aside, just far enough to keep showing everything that it showed before the turn. */
+export function keptInFrame(picture: Picture, frame: Frame, before: Pose, turned: Pose): Pose {
+  const { width, height, inset } = frame;
+  const projectBefore = cameraOf({ picture, frame, pose: before }).project;
+  const shown = contentOf(picture, frame).filter((point) => {
+    const { x, y } = projectBefore(point);
+    return x >= 0 && x <= width && y >= 0 && y <= height;
+  });
+  if (shown.length === 0) return turned;
+
+  // The room includes what the content took before, so that the picture does not jump as a turn begins.
+  const room = boundsOf([
+    { x: inset.left + MARGIN.least, y: inset.top + MARGIN.least },
+    { x: width - inset.right - MARGIN.least, y: height - inset.bottom - MARGIN.least },
+    ...shown.map(projectBefore),
+  ]);
+  const { left, right, top, bottom } = boundsOf(shown.map(cameraOf({ picture, frame, pose: turned }).project));
+  const zoom = Math.min(1, (room.right - room.left) / (right - left), (room.bottom - room.top) / (bottom - top));
+
+  const { x, y } = turned.centre;
+  const centre = {
+    x: clamp(x, room.left + (x - left) * zoom, room.right - (right - x) * zoom),
+    y: clamp(y, room.top + (y - top) * zoom, room.bottom - (bottom - y) * zoom),
+  };
+  return { ...turned, distance: turned.distance / zoom, centre };
 }
 
 /** The pose that favours the subjects without cropping anything. Null if none of them is drawn. */

@@ -114,6 +114,7 @@ export class FakeViewModel implements ViewModel {
   noControls = false;
   busy = false;
   flatBecause: string | null = null;
+  offeredView: ViewModel['offeredView'] = null;
   badge: string | null = null;
   status = '';
   statusLook: ViewModel['statusLook'] = '';
@@ -254,6 +255,9 @@ export class FakeViewModel implements ViewModel {
   }
   describe(event: ModelEvent): string {
     return event.type;
+  }
+  chooseView(view: string): void {
+    this.asked.push(`view ${view}`);
   }
   turn(by: Turn | null): void {
     this.turned = by;

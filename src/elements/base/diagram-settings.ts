@@ -73,7 +73,7 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) readonly!: boolean;
   /** The colour scheme. `auto` matches the page's background. */
   @setting(common) theme!: string;
-  /** Falls back to `2d` without WebGL. Without a GPU it also falls back, unless you set `3d` explicitly. */
+  /** Falls back to `2d` without WebGL. Without a GPU it also falls back, unless you set `3d` explicitly or the reader presses **Show in 3D**. With `2d`, there is no such button. */
   @setting(common) view!: string;
   /**
    * `follow` highlights the nodes that captions, steps and milestones mention, and crops only for a `look`. `fit` never

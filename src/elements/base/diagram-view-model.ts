@@ -6,11 +6,12 @@ import { offeredActions, subjectOf, type ActionSpec, type Verb } from '../../sto
 import type { Card, Fact, Inspection, Moment, Sentence, Table } from '../../story/concept.ts';
 import { reportMissingControls } from '../../story/checks/report-bad-input.ts';
 import { cutArguments } from './cut-arguments.ts';
-import { fire, type NoteDetail, type SelectDetail, type SelectionKind } from './events.ts';
+import { fire, type NoteDetail, type SelectDetail, type SelectionKind, type View } from './events.ts';
 import { parseList } from '../../models/kernel/grammar.ts';
 import type { ViewModel, NodePlace, Tick, Turn } from './view-model.ts';
 import type { DiagramContext } from './context.ts';
 import { figureCaptionOf } from './figure-caption.ts';
+import { chooseView } from './page/view-choice.ts';
 import { LastInspection } from './last-inspection.ts';
 import { menuView } from './menu-view-model.ts';
 import { scrubberEnd, ScrubberTicks } from './playback/scrubber.ts';
@@ -124,6 +125,12 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   get flatBecause(): string | null {
     return this.#context.settings.get('view') === '2d' ? null : this.#parts.stage.loading.fallbackReason;
+  }
+  get offeredView(): View | null {
+    return this.#parts.stage.loading.offeredView;
+  }
+  chooseView(view: View): void {
+    chooseView(this.#context.host.ownerDocument, view);
   }
   get badge(): string | null {
     return this.busy && !this.progress ? this.text('badge.loading') : null;

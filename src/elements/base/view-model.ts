@@ -170,6 +170,9 @@ export interface ViewModel {
   readonly busy: boolean;
   /** Why the diagram fell back to 2D (`slow`, `context-lost` or an error message), or null if it did not. */
   readonly flatBecause: string | null;
+  /** The view that the reader can switch the page to, or null if there is no choice. */
+  readonly offeredView: '3d' | '2d' | null;
+  chooseView(view: '3d' | '2d'): void;
   /** A subtle header badge that indicates loading. Null otherwise. */
   readonly badge: string | null;
   /** Last message of the polite live region; empty before the first. */

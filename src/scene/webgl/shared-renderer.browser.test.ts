@@ -428,6 +428,19 @@ describe('the 3D renderer', () => {
     painter.dispose();
   });
 
+  it('lowers its quality but stays in 3D while the reader accepts slow frames', () => {
+    const clock = { frame: 0, lastFrameMs: 300, now: () => 0 };
+    let acceptsSlow = true;
+    const slow = new SharedRenderer(document, clock, () => acceptsSlow);
+    const painter = slow.createPainter(document, { ...quiet, lost: (reason) => assert.equal(reason, null) });
+
+    for (; clock.frame < 80; clock.frame += 1) assert.ok(painter.paint(shotOf(cluster(clock.frame % 2))));
+    acceptsSlow = false;
+    assert.ok(slow.isTooSlow, 'these frames would have ended 3D');
+    painter.dispose();
+    slow.dispose();
+  });
+
   it('falls back to 2D after sustained late frames, and draws at full quality again after a pause', async () => {
     const clock = { frame: 0, lastFrameMs: 300, now: () => 0 };
     const slow = new SharedRenderer(document, clock);

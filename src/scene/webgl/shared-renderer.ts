@@ -50,6 +50,7 @@ export class SharedRenderer implements Renderer {
   #offscreen: boolean;
   readonly #clients = new Map<WebglPainter, PainterClient>();
   readonly #quality: Quality;
+  readonly #acceptsSlow: () => boolean;
   /** Whether the kept pictures are antialiased. */
   #antialias = true;
   #contexts = 0;
@@ -70,8 +71,13 @@ export class SharedRenderer implements Renderer {
     this.#repaint();
   };
 
-  /** Throws if WebGL 2 is unavailable. */
-  constructor(document: Document, clock: FrameClock) {
+  /**
+   * Throws if WebGL 2 is unavailable.
+   *
+   * @param acceptsSlow - Whether the reader wants 3D even if its frames are slow at the lowest quality.
+   */
+  constructor(document: Document, clock: FrameClock, acceptsSlow = (): boolean => false) {
+    this.#acceptsSlow = acceptsSlow;
     this.#quality = new Quality(clock);
     this.#document = document;
     this.#offscreen = typeof OffscreenCanvas === 'function' && typeof ImageBitmapRenderingContext === 'function';
@@ -177,7 +183,7 @@ export class SharedRenderer implements Renderer {
   }
 
   get isTooSlow(): boolean {
-    return this.#quality.isTooSlow;
+    return this.#quality.isTooSlow && !this.#acceptsSlow();
   }
 
   /** Whether the context is currently lost. */

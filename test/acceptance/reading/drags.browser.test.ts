@@ -1,5 +1,5 @@
 /** A deck or a carousel follows the drags that reach it, so it must not see one that moves a control. */
-import { executeServerCommand, resetMouse, sendMouse, setViewport } from '@web/test-runner-commands';
+import { executeServerCommand, resetMouse, sendKeys, sendMouse, setViewport } from '@web/test-runner-commands';
 import '../../../src/elements/chart/ds-chart.ts';
 import '../../../src/elements/sequence/ds-sequence.ts';
 import '../../../src/elements/slider/ds-slider.ts';
@@ -154,7 +154,9 @@ for (const pointer of ['a mouse', 'a finger'] as const)
             .then(() => !!partOf(box, '#raft', '.cutline')),
         'the cut',
       );
-      assert.deepEqual(await heardOfDrag(box, path, pointer), []);
+      await sendKeys({ down: 'Shift' });
+      const heard = await heardOfDrag(box, path, pointer).finally(() => sendKeys({ up: 'Shift' }));
+      assert.deepEqual(heard, []);
     });
 
     it('lets the page see the mouse again once it is released', async () => {

@@ -164,6 +164,7 @@ describe('a reader', () => {
             isPrimary: true,
             pointerType: 'mouse',
             button: 0,
+            shiftKey: true,
             bubbles: true,
           }),
         );

@@ -169,35 +169,3 @@ describe('panels and notices', () => {
       });
     });
 });
-
-describe('the hint for turning the scene', () => {
-  afterEach(clear);
-
-  /** Drags along the edge of the stage, where there are no links, and returns the notice. */
-  async function dragInVain(figure: Figure): Promise<string> {
-    await sendMouse({ type: 'move', position: [20, 100] });
-    await until(() => inside(figure).querySelector('.cutline') !== null, 'a line to draw with', 240);
-    await sendMouse({ type: 'down' });
-    await sendMouse({ type: 'move', position: [20, 160] });
-    await sendMouse({ type: 'up' });
-
-    await until(() => shown(figure, '.status').length > 0, 'the notice', 240);
-    return shown(figure, '.status')[0]!.textContent;
-  }
-
-  it('names Shift only where a plain drag cuts, and follows a drag that cuts nothing', async () => {
-    const figure = await show('<ds-raft-cluster paused view="3d" readonly></ds-raft-cluster>', 720);
-    const hint = () => shown(figure, '.corner-hint:not(.crowded)')[0]?.textContent.trim();
-    await until(() => hint() === 'Drag to rotate', 'the hint', 900);
-
-    figure.removeAttribute('readonly');
-    await until(() => hint() === 'Shift-drag to rotate', 'the hint with Shift', 240);
-    assert.equal(await dragInVain(figure), 'The line does not cross a link that can be cut. Shift-drag to rotate.');
-  });
-
-  it('is absent in 2D', async () => {
-    const figure = await show('<ds-raft-cluster paused view="2d"></ds-raft-cluster>', 720);
-    assert.equal(shown(figure, '.corner-hint').length, 0);
-    assert.equal(await dragInVain(figure), 'The line does not cross a link that can be cut.');
-  });
-});

@@ -5,6 +5,7 @@ import { nextTask } from '../../../story/run/slices.ts';
 import { diagramWithId } from './find-diagram.ts';
 import { Ticker } from './frame-loop.ts';
 import type { FrameSource } from './frame-loop.ts';
+import { chosenView } from './view-choice.ts';
 
 function send(target: Element | null, command: string, source: Element | undefined): void {
   target?.dispatchEvent(Object.assign(new Event('command', { cancelable: true }), { command, source }));
@@ -116,7 +117,8 @@ export class Page {
   async renderer(insists = true): Promise<Renderer> {
     // The probe creates a WebGL context, which would make the first render a long task.
     const objection = insists ? null : await (this.#objects ??= nextTask().then(this.#objection));
-    if (objection !== null) throw new Error(objection);
+    const isOverruled = objection === 'slow' && chosenView(this.#document) === '3d';
+    if (objection !== null && !isOverruled) throw new Error(objection);
     this.#renderer ??= this.#load(this.ticker).catch((error: unknown) => {
       this.#renderer = null;
       throw error;

@@ -143,8 +143,12 @@ export class Animator {
   /** Replaces the result of `pose()` for a picture that has a viewport. */
   poseIn(viewport: Viewport, picture: Picture, frame: Frame, request: ViewRequest): Pose {
     this.#viewport = viewport;
-    const pose = viewport.pose(picture, frame, { ...request, ...this.#wanted });
-    return this.#camera?.turned(pose, request.now) ?? pose;
+    return viewport.pose(picture, frame, { ...request, ...this.#wanted });
+  }
+
+  /** Adds the reader's turn to the result of `pose()` or `poseIn()`. */
+  turned(picture: Picture, frame: Frame, pose: Pose | null, now: number, cut: boolean): Pose | null {
+    return this.#camera?.turned(picture, frame, pose, now, cut) ?? pose;
   }
 
   /** Applies the reader's manual turn. Null releases it. */

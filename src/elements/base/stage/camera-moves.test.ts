@@ -115,25 +115,51 @@ describe('the camera', () => {
     assert.equal(last.scale, fitCamera(large.plate, frame).scale);
   });
 
-  it('tilts by at most 8 degrees, since the ground would leave the stage', () => {
+  it('tilts by at most 8 degrees', () => {
     const elevationAt = (up: number) => {
       const { moves } = eye();
       moves.turn({ aside: 0, up });
-      return moves.next(picture, frame, { subjects: [], asked: false, crops: false }, 100, false)!.elevation;
+      return moves.turned(picture, frame, null, 100, false)!.elevation;
     };
     assert.equal(elevationAt(90) - elevationAt(1), 7);
   });
 
   it('limits a manual turn to 20 degrees, and springs back on release', () => {
-    const { at, moves } = eye();
-    const azimuth = (ms: number) =>
-      moves.next(picture, frame, { subjects: [], asked: false, crops: false }, ms, false)?.azimuth ?? 0;
+    const moves = new CameraMoves();
+    const turned = (ms: number) => moves.turned(picture, frame, null, ms, false);
+    const azimuth = (ms: number) => turned(ms)?.azimuth ?? 0;
     moves.turn({ aside: 90, up: 0 });
     assert.equal(azimuth(100), 20);
     moves.turn(null);
     assert.equal(azimuth(200), 20);
     assert.ok(azimuth(400) < 10 && moves.moving);
-    assert.equal(at(700, null), null);
+    assert.equal(turned(700), null);
     assert.ok(!moves.moving && !moves.waiting);
+  });
+
+  it('keeps a turned picture in its frame, and does not jump as the turn begins', () => {
+    const corners = new PictureBuilder();
+    for (const x of [-5, 5])
+      for (const z of [-3.3, 3.3])
+        corners.node({ id: `${x} ${z}`, x, z, role: 'follower', inlay: '', caption: '', spoken: '' });
+    const full = corners.picture();
+    const home = fitCamera(full.plate, frame).pose;
+    const moves = new CameraMoves();
+    const turned = (aside: number, up: number) => {
+      moves.turn({ aside, up });
+      return moves.turned(full, frame, null, 0, false)!;
+    };
+
+    assert.ok(showsEverything(full, frame, home), 'at rest');
+    assert.ok(
+      !showsEverything(full, frame, { ...home, azimuth: 20, elevation: home.elevation + 8 }),
+      'a turn alone would crop it',
+    );
+    for (const aside of [-20, -10, 10, 20])
+      for (const up of [-8, 0, 8]) assert.ok(showsEverything(full, frame, turned(aside, up)), `${aside}, ${up}`);
+
+    const { distance, centre } = turned(0.01, 0);
+    assert.closeTo(distance / home.distance, 1, 0.001);
+    assert.closeTo(Math.hypot(centre.x - home.centre.x, centre.y - home.centre.y), 0, 0.5);
   });
 });

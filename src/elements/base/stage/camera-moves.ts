@@ -7,7 +7,7 @@ import { fitCamera } from '../../../scene/camera.ts';
 import { emphasised, faded } from '../../../scene/emphasis.ts';
 import { extentOf, focusPose, poseBetween } from '../../../scene/focus.ts';
 import type { Extent } from '../../../scene/focus.ts';
-import { showsEverything, SteadyFraming } from '../../../scene/framing.ts';
+import { keptInFrame, showsEverything, SteadyFraming } from '../../../scene/framing.ts';
 import { GLIDE_MS } from '../../../scene/glide.ts';
 import { isSame } from '../../../scene/is-same.ts';
 import { ownedBy } from '../../../scene/ownership.ts';
@@ -131,13 +131,16 @@ export class CameraMoves {
     const goingHome = this.#move?.home === true;
     const share = this.#move ? smooth(0, 1, (now - this.#move.began) / GLIDE_MS) : 1;
     this.#faded = pose === null ? 0 : goingHome ? Math.min(this.#faded, 1 - share) : Math.max(this.#faded, share);
-    const turned = this.#hand.at(now, cut);
-    return turned ? turnedBy(turned, pose ?? fitCamera(picture.plate, frame).pose) : pose;
+    return pose;
   }
 
-  turned(pose: Pose, now: number): Pose {
-    const turn = this.#hand.at(now, false);
-    return turn ? turnedBy(turn, pose) : pose;
+  /** Adds the reader's turn to a pose, which is null at home. `cut` skips springing back. */
+  turned(picture: Picture, frame: Frame, pose: Pose | null, now: number, cut: boolean): Pose | null {
+    const turn = this.#hand.at(now, cut);
+    if (!turn) return pose;
+
+    const before = pose ?? fitCamera(picture.plate, frame).pose;
+    return keptInFrame(picture, frame, before, turnedBy(turn, before));
   }
 
   /** The pose during the one-off opening flight, or null at any other time. A cut ends the flight. */

@@ -6,6 +6,7 @@ import { reportMissingControls, reportMissingView } from '../../../story/checks/
 import type { DiagramContext } from '../context.ts';
 import type { ReadyDetail, View } from '../events.ts';
 import type { Page } from '../page/page.ts';
+import { chosenView } from '../page/view-choice.ts';
 import type { PainterChange, PainterSwitch } from './painter-switch.ts';
 
 interface Requests {
@@ -25,6 +26,8 @@ export class Loading {
   #controlsAsked = false;
   /** Whether the author explicitly requested 3D. */
   #insisted = false;
+  /** The reader's choice that was last applied. */
+  #chosen: View | null = null;
 
   constructor(context: DiagramContext, page: Pick<Page, 'renderer'>, painters: PainterSwitch, requests: Requests) {
     this.#context = context;
@@ -41,6 +44,18 @@ export class Loading {
   /** Why the diagram fell back to 2D, or null if it did not. */
   get fallbackReason(): string | null {
     return this.#painters.reason;
+  }
+
+  /** The view that the reader can switch to: 3D after a fallback that WebGL allows them to overrule, and then 2D again. */
+  get offeredView(): View | null {
+    const { settings, host } = this.#context;
+    if (settings.get('view') === '2d') return null;
+
+    const reason = this.fallbackReason;
+    const chosen = chosenView(host.ownerDocument);
+    if (reason !== null && reason !== 'slow' && reason !== 'context-lost') return null;
+    if (chosen === '3d') return '2d';
+    return chosen === '2d' || reason !== null ? '3d' : null;
   }
 
   /** Moves the first picture onto the stage, after calling `makeRoom`. */
@@ -90,11 +105,15 @@ export class Loading {
 
   // ---- 3D and its fallback
 
-  /** Asks for a 3D painter when the diagram is near. Gives it up if `view` does not allow it. */
+  /** Asks for a 3D painter when the diagram is near. Gives it up if `view` or the reader does not allow it. */
   applyView(isNear: boolean): void {
     const { settings, host } = this.#context;
-    const wants2d = settings.get('view') === '2d';
     const painters = this.#painters;
+    const chosen = chosenView(host.ownerDocument);
+    if (chosen !== this.#chosen) painters.reconsider();
+    this.#chosen = chosen;
+
+    const wants2d = settings.get('view') === '2d' || chosen === '2d';
     painters.wanted = host.isConnected && !wants2d;
     if (wants2d) painters.dropLive();
     const isEager = !this.#isReady && settings.get('loading') === 'eager';

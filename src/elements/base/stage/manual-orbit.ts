@@ -2,7 +2,7 @@
 import type { Pose } from '../../../scene/view.ts';
 import type { Turn } from '../view-model.ts';
 
-/** Maximum turn in either direction, in degrees. From higher up, the ground is deeper than the stage. */
+/** Maximum turn in either direction, in degrees. Any further, and the picture would have to shrink too much. */
 const MOST = { aside: 20, up: 8 };
 /** How long it takes to spring back, in ms. */
 const SPRING = 450;

@@ -4,6 +4,7 @@ import type { FlatMarks } from '../../../scene/flat/marks.ts';
 import { FlatPainter } from '../../../scene/flat/painter.ts';
 import { loadPart } from '../page/load-part.ts';
 import { Page } from '../page/page.ts';
+import { chosenView } from '../page/view-choice.ts';
 import { withoutGpu } from './webgl-support.ts';
 import type { FrameClock, Painter, Renderer } from '../../../scene/painter.ts';
 
@@ -20,7 +21,7 @@ export const pageOf = memoized(
 
 async function loadRenderer(document: Document, clock: FrameClock): Promise<Renderer> {
   const { SharedRenderer } = await loadPart(() => import('../../../scene/webgl/index.ts'));
-  return new SharedRenderer(document, clock);
+  return new SharedRenderer(document, clock, () => chosenView(document) === '3d');
 }
 
 export function flatPainter(document: Document, marks: readonly FlatMarks[]): Painter {

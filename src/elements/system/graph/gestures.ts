@@ -34,7 +34,7 @@ const panKeys: Keys = { ArrowLeft: 'left', ArrowRight: 'right', ArrowUp: 'up', A
 
 const distance = (a: Spot, b: Spot): number => Math.hypot(a.x - b.x, a.y - b.y);
 
-/** Listens in the capture phase, so that a drag that pans does not also cut the network or turn the view. */
+/** Listens in the capture phase, so that a drag that pans does not also turn the view. Shift is left to the cut line. */
 export function listenForGestures(stage: HTMLElement, view: MovableView, signal: AbortSignal): void {
   const pointers = new Map<number, Spot>();
   let isDragging = false;
@@ -53,7 +53,7 @@ export function listenForGestures(stage: HTMLElement, view: MovableView, signal:
       pointers.clear();
       isDragging = false;
     }
-    if (event.button !== 0 || !isOnPicture(event)) return;
+    if (event.button !== 0 || event.shiftKey || !isOnPicture(event)) return;
     pointers.set(event.pointerId, spotOf(event));
     event.stopPropagation();
   });

@@ -15,6 +15,7 @@ import { Hover } from './hover.ts';
 import type { ItemKind } from './item-navigator.ts';
 import { LateSheets } from './lazy-sheets.ts';
 import { NoticeRoom } from './notice-room.ts';
+import { LookAround } from './orbit-input.ts';
 import { SeekProgress } from './seek-progress.ts';
 import type { Open, SheetRequests } from './sheets.ts';
 import { controlStyles } from './styles.ts';
@@ -42,6 +43,8 @@ export class Controls {
   readonly #full: FullScreen;
   readonly #way: SeekProgress;
   readonly #hover: Hover;
+  // Not lazy-loaded: a quick first drag would be over before its code arrived.
+  readonly #around: LookAround;
   #open: Open = null;
   #focusOpened = false;
   #rendered = false;
@@ -61,6 +64,7 @@ export class Controls {
     this.#full = new FullScreen(view, root());
     this.#way = new SeekProgress(view);
     this.#hover = new Hover(view, root());
+    this.#around = new LookAround(view, root);
     this.#late = new LateSheets(view, root, {
       ...shell,
       full: this.#full,
@@ -192,6 +196,7 @@ export class Controls {
   dispose(): void {
     this.#open = null;
     this.#hover.dispose();
+    this.#around.dispose();
     this.#late.dispose();
   }
 

@@ -1,16 +1,13 @@
 /**
- * Lets the reader draw a cut across the links. A mouse can start on any empty spot; touch needs the sheet's button
- * first, since swiping scrolls the page. A line right through the nodes partitions them; one that ends among them cuts
- * the links it crosses.
+ * Lets the reader draw a cut across the links: with Shift from any empty spot, or after pressing the menu's button. A line
+ * right through the nodes partitions them; one that ends among them cuts the links it crosses.
  */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { ViewModel } from '../../view-model.ts';
-import { asSentence } from '../../../../story/text/as-sentence.ts';
 import { swallowClick } from './swallow-click.ts';
-import { howToTurn } from './turn-hint.ts';
 
 export interface Place extends Spot {
   readonly id: string;
@@ -135,14 +132,8 @@ export class CutLine {
   }
 
   readonly #down = (event: PointerEvent): void => {
-    const bare = event.target === event.currentTarget;
-    if (
-      event.button !== 0 ||
-      !event.isPrimary ||
-      !this.#offered() ||
-      !(this.#armed || (bare && event.pointerType !== 'touch' && !event.shiftKey))
-    )
-      return;
+    const isAsked = this.#armed || (event.shiftKey && event.target === event.currentTarget);
+    if (event.button !== 0 || !event.isPrimary || !isAsked || !this.#offered()) return;
     event.stopPropagation();
     // Capture the pointer, so that all offsets are in the layer's own px even if the page is scaled.
     try {
@@ -202,21 +193,17 @@ export class CutLine {
 
     const cut = cutBy(from, to, this.#cuttable);
     if (cut) this.#do(cut);
-    else this.#explainMiss(event);
+    else this.#view.answer(this.#view.text('ui.cut.nothing'));
   };
 
-  /** A reader whose drag cuts nothing may have wanted to turn the scene. */
-  #explainMiss({ pointerType }: PointerEvent): void {
+  #do({ groups, links }: Cut): void {
     const view = this.#view;
-    const canTurn = this.#root().querySelector('.in-3d:not(.pans)');
-    const hint = canTurn ? ` ${asSentence(howToTurn(view, pointerType === 'touch'))}` : '';
-    view.answer(view.text('ui.cut.nothing') + hint);
-  }
+    const isPartitioned = groups !== null && view.act('cut', undefined, { groups }).ok;
+    const count = links.filter((id) => view.act('cut', id).ok).length;
 
-  #do(cut: Cut): void {
-    const view = this.#view;
-    if (cut.groups !== null) view.act('cut', undefined, { groups: cut.groups });
-    for (const id of cut.links) view.act('cut', id);
+    // Each action has reported itself, but the reader has drawn only one line.
+    if (isPartitioned && count > 0) view.answer(view.text('ui.cut.both', { count }));
+    else if (count > 1) view.answer(view.text('fault.now.links', { count }));
   }
 
   readonly #end = (): void => {

@@ -3,8 +3,8 @@ import { nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { ViewModel } from '../../view-model.ts';
 import { loadPart } from '../../page/load-part.ts';
+import { canDrawCut } from './can-cut.ts';
 import type { CutLine } from './cut-line.ts';
-import { dragCuts } from './turn-hint.ts';
 
 export class CutTool {
   readonly #view: ViewModel;
@@ -23,7 +23,7 @@ export class CutTool {
 
   /** Whether a cut can be drawn here. */
   get offered(): boolean {
-    return dragCuts(this.#view);
+    return canDrawCut(this.#view);
   }
 
   /** Treats the next drag as a cut, including with touch. */

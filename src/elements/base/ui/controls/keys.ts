@@ -27,7 +27,7 @@ const KEYS: readonly (readonly [
   [['keys.arrow-keys'], 'keys.slider'],
   [['?'], 'keys.help'],
 ];
-const STROKE: typeof KEYS = [[['keys.drag'], 'keys.cut']];
+const STROKE: typeof KEYS = [[['keys.shift', 'keys.drag'], 'keys.cut']];
 
 /** The header of a sheet: its title, any extra buttons, and the close button. */
 export function sheetHead(

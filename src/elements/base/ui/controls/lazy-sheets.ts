@@ -4,7 +4,7 @@ import { loadPart } from '../../page/load-part.ts';
 import type { SheetRequests, Sheets } from './sheets.ts';
 
 const intentEvents = ['pointerover', 'focusin', 'click'] as const;
-/** Elements that lead to a sheet, the inspector or a drag on the stage. */
+/** Elements that lead to a sheet, the inspector or a cut on the stage. */
 const triggerSelector = '.nodes, .more-button, .all, .table';
 
 export class LateSheets {

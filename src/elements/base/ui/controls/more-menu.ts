@@ -250,6 +250,7 @@ export class MoreSheet {
         button(text('ui.table.show'), openTable),
         readouts,
         this.#fullScreen(),
+        this.#otherView(),
         ...this.#ownSheets(true),
         button(text('ui.keys'), openKeys),
       ),
@@ -272,6 +273,17 @@ export class MoreSheet {
     return html`<button type="button" class="button" role="switch" aria-checked=${!choice.staysHome()} @click=${toggle}>
       ${view.text('ui.camera')}<i class="toggle"></i>
     </button>`;
+  }
+
+  #otherView(): Part {
+    const view = this.#view;
+    const { offeredView } = view;
+    if (!offeredView) return nothing;
+
+    return button(view.text(`ui.show.${offeredView}`), () => {
+      view.chooseView(offeredView);
+      this.#requests.close();
+    });
   }
 
   #fullScreen(): Part {

@@ -1,9 +1,11 @@
 /**
- * Lets the reader turn the view: by swiping sideways, dragging from an empty spot (with Shift if dragging cuts), or
- * Shift plus arrow keys. It springs back on release. Vertical swipes scroll the page as usual.
+ * Lets the reader turn the view: by dragging, by swiping sideways, or with Shift and the arrow keys. It springs back on
+ * release. Vertical swipes scroll the page as usual.
  */
+import { css } from 'lit';
 import type { Spot } from '../../../../scene/marks/point.ts';
 import type { ViewModel } from '../../view-model.ts';
+import { canDrawCut } from './can-cut.ts';
 import { swallowClick } from './swallow-click.ts';
 
 /** Distance in px that the pointer must move before turning starts. */
@@ -19,22 +21,31 @@ const ARROWS: { readonly [key: string]: readonly [aside: number, up: number] } =
   ArrowDown: [0, -KEY],
 };
 
+export const turnStyles = css`
+  .nodes {
+    -webkit-user-select: none;
+    user-select: none;
+  }
+  :where(.in-3d) .nodes {
+    cursor: grab;
+  }
+`;
+
 export class LookAround {
   readonly #view: ViewModel;
   readonly #root: () => ParentNode;
+  readonly #stage: HTMLElement | null;
   readonly #layer: HTMLElement | null;
-  readonly #cuts: () => boolean;
   #from: Spot | null = null;
   #turning = false;
-  /** No pointer event has been seen yet, so the drag that triggered loading may still be in progress. */
+  /** No pointer event has been seen yet, so a drag may have begun while this code was loading. */
   #fresh = true;
   #keys: readonly [number, number] | null = null;
 
-  /** @param cuts - Whether a mouse drag draws a cut here. */
-  constructor(view: ViewModel, root: () => ParentNode, cuts: () => boolean) {
+  constructor(view: ViewModel, root: () => ParentNode) {
     this.#view = view;
     this.#root = root;
-    this.#cuts = cuts;
+    this.#stage = root().querySelector<HTMLElement>('.stage');
     this.#layer = root().querySelector<HTMLElement>('.nodes');
     this.#listen('addEventListener');
   }
@@ -45,13 +56,15 @@ export class LookAround {
 
   #listen(how: 'addEventListener' | 'removeEventListener'): void {
     const layer = this.#layer;
-    layer?.[how]('pointerdown', this.#down as EventListener);
-    layer?.[how]('pointermove', this.#move as EventListener);
-    layer?.[how]('pointerup', this.#end);
-    layer?.[how]('pointercancel', this.#end);
+    const stage = this.#stage;
+    stage?.[how]('pointerdown', this.#down as EventListener);
+    stage?.[how]('pointermove', this.#move as EventListener);
+    stage?.[how]('pointerup', this.#end);
+    stage?.[how]('pointercancel', this.#end);
+    stage?.[how]('pointerleave', this.#leave);
     layer?.[how]('keydown', this.#key as EventListener);
     layer?.[how]('keyup', this.#keyUp as EventListener);
-    layer?.[how]('focusout', this.#end);
+    layer?.[how]('focusout', this.#endKeys);
   }
 
   readonly #down = (event: PointerEvent): void => {
@@ -60,9 +73,10 @@ export class LookAround {
   };
 
   #begin(event: PointerEvent): void {
-    const bare = event.target === event.currentTarget && !this.#layer?.classList.contains('cutting');
-    const free = event.pointerType === 'touch' || event.shiftKey || !this.#cuts();
-    if (bare && free && event.isPrimary) this.#from = { x: event.clientX, y: event.clientY };
+    // A page that hides `::part(nodes)` leaves the bare stage under the pointer.
+    const isOnPicture = (event.target as Element).matches('.nodes, .nodes *, .stage');
+    const cuts = this.#layer?.classList.contains('cutting') || (event.shiftKey && canDrawCut(this.#view));
+    if (isOnPicture && !cuts && event.isPrimary) this.#from = { x: event.clientX, y: event.clientY };
   }
 
   readonly #move = (event: PointerEvent): void => {
@@ -73,15 +87,17 @@ export class LookAround {
     const across = event.clientX - from.x;
     const down = event.clientY - from.y;
     if (!this.#turning) {
-      if (Math.hypot(across, down) < SLOP) return;
+      // A finger that moves up or down is about to scroll the page.
+      const mayScroll = event.pointerType === 'touch' && Math.abs(down) > Math.abs(across);
+      if (mayScroll || Math.hypot(across, down) < SLOP) return;
       this.#turning = true;
       try {
-        this.#layer?.setPointerCapture(event.pointerId);
+        this.#stage?.setPointerCapture(event.pointerId);
       } catch {
         // The pointer is already gone, but its end event still fires.
       }
     }
-    const { width = 1 } = this.#layer?.getBoundingClientRect() ?? {};
+    const { width = 1 } = this.#stage?.getBoundingClientRect() ?? {};
     this.#view.turn({ aside: (-across / width) * ACROSS, up: (down / width) * ACROSS });
   };
 
@@ -90,6 +106,16 @@ export class LookAround {
     if (this.#turning || this.#keys) this.#view.turn(null);
     this.#from = this.#keys = null;
     this.#turning = false;
+  };
+
+  /** Until it turns the view, the pointer is not captured, so its release would go unnoticed. */
+  readonly #leave = (): void => {
+    if (!this.#turning) this.#from = null;
+  };
+
+  /** The press that begins a drag also moves the focus, which must not end that drag. */
+  readonly #endKeys = (): void => {
+    if (this.#keys) this.#end();
   };
 
   readonly #key = (event: KeyboardEvent): void => {
@@ -102,6 +128,6 @@ export class LookAround {
   };
 
   readonly #keyUp = (event: KeyboardEvent): void => {
-    if (event.key === 'Shift') this.#end();
+    if (event.key === 'Shift') this.#endKeys();
   };
 }

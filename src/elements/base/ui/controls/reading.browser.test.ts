@@ -5,7 +5,11 @@ import { FakeViewModel } from '../../../../../test/base/fake-view-model.ts';
 import { unfold } from '../../../../../test/base/menu.ts';
 import { mountDiagram, withControls } from '../../../../../test/base/mount.ts';
 import type { MountedDiagram } from '../../../../../test/base/mount.ts';
+import { commonWords } from '../../../../languages/en/base.ts';
+import { addDefaults } from '../../../../story/text/strings.ts';
 import { cutBy } from './cut-line.ts';
+
+addDefaults('en', commonWords);
 
 class RecordingView extends FakeViewModel {
   override readonly things = { message: ['m1', 'm2', 'm3'], entry: ['n1:1'], link: [] };
@@ -197,19 +201,38 @@ describe('the diagram UI beyond the transport bar', () => {
     send(end, to);
   }
 
-  it('draws a cut with the mouse, but not for a click, a cancelled drag or one that crosses nothing', async () => {
+  const shiftDrag = (figure: MountedDiagram, from: [number, number], to: [number, number], end = 'pointerup'): void =>
+    stroke(figure, from, to, 'mouse', end, true);
+
+  it('draws a cut with Shift and the mouse, but not for a click, a cancelled drag or one that crosses nothing', async () => {
     const view = new RecordingView();
     const figure = await mount(view);
     await comeOver(figure);
-    stroke(figure, [200, 5], [200, 350]);
+    shiftDrag(figure, [200, 5], [200, 350]);
     assert.deepEqual(view.asked, ['act cut {"groups":"n2,n3|n1,n4,n5"}']);
     assert.equal(figure.find('.cutline path').getAttribute('d'), null);
     view.asked.length = 0;
-    stroke(figure, [200, 100], [203, 102]);
-    stroke(figure, [200, 5], [200, 350], 'mouse', 'pointercancel');
+    shiftDrag(figure, [200, 100], [203, 102]);
+    shiftDrag(figure, [200, 5], [200, 350], 'pointercancel');
     assert.deepEqual(view.asked, []);
-    stroke(figure, [500, 5], [500, 350]);
+    shiftDrag(figure, [500, 5], [500, 350]);
     assert.deepEqual(view.asked, ['say The line does not cross a link that can be cut.']);
+  });
+
+  it('reports a line that makes several cuts in one sentence, which counts the links that were cut', async () => {
+    const view = new RecordingView();
+    const figure = await mount(view);
+    await comeOver(figure);
+    const linksCut = (): number => view.asked.filter((each) => /^act cut n/.test(each)).length;
+
+    shiftDrag(figure, [200, 5], [200, 200]);
+    assert.deepEqual([linksCut(), view.asked.at(-1)], [4, 'say 4 links are cut.']);
+
+    view.asked.length = 0;
+    Object.defineProperty(view, 'sides', { value: ['n1', 'n2'] });
+    view.drawn = () => ['n3-n1'];
+    shiftDrag(figure, [200, 5], [200, 350]);
+    assert.deepEqual([linksCut(), view.asked.at(-1)], [1, 'say The network is partitioned, and 1 more link is cut.']);
   });
 
   it('draws a cut by touch only after the button is pressed, since swiping scrolls', async () => {
@@ -228,7 +251,7 @@ describe('the diagram UI beyond the transport bar', () => {
     assert.equal(view.asked.length, 2);
   });
 
-  it('turns the view by swipe, Shift+drag and Shift+arrow keys, and releases it', async () => {
+  it('turns the view by swipe, drag and Shift+arrow keys, and releases it', async () => {
     const view = new RecordingView();
     const turns: string[] = [];
     view.turn = (by) => turns.push(by ? `${Math.sign(by.aside)} ${Math.sign(by.up)}` : 'free');
@@ -236,15 +259,17 @@ describe('the diagram UI beyond the transport bar', () => {
     await comeOver(figure);
     stroke(figure, [100, 100], [300, 100], 'touch');
     assert.deepEqual(turns.splice(0), ['-1 0', '-1 0', 'free']);
-    stroke(figure, [100, 100], [100, 200], 'mouse', 'pointerup', true);
+    stroke(figure, [200, 5], [200, 350]);
     assert.deepEqual(turns.splice(0), ['0 1', '0 1', 'free']);
+    stroke(figure, [200, 5], [200, 350], 'touch');
+    assert.deepEqual(turns, [], 'a vertical swipe is left to the page');
     const layer = figure.find('.nodes');
     layer.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', shiftKey: true }));
     layer.dispatchEvent(new KeyboardEvent('keyup', { key: 'Shift' }));
     assert.deepEqual(turns.splice(0), ['1 0', 'free']);
     assert.deepEqual(view.asked, [], 'nothing is cut or chosen');
-    stroke(figure, [200, 5], [200, 350]);
-    assert.deepEqual(turns, [], 'by mouse alone it is a cut');
+    shiftDrag(figure, [200, 5], [200, 350]);
+    assert.deepEqual(turns, [], 'with Shift it is a cut');
   });
 
   it('handles a shortcut and a swipe that began before their code had loaded', async () => {
@@ -257,7 +282,7 @@ describe('the diagram UI beyond the transport bar', () => {
     assert.ok(key(figure.find('.node'), 'm'));
     await until(() => figure.root.activeElement?.matches('.inspector') === true, 'the inspector, with focus');
     assert.deepEqual(view.asked, ['select message m1']);
-    const slide = { pointerType: 'touch', isPrimary: true, button: -1, buttons: 1, clientY: 50 };
+    const slide = { bubbles: true, pointerType: 'touch', isPrimary: true, button: -1, buttons: 1, clientY: 50 };
     for (const clientX of [20, 60])
       figure.find('.nodes').dispatchEvent(new PointerEvent('pointermove', { ...slide, clientX }));
     figure.find('.nodes').dispatchEvent(new PointerEvent('pointerup', slide));
@@ -279,7 +304,7 @@ describe('the diagram UI beyond the transport bar', () => {
     const view = new RecordingView();
     view.actions = view.actions.filter(({ action }) => action !== 'cut');
     const figure = await mount(view);
-    stroke(figure, [200, 5], [200, 350]);
+    shiftDrag(figure, [200, 5], [200, 350]);
     assert.deepEqual(view.asked, []);
     key(figure.find('.node'), '?');
     assert.ok(!figure.find('.sheet.keys').textContent.includes('Drag'));

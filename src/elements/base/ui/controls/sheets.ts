@@ -1,4 +1,4 @@
-/** Sheets and drag gestures over the diagram. A separate chunk, loaded at the first sign of interaction. */
+/** Sheets and the cut tool over the diagram. A separate chunk, loaded at the first sign of interaction. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { sheetWords } from '../../../../languages/en/base.ts';
@@ -14,7 +14,6 @@ import { Inspector } from './inspector.ts';
 import { ItemNavigator } from './item-navigator.ts';
 import type { ItemKind } from './item-navigator.ts';
 import { keysSheet } from './keys.ts';
-import { LookAround } from './orbit-input.ts';
 import { MoreSheet } from './more-menu.ts';
 import { searchSheet } from './search-item.ts';
 import { ownSheets } from './custom-sheet.ts';
@@ -51,7 +50,6 @@ export class Sheets {
   readonly #inspector: Inspector;
   readonly #look: ItemNavigator;
   readonly #cut: CutTool;
-  readonly #around: LookAround;
   readonly #copy: CopyButtons;
   readonly #beside: PanelPlacement;
   readonly #covered: CoveredFocus;
@@ -65,8 +63,7 @@ export class Sheets {
     this.#view = view;
     this.#requests = requests;
     this.#selection = view.selection;
-    const cut = (this.#cut = new CutTool(view, root));
-    this.#around = new LookAround(view, root, () => cut.offered);
+    this.#cut = new CutTool(view, root);
     this.#copy = new CopyButtons(view);
     this.#beside = new PanelPlacement(view, root);
     this.#covered = new CoveredFocus(root() as ShadowRoot, (panel) => {
@@ -194,6 +191,5 @@ export class Sheets {
     this.#ownContent?.closed();
     this.#covered.watch(null);
     this.#cut.dispose();
-    this.#around.dispose();
   }
 }

@@ -1,6 +1,7 @@
 /** Styles for the controls chunk, added to the shell's. */
 import { css } from 'lit';
 import { hoverStyles } from './hover.ts';
+import { turnStyles } from './orbit-input.ts';
 import { transportStyles } from './styles/transport.ts';
 import { cardStyles } from './styles/cards.ts';
 import { noticeStyles } from './styles/notices.ts';
@@ -8,5 +9,5 @@ import { tableStyles } from './styles/table.ts';
 import { controlLayoutStyles } from './styles/layouts.ts';
 
 export const controlStyles = css`
-  ${transportStyles} ${cardStyles} ${noticeStyles} ${hoverStyles} ${tableStyles} ${controlLayoutStyles}
+  ${transportStyles} ${cardStyles} ${noticeStyles} ${hoverStyles} ${turnStyles} ${tableStyles} ${controlLayoutStyles}
 `;

@@ -79,6 +79,8 @@ export const noticeStyles = css`
     display: none;
     position: absolute;
     inset-block-end: 0;
+    justify-content: right;
+    align-items: end;
     margin: 0;
     color: var(--_muted);
     font-size: calc(12 * var(--u));
@@ -88,18 +90,36 @@ export const noticeStyles = css`
   .root:not(.strip-only, [data-panel]) :is(.in-3d:not(.pans) > .corner-hint, .invites):not(.trail:not(.vh) ~ *) {
     display: flex;
   }
-  .corner-hint:not(.left) > span {
-    margin-left: auto;
-  }
-  .corner-hint.left > span {
-    margin-right: auto;
+  .corner-hint.left {
+    justify-content: left;
   }
   /* It stands out from the readouts below it, and from any ground behind it. */
-  .invites > span {
+  .invites > * {
     padding: 1px 8px 2px;
     border: 1px solid var(--_pill-edge);
     border-radius: 9px;
     background: var(--_pill);
+  }
+  .show-3d {
+    position: relative;
+    flex: none;
+    margin: 0;
+    color: var(--_text);
+    font: inherit;
+    cursor: pointer;
+    pointer-events: auto;
+  }
+  span + .show-3d {
+    margin-inline-start: 6px;
+  }
+  /* It looks small, but is large enough for a finger. */
+  .show-3d::after {
+    content: '';
+    position: absolute;
+    inset: -14px -4px -6px;
+  }
+  .show-3d:hover {
+    border-color: var(--_accent);
   }
   .corner-hint.crowded {
     visibility: hidden;
