@@ -30,6 +30,13 @@ describe('the path of a packet', () => {
     assert.ok(packetPoint(at(0.8)).y < 0 && packetRoll(at(0.8)) > 1);
   });
 
+  it('bounces back from a fault line, and lands on the side of its sender', () => {
+    const at = (lost: number) => packetPoint(hop(6, 0.5, { lost, bounces: true }));
+    assert.deepEqual(at(0), packetPoint(hop(6, 0.5)));
+    assert.ok(at(0.3).x < at(0).x && at(0.3).y > at(0).y);
+    assert.ok(at(0.7).x < 2.5 && at(0.7).x > 1 && at(0.7).y > 0);
+  });
+
   it('drops to the ground if it is lost anywhere else', () => {
     const at = (lost: number): PacketMark => hop(6, 0.86, { lost });
     assert.deepEqual(packetPoint(at(0.5)), packetPoint(at(1)));

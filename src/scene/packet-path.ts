@@ -1,4 +1,4 @@
-/** Computes where a packet is and how it is turned: in flight, and while it falls after it was lost. */
+/** Computes where a packet is and how it is turned: in flight, and while it falls or bounces after it was lost. */
 import type { Floor, PacketMark, Point } from './picture.ts';
 import { onCircle, trimmedLine } from './shapes.ts';
 
@@ -16,6 +16,8 @@ const RISE = 0.13;
 const MOST_RISE = 0.55;
 /** How far below the ground a packet has fallen into a chasm when it is gone. */
 const CHASM = 1.1;
+/** How far a packet bounces back from a fault line, and how high. */
+const BOUNCE = { back: 1.1, up: 0.55 };
 /** Trimmed off each end of the path, so that a packet leaves from the edge of a body rather than its centre. */
 const TRIM = 0.5;
 
@@ -45,12 +47,25 @@ function pointAt({ path, rides }: PacketMark, share: number): Point {
 /** Where a lost packet was stopped. */
 export const impactPoint = (packet: PacketMark): Point => pointAt(packet, travelled(packet.share));
 
+/** One hop from the fault line back towards the sender. It lands before it fades, and never as far back as the sender. */
+function bouncePoint(from: Floor, impact: Point, lost: number): Point {
+  const share = Math.min(1, lost / 0.6);
+  const distance = Math.hypot(impact.x - from.x, impact.z - from.z);
+  const back = share * Math.min(0.5, BOUNCE.back / distance);
+  return {
+    x: mix(impact.x, from.x, back),
+    z: mix(impact.z, from.z, back),
+    y: mix(impact.y, LIES, share) + BOUNCE.up * 4 * share * (1 - share),
+  };
+}
+
 /** Where a packet is now, or where it passes at `share` of its path. */
 export function packetPoint(packet: PacketMark, share?: number): Point {
   if (share !== undefined) return pointAt(packet, share);
   const { path, lost, falls } = packet;
   const at = impactPoint(packet);
   if (!lost) return at;
+  if (packet.bounces && path.kind === 'line') return bouncePoint(path.from, at, lost);
   if (!falls || path.kind === 'arc') return { ...at, y: mix(at.y, LIES, Math.min(1, 2.5 * lost) ** 2) };
   // The wall crosses the whole path at `share`. The flight is trimmed and eased, so it ends slightly off that line.
   const wall = hopPoint(path.from, path.to, packet.share);

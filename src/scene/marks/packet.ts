@@ -34,6 +34,8 @@ export interface PacketMark {
   readonly lost?: number;
   /** It was lost at a partition, and falls into the chasm. Other lost packets drop to the ground. */
   readonly falls?: boolean;
+  /** It was lost at a partition, and bounces back off the fault line instead of falling in. */
+  readonly bounces?: boolean;
   /** Scales its size, for packets that carry nothing new. Defaults to 1. */
   readonly scale?: number;
   /** It travels just above the floor instead of in an arc, so that it stays on its link. */

@@ -6,7 +6,7 @@ import type { Moment } from '../concept.ts';
 
 /** How long a lost message stays visible on the ground, in ms of playback. */
 const dropMs = 900;
-/** How long a lost message stays visible on its way down a chasm, in ms of playback. */
+/** How long a lost message stays visible at a cut, in ms of playback. */
 const fallMs = 1200;
 /** How far a loss has gone when the message has come to rest, and has not begun to fade. */
 const settled = 0.4;
@@ -37,6 +37,8 @@ interface PacketOptions<Message extends Addressed> {
   readonly packetOf: (envelope: Envelope<Message>, isLost: boolean) => Packet | null;
   /** The fraction of a path at which a wall crosses it. Without a wall, a cut stops messages halfway. */
   readonly wallAt?: (from: Floor, to: Floor) => number | null;
+  /** Messages bounce back off a cut, instead of falling into it. */
+  readonly bounces?: boolean;
   readonly lostLabel?: string;
   /** Draws only this many of the latest losses and labels only the last, so that they do not hide the wall. */
   readonly maxLost?: number;
@@ -51,7 +53,7 @@ export function drawPackets<Message extends Addressed>(
     usPerViewingMs,
   }: Pick<Moment<{ readonly network: NetworkState<Message> }>, 'state' | 'nowUs' | 'usPerViewingMs'>,
   picture: PictureBuilder,
-  { packetOf, wallAt, lostLabel, maxLost, lasting }: PacketOptions<Message>,
+  { packetOf, wallAt, bounces, lostLabel, maxLost, lasting }: PacketOptions<Message>,
 ): void {
   const markOf = (envelope: Envelope<Message>, isLost: boolean): PacketMark | null => {
     const packet = packetOf(envelope, isLost);
@@ -66,11 +68,11 @@ export function drawPackets<Message extends Addressed>(
     if (mark) picture.packet(mark);
   }
   const losses = network.lost.flatMap((envelope) => {
-    const falls = envelope.reason === 'cut';
-    const age = (nowUs - (envelope.lostUs ?? nowUs)) / ((falls ? fallMs : dropMs) * usPerViewingMs);
+    const isCut = envelope.reason === 'cut';
+    const age = (nowUs - (envelope.lostUs ?? nowUs)) / ((isCut ? fallMs : dropMs) * usPerViewingMs);
     const lost = envelope === lasting ? Math.min(age, settled) : age;
     const mark = lost >= 0 && lost < 1 && markOf(envelope, true);
-    return mark ? [{ ...mark, lost, falls }] : [];
+    return mark ? [{ ...mark, lost, ...(isCut && bounces ? { bounces } : { falls: isCut }) }] : [];
   });
   for (const mark of losses.slice(-(maxLost ?? Infinity))) {
     const isLabelled = lostLabel && (maxLost === undefined || mark === losses.at(-1));

@@ -63,12 +63,16 @@ describe('the picture', () => {
       assert.ok(Math.abs(x - bars[at]!.x) <= (bars[at]!.width - width) / 2, `row ${at + 1}`);
   });
 
-  it('lets packets fall below the ground at a partition, but not at a crashed node', async () => {
+  it('lets packets bounce off a partition, and drop where they are at a crashed node', async () => {
     const lost = async (slug: string, ms: number) =>
       (await pictureAt(slug, ms)).packets.filter(({ lost = 0 }) => lost > 0);
     const [atWall, atNode] = [await lost('network-partition', 2390), await lost('raft-cluster', 790)];
     assert.ok(atWall.length > 0 && atNode.length > 0);
-    for (const packet of atWall) assert.ok(packetPoint({ ...packet, lost: 0.9 }).y < 0, packet.id);
+    for (const packet of atWall) {
+      const { x, y } = packetPoint({ ...packet, lost: 0.9 });
+      const wayOn = packetPoint(packet, 1).x - packetPoint(packet, 0).x;
+      assert.ok(y > 0 && (x - impactPoint(packet).x) * wayOn < 0, packet.id);
+    }
     for (const packet of atNode) {
       const { y } = packetPoint({ ...packet, lost: 0.9 });
       assert.ok(y > 0 && y < impactPoint(packet).y, packet.id);

@@ -34,6 +34,7 @@ export function drawMessages(moment: PartitionMoment, picture: PictureBuilder, l
   drawPackets(moment, all, {
     packetOf: ({ message }) => (hasLink(message) && isShown(message) ? packetOf(moment, layout, message) : null),
     wallAt: (from, to) => crossing(from, to, layout),
+    bounces: true,
     // A chasm has its own label, which does not cover it.
     ...(!moment.state.wall && { lostLabel: moment.text('network-partition.dropped') }),
     maxLost: 3,
