@@ -33,6 +33,7 @@ const resultIn = new Map<string, Part>([
   ['cut', 'links'],
   ['produce', 'all-lanes'],
   ['elect-unclean', 'brokers'],
+  ['acks', 'brokers'],
   ['add-member', 'consumers'],
   ['seek-offset', 'consumers'],
   ['processTime', 'consumers'],
@@ -108,6 +109,8 @@ function latestResult(moment: QueueMoment): string | undefined {
     case 'delivery':
     case 'set-delivery':
       return guarantee(moment);
+    case 'acks':
+      return config.mode === 'stream' ? text(`message-queue.note.acks-${effectiveAcks(config)}`) : undefined;
     case 'add-member':
       return newcomer(moment, caused('mq.member-added')?.node);
     case 'recover':

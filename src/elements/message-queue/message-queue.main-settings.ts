@@ -10,6 +10,11 @@ export function mainSettings({ state: { config } }: QueueMoment): readonly MainS
     showsAtOnce: true,
     values: [0, 0.5, 1, 2, 4, 8, 16],
   };
+  const acks: MainSetting<Id> = {
+    name: 'acks',
+    label: 'message-queue.main.acks',
+    choices: (['0', '1', 'all'] as const).map((value) => [value, `message-queue.main.acks-${value}`]),
+  };
 
   return [
     ...(config.producers > 0 ? [rate] : []),
@@ -24,5 +29,7 @@ export function mainSettings({ state: { config } }: QueueMoment): readonly MainS
       label: 'message-queue.delivery',
       choices: settings.delivery.words.map((value) => [value, `message-queue.go.${value}`]),
     },
+    // The other guarantees overrule it.
+    ...(config.mode === 'stream' && config.delivery === 'at-least-once' ? [acks] : []),
   ];
 }

@@ -70,6 +70,7 @@ function configResult(moment: MeshMoment, topic: string): string | undefined {
 
   if (topic === 'split') return splitSentence(moment, 'now.split');
   if (topic === 'mtls') return text(`service-mesh.now.${policy.mtls === 'strict' ? 'strict' : 'permissive'}`);
+  if (topic === 'outlierErrors') return text(`service-mesh.note.${policy.breaker}`, { errors: policy.outlierErrors });
   if (topic === 'push-config') return text('service-mesh.now.pushed', { version });
   return text(`service-mesh.now.${policy.retries > 0 ? 'retries' : 'no-retries'}`, { count: policy.retries });
 }
@@ -78,7 +79,7 @@ function latestResult(moment: MeshMoment): string | undefined {
   const { state, nowUs, text, name, readerActions } = moment;
   const { target = '', timeUs } = readerActions!.at(-1)!;
   const topic = latestTopic(moment);
-  if (['split', 'mtls', 'retries', 'push-config'].includes(topic)) return configResult(moment, topic);
+  if (['split', 'mtls', 'retries', 'outlierErrors', 'push-config'].includes(topic)) return configResult(moment, topic);
 
   const certificate = state.identities.get(target)?.certificate;
   if (topic === 'rotate-cert' && certificate && certificate.notBeforeUs >= timeUs && certificate.notAfterUs > nowUs)

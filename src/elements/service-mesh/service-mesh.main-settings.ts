@@ -19,6 +19,12 @@ function canaryShare({ state }: MeshMoment): MainSetting<Id>[] {
 
 export const mainSettings = (moment: MeshMoment): readonly MainSetting<Id>[] => [
   { name: 'retries', label: 'service-mesh.main.retries', values: [0, 1, 2, 3, 5] },
+  {
+    name: 'outlierErrors',
+    // A classic breaker ejects no host.
+    label: moment.state.config.policy.breaker === 'envoy' ? 'service-mesh.main.ejection' : 'service-mesh.column.errors',
+    values: [1, 2, 5, 10, 20],
+  },
   ...canaryShare(moment),
   {
     name: 'mtls',

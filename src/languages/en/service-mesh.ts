@@ -209,6 +209,8 @@ export const liveWords = {
   'service-mesh.failure-rate': '{percent}% errors',
   'service-mesh.let-in': 'got in',
   'service-mesh.old-rules': 'Still has the old config',
+  'service-mesh.last-calls': 'Last calls',
+  'service-mesh.ejection-timer': 'Ejection timer',
   'service-mesh.proxy-avoids': 'Proxy avoids one host',
   'service-mesh.proxy-retries': 'Proxy retries',
 };
@@ -225,6 +227,7 @@ export const panelWords = {
   'service-mesh.expire': 'Expire certificate',
   'service-mesh.request-one': 'Send a request',
   'service-mesh.main.retries': 'Retries',
+  'service-mesh.main.ejection': 'Errors before ejection',
   'service-mesh.main.split': 'Canary traffic',
   'service-mesh.main.split-0': '0%',
   'service-mesh.main.split-10': '10%',
@@ -374,7 +377,7 @@ export const panelWords = {
   'service-mesh.note.tunnel-gone': 'One ztunnel is down, and every service on its machine is cut off with it.',
   'service-mesh.note.tunnel-back': 'Every ztunnel is up and configured again, and so its machine is back in the mesh.',
   'service-mesh.note.ztunnels':
-    'Ambient mode has no sidecars. Each machine’s ztunnel carries its calls, here through an optional waypoint proxy.',
+    'Ambient mode has no sidecars. Each machine’s ztunnel carries its calls, here through a waypoint proxy.',
   'service-mesh.note.waypoint':
     'The ztunnels encrypt connections (layer 4). The waypoint routes and retries each call (layer 7).',
   'service-mesh.note.waypoint-ejects': 'A ztunnel cannot see HTTP errors, but the waypoint can. It has ejected {host}.',

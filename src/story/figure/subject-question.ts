@@ -17,6 +17,8 @@ export interface SubjectQuestion<Id extends string = StringId> {
   say?(value: SettingValue, text: Translate<Id>): string;
   /** The words of its values are clear without the label, which only a screen reader then gets. */
   readonly hidesLabel?: true;
+  /** The story is not about this setting, so the switch leads to the one that is, as a choice in the menu does. */
+  readonly changesSubject?: true;
   /** The value in force, if an action can change it without changing the setting. */
   inForce?(state: unknown): SettingValue;
 }

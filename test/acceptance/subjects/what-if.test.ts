@@ -71,6 +71,10 @@ async function endingWithSubject(tag: Played, written: Played, name: string) {
 const hasEnding = ({ scenario, concept, moment }: Played): boolean =>
   noteAt(scenario, concept.captions, moment)?.isEnding === true;
 
+const changesSubject = ({ concept, settings }: Played): boolean =>
+  concept.questions![String(settings.get('scenario'))]?.(settings.values, (name) => settings.textOf(name) !== null)
+    ?.changesSubject === true;
+
 const flip = ({ whatIf }: Played) => whatIf.switch!.choose(1 - whatIf.switch!.position);
 
 function choose(session: Played, name: string, value: SettingValue): boolean {
@@ -138,7 +142,7 @@ for (const { slug, subjects, questions } of concepts)
         for (const attributes of await tagsOf(slug)) {
           const [tag, session] = [await opened(slug, attributes), await opened(slug, attributes)];
           const before = session.whatIf.switch;
-          if (!before && attributes === '') continue;
+          if ((!before && attributes === '') || changesSubject(tag)) continue;
 
           const own = await endingOf(session);
           const { name } = before!.subject!;
@@ -255,6 +259,20 @@ describe("a tag's switch", () => {
 
     const own = await opened('replication', 'scenario="auto"', '<ds-slider name="fencing">Fence</ds-slider>');
     assert.deepEqual([own.whatIf.switch, own.figure.switch?.label], [null, 'Fence']);
+  });
+
+  it('leads from the bare mesh and queue to the story about its setting, and compares both values there', async () => {
+    for (const [slug, other, usual] of [
+      ['service-mesh', 'retries="0"', 'retries="2"'],
+      ['message-queue', 'delivery="at-most-once"', 'delivery="at-least-once"'],
+    ] as const) {
+      const session = await opened(slug);
+      for (const attributes of [other, usual]) {
+        flip(session);
+        assert.deepEqual(await endingOf(session), await endingOf(await opened(slug, attributes)), attributes);
+        assert.ok(hasEnding(session), attributes);
+      }
+    }
   });
 
   it('is left out where no other value would end differently', async () => {

@@ -122,7 +122,8 @@ export class WhatIf<Config extends object, State> {
     if (isLive && !fire(host, 'ds-act', { action: 'set', args: argumentsOf(name, value), by: 'user' })) return false;
 
     const question = this.#playsSubject ? this.#question : undefined;
-    session.markup.retell({ name, values, isOnSwitch: question?.name === name && question.values.includes(value) });
+    const isOnSwitch = question?.name === name && question.values.includes(value) && !question.changesSubject;
+    session.markup.retell({ name, values, isOnSwitch });
     session.restart();
     session.clock.replay('outcome');
     fire(host, 'ds-change', { name, value });

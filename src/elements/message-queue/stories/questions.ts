@@ -65,7 +65,11 @@ function durability(values: Values, isWritten: IsWritten): Question | undefined 
   return about('acks', [acks === 'all' ? '1' : acks, 'all']);
 }
 
+const toDelivery = (values: Values): Question => ({ ...delivery(values), changesSubject: true });
+
 export const questions: SubjectQuestions<Values, Id> = {
+  intro: toDelivery,
+  'intro-stream': toDelivery,
   'intro-timeout': ({ visibilityTimeout, processTime }) => ({
     name: 'visibilityTimeout',
     label: 'message-queue.main.visibilityTimeout',

@@ -70,16 +70,22 @@ function breaker(values: Values, isWritten: IsWritten): Question {
   };
 }
 
+const retries = (values: Values): Question => ({
+  name: 'retries',
+  label: 'service-mesh.main.retries',
+  values: against(0, values.retries, 2),
+  say: asNumber,
+});
+
+const toRetries = (values: Values): Question => ({ ...retries(values), changesSubject: true });
+
 export const questions: SubjectQuestions<Values, Id> = {
+  intro: toRetries,
+  'intro-full': toRetries,
   'intro-split': (values) => (splitOf(values.split).length > 1 ? canary(values) : undefined),
   'intro-faults': faults,
   'intro-breaker': breaker,
-  'intro-retries': ({ retries }) => ({
-    name: 'retries',
-    label: 'service-mesh.main.retries',
-    values: against(0, retries, 2),
-    say: asNumber,
-  }),
+  'intro-retries': retries,
   'intro-mtls': ({ mtls }) => ({
     name: 'mtls',
     label: 'service-mesh.padlock',
