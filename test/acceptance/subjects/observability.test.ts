@@ -54,7 +54,7 @@ describe('An observability tag', () => {
       ['Web,Orders,Search,Postgres', 'Web Orders Search Postgres'],
       ['s5=Postgres', 'gateway cart catalog payment Postgres'],
     ])
-      assert.equal((await ending(`names="${names}"`)).nodes.map(({ inlay }) => inlay).join(' '), shown);
+      assert.equal((await ending(`names="${names}"`)).nodes.map(({ inlay }) => inlay).join(' '), `${shown} Collector`);
   });
 
   it('keeps its sampled requests in view while a reader changes the sampling or makes a fault', async () => {

@@ -26,7 +26,7 @@ export const roomFor = ({ tall }: QueueMoment, names: readonly string[]): number
   Math.min(20, Math.max(6, ...names.map(({ length }) => length))) * (tall ? 0.36 : 0.27);
 
 /** The producers that `names` refers to. They come first in a list. */
-export function namedProducers(names: unknown, count: number): string[] {
+function namedProducers(names: unknown, count: number): string[] {
   const { inOrder, byId } = parseNames(String(names ?? ''));
   return Array.from({ length: count }, (_, nth) => `p${nth + 1}`).filter((id, nth) => inOrder[nth] || byId.has(id));
 }
@@ -40,6 +40,23 @@ export const producerNames = ({ state, settings, name, text }: QueueMoment): str
 /** The width of the producers' crowd, for which a phone has no room. */
 export const crowdRoom = (moment: QueueMoment): number =>
   moment.tall ? 0 : Math.max(3.2, roomFor(moment, producerNames(moment)) + 0.5);
+
+/** The width of the brokers' crowd, between the producers and the lanes. */
+export const BROKERS_ROOM = 3;
+
+/** Only a small topic has room for the brokers' crowd. On a phone, it stands in front of the lanes, beside the producers. */
+export function hasBrokerCrowd(moment: QueueMoment): boolean {
+  const { config, members, groups } = moment.state;
+  const isSmall = config.mode === 'stream' && Math.max(config.partitions, members.size) <= 3 && groups.size === 1;
+  const isFrontTaken = moment.tall && (adds(moment, 'interrupted') || producerNames(moment).length > 0);
+  return isSmall && !isFrontTaken && !adds(moment, 'ordering');
+}
+
+/** What that crowd adds on each side. A wider picture is drawn smaller, so the consumers' names need more of it too. */
+function roomForBrokers(moment: QueueMoment) {
+  if (!hasBrokerCrowd(moment)) return { left: 0, right: 0, front: 0 };
+  return moment.tall ? { left: 0.5, right: 0.2, front: 5.2 } : { left: BROKERS_ROOM + 0.4, right: 1.2, front: 0 };
+}
 
 /** Seen from straight ahead, each row stays level with its name. */
 export const levelled = (layout: Layout): Layout => ({
@@ -63,7 +80,8 @@ function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number
   const { beside, others } = castOf(moment);
   const inFront = others.flat();
   const most = Math.max(lanes.length, beside.length);
-  const room = (tall ? 19.5 : 16.5) - (inFront.length > 0 ? 4.5 : 0);
+  const extra = roomForBrokers(moment);
+  const room = (tall ? 19.5 : 16.5) - (inFront.length > 0 ? 4.5 : 0) - extra.front;
   const pitch = Math.max(1.6, Math.min(tall ? 5.8 : 5.2, room / most));
   const depth = most * pitch;
   // A lane is level with its reader, which leaves the idle consumers below the last lane.
@@ -73,10 +91,10 @@ function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number
   const scale = Math.min(inFront.length > 0 ? 0.75 : 0.95, depth / beside.length / 3.5);
   // A phone draws a deep scene smaller, but not the names of its lanes.
   const nameRoom = lanes.length === 0 ? 0 : !tall ? 1.3 : inFront.length > 0 ? 2.7 : 1.7;
-  const tilesX = nameRoom + 2.5 + (lanes.length === 0 ? 0 : crowdRoom(moment));
+  const tilesX = extra.left + nameRoom + 2.5 + (lanes.length === 0 ? 0 : crowdRoom(moment));
   const endX = tilesX + (tall ? 5.1 : 6.6);
   const memberX = endX + (lanes.length === 0 ? 2.6 : tall ? 1.7 : 2.4);
-  const width = memberX + 0.8 + sideRoom;
+  const width = memberX + 0.8 + sideRoom + extra.right;
 
   const column = (ids: readonly string[], x: number) =>
     ids.map((id, nth): [string, Floor] => [id, { x, z: zOf(nth, ids.length) }]);
@@ -90,7 +108,7 @@ function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number
     extent: {
       width,
       back: -depth / 2,
-      front: depth / 2 + (inFront.length > 0 ? 8 : 1.6),
+      front: depth / 2 + (inFront.length > 0 ? 8 : 1.6) + extra.front,
       headroom: tall || pitch < 4 ? 2.2 : 1.6,
     },
     places: new Map([...column([...state.brokers.keys()], 1), ...column(beside, memberX), ...rank]),
@@ -125,7 +143,7 @@ export function columnLayout(moment: QueueMoment): Layout | undefined {
   // The name of the group stands under the column.
   const heading = roomFor(moment, [moment.text('message-queue.group', { name: state.config.groups[0]?.name ?? '' })]);
   const sideRoom = Math.max(roomFor(moment, beside.map(name)), heading - 2.3);
-  return cached(moment, ['column', lanes, sideRoom, crowdRoom(moment)], () =>
+  return cached(moment, ['column', lanes, sideRoom, crowdRoom(moment), hasBrokerCrowd(moment)], () =>
     levelled(finished(arrange(moment, lanes, sideRoom), (each) => groundOf(state, each))),
   );
 }

@@ -1,11 +1,11 @@
-/** Names the topic and the groups, and draws the producers as one crowd. */
+/** Names the topic and the groups, and draws the producers and the brokers as one crowd each. */
 import type { Member } from '../../../models/message-queue/cluster.ts';
 import { memberState } from '../../../models/message-queue/lanes.ts';
 import { pillar } from '../../../scene/ground/outlines.ts';
 import type { Floor, Point, Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { adds, hiddenAt } from '../../../story/picture/layers.ts';
-import { crowdRoom, producerNames, roomFor } from './column-layout.ts';
+import { BROKERS_ROOM, crowdRoom, hasBrokerCrowd, producerNames, roomFor } from './column-layout.ts';
 import { groupRole, membersOf } from './groups.ts';
 import { placeOf } from './layout.ts';
 import type { Row, Scene } from './layout.ts';
@@ -58,6 +58,36 @@ export function drawProducers(scene: Scene, fed: readonly Row[], x: number, side
   }
 }
 
+/** The brokers as one body, with their number under it. */
+function drawBrokerCrowd(scene: Scene, at: Floor): void {
+  const { state, text, picture } = scene;
+  const role = [...state.brokers.values()].some(({ up }) => up) ? 'broker' : 'crashed';
+  picture.island({ id: 'brokers/pillar', outline: pillar(at, 0.9), drop: 0.16 });
+  picture.prop({ ...at, id: 'brokers', body: ROLES.broker.form, role, size: 1 });
+  drawHeading(scene, 'brokers', { ...at, y: -1.1 }, text('message-queue.set.brokers', { value: state.brokers.size }));
+}
+
+/** The way of a record to the lanes, whose heads are at `x`: from the producers, through the brokers that hold them. */
+function drawSources(scene: Scene, x: number): void {
+  const { state, tall, layout, picture } = scene;
+  if (!hasBrokerCrowd(scene)) return drawProducers(scene, layout.rows, x, -1);
+
+  const bend = x - 0.4;
+  const middle = (layout.rows[0]!.z + layout.rows.at(-1)!.z) / 2;
+  const brokers = tall ? { x: x + 1.5, z: layout.plate.depth / 2 - 2.2 } : { x: x - 1.9, z: middle };
+  drawBrokerCrowd(scene, brokers);
+  for (const { id, z } of layout.rows) {
+    const points = [brokers, { ...brokers, x: bend }, { x: bend, z }, { x, z }];
+    picture.paint({ form: 'line', id: `${id}/held`, tone: ROLES.broker.line, width: 0.07, points });
+  }
+  if (state.producers.size === 0) return;
+
+  const producers = { ...brokers, x: tall ? x + 7 : x - BROKERS_ROOM - 0.6 - crowdRoom(scene) / 2 };
+  const points = [producers, { ...brokers, x: brokers.x + (tall ? 1 : -1) }];
+  drawCrowd(scene, producers);
+  picture.paint({ form: 'line', id: 'producers/feed', tone: ROLES.producer.line, width: 0.05, arrow: true, points });
+}
+
 /** What stands under a consumer's name. */
 function memberCaption({ state, text, layout }: Scene, member: Member): string {
   const { id, claims, hand } = member;
@@ -94,9 +124,9 @@ function drawHeadings(scene: Scene): void {
   const topic = text(`message-queue.${top ? 'topic' : 'subtitle-queue'}`, { topic: state.config.topic });
   // Under the lanes, a long name is clear of the records and the callout.
   const at = { x: (tilesX + endX) / 2 - (top ? 1.85 : 0), y: top ? -1.35 : -1.1, z: rows.at(-1)?.z ?? middle };
-  drawHeading(scene, 'topic', hasReceipts(scene) ? { ...at, y: -2.3 } : at, topic);
+  drawHeading(scene, 'topic', hasReceipts(scene) || hasBrokerCrowd(scene) ? { ...at, y: -2.3 } : at, topic);
   if (top) {
-    drawProducers(scene, rows, tilesX - 3.7, -1);
+    drawSources(scene, tilesX - 3.7);
     drawIdle(scene);
   }
   if (hiddenAt(scene).has('groups')) return;

@@ -3,6 +3,7 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { adds } from '../../../story/picture/layers.ts';
 import { canName, countHiddenLag, drawBookmarks, explainBookmark, nameBookmarks } from '../drawing/bookmarks.ts';
 import type { Bookmark } from '../drawing/bookmarks.ts';
+import { hasBrokerCrowd } from '../drawing/column-layout.ts';
 import { drawLagCount, drawLagLines } from '../drawing/lag.ts';
 import { drawFrame } from '../drawing/lane-frame.ts';
 import { BODIES, drawRecords, lanesOf } from '../drawing/lane.ts';
@@ -27,8 +28,9 @@ function drawLag(scene: Scene, marks: readonly Bookmark[]): void {
   const isTaken = isColumn && [...members.values()].some(({ up }) => !up);
   if (!isTaken && only?.lane.id === rows[0]!.id) explainBookmark(scene, marks);
 
-  // The topic's name is under the last lane, and many consumers leave no room between the others.
-  if (isColumn && (members.size > 4 || only?.lane.id === rows.at(-1)!.id)) return;
+  // The name of a large topic is right under the last lane, and many consumers leave no room between the others.
+  const isOnName = only?.lane.id === rows.at(-1)!.id && !hasBrokerCrowd(scene);
+  if (isColumn && (members.size > 4 || isOnName)) return;
   if (only && !other && (scene.tall || scene.readerActions || only.place < 0) && drawLagCount(scene, only)) return;
   drawLagLines(scene, marks);
   countHiddenLag(scene, marks);

@@ -5,13 +5,16 @@ import type { QueueConfig } from '../../../models/message-queue/cluster.ts';
 import { queueConfig } from '../../../models/message-queue/config.ts';
 import type { QueueSettings } from '../../../models/message-queue/config.ts';
 import { settings } from '../../../models/message-queue/settings.ts';
-import { namedProducers } from '../drawing/column-layout.ts';
 
 export const FIRST_CONSUMER = 'g1-1';
 
 const storyboard = storyboardOf('message-queue');
 
 type Notes = readonly [working: readonly string[], down: string, outcomes: readonly string[]];
+
+/** Only the usual opening is a short sentence. Those about groups are the longest. */
+const openingSeconds = (captions: readonly string[]): number =>
+  captions.length === 1 ? 4 : captions.includes('surplus') ? 5.95 : 5;
 
 /** The story, given how long the system needs at most to react to the crash. It ends before the consumer is back. */
 function crashStory(
@@ -27,7 +30,7 @@ function crashStory(
   const { paces, notes } = storyboard(
     openMs,
     [
-      { untilMs: crashMs, seconds: working.length > 1 ? 4.5 : 3.5, captions: [...working] },
+      { untilMs: crashMs, seconds: openingSeconds(working), captions: [...working] },
       // The caption of the crash stays until then, however quick the reaction is.
       { untilMs: crashMs + 0.8 * reactionMs, seconds: 3.6, captions: [down] },
       { untilMs: dueMs, seconds: 0.9, captions: [down, ...outcomes] },
@@ -55,7 +58,7 @@ export const inStream = (
   hopMs: number,
   openMs = 3000 + 12 * hopMs,
   notes: Notes = [['reading'], 'consumer-down', ['taken-over', 'no-reader']],
-) => crashStory(openMs, openMs + 2000, takeoverMs(config, hopMs), 2500, notes);
+) => ({ ...crashStory(openMs, openMs + 2000, takeoverMs(config, hopMs), 2500, notes), facts: ['groups.0.lag'] });
 
 export function inQueue(config: QueueConfig, hopMs: number, first = ['compete', 'invisible', 'deletes-early']) {
   const workMs = config.processTimeUs / 1000;
@@ -71,7 +74,7 @@ export function inQueue(config: QueueConfig, hopMs: number, first = ['compete', 
   return { ...story, actions: [...sends, ...story.actions] };
 }
 
-/** The calm picture of a stream has no producers or brokers. An introduction says all but the brokers' names. */
+/** The calm picture of a stream has no single producers or brokers. An introduction says all but the brokers' names. */
 function pictureFor(values: QueueSettings, mode?: Mode): string {
   if (values['mode'] === 'queue') return 'redelivery';
   const isSet = (['brokers', 'producers', 'replicationFactor'] as const).some(
@@ -106,15 +109,3 @@ export const plotted = (plot: Plot) => ({
 });
 
 export const consumerCrash = plotted((config, hopMs) => (config.mode === 'queue' ? inQueue : inStream)(config, hopMs));
-
-/** Headings would say nothing about the default topic and its producers. */
-export const streamCrash = {
-  ...consumerCrash,
-  fit(values: QueueSettings, mode?: Mode): Partial<Scenario> {
-    const config = queueConfig(values);
-    const isBare =
-      (['topic', 'partitions', 'producers'] as const).every((name) => config[name] === settings[name].fallback) &&
-      namedProducers(values['names'], config.producers).length === 0;
-    return { ...consumerCrash.fit(values, mode), ...(!isBare && { show: 'headings' }) };
-  },
-};

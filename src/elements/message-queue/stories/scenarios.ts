@@ -5,7 +5,7 @@
 import { figureScenario } from '../../../models/kernel/figure.ts';
 import { notesOf, scenariosByName, withFittedActions } from '../../../models/kernel/scenario.ts';
 import { figures } from './figures.ts';
-import { consumerCrash, plotted, streamCrash } from './intro.ts';
+import { consumerCrash, plotted } from './intro.ts';
 
 const note = notesOf('message-queue');
 /** One group that keeps up with the producers, with a short session timeout. */
@@ -214,7 +214,11 @@ export const queueScenarios = scenariosByName({
   // The first consumer of a stream or a queue crashes, and another takes over its work.
   intro: { ...consumerCrash, settings: { sessionTimeout: 4000, show: 'headings' } },
   // The same in a stream with one group.
-  'intro-stream': { ...streamCrash, settings: figures['consumer-failover'].settings, formerly: 'consumer-failover' },
+  'intro-stream': {
+    ...consumerCrash,
+    settings: { ...figures['consumer-failover'].settings, show: 'headings' },
+    formerly: 'consumer-failover',
+  },
   // The same in a queue with two consumers.
   'intro-queue': {
     ...consumerCrash,

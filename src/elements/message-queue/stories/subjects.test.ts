@@ -66,12 +66,16 @@ describe('a message-queue tag', () => {
       assert.match(subtitle, /sent by Oslo$/);
     });
 
-  it('has headings if they would say something, or if its author asks for them', async () => {
+  it('has headings, unless its author leaves them out', async () => {
     const hasTopic = async (attributes: string) => (await seen(attributes)).words.some((text) => /^topic/.test(text));
-    assert.equal(await hasTopic(''), false);
-    assert.equal(await hasTopic('show="headings"'), true);
+    assert.equal(await hasTopic(''), true);
     assert.equal(await hasTopic('scenario="intro-stream" topic="invoices"'), true);
     assert.equal(await hasTopic('topic="invoices" show="none"'), false);
+  });
+
+  it('counts its producers and brokers under one body each', async () => {
+    const { words } = await seen('');
+    assert.ok(words.includes('2 producers') && words.includes('3 brokers'));
   });
 
   it('shows a dash for a readout of a group that it lacks', async () => {

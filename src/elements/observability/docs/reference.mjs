@@ -59,7 +59,7 @@ export const pictures = {
     markup: '<ds-observability picture="diagnosis" focus="metrics" time="1200ms"></ds-observability>',
   },
   signals: {
-    description: 'A fault in one service, and how each signal in `focus` reveals it.',
+    description: 'A fault in one service, the collector, and how each signal in `focus` reveals the fault.',
     markup: '<ds-observability picture="signals" scenario="intro" time="2500ms"></ds-observability>',
   },
   verdicts: {

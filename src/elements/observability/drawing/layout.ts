@@ -42,7 +42,7 @@ export interface Plan {
   readonly hasInset?: boolean;
   /** Defaults to true. The layout crops its own plate, since the usual crop would push the last rows together. */
   readonly isCropped?: boolean;
-  /** Gives every span a row, and the services the rest of the stage. It has no place for a client or the collector. */
+  /** Gives every span a row, and the services the rest of the stage. It has no place for a client. */
   readonly isFitted?: boolean;
   /** Whether the root cause of the followed trace is marked among the services. Defaults to true. */
   readonly blames?: boolean;
@@ -149,7 +149,8 @@ function measureFitted(moment: ObservingMoment, { views, isFitted }: Plan) {
   if (!isFitted || hasClient(moment)) return null;
 
   const { size } = moment.state.services;
-  const [width, height] = moment.tall ? [9.1, 7.7] : [size > 4 ? 13.6 : 11.5, 8.2];
+  const beside = hasCollector(moment) ? 2.5 : 0;
+  const [width, height] = moment.tall ? [9.1, 7.7] : [(size > 4 ? 13.6 : 11.5) + beside, 8.2];
   // A few spans leave room for rows that stay apart on the narrowest phones.
   const measures = { line: moment.tall && size <= 4 ? 0.42 : 0.36, spans: Math.min(size, 8), inset: 0 };
   const tree = fittedTree(moment, width, height - stackLanes(views, measures, 0).bottom);
@@ -172,17 +173,18 @@ function stackLanes(views: readonly LaneView[], measures: Measures, top: number)
 type Ending = (at: {
   readonly width: number;
   readonly inset: number;
+  readonly hasInset: boolean;
   readonly feet: { readonly [lane in Lane]: number };
   readonly bottom: number;
   readonly zOf: (height: number) => number;
 }) => Pick<Layout, 'collector' | 'histogram'> & { readonly length: number; readonly boardWidth?: number };
 
-const collectorBeside: Ending = ({ width, feet, bottom, zOf }) => {
+const collectorBeside: Ending = ({ width, hasInset, feet, bottom, zOf }) => {
   const x = width / 2 - 1.5;
   return {
     length: width - 3.5,
     collector: { x, z: zOf(Math.min(feet.metrics, bottom - 1)), scale: 1.05, inlet: { x, z: zOf(feet.logs) } },
-    histogram: { x: x - 1.1, z: zOf(bottom - 0.75), width: 2.2, height: 0.9 },
+    histogram: hasInset ? { x: x - 1.1, z: zOf(bottom - 0.75), width: 2.2, height: 0.9 } : null,
   };
 };
 
@@ -208,6 +210,10 @@ function widened(moment: ObservingMoment, { views }: Plan, width: number, height
   return clamp((height * room.width) / room.height, width, 1.4 * width);
 }
 
+/** The distance on screen from the back of the plate to the front of the collector, which must clear a histogram's axis. */
+const roomForCollector = (views: readonly LaneView[], feet: { readonly [lane in Lane]: number }): number =>
+  views.length === 1 ? feet[views[0]!.lane] + (views[0]!.lane === 'metrics' ? 2.5 : 2.1) : feet.traces + 1.7;
+
 export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
   const { views, isCropped = true, hasInset = true } = plan;
   const collects = hasCollector(moment);
@@ -216,15 +222,17 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
   const { line, inset } = measures;
   const top = hasServices(moment) ? tree.height : line;
   const { feet, bottom: end } = stackLanes(views, measures, hasDurations ? top + 0.5 + 3 * line : top);
-  const alone = views.length === 1 && collects && views[0]!.lane;
-  const bottom = collects ? Math.max(end, alone ? feet[alone] + 2.1 : feet.traces + 1.7) : end;
+  const collectorEnd = collects ? roomForCollector(views, feet) : 0;
+  const bottom = Math.max(end, collectorEnd);
+  // Beside a lone, low lane, the collector is what reaches furthest to the front.
+  const alone = views.length === 1 && collectorEnd > end;
   const width = widened(moment, plan, least, bottom);
   const level = views.length > 0 || hasDurations;
   // The camera adds room for a cliff in front of the plate, which the last rows can use.
   const depth = (bottom - (level && !alone ? 0.5 : 0)) * deep;
   const zOf = (height: number): number => height * deep - depth / 2;
   const ending = !collects ? noCollector : moment.tall ? collectorInFront : collectorBeside;
-  const { length, boardWidth = length, ...beyond } = ending({ width, inset, feet, bottom, zOf });
+  const { length, boardWidth = length, ...beyond } = ending({ width, inset, hasInset, feet, bottom, zOf });
   const strip = (middle: number, height: number, across: number): Strip => ({
     x: 0.1 - width / 2,
     z: zOf(middle),

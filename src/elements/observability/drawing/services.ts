@@ -155,7 +155,7 @@ export function drawRoads({ collector, lanes, views }: Layout, shown: readonly L
   const road = (id: string, ...path: Floor[]): void =>
     picture.island({ id, outline: causeway(path, 0.6), drop: 0.12, tone: 'grid' });
   if (views.length > 0)
-    road('road', { ...inlet, z: inlet.z - 0.3 }, { ...inlet, z: Math.max(at.z, lanes.traces.z + 0.3) });
+    road('road', { ...inlet, z: inlet.z - 0.3 }, { ...inlet, z: Math.max(at.z, lanes[views.at(-1)!.lane].z + 0.3) });
   for (const lane of shown) {
     const { x, z, width } = lanes[lane];
     road(`${lane}/feed`, { x: x + width, z }, { x: inlet.x, z });

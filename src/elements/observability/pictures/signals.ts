@@ -1,4 +1,4 @@
-/** The services with their faults, and how each signal in `focus` reveals them. */
+/** The services with their faults, the collector, and how each signal in `focus` reveals them. */
 import { hasLargeTree } from '../drawing/layout.ts';
 import type { LaneView, ObservingPicture } from '../drawing/layout.ts';
 import { drawStack } from '../drawing/stack.ts';
@@ -17,7 +17,7 @@ function usualViews(moment: ObservingMoment): readonly LaneView[] {
   return views.length > 2 && rows > (tall ? 5 : 7) ? [slim('logs'), slim('metrics'), views[2]!] : views;
 }
 
-/** @param board - Takes the place of the usual lanes. */
+/** @param board - Takes the place of the usual lanes, and of the collector. */
 export const signalsWith = (board?: LaneView): ObservingPicture => ({
   draw(moment, picture) {
     const views = board ? [board] : usualViews(moment);
@@ -30,7 +30,7 @@ export const signalsWith = (board?: LaneView): ObservingPicture => ({
     return blames && views.length === 1 ? nameBars(moment, layout, picture) : layout;
   },
   isCropped: true,
-  omits: ['durations', 'collector'],
+  omits: board ? ['durations', 'collector'] : ['durations'],
 });
 
 export const signals = signalsWith();

@@ -334,6 +334,9 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
   'spoken-slow': ofSome(({ handling, slow }, { open, factor }) => handling.size === open && slow.factor === factor),
   'message.call': inFlight('call'),
   'message.answer': inFlight('answer'),
+  'message.export': inFlight('export'),
+  'spoken-collector': ({ count }, { state: { collector } }) =>
+    count === collector.queue.length + (collector.working ? 1 : 0),
 };
 
 const events: { readonly [key: string]: Says } = {
