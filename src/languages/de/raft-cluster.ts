@@ -24,6 +24,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.crashes': '{count} Abstürze',
   'raft-cluster.deposed': 'Alter Leader',
   'raft-cluster.spoken': 'Term {term}, {entries} {entries|Eintrag|Einträge}, {committed} davon committet',
+  'raft-cluster.timer': 'Timeout',
   'raft-cluster.cause': 'Heartbeats erneuern das Timeout',
   'raft-cluster.dropped': 'verworfen',
 

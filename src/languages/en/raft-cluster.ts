@@ -24,6 +24,7 @@ export const firstWords = {
   'raft-cluster.crashes': '{count} crashes',
   'raft-cluster.deposed': 'Old leader',
   'raft-cluster.spoken': 'term {term}, {entries} {entries|entry|entries}, {committed} committed',
+  'raft-cluster.timer': 'Timeout',
   'raft-cluster.cause': 'Heartbeats reset the timeout',
   'raft-cluster.dropped': 'dropped',
   'raft-cluster.term-badge': 'term {term}',

@@ -25,6 +25,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.deposed': 'Antiguo líder',
   'raft-cluster.spoken':
     'mandato {term}, {entries} {entries|entrada|entradas}, {committed} {committed|confirmada|confirmadas}',
+  'raft-cluster.timer': 'Tiempo de espera',
   'raft-cluster.cause': 'Los latidos reinician el plazo',
   'raft-cluster.dropped': 'descartado',
 

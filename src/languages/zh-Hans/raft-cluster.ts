@@ -24,6 +24,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.crashes': '{count} 台崩溃',
   'raft-cluster.deposed': '旧领导者',
   'raft-cluster.spoken': '任期 {term}，{entries} 个条目，已提交 {committed} 个',
+  'raft-cluster.timer': '选举超时',
   'raft-cluster.cause': '心跳会重置选举超时',
   'raft-cluster.dropped': '已丢弃',
 

@@ -1,3 +1,4 @@
+import { nameTimer } from '../../../story/picture/name-timer.ts';
 import type { ClusterLayout } from '../drawing/layout.ts';
 import { roleOf } from '../drawing/roles.ts';
 import type { RaftPicture } from '../raft-cluster.types.ts';
@@ -9,6 +10,8 @@ export const failover: RaftPicture = {
   omits: ['logs', 'terms', 'client', 'cause', 'voters'],
   draw(moment, picture): ClusterLayout {
     const id = [...moment.state.members.values()].filter((member) => roleOf(member) === 'follower').at(-1)?.node.id;
-    return { ...writes.draw(moment, picture), isQuiet: ({ from, to }) => from !== id && to !== id };
+    const layout = writes.draw(moment, picture);
+    nameTimer(picture, moment.text('raft-cluster.timer'));
+    return { ...layout, isQuiet: ({ from, to }) => from !== id && to !== id };
   },
 };

@@ -12,6 +12,8 @@ export const layers = {
 
 export const optionalLayers = {
   acks: 'A green tick beside each running replica whose acknowledgement the latest write waited for.',
+  'receipt-label':
+    'The words “Confirmed writes” under the client’s receipts, which otherwise appear once a reader acts.',
 };
 
 export const pictures = {

@@ -1,10 +1,13 @@
-/** Names the client's row of receipts for a reader, who has no caption to explain it. */
+/** Names the client's row of receipts, where no caption explains it. */
 import { clientId } from '../../../models/replication/state.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
+import { adds } from '../../../story/picture/layers.ts';
 import type { AnyMoment } from '../replication.types.ts';
 
-export function drawReceiptsNote({ readerActions, text }: AnyMoment, picture: PictureBuilder): void {
-  if (!readerActions) return;
+export function drawReceiptsNote(moment: AnyMoment, picture: PictureBuilder): void {
+  const { readerActions, text } = moment;
+  if (!readerActions && !adds(moment, 'receipt-label')) return;
+
   const row = picture.picture().solids.filter(({ entry }) => entry?.startsWith(`${clientId}:`));
   if (row.length === 0) return;
 

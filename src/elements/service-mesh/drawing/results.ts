@@ -9,6 +9,7 @@ import { heap } from '../../../scene/kits/heap.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { adds, includes } from '../../../story/picture/layers.ts';
+import { nameTimer } from '../../../story/picture/name-timer.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import type { Layout } from './layout.ts';
 import { injectionAt } from './outcomes.ts';
@@ -38,6 +39,27 @@ function servedAlone({ last }: MeshMoment, results: number): ModelEvent | undefi
   if (!request || Number(request.data['status']) >= 400) return undefined;
   const isRetried = Boolean(last?.('mesh.retry', ({ data }) => data['id'] === request.data['id']));
   return results === (isRetried ? 2 : 1) ? request : undefined;
+}
+
+/** Says once what the ticks and crosses are, under the front row. */
+function nameResults({ text }: MeshMoment, picture: PictureBuilder): void {
+  const { solids, labels } = picture.picture();
+  const marks = solids.filter(({ id }) => id.includes('/result-'));
+  const isExplained = labels.some(({ id }) => /\/(?:attempt|waiting|failure-rate)$/.test(id));
+  if (isExplained || marks.length === 0) return;
+
+  const left = Math.min(...marks.map(({ x }) => x));
+  const front = Math.max(...marks.map(({ z }) => z));
+  picture.label({
+    id: 'results',
+    at: { x: left + 1.15, y: 0, z: front + 0.3 },
+    text: text('service-mesh.last-calls'),
+    role: 'muted',
+    priority: 'note',
+    side: 'below',
+    ground: 'rim',
+    small: true,
+  });
 }
 
 /** A tick or a cross for each of the latest attempts, and a pile of the calls that the host has kept waiting. */
@@ -128,6 +150,11 @@ export function drawResults(moment: MeshMoment, layout: Layout, picture: Picture
         });
     });
   });
+
+  // Like the hosts' names, these words are for a picture without a page that explains it.
+  if (!adds(moment, 'host-names')) return;
+  nameResults(moment, picture);
+  nameTimer(picture, text('service-mesh.ejection-timer'));
 }
 
 /** An arrow that turns back from `to`, above its link. */

@@ -589,6 +589,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.times-out-first': (_, seen) =>
       all(seen).some((each) => runs(each) && each.electionDeadlineUs >= seen.nowUs),
     'raft-cluster.cause': (_, seen) => leaders(seen).length > 0,
+    'raft-cluster.timer': (_, seen) => all(seen).some((each) => each.electionDeadlineUs < Infinity),
     'raft-cluster.dropped': (_, { state }) => state.network.lost.length > 0,
     'raft-cluster.term-badge': ({ term }, seen) => all(seen).some((each) => termOf(each) === term),
     'raft-cluster.term-short': ({ term }, { ledger }) => ledger.disturbed || ledger.leaders.has(Number(term)),

@@ -227,6 +227,8 @@ const drawn: { readonly [key: string]: Says | typeof part } = {
         ),
     ),
   'proxy-avoids': isAnyOut,
+  'ejection-timer': isAnyOut,
+  'last-calls': (_, { state }) => [...state.results.values()].some(({ length }) => length > 0),
   'proxy-retries': hasRetried,
   retry: hasRetried,
   'first-try': hasRetried,
