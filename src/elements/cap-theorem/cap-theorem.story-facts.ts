@@ -29,5 +29,6 @@ export const readoutFacts: { readonly [name: string]: (moment: CapMoment) => Fac
 
 export function shownFacts(moment: CapMoment): readonly Fact[] {
   const told = storyFacts(capScenarios, moment, readoutFacts);
-  return told ? withDamage(moment, told, () => [asDelay(moment, latencyFact(moment))]) : facts(moment);
+  const lost = moment.state.stats.lostWrites > 0 ? [lostFact(moment)] : [];
+  return told ? withDamage(moment, told, () => [asDelay(moment, latencyFact(moment)), ...lost]) : facts(moment);
 }

@@ -17,7 +17,8 @@ import type { RingMoment } from './hash-ring.types.ts';
 import { moveSentence, namedKeys, showsNamedKeys, serverWords } from './named-keys.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { isRenamed } from './renamed-key.ts';
-import { storyFacts } from '../../story/story-facts.ts';
+import { hasTried } from '../../story/reader-actions.ts';
+import { storyFacts, withDamage } from '../../story/story-facts.ts';
 import { hashRingScenarios } from './stories/scenarios.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
@@ -109,7 +110,11 @@ export const readoutFacts = {
 
 export function facts(moment: RingMoment): readonly Fact[] {
   const usual = ['maxLoad', movedBy(moment.state, moment.text) ? 'lastMove.share' : 'imbalance', 'keys'] as const;
-  return storyFacts(hashRingScenarios, moment, readoutFacts) ?? usual.map((name) => readoutFacts[name](moment));
+  const told = storyFacts(hashRingScenarios, moment, readoutFacts);
+  if (!told) return usual.map((name) => readoutFacts[name](moment));
+
+  // The effect of virtual nodes is on the shares, whatever the story was about.
+  return withDamage(moment, told, () => (hasTried(moment, 'vnodes') ? [readoutFacts.imbalance(moment)] : []));
 }
 
 /** Explains the number of keys moved, from the algorithm's guarantee and the actual result. */

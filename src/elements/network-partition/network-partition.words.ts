@@ -10,7 +10,7 @@ import { tilesOf } from '../../models/network-partition/views.ts';
 import type { Role } from '../../scene/picture.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { clashesIn } from './stories/plots.ts';
+import { clashesIn } from './stories/intro.ts';
 import { partitionScenarios } from './stories/scenarios.ts';
 import { storyFacts, withDamage } from '../../story/story-facts.ts';
 import { harmFact } from '../../story/text/harm-fact.ts';

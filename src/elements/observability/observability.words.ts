@@ -15,7 +15,8 @@ import { isOfSignals } from './drawing/layers.ts';
 import { shortId } from './short-id.ts';
 import type { ObservingMoment, SentenceKey } from './observability.types.ts';
 import { observabilityScenarios } from './stories/scenarios.ts';
-import { sampledShare, asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
+import { hasTried } from '../../story/reader-actions.ts';
+import { asDelay, sampledShare, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { keptSinceChange } from './present-verdicts.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
@@ -145,7 +146,11 @@ function errorFact(moment: ObservingMoment): Fact {
 }
 
 export const withSignalDamage = (moment: ObservingMoment, told: readonly Fact[]): readonly Fact[] =>
-  withDamage(moment, told, () => [errorFact(moment), readoutFacts.latencyP95(moment)]);
+  withDamage(moment, told, () => [
+    errorFact(moment),
+    readoutFacts.latencyP95(moment),
+    ...(hasTried(moment, 'sampling') || hasTried(moment, 'tailSampling') ? [readoutFacts.tracesKeptShare(moment)] : []),
+  ]);
 
 export const facts = (moment: ObservingMoment): readonly Fact[] =>
   withSignalDamage(moment, storyFacts(observabilityScenarios, moment, readoutFacts) ?? usualFacts(moment));

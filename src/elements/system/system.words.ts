@@ -1,5 +1,6 @@
 /** The system's main text: facts, readouts and verdicts. */
-import { asDelay } from '../../story/story-facts.ts';
+import { asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
+import { intro } from './stories/intro.ts';
 import { percent } from '../../models/system/diagnosis/causes.ts';
 import { capacityOf } from '../../models/system/measures/capacity.ts';
 import { undelivered, worstBacklog } from '../../models/system/diagnosis/messages.ts';
@@ -72,18 +73,20 @@ function exampleFact(moment: SystemMoment): Fact {
   return { label, value: success === 1 ? text('system.fact.succeed') : '–' };
 }
 
-export function facts(moment: SystemMoment): readonly Fact[] {
+const successFact = (moment: SystemMoment, success: number | null): Fact => ({
+  label: moment.text('system.success'),
+  value: percentOf(success, moment),
+  ...(success !== null && success < 0.99 && { role: 'fail' }),
+});
+
+function usualFacts(moment: SystemMoment): readonly Fact[] {
   if (!isFounded(moment, 'outcome')) return [exampleFact(moment), ...messageFacts(moment)];
   const { state, nowUs, text } = moment;
   const { success, p99, attempts } = systemReadouts(state, nowUs);
   return [
     (success ?? 0) >= 0.99 && isMostlyRetrying(new TimeWindow(state, nowUs))
       ? { label: text('system.fact.retrying'), value: text('{value}', { value: retryingCalls(state) }), role: 'warn' }
-      : {
-          label: text('system.success'),
-          value: percentOf(success, moment),
-          ...(success !== null && success < 0.99 && { role: 'fail' as const }),
-        },
+      : successFact(moment, success),
     // Placed second, because a narrow still has room for only three facts.
     ...messageFacts(moment),
     asDelay(moment, { label: text('system.p99'), value: durationOf(p99, moment) }),
@@ -92,6 +95,18 @@ export function facts(moment: SystemMoment): readonly Fact[] {
       value: attempts === null ? '–' : text('system.times', { count: Math.round(attempts * 10) / 10 }),
     },
   ];
+}
+
+export const readoutFacts = {
+  success: (moment: SystemMoment): Fact => successFact(moment, systemReadouts(moment.state, moment.nowUs).success),
+};
+
+/** The scenarios that choose their readouts. */
+const withFacts = new Map([['intro', intro]]);
+
+export function facts(moment: SystemMoment): readonly Fact[] {
+  const told = storyFacts(withFacts, moment, readoutFacts);
+  return told ? withDamage(moment, told, () => usualFacts(moment).slice(1)) : usualFacts(moment);
 }
 
 /** All readouts. See `system.measures.ts`. */

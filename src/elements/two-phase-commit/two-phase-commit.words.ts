@@ -3,12 +3,14 @@ import { resultOf, totalsOf } from '../../models/two-phase-commit/outcomes.ts';
 import { readoutsOf } from '../../models/two-phase-commit/readouts.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
+import { storyFacts, withDamage } from '../../story/story-facts.ts';
+import { twoPhaseCommitScenarios } from './stories/scenarios.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 import { commonFaults } from '../../story/text/faults-in-force.ts';
 import { statusSentence, succession } from '../../story/text/status.ts';
 
-export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
+function usualFacts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
   const { committed, aborted, awaitingDecision, inDoubt, longestLock, messages, forcedWrites } = readoutsOf(
     state,
     nowUs,
@@ -36,6 +38,16 @@ export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
       note: forcedWrites === null ? '' : text('two-phase-commit.cost-note', { count: Math.round(forcedWrites) }),
     },
   ];
+}
+
+export const readoutFacts = {
+  awaitingDecision: (moment: CommitMoment): Fact => usualFacts(moment)[1]!,
+  longestLock: (moment: CommitMoment): Fact => usualFacts(moment)[2]!,
+};
+
+export function facts(moment: CommitMoment): readonly Fact[] {
+  const told = storyFacts(twoPhaseCommitScenarios, moment, readoutFacts);
+  return told ? withDamage(moment, told, () => usualFacts(moment).slice(0, 1)) : usualFacts(moment);
 }
 
 type Say = (strong: Key<''>, rest: Key<''>, values?: PhraseValues) => Sentence;

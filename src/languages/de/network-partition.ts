@@ -448,7 +448,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.note.fenced': 'Fencing: Ein abgeschalteter Knoten kann kein zweiter Primary sein.',
   'network-partition.note.needs-lock': 'Primary wird nur, wer die Sperre hält. Stille genügt nicht.',
   'network-partition.note.conflict':
-    'Das Netz ist wieder ganz. Die Werte widersprachen sich, und diese Datenbank behält beide.',
+    'Das Netz ist wieder ganz. Die Werte widersprachen sich, und diese Datenbank behält beide als Siblings.',
   'network-partition.note.one-lost':
     'Das Netz ist wieder ganz. Der spätere Zeitstempel gewinnt, ein bestätigter Wert geht verloren.',
   'network-partition.note.merged': 'Das Netz ist wieder ganz, und der Datentyp führt die Werte selbst zusammen.',

@@ -442,7 +442,7 @@ export const panelWords = {
   'network-partition.note.fenced': 'Fencing: a node that is powered off cannot be a second primary.',
   'network-partition.note.needs-lock': 'A node needs the lock to become primary, so silence is not enough.',
   'network-partition.note.conflict':
-    'The network has healed. The writes conflicted, and this database is set to keep both.',
+    'The network has healed. The writes conflicted, and this database keeps both as siblings.',
   'network-partition.note.one-lost': 'The network has healed. The later timestamp wins, and a confirmed write is lost.',
   'network-partition.note.merged': 'The network has healed, and the data type merges the writes by itself.',
   ...captions,

@@ -437,7 +437,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.note.fenced': 'Fencing: un nodo apagado no puede ser un segundo primario.',
   'network-partition.note.needs-lock': 'Para ser primario hace falta el bloqueo; el silencio no basta.',
   'network-partition.note.conflict':
-    'La red se ha reparado. Las escrituras chocaron, y esta base de datos guarda ambas.',
+    'La red se ha reparado. Las escrituras chocaron, y esta base de datos guarda ambas como hermanas.',
   'network-partition.note.one-lost':
     'La red se ha reparado. Gana la marca más tardía y se pierde una escritura confirmada.',
   'network-partition.note.merged': 'La red se ha reparado y el tipo de datos fusiona las escrituras.',

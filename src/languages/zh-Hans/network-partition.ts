@@ -385,7 +385,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.note.needs-majority': '没有多数节点的一侧无法接受写入。',
   'network-partition.note.fenced': '隔离：被断电的节点不会成为第二个主节点。',
   'network-partition.note.needs-lock': '节点要持有锁才能成为主节点，仅凭沉默不够。',
-  'network-partition.note.conflict': '网络已恢复，但两次写入冲突，此数据库被设置为保留两者。',
+  'network-partition.note.conflict': '网络已恢复，但两次写入冲突，此数据库将两者保留为并存版本。',
   'network-partition.note.one-lost': '网络已恢复。较晚的时间戳获胜，一次已确认的写入丢失。',
   'network-partition.note.merged': '网络已恢复，数据类型自动合并各次写入。',
 

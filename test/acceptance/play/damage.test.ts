@@ -173,7 +173,7 @@ describe('the damage to a mesh', () => {
     reader.act('slow', 'h3');
     const slowest = Math.max(...requestsSince(reader).map(({ latency }) => Number(latency)));
     assert.equal(numberIn(reader.fact('Latency p99')), Math.round(slowest));
-    assert.deepEqual(labelsOf(reader), ['Success rate', 'Attempts / call', 'Ejected', 'Latency p99']);
+    assert.deepEqual(labelsOf(reader), ['Success rate', 'Ejected', 'Latency p99']);
   });
 
   it('says why turning the retries off shows nothing during an ejection', async () => {

@@ -38,10 +38,10 @@ describe('a reader of the load balancer', () => {
     reader.act('slow', 'm1');
     reader.wait(3);
     // Four hops now take 400 ms each.
-    assert.ok(Number.parseFloat(reader.fact('Latency p50')) >= 1.6);
+    assert.ok(Number.parseFloat(reader.fact('Latency p99')) >= 1.6);
 
     reader.set('requestRate', 0);
-    assert.equal(reader.fact('Latency p50'), '–');
+    assert.equal(reader.fact('Latency p99'), '–');
     assert.match(reader.sentence(), /switched off/);
   });
 
@@ -72,7 +72,7 @@ describe('a reader of the load balancer', () => {
   it('sees slow requests in the latency before they finish', async () => {
     const reader = await readerOfHealthyPool();
     reader.act('slow', 'b2', { factor: 100 });
-    assert.ok(Number.parseFloat(reader.fact('p99')) > 1.2, reader.fact('p99'));
+    assert.ok(Number.parseFloat(reader.fact('Latency p99')) > 1.2, reader.fact('Latency p99'));
   });
 
   it('can tell a backend’s condition from the balancer’s view of it', async () => {

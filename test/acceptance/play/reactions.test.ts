@@ -105,7 +105,7 @@ describe('after a reader has acted', () => {
     const { session, fact } = await tried(
       'service-mesh',
       [on('fail', 'h2'), on('fail', 'h3')],
-      'scenario="intro" retry-budget="none"',
+      'scenario="intro-retries"',
     );
     assert.ok(Number(fact('Attempts / call')) > 2);
 
@@ -252,7 +252,7 @@ describe('after a reader has acted', () => {
   });
 
   it('message-queue does not blame a new guarantee for an earlier duplicate', async () => {
-    assert.equal((await tried('message-queue', [])).fact('Duplicates'), '1');
+    assert.equal((await tried('message-queue', [])).session.readouts['duplicates'], 1);
     assert.equal((await tried('message-queue', [set('delivery', 'exactly-once')])).fact('Duplicates'), '1 (earlier)');
   });
 

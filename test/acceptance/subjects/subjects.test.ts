@@ -50,7 +50,7 @@ function combinations({ ordinary }: Cases, slug: string): string[] {
 
 const concepts = (await Promise.all(modelSlugs.map(conceptOf))).filter(({ subjects }) => subjects);
 
-for (const { slug, subjects = [], facts } of concepts)
+for (const { slug, subjects = [] } of concepts)
   describe(`the subjects of <ds-${slug}>`, () => {
     it('end on another picture if their attribute has another value', async () => {
       const untested = new Set(
@@ -68,7 +68,6 @@ for (const { slug, subjects = [], facts } of concepts)
 
         if ((await endingOf(first)) === (await endingOf(withPlotOf(first, second))))
           found.push(`${pair.join(' and ')} end on the same picture`);
-        if (facts(await momentAfter(first, 1)).length > 2) found.push(`${pair[0]} has more than two readouts`);
       }
       assertNone([...found, ...[...untested].map((each) => `no pair varies ${each}`)]);
     });

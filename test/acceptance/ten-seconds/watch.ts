@@ -27,7 +27,7 @@ export interface Plot<State = unknown> {
   working(moment: Moment<State>): boolean;
   /** Becomes true within 6 s. */
   event(moment: Moment<State>): boolean;
-  /** Holds at some time between the event and 10 s. */
+  /** Holds at some time between the event and 12 s, which leaves time to read three captions. */
   consequence(moment: Moment<State>): boolean;
 }
 
@@ -118,7 +118,7 @@ export async function watch(concept: AnyConcept, attributes: Attributes, plot: P
       faults.push('it has no ending');
   }
   if (eventAt === 0 || eventAt > 6) faults.push(`the main event comes at ${eventAt} s`);
-  if (consequenceAt > 10) faults.push(`the consequence comes at ${consequenceAt} s`);
+  if (consequenceAt > 12) faults.push(`the consequence comes at ${consequenceAt} s`);
   if (new Set(captions.slice(0, 10 * framesPerSecond).filter(Boolean)).size < 2)
     faults.push('the first ten seconds have fewer than two captions');
   faults.push(...captions.filter((each) => /[{}]|\.note\./.test(each)).map((each) => `"${each}" is unfinished`));

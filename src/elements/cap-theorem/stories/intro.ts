@@ -67,16 +67,17 @@ function fit(values: CapSettings, mode: Mode = 'plain') {
       ...(replicas > 1 ? [] : [actAt(heal, 'recover')]),
       actAt(heal + 7 * hop, 'read', near),
     ],
+    facts: ['consistent', 'allAnswered'],
     stillMs: mode === 'plain' ? answer + 2 * hop : end - hop / 8,
     ...tell(
       open,
       [
-        { untilMs: (open + 2 * cut) / 3, seconds: 0.8, captions: ['together', 'single'] },
+        { untilMs: (open + 2 * cut) / 3, seconds: 3, captions: ['together', 'single'] },
         { untilMs: cut, seconds: 1.4, captions: ['together', 'single'] },
-        { untilMs: Math.min(heal - 2 * hop, answer), seconds: rejects ? 2.6 : 3.2, captions: ['cut-off', 'down'] },
+        { untilMs: Math.min(heal - 2 * hop, answer), seconds: 3.2, captions: ['cut-off', 'down'] },
         {
           untilMs: Math.min(heal - hop, answer + 3 * hop),
-          seconds: 1.4,
+          seconds: 1.9,
           captions: ['cut-off', 'down', 'stale', 'rejects', 'lacks-quorum'],
         },
         ...last,

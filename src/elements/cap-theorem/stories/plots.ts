@@ -40,7 +40,7 @@ function choice(values: CapSettings) {
     ...tell(
       open,
       [
-        { untilMs: cut, seconds: 3.4, captions: ['chooses-cp', 'small-quorums', 'chooses-ap', 'promise'] },
+        { untilMs: cut, seconds: 4, captions: ['chooses-cp', 'small-quorums', 'chooses-ap', 'promise'] },
         { untilMs: answer, seconds: 5.5, captions: ['cut-off'] },
         {
           untilMs: end,
@@ -99,10 +99,10 @@ function conflict(values: CapSettings) {
     ],
     stillMs: read + 5 * hop,
     ...tell(open, [
-      { untilMs: cut, seconds: 3, captions: ['may-conflict'] },
+      { untilMs: cut, seconds: 4, captions: ['may-conflict'] },
       { untilMs: Math.min(written, met), seconds: 3.7, captions: ['sides-write'] },
       { untilMs: met, seconds: 1, captions: [] },
-      { untilMs: read, seconds: 2.6, captions: ['healed'] },
+      { untilMs: read, seconds: 3.7, captions: ['healed'] },
       { untilMs: read + 10 * hop, seconds: 4.6, captions: ['ends-lww', 'ends-siblings', 'ends-merge'] },
     ]),
   };

@@ -4,7 +4,7 @@ import { storyboardOf } from '../../../models/kernel/storyboard.ts';
 export const intro = storyboardOf('checkout')(
   210,
   [
-    { untilMs: 300, seconds: 2.6, captions: ['asks'] },
+    { untilMs: 300, seconds: 4, captions: ['asks'] },
     { untilMs: 400, seconds: 2, captions: ['reply-lost'] },
     { untilMs: 700, seconds: 1.5, captions: ['reply-lost'] },
     { untilMs: 900, seconds: 3, captions: ['unknown', 'twice', 'once'] },

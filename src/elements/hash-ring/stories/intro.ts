@@ -23,11 +23,12 @@ export function pictureFor({ algorithm, compare, weights, keySkew, servers }: Se
 const introWith = (key: string, settings?: SettingValues) => ({
   settings: { ...introSettings, ...settings },
   actions: [actAt(200, 'lookup', key), actAt(3000, 'crash', 's1'), actAt(11_000, 'recover', 's1')],
+  facts: ['keys', 'lastMove.share'],
   stillMs: 7000,
   ...storyboard(
     0,
     [
-      { untilMs: 3000, seconds: 3, captions: ['by-hash', 'clockwise'] },
+      { untilMs: 3000, seconds: 4, captions: ['by-hash', 'clockwise'] },
       { untilMs: 6500, seconds: 3.5, captions: ['crashes'] },
       { untilMs: 11_000, seconds: 4.5, captions: ['others-move', 'others-stay'] },
     ],
@@ -38,5 +39,5 @@ const introWith = (key: string, settings?: SettingValues) => ({
 
 export const intros = {
   intro: introWith('order:470', smallRing),
-  'intro-full': { ...introWith('user:123'), facts: ['maxLoad', 'keys'] },
+  'intro-full': introWith('user:123'),
 } as const;

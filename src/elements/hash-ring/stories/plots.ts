@@ -85,7 +85,7 @@ export const subjectPlots = {
     () => 'lookup',
     [
       { untilMs: 10_000, seconds: 4.5, captions: ['replicas-in-order', 'replicas-clockwise', 'replicas-everywhere'] },
-      { untilMs: 13_000, seconds: 3, captions: ['owner-crashes'] },
+      { untilMs: 13_000, seconds: 3.2, captions: ['owner-crashes'] },
       {
         untilMs: 18_000,
         seconds: 5,
@@ -99,7 +99,7 @@ export const subjectPlots = {
     ['keys', 'lastMove.share'],
     (values) => pictureFor(values, 'savings'),
     [
-      { untilMs: 9000, seconds: 3.5, captions: ['removed'] },
+      { untilMs: 9000, seconds: 3.7, captions: ['removed'] },
       { untilMs: 14_000, seconds: 5, captions: ['removed-keys-move', 'remaining-keys-move', 'resharded', 'both-move'] },
     ],
     { action: 'remove', target: 'last' },

@@ -31,7 +31,7 @@ function failover(given: GivenSettings) {
   const beats = [
     isTuned
       ? ({ untilMs: crashMs, seconds: 4, captions: ['checks'] } as const)
-      : ({ untilMs: crashMs, seconds: 3.5, captions: ['spreads'] } as const),
+      : ({ untilMs: crashMs, seconds: 4, captions: ['spreads'] } as const),
     { untilMs: outMs, seconds: 4, captions: ['crashes', 'retried'] },
     { untilMs: restartMs, seconds: 4.5, captions: ['avoided', 'passive-out'] },
     { untilMs: backMs, seconds: 4, captions: ['restarts'] },
@@ -41,7 +41,7 @@ function failover(given: GivenSettings) {
   return {
     actions: backends > 0 ? actions : [],
     stillMs: returns ? endMs - 1 : outMs + 500,
-    ...((isTuned || values.retries > 0) && { facts: ['healthy', 'failed'] }),
+    facts: ['healthy', 'failed'],
     ...withValues({ count: unhealthyAfter }, storyboard(1100, beats.slice(0, returns ? 5 : 3), { server })),
   };
 }

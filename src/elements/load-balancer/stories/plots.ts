@@ -48,9 +48,9 @@ const sharing = (slows: boolean) => (given: GivenSettings) => {
     ...storyboard(
       2 * turn,
       [
-        { untilMs: slowMs, seconds: 4.5, captions: [`picks.${algorithm}`] },
+        { untilMs: slowMs, seconds: 5, captions: [`picks.${algorithm}`] },
         { untilMs: slowMs + beat, seconds: 4, captions: ['weighs', 'held-open', 'lags'] },
-        { untilMs: 60 * turn, seconds: 3.5, captions: ['adds-up'] },
+        { untilMs: 60 * turn, seconds: 4.2, captions: ['adds-up'] },
         {
           untilMs: 60 * turn + beat,
           seconds: 4,
@@ -98,7 +98,7 @@ function affinity(given: GivenSettings) {
         captions: [`picks.${sticky ? 'cookie' : pinsConnections(system) ? 'connection' : algorithm}`],
       },
       { untilMs: outMs, seconds: 4, captions: ['home-lost'] },
-      { untilMs: movedMs, seconds: 4, captions: ['rehomes', 'no-affinity'] },
+      { untilMs: movedMs, seconds: 4.3, captions: ['rehomes', 'no-affinity'] },
       { untilMs: movedMs + round, seconds: 4, captions: ['moved', 'only-moved', 'no-affinity'] },
     ]),
   };
@@ -119,7 +119,7 @@ function routing(given: GivenSettings) {
     actions: [...requests(system, 0, (3 * beat) / count, count, pathOf), ...trafficFrom(system, 3.1 * beat)],
     stillMs: 3 * beat,
     ...storyboard(0.2 * beat, [
-      { untilMs: 1.2 * beat, seconds: 4.5, captions: ['reads-address', 'reads-path'] },
+      { untilMs: 1.2 * beat, seconds: 5.3, captions: ['reads-address', 'reads-path'] },
       { untilMs: 2.2 * beat, seconds: 4.5, captions: ['one-pool', 'within-pool'] },
       { untilMs: 3.1 * beat, seconds: 4, captions: ['mixed-paths', 'own-pools'] },
     ]),
@@ -139,7 +139,7 @@ function draining(given: GivenSettings) {
     ...storyboard(
       2 * turn,
       [
-        { untilMs: drainMs, seconds: 3.5, captions: ['spreads'] },
+        { untilMs: drainMs, seconds: 4, captions: ['spreads'] },
         { untilMs: emptyMs, seconds: 5, captions: ['drains'] },
         { untilMs: emptyMs + 4 * turn, seconds: 4, captions: ['drained', 'cut-short'] },
       ],

@@ -56,8 +56,8 @@ function crashBeforeCommit(config: QueueConfig, hopMs: number) {
     ...storyboard(
       openMs,
       [
-        { untilMs: crashMs, seconds: 5, captions: ['commits-last', 'commits-first', 'commits-atomically'] },
-        { untilMs: resumeMs, seconds: 4, captions: ['mid-record'] },
+        { untilMs: crashMs, seconds: 5.8, captions: ['commits-last', 'commits-first', 'commits-atomically'] },
+        { untilMs: resumeMs, seconds: 4.7, captions: ['mid-record'] },
         { untilMs: doneMs, seconds: 2, captions: ['mid-record', 'done-twice', 'done-once'] },
         { untilMs: doneMs + roundMs, seconds: 5.5, captions: ['done-twice', 'done-never', 'done-once'] },
       ],
@@ -88,7 +88,7 @@ function placeRecords({ partitions, partitioner, processTimeUs }: QueueConfig, h
   const doneMs = openMs + 6000 + 4 * hopMs + processTimeUs / 1000;
   const board = storyboard(openMs, [
     { untilMs: openMs + 3000, seconds: 5, captions: [`by-${partitioner}`] },
-    { untilMs: doneMs, seconds: 3.5, captions: ['reading'] },
+    { untilMs: doneMs, seconds: 3.9, captions: ['reading'] },
     { untilMs: doneMs + 1500, seconds: 5.5, captions: ['key-ordered', 'unordered'] },
   ]);
 
@@ -124,9 +124,9 @@ function crashLeader(config: QueueConfig, hopMs: number) {
       storyboard(
         openMs,
         [
-          { untilMs: crashMs, seconds: 5, captions: [`acks-${effectiveAcks(config)}`, 'one-replica'] },
-          { untilMs: electedMs, seconds: 3.5, captions: ['leader-down', 'uncopied'] },
-          { untilMs: doneMs, seconds: 3, captions: ['new-leader'] },
+          { untilMs: crashMs, seconds: 5.5, captions: [`acks-${effectiveAcks(config)}`, 'one-replica'] },
+          { untilMs: electedMs, seconds: 4.1, captions: ['leader-down', 'uncopied'] },
+          { untilMs: doneMs, seconds: 3.4, captions: ['new-leader'] },
           {
             untilMs: doneMs + 2000,
             seconds: 5.5,
@@ -161,7 +161,7 @@ function failRepeatedly({ maxDeliveries, prefetch, processTimeUs, groups }: Queu
     ...withValues(
       { count: maxDeliveries },
       storyboard(openMs, [
-        { untilMs: failedMs, seconds: 4.5, captions: ['limited'] },
+        { untilMs: failedMs, seconds: 5.3, captions: ['limited'] },
         { untilMs: doneMs, seconds: 6, captions: ['comes-back', 'dead-lettered'] },
         { untilMs: doneMs + workMs / 2 + 1, seconds: 5, captions: ['dead-lettered'] },
       ]),
@@ -182,8 +182,8 @@ function outlastTimeout({ visibilityTimeoutUs, processTimeUs }: QueueConfig, hop
 
   return {
     ...storyboard(2 * hopMs + 2, [
-      { untilMs: dueMs, seconds: 4.5, captions: ['invisible'] },
-      { untilMs: againMs, seconds: 3, captions: ['outlasts', 'in-time'] },
+      { untilMs: dueMs, seconds: 4.9, captions: ['invisible'] },
+      { untilMs: againMs, seconds: 5.8, captions: ['outlasts', 'in-time'] },
       {
         untilMs: Math.max(againMs + 1, Math.min(againMs + 300, processTimeUs / 1000)),
         seconds: 5,

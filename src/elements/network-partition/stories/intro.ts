@@ -2,9 +2,13 @@
 import type { Scenario } from '../../../models/kernel/scenario.ts';
 import { actAt, storyboardOf } from '../../../models/kernel/storyboard.ts';
 import { partitionConfig } from '../../../models/network-partition/config.ts';
+import type { PartitionConfig } from '../../../models/network-partition/config.ts';
 import { timingOf } from './timing.ts';
 
 const tell = storyboardOf('network-partition');
+
+/** The readout of writes that clash. They are conflicts or, under a lock, rejected tokens. */
+export const clashesIn = ({ policy }: PartitionConfig) => (policy === 'fencing-token' ? 'tokensRefused' : 'conflicts');
 
 const fit: NonNullable<Scenario['fit']> = (values) => {
   const config = partitionConfig(values);
@@ -26,14 +30,15 @@ const fit: NonNullable<Scenario['fit']> = (values) => {
         ? [actAt(met + 10 * hop, 'recover')]
         : []),
     ],
+    facts: ['primaryCount', clashesIn(config)],
     stillMs: written + hop / 2,
     picture: policy === 'quorum' ? 'majority' : 'split-brain',
     ...tell(open, [
-      { untilMs: cut, seconds: 2.1, captions: ['one-primary'] },
-      { untilMs: Math.min(heal - hop, noticed), seconds: 2.4, captions: [...during.slice(0, 2)] },
+      { untilMs: cut, seconds: 4, captions: ['one-primary'] },
+      { untilMs: Math.min(heal - hop, noticed), seconds: 3.4, captions: [...during.slice(0, 2)] },
       { untilMs: Math.min(heal - hop / 2, written), seconds: 2, captions: [...during] },
       { untilMs: heal, seconds: 1.5, captions: [] },
-      { untilMs: met, seconds: 1.2, captions: ['brief'] },
+      { untilMs: met, seconds: 3.3, captions: ['reconnected', 'brief'] },
       {
         untilMs: met + 10 * hop,
         seconds: 5,

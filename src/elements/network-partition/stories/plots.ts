@@ -4,7 +4,7 @@ import { actAt, storyboardOf, withValues } from '../../../models/kernel/storyboa
 import { partitionConfig } from '../../../models/network-partition/config.ts';
 import type { PartitionConfig } from '../../../models/network-partition/config.ts';
 import { timingOf } from './timing.ts';
-import { customIntro } from './intro.ts';
+import { clashesIn, customIntro } from './intro.ts';
 import { skewOf } from '../../../models/network-partition/state.ts';
 
 type Fit = NonNullable<Scenario['fit']>;
@@ -14,9 +14,6 @@ const write = (timeMs: number, target: string, value: string, key = 'x') =>
   actAt(timeMs, 'write', target, { key, value });
 
 const cutNotes = { full: 'silence', 'one-way': 'cut-one-way', partial: 'cut-partly', flapping: 'down' };
-
-/** The readout of writes that clash. They are conflicts or, under a lock, rejected tokens. */
-export const clashesIn = ({ policy }: PartitionConfig) => (policy === 'fencing-token' ? 'tokensRefused' : 'conflicts');
 
 /** When a new primary is ready. */
 export function takeoverTime(config: PartitionConfig): number {
@@ -51,12 +48,12 @@ const policy: Fit = (values) => {
     ...withValues(
       { seconds: heartbeat / 250 },
       tell(open, [
-        { untilMs: Math.max(cut, hop), seconds: 4, captions: [`with-${config.policy}`] },
-        { untilMs: cut + 2 * heartbeat, seconds: 2.6, captions: [cutNotes[config.kind]] },
-        { untilMs: ready, seconds: 3.2, captions: ['times-out'] },
-        { untilMs: written, seconds: 3, captions: ['each-writes', 'brief'] },
+        { untilMs: Math.max(cut, hop), seconds: 4.9, captions: [`with-${config.policy}`] },
+        { untilMs: cut + 2 * heartbeat, seconds: 3.7, captions: [cutNotes[config.kind]] },
+        { untilMs: ready, seconds: 4.2, captions: ['times-out'] },
+        { untilMs: written, seconds: 3.3, captions: ['each-writes', 'brief'] },
         { untilMs: heal, seconds: 5, captions: [...outcomes] },
-        { untilMs: met, seconds: 2, captions: ['reconnected', 'brief'] },
+        { untilMs: met, seconds: 3.3, captions: ['reconnected', 'brief'] },
         { untilMs: end, seconds: 5, captions: [...outcomes, 'caught-up', 'conflict'] },
       ]),
     ),
@@ -114,11 +111,11 @@ const merge: Fit = (values) => {
     ...tell(
       open,
       [
-        { untilMs: Math.max(cut, hop), seconds: 4, captions: [`with-${rule}`] },
-        { untilMs: ready, seconds: 3, captions: [cutNotes[config.kind]] },
+        { untilMs: Math.max(cut, hop), seconds: 4.9, captions: [`with-${rule}`] },
+        { untilMs: ready, seconds: 3.4, captions: [cutNotes[config.kind]] },
         { untilMs: answered, seconds: 4, captions: ['each-writes', 'both-accept'] },
         { untilMs: heal, seconds: 1.5, captions: [] },
-        { untilMs: met, seconds: 2.5, captions: ['reconnected', 'brief'] },
+        { untilMs: met, seconds: 3.3, captions: ['reconnected', 'brief'] },
         {
           untilMs: met + hop,
           seconds: 5,
@@ -162,10 +159,10 @@ const token: Fit = (values) => {
     ...tell(
       open,
       [
-        { untilMs: pause, seconds: 4.2, captions: ['with-fencing-token'] },
+        { untilMs: pause, seconds: 4.6, captions: ['with-fencing-token'] },
         { untilMs: granted, seconds: 5, captions: ['cannot-renew'] },
-        { untilMs: resume, seconds: 4, captions: ['next-token'] },
-        { untilMs: resume + hop, seconds: 2.5, captions: ['late-write'] },
+        { untilMs: resume, seconds: 4.7, captions: ['next-token'] },
+        { untilMs: resume + hop, seconds: 3.2, captions: ['late-write'] },
         { untilMs: resume + 3 * hop, seconds: 4.5, captions: ['token-rejected', 'late-accepted'] },
       ],
       { n1: 'n1' },

@@ -15,6 +15,13 @@ const captions = {
   traces: ['spans', 'callers-wait', 'rest-lost', 'slow-span'],
 } as const;
 
+const factsInFocus = {
+  all: ['latencyP95', 'rootCause'],
+  logs: ['linesPerSecond'],
+  metrics: ['latencyP50', 'latencyP95'],
+  traces: ['traceDuration', 'rootCause'],
+};
+
 /** The service that a story makes slow, and the times to which the story adapts. */
 export function timingOf(given: GivenSettings) {
   const config = observabilityConfig(given);
@@ -33,7 +40,8 @@ export function timingOf(given: GivenSettings) {
 /** The last service slows down, and the signals in focus lead to it. The story ends on that finding, before the repair. */
 export function incident(given: GivenSettings) {
   const { requestRate, errorRate, services, target, wayMs, heldMs, gapMs } = timingOf(given);
-  const [before, sign, ...endings] = captions[(given['signals'] ?? 'all') as keyof typeof captions];
+  const focus = (given['signals'] ?? 'all') as keyof typeof captions;
+  const [before, sign, ...endings] = captions[focus];
   const showsIds = given['signals'] === 'logs' && given['scenario'] === 'intro-focus';
   const openMs = Math.round(300 + wayMs + heldMs + 5 * gapMs);
   const slowMs = openMs + 220;
@@ -65,13 +73,13 @@ export function incident(given: GivenSettings) {
       { timeMs: repairMs, action: 'recover', target },
     ],
     stillMs: mayFail ? repairMs - 1 : seenMs + 400,
-    ...(countsSeries && { facts: ['activeSeries', 'latencyP95'] }),
+    facts: countsSeries ? ['activeSeries', 'latencyP95'] : factsInFocus[focus],
     ...storyboard(
       openMs,
       [
-        { untilMs: slowMs, seconds: 2.2, captions: [countsSeries ? 'label-series' : before] },
-        { untilMs: seenMs, seconds: 2.2, captions: ['slows'] },
-        { untilMs: seenMs + 250, seconds: 2.6, captions: [sign] },
+        { untilMs: slowMs, seconds: 4, captions: [countsSeries ? 'label-series' : before] },
+        { untilMs: seenMs, seconds: 3.2, captions: ['slows'] },
+        { untilMs: seenMs + 250, seconds: 3.8, captions: [sign] },
         ...lastBeats,
       ],
       { service: target },

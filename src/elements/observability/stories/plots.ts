@@ -15,7 +15,7 @@ function sample(given: GivenSettings) {
   const board = storyboard(
     listed(40),
     [
-      { untilMs: listed(48), seconds: 5.5, captions: ['all-recorded', 'head-decides', 'tail-waits'] },
+      { untilMs: listed(48), seconds: 5.7, captions: ['all-recorded', 'head-decides', 'tail-waits'] },
       { untilMs: listed(56), seconds: 4, captions: ['some-bad'] },
       { untilMs: listed(60), seconds: 6, captions: [...endings] },
     ],
@@ -30,15 +30,7 @@ function sample(given: GivenSettings) {
   };
 }
 
-const factsInFocus = {
-  all: ['latencyP50', 'latencyP95'],
-  logs: ['linesPerSecond'],
-  metrics: ['latencyP50', 'latencyP95'],
-  traces: ['traceDuration', 'rootCause'],
-};
-
 const focused = (given: GivenSettings) => ({
-  facts: factsInFocus[(given['signals'] ?? 'all') as keyof typeof factsInFocus],
   picture: given['signals'] === 'logs' ? 'warning' : 'signals',
   ...incident(given),
 });

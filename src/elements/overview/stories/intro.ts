@@ -29,7 +29,7 @@ function fit(values: OverviewSettings) {
   const doneMs = (replicas > 1 ? 3 : 2) * hopMs + 2 * START_MS;
   const endMs = doneMs + hopMs;
   const { paces, ...story } = storyboard(0, [
-    { untilMs: crashMs, seconds: 3, captions: ['routed'] },
+    { untilMs: crashMs, seconds: 4, captions: ['routed'] },
     { untilMs: doneMs, seconds: 4.5, captions: ['crashed'] },
     { untilMs: endMs, seconds: 4, captions: ['survived', 'unserved'] },
   ]);

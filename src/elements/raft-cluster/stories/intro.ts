@@ -22,7 +22,7 @@ export function timingOf({ electionTimeoutUs, heartbeatUs, latencyUs, jitterUs, 
 const splitVotes = (timeout: number, election: number) => ({
   stillMs: 2 * timeout + election,
   ...tell(0, [
-    { untilMs: timeout, seconds: 3.5, captions: ['counts-down'] },
+    { untilMs: timeout, seconds: 4, captions: ['counts-down'] },
     { untilMs: timeout + election, seconds: 3.5, captions: ['asks', 'tied'] },
     { untilMs: 2 * timeout, seconds: 1.5, captions: [] },
     { untilMs: 2 * timeout + election, seconds: 5, captions: ['tied-again'] },
@@ -64,10 +64,10 @@ export function failover(config: ClusterConfig, isHelped = false) {
     ...tell(
       open,
       [
-        { untilMs: crash, seconds: hasLearner ? 4 : 2.6, captions: ['leads', 'learns'] },
-        { untilMs: timeout - low / 20, seconds: 2.4, captions: ['crash', 'too-few'] },
+        { untilMs: crash, seconds: 4, captions: ['leads', 'learns'] },
+        { untilMs: timeout - low / 20, seconds: 3.6, captions: ['crash', 'too-few'] },
         { untilMs: timeout, seconds: 0.5, captions: ['crash', 'too-few'] },
-        { untilMs: elected, seconds: 3, captions: ['asks', 'too-few', 'takes-over'] },
+        { untilMs: elected, seconds: 3.3, captions: ['asks', 'too-few', 'takes-over'] },
         {
           untilMs: recover,
           seconds: hasLearner ? 4.5 : 3.5,

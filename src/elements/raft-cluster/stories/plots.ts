@@ -40,7 +40,7 @@ const partition: Fit = (values) => {
     ...withValues(
       { servers, quorum },
       tell(0, [
-        { untilMs: asked, seconds: 4, captions: ['needs-quorum'] },
+        { untilMs: asked, seconds: 5.3, captions: ['needs-quorum'] },
         { untilMs: elected, seconds: 3.6, captions: ['asks', 'sides-ask'] },
         { untilMs: confirmed, seconds: 5, captions: ['side-elects'] },
         { untilMs: confirmed + hop / 2, seconds: 4.5, captions: ['side-commits', 'no-side'] },
@@ -75,9 +75,9 @@ const rejoin: Fit = (values) => {
     ...tell(
       open,
       [
-        { untilMs: cut, seconds: 4, captions: ['leads', 'asks-first'] },
-        { untilMs: cut + high, seconds: 2.8, captions: ['cut-off'] },
-        { untilMs: heal, seconds: 4, captions: ['keeps-term'] },
+        { untilMs: cut, seconds: 5.2, captions: ['leads', 'asks-first'] },
+        { untilMs: cut + high, seconds: 3.4, captions: ['cut-off'] },
+        { untilMs: heal, seconds: 4.9, captions: ['keeps-term'] },
         { untilMs: refused, seconds: 4.5, captions: ['returns'] },
         { untilMs: refused + round, seconds: 0.8, captions: [] },
         { untilMs: refused + round + hop, seconds: 5.2, captions: [config.preVote ? 'rejoined' : 'disrupted'] },

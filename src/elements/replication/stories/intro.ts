@@ -27,16 +27,18 @@ function failover({ replicas, mode, fencing, failover: how, failoverAfterUs }: R
       // A fenced primary restarts as a replica by itself.
       ...(isManual && !fencing ? [actAt(recover, 'rejoin', 'p1')] : []),
     ],
+    facts: ['lastWriteLatency', 'lostInAll'],
+    show: 'receipt-label',
     stillMs: promote + hop,
     picture: replicas > 5 ? 'logs' : 'confirmation',
     ...tell(
       0,
       [
-        { untilMs: cut, seconds: 2.5, captions: ['confirms-first', 'copies-first', 'only-server'] },
-        { untilMs: crash, seconds: 2.3, captions: ['cut-off'] },
+        { untilMs: cut, seconds: 4, captions: ['confirms-first', 'copies-first', 'only-server'] },
+        { untilMs: crash, seconds: 3.2, captions: ['cut-off'] },
         {
           untilMs: promote,
-          seconds: how === 'auto' ? 4.5 : 2.4,
+          seconds: how === 'auto' ? 4.5 : 3.2,
           captions: ['primary-down', 'lost-write', 'nothing-lost'],
         },
         {
@@ -54,9 +56,10 @@ function failover({ replicas, mode, fencing, failover: how, failoverAfterUs }: R
 /** Two leaders write the same key at once. */
 const conflict = (servers: number, hop: number) => ({
   actions: [actAt(hop / 50, 'write', 'l1'), actAt(2 * hop, 'write', 'l1'), actAt(2 * hop, 'write', `l${servers}`)],
+  facts: ['conflicts', 'lostInAll'],
   stillMs: 4 * hop,
   ...tell(0, [
-    { untilMs: 2 * hop, seconds: 3.4, captions: ['each-leads'] },
+    { untilMs: 2 * hop, seconds: 4.7, captions: ['each-leads'] },
     { untilMs: 3 * hop, seconds: 3.5, captions: ['concurrent'] },
     { untilMs: 6 * hop, seconds: 5, captions: ['both-stay', 'last-wins'] },
   ]),
@@ -70,9 +73,10 @@ const outage = (servers: number, hop: number) => ({
     ...(servers > 1 ? [actAt(2.1 * hop, 'write', 'r1')] : []),
     actAt(5 * hop, 'recover'),
   ],
+  facts: ['lastWriteLatency'],
   stillMs: 4.5 * hop,
   ...tell(0, [
-    { untilMs: 2 * hop, seconds: 3.2, captions: ['no-leader'] },
+    { untilMs: 2 * hop, seconds: 4, captions: ['no-leader'] },
     { untilMs: 5 * hop, seconds: 4.5, captions: ['quorum-left', 'no-quorum'] },
     { untilMs: 8 * hop + 500, seconds: 5, captions: ['replica-back'] },
   ]),

@@ -75,10 +75,10 @@ function acknowledgements(values: ReplicationSettings) {
       { count, replicas: config.replicas, seconds: silence / 1000 },
       tell(0, [
         { untilMs: confirmed, seconds: count ? 2.8 : 0.3, captions: [...mechanisms] },
-        { untilMs: cut, seconds: count ? 1.8 : 2.8, captions: [] },
+        { untilMs: cut, seconds: count ? 2.2 : 3.7, captions: [] },
         { untilMs: waited, seconds: count ? 2.8 : 0.3, captions: ['cut-off', 'enough-reached', 'too-few-left'] },
-        { untilMs: crash, seconds: degrades ? 3.8 : 2, captions: ['degraded'] },
-        { untilMs: promote, seconds: silence ? 4 : 2.2, captions: ['primary-down', 'detecting'] },
+        { untilMs: crash, seconds: degrades ? 3.8 : 2.9, captions: ['degraded'] },
+        { untilMs: promote, seconds: silence ? 4 : 3.2, captions: ['primary-down', 'detecting'] },
         {
           untilMs: end,
           seconds: 4.5,
@@ -111,7 +111,7 @@ function reads(values: ReplicationSettings) {
         0,
         [
           { untilMs: settled, seconds: 4.5, captions: [...mechanisms] },
-          { untilMs: read, seconds: 4, captions: ['reads-replica'] },
+          { untilMs: read, seconds: 4.8, captions: ['reads-replica'] },
           { untilMs: end, seconds: 4.5, captions: ['lag-shows', 'applied-in-time', 'reads-primary'] },
         ],
         {},
@@ -135,8 +135,8 @@ function leaders(values: ReplicationSettings) {
     ],
     stillMs: 5 * hop,
     ...tell(0, [
-      { untilMs: 2.3 * hop, seconds: 4, captions: ['each-leads'] },
-      { untilMs: 3.2 * hop, seconds: 4, captions: ['writes-cross'] },
+      { untilMs: 2.3 * hop, seconds: 4.7, captions: ['each-leads'] },
+      { untilMs: 3.2 * hop, seconds: 4.2, captions: ['writes-cross'] },
       { untilMs: 6 * hop, seconds: 5, captions: ['both-stay', 'last-wins'] },
     ]),
   };
@@ -166,9 +166,9 @@ function quorums(values: ReplicationSettings) {
     ...withValues(
       { servers, read, write },
       tell(0, [
-        { untilMs: 2.2 * hop, seconds: 4, captions: ['quorums'] },
-        { untilMs: asked, seconds: 4.2, captions: ['write-without'] },
-        { untilMs: answered, seconds: 3, captions: ['compares'] },
+        { untilMs: 2.2 * hop, seconds: 4.4, captions: ['quorums'] },
+        { untilMs: asked, seconds: 4.7, captions: ['write-without'] },
+        { untilMs: answered, seconds: 3.5, captions: ['compares', 'read-meets', 'read-misses'] },
         { untilMs: end, seconds: 4.5, captions: ['read-meets', 'read-misses'] },
       ]),
     ),

@@ -77,8 +77,8 @@ const retrying = { ...two, retryBudget: 'none' };
 const outcomes = { picture: 'retries', show: ['outcomes'] };
 
 export const intros = {
-  intro: introOf({ ...two, names: 'h2=stock A,h3=stock B' }, { picture: 'retries' }),
-  'intro-full': introOf({ requestRate: 30 }, { picture: 'retries' }),
+  intro: introOf({ ...two, names: 'h2=stock A,h3=stock B' }, { picture: 'retries', facts: breakerFacts }),
+  'intro-full': introOf({ requestRate: 30 }, { picture: 'retries', facts: breakerFacts }),
   'intro-mtls': introOf(
     { ...two, requestRate: 0, bodies: 'o1=rack' },
     { picture: 'mtls', show: ['outsider'], mention: ['mtls'], facts: () => ['handshakes', 'outsidersRefused'] },

@@ -34,8 +34,8 @@ function told(
   const board = storyboard(
     openMs,
     [
-      { untilMs: firstMs, seconds: 4.4, captions: [first!] },
-      { untilMs: secondMs, seconds: 4.4, captions: [...(second as string[])] },
+      { untilMs: firstMs, seconds: config.mode === 'ambient' ? 5.7 : 5.3, captions: [first!] },
+      { untilMs: secondMs, seconds: config.mode === 'ambient' ? 5.4 : 4.4, captions: [...(second as string[])] },
       { untilMs: endMs, seconds: 6.5, captions: [...endings] },
     ],
     { host: `h${splitNumber(config)}`, caller: splitCaller(config) },
@@ -73,8 +73,8 @@ function outage(config: ServiceMeshConfig) {
     ...storyboard(
       openMs,
       [
-        { untilMs: failMs, seconds: 2.6, captions: ['proxied'] },
-        { untilMs: outMs, seconds: 3.2, captions: ['host-fails', 'host-retried'] },
+        { untilMs: failMs, seconds: 4, captions: ['proxied'] },
+        { untilMs: outMs, seconds: 3.4, captions: ['host-fails', 'host-retried'] },
         { untilMs: endMs, seconds: 6.4, captions: [...endings] },
       ],
       { host: `h${splitNumber(config)}` },

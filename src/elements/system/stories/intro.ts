@@ -70,10 +70,15 @@ export const intro: Scenario<Id> = {
       picture,
       ...(isOwnSystem(values) && mode !== 'plain' && { yieldsToScripts: true }),
       // A poster of the author's own architecture should not show it broken.
-      ...(!isOwnSystem(values) && { stillMs: 7000 }),
+      ...(!isOwnSystem(values) && { stillMs: 7000, facts: ['success'] }),
       actions: [
         { timeMs: crashMs, action: 'crash', target: id },
         ...(restartsItself ? [] : [{ timeMs: recoverMs, action: 'recover', target: id }]),
+      ],
+      // The opening caption gets four seconds.
+      paces: [
+        { fromMs: openMs, pace: (crashMs - openMs) / 4 },
+        { fromMs: crashMs, pace: 1000 },
       ],
       notes: [
         note(0, crashMs, `${asked}all-up`, ''),

@@ -23,16 +23,17 @@ export function fitIntro(values: GivenSettings) {
       0,
       [
         { untilMs: crashMs, seconds: 4.2, captions: ['unanimous'] },
-        { untilMs: dueMs, seconds: 3, captions: ['down'] },
+        { untilMs: dueMs, seconds: 3.7, captions: ['down'] },
         // With `abort-share`, everyone may vote no. A split vote can delay the standby.
         isShared
           ? { untilMs: backMs, seconds: 3.5, captions: ['standby'] }
-          : { untilMs: backMs, seconds: 4.5, captions: ['blocked', 'all-abort'] },
+          : { untilMs: backMs, seconds: 4.6, captions: ['blocked', 'all-abort'] },
         { untilMs: freeMs, seconds: 4, captions: [isShared ? 'standby' : 'back'] },
       ],
       { coordinator: 'c1' },
       [{ fromMs: freeMs, pace: 2 * hopMs }],
     ),
+    facts: ['awaitingDecision', 'longestLock'],
     stillMs: dueMs + hopMs,
     actions: [
       { timeMs: 1, action: 'begin', args: { item: 'x' } },

@@ -34,8 +34,8 @@ function dropsAnother({ state, settings }: At): boolean {
 export const stories: Stories<ObservabilityState> = {
   bare: {
     working,
-    event: (at) => (isOnSampling(at) ? dropsAnother(at) : slows(at) && alerts(at)),
-    consequence: (at) => (isOnSampling(at) ? hasEveryOutcome(at) : findsCause(at)),
+    event: (at) => (isOnSampling(at) ? dropsAnother(at) : slows(at)),
+    consequence: (at) => (isOnSampling(at) ? hasEveryOutcome(at) : alerts(at) && findsCause(at)),
   },
   ordinary: {
     services: ['app,db', 'web,api,db', 'web,auth,search,orders,db,cache'],

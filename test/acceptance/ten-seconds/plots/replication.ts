@@ -17,9 +17,10 @@ const plot = (event: Holds, consequence: Holds): Plot<StrategyState> => ({
 const isLastConfirmed: Holds = (moment) =>
   saw('replication.confirm', 'lsn', moment.last!('replication.write')!.data['lsn'])(moment);
 const confirmedSinceCut: Holds = ({ last }) => last!('replication.confirm')!.seq > last!('fault.cut')!.seq;
+const losesWrites: Holds = ({ last }) => Number(last!('replication.failover')?.data['lost']) > 0;
 
 const byMode = {
-  async: plot(crashed, ({ last }) => Number(last!('replication.failover')?.data['lost']) > 0),
+  async: plot(saw('fault.cut'), losesWrites),
   sync: plot(saw('fault.cut'), (moment) => crashed(moment) && !isLastConfirmed(moment)),
   'semi-sync': plot(saw('fault.cut'), (moment) => crashed(moment) && confirmedSinceCut(moment)),
   'multi-leader': plot(
@@ -54,7 +55,7 @@ export const stories: Stories<StrategyState> = {
   figures: {
     'replication-lag': plot(saw('replication.confirm', 'lsn', 2), saw('replication.stale-read')),
     'stale-profile': plot(saw('replication.confirm', 'value', 'Sam'), saw('replication.stale-read', 'value', 'Alex')),
-    'lost-write': byMode.async,
+    'lost-write': plot(crashed, losesWrites),
     'synchronous-replication': plot(saw('replication.ship'), saw('replication.confirm', 'acks', 1)),
     'blocked-write': plot(crashed, saw('replication.blocked')),
     'semi-synchronous': plot(crashed, saw('replication.confirm', 'lsn', 2)),
