@@ -114,7 +114,9 @@ export function facts(moment: RingMoment): readonly Fact[] {
   if (!told) return usual.map((name) => readoutFacts[name](moment));
 
   // The effect of virtual nodes is on the shares, whatever the story was about.
-  return withDamage(moment, told, () => (hasTried(moment, 'vnodes') ? [readoutFacts.imbalance(moment)] : []));
+  return withDamage(moment, told, () =>
+    hasTried(moment, 'vnodes') ? [{ ...readoutFacts.imbalance(moment), effect: 'main' }] : [],
+  );
 }
 
 /** Explains the number of keys moved, from the algorithm's guarantee and the actual result. */

@@ -149,7 +149,9 @@ export const withSignalDamage = (moment: ObservingMoment, told: readonly Fact[])
   withDamage(moment, told, () => [
     errorFact(moment),
     readoutFacts.latencyP95(moment),
-    ...(hasTried(moment, 'sampling') || hasTried(moment, 'tailSampling') ? [readoutFacts.tracesKeptShare(moment)] : []),
+    ...(hasTried(moment, 'sampling') || hasTried(moment, 'tailSampling')
+      ? [{ ...readoutFacts.tracesKeptShare(moment), effect: 'main' as const }]
+      : []),
   ]);
 
 export const facts = (moment: ObservingMoment): readonly Fact[] =>

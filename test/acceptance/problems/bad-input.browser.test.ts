@@ -109,6 +109,8 @@ for (const { tag, type, node } of elements) {
           at = `${row}`;
           set(name, attribute, text);
           await settled(figure);
+          // The diagram loads the check of `fault` on demand.
+          if (name === 'fault') await import('../../../src/story/checks/fault.ts').then(() => settled(figure));
           const detail = reported.get(`${row} ${attribute}`);
           if (strict.includes(spec.kind) && never.includes(text))
             assert.ok(detail, `${attribute}="${text.slice(0, 20)}" was reported`);

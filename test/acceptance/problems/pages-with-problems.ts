@@ -87,7 +87,7 @@ export const pagesWithProblems: readonly PageWithProblems[] = [
   ['a word for a time', ring('', '<ds-at time="soon" do="add"></ds-at>'), 'child.invalid-time'],
   ['an action without a verb', ring('', at('')), 'child.invalid-command command.missing-action'],
   ['a still before its note', ring('', '<ds-note time="1s" still="500ms">Look.</ds-note>'), 'child.invalid-still'],
-  ['an empty note', ring('', '<ds-note time="1s"></ds-note>'), 'child.empty'],
+  ['a fault on an element that takes none', '<ds-gossip fault="crash n1"></ds-gossip>', 'markup.fault-not-taken'],
   ['a bad value in a system', system('', '<ds-node name="db" workers="lots"></ds-node>'), 'system.error.at-value system.config.value'],
   ['a broken flowchart', '<ds-system paused view="2d"><pre>\nflowchart LR\na --> b[open</pre></ds-system>', 'system.error.in-flowchart system.syntax.unclosed'],
 

@@ -28,7 +28,8 @@ describe('addStrings', () => {
       addStrings('fi', { [key]: translation });
       const text = translator('fi');
       const translated = english.filter(([id]) => text(id) === translation);
-      assert.ok(translated.length > 0, key);
+      // An empty note is not a mistake, so nothing shows this message.
+      assert.equal(translated.length > 0, key !== '{child} has no text and shows nothing', key);
       for (const [id, template] of translated) assert.deepEqual(placeholders(template), placeholders(key), id);
     }
   });
