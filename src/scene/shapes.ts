@@ -33,7 +33,8 @@ export function onCircle(radius: number, turn: number): Floor {
 
 /** Circle as a polygon. */
 export function circle(radius: number, sides = 48): Floor[] {
-  return Array.from({ length: sides }, (_, i) => onCircle(radius, i / sides));
+  // Modules call this as they load, which may be before a legacy library's `Array.from` has been repaired.
+  return [...Array(sides).keys()].map((i) => onCircle(radius, i / sides));
 }
 
 /** A convex polygon with rounded corners, with `steps` points per corner. */

@@ -95,6 +95,10 @@ export function isOwn(box: Box, subject: Subject, ground: Ground): boolean {
   return isNearest(own, rival);
 }
 
+/** Whether another body is so close to a callout that readers would not follow its line. */
+export const hasCloseRival = (box: Box, subject: Subject, ground: Ground): boolean =>
+  distancesOf(box, subject, ground).rival < 14;
+
 /** Letters do not reach the top and bottom of their line. */
 const inkOf = (box: Box): Box => grown(box, 0, -2);
 

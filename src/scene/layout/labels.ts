@@ -11,7 +11,7 @@ import { clamp } from '../clamp.ts';
 import { isSame } from '../is-same.ts';
 import { leaderOf } from './leader.ts';
 import { contoursOf } from './contours.ts';
-import { isOwn, isStruck, type Ground } from './costs.ts';
+import { hasCloseRival, isOwn, isStruck, type Ground } from './costs.ts';
 import { fixedTexts } from './fixed.ts';
 import { measure, type LabelRequest, type Measured, type Said } from './measure.ts';
 import { briefAmong, growthOf, isLong, namesIn, sizesDown, SMALLEST } from './names.ts';
@@ -155,9 +155,10 @@ function placeOne(request: LabelRequest, ground: Ground, past: Past): [Measured,
   return null;
 }
 
-/** Whether a label stands by its subject. One that cannot move must not have been pushed from the frame onto a body. */
-function isWellPlaced(request: LabelRequest, { box }: Place, ground: Ground): boolean {
-  if (!request.sure) return isOwn(box, request, ground);
+/** Whether a label is whole, and stands by its subject. One that cannot move must not have been pushed from the frame onto a body. */
+function isWellPlaced(request: LabelRequest, [size, { box }]: [Measured, Place], ground: Ground): boolean {
+  if (size.text.endsWith('…')) return false;
+  if (!request.sure) return isOwn(box, request, ground) || (!!request.hasLine && !hasCloseRival(box, request, ground));
 
   const isPushed = box.left <= ground.stage.left + 1 || box.right >= ground.stage.right - 1;
   return !isPushed || !ground.bodies.some((body) => overlaps(body, box));
@@ -168,8 +169,8 @@ function placeWithMargin(request: LabelRequest, ground: Ground, past: Past): [Me
   const { stage } = ground;
   const { left, right } = request.around;
   const inside = placeOne(request, ground, past);
-  const isAtFrame = Math.min(left - stage.left, stage.right - right) < FRAME_REACH;
-  if (!isAtFrame || (inside ? isWellPlaced(request, inside[1], ground) : !request.needed)) return inside;
+  const isAtFrame = request.hasLine || Math.min(left - stage.left, stage.right - right) < FRAME_REACH;
+  if (!isAtFrame || (inside ? isWellPlaced(request, inside, ground) : !request.needed)) return inside;
 
   const whole = { ...grown(stage, MARGIN - 2, 0), top: stage.top === MARGIN ? 2 : stage.top };
   return placeOne(request, { ...ground, stage: whole }, past);

@@ -1,6 +1,6 @@
 /** Laid-out text, and a helper that centres it on a point in the scene. */
 import type { Camera } from '../camera.ts';
-import type { Backing } from '../ink.ts';
+import type { Backing } from '../marks/backing.ts';
 import type { NodeMark, Point, Role, SolidMark } from '../picture.ts';
 import { boxAround, type Box } from './boxes.ts';
 import { textWidth } from './widths.ts';

@@ -1,5 +1,5 @@
 /** Text in a scene. */
-import type { Backing } from '../ink.ts';
+import type { Backing } from './backing.ts';
 import type { Point } from './point.ts';
 import type { Priority } from './priority.ts';
 import type { Role } from './role.ts';

@@ -12,8 +12,8 @@ accDescr: Orders reach the records.
 users --> a[Content Delivery Edge] --> b[Public Entry Gateway] --> c[Web &#40EU&#41] --> d["📦<br>Order Intake"]
 d -->|reserves| e[Stock Keeping Service] & f[Price Finding Service] & g[Parcel Booking Service] --> h[(Records)]`;
 
-async function show(content: string, style = 'width:760px') {
-  const figure = figureIn(put(`<ds-system paused view="2d" style="${style}">${content}</ds-system>`));
+async function show(content: string, style = 'width:760px', attributes = '') {
+  const figure = figureIn(put(`<ds-system paused view="2d" style="${style}" ${attributes}>${content}</ds-system>`));
   await figure.ready;
   const all = (selector: string) => [...inside(figure).querySelectorAll<HTMLElement>(selector)];
   const box = (selector: string) => all(selector)[0]!.getBoundingClientRect();
@@ -93,9 +93,9 @@ describe('a flowchart in a <ds-system>', () => {
     await until(() => !shows('h'), 'the reader’s view');
   });
 
-  it('follows the built-in crash, however few its parts are', async () => {
+  it('follows the crash of its fault, however few its parts are', async () => {
     const few = 'flowchart LR\nusers --> a[Entry Gateway] --> b[Order Service] --> c[Stock Service] --> db[(Records)]';
-    const { figure, shows } = await show(`<pre>${few}</pre>`, 'width:300px;height:300px');
+    const { figure, shows } = await show(`<pre>${few}</pre>`, 'width:300px;height:300px', 'fault="crash db"');
     assert.equal(shows('db'), false);
     await figure.seek(6000);
     await until(() => shows('db'), 'the crashed part');

@@ -65,7 +65,7 @@ describe('the ending of a figure', () => {
       /^(?=.*Request (\d+) done).*"text":"\1"/,
       /^(?=.*Request (\d+) done).*"text":"\1"/,
     ],
-    ['hash-ring', 'virtual-nodes-crash', /^(?=.*B \+15%)(?=.*C \+13%).*A’s token/, /^(?!.*C \+).*B \+46%.*next token/],
+    ['hash-ring', 'virtual-nodes-crash', /^(?=.*B \+15%)(?=.*C \+13%).*Was A’s/, /^(?!.*C \+).*B \+46%.*next token/],
     ['hash-ring', 'hot-spot', /^(?!.*Before)/, /Before: all 6/],
     ['checkout', 'dual-write', /Order 8/, /Order 8/],
     ['message-queue', 'high-watermark', /"Offset".*Replicating/, /"Offset".*Replicating/],

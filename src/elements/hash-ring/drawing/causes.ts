@@ -66,8 +66,9 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     const turns = (turnOf(ring.positions[tokenAt(ring, to * circle)]!) - to + 1) % 1;
     const points = Array.from({ length: 17 }, (_, n) => at(to + (turns * n) / 16, radii.rail));
     picture.paint({ form: 'line', id: `taken/${to}/next`, tone: 'text', width: 0.08, arrow: true, over: true, points });
-    // Only the pin and the arrow at the front have room for their names, and not on a phone.
-    if (!hasGains || moment.tall || slices.some((other) => at(other.to, 1).z > at(to, 1).z)) continue;
+    // Only the pin and the arrow at the front have room for their names, and on a phone only if they are alone.
+    if (!hasGains || (moment.tall && slices.length > 1) || slices.some((other) => at(other.to, 1).z > at(to, 1).z))
+      continue;
     const look = { role: 'text', priority: 'note', ground: 'rim', small: true } as const;
     const { x, z } = at(to, tokenRadius);
     const pin = {

@@ -75,6 +75,10 @@ function lanesInOrder({ state: { config, groups } }: QueueMoment, ids: readonly 
   return lanes.sort((a, b) => ownerOf(a) - ownerOf(b) || (a % ids.length) - (b % ids.length));
 }
 
+/** A phone has no width to spare, but the few consumers of a queue leave room under each. */
+const hasNamesBelow = ({ tall, state }: QueueMoment): boolean =>
+  tall && state.config.mode === 'queue' && state.members.size <= 3;
+
 function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number): Draft {
   const { tall, state } = moment;
   const { beside, others } = castOf(moment);
@@ -127,7 +131,7 @@ function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number
     nameRoom,
     hasSideNames: true,
     isColumn: true,
-    nameSides: Object.fromEntries(inFront.map((id) => [id, 'below'])),
+    nameSides: Object.fromEntries([...inFront, ...(hasNamesBelow(moment) ? beside : [])].map((id) => [id, 'below'])),
   };
 }
 
@@ -142,7 +146,8 @@ export function columnLayout(moment: QueueMoment): Layout | undefined {
 
   // The name of the group stands under the column.
   const heading = roomFor(moment, [moment.text('message-queue.group', { name: state.config.groups[0]?.name ?? '' })]);
-  const sideRoom = Math.max(roomFor(moment, beside.map(name)), heading - 2.3);
+  const nameRoom = roomFor(moment, beside.map(name));
+  const sideRoom = hasNamesBelow(moment) ? nameRoom / 2 - 0.8 : Math.max(nameRoom, heading - 2.3);
   return cached(moment, ['column', lanes, sideRoom, crowdRoom(moment), hasBrokerCrowd(moment)], () =>
     levelled(finished(arrange(moment, lanes, sideRoom), (each) => groundOf(state, each))),
   );

@@ -79,8 +79,9 @@ export function drawHandover(scene: Scene): boolean {
     point({ ...at, y: 1.4 }, 'ok', text('message-queue.handover.several', { count: all.size }));
   } else if (again && state.members.has(again.heir)) {
     const values = { name: name(again.heir), number: again.message.slice(1) };
-    const at = again.wasHeld ? drawMove(scene, member.id, [again.heir], again.message) : heldPlace(layout, again.heir);
-    point({ x: at.x, y: 1.4, z: at.z }, 'ok', text('message-queue.handover.redelivered', values));
+    if (again.wasHeld) drawMove(scene, member.id, [again.heir], again.message);
+    const { x, z, size } = heldPlace(layout, again.heir);
+    point({ x, y: 0.7 * size, z }, 'ok', text('message-queue.handover.redelivered', values));
   } else if (lost.length > 0) {
     const values = { name: name(member.id), count: lost.length };
     point(drawLeft(scene, member.id, lost, 'fail'), 'fail', text('message-queue.handover.lost', values));
