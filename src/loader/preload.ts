@@ -7,6 +7,9 @@ import { preloadLists } from './preload-lists.ts';
 /** A first picture may wait for a download of its own. On a fast network, that arrives within this time. */
 const headStartMs = 100;
 
+/** On a busy device, the page may never be idle. */
+const mostWaitMs = 3000;
+
 const requested = new Set<string>();
 
 /** The script that is the loader, or that imports it. An empty tag only names the folder. */
@@ -58,5 +61,9 @@ export function preload(diagram: Element): void {
     for (const [selector, files] of preloadLists[diagram.localName] ?? [])
       if (diagram.matches(selector)) for (const file of files) setTimeout(request, 0, file);
   };
-  setTimeout(() => (globalThis.requestIdleCallback ?? setTimeout)(requestAll), headStartMs);
+  const whenIdle = (): unknown =>
+    'requestIdleCallback' in globalThis
+      ? requestIdleCallback(requestAll, { timeout: mostWaitMs })
+      : setTimeout(requestAll);
+  setTimeout(whenIdle, headStartMs);
 }
