@@ -28,6 +28,8 @@ const allowed = new Set([
   // Read only in listeners for touch events, which Safari on a Mac never fires.
   'TouchEvent.touches',
   'TouchList.length',
+  // Used only on SVG. Older versions of Chrome lack it only for HTML text.
+  'paint-order',
   // Declarations that a browser can safely ignore.
   'accent-color',
   'contain-intrinsic-inline-size',
