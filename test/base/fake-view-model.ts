@@ -241,6 +241,10 @@ export class FakeViewModel implements ViewModel {
     };
   }
 
+  get unlabelledLegend(): ViewModel['legend'] {
+    return this.legend.filter(({ labelled }) => !labelled);
+  }
+
   loadInspector(): Promise<void> {
     return Promise.resolve();
   }

@@ -8,7 +8,7 @@ import { gapBetween, nodeBox, obstacles, overlaps, solidBox } from './boxes.ts';
 import { layoutLabels, type LaidText } from './labels.ts';
 import { contoursOf } from './contours.ts';
 import { gapTo } from './nearness.ts';
-import { inTwoLines, signAmong, signOf } from './names.ts';
+import { inTwoLines, signAmong, signOf, wrapped } from './names.ts';
 import { fitted, textWidth } from './widths.ts';
 
 const WIDE: Frame = { width: 1246, height: 584, inset: { top: 0, right: 286, bottom: 0, left: 0 } };
@@ -467,5 +467,11 @@ describe('a label at the edge of a picture', () => {
       const { left, right } = at('label/The last write');
       assert.ok(left >= 10 && right <= PHONE.width - 10, `${left} to ${right}`);
     }
+  });
+});
+
+describe('a label in three lines', () => {
+  it('leaves no short word alone in the middle', () => {
+    assert.equal(wrapped('Each goes to the least busy').at(-1), 'Each goes\nto the\nleast busy');
   });
 });

@@ -107,12 +107,19 @@ const USUAL = 10;
 
 export const isLong = (text: string): boolean => text.length > USUAL;
 
+/** A short word alone on the middle of three lines takes the word before it along, if that makes no line the longest. */
+function withoutOrphan(text: string): string {
+  const even = text.replace(/^(.+) (\S+)\n(\S{1,3})\n/, '$1\n$2 $3\n');
+  const widthOf = (lines: string): number => Math.max(...lines.split('\n').map(({ length }) => length));
+  return widthOf(even) <= widthOf(text) ? even : text;
+}
+
 /** A long text in two lines and, if that makes it narrower still, in three. None for a short text. */
 export function wrapped(text: string): string[] {
   const [first = '', second] = isLong(text) ? inTwoLines(text).split('\n') : [];
   if (!second) return [];
   const three = first.length > second.length ? [inTwoLines(first), second] : [first, inTwoLines(second)];
-  return [...new Set([`${first}\n${second}`, three.join('\n')])];
+  return [...new Set([`${first}\n${second}`, withoutOrphan(three.join('\n'))])];
 }
 
 /** A ring's arcs have the whole names even where its nodes have only signs. */

@@ -119,7 +119,7 @@ export function keptSentence(
 /** What the picture does not label. Without room, it opens from a button. The menu has the whole legend. */
 function legendOf(view: ViewModel, hasRoom: boolean): TemplateResult | typeof nothing {
   if (!view.showsPanel('legend') || !view.lesson.shows('legend') || (!hasRoom && view.compact)) return nothing;
-  const entries = view.legend.filter(({ labelled }) => !labelled);
+  const entries = view.unlabelledLegend;
   if (entries.length === 0) return nothing;
 
   const label = view.text('ui.legend');
