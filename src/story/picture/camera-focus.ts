@@ -44,6 +44,8 @@ export interface CameraFocusInput {
   readonly caption: Caption | null;
   /** When the latest caption began, even if it has ended. -1 before the first. */
   readonly captionedMs: number;
+  /** When the latest step of `fault` struck, unless the reader has acted since. */
+  readonly struckMs?: number | undefined;
   /** The diagram's own description of this moment. */
   sentence(): string;
   /** The events between two times, in simulated ms. */

@@ -78,5 +78,9 @@ export function focusOf(focusInput: CameraFocusInput, picture: Picture, naming: 
     const isExplicit = topic.look !== undefined;
     if (isExplicit || subjects.length > 0) return { subjects, asked, crops: mayCrop && isExplicit && !topic.builtIn };
   }
-  return { subjects: [], asked, crops: false };
+
+  // A chart that is cut off keeps the cause of its ending in view.
+  const { struckMs } = focusInput;
+  const struck = struckMs !== undefined && picture.plate.scale && topicOfCaptionEvent(struckMs, focusInput).ids;
+  return { subjects: [], asked, crops: false, ...(struck && { implied: struck }) };
 }

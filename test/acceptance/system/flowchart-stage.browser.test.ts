@@ -97,7 +97,7 @@ describe('a flowchart in a <ds-system>', () => {
     const few = 'flowchart LR\nusers --> a[Entry Gateway] --> b[Order Service] --> c[Stock Service] --> db[(Records)]';
     const { figure, shows } = await show(`<pre>${few}</pre>`, 'width:300px;height:300px', 'fault="crash db"');
     assert.equal(shows('db'), false);
-    await figure.seek(6000);
+    await figure.seek(12_900);
     await until(() => shows('db'), 'the crashed part');
   });
 
