@@ -11,7 +11,7 @@ function faults(moment: RingMoment) {
   const servers = moment.state.servers.map(({ number, up }) => ({ id: serverId(number), up, frozen: false }));
   // A sentence cannot start with a lone letter.
   const name = withNodeNames(moment.name, (id) => serverWords(moment, Number(id.slice(1))));
-  return commonFaults({ text: moment.text, name, state: {} }, servers);
+  return commonFaults({ ...moment, name, state: {} }, servers);
 }
 
 export const sentence = statusSentence({ faults, effect });

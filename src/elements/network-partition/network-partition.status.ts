@@ -5,7 +5,6 @@ import { commonFaults } from '../../story/text/faults-in-force.ts';
 import { statusSentence, succession } from '../../story/text/status.ts';
 import type { PartitionMoment } from './network-partition.types.ts';
 import { effect } from './network-partition.words.ts';
-import { showsNode } from '../../story/picture/layers.ts';
 
 function faults(moment: PartitionMoment) {
   const { state, nowUs } = moment;
@@ -15,8 +14,7 @@ function faults(moment: PartitionMoment) {
   });
   const services = Object.entries({ f1: state.fencer, l1: state.lock, s1: state.storage });
   const stopped = services.flatMap(([id, { up }]) => (up ? [] : { id, up, frozen: false }));
-  const clients = [...state.clients.keys()].filter((id) => showsNode(moment, id));
-  return commonFaults(moment, [...nodes, ...stopped], clients);
+  return commonFaults(moment, [...nodes, ...stopped], [...state.clients.keys()]);
 }
 
 /** In a split brain, no node has taken over, because the old primary goes on too. */

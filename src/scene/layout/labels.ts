@@ -169,7 +169,9 @@ function placeWithMargin(request: LabelRequest, ground: Ground, past: Past): [Me
   const { stage } = ground;
   const { left, right } = request.around;
   const inside = placeOne(request, ground, past);
-  const isAtFrame = request.hasLine || Math.min(left - stage.left, stage.right - right) < FRAME_REACH;
+  // A callout may stand far from its subject, and a long text reaches the frame from anywhere.
+  const isWide = request.hasLine || inside?.[0].text.endsWith('…');
+  const isAtFrame = isWide || Math.min(left - stage.left, stage.right - right) < FRAME_REACH;
   if (!isAtFrame || (inside ? isWellPlaced(request, inside, ground) : !request.needed)) return inside;
 
   const whole = { ...grown(stage, MARGIN - 2, 0), top: stage.top === MARGIN ? 2 : stage.top };

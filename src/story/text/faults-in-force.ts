@@ -4,6 +4,7 @@ import type { Addressed, NetworkState } from '../../models/kernel/network-state.
 import type { Moment } from '../concept.ts';
 import type { SharedId } from '../../languages/words.ts';
 import { allOf } from './lists.ts';
+import { showsNode } from '../picture/layers.ts';
 
 /** The condition of one node. */
 export interface Health {
@@ -29,6 +30,7 @@ export type Networked = {
 };
 
 type Said = Pick<Moment<unknown, SharedId>, 'text' | 'name'>;
+type Shown = Said & Pick<Moment<unknown>, 'settings'>;
 
 const mostNames = 3;
 
@@ -119,16 +121,26 @@ function linkWords(moment: Said, ways: readonly Way[]): string {
 }
 
 /** A cut that affects only crashed nodes makes no difference, and one between nodes matters more than a client's. */
-function cuts(moment: Said, nodes: readonly Health[], clients: readonly string[], { network }: Networked) {
+function cuts(moment: Shown, nodes: readonly Health[], clients: readonly string[], { network }: Networked) {
   if (!network) return [];
 
   const live = idsOf(nodes.filter(({ up }) => up));
   const isInside = (id: string): boolean => !network.outside.includes(id);
+  // The reader cannot see a client that the author has hidden.
+  const isLeftOut = (id: string): boolean => clients.includes(id) && !showsNode(moment, id);
   const amongNodes = sidesAmong(network, live.filter(isInside));
-  const sides = amongNodes.length > 1 ? amongNodes : sidesAmong(network, [...live, ...clients].filter(isInside));
+  const sides =
+    amongNodes.length > 1
+      ? amongNodes
+      : sidesAmong(
+          network,
+          [...live, ...clients].filter((id) => isInside(id) && !isLeftOut(id)),
+        );
 
   const isDown = (id: string): boolean => nodes.some((node) => node.id === id && !node.up);
-  const all = [...network.cutLinks].map((way) => way.split('>') as unknown as Way).filter((way) => !way.some(isDown));
+  const all = [...network.cutLinks]
+    .map((way) => way.split('>') as unknown as Way)
+    .filter((way) => !way.some((id) => isDown(id) || isLeftOut(id)));
   const betweenNodes = all.filter((way) => way.every((id) => live.includes(id)));
   const ways = betweenNodes.length > 0 ? betweenNodes : all;
 
@@ -144,7 +156,7 @@ function cuts(moment: Said, nodes: readonly Health[], clients: readonly string[]
  * @param clients - They are named only if a partition divides none of `nodes`.
  */
 export function commonFaults(
-  moment: Said & { readonly state: Networked },
+  moment: Shown & { readonly state: Networked },
   nodes: readonly Health[],
   clients: readonly string[] = [],
 ): FaultInForce[] {
