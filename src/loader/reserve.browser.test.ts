@@ -46,13 +46,15 @@ describe('the space that the loader reserves', () => {
       place.release(document);
       await (importers.get(slug) ?? companions.get(slug))!.element();
       await (element as HTMLElement & { readonly ready: Promise<unknown> }).ready;
-      const real = await heights(element, widths);
-      element.remove();
       // A figure also has captions, which can take a line more or less.
       const most = tolerance() + ((await conceptOf(slug)).scenarios.has('intro') ? 0 : 20);
-      widths.forEach((width, at) =>
-        assert.closeTo(real[at] ?? NaN, kept[at] ?? NaN, most, `height at a width of ${width}`),
-      );
+      for (const [at, width] of widths.entries()) {
+        await heights(element, [width]);
+        // A picture that sets its own height lays itself out a few frames after the frame around it.
+        const isNear = (): boolean => Math.abs(element.getBoundingClientRect().height - kept[at]!) <= most;
+        await until(isNear, `a height within ${most} px of ${kept[at]} at a width of ${width}`);
+      }
+      element.remove();
     });
   }
 });
