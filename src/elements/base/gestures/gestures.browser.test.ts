@@ -2,7 +2,7 @@
 import { executeServerCommand, resetMouse, sendMouse, setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../../test/assert.ts';
 import { emulateMedia, needs, tapOrClick } from '../../../../test/driver.ts';
-import { frames, until } from '../../../../test/until.ts';
+import { frames, observersReported, until } from '../../../../test/until.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
 import '../../challenge/ds-challenge.ts';
 import '../../hash-ring/ds-hash-ring.ts';
@@ -245,7 +245,9 @@ describe('data-ds-gesture', () => {
     await open(`${raft('until="300ms"')}<ds-challenge for="a" goal="elections>=2" turn="1s">${move}</ds-challenge>`, 1);
     const challenge = page.querySelector('ds-challenge')!;
     await until(() => diagram().readonly, 'the game');
+    await observersReported();
     await tapOrClick(cues()[0]!);
+    await until(() => !challenge.isUntouched, 'the move');
     await until(() => challenge.solved, 'the win');
   });
 });

@@ -29,7 +29,7 @@ async function setUp() {
       useSteps: (all) => {
         plan = all;
       },
-      stepDriver: { goTo: (step) => void orders.push(plan[step]) },
+      stepDriver: { awaitReader: () => undefined, goTo: (step) => void orders.push(plan[step]) },
     },
     {
       closePanels: () => {

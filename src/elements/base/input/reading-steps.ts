@@ -7,10 +7,13 @@ import type { StepDriver } from '../playback/step-driver.ts';
 import { idOfDiagram, meansAnother } from '../page/find-diagram.ts';
 import { loadPart } from '../page/load-part.ts';
 import { sceneAttribute } from '../page/scene.ts';
+import { arrivalAt } from './step-arrival.ts';
 import type { StepTracker } from './step-tracker.ts';
 
 /** The part of the session that the steps drive. */
-type StepTarget = Pick<Session<object, unknown>, 'useSteps'> & { readonly stepDriver: Pick<StepDriver, 'goTo'> };
+type StepTarget = Pick<Session<object, unknown>, 'useSteps'> & {
+  readonly stepDriver: Pick<StepDriver, 'goTo' | 'awaitReader'>;
+};
 
 /** The pointing words of the steps, once their code has loaded. */
 interface Words {
@@ -177,6 +180,7 @@ export class ReadingSteps implements ReactiveController {
     if (this.controls?.moveTo(step, asked) === false) return;
     if (this.#current) this.#requests.closePanels();
     this.#current = step;
+    this.#session.stepDriver.awaitReader(arrivalAt(step));
     this.#session.stepDriver.goTo(this.#steps.indexOf(step), asked);
     this.#words?.release();
     if (asked) this.report(step);

@@ -2,7 +2,8 @@
  * Finds the current reading step and marks it with `aria-current`.
  *
  * That is the last step whose top is above the reading line, or else the first. Observers report when a step crosses the
- * line. In a pane, whose line moves with the page, scroll events do. This file imports none of a diagram's code,
+ * line. In a pane, whose line moves with the page, scroll events do. The first step stays ahead of the reader until it
+ * crosses the line, or until its text and its diagram are both in view. This file imports none of a diagram's code,
  * because `<ds-steps>` uses it before that has loaded.
  */
 import { demand, distantAttribute } from '../page/distant.ts';
@@ -12,6 +13,7 @@ import { coveredBy, hysteresis, readingLine } from '../place/reading-line.ts';
 import { isInView, offsetOf, panesOf, scrollNow, viewOf, visibleRange } from '../place/view.ts';
 import { followCaret } from './caret.ts';
 import { focusedIn, followFocus } from './focus.ts';
+import { arrivalAt, markAhead, markReached } from './step-arrival.ts';
 import { linkSelector, StepKeys } from './step-keys.ts';
 import type { Reading } from './step-keys.ts';
 
@@ -30,11 +32,21 @@ const clearance = 16;
 /** The Reset button below a step's answers takes no space of its own. In px. */
 const resetHeight = 36;
 
-/** Whether more than half of an element is in view. */
-function inView(element: Element): boolean {
-  const { top, bottom, height } = element.getBoundingClientRect();
+/** How much of a step's text and of its diagram the reader must see to have arrived, short of the line. */
+const arrivedShare = 0.75;
+
+/** The share of an element that is in view, or of as much of it as fits. */
+function shareInView(element: Element, { top, bottom, height } = element.getBoundingClientRect()): number {
   const range = visibleRange(element);
-  return Math.min(bottom, range.bottom) - Math.max(top, range.top) > height / 2;
+  const seen = Math.min(bottom, range.bottom) - Math.max(top, range.top);
+  return seen / Math.min(height, range.bottom - range.top);
+}
+
+/** The box of a step's text. The step's own box goes on to the next step. */
+function textBox(step: Element): DOMRect {
+  const text = step.ownerDocument.createRange();
+  text.selectNodeContents(step);
+  return text.getBoundingClientRect();
 }
 
 /** Where a step's content ends. Its box goes on to the next step. */
@@ -68,7 +80,8 @@ export class StepTracker implements Reading {
   #isInPane = false;
   #listening = new AbortController();
   #stopCaret: (() => void) | undefined;
-  readonly #onScroll = () => !this.#isResting && (this.#isInPane || this.#heldAt !== null) && this.#evaluate();
+  readonly #onScroll = () =>
+    !this.#isResting && (this.#isInPane || this.#heldAt !== null || this.#isAhead) && this.#evaluate();
 
   /**
    * @param figure - The diagram, or the element that holds the scenes.
@@ -94,6 +107,10 @@ export class StepTracker implements Reading {
   /** The current step, which may not have been reported yet. */
   get current(): Element | null {
     return this.#current;
+  }
+
+  get #isAhead(): boolean {
+    return this.#current !== null && arrivalAt(this.#current) !== undefined;
   }
 
   /** Tracks these steps from now on. An empty list stops tracking. */
@@ -156,6 +173,11 @@ export class StepTracker implements Reading {
       for (const step of this.#steps) observer.observe(step);
       return observer;
     });
+
+    // The first step can also come into view without any scrolling, as when a fold opens.
+    const appearance = new IntersectionObserver(() => this.#evaluate(), { threshold: [0, arrivedShare] });
+    appearance.observe(this.#figure);
+    this.#observers.push(appearance);
   }
 
   #evaluate(): void {
@@ -177,7 +199,12 @@ export class StepTracker implements Reading {
       return;
     this.#heldAt = null;
     const next = this.#stepAt(at);
-    if (next) this.#makeCurrent(next);
+    if (next) this.#makeCurrent(next, next === first && !this.#hasReached(first, at));
+  }
+
+  #hasReached(step: Element, at: number): boolean {
+    if (step.getBoundingClientRect().top <= at + hysteresis / 2) return true;
+    return shareInView(this.#figure) >= arrivedShare && shareInView(step, textBox(step)) >= arrivedShare;
   }
 
   #lineOf(step: Element): number {
@@ -202,8 +229,10 @@ export class StepTracker implements Reading {
     return this.#steps[found];
   }
 
-  #makeCurrent(step: Element): void {
+  #makeCurrent(step: Element, isAhead = false): void {
+    if (!isAhead) markReached(step);
     if (step === this.#current) return;
+    if (isAhead && !arrivalAt(step)) markAhead(step);
     this.#current?.removeAttribute('aria-current');
     this.#current = step;
     step.setAttribute('aria-current', 'step');
@@ -302,7 +331,7 @@ export class StepTracker implements Reading {
     if (!link) return;
     // Firefox counts Enter on a link as one click, so `detail` cannot tell them apart.
     const isByKey = !event.pointerType && link.matches(':focus-visible');
-    if (isByKey || inView(this.#figure)) event.preventDefault();
+    if (isByKey || shareInView(this.#figure) > 0.5) event.preventDefault();
     else this.#pinnedUntil = performance.now() + pinnedMs;
     this.#makeCurrent(step);
     this.#drive(true);

@@ -28,6 +28,10 @@ export class StepDriver {
   #tempoSpeed: number | undefined;
   /** Where a paced step waits for its scene. */
   #arrivalMs: number | undefined;
+  /** Resolves when the reader reaches the current step, if it is still ahead of them. */
+  #reader: Promise<void> | undefined;
+  /** Plays the step that has been waiting for the reader. */
+  #start: (() => void) | undefined;
 
   constructor(context: DiagramContext, session: AnySessionState, playhead: Playhead, looks: Camera) {
     this.#context = context;
@@ -98,6 +102,16 @@ export class StepDriver {
     return !this.#context.preferences.reduced && !this.isPausedByReader;
   }
 
+  /** Keeps the next step on its starting state until `arrival`, unless the reader asks for the step. */
+  awaitReader(arrival: Promise<void> | undefined): void {
+    this.#reader = arrival;
+    void arrival?.then(() => {
+      if (this.#reader !== arrival) return;
+      this.#reader = undefined;
+      this.#start?.();
+    });
+  }
+
   /**
    * @param asked - Triggered by the step's button rather than by scrolling. The step then always plays from its start.
    * @param rests - Jumps to the moment that the step describes.
@@ -107,6 +121,7 @@ export class StepDriver {
     this.#leastPace = 0;
     this.#session.outcome.clear();
     if (asked) this.isPausedByReader = false;
+    if (asked) this.#reader = undefined;
     this.#play(index, rests);
     this.#context.changes.emit('view');
   }
@@ -142,7 +157,7 @@ export class StepDriver {
   leave(): void {
     this.#leastPace = 0;
     this.#holdMs = Infinity;
-    this.#arrivalMs = undefined;
+    this.#arrivalMs = this.#start = undefined;
     this.#looks.clear();
   }
 
@@ -159,7 +174,8 @@ export class StepDriver {
     const untouched = run.branches[0]?.id;
     const plays = step.restMs > step.atMs && !rests;
     const startMs = plays ? step.atMs : step.restMs;
-    if (!plays) session.clock.pause('author');
+    const waits = this.#reader !== undefined;
+    if (!plays || waits) session.clock.pause('author');
     const isJustBefore = run.branch === untouched && startMs === step.atMs && nowMs < startMs && nowMs >= this.#holdMs;
     // Advance instead of seeking, to show the events between the previous step and this one.
     if (isJustBefore && !session.clock.underway) this.#playhead.advance(startMs);
@@ -168,10 +184,13 @@ export class StepDriver {
     this.#arrivalMs = session.steps[index]?.pace ? step.atMs : undefined;
     this.#looks.atStep(index);
     // If the step is not playing, `play` would run into the next step.
-    const commands = step.view.filter(({ action }) => plays || action !== 'play');
+    const commands = step.view.filter(({ action }) => (plays && !waits) || action !== 'play');
     inTurn(session, commands, (command) => runViewCommand(session, command, 'author'));
-    session.clock.afterSeek(() => {
-      if (plays && !this.isPausedByReader) session.clock.play('author');
-    });
+    const start = (): void =>
+      session.clock.afterSeek(() => {
+        if (plays && !this.isPausedByReader) session.clock.play('author');
+      });
+    this.#start = waits ? start : undefined;
+    if (!waits) start();
   }
 }
