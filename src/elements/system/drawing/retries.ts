@@ -93,20 +93,23 @@ function arcOver({ state }: SystemMoment, design: Design, { at, link, isCut }: R
   const road = design.roads[at]!;
   const { width } = design.places[link.to]!.heap;
   const isFlat = !design.cards && !design.isDown;
-  const isFull = isFlat && !design.hasClearRoads && isPile(state.nodes[link.to]!.waiting);
+  const meetsPile = isFlat && !design.hasClearRoads;
+  const isFull = meetsPile && isPile(state.nodes[link.to]!.waiting);
   const end = isCut ? faultAt : isFull ? 1 - (0.64 * width) / lengthOf(road) : 1;
   const path = isFlat ? road : beside(road, road.at(-1)!.x < road[0]!.x ? 0.15 : -0.15);
   const { rise } = design.arc;
   // Over a road that rises, the rate needs more room under the arc.
   const from = design.arc.from + (design.hasClearRoads && road[0]!.z > road[1]!.z ? 1 : 0);
-  const to = isFull ? 0.74 * width : design.arc.to;
+  const top = meetsPile ? 0.74 * width : design.arc.to;
+  const to = isFull ? top : design.arc.to;
   const pointAt = (share: number): Point => ({
     ...along(path, share * end),
     y: from + (to - from) * share + 4 * rise * share * (1 - share),
   });
+  // A short pile comes and goes several times a second, so the label always stands where a pile leaves room for it.
   const labelAt = {
-    ...pointAt(design.isDown ? 0.6 : isFull ? 0 : 0.35),
-    y: pointAt(0.5).y + 0.15,
+    ...pointAt(design.isDown ? 0.6 : meetsPile ? 0 : 0.35),
+    y: (from + top) / 2 + rise + 0.15,
   };
   return { pointAt, labelAt, length: lengthOf(road) * end, isFlat };
 }

@@ -6,7 +6,7 @@ import { assert } from '../../../assert.ts';
 import { open } from '../../figures/support.ts';
 import { frameSeconds, play, teachingSteps } from './played-steps.ts';
 import type { Frame } from './played-steps.ts';
-import { flashesIn, hopsIn, missedIn, watch } from './seen-labels.ts';
+import { bouncesIn, flashesIn, hopsIn, missedIn, watch } from './seen-labels.ts';
 
 const inset = { top: 0, right: 0, bottom: 0, left: 0 };
 /** The guide's stage in windows of 1440 × 900 and 390 × 664 px. */
@@ -21,19 +21,28 @@ const exceptions: Record<string, RegExp> = {
   // These states last under half a second, and the labels would be false for too long.
   'mesh-4': /^old config flashes/,
   'ds-replication': /^Write 1 waits flashes at 0.00/,
-  // The picture is framed anew, which moves the label's place off a phone's stage.
-  'storm-jitter-step': /^Gave up flashes/,
+  // The picture is framed anew, which moves a label's place off a phone's stage. The rate moves with each wave.
+  'storm-jitter-step': /^Gave up flashes|\/s bounces/,
   // These would cover something if they stayed.
   'split-votes': /^Vote request \(lost\) hops/,
   'signals-6': /^A slow request left no trace hops/,
   'votes-outbox': /^The outbox kept the message hops/,
+  // These stand on a bar, a pile or a marker, and move with it.
+  'signals-3': /^\d+ bounces/,
+  'balance-sale': /^\d+ waiting bounces/,
+  'stream-5': /^(Offset|Consumer lag|\d+ behind) bounces/,
+  'storm-4': /^\d+ (waiting|shed so far) bounces/,
 };
 
 function assertSteady(name: string, frames: readonly Frame[], screen: Screen): void {
   const seen = watch(frames, stages[screen]);
-  const faults = Object.entries({ flashes: flashesIn(seen), hops: hopsIn(seen), 'is missed': missedIn(seen) }).flatMap(
-    ([fault, labels]) =>
-      labels.map(({ words, from, seconds }) => `${words} ${fault} at ${from.toFixed(2)} s + ${seconds.toFixed(2)} s`),
+  const faults = Object.entries({
+    flashes: flashesIn(seen),
+    hops: hopsIn(seen),
+    bounces: bouncesIn(seen),
+    'is missed': missedIn(seen),
+  }).flatMap(([fault, labels]) =>
+    labels.map(({ words, from, seconds }) => `${words} ${fault} at ${from.toFixed(2)} s + ${seconds.toFixed(2)} s`),
   );
   assert.deepEqual(
     faults.filter((fault) => !exceptions[name]?.test(fault)),

@@ -4,6 +4,7 @@ import { anchorsOf, TextPlacement } from '../../../../src/elements/base/stage/te
 import { SteadyCamera } from '../../../../src/scene/camera.ts';
 import type { Camera } from '../../../../src/scene/camera.ts';
 import type { LaidText } from '../../../../src/scene/layout/text.ts';
+import type { Spot } from '../../../../src/scene/marks/point.ts';
 import { hasSeveralWords, wordingOf } from '../../../../src/scene/marks/wording.ts';
 import type { Picture } from '../../../../src/scene/picture.ts';
 import { keepStanding } from '../../../../src/scene/standing.ts';
@@ -109,3 +110,22 @@ export const missedIn = (frames: readonly SeenFrame[]) =>
           frame.texts.some((text) => frame.laid.includes(text) && name.startsWith(`${text.key} `)),
       ),
   );
+
+/** A label of any length whose own place in the picture jumps and then jumps back, which no layout can steady. */
+export function bouncesIn(frames: readonly SeenFrame[]) {
+  const bounces = [];
+  const before = new Map<string, { now: Spot; left?: Spot & { seconds: number } }>();
+  for (const { picture, camera, seconds, texts } of frames)
+    for (const { id, at, text } of picture.labels) {
+      const size = texts.find(({ key }) => key === `label/${id}`)?.size;
+      if (!size) continue;
+      const now = camera.project(at);
+      const distanceTo = ({ x, y }: Spot): number => Math.hypot(now.x - x, now.y - y);
+      const { now: last = now, left } = before.get(id) ?? {};
+      const hasJumped = distanceTo(last) > 2 * size;
+      if (hasJumped && left && distanceTo(left) < 1 && seconds - left.seconds < leastSeconds)
+        bounces.push({ words: text, from: left.seconds, seconds: seconds - left.seconds });
+      before.set(id, { now, left: hasJumped ? { ...last, seconds } : left });
+    }
+  return bounces;
+}
