@@ -29,7 +29,8 @@ function titleOf(place) {
   if (!section) return guideTitle;
 
   const sectionTitle = `${section.querySelector('h2')?.textContent} · ${guideTitle}`;
-  return place === section ? sectionTitle : `${place.querySelector('h3')?.textContent} · ${sectionTitle}`;
+  const heading = place === section ? null : place.querySelector('h3');
+  return heading ? `${heading.textContent} · ${sectionTitle}` : sectionTitle;
 }
 
 /**

@@ -3,9 +3,8 @@
  * model, which is too slow for each edit, so joining carries these parts over from the previous page.
  */
 import { parse } from 'parse5';
+import { attribute, childrenOf } from './markup.mjs';
 
-const attribute = (element, name) => element.attrs.find((each) => each.name === name)?.value;
-const childrenOf = (node) => node.childNodes.filter((child) => child.tagName);
 const conditionsOf = (element) => ['data-ds-when', 'data-ds-after'].map((name) => attribute(element, name));
 const isStill = (element) => attribute(element, 'class') === 'ds-poster';
 const isLabel = (element) => attribute(element, 'data-ds-position') !== undefined;

@@ -1,8 +1,8 @@
-/** `npm run guide`: writes the guide's page from its chapters. */
+/** `npm run guide`: writes the full guide and the short version from their chapters. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
-import { guidePath, joinGuide, writtenGuide } from './join.mjs';
+import { guidePaths, joinGuide, writtenGuide } from './join.mjs';
 
-const guide = joinGuide();
-if (guide !== writtenGuide()) writeFileSync(join(root, guidePath), guide);
+for (const [version, page] of Object.entries(joinGuide()))
+  if (page !== writtenGuide(version)) writeFileSync(join(root, guidePaths[version]), page);

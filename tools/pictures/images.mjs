@@ -22,6 +22,8 @@ const kinds = {
     steps: [
       ['tools/guide/guide.mjs'],
       [...poster, '--files', 'stills/guide', 'demo/index.html', '--import', 'demo/protocols/guide.js'],
+      // The short version takes its stills from the full guide.
+      ['tools/guide/guide.mjs'],
       [...poster, '--files', 'stills/blog-post', 'demo/blog-post.html'],
       script('hero-stills'),
       ['node_modules/oxfmt/bin/oxfmt', 'demo/blog-post.html'],

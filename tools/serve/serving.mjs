@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { esbuildPlugin } from '@web/dev-server-esbuild';
 import { root } from '../paths.mjs';
 import { target } from '../build/compiler-options.mjs';
-import { guidePath, joinGuide } from '../guide/join.mjs';
+import { guidePaths, joinGuide } from '../guide/join.mjs';
 import { cdnFromSources } from './cdn.mjs';
 import { editorFromSources } from './editor.mjs';
 
@@ -44,7 +44,11 @@ const docsPlugin = {
 /** Shows an edit of a chapter, or of a script of the demo, on the next reload. */
 const guidePlugin = {
   name: 'guide-from-chapters',
-  serve: ({ path }) => (['/demo/', `/${guidePath}`].includes(path) ? { body: joinGuide(), type: 'html' } : undefined),
+  serve({ path }) {
+    const file = path.replace(/\/$/, '/index.html').slice(1);
+    const version = Object.keys(guidePaths).find((each) => guidePaths[each] === file);
+    return version && { body: joinGuide()[version], type: 'html' };
+  },
   // Without a file watcher, the server would keep the first version of each of the demo's scripts.
   transform: ({ path }) => (path.startsWith('/demo/') ? { transformCache: false } : undefined),
 };

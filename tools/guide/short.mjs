@@ -1,0 +1,50 @@
+/** Makes the short version from the full guide's own parts, so that no sentence is written twice. */
+import { stepLinks } from './contents.mjs';
+import { all, attribute, first, replaced, without, withoutTags } from './markup.mjs';
+
+/** @typedef {import('./markup.mjs').Found} Found */
+
+/** @param {Found} chapter */
+function shortChapter({ element, outer }) {
+  const id = attribute(element, 'id');
+  const whole = first(outer, '.whole');
+  const paragraphs = all(without(whole.inner, '.markup, [scenario]'), 'p');
+
+  return [
+    `<section class="chapter" id="${id}" aria-labelledby="${attribute(element, 'aria-labelledby')}">`,
+    first(outer, '.head').outer,
+    `<div class="whole" id="${attribute(whole.element, 'id')}">`,
+    first(whole.inner, '[scenario]').outer,
+    ...paragraphs.map((paragraph) => paragraph.outer),
+    '</div>',
+    first(first(outer, '.folds').inner, '.cards').outer,
+    first(outer, '.compare').outer,
+    first(whole.inner, '.markup').outer,
+    '<div class="onward">',
+    '<h3>Step by step, in the full guide</h3>',
+    stepLinks(outer),
+    '</div>',
+    '</section>',
+  ].join('\n');
+}
+
+/**
+ * The short version has no sources and plays no further examples. A button that is part of a sentence leaves its words.
+ *
+ * @param {string} page
+ */
+const withoutExtras = (page) =>
+  replaced(without(page, '.ref, .used, .buttons'), '[data-example]', ({ inner }) =>
+    withoutTags(inner) === 'Show me' ? '' : inner,
+  );
+
+/**
+ * A link to something that was left out leads to the full guide.
+ *
+ * @param {string} page
+ */
+const withLinksToFullGuide = (page) =>
+  page.replace(/href="#([^"]+)"/g, (link, id) => (page.includes(` id="${id}"`) ? link : `href="index.html#${id}"`));
+
+/** @param {string} page */
+export const shortened = (page) => withLinksToFullGuide(withoutExtras(replaced(page, '.chapter', shortChapter)));
