@@ -15,8 +15,8 @@ import { startGuide } from './guide-start.mjs';
 const widths = [360, 640, 700, 1024];
 /** The timeout for one element to appear. */
 const timeoutMs = 15_000;
-/** The most A4 pages that the guide may take. */
-const mostPages = 60;
+/** The most A4 pages that each version of the guide may take. The short one has a page for each chapter. */
+const mostPages = { 'index.html': 60, 'short.html': 14 };
 const guideProtocols = readdirSync(join(root, 'demo/protocols')).filter((name) => name.startsWith('mug-'));
 const diagrams = [
   'ds-script',
@@ -127,25 +127,27 @@ async function visit(browser, address, use) {
   return said.length > 0 ? said.join('\n') : null;
 }
 
-/** Prints the guide as it loads, and again after reading in it. Returns the printouts that are too long, or null. */
-export async function printGuide(browser, address) {
+/** Prints a version as it loads, and again after reading in it. Returns the printouts that are too long, or null. */
+export async function printGuide(browser, address, file) {
+  const most = mostPages[file];
   const tab = await browser.newPage();
   const said = [];
   const print = async (when) => {
     const pdf = Buffer.from(await tab.pdf({ preferCSSPageSize: true, timeout: 4 * timeoutMs })).toString('latin1');
     const count = pdf.match(/\/Type \/Page\b/g)?.length ?? 0;
-    if (count === 0 || count > mostPages) said.push(`${count} pages ${when}, expected at most ${mostPages}`);
+    if (count === 0 || count > most) said.push(`${count} pages ${when}, expected at most ${most}`);
   };
   try {
     await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
-    await tab.goto(`${address}/demo/index.html`);
+    await tab.goto(`${address}/demo/${file}`);
     await print('after loading');
-    for (const step of await tab.$$('.chapter:nth-of-type(3n + 1) .steps > .challenge')) {
-      await step.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+    for (const place of await tab.$$('.chapter:nth-of-type(3n + 1) :is(.steps > .challenge, .short [scenario])')) {
+      await place.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
       await tab.waitForFunction(
-        ({ dataset }) => document.getElementById(dataset.dsFor).shadowRoot?.querySelector('.canvas > *'),
+        (element) =>
+          (document.getElementById(element.dataset.dsFor) ?? element).shadowRoot?.querySelector('.canvas > *'),
         { timeout: timeoutMs },
-        step,
+        place,
       );
     }
     await print('after reading');
@@ -207,5 +209,5 @@ export async function checkDemoPages(browser, address, report) {
   }
   await checkEditor(browser, report);
   report('the start of the guide', await startGuide(browser, address));
-  report('the guide on paper', await printGuide(browser, address));
+  for (const file of Object.keys(mostPages)) report(`demo/${file} on paper`, await printGuide(browser, address, file));
 }

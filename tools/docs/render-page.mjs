@@ -294,6 +294,7 @@ ${body.includes('<template class="playground"') ? playgroundFiles : ''}</head>
   <nav aria-label="Pages">
     <ul>
       <li><a href="../index.html">Guide</a></li>
+      <li class="wide"><a href="../short.html">Short version</a></li>
       <li><a href="../elements.html">Gallery</a></li>
       <li><a href="../editor.html">Editor</a></li>
       <li><a href="index.html" aria-current="${name === 'README' ? 'page' : 'true'}">Docs</a></li>

@@ -4,6 +4,13 @@ import { all, attribute, first, replaced, without, withoutTags } from './markup.
 
 /** @typedef {import('./markup.mjs').Found} Found */
 
+/**
+ * A chapter's file is the source of the full chapter.
+ *
+ * @param {string} head
+ */
+const withoutSourceLink = (head) => replaced(head, 'a', ({ outer }) => (outer.includes('source.html') ? '' : outer));
+
 /** @param {Found} chapter */
 function shortChapter({ element, outer }) {
   const id = attribute(element, 'id');
@@ -11,8 +18,8 @@ function shortChapter({ element, outer }) {
   const paragraphs = all(without(whole.inner, '.markup, [scenario]'), 'p');
 
   return [
-    `<section class="chapter" id="${id}" aria-labelledby="${attribute(element, 'aria-labelledby')}">`,
-    first(outer, '.head').outer,
+    `<section class="chapter short" id="${id}" aria-labelledby="${attribute(element, 'aria-labelledby')}">`,
+    withoutSourceLink(first(outer, '.head').outer),
     `<div class="whole" id="${attribute(whole.element, 'id')}">`,
     first(whole.inner, '[scenario]').outer,
     ...paragraphs.map((paragraph) => paragraph.outer),

@@ -348,9 +348,9 @@ describe('the guide', () => {
     const links = linksOf(guide);
     assert.deepEqual(
       links.map(([, name]) => name),
-      ['Guide', 'Gallery', 'Editor', 'Docs'],
+      ['Guide', 'Short version', 'Gallery', 'Editor', 'Docs'],
     );
-    for (const name of ['elements', 'editor', 'outages', 'protocols', 'side-by-side', 'blog-post'])
+    for (const name of ['short', 'elements', 'editor', 'outages', 'protocols', 'side-by-side', 'blog-post'])
       assert.deepEqual(linksOf(parse(await sourceOf(`${name}.html`))), links, name);
   });
 });
