@@ -132,6 +132,12 @@ describe('"Edit this figure"', () => {
     }
   });
 
+  it('opens the whole system for the id of a former sandbox', async () => {
+    const text = await textOf('guide/cap-triangle');
+    assert.match(text, /^<ds-cap-theorem scenario="default"/);
+    assert.ok(!/<ds-steps|This tag draws/.test(text), text);
+  });
+
   it('is on every card, story and live example', () => {
     const places = [
       ...all('elements.html', '.card'),

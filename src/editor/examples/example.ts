@@ -31,7 +31,7 @@ const fetchPage: ReadPage = async (path) => {
 /** The step, section or box around the element or heading with this id. */
 export const passageIn = (page: SourceElement, id: string): SourceElement | null | undefined =>
   (page.elementsWithId(id)[0] ?? page.querySelector(`[id=${id}-title],figure[data-example=${id}]`))?.closest(
-    'li,section,aside,figure,div:not([class])',
+    'li,section,aside,figure,div:not([class]),.whole',
   );
 
 async function find(name: string, readPage: ReadPage): Promise<string | undefined> {

@@ -8,7 +8,7 @@ import { tidy } from './tidy.ts';
 import type { Piece } from './tidy.ts';
 
 /** What `poster` wrote, the page's own links, and its reference material. */
-const furniture = `.ds-poster,[${positionAttribute}],.cue,.edit,.ref,.rules,.about`;
+const furniture = `.ds-poster,[${positionAttribute}],.cue,.edit,.ref,.rules,.about,.markup`;
 /** These only serve the page's layout, or lead to other places on the site. */
 const wrappers = 'div,span,section,aside,figure,a:not([href^="https:"])';
 const pageAttributes = ['class', 'style', 'loading', 'data-ds-still'];
