@@ -5,7 +5,7 @@ import { assert } from '../assert.ts';
 
 // These have no types. A computed URL stops the compiler from looking for them.
 const root = new URL('../../', import.meta.url);
-const { joinGuide, writtenGuide } = await import(new URL('tools/guide/join.mjs', root).href);
+const { guidePaths, joinGuide, writtenGuide } = await import(new URL('tools/guide/join.mjs', root).href);
 
 const read = (name: string) => readFileSync(new URL(`demo/chapters/${name}`, root), 'utf8');
 const files = readdirSync(new URL('demo/chapters', root)).filter((name) => name.endsWith('.html'));
@@ -18,18 +18,28 @@ function joined(chapter: string, previous = '', include = 'one.html'): string {
     writeFileSync(join(project, 'demo/chapters/page.html'), `<!-- include ${include} -->`);
     writeFileSync(join(project, 'demo/chapters/one.html'), chapter);
     if (previous) writeFileSync(join(project, 'demo/index.html'), previous);
-    return joinGuide(project).trimEnd();
+    return joinGuide(project).full.trimEnd();
   } finally {
     rmSync(project, { recursive: true });
   }
 }
 
 describe('the chapters of the guide', () => {
-  it('join into the committed page', () => {
-    const [wanted, written] = [joinGuide(), writtenGuide()].map((page: string) => page.split('\n'));
-    for (const [at, line] of wanted!.entries())
-      assert.equal(written![at], line, `demo/index.html:${at + 1} differs from its chapter; run npm run guide`);
-    assert.equal(written!.length, wanted!.length);
+  it('join into the committed pages', () => {
+    for (const [version, page] of Object.entries<string>(joinGuide())) {
+      const [wanted, written] = [page, writtenGuide(version)].map((each: string) => each.split('\n'));
+      for (const [at, line] of wanted!.entries())
+        assert.equal(
+          written![at],
+          line,
+          `${guidePaths[version]}:${at + 1} differs from its chapter; run npm run guide`,
+        );
+      assert.equal(written!.length, wanted!.length);
+    }
+  });
+
+  it('leave out of the full guide what is only for the short version', () => {
+    assert.equal(joined('<p data-only="short">Short</p><p data-only="full" id="a">Full</p>'), '<p id="a">Full</p>');
   });
 
   it('are all included, in the order of their names', () => {

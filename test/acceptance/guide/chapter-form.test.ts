@@ -21,9 +21,9 @@ for (const chapter of withClass(guide, 'chapter'))
       }
     });
 
-    it('ends with the whole system, its main table and a quiz, and folds the rest', () => {
+    it('ends with the whole system, its main table, a quiz, the folds and a closing sentence', () => {
       const shown = childrenOf(chapter).map((tag) => attribute(tag, 'class') ?? tag.tagName);
-      assert.equal(shown.join(' '), 'head ds-steps closing whole compare quiz folds');
+      assert.equal(shown.join(' '), 'head ds-steps whole compare quiz folds closing');
       const folds = childrenOf(part('folds'));
       assert.deepEqual(
         folds.map((fold) => [textOf(childrenOf(fold)[0]!.childNodes[0]!).trim(), attribute(fold, 'open')]),
@@ -36,9 +36,11 @@ for (const chapter of withClass(guide, 'chapter'))
       const [running] = diagramsIn(part('whole'));
       const [shown] = diagramsIn(parseFragment(textOf(named(part('markup'), 'code')[0]!)));
       assert.deepEqual([shown!.tagName, shown!.attrs], [running!.tagName, running!.attrs]);
-      assert.equal(attribute(running!, 'scenario'), 'default');
+      // The default system is healthy, and so would not show the last chapter's topic.
+      const scenario = running!.tagName === 'ds-system' ? 'retry-storm' : 'default';
+      assert.equal(attribute(running!, 'scenario'), scenario);
       assert.deepEqual(linksIn(part('markup')), [
-        `editor.html#example=${running!.tagName.slice('ds-'.length)}/default`,
+        `editor.html#example=${running!.tagName.slice('ds-'.length)}/${scenario}`,
         `docs/${running!.tagName}.html#attributes`,
       ]);
     });

@@ -38,6 +38,10 @@ for (const built of [false, true])
       });
     }
 
+    it("answers with the guide's short version", async () => {
+      assert.match((await get('/demo/short.html')).text, /<title>A short visual guide/);
+    });
+
     it('answers 404 for a folder without an index', async () => {
       for (const path of ['/demo/docs/images/', '/demo/missing/', '/demo/missing'])
         assert.equal((await get(path)).status, 404, path);

@@ -33,8 +33,9 @@ const pages = [
   'outages',
   'protocols',
   ...docsPages.map((name) => `docs/${name}`),
+  'short',
 ];
-const wide = ['index', 'blog-post', 'elements', 'side-by-side', 'outages', 'docs/authors-guide'];
+const wide = ['index', 'short', 'blog-post', 'elements', 'side-by-side', 'outages', 'docs/authors-guide'];
 
 /** Every page opens at the first of its widths, and then its window grows. */
 function widthsOf(page: string): readonly number[] {
