@@ -3,7 +3,7 @@ import { assert } from '../../assert.ts';
 import { attribute, guide, tagsIn, textOf, withClass } from './page.ts';
 
 const termsByChapter = {
-  cap: ['distributed system', 'partition tolerance', 'quorum'],
+  cap: ['distributed system', 'eventual consistency', 'strong consistency', 'partition tolerance', 'quorum'],
   consensus: ['total order', 'election timeout', 'split vote', 'random timeouts', 'AppendEntries'],
   replication: ['primary', 'acknowledgement', 'replication lag', 'read replicas', 'failover'],
   partitions: ['split brain', 'clock skew', 'vector clock', 'fencing token'],

@@ -15,26 +15,23 @@ describeClauses(['cap', 'consensus', 'replication', 'partitions'], {
     'gets an error': { shows: carries(/Error/) },
   },
   'cap-store-5': {
-    'cuts the replicas off': { event: 'cap.partition' },
-    'buys the last mug': { event: 'cap.request n2' },
+    'lose contact': { event: 'cap.partition' },
     'is lost': { when: 'hints=1', shows: carries(/0 left \(lost\)/) },
     'checks the stock': { event: 'cap.request n1' },
   },
   'raft-sold-twice': {
     'each read the stock': { event: 'protocol.begin n2', when: 'sawOne=0' },
     'Both see one mug': { event: 'protocol.end n2', when: 'sawOne=2' },
-    'both buy it': { event: 'protocol.begin n2', when: 'sawOne=2; sold=0' },
   },
   'raft-2': {
     'waits for': { when: 'leader=none; elections=0' },
-    'becomes a candidate': { event: 'raft.candidate n1' },
+    'requests votes': { event: 'raft.candidate n1' },
     'becomes the leader': { event: 'raft.leader n1' },
   },
   'raft-3': {
-    'adds each order': { event: 'raft.append n1' },
+    'adds Paris’s order': { event: 'raft.append n1' },
     committed: { event: 'raft.commit n1', when: 'commitIndex=2' },
-    'she gets the mug': { event: 'raft.client c1', when: 'writesAcknowledged=1' },
-    'commits without': { event: 'raft.commit n1', when: 'commitIndex=3; newestAcks=2' },
+    'comes second': { when: 'commitIndex=2; writesAcknowledged=1', shows: carries(/Tokyo/) },
   },
   'raft-4': {
     'The leader crashes': { event: 'fault.crash n1' },
@@ -42,17 +39,16 @@ describeClauses(['cap', 'consensus', 'replication', 'partitions'], {
     'wins the election': { event: 'raft.leader n2' },
   },
   'raft-complete-log': {
-    'first to request votes': { event: 'raft.candidate n3', when: 'leader=none' },
+    'The leader crashes': { event: 'fault.crash n1', when: 'leader=none' },
     'rejects the request': {
       event: 'raft.vote n2',
       shows: (_, { timeline }) => timeline.last('raft.vote')!.data['reason'] === 'log-behind',
     },
   },
   'raft-5': {
-    'cuts it off': { event: 'fault.cut', when: 'leader=n2; term=2' },
-    'adds an order': { event: 'raft.append n2' },
-    'stays uncommitted': { when: 'leader=n2; newestAcks=1' },
-    'wins the election': { event: 'raft.leader n1', when: 'term=3' },
+    'cuts off the leader': { event: 'fault.cut', when: 'leader=n2; term=2' },
+    'adds an order': { event: 'raft.append n2', when: 'newestAcks=1' },
+    'times out': { event: 'raft.candidate n1' },
   },
   'copies-4': {
     'writes three orders': { event: 'replication.write p1' },
@@ -71,9 +67,9 @@ describeClauses(['cap', 'consensus', 'replication', 'partitions'], {
     receives: { event: 'replication.ship r1' },
   },
   'split-3': {
-    'promotes itself': { event: 'partition.promote n2', when: 'primaries=Europe,Asia' },
-    'to €8': { event: 'partition.write n2' },
-    'are confirmed': { when: 'sides.0.accepted=2; sides.1.accepted=1' },
+    'to €12': { when: 'primaries=Europe', shows: carries(/€12/) },
+    'promotes itself': { event: 'partition.promote n2', when: 'primaries=Europe,Asia; sides.0.accepted=2' },
+    'to €8': { when: 'sides.1.accepted=0', shows: carries(/€8/) },
   },
   'split-clocks-disagree': {
     heals: { event: 'partition.heal' },
