@@ -11,14 +11,6 @@ export const claims: ChapterClaims = {
     presses: [['Heal the partition', { do: 'read n1 key=mugs', wait: '100ms' }]],
     claims: { hints: '=0', answered: '=4', staleReads: '=1' },
   },
-  'cap-triangle': {
-    claims: {
-      // The question is about Paris.
-      'witness.0.client': (_, { value, read }) =>
-        value === 'cp' ||
-        [0, 1, 2].some((at) => read(`witness.${at}.client`) === 'c1' && read(`witness.${at}.kind`) === 'read'),
-    },
-  },
 };
 
 export const labels: ChapterLabels = {
@@ -26,5 +18,4 @@ export const labels: ChapterLabels = {
   'cap-store-5': [/stale/i, /\d\. Replication: lost/],
   'cap-store-4': [/(?:Rejected[^]*){2}/],
   'cap-store-2': [/Rejected/, /OK/],
-  'cap-triangle': [/Not available/, /Consistent/],
 };

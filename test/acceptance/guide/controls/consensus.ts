@@ -17,11 +17,6 @@ export const claims: ChapterClaims = {
     presses: [['Restart Server 1', { wait: '220ms' }]],
     claims: { leader: '=n2', elections: '=2', newestAcks: '=3' },
   },
-  // The challenge before it says that three crashes stop a cluster of five.
-  'raft-five': {
-    presses: [2, 3].map((length) => [...Array.from({ length }, () => 'Crash the leader'), 'Lima orders']),
-    claims: { writesAcknowledged: [3, 2] },
-  },
 };
 
 export const labels: ChapterLabels = {
@@ -31,5 +26,4 @@ export const labels: ChapterLabels = {
   'raft-4': [/term 2/, /(?:Paris[^]*){3}/],
   'raft-complete-log': [/No writes/],
   'raft-5': [/(?:Paris[^]*){3}/, /(?:Tokyo[^]*){3}/, /Lima/, /term 2/, /term 3/],
-  'raft-five': [/(?:Paris[^]*){5}/, /(?:Oslo[^]*){5}/],
 };

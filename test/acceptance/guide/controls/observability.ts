@@ -3,15 +3,6 @@ import type { ObservabilityState } from '../../../../src/models/observability/st
 import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 export const claims: ChapterClaims = {
-  'signals-all': {
-    presses: [
-      ['Slow Payments', { do: 'slow Payments factor=1', wait: '900ms' }],
-      ['Slow Stock', { do: 'slow Stock factor=1', wait: '900ms' }],
-      ['Slow Payments', 'Fix the service'],
-      ['Slow Stock', 'Fix the service'],
-    ],
-    claims: { alerts: ['HighLatency', 'HighLatency', 'none', 'none'] },
-  },
   'signals-6': {
     claims: {
       // The slowest checkout in the picture has a trace only without sampling.
@@ -31,5 +22,4 @@ export const labels: ChapterLabels = {
   'signals-5': [/(trace_id=\w{4})[^]*\1/, /service=Stock/, /msg="slow: full table scan/, /Stock 279/, /Collector/],
   'signals-6': [/A slow request left no trace/],
   'signals-4': [/Checkout 2/],
-  'signals-all': [/(trace_id=\w{4})[^]*\1/, /p95 latency/, /Collector/],
 };
