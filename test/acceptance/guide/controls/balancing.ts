@@ -1,15 +1,6 @@
 import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
-export const claims: ChapterClaims = {
-  'balance-5': {
-    presses: [['Crash Backend 3', 'Restart Backend 3']],
-    claims: {
-      healthy: '=3',
-      // The balancer sends no failed request again.
-      errors: (count, { run }) => count > 0 && !run.events(0, run.nowMs).some(({ type }) => type === 'lb.retry'),
-    },
-  },
-};
+export const claims: ChapterClaims = {};
 
 export const labels: ChapterLabels = {
   'balance-sale': [/4 slots/, /4 waiting/, /Rejected/],

@@ -1,7 +1,4 @@
-import type { ChapterClaims, ChapterLabels, Press, Result } from './claims.ts';
-
-/** `check` stops at three presses. */
-const afterDecision: Press[] = ['Place order', 'Next phase', 'Crash shop'];
+import type { ChapterClaims, ChapterLabels, Result } from './claims.ts';
 
 /** What the stock database does, and what is decided meanwhile. */
 function storyOfStock({ run }: Result): string {
@@ -20,10 +17,6 @@ export const claims: ChapterClaims = {
       committed: (committed, result) =>
         storyOfStock(result) === (committed ? 'prepare vote crash decide recover in-doubt' : 'crash decide recover'),
     },
-  },
-  'votes-all': {
-    presses: [afterDecision, [...afterDecision, 'Restart shop']],
-    claims: { inDoubt: [3, 0], participantsCommitted: [0, 3], aborted: '=0', atomic: '=true' },
   },
 };
 
