@@ -127,9 +127,10 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.deepEqual(later.ejectedHosts, ['h3']);
     assert.equal(at(2400).failed, later.failed);
   },
-  joins: ({ at }) => {
-    const { lastMove } = at(3500);
-    assert.ok(lastMove.share > 0.1 && lastMove.share < 0.3 && lastMove.modulo > 0.7);
+  'large-server': ({ at, asked }) => {
+    const { lastMove, tokens } = at(3500);
+    assert.equal(tokens, 2 * asked.tokens);
+    assert.ok(lastMove.share > 0.4 && lastMove.share < 0.6, String(lastMove.share));
     assert.ok(lastMove.pairs.every(({ to }: { to: string }) => to === 's5'));
   },
   'one-token': ({ at }) => {
@@ -140,12 +141,12 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     );
     assert.ok(lastMove.share > 0.5 && keyShare.s3 > 0.6 && keyShare.s3 < 0.7);
   },
-  'crashed-backend': ({ at, heard }) => {
-    const later = at(2500);
-    assert.ok(later.errors > 3 && later.errors < later.responses / 2);
-    assert.equal(heard('lb.down').length, 1);
-    const { errors } = at(4000);
-    assert.equal(at(5500).errors, errors, 'none after it left the rotation');
+  'third-backend': ({ at, asked }) => {
+    const filled = at(16_000);
+    const later = at(24_000);
+    assert.deepEqual([asked.backends, later.backends], [2, 3]);
+    assert.ok(Math.abs(later.latencyP50 / asked.latencyP50 - 1) < 0.1, `${asked.latencyP50}, then ${later.latencyP50}`);
+    assert.ok(later.dropped - filled.dropped < asked.dropped, 'fewer are rejected than in the first eight seconds');
   },
   'slow-one': ({ at, act, heard }) => {
     at(7990);
@@ -157,9 +158,11 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     at(14_000);
     assert.ok(picks('b2') - before[1]! < (picks('b1') - before[0]!) / 2, 'fewer by least connections');
   },
-  'fourth-worker': ({ at }) => {
-    const group = at(9500).groups.find(({ name }: { name: string }) => name === 'A');
-    assert.deepEqual([group.members, group.idle], [4, 1]);
+  'other-group': ({ at }) => {
+    const joined = at(8000);
+    const later = at(14_000);
+    assert.ok(later.produced > joined.produced);
+    assert.equal(later.processed - joined.processed, 2 * (later.produced - joined.produced));
   },
   'two-brokers': ({ at }) => {
     const soon = at(9000);
@@ -187,10 +190,12 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     const later = at(39_000);
     assert.ok(later.success < 0.05 && later.attempts > 1.8 && later.attempts < 2.2);
   },
-  'more-servers': ({ at, asked }) => {
-    assert.ok(asked.success < 0.05);
-    assert.ok(at(22_000).success > 0.2);
-    assert.ok(at(26_000).success < 0.05);
+  'half-the-load': ({ at, act, asked }) => {
+    const later = at(60_000);
+    assert.deepEqual([asked.success, later.success, later.capacity], [0, 0, 200]);
+    assert.ok(later.offered > 240 && later.offered < 320, String(later.offered));
+    act({ action: 'set', target: 'customers', args: { name: 'rate', value: '40' } });
+    assert.equal(at(90_000).success, 1);
   },
 };
 

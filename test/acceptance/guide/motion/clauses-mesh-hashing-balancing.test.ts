@@ -12,9 +12,12 @@ function keysUnderway({ timeline, nowMs }: StoryRun) {
 
 describeClauses(['observability', 'mesh', 'hashing', 'balancing'], {
   'mesh-3': {
-    'answers every call with an error': { when: 'ejectedHosts=none', shows: (_, run) => !latestAnswerOfHostA(run).ok },
-    'waits briefly': { event: 'mesh.retry h1' },
-    'ejects the host': { event: 'mesh.eject h1', when: 'ejectedHosts=h2' },
+    'fails every call': {
+      event: 'mesh.retry h1',
+      when: 'ejectedHosts=none',
+      shows: (_, run) => !latestAnswerOfHostA(run).ok,
+    },
+    'ejects Host A': { event: 'mesh.eject h1', when: 'ejectedHosts=h2' },
   },
   'mesh-return': {
     'ejection time ends': { event: 'mesh.return h1', when: 'ejectedHosts=none' },

@@ -14,7 +14,7 @@ const sendsTwo =
 
 describeClauses(['queues', 'commit', 'yours'], {
   'stream-down': {
-    'asks its email service': { when: 'refused=0; success=100%' },
+    'waits for its email service': { when: 'refused=0; success=100%' },
     'Email crashes': { event: 'fault.crash', shows: says(/Down/) },
   },
   'stream-broker-returns': {
@@ -24,7 +24,7 @@ describeClauses(['queues', 'commit', 'yours'], {
     rejoin: { event: 'mq.isr', when: 'partitions.0.inSync=3' },
   },
   'votes-1': {
-    'asks each participant': { shows: sendsTwo('Can you commit?') },
+    'asks both databases': { shows: sendsTwo('Can you commit?') },
     'locks the data': { event: 'tpc.prepare p2' },
     'sends that vote': { event: 'tpc.vote p2', shows: sendsTwo('Yes') },
   },
@@ -44,24 +44,19 @@ describeClauses(['queues', 'commit', 'yours'], {
     'After its restart': { event: 'fault.recover p2', when: 'inDoubt=1' },
     'commits too': { when: 'participantsCommitted=2' },
   },
-  'votes-key': {
-    retries: { shows: says(/Try 2/) },
-    'a second charge': { shows: says(/Without a key: 2 charges/) },
-    'does not charge': { when: 'repeats=1', shows: says(/With the key .*: 1 charge/) },
-  },
+
   'storm-1': {
     '140 requests a second': { when: 'offered>130; offered<150; capacity=200' },
     'four times slower': { when: 'capacity=50' },
-    'time out': { when: 'success<50%' },
   },
   'storm-3': {
     'backup job runs again': { when: 'capacity=50' },
-    'stays above the capacity': { when: 'offered>400; capacity=200' },
-    'continues after its cause': { when: 'capacity=200; success=0%' },
+    'above the capacity': { when: 'offered>400; capacity=200' },
+    'after the job has ended': { when: 'capacity=200; success=0%' },
   },
   'storm-jitter-step': {
     'A hundred customers': { when: 'asked=100; answered=0' },
-    retry: { shows: says(/retries/) },
+
     'arrive together': { shows: (picture) => says(/retries/)(picture) && says(/10 waiting/)(picture) },
   },
 });
