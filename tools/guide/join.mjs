@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from '../paths.mjs';
 import { contentsOf } from './contents.mjs';
 import { withGeneratedParts } from './generated-parts.mjs';
-import { attribute, first, replaced } from './markup.mjs';
+import { attribute, replaced } from './markup.mjs';
 import { minutesFor } from './reading-time.mjs';
 import { shortened } from './short.mjs';
 
@@ -68,7 +68,7 @@ function withCounterparts(page, version) {
   const { file, name } = counterparts[version];
 
   return replaced(page, '.chapter', ({ element, outer }) => {
-    const label = `${name}: ${first(outer, 'h2').inner}`;
+    const label = `${name}: ${/<h2[^>]*>([^<]*)/.exec(outer)?.[1]}`;
     const link = `<a href="${file}#${attribute(element, 'id')}" aria-label="${label}">${name}</a>`;
     return outer.replace(/>Chapter \d+/, (number) => `${number}\n      ${link}`);
   });

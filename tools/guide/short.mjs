@@ -14,22 +14,23 @@ const withoutSourceLink = (head) => replaced(head, 'a', ({ outer }) => (outer.in
 /** @param {Found} chapter */
 function shortChapter({ element, outer }) {
   const id = attribute(element, 'id');
-  const whole = first(outer, '.whole');
+  const [head, whole, compare, folds] = ['.head', '.whole', '.compare', '.folds'].map((part) => first(outer, part));
+  const steps = stepLinks(outer);
   const paragraphs = all(without(whole.inner, '.markup, [scenario]'), 'p');
 
   return [
     `<section class="chapter short" id="${id}" aria-labelledby="${attribute(element, 'aria-labelledby')}">`,
-    withoutSourceLink(first(outer, '.head').outer),
+    withoutSourceLink(head.outer),
     `<div class="whole" id="${attribute(whole.element, 'id')}">`,
     first(whole.inner, '[scenario]').outer,
     ...paragraphs.map((paragraph) => paragraph.outer),
     '</div>',
-    first(first(outer, '.folds').inner, '.cards').outer,
-    first(outer, '.compare').outer,
+    first(folds.inner, '.cards').outer,
+    compare.outer,
     first(whole.inner, '.markup').outer,
     '<div class="onward">',
     '<h3>Step by step, in the full guide</h3>',
-    stepLinks(outer),
+    steps,
     '</div>',
     '</section>',
   ].join('\n');
