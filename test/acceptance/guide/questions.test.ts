@@ -38,8 +38,13 @@ async function run(diagram: Tag, keeps = (_action: Action) => true): Promise<Ran
 
 const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void> } = {
   overlap: ({ at }) => {
-    const { sinceCut, staleReads, consistent } = at(1150);
-    assert.deepEqual([sinceCut.n1.asked, sinceCut.n1.answered, staleReads, consistent], [1, 1, 1, false]);
+    const outcomes = ({ sinceCut }: Readouts) =>
+      ['n1', 'n3'].map((id) => `${sinceCut[id].answered} of ${sinceCut[id].asked}`);
+    assert.deepEqual(outcomes(at(890)), ['1 of 1', '1 of 1'], 'the reads');
+
+    const later = at(2500);
+    assert.deepEqual(outcomes(later), ['1 of 2', '1 of 2'], 'the writes');
+    assert.deepEqual([later.failed, later.staleReads], [2, 0]);
   },
   'all-alone': ({ at, act, asked }) => {
     at(700);
@@ -52,14 +57,16 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.equal(later.answered, asked.answered);
     assert.ok(later.consistent);
   },
-  minority: ({ at, act, asked, heard }) => {
+  minority: ({ at, heard }) => {
+    assert.equal(at(599).writesAcknowledged, 1);
+
     const later = at(1300);
-    assert.equal(later.writesAcknowledged, asked.writesAcknowledged + 1);
-    assert.ok(['n3', 'n4', 'n5'].includes(later.leader) && later.term > asked.term);
-    assert.deepEqual([...new Set(heard('raft.leader').map(({ node }) => node))], [later.leader]);
-    act({ action: 'heal' });
-    at(1700);
-    assert.ok(heard('raft.step-down').length > 0 && heard('raft.truncate').length > 0);
+    assert.equal(heard('raft.candidate')[0]!.node, 'n4');
+    assert.deepEqual(
+      heard('raft.leader').map(({ node }) => node),
+      ['n3'],
+    );
+    assert.equal(later.newestAcks, 3);
   },
   'two-left': ({ at, asked, heard }) => {
     const before = at(530);
@@ -77,10 +84,10 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.ok(at(600).commitIndex > asked.commitIndex);
   },
   'all-standbys': ({ at }) => {
-    const soon = at(2700);
-    const later = at(4000);
-    assert.equal(later.writesConfirmed, soon.writesConfirmed);
-    assert.ok(later.blockedWrites > 5);
+    const before = at(599);
+    const later = at(2500);
+    assert.deepEqual([before.writeLatencyP50, later.writeLatencyP50], [140, 820]);
+    assert.ok(later.writesConfirmed > before.writesConfirmed + 5);
   },
   'one-is-enough': ({ at, asked }) => {
     const later = at(4000);
@@ -98,6 +105,14 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.deepEqual(later.primaries, ['n2']);
     assert.equal(later.lostUpdates, 0);
     assert.ok(at(16_000).conflicts > 0);
+  },
+  'rare-delays': async ({ at, asked }) => {
+    const later = at(3000);
+    assert.deepEqual([asked.alerts, later.alerts], [[], ['HighLatency']]);
+    assert.ok(later.latencyP50 < 100);
+
+    const oneService = await run(examples.get('rare-delays')!, ({ target }) => target === 'Cart');
+    assert.deepEqual(oneService.at(3000).alerts, []);
   },
   'lost-context': ({ at, asked }) => {
     const later = at(2500);
