@@ -40,7 +40,7 @@ const promises: Record<string, [seconds: number, results: Record<string, RegExp>
   'cap-theorem': [25, { 'Cut the network': /Replica 1 returns errors/, AP: /stale/ }],
   'raft-cluster': [1, { 'Crash the leader': /candidate in term 2/ }],
   replication: [1, { 'Crash primary': /must be promoted/, 'Promote a replica': /has taken over from/ }],
-  'network-partition': [9, { Reconnect: /reaches every node/, 'Cut the network': /Split brain/ }],
+  'network-partition': [30, { 'Cut the network': /Split brain/, 'Fence new primary': /fenced|powered off/ }],
   observability: [1, { 'slow s2': /cart takes the most time/ }],
   'service-mesh': [15, { 'crash h2': /has crashed/ }],
   'hash-ring': [1, { 'Crash a server': /Only its own keys moved/ }],
