@@ -193,7 +193,7 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
   'half-the-load': ({ at, act, asked }) => {
     const later = at(60_000);
     assert.deepEqual([asked.success, later.success, later.capacity], [0, 0, 200]);
-    assert.ok(later.offered > 240 && later.offered < 320, String(later.offered));
+    assert.ok(later.attempts > 3.9 && later.offered > later.capacity, `${later.attempts} attempts`);
     act({ action: 'set', target: 'customers', args: { name: 'rate', value: '40' } });
     assert.equal(at(90_000).success, 1);
   },
