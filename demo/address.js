@@ -68,7 +68,8 @@ function showPlaceAtRest() {
 
 async function followReader() {
   // A link has not landed until the steps above its target have their height.
-  if (document.querySelector('.chapter:target, .chapter :target')) await customElements.whenDefined('ds-steps');
+  const isLanding = document.querySelector('.chapter:target, .chapter :target');
+  if (isLanding && document.querySelector('ds-steps')) await customElements.whenDefined('ds-steps');
 
   for (const type of ['scroll', 'popstate', 'afterprint']) addEventListener(type, showPlaceAtRest);
   // Using a step's control makes it current without scrolling.

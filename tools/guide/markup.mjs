@@ -20,18 +20,6 @@ export const matches = (element, selector) =>
     return element.tagName === name;
   });
 
-let last = { html: '', document: parse('') };
-
-/**
- * Parsing is the slow part, and several searches in a row often look at the same text.
- *
- * @param {string} html
- */
-function documentOf(html) {
-  if (html !== last.html) last = { html, document: parse(html, { sourceCodeLocationInfo: true }) };
-  return last.document;
-}
-
 /**
  * The elements that match, without those that are inside another match.
  *
@@ -50,7 +38,7 @@ export function all(html, selector) {
     return { element, outer: html.slice(start, end), inner, start, end };
   }
 
-  return childrenOf(documentOf(html)).flatMap(search);
+  return childrenOf(parse(html, { sourceCodeLocationInfo: true })).flatMap(search);
 }
 
 /** @type {(html: string, selector: string) => Found} */
