@@ -11,8 +11,12 @@ function decorate(box) {
   const tag = shown.slice(shown.indexOf('<ds-'));
   const copied = shown.startsWith('<script') ? shown : `${scriptTag}\n${tag}`;
   showMarkup(code, shown);
-  const label = `Copy the markup of ${/ds-[\w-]+/.exec(tag)?.[0]}`;
-  one('.actions', HTMLElement, box).prepend(copyButton(() => withSpace(copied), label));
+
+  const name = /ds-[\w-]+/.exec(tag)?.[0];
+  // A scenario that comes with a chart needs more space than the bare tag, as its card in the gallery does.
+  const card = `${name}-${/scenario="([^"]+)/.exec(tag)?.[1]}`;
+  const label = `Copy the markup of ${name}`;
+  one('.actions', HTMLElement, box).prepend(copyButton(() => withSpace(copied, card), label));
 }
 
 document.querySelectorAll('.markup:not(.chapter *)').forEach(decorate);

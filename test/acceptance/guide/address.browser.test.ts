@@ -43,7 +43,7 @@ describe("the guide's address", () => {
 
     for (const [hash, at] of [
       ['#cap-crash', 400],
-      ['#cap-triangle', 400],
+      ['#cap-your-turn', 400],
       ['#cap-table', 100],
     ] as const) {
       await read(hash, at);
@@ -83,7 +83,7 @@ describe("the guide's address", () => {
     assert.equal(view.location.hash, '#cap-one-database');
 
     view.history.replaceState(null, '', '#ds-storm-calm=run');
-    await read('#cap-triangle');
+    await read('#cap-your-turn');
     assert.equal(view.location.hash, '#ds-storm-calm=run');
   });
 
@@ -106,8 +106,8 @@ describe("the guide's address", () => {
         [...one('#cap .steps').children].map(({ id }) => `#${id}`),
       );
 
-      one('.bar [href="#cap-triangle"]').click();
-      await arrivesAt('#cap-triangle');
+      one('.bar [href="#cap-your-turn"]').click();
+      await arrivesAt('#cap-your-turn');
       assert.ok(!one('.bar').hasAttribute('open'));
     });
 });
