@@ -7,8 +7,8 @@ describe('the hint that nodes can be selected', () => {
   afterEach(leave);
 
   it('covers neither the text of its step nor the picture on a phone', async () => {
-    const { one } = await visit('/demo/index.html#cap-triangle', { width: 390, height: 664 });
-    const diagram = one('#cap-store');
+    const { one } = await visit('/demo/index.html#copies-all', { width: 390, height: 664 });
+    const diagram = one('#copies');
     const boxesOf = (selector: string): DOMRect[] =>
       [...(diagram.shadowRoot?.querySelectorAll(selector) ?? [])].map((each) => each.getBoundingClientRect());
     await until(() => ['[part=hint]', '.node', '.play'].every((each) => boxesOf(each)[0]?.height), 'the hint');

@@ -49,6 +49,7 @@ describeClauses(['cap', 'consensus', 'replication', 'partitions'], {
     'cuts off the leader': { event: 'fault.cut', when: 'leader=n2; term=2' },
     'adds an order': { event: 'raft.append n2', when: 'newestAcks=1' },
     'times out': { event: 'raft.candidate n1' },
+    'wins the election': { event: 'raft.leader n1', when: 'term=3' },
   },
   'copies-4': {
     'writes three orders': { event: 'replication.write p1' },
