@@ -142,7 +142,7 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.deepEqual(later.ejectedHosts, ['h3']);
     assert.equal(at(2400).failed, later.failed);
   },
-  'large-server': ({ at, asked }) => {
+  joins: ({ at, asked }) => {
     const { lastMove, tokens } = at(3500);
     assert.equal(tokens, 2 * asked.tokens);
     assert.ok(lastMove.share > 0.4 && lastMove.share < 0.6, String(lastMove.share));
@@ -173,7 +173,7 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     at(14_000);
     assert.ok(picks('b2') - before[1]! < (picks('b1') - before[0]!) / 2, 'fewer by least connections');
   },
-  'other-group': ({ at }) => {
+  'fourth-worker': ({ at }) => {
     const joined = at(8000);
     const later = at(14_000);
     assert.ok(later.produced > joined.produced);
