@@ -40,7 +40,7 @@ for (const chapter of withClass(guide, 'chapter'))
       const scenario = running!.tagName === 'ds-system' ? 'retry-storm' : 'default';
       assert.equal(attribute(running!, 'scenario'), scenario);
       assert.deepEqual(linksIn(part('markup')), [
-        `editor.html#example=${running!.tagName.slice('ds-'.length)}/${scenario}`,
+        `editor.html#example=guide/${attribute(part('whole'), 'id')}`,
         `docs/${running!.tagName}.html#attributes`,
       ]);
     });

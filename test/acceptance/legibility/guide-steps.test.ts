@@ -112,12 +112,13 @@ describe('the guide', () => {
     assert.ok(slow.length === 0, slow.join('\n'));
   });
 
-  it('has a challenge just before the last step of each chapter', () => {
+  it('ends each chapter’s steps with a challenge, which only a sandbox may follow', () => {
     assert.equal(chapters.length, 11);
     for (const chapter of chapters) {
       const steps = tagsIn(chapter).filter((tag) => attribute(tag, 'data-ds-for'));
+      const last = steps.at(textOf(steps.at(-1)!).includes('Sandbox: ') ? -2 : -1)!;
       assert.ok(
-        tagsIn(steps.at(-2)!).some(({ tagName }) => tagName === 'ds-challenge'),
+        tagsIn(last).some(({ tagName }) => tagName === 'ds-challenge'),
         attribute(chapter, 'id'),
       );
     }
