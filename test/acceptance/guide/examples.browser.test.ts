@@ -42,8 +42,8 @@ describe("the guide's examples", () => {
     await example.seek(example.duration - 10);
     example.play();
     await until(() => one('.quiz').matches('.answered'), 'the answer');
-    assert.deepEqual(signs(), ['"✗"', 'none', 'none', '"✓"']);
-    assert.equal(one('.quiz output').textContent, 'Incorrect. The answer is: Answers, some of them stale.');
+    assert.deepEqual(signs(), ['"✗"', '"✓"', 'none', 'none']);
+    assert.equal(one('.quiz output').textContent, 'Incorrect. The answer is: Both reads, but neither write.');
     one('.quiz input[data-correct]').click();
     assert.equal(one('.quiz output').textContent, 'Correct.');
 

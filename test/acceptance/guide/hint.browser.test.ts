@@ -7,8 +7,8 @@ describe('the hint that nodes can be selected', () => {
   afterEach(leave);
 
   it('covers neither the text of its step nor the picture on a phone', async () => {
-    const { one } = await visit('/demo/index.html#copies-all', { width: 390, height: 664 });
-    const diagram = one('#copies');
+    const { one } = await visit('/demo/index.html#ring-all', { width: 390, height: 664 });
+    const diagram = one('#ring');
     const boxesOf = (selector: string): DOMRect[] =>
       [...(diagram.shadowRoot?.querySelectorAll(selector) ?? [])].map((each) => each.getBoundingClientRect());
     await until(() => ['[part=hint]', '.node', '.play'].every((each) => boxesOf(each)[0]?.height), 'the hint');
