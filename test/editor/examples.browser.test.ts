@@ -46,6 +46,6 @@ describe('"Edit this figure" in the guide', () => {
     leave();
     const { session } = await openEditor({ fragment });
     await until(() => session.post.text.includes(`label="${label}"`), 'its text');
-    assert.match(session.post.text, /What does Paris get from Europe\?/);
+    assert.match(session.post.text, /Which requests\s+succeed\?/);
   });
 });
