@@ -29,7 +29,8 @@ function titleOf(place) {
   if (!section) return guideTitle;
 
   const sectionTitle = `${section.querySelector('h2')?.textContent} · ${guideTitle}`;
-  return place === section ? sectionTitle : `${place.querySelector('h3')?.textContent} · ${sectionTitle}`;
+  const heading = place === section ? null : place.querySelector('h3');
+  return heading ? `${heading.textContent} · ${sectionTitle}` : sectionTitle;
 }
 
 /**
@@ -67,7 +68,8 @@ function showPlaceAtRest() {
 
 async function followReader() {
   // A link has not landed until the steps above its target have their height.
-  if (document.querySelector('.chapter:target, .chapter :target')) await customElements.whenDefined('ds-steps');
+  const isLanding = document.querySelector('.chapter:target, .chapter :target');
+  if (isLanding && document.querySelector('ds-steps')) await customElements.whenDefined('ds-steps');
 
   for (const type of ['scroll', 'popstate', 'afterprint']) addEventListener(type, showPlaceAtRest);
   // Using a step's control makes it current without scrolling.

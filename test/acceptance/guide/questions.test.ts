@@ -38,8 +38,13 @@ async function run(diagram: Tag, keeps = (_action: Action) => true): Promise<Ran
 
 const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void> } = {
   overlap: ({ at }) => {
-    const { sinceCut, staleReads, consistent } = at(1150);
-    assert.deepEqual([sinceCut.n1.asked, sinceCut.n1.answered, staleReads, consistent], [1, 1, 1, false]);
+    const outcomes = ({ sinceCut }: Readouts) =>
+      ['n1', 'n3'].map((id) => `${sinceCut[id].answered} of ${sinceCut[id].asked}`);
+    assert.deepEqual(outcomes(at(890)), ['1 of 1', '1 of 1'], 'the reads');
+
+    const later = at(2500);
+    assert.deepEqual(outcomes(later), ['1 of 2', '1 of 2'], 'the writes');
+    assert.deepEqual([later.failed, later.staleReads], [2, 0]);
   },
   'all-alone': ({ at, act, asked }) => {
     at(700);
@@ -52,14 +57,16 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.equal(later.answered, asked.answered);
     assert.ok(later.consistent);
   },
-  minority: ({ at, act, asked, heard }) => {
+  minority: ({ at, heard }) => {
+    assert.equal(at(599).writesAcknowledged, 1);
+
     const later = at(1300);
-    assert.equal(later.writesAcknowledged, asked.writesAcknowledged + 1);
-    assert.ok(['n3', 'n4', 'n5'].includes(later.leader) && later.term > asked.term);
-    assert.deepEqual([...new Set(heard('raft.leader').map(({ node }) => node))], [later.leader]);
-    act({ action: 'heal' });
-    at(1700);
-    assert.ok(heard('raft.step-down').length > 0 && heard('raft.truncate').length > 0);
+    assert.equal(heard('raft.candidate')[0]!.node, 'n4');
+    assert.deepEqual(
+      heard('raft.leader').map(({ node }) => node),
+      ['n3'],
+    );
+    assert.equal(later.newestAcks, 3);
   },
   'two-left': ({ at, asked, heard }) => {
     const before = at(530);
@@ -77,10 +84,10 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.ok(at(600).commitIndex > asked.commitIndex);
   },
   'all-standbys': ({ at }) => {
-    const soon = at(2700);
-    const later = at(4000);
-    assert.equal(later.writesConfirmed, soon.writesConfirmed);
-    assert.ok(later.blockedWrites > 5);
+    const before = at(599);
+    const later = at(2500);
+    assert.deepEqual([before.writeLatencyP50, later.writeLatencyP50], [140, 820]);
+    assert.ok(later.writesConfirmed > before.writesConfirmed + 5);
   },
   'one-is-enough': ({ at, asked }) => {
     const later = at(4000);
@@ -98,6 +105,14 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.deepEqual(later.primaries, ['n2']);
     assert.equal(later.lostUpdates, 0);
     assert.ok(at(16_000).conflicts > 0);
+  },
+  'rare-delays': async ({ at, asked }) => {
+    const later = at(3000);
+    assert.deepEqual([asked.alerts, later.alerts], [[], ['HighLatency']]);
+    assert.ok(later.latencyP50 < 100);
+
+    const oneService = await run(examples.get('rare-delays')!, ({ target }) => target === 'Cart');
+    assert.deepEqual(oneService.at(3000).alerts, []);
   },
   'lost-context': ({ at, asked }) => {
     const later = at(2500);
@@ -127,9 +142,10 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.deepEqual(later.ejectedHosts, ['h3']);
     assert.equal(at(2400).failed, later.failed);
   },
-  joins: ({ at }) => {
-    const { lastMove } = at(3500);
-    assert.ok(lastMove.share > 0.1 && lastMove.share < 0.3 && lastMove.modulo > 0.7);
+  joins: ({ at, asked }) => {
+    const { lastMove, tokens } = at(3500);
+    assert.equal(tokens, 2 * asked.tokens);
+    assert.ok(lastMove.share > 0.4 && lastMove.share < 0.6, String(lastMove.share));
     assert.ok(lastMove.pairs.every(({ to }: { to: string }) => to === 's5'));
   },
   'one-token': ({ at }) => {
@@ -140,12 +156,12 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     );
     assert.ok(lastMove.share > 0.5 && keyShare.s3 > 0.6 && keyShare.s3 < 0.7);
   },
-  'crashed-backend': ({ at, heard }) => {
-    const later = at(2500);
-    assert.ok(later.errors > 3 && later.errors < later.responses / 2);
-    assert.equal(heard('lb.down').length, 1);
-    const { errors } = at(4000);
-    assert.equal(at(5500).errors, errors, 'none after it left the rotation');
+  'third-backend': ({ at, asked }) => {
+    const filled = at(16_000);
+    const later = at(24_000);
+    assert.deepEqual([asked.backends, later.backends], [2, 3]);
+    assert.ok(Math.abs(later.latencyP50 / asked.latencyP50 - 1) < 0.1, `${asked.latencyP50}, then ${later.latencyP50}`);
+    assert.ok(later.dropped - filled.dropped < asked.dropped, 'fewer are rejected than in the first eight seconds');
   },
   'slow-one': ({ at, act, heard }) => {
     at(7990);
@@ -158,8 +174,10 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.ok(picks('b2') - before[1]! < (picks('b1') - before[0]!) / 2, 'fewer by least connections');
   },
   'fourth-worker': ({ at }) => {
-    const group = at(9500).groups.find(({ name }: { name: string }) => name === 'A');
-    assert.deepEqual([group.members, group.idle], [4, 1]);
+    const joined = at(8000);
+    const later = at(14_000);
+    assert.ok(later.produced > joined.produced);
+    assert.equal(later.processed - joined.processed, 2 * (later.produced - joined.produced));
   },
   'two-brokers': ({ at }) => {
     const soon = at(9000);
@@ -187,10 +205,12 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     const later = at(39_000);
     assert.ok(later.success < 0.05 && later.attempts > 1.8 && later.attempts < 2.2);
   },
-  'more-servers': ({ at, asked }) => {
-    assert.ok(asked.success < 0.05);
-    assert.ok(at(22_000).success > 0.2);
-    assert.ok(at(26_000).success < 0.05);
+  'half-the-load': ({ at, act, asked }) => {
+    const later = at(60_000);
+    assert.deepEqual([asked.success, later.success, later.capacity], [0, 0, 200]);
+    assert.ok(later.attempts > 3.9 && later.offered > later.capacity, `${later.attempts} attempts`);
+    act({ action: 'set', target: 'customers', args: { name: 'rate', value: '40' } });
+    assert.equal(at(90_000).success, 1);
   },
 };
 

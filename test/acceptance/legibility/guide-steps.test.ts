@@ -112,12 +112,13 @@ describe('the guide', () => {
     assert.ok(slow.length === 0, slow.join('\n'));
   });
 
-  it('has a challenge just before the last step of each chapter', () => {
+  it('ends each chapter’s steps with a challenge, which only a sandbox may follow', () => {
     assert.equal(chapters.length, 11);
     for (const chapter of chapters) {
       const steps = tagsIn(chapter).filter((tag) => attribute(tag, 'data-ds-for'));
+      const last = steps.at(textOf(steps.at(-1)!).includes('Sandbox: ') ? -2 : -1)!;
       assert.ok(
-        tagsIn(steps.at(-2)!).some(({ tagName }) => tagName === 'ds-challenge'),
+        tagsIn(last).some(({ tagName }) => tagName === 'ds-challenge'),
         attribute(chapter, 'id'),
       );
     }
@@ -348,9 +349,9 @@ describe('the guide', () => {
     const links = linksOf(guide);
     assert.deepEqual(
       links.map(([, name]) => name),
-      ['Guide', 'Gallery', 'Editor', 'Docs'],
+      ['Guide', 'Short version', 'Gallery', 'Editor', 'Docs'],
     );
-    for (const name of ['elements', 'editor', 'outages', 'protocols', 'side-by-side', 'blog-post'])
+    for (const name of ['short', 'elements', 'editor', 'outages', 'protocols', 'side-by-side', 'blog-post'])
       assert.deepEqual(linksOf(parse(await sourceOf(`${name}.html`))), links, name);
   });
 });
