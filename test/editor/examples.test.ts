@@ -138,6 +138,11 @@ describe('"Edit this figure"', () => {
     assert.ok(!/<ds-steps|This tag draws/.test(text), text);
   });
 
+  it('opens the successor of a quiz that has been replaced', async () => {
+    assert.equal(await textOf('quiz/crashed-backend'), await textOf('quiz/third-backend'));
+    assert.equal(await textOf('runs/more-servers'), await textOf('runs/half-the-load'));
+  });
+
   it('is on every card, story and live example', () => {
     const places = [
       ...all('elements.html', '.card'),
