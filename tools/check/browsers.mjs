@@ -32,6 +32,7 @@ const allowed = new Set([
   'paint-order',
   // Declarations that a browser can safely ignore.
   'accent-color',
+  'break-before: avoid',
   'contain-intrinsic-inline-size',
   'forced-color-adjust',
   'overflow-anchor',
