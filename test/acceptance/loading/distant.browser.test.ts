@@ -198,15 +198,17 @@ describe('an element far from the viewport', () => {
   });
 
   it('is not observed while its steps are far away, and a page at rest requests no frames', async () => {
-    const counting = `${withoutDelays} window.observed = new Set(); window.requests = 0;
-      const { prototype } = IntersectionObserver, { observe, unobserve } = prototype, request = requestAnimationFrame;
-      prototype.observe = function (target) { observed.add(target); observe.call(this, target); };
-      prototype.unobserve = function (target) { observed.delete(target); unobserve.call(this, target); };
+    const counting = `${withoutDelays} window.observed = new Map(); window.requests = 0;
+      const { prototype } = IntersectionObserver, { observe, unobserve, disconnect } = prototype, request = requestAnimationFrame;
+      prototype.observe = function (target) { observed.set(this, (observed.get(this) ?? new Set()).add(target)); observe.call(this, target); };
+      prototype.unobserve = function (target) { observed.get(this)?.delete(target); unobserve.call(this, target); };
+      prototype.disconnect = function () { observed.delete(this); disconnect.call(this); };
       window.requestAnimationFrame = (call) => (requests++, request(call));`;
     const visit = await visitAfter('/demo/index.html', counting, size);
-    const view = visit.view as Window & { observed: Set<Element>; requests: number };
+    const view = visit.view as Window & { observed: Map<unknown, Set<Element>>; requests: number };
     const observedIn = (id: string) =>
-      [...view.observed].filter((each) => each.matches(`#${id} ds-steps :not([data-ds-for])`)).length;
+      [...view.observed.values()].flatMap((targets) => [...targets]).filter((each) => each.matches(`#${id} ds-steps *`))
+        .length;
     await settled(visit, 'ds-overview');
     assert.equal(observedIn('consensus'), 0);
     visit.one('#raft-2').scrollIntoView({ behavior: 'instant' });
