@@ -4,7 +4,8 @@ import type * as find from './find/find.ts';
 import { reasonOf } from '../document/errors.ts';
 import type { Machine } from './machine.ts';
 import type * as report from './preview/report.ts';
-import { importUsage, usages } from './usage.ts';
+import { helpFor, overview } from './usage.ts';
+import type { CommandName } from './usage.ts';
 
 export const searchBatch: typeof find.searchBatch = async (job, machine) =>
   (await import('./find/find.ts')).searchBatch(job, machine);
@@ -24,20 +25,25 @@ const commands = {
   find: () => import('./find/find.ts'),
   poster: () => import('./poster/poster.ts'),
   image: () => import('./image/image.ts'),
-} satisfies Record<keyof typeof usages, unknown>;
+} satisfies Record<CommandName, unknown>;
 
-const isCommand = (name: string): name is keyof typeof commands => Object.hasOwn(commands, name);
+const isCommand = (name: string): name is CommandName => Object.hasOwn(commands, name);
+
+const isHelp = (word: string): boolean => word === '--help' || word === '-h';
+
+/** `help build` means `build --help`. */
+const asOption = (given: readonly string[]): readonly string[] =>
+  given[0] === 'help' ? [...given.slice(1), '--help'] : given;
 
 /** Returns the exit code. */
 export async function runCommand(given: readonly string[], machine: Machine): Promise<0 | 1 | 2> {
-  const [name = '', ...rest] = given;
-  const own = isCommand(name) ? usages[name] : [...Object.values(usages), 'ds-elements --version'].join('\n\n\n');
-  const usage = `${own}\n\nEvery command also takes:\n\n${importUsage}`;
+  const [name = '', ...rest] = asOption(given);
+  const usage = isCommand(name) ? helpFor(name) : overview;
   if (name === '-v' || given.includes('--version')) {
     machine.print(version);
     return 0;
   }
-  if (name === 'help' || given.includes('--help') || given.includes('-h')) {
+  if ([name, ...rest].some(isHelp) && (isCommand(name) || name.startsWith('-'))) {
     machine.print(usage);
     return 0;
   }

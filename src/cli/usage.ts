@@ -16,14 +16,14 @@ prints the figures, scenarios and settings that match, best first, and exits wit
 
 Writes a complete example to start from. An existing file is never overwritten.
 
-  script          a figure in which you say what happens and what each box holds (script.mmd)
+  script          a story in which you say what happens and what each box holds (script.mmd)
   outage          a postmortem with your own system, a chart and a slider (outage.md)
   lesson          a lesson whose diagram follows the text (lesson.md)
   sequence        a post that steps through a Mermaid sequence diagram (sequence.md)
   protocol        a page that defines its own algorithm (protocol.html)
   <figure>        the source of a figure in the gallery, such as split-brain, as HTML or Markdown.
                   Write element/figure if two elements have that name, or only the element, such
-                  as raft-cluster, for its introduction. A script, such as write-skew, is Mermaid text`,
+                  as raft-cluster, for its built-in story. A script, such as write-skew, is Mermaid text`,
 
   preview: `ds-elements preview [options] [post.md]
 
@@ -64,7 +64,7 @@ a system was not fully read.
   run: `ds-elements run [options] page.html
 
 Runs the stories of a page and prints their milestones and readouts. For a tag that plays its
-introduction, also prints each caption as the <ds-note> that rewords it.
+built-in story, also prints each caption as the <ds-note> that rewords it.
 
   --id ID         one diagram, by id or position (default: all that match --show and --vary)
   --show NAMES    readouts, such as success,p99 (default: those a chart would show)
@@ -122,8 +122,34 @@ image or animation. The page is not changed.
   --theme T       light or dark, unless the diagram sets a theme (default: light)
   --time T        the moment of a PNG or SVG (default: the diagram's time, or its key moment);
                   without it, a Mermaid sequence diagram also gets all its messages
-  --from T        the start of a GIF (default: the opening of a figure or an introduction, or 0)
+  --from T        the start of a GIF (default: the opening of a built-in story, or 0)
   --until T       the end of a GIF (default: the end of the story)
   --chart         adds the diagram's chart below the picture
   --no-readouts   leaves out the readouts and the time`,
 };
+
+export type CommandName = keyof typeof usages;
+
+export const purposes: Record<CommandName, string> = {
+  list: 'Find a figure in the gallery',
+  new: 'Write an example, or the source of a figure, to start from',
+  preview: 'Show a post with live diagrams while you write it',
+  check: 'Find mistakes before you publish',
+  build: 'Turn posts into one HTML file, or a folder for a static host',
+  explain: 'Say what the crash of each part of a system does',
+  run: 'Print the milestones, readouts and captions of a run',
+  attempts: 'List the attempts at each challenge, and the answers of each step',
+  find: 'Search for a run that violates a guarantee',
+  poster: 'Insert stills into a page, for readers without JavaScript',
+  image: 'Save a diagram as a PNG, SVG or GIF',
+};
+
+export const overview = `ds-elements <command> [options] [files]
+
+${Object.entries(purposes)
+  .map(([name, purpose]) => `  ${name.padEnd(10)}${purpose}`)
+  .join('\n')}
+
+Run ds-elements help <command> for its options, or ds-elements --version for the version.`;
+
+export const helpFor = (name: CommandName): string => `${usages[name]}\n\nEvery command also takes:\n\n${importUsage}`;

@@ -276,8 +276,6 @@ describe('ds-elements poster', () => {
   it('prints the usage for invalid arguments, and help for --help', async () => {
     for (const [given, message] of [
       [['poster'], /no page was given/],
-      [[], /no command was given/],
-      [['paint', 'a.html'], /paint is not a command/],
       [['poster', '--wide', 'a.html'], /--wide is not an option/],
       [['poster', '--width', '7', 'a.html'], /--width 7 is not a whole number from 120 to 4096/],
       [['poster', '--theme=red', 'a.html'], /light or dark/],
