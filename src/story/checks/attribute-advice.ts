@@ -35,10 +35,16 @@ function unquoted(element: Attributed, name: string, specs: SettingSpecs): strin
     : undefined;
 }
 
+/** A size in HTML is a number of pixels, but CSS needs the unit. */
+function asLength(size: string): string {
+  const written = size.trim() || '400';
+  return /^[\d.]+$/.test(written) ? `${written}px` : written;
+}
+
 /** Suggests a replacement for an unknown attribute. */
 function meantAttribute(element: Attributed, name: string, known: readonly string[]): string | undefined {
   const value = element.getAttribute(name) ?? '';
-  if (/^(?:width|height)$/.test(name)) return `style="${name}: ${value || '400px'}"`;
+  if (/^(?:width|height)$/.test(name)) return `style="${name}: ${asLength(value)}"`;
   const letters = lettersOf(name);
   const other = known.find((each) => lettersOf(each) === letters) ?? nearest(name, known);
   // Controls are on by default, so suggest `no-controls` only if the value means "off".

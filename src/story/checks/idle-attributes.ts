@@ -114,7 +114,7 @@ export async function idleAttributes<Config extends object, State>(
   goesOn: () => boolean = () => true,
 ): Promise<Phrase[]> {
   const { settings, steps, endMs } = markup;
-  const hasEnd = endMs < Infinity || (isFigure(markup) && playedSpan(markup)!.endMs < Infinity);
+  const hasEnd = endMs < Infinity || (playedSpan(markup)?.endMs ?? Infinity) < Infinity;
   return [
     ...(settings.get('loop') === true && !hasEnd && !settings.get('sync') ? [checkMessage('markup.idle-loop')] : []),
     ...(hasAutoPace({ ...markup, settings: settings.written }) && !isFigure(markup)

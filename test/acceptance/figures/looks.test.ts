@@ -60,4 +60,10 @@ describe('ds-elements check', () => {
       assert.equal(await runCommand(['check', 'a.html'], machine), 0);
       assert.match(machine.complaints.join('\n'), said);
     });
+
+  it('accepts loop on a tag that plays its built-in story', async () => {
+    const machine = new FakeMachine({ 'a.html': '<ds-hash-ring servers="4" vnodes="8" loop></ds-hash-ring>' });
+    assert.equal(await runCommand(['check', 'a.html'], machine), 0);
+    assert.deepEqual(machine.complaints, []);
+  });
 });
