@@ -2,6 +2,7 @@
 
 /** @typedef {{ id: string, title: string, path: string, text: string, words?: string[] }} Section */
 /** @typedef {Section & { name: string, terms: string[] }} Result */
+/** @typedef {import('minisearch').SearchResult & Result} Found - The library does not know the stored fields. */
 
 /**
  * Splits `electionTimeout`, `election-timeout` and `election timeout` into the same words.
@@ -42,20 +43,72 @@ const normalize = (word) =>
  */
 const nameOf = (text) => tokenize(text.replace(/\(.*/, '')).map(normalize).join('');
 
+/** The words of a question that do not say what it is about. Nearly every section is about a diagram. */
+const fillers = new Set(
+  `a about an and any are as at be but by can could diagram diagrams do does for from get has have how i if in instead into
+  is it its itself make me my need of on only or our own should so that the their them there this to use using want way we
+  what when where which why will with would you your`.split(/\s+/),
+);
+
 /**
- * Reduces “How do I change the colours?” to “change colours?”, because a result must contain every word.
+ * Reduces “How do I change the colours?” to “change colours”. A query that has only such words keeps them.
  *
  * @param {string} query
  */
-const withoutFillers = (query) =>
-  query.replace(/(?<=^| )(how (do i|can i|to)|an?|the|my|make|use|in|on|to|with) (?=\S)/gi, '');
+function withoutFillers(query) {
+  const words = query.split(/\s+/).filter((word) => !fillers.has(word.toLowerCase().replace(/[?.,!]+$/, '')));
+  return words.join(' ') || query;
+}
 
 /**
- * Most readers are authors, so the pages for contributors count less.
+ * Gives `play`, `plays`, `played` and `playing` the same form.
+ *
+ * @param {string} word
+ */
+const stemOf = (word) =>
+  word
+    .replace(/(?<=..)ies$/, 'y')
+    .replace(/(?<=..[^su])s$/, '')
+    .replace(/(?<=...)(?:ing|ed|e)$/, '')
+    .replace(/(?<=..)([bdgmnprt])\1$/, '$1');
+
+/**
+ * Most readers are authors, so the pages for contributors count less. A question is usually about a task, and not about
+ * one of the many rows of the reference, or one story of the cookbook.
  *
  * @param {string} id
+ * @param {boolean} isQuestion
  */
-const weightOf = (id) => (/^(architecture|glossary|developing|adding-|vocabulary|decisions)/.test(id) ? 0.5 : 1);
+function weightOf(id, isQuestion) {
+  if (/^(?:architecture|developing|adding-|decisions|upgrading)/.test(id)) return 0.4;
+  return isQuestion && /^(?:ds-|elements|commands|protocol-reference|models|accuracy|cookbook)/.test(id) ? 0.6 : 1;
+}
+
+/** Verbs that begin many questions and many headings, whatever they are about. */
+const commonVerbs = new Set(
+  'add change give let put run see set show start work write'.split(' ').map((verb) => stemOf(verb)),
+);
+
+/** @param {string} text */
+const stemsOf = (text) => tokenize(withoutFillers(text)).map((word) => stemOf(normalize(word)));
+
+/**
+ * A section that has two words of the query in a row, such as “page load”, is more likely about the same thing.
+ *
+ * @param {string[]} asked - The stems of the query.
+ * @param {Section} section
+ */
+function bonusForPhrases(asked, { title, text, words = [] }) {
+  const written = ` ${stemsOf([title, text, ...words].join(' ')).join(' ')} `;
+  const pairs = asked.slice(1).filter((stem, at) => written.includes(` ${asked[at]} ${stem} `));
+  return 1 + pairs.length / 2;
+}
+
+/** How many of the best results are compared by their phrases. */
+const compared = 40;
+
+/** A result that has only some of the words is left out if its score is below this share of the best. */
+const leastShare = 0.2;
 
 /**
  * Puts exact answers first. The everyday words of a section count most, so that `height` finds how to set a diagram's
@@ -83,9 +136,9 @@ function exactFirst(results, query) {
  */
 export async function createSearch(MiniSearch, records) {
   /**
-   * The British spellings in the docs, by their American form, so that a result can highlight them.
+   * The words as the docs write them, by their stem, so that a result can highlight them.
    *
-   * @type {Map<string, string>}
+   * @type {Map<string, Set<string>>}
    */
   const asWritten = new Map();
 
@@ -96,10 +149,9 @@ export async function createSearch(MiniSearch, records) {
    */
   function formsOf(word) {
     const written = word.toLowerCase();
-    const normal = normalize(word);
-    if (normal === written) return written;
-    asWritten.set(normal, written);
-    return [normal, written];
+    const stem = stemOf(normalize(word));
+    asWritten.set(stem, (asWritten.get(stem) ?? new Set()).add(written));
+    return [...new Set([stem, normalize(word), written])];
   }
 
   const index = new MiniSearch({
@@ -108,27 +160,42 @@ export async function createSearch(MiniSearch, records) {
     // Whole words are indexed too, so that `wordpress` finds WordPress.
     tokenize: (text) => [...tokenize(text), ...(text.match(/\b\w*[a-z][A-Z]\w*/g) ?? [])],
     processTerm: formsOf,
-    searchOptions: {
-      tokenize,
-      processTerm: normalize,
-      prefix: true,
-      combineWith: 'AND',
-      boostDocument: weightOf,
-      boost: { title: 4, words: 4 },
-    },
+    searchOptions: { tokenize, processTerm: (word) => stemOf(normalize(word)), boost: { title: 3, words: 3 } },
   });
   await index.addAllAsync(
     records.map((record) => ({ ...record, name: nameOf(record.title) })),
     { chunkSize: 200 },
   );
 
-  return (typed) => {
-    const query = withoutFillers(typed);
-    const found = index.search(query);
-    const results = found.length > 0 ? found : index.search(query, { fuzzy: 0.25 });
-    for (const { terms } of results) terms.push(...terms.flatMap((term) => asWritten.get(term) ?? []));
+  /**
+   * The last word may be half typed. A word that is nowhere in the docs may be misspelt, unless it is short enough to be
+   * an abbreviation.
+   *
+   * @param {string} query
+   */
+  function matchesOf(query) {
+    const asked = stemsOf(query);
+    const count = asked.length;
+    const found = /** @type {Found[]} */ (
+      index.search(query, {
+        prefix: (_term, at) => at === count - 1,
+        fuzzy: (term) => (term.length > 4 && index.search(term, { prefix: true }).length === 0 ? 0.25 : false),
+        boostTerm: (term) => (commonVerbs.has(term) ? 0.4 : 1),
+        boostDocument: (id) => weightOf(id, count > 1),
+      })
+    );
 
-    // The library does not know the types of the stored fields.
-    return exactFirst(/** @type {(import('minisearch').SearchResult & Result)[]} */ (results), typed);
+    for (const result of found.slice(0, compared)) result.score *= bonusForPhrases(asked, result);
+    found.sort((a, b) => b.score - a.score);
+
+    const leastScore = leastShare * (found[0]?.score ?? 0);
+    return found.filter(({ score, queryTerms }) => queryTerms.length === count || score >= leastScore);
+  }
+
+  return (typed) => {
+    const results = matchesOf(withoutFillers(typed));
+    for (const { terms } of results) terms.push(...terms.flatMap((term) => [...(asWritten.get(term) ?? [])]));
+
+    return exactFirst(results, typed);
   };
 }

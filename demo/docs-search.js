@@ -8,7 +8,7 @@ const excerptLength = 150;
 const input = make('input', {
   type: 'search',
   'aria-label': 'Search the docs',
-  placeholder: 'Topic, attribute or event',
+  placeholder: 'Question, topic or attribute',
   maxlength: '100',
   autocapitalize: 'off',
   spellcheck: 'false',

@@ -44,8 +44,7 @@ async function checkCode(name, { lang, text }) {
 }
 
 /** The pages for contributors. Paths on other pages can belong to the reader's project. */
-const aboutThisRepository =
-  /CONTRIBUTING|architecture|glossary|developing|adding-a|vocabulary|languages|models|decisions/;
+const aboutThisRepository = /CONTRIBUTING|architecture|developing|adding-a|languages|models|decisions/;
 
 function checkPath(name, text) {
   const isPath = /^(src|test|tools|bench)\/[\w./-]+$/.test(text);

@@ -6,14 +6,17 @@ import { root } from '../paths.mjs';
 
 const read = (path) => readFileSync(join(root, path), 'utf8');
 const [gossip, paxos] = ['gossip', 'paxos'].map((name) => read(`demo/protocols/${name}.html`));
-const abd = `<!doctype html><link rel="icon" href="data:,">${/^```text\n(.*?)^```$/ms.exec(read('docs/protocols.md'))[1]}`;
-const loader = '<script type="module" src="/cdn/ds-elements.js"></script>';
+const abd = `<!doctype html><link rel="icon" href="data:,">${/^```text\n(<script.*?)^```$/ms.exec(read('docs/your-own-protocol.md'))[1]}`;
+const loader = /<script [^>]*\/cdn\/ds-elements[^>]*><\/script>/;
 const informed = { gossip: { informed: 8 } };
 
 /** Each page, and the readouts of its diagrams at the end of their stories. */
 const pages = {
   'gossip.html': [gossip, informed],
-  'gossip-loader-last.html': [gossip.replace(loader, '').replace('</body>', `${loader}</body>`), informed],
+  'gossip-loader-last.html': [
+    gossip.replace(loader, '').replace('</body>', `${loader.exec(gossip)[0]}</body>`),
+    informed,
+  ],
   'gossip-no-loader.html': [gossip.replace(loader, '').replace('<my-gossip', '$& view="3d"'), informed],
   'paxos.html': [paxos, { paxos: { agreement: true, learned: 'A' }, broken: { agreement: false, learned: 'A, C' } }],
   'abd.html': [abd, { abd: { linearizability: true, lastRead: 'x' } }],
@@ -46,7 +49,8 @@ export async function checkProtocolPage(browser, base, name) {
       const readouts = await tab.$eval(`#${id}`, (each) => each.seek(each.duration).then(() => each.readouts));
       assert.deepEqual(readouts, { ...readouts, ...expected });
     }
-    if (html.includes(loader)) await waitForPart('ds-chart, ds-sequence', 'svg text');
+    if (loader.test(html) && /<ds-(?:chart|sequence)/.test(html))
+      await waitForPart('ds-chart, ds-sequence', 'svg text');
     assert.deepEqual(logged, []);
   } finally {
     await tab.close();

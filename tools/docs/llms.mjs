@@ -13,16 +13,20 @@ const { name, description } = JSON.parse(readFileSync(join(root, 'package.json')
 
 const starter = readFileSync(join(root, 'templates/script.mmd'), 'utf8');
 
-const routes = `**Write a script with state.** If you know what happens, as the author of a post usually does, write a Mermaid sequence diagram whose notes say what each participant holds. It fits any topic, and shows only what you wrote. Everything up to "Use a model" is all that you need. This is a whole figure, for a Markdown post or, without the fence, a \`.mmd\` file:
+const firstTag = `**Start with a tag.** If an element below simulates your topic, write its tag, say what breaks in \`fault\`, and caption the result with a \`<ds-note>\`. \`hide\` leaves out the \`heading\`, \`legend\`, \`readouts\`, \`captions\` or \`controls\`. For any other topic, or if you decide what happens, go to "Write a script".
+
+A simulation runs behind a tag, so do not guess times or numbers: \`npx ds-elements run post.md\` prints them. After every edit, run \`npx ds-elements check post.md\`, and read its notes too. \`npx ds-elements image post.md --out diagram.png\` draws the diagram. In a clone of the project, write \`npm run cli --\` in place of \`npx ds-elements\`.
+
+**Publish.** Copy the package's \`cdn/\` folder to your site, and add \`<script defer src="/cdn/ds-elements.classic.js" data-ds-fences></script>\` once. In Markdown, a \`ds\` fence can hold any of the markup below, or a script. Always close a tag. Its text is for readers without JavaScript.`;
+
+const figures = `**Use a figure** if the gallery has your topic. It is one tag, such as \`<ds-network-partition scenario="split-brain" names="Europe=Dublin, price=quota"></ds-network-partition>\`. \`names\` renames any node, role, key or item that it shows. \`npx ds-elements list hash slots\` searches the figures, scenarios and settings, and \`npx ds-elements new split-brain\` writes a figure's source.`;
+
+const scripts = `**Write a script** if you know what happens, and no simulation has to work it out. It fits any topic, and shows only what you wrote. This is a whole script, for a Markdown post or, without the fence, a \`.mmd\` file:
 
 \`\`\`ds
 ${starter}\`\`\`
 
-After every edit, run \`npx ds-elements check post.md\`, and read its notes too. \`npx ds-elements image post.md --out figure.png\` draws the figure. \`npx ds-elements new <name>\` writes one of these scripts to start from: ${scriptNames.join(', ')}.`;
-
-const publishing = `**Publish.** Copy the package's \`cdn/\` folder to your site, and add \`<script defer src="/cdn/ds-elements.classic.js" data-ds-fences></script>\` once. A \`ds\` fence can hold a script or any of the markup below. Always close a tag. Its text is for readers without JavaScript.
-
-**Use a model** only if readers should change settings or break things, or you want to find out what happens. A simulation runs behind it, so do not guess times or numbers: \`npx ds-elements run post.md\` prints them. A built-in figure is one tag, such as \`<ds-network-partition scenario="split-brain" names="Europe=Dublin, price=quota"></ds-network-partition>\`. \`names\` renames any node, role, key or item that it shows. \`npx ds-elements list hash slots\` searches the figures, scenarios and settings, and \`npx ds-elements new split-brain\` writes a figure's source.`;
+\`npx ds-elements new <name>\` writes one of these scripts to start from: ${scriptNames.join(', ')}.`;
 
 const timedStories = `**Use timed actions** only if the exact times matter, or the element does not take \`fault\`. In your own story, \`<ds-at>\` runs an action, and \`<ds-note>\` shows a caption of up to 280 characters. \`do="slow b2 factor=10"\` is short for \`do="slow" target="b2" factor="10"\`. \`auto-pace\` gives each caption its reading time.`;
 
@@ -31,7 +35,7 @@ const traps = `**Defaults add things that you did not ask for.** \`check\` canno
 - Beside \`<ds-at>\`, write \`scenario="none"\`. Otherwise a built-in story runs too, usually with a crash or a partition. To keep a tag's built-in story and only add to it, write \`scenario="auto"\`.
 - Random traffic and extra nodes stay even then. Each tag below lists them under "There unless you change it". Set each rate to 0 and send your own requests. \`<ds-message-queue>\` has five consumers in three groups until you write \`groups="A:1"\`. The clients of a \`<ds-system>\` send requests until they get \`rate="0"\`.
 - The shortest timeout acts first. A frozen broker leaves the in-sync replicas after \`broker-session\`, however long \`replica-lag\` is, so raise both.
-- Without \`until\`, a figure with waits ends on its last child. Put a caption after the last action, late enough to show its effect.
+- Without \`until\`, a story with waits ends on its last child. Put a caption after the last action, late enough to show its effect.
 - Only conditions are checked, not your words. Give a caption that states a result a \`when\`, or an \`expect\` with the same syntax.`;
 
 /** Without images, comments, link targets and the padding of tables. */
@@ -78,37 +82,43 @@ export function llmsText(manifest, place) {
   const parts = [
     `# ${name}`,
     `> ${description}`,
-    routes,
-    ...quote(
-      texts,
-      'scripts-with-state',
-      'Scripts with state',
-      'The one rule',
-      'Values and tags',
-      'Participants and messages',
-      'Steps',
-      'Keep it readable',
-    ),
-    ...quote(texts, 'script-reference', 'Values', 'Limits', 'Mistakes'),
-    publishing,
+    firstTag,
     ...quote(
       texts,
       'faults',
       'Choosing what breaks',
       'Write a fault',
       'Usual faults and targets',
-      'Caption it',
-      'Compare two systems',
+      'Add your own caption',
+      'Compare two systems under the same fault',
       'Break your own system',
       'What you can rely on',
       'Limits',
     ),
-    timedStories,
-    ...quote(texts, 'figures', 'Write your own', 'Wait for an event'),
-    traps,
-    ...quote(texts, 'authors-guide', 'Actions and targets'),
-    ...quote(texts, 'figure-reference', 'Readouts', 'Conditional captions', 'Waits', 'The switch'),
     ...quote(texts, 'your-own-system', 'Your own system', 'Flow syntax'),
+    figures,
+    timedStories,
+    ...quote(texts, 'authors-guide', 'Schedule actions and captions', 'Give readers time to read', 'Wait for an event'),
+    traps,
+    ...quote(
+      texts,
+      'authors-guide',
+      'Actions and targets',
+      'Conditional captions',
+      'Add a switch',
+      'Show measured values',
+    ),
+    scripts,
+    ...quote(
+      texts,
+      'scripts-with-state',
+      'The one rule',
+      'Values and tags',
+      'Participants and messages',
+      'Let the reader switch between two endings',
+      'Keep it readable',
+    ),
+    ...quote(texts, 'script-reference', 'Steps', 'How state is read', 'Values', 'Limits'),
     ...describeTags(manifest),
     ...(place === 'site' ? siteLinks(texts) : packageLinks()),
   ];

@@ -7,7 +7,8 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { slugs } from '../build/entries.mjs';
 import { isMain, root } from '../paths.mjs';
-import { redirectPage, successors } from './moved.mjs';
+import { redirectPage } from './forwarding.mjs';
+import { successors } from './moved.mjs';
 import { rendered } from './render-page.mjs';
 import { searchFiles } from './search-index.mjs';
 

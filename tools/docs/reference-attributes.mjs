@@ -117,7 +117,7 @@ export function aboutDefaults(declaration) {
   const hasTwoDefaults = ownAttributes(declaration).some((attribute) => differsInBareTag(declaration, attribute));
   return [
     'The main attributes come first. The Default column gives what this tag starts with if you write no attributes.',
-    'It then plays a short built-in story, its [introduction](../story-reference.md#when-the-introduction-plays). Your attributes can choose another story with other values, so write each value that matters to you.',
+    'It then plays its short [built-in story](../stories.md#choose-a-story). Your attributes can choose another story with other values, so write each value that matters to you.',
     hasTwoDefaults &&
       'A value marked “model” is the simulation’s own default, which a [scenario](#scenarios) uses unless it sets another.',
   ]

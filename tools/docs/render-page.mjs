@@ -1,8 +1,8 @@
 /** Renders a Markdown document as an HTML page, rewriting links between documents and making examples live. */
 import { pieces } from '../../demo/snippets.js';
 import { escapeAttribute } from '../escape.mjs';
+import { forwarding } from './forwarding.mjs';
 import { codeOf, markdown, tokensOf } from './markdown.mjs';
-import { forwardingScript } from './moved.mjs';
 import { isWholeFigure } from './whole-figure.mjs';
 
 /** A heading's anchor, as GitHub generates it: `4. A prepared story` becomes `4-a-prepared-story`. */
@@ -309,7 +309,7 @@ ${contents(chapters, documents, name)}
 <main id="text" tabindex="-1">
 <h1 id="${headings.find(({ depth }) => depth === 1)?.id ?? name}">${title}</h1>
 ${body}</main>
-${forwardingScript(fileOf(name))}</body>
+${forwarding(fileOf(name))}</body>
 </html>
 `;
 }

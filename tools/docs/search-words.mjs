@@ -3,7 +3,7 @@
  * one of them finds that section first. Write each in one spelling only, because the search accepts both.
  */
 export const searchWords = {
-  'authors-guide.html#autoplay-looping-and-speed': [
+  'appearance.html#stop-a-diagram-from-playing-automatically': [
     'autoplay',
     'auto play',
     'autostart',
@@ -12,8 +12,11 @@ export const searchWords = {
     'start paused',
     'pause on load',
     'stop animation',
+  ],
+  'appearance.html#change-the-speed-or-loop': [
     'loop',
     'looping',
+    'repeat',
     'playback speed',
     'animation speed',
     'faster',
@@ -21,8 +24,40 @@ export const searchWords = {
     'slow down',
     'speed up',
   ],
-  'authors-guide.html#write-your-own-story': ['add caption', 'add captions', 'subtitles', 'annotate'],
-  'authors-guide.html#troubleshooting': ['not working', 'not showing', 'diagram not showing', 'blank'],
+  'faults.html#add-your-own-caption': ['add caption', 'add captions', 'subtitles', 'annotate'],
+  'troubleshooting.html#the-diagram-is-blank-or-shows-only-its-text': [
+    'not working',
+    'not showing',
+    'diagram not showing',
+    'blank',
+  ],
+  'appearance.html#force-3d-or-2d': ['WebGL', 'GPU', 'flat'],
+  'appearance.html#hide-the-toolbar-the-heading-or-other-parts': [
+    'remove buttons',
+    'playback bar',
+    'minimal look',
+    'read-only',
+  ],
+  'appearance.html#rename-servers-roles-and-labels': ['node names', 'custom labels', 'relabel', 'hostnames'],
+  'faults.html#write-a-fault': ['kill', 'failure', 'outage', 'inject', 'fail'],
+  'publishing.html#content-security-policy-csp': ['CSP', 'nonce', 'unsafe-inline'],
+  'authors-guide.html#compare-two-diagrams-side-by-side': ['next to each other', 'synchronise', 'lockstep'],
+  'authors-guide.html#dropping-and-delaying-messages': ['message loss', 'packet loss', 'lose a message'],
+  'authors-guide.html#schedule-actions-and-captions': ['specific time', 'timed events'],
+  'accuracy.html': ['accurate', 'realistic'],
+  'charts.html#sliders': ['adjust a value', 'interactive parameter'],
+  'ds-observability.html#how-it-works': ['import traces', 'Jaeger', 'Zipkin'],
+  'install.html#supported-browsers': ['phones', 'iPhone', 'Android'],
+  'your-own-protocol.html': ['custom algorithm', 'implement', 'new element'],
+  'challenges.html': ['quiz', 'exercise', 'homework', 'students'],
+  'command-line.html#check-a-post-for-mistakes': ['validate', 'lint'],
+  'install.html#licence': ['commercial use', 'free', 'open source'],
+  'install.html#prevent-layout-shift': ['CLS', 'page jumps'],
+  'integrations.html#embedding-in-an-iframe': ['embed', 'Notion', 'Confluence'],
+  'javascript.html#wait-until-a-diagram-is-ready': ['undefined', 'not a function'],
+  'reading-steps.html': ['scrollytelling', 'scrolling text', 'sticky diagram'],
+  'stills.html#add-stills-for-feeds-and-readers-without-javascript': ['RSS', 'newsletter', 'fallback image'],
+  'your-own-system.html': ['custom architecture', 'microservices', 'topology'],
   'ds-cap-theorem.html': ['CAP', 'CAP theorem'],
   'ds-hash-ring.html': ['hash ring', 'consistent hashing'],
   'ds-hash-ring.html#even-out-the-shares-with-virtual-nodes': ['imbalance', 'virtual nodes'],
@@ -42,7 +77,7 @@ export const searchWords = {
   'ds-raft-cluster.html': ['Raft', 'etcd', 'leader election'],
   'ds-replication.html': ['PostgreSQL replication', 'MySQL', 'read replica'],
   'ds-service-mesh.html': ['service mesh', 'Istio', 'Envoy'],
-  'integrations.html#installation': ['install', 'setup'],
+  'install.html': ['install', 'setup'],
   'integrations.html#wordpress': ['embed in WordPress'],
   'languages.html': [
     'translate',
@@ -54,8 +89,8 @@ export const searchWords = {
     'localisation',
     'i18n',
   ],
-  'publishing.html#styling': ['style', 'CSS', 'appearance', 'customise', 'rounded corners', 'border radius'],
-  'publishing.html#dark-mode': [
+  'appearance.html': ['style', 'CSS', 'appearance', 'customise', 'rounded corners', 'border radius'],
+  'appearance.html#dark-mode': [
     'theme',
     'dark',
     'dark theme',
@@ -64,7 +99,7 @@ export const searchWords = {
     'light theme',
     'colour scheme',
   ],
-  'publishing.html#colours-and-background': [
+  'appearance.html#colours-and-background': [
     'colour',
     'colours',
     'change colours',
@@ -72,7 +107,7 @@ export const searchWords = {
     'background',
     'background colour',
   ],
-  'publishing.html#width-and-height': [
+  'appearance.html#width-and-height': [
     'height',
     'width',
     'size',
@@ -84,7 +119,7 @@ export const searchWords = {
     'responsive',
     'mobile',
   ],
-  'publishing.html#fonts-and-text-size': [
+  'appearance.html#fonts-and-text-size': [
     'font',
     'fonts',
     'font size',
@@ -95,10 +130,10 @@ export const searchWords = {
     'smaller text',
   ],
   'publishing.html#accessibility': ['a11y', 'screen reader', 'alt text', 'keyboard shortcuts'],
-  'publishing.html#performance': ['bundle size', 'file size', 'page speed'],
+  'install.html#download-size-and-performance': ['bundle size', 'file size', 'page speed'],
   'publishing.html#printing': ['print', 'print to PDF'],
   'publishing.html#privacy': ['cookies', 'GDPR', 'tracking'],
-  'saved-runs.html#save-and-open-a-run': ['share link', 'save state'],
+  'stills.html#save-a-run-or-share-a-link-to-it': ['share link', 'save state'],
   'stills.html': ['export image', 'export GIF', 'export video', 'save image', 'screenshot'],
   'upgrading.html': ['upgrade', 'migrate', 'migration', 'breaking changes'],
 };

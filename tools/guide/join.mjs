@@ -1,4 +1,8 @@
-/** Joins the files of `demo/chapters/` into the guide's two pages: the full guide and the short version. */
+/**
+ * Joins the files of `demo/chapters/` into the guide's two pages: the full guide and the short version. In `page.html`,
+ * `<!-- minutes full -->` and `<!-- minutes short -->` become that version's reading time, and `<!-- contents -->` becomes
+ * every chapter's title with links to its steps.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';

@@ -11,7 +11,6 @@ import { protocolSlugs } from '../build/entries.mjs';
 import { codeOf, tokensOf } from '../docs/markdown.mjs';
 import { documents } from '../docs/pages.mjs';
 import { picturesOfExamples } from '../docs/render-page.mjs';
-import { escapeText } from '../escape.mjs';
 import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
 import { saveImage } from './save-image.mjs';
@@ -33,10 +32,7 @@ const times = {
   'ds-timeline': 5000,
   'ds-two-phase-commit': 100,
   'figure-changed': 5000,
-  figures: 5000,
-  'readme-raft': 1000,
   'readme-ring': 500,
-  'readme-script': 2999,
   'script-tiers': 5999,
   'scripts-with-state': 6999,
   'story-attributes': 1000,
@@ -44,9 +40,10 @@ const times = {
   'story-value': 4000,
 };
 
-/** Unless they have a time above, protocols, the examples of brands, figures and scripts, and the README's stories show their ending. */
+/** Unless they have a time above, protocols, the examples of brands, figures and scripts, and the stories of tags show their ending. */
 const showsEnding = (name) =>
-  /^(brand-|figure-|script-|readme-(a?sync|fault))/.test(name) || protocolSlugs().includes(name.slice(3));
+  /^(brand-|faults|figure-|first-post-|script-|readme-(a?sync|fault))/.test(name) ||
+  protocolSlugs().includes(name.slice(3));
 
 /** The width in px of a picture that shows the layout of a phone, or that stands beside another. */
 const widths = { 'readme-async': 640, 'readme-sync': 640, 'script-tiers': 390 };
@@ -83,12 +80,9 @@ function readmeExamples() {
   return tokens.flatMap(({ content }, at) => {
     const name = /images\/(readme-[\w-]+)\.webp/.exec(content)?.[1];
     if (!name) return [];
-    const { lang, text } = codeOf(tokens.slice(0, at).findLast(codeOf));
-    if (lang === 'html') return [[name, text]];
-    // The editor and a fence also add a folded sequence diagram below a script.
-    return [
-      [name, `<ds-script auto-pace><pre>${escapeText(text)}</pre><ds-sequence folded></ds-sequence></ds-script>`],
-    ];
+    const { text } = codeOf(tokens.slice(0, at).findLast(codeOf));
+    // A whole page's own tags come before its diagram.
+    return [[name, text.slice(text.indexOf('<ds-'))]];
   });
 }
 

@@ -22,7 +22,7 @@ const raft = (attributes = '', children = ''): string =>
 const note = (time: string, attributes = ''): string => `<ds-note time="${time}" ${attributes}>Mine.</ds-note>`;
 const ending = '<ds-note>Mine.</ds-note>';
 const follower = (attributes = ''): string => `<ds-raft-cluster sync="r" ${attributes}></ds-raft-cluster>`;
-const lost = /Add scenario="auto" to keep the introduction, or scenario="default" if this is intended/;
+const lost = /Add scenario="auto" to keep the built-in story, or scenario="default" if this is intended/;
 
 describe('check, on a tag that loses its introduction', () => {
   const edits: Record<string, (scenario: string) => string> = {

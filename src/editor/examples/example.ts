@@ -44,7 +44,9 @@ async function find(name: string, readPage: ReadPage): Promise<string | undefine
   const [, document] = /^docs\/([\w-]+)\/[\w-]+$/.exec(name) ?? [];
   if (document) {
     const page = await readPage(`docs/${document}.html`);
-    return page ? textOfCodeBlock(page, name) : undefined;
+    if (!page) return undefined;
+    const moved = page.querySelector(`data[data-former="${name}"]`)?.getAttribute('value');
+    return moved ? find(moved, readPage) : textOfCodeBlock(page, name);
   }
   const [, group = '', written = ''] = /^([\w-]+)\/([\w-]+)$/.exec(name) ?? [];
   const id = (/^(?:quiz|runs)$/.test(group) && successors.get(written)) || written;

@@ -5,6 +5,12 @@ import { concept } from './abd.concept.ts';
 /**
  * Majorities of replicas keep one value linearizable without a leader. It is one of the [built-in protocols](../protocols.md).
  *
+ * With one or two replicas, the story has no switch, because every read then asks all of them and the write-back makes
+ * no difference.
+ *
+ * Its status sentence counts only the servers that a client can reach, so a server that is frozen or cut off does not
+ * count towards a quorum.
+ *
  * @summary Majorities of replicas keep one value linearizable without a leader.
  * @tag ds-abd
  */

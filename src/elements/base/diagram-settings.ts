@@ -34,7 +34,7 @@ export abstract class DiagramSettings<Config extends object, State>
   /** The concept's model, picture and strings. */
   protected abstract readonly concept: Concept<Config, State>;
 
-  /** The random seed. An integer below 2³² is used directly, and other text is hashed with 32-bit FNV-1a. */
+  /** The seed of the run's random choices. The same seed gives every reader the same run. An integer below 2³² is used directly, and other text is hashed with 32-bit FNV-1a. */
   @setting(common) seed!: string;
   /** Playback speed, as a multiple of `pace`. */
   @setting(common) speed!: number;
@@ -58,7 +58,7 @@ export abstract class DiagramSettings<Config extends object, State>
    * the result. `;` joins actions, and `then` starts the next step.
    */
   @setting(common) fault!: string;
-  /** A built-in story, listed on each element's page. A diagram with no story of its own plays an introduction instead of `default`. With `auto`, it keeps that introduction when you add captions, actions or `sync`. With `none`, only your own timed actions run. */
+  /** A figure or another prepared story, listed on each element's page. Without it, a diagram plays its built-in story. With `auto`, it keeps that story when you add captions, actions or `sync`. With `none`, only your own timed actions run. */
   @setting(common) scenario!: string;
   /** URL of a run saved with `export('ds-json')`, up to 8 MB. `<ds-observability>` also accepts trace files. */
   @setting(common) src!: string;
@@ -76,7 +76,7 @@ export abstract class DiagramSettings<Config extends object, State>
   /** Falls back to `2d` without WebGL. Without a GPU it also falls back, unless you set `3d` explicitly or the reader presses **Show in 3D**. With `2d`, there is no such button. */
   @setting(common) view!: string;
   /**
-   * `follow` highlights the nodes that captions, steps and milestones mention, and crops only for a `look`. `fit` never
+   * `follow` highlights the nodes that captions, steps and milestones mention, and zooms in only where a note or step has a `look` attribute. `fit` never
    * crops. `still` neither moves nor highlights.
    */
   @setting(common) camera!: string;
@@ -105,7 +105,7 @@ export abstract class DiagramSettings<Config extends object, State>
    * run does not change. Each element's page lists its layers.
    */
   @setting(common) hide!: string;
-  /** Optional layers to add to the picture. An introduction chooses some by itself. Each element's page lists them. */
+  /** Optional layers to add to the picture. A built-in story chooses some by itself. Each element's page lists them. */
   @setting(common) show!: string;
   /**
    * The settings that the subtitle says, such as `latency timeout`, or `none`. `changes` stands for the main ones that

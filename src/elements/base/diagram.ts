@@ -78,7 +78,7 @@ export type { BranchDetail };
  * @cssprop [--ds-type=1] - Text scale factor, applied on top of the reader's browser font size.
  * @cssprop [--ds-radius=18px] - Radius of the panel's corners.
  * @cssprop [--ds-surface=#111726] - Background colour of the panel.
- * @cssprop [--ds-plate=#2C3669] - Colour of the ground. Its edges, roads and shadows follow it, unless you [set those too](../publishing.md#colours-and-background).
+ * @cssprop [--ds-plate=#2C3669] - Colour of the ground. Its edges, roads and shadows follow it, unless you [set those too](../appearance.md#colours-and-background).
  * @cssprop [--ds-text=#EDF1F8] - Text colour.
  * @cssprop [--ds-muted=#ACB7CE] - Secondary text colour.
  * @cssprop [--ds-accent=#86B0FF] - Selection colour.
@@ -320,7 +320,7 @@ export abstract class DsDiagram<
    * Returns HTML that reproduces this run at the current time: the script tag, the element with its non-default
    * attributes, and up to 256 of this branch's actions as `<ds-at>`. The scenario's actions are not repeated.
    *
-   * With `source`, it writes out a figure or an introduction from its opening instead, with every action and caption.
+   * With `source`, it writes out a figure or a built-in story from its opening instead, with every action and caption.
    * That rejects with a `RangeError` for any other diagram.
    */
   toHtml(options: { source?: boolean } = {}): Promise<string> {
@@ -380,7 +380,10 @@ export abstract class DsDiagram<
     return this.#parts.view.notes.map((note) => ({ ...note, text: withoutIsolates(note.text) }));
   }
 
-  /** The story's length in simulated ms. `Infinity` if it has no end, or once the reader has acted on this branch. */
+  /**
+   * How long the run lasts, in simulated ms. `Infinity` if it has no end, or once the reader has acted on this branch. It
+   * is also `Infinity` for a built-in story without `until`, because its run can go on after the story has ended.
+   */
   get duration(): number {
     return this.#parts.session.playhead.durationMs;
   }

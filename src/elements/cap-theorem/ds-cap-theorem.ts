@@ -48,7 +48,7 @@ export class DsCapTheorem
   @setting(own) partition!: string;
   /** When the partition starts. */
   @setting(own) partitionAt!: number;
-  /** When the partition heals. An introduction ends before that, unless it is about `resolve`. */
+  /** When the partition heals. A built-in story ends before that, unless it is about `resolve`. */
   @setting(own) healAt!: number;
   /** Total reads per simulated second. */
   @setting(own) readRate!: number;

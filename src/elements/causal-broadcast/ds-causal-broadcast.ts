@@ -5,6 +5,11 @@ import { concept } from './causal-broadcast.concept.ts';
 /**
  * A message is held back until its causes have been delivered. It is one of the [built-in protocols](../protocols.md).
  *
+ * Its space-time diagram has a line for each node, and shortens its texts where the lines are close together. It allows
+ * two to six nodes.
+ *
+ * The built-in story needs three nodes, so with `nodes="2"` the tag plays `fifo-order`.
+ *
  * @summary A message is held back until its causes have been delivered.
  * @tag ds-causal-broadcast
  */

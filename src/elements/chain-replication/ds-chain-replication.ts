@@ -5,6 +5,9 @@ import { concept } from './chain-replication.concept.ts';
 /**
  * Writes pass down a chain of servers, and its tail answers reads. It is one of the [built-in protocols](../protocols.md).
  *
+ * The built-in story needs two clients and a middle server, so the tag plays `slow-link` with `servers="2"`, and
+ * `chain-repair` with `clients="1"`.
+ *
  * @summary Writes pass down a chain of servers, and its tail answers reads.
  * @tag ds-chain-replication
  */

@@ -5,6 +5,9 @@ import { concept } from './chandy-lamport.concept.ts';
 /**
  * Markers record a consistent snapshot while money is in flight. It is one of the [built-in protocols](../protocols.md).
  *
+ * Its space-time diagram has a line for each node, and shortens its texts where the lines are close together. It allows
+ * two to six nodes.
+ *
  * @summary Markers record a consistent snapshot while money is in flight.
  * @tag ds-chandy-lamport
  */

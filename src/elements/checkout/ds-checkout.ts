@@ -8,6 +8,22 @@ import { concept } from './checkout.concept.ts';
  * wrong (`dual-write`, `two-generals`, `double-charge`) and the usual remedies (`idempotency-key`, `outbox`, `saga`). It also
  * has the [pictures and layers of every protocol](../protocol-reference.md#pictures-hiding-and-following).
  *
+ * The shop (`n1`) charges the card at the bank (`n2`), and may reserve the mug in stock (`n3`). Unlike the other
+ * [built-in protocols](../protocols.md), it has no file that you can copy.
+ *
+ * The built-in story shows a lost reply and an idempotency key. With `keep-note="outbox"`, it shows a crash of the shop
+ * instead, and its switch turns the outbox off.
+ *
+ * `picture="tries"` shows which requests the bank charged for. It has a row for each of the last two idempotency keys,
+ * and requests without a key share one row. Tries are numbered as they reach the bank.
+ *
+ * ```html
+ * <ds-checkout scenario="none" picture="tries" key="order" retries="1" time="1s" paused>
+ *   Both orders are sent twice. Only the one without a key is charged twice.
+ *   <ds-at time="0s" do="order number=7 key=none; order number=8; drop Bank&gt;Shop count=2"></ds-at>
+ * </ds-checkout>
+ * ```
+ *
  * @summary Idempotency keys, the outbox and sagas, in one order.
  * @tag ds-checkout
  */

@@ -5,6 +5,12 @@ import { concept } from './chord.concept.ts';
 /**
  * Nodes on a ring find the owner of a key in a few hops. It is one of the [built-in protocols](../protocols.md).
  *
+ * With `nodes="2"`, the story has no switch, because the switch would change nothing that it teaches.
+ *
+ * Its [protocol file](../your-own-protocol.md#the-protocol-files), `chord-ring.js`, has no `fingers` setting. The file
+ * draws a table of the fingers of the node that last looked up a key, which `hide="tables"` removes. It names the nodes
+ * A, B, C and so on, so that a node's only number is its ID on the ring.
+ *
  * @summary Nodes on a ring find the owner of a key in a few hops.
  * @tag ds-chord
  */

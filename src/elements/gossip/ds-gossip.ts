@@ -5,6 +5,11 @@ import { concept } from './gossip.concept.ts';
 /**
  * A rumor spreads because each node tells random peers. It is one of the [built-in protocols](../protocols.md).
  *
+ * With `nodes="2"`, the story has no switch, because the switch would change nothing that it teaches.
+ *
+ * Its [protocol file](../your-own-protocol.md#the-protocol-files), `epidemic-gossip.js`, does not have the `uninformed`
+ * and `rounds` readouts.
+ *
  * @summary A rumor spreads because each node tells random peers.
  * @tag ds-gossip
  */

@@ -34,7 +34,7 @@ export class DsLoadBalancer
    */
   @setting(own) backends!: number;
   /**
-   * How a backend is chosen. Without `weights`, the introduction to `weighted-round-robin` uses the example weights
+   * How a backend is chosen. Without `weights`, the built-in story about `weighted-round-robin` uses the example weights
    * 3, 2 and 1.
    */
   @setting(own) algorithm!: string;
@@ -71,7 +71,7 @@ export class DsLoadBalancer
   @setting(own) backoff!: number;
   /**
    * Layer 4 sees only addresses and ports, and ignores `routes` and `sticky` with a warning. Layer 7 also sees paths,
-   * cookies and status codes. Without `routes`, the introduction to a layer uses the example paths `/api` and `/img`.
+   * cookies and status codes. Without `routes`, the built-in story about a layer uses the example paths `/api` and `/img`.
    */
   @setting(own) layer!: string;
   /**

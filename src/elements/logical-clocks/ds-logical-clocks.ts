@@ -5,6 +5,11 @@ import { concept } from './logical-clocks.concept.ts';
 /**
  * Lamport clocks and vector clocks order events without real time. It is one of the [built-in protocols](../protocols.md).
  *
+ * Its space-time diagram has a line for each node, and shortens its texts where the lines are close together. It allows
+ * two to six nodes.
+ *
+ * The built-in story needs three nodes, so with `nodes="2"` the tag plays `round-trip`.
+ *
  * @summary Lamport clocks and vector clocks order events without real time.
  * @tag ds-logical-clocks
  */

@@ -92,7 +92,7 @@ export class DsMessageQueue
   @setting(own) prefetch!: number;
   /**
    * In a queue, whether the broker pushes messages as in RabbitMQ, or consumers poll as in SQS.
-   * In an introduction, a `visibility-timeout` makes `poll` the default.
+   * In a built-in story, a `visibility-timeout` makes `poll` the default.
    */
   @setting(own) receive!: string;
   /** One-way latency of each message. */

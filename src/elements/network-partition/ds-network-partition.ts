@@ -35,13 +35,13 @@ export class DsNetworkPartition
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
-  /** Number of nodes. An introduction has two, or four with `policy`, `partition`, `kind` or `clock-skew`. Set it to match your `names`. */
+  /** Number of nodes. A built-in story has two, or four with `policy`, `partition`, `kind` or `clock-skew`. Set it to match your `names`. */
   @setting(own) nodes!: number;
   /** Sides of the partition, by id (`n1,n2|n3,n4`) or size (`2|2`). Unlisted nodes join the last side. Defaults to two halves, but `policy="quorum"` without `nodes` introduces itself with `1|3`. */
   @setting(own) partition!: string;
   /** When the partition starts. */
   @setting(own) partitionAt!: number;
-  /** When the partition heals. Unless you set it, an introduction or a built-in figure postpones this until the nodes have noticed. */
+  /** When the partition heals. Unless you set it, a built-in story or a figure postpones this until the nodes have noticed. */
   @setting(own) healAt!: number;
   /** One-way latency of each message. */
   @setting(own) latency!: number;
@@ -64,7 +64,7 @@ export class DsNetworkPartition
    * (`crdt`) or merge in the application (`app`).
    */
   @setting(own) resolve!: string;
-  /** The data type of every value with `resolve="crdt"`, which it implies in an introduction. */
+  /** The data type of every value with `resolve="crdt"`, which it implies in a built-in story. */
   @setting(own) crdt!: string;
   /** Clock offset of each node, such as `0 0 -2s`; the last value repeats. */
   @setting(own) clockSkew!: string;

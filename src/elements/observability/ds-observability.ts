@@ -20,6 +20,17 @@ import type { readouts } from './observability.words.ts';
  * Markdown and UTF-16 files. A file can have up to 2,000 spans and 8 MB. If it has more than 12 services, the least busy
  * are merged into one.
  *
+ * Real traces are read by these rules:
+ *
+ * - The root span decides whether a request failed, and how long it took. Successful retries and background work are
+ *   not blamed.
+ * - A span failed if its status, `error`, `error.type`, `http.response.status_code` or `rpc.status_code` says so.
+ * - A service without spans of its own is shown if its callers name it. They can do so in `remoteEndpoint`,
+ *   `server.service.name`, `db.system.name`, `messaging.system.name`, or older attributes such as `peer.service`.
+ * - Partial Zipkin v2 spans are merged. A span without a timestamp is placed by its annotations, children or parent.
+ *   One with a skewed clock is moved into its caller's span.
+ * - A long recording is sped up to play in 20 seconds, and pauses between traces shrink to one simulated minute.
+ *
  * `export()` supports `otlp-json` (one line each for traces, metrics and logs), `prometheus` (text format 0.0.4),
  * `openmetrics` (with exemplars), `jaeger-json` and `ndjson`.
  *
@@ -44,7 +55,7 @@ export class DsObservability
    * At least two services, and who calls whom, as in `web > api > cache, db; web > auth`. An arrow is a call, commas
    * separate the services that one caller calls in parallel, and a semicolon starts another chain. Requests enter at one
    * service, and each of the others has one caller. A list without arrows gets a fixed tree by position: 1 calls 2 and 3,
-   * 2 calls 4 and 8, 3 calls 6 and 9, 4 calls 5 and 10, 6 calls 7 and 11, and 8 calls 12. An introduction makes the last
+   * 2 calls 4 and 8, 3 calls 6 and 9, 4 calls 5 and 10, 6 calls 7 and 11, and 8 calls 12. A built-in story makes the last
    * service slow.
    */
   @setting(own) services!: string;

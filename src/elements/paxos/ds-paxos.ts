@@ -5,6 +5,12 @@ import { concept } from './paxos.concept.ts';
 /**
  * Proposers get a majority of acceptors to choose one value. It is one of the [built-in protocols](../protocols.md).
  *
+ * Its status sentence counts only the servers that a client can reach, so a server that is frozen or cut off does not
+ * count towards a quorum.
+ *
+ * Its [protocol file](../your-own-protocol.md#the-protocol-files), `single-paxos.js`, has no `wanted` readout. The file
+ * draws a table of which acceptors accepted each of the last two accepted proposals, which `hide="tables"` removes.
+ *
  * @summary Proposers get a majority of acceptors to choose one value.
  * @tag ds-paxos
  */

@@ -5,6 +5,12 @@ import { concept } from './pbft.concept.ts';
 /**
  * Replicas agree on the order of requests although one of them lies. It is one of the [built-in protocols](../protocols.md).
  *
+ * The built-in story hides the commits and replies. Set `hide="none"` to show them. It has a switch only if the primary
+ * is the liar.
+ *
+ * Its status sentence counts only the servers that a client can reach, so a server that is frozen or cut off does not
+ * count towards a quorum.
+ *
  * @summary Replicas agree on the order of requests although one of them lies.
  * @tag ds-pbft
  */

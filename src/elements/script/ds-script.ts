@@ -88,11 +88,11 @@ const scriptStyles = css`
  *
  * `ds-event` reports `script.message`, `script.note`, `script.choice` and `script.choose`. With state, `script.change`
  * reports each value that a step changes, with `node`, `peer`, `step`, `name`, `value` and `was`. Readouts such as
- * `Redis.price` have [what a participant holds](../mermaid-sequences.md#readouts).
+ * `Redis.price` have [what a participant holds](../script-reference.md#readouts-and-events).
  *
  * @summary Your Mermaid sequence diagram, message by message.
  * @tag ds-script
- * @cssprop --ds-narrow-height - The height to [reserve](../layout-shift.md) while it loads, in a column of up to 460 px.
+ * @cssprop --ds-narrow-height - The height to [reserve](../install.md#prevent-layout-shift) while it loads, in a column of up to 460 px.
  * @cssprop --ds-wide-height - The height to reserve in a wider column.
  * @csspart question - The buttons with which the reader picks a branch.
  */

@@ -26,7 +26,7 @@ import type { readouts } from './system.words.ts';
  *
  * @summary Your own system, described in HTML.
  * @tag ds-system
- * @cssprop --ds-narrow-height - The height to [reserve](../layout-shift.md) while it loads, in a column of up to 460 px.
+ * @cssprop --ds-narrow-height - The height to [reserve](../install.md#prevent-layout-shift) while it loads, in a column of up to 460 px.
  * @cssprop --ds-wide-height - The height to reserve in a wider column.
  * @cssprop [--ds-client=#4E8CFF] - Colour of clients, services and requests.
  * @cssprop [--ds-follower=#38CDEB] - Colour of databases and responses.

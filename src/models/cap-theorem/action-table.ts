@@ -56,7 +56,7 @@ export const actionTable = {
   recover: { slow: flag },
   /**
    * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
-   * the current one, [unless `add` is true](../authors-guide.md#several-cuts). Defaults to the sides in the
+   * the current one, [unless `add` is true](../authors-guide.md#partition-the-network). Defaults to the sides in the
    * `partition` attribute.
    */
   cut: networkTable.cut,

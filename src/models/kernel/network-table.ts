@@ -24,7 +24,7 @@ export const networkTable = {
   },
   /**
    * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
-   * the current one, [unless `add` is true](../authors-guide.md#several-cuts).
+   * the current one, [unless `add` is true](../authors-guide.md#partition-the-network).
    * @example cut groups=n1|n2 add=yes
    */
   cut: { groups: text, add: flag },

@@ -10,6 +10,7 @@ export interface TimelineParameters<Config, State> extends RunParameters<Config,
   readonly refused?: (command: Command, result: ActionResult) => void;
 }
 
+/** A stored copy of the simulation. A seek replays from the last one before its target. */
 interface Keyframe<Config, State> {
   readonly snapshot: Snapshot<Config, State>;
   /** Commands already applied. */

@@ -68,7 +68,7 @@ export const actionTable = {
   },
   /**
    * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
-   * the current one, [unless `add` is true](../authors-guide.md#several-cuts). Only brokers can be partitioned or
+   * the current one, [unless `add` is true](../authors-guide.md#partition-the-network). Only brokers can be partitioned or
    * isolated.
    * @example cut groups=b1|b2,b3
    */

@@ -54,7 +54,7 @@ export const actionTable = {
   /**
    * Partitions the network into `groups`, or cuts the target link. `groups` and `kind` default to the `partition` and
    * `kind` attributes. A new partition replaces the current one, [unless `add` is
-   * true](../authors-guide.md#several-cuts).
+   * true](../authors-guide.md#partition-the-network).
    * @example cut groups=n1,n2|n3,n4 kind=one-way
    */
   cut: { ...networkTable.cut, kind: { kind: 'enum', words: kinds } },

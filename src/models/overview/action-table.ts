@@ -31,7 +31,7 @@ export const actionTable = {
   },
   /**
    * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
-   * the current one, [unless `add` is true](../authors-guide.md#several-cuts). Isolates the first region by default.
+   * the current one, [unless `add` is true](../authors-guide.md#partition-the-network). Isolates the first region by default.
    */
   cut: networkTable.cut,
   delay: delayOf(1000),

@@ -72,7 +72,7 @@ export const actionTable = {
   recover: { slow: flag },
   /**
    * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
-   * the current one, [unless `add` is true](../authors-guide.md#several-cuts). By default, puts the leader in a
+   * the current one, [unless `add` is true](../authors-guide.md#partition-the-network). By default, puts the leader in a
    * minority.
    */
   cut: networkTable.cut,

@@ -62,7 +62,7 @@ export const actionTable = {
   slow: networkTable.slow,
   /**
    * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
-   * the current one, [unless `add` is true](../authors-guide.md#several-cuts). By default, isolates the primary, or
+   * the current one, [unless `add` is true](../authors-guide.md#partition-the-network). By default, isolates the primary, or
    * the first server if there is none.
    */
   cut: networkTable.cut,

@@ -37,6 +37,7 @@ export interface Step {
   readonly share?: number;
 }
 
+/** A part, which is one component of the system, such as a service with all of its replicas. */
 export interface NodeConfig extends FleetConfig, PartPolicy {
   /** A letter, then letters, digits and `_`; replicas are `id-1`, `id-2`, … */
   readonly id: string;

@@ -26,7 +26,7 @@ export const actionTable = {
   ...networkTable,
   /**
    * Partitions the network into `groups`, cuts the target link, or isolates the target node. A new partition replaces
-   * the current one, [unless `add` is true](../authors-guide.md#several-cuts). Isolates the coordinator by default.
+   * the current one, [unless `add` is true](../authors-guide.md#partition-the-network). Isolates the coordinator by default.
    */
   cut: networkTable.cut,
   delay: delayOf(100),

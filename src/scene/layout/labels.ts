@@ -2,6 +2,14 @@
  * Lays out all text in a picture: values on objects, names, labels and callouts. Those that can move are placed greedily
  * by priority next to their subjects, on the stage and clear of bodies, lines and each other. Both the HTML layer and the SVG
  * use the result.
+ *
+ * 1. A label tries each side of its subject, with small shifts, and takes the cheapest place (`costs.ts`) at which it is
+ *    nearer to that subject than to anything else (`nearness.ts`).
+ * 2. A label without such a place is left out. Names, strong labels and those with the priority `fact` or higher stay,
+ *    and get a line to their subject.
+ * 3. The callout is the one label that is drawn as a solid box. It always has a line, so it moves into the open sky
+ *    rather than hide an arrow.
+ * 4. During play, a label keeps its place until a body, a text or a new line runs into it.
  */
 import type { Camera } from '../camera.ts';
 import { PRIORITIES } from '../marks/priority.ts';

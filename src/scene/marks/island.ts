@@ -4,7 +4,7 @@ import type { Floor } from './point.ts';
 /** A slab of ground, with its top at y = 0. Islands that overlap or touch form one ground. */
 export interface IslandMark {
   readonly id: string;
-  /** Any simple polygon, in either direction. */
+  /** Any simple polygon within the plate, in either direction. It moves smoothly if it keeps its number of points. */
   readonly outline: readonly Floor[];
   /** The thickness of a slab that is thinner than usual, such as a bridge. */
   readonly drop?: number;

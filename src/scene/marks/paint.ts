@@ -1,4 +1,4 @@
-/** Flat marks: on the floor, on a tray, or as a line in the air. */
+/** Flat marks, also called decals: on the floor, on a tray, or as a line in the air. */
 
 /** A point of a paint. It is on the floor if `y` is omitted. */
 export interface PaintPoint {

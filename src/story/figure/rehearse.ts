@@ -24,6 +24,7 @@ import { nextTestMs } from './conditions.ts';
 import { exactMs } from '../../models/kernel/grammar.ts';
 import { fallbackOf } from '../../models/kernel/settings.ts';
 
+/** A stretch of the story under one caption, or under none. */
 export interface Beat extends Stretch {
   readonly text: string;
   /** The captions before this index do not come back. */

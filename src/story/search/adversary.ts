@@ -1,4 +1,13 @@
-/** Plays one run against a system. It makes decisions during the run, and uses only ordinary actions. */
+/**
+ * Plays one run against a system. It makes decisions during the run, and uses only ordinary actions.
+ *
+ * - A run has up to four crashes, cuts or pauses at random points, half of them just after a node sends, and restarts
+ *   are often instant. This follows the change points of probabilistic concurrency testing, as Lockstep describes it:
+ *   https://hexdocs.pm/lockstep/Lockstep.Strategy.PCT.html
+ * - Several timers fire within a few hops of each other, so that nodes compete.
+ * - Messages are dropped or delayed one by one, by type or by link. This follows the lossy rounds in the abstract of
+ *   Dragoi et al., OOPSLA 2020: https://burcuku.github.io/home/publication/oopsla20
+ */
 import type { Action, RandomStream } from '../../models/kernel/model.ts';
 import { messageType } from '../../models/kernel/network-state.ts';
 import type { Addressed, Envelope } from '../../models/kernel/network-state.ts';

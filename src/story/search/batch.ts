@@ -1,4 +1,7 @@
-/** A search is a series of independent batches, so its result does not depend on which thread runs which. */
+/**
+ * A search is a series of independent batches. Its result comes from the first batch that has a violation, so it does not
+ * depend on which thread runs which.
+ */
 import { Stream } from '../../models/kernel/random.ts';
 import { pick } from '../../models/kernel/random-faults.ts';
 import { Adversary } from './adversary.ts';
@@ -11,6 +14,7 @@ import type { Checkpoint, Hit } from './trial.ts';
 export const batchRuns = 500;
 /** The share of runs that continue from a rare moment of an earlier one, once there are enough of those. */
 const resumedShare = 0.55;
+/** The share of runs in which nodes take turns, if the system allows that. */
 const roundsShare = 0.35;
 const warmUpRuns = 20;
 

@@ -1,4 +1,8 @@
-/** Searches for a run that violates a guarantee, and returns it as a short story. */
+/**
+ * Searches for a run that violates a guarantee, and returns it as a short story. The strategies are swarm testing
+ * (profile.ts), a few well-placed faults and early timers (adversary.ts), nodes that take turns (rounds.ts), and runs that
+ * continue from rare behavior (novelty.ts). batch.ts mixes them, and shrink.ts shortens what they find.
+ */
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { actionLine } from '../markup/write-markup.ts';
 import type { Recipe } from '../run/recipe.ts';

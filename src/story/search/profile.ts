@@ -1,6 +1,6 @@
 /**
  * Swarm testing: each run gets its own subset of the faults, and its own rates and time scale. With everything enabled at
- * once, faults hide each other, and all runs look alike.
+ * once, faults hide each other, and all runs look alike. For an introduction, see https://tybug.dev/swarm-testing/.
  */
 import type { RandomStream } from '../../models/kernel/model.ts';
 import { pick } from '../../models/kernel/random-faults.ts';

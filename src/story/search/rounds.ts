@@ -1,6 +1,10 @@
 /**
  * A run in rounds. Each round puts one node in charge of a quorum, and then often takes that quorum away while clients
  * keep working. This leaves the work of several rounds half done on different nodes, which random faults rarely do.
+ *
+ * A round connects its node to just enough others for a quorum, and fires its timers early. It then cuts off that node,
+ * or the node that last sent a broadcast. Replies to the node can be held until its next round. In short rounds, a node
+ * is cut off in the middle of an operation.
  */
 import type { Action, RandomStream } from '../../models/kernel/model.ts';
 import { messageType } from '../../models/kernel/network-state.ts';

@@ -1,4 +1,7 @@
-/** Reduces a violating run to a story that can be read, and from which no action can be removed. */
+/**
+ * Reduces a violating run to a story that can be read, and from which no action can be removed. It removes actions, merges
+ * drops, closes pauses and rounds times. If the result is still long, it is compared with other runs that found a violation.
+ */
 import type { Action } from '../../models/kernel/model.ts';
 import { watchingCuts } from '../run/reconnection.ts';
 import { runsOf } from './batch.ts';

@@ -19,23 +19,39 @@ describe('the ranking of the docs', () => {
   });
 
   for (const [id, queries] of Object.entries({
-    'publishing.html#dark-mode': ['dark mode', 'Dark theme', 'night mode', 'color scheme'],
-    'publishing.html#colours-and-background': ['colors', 'color', 'background', 'How do I change the colors?'],
-    'publishing.html#width-and-height': ['height', 'width', 'size', 'center'],
-    'publishing.html#fonts-and-text-size': ['font', 'font size', 'make text bigger'],
-    'authors-guide.html#autoplay-looping-and-speed': [
-      'autoplay',
-      'auto play',
-      'start automatically',
-      'loop',
-      'slow down animation',
-    ],
+    'appearance.html#dark-mode': ['dark mode', 'Dark theme', 'night mode', 'color scheme'],
+    'appearance.html#colours-and-background': ['colors', 'color', 'background', 'How do I change the colors?'],
+    'appearance.html#width-and-height': ['height', 'width', 'size', 'center'],
+    'appearance.html#fonts-and-text-size': ['font', 'font size', 'make text bigger'],
+    'appearance.html#stop-a-diagram-from-playing-automatically': ['autoplay', 'auto play', 'start automatically'],
+    'appearance.html#change-the-speed-or-loop': ['loop', 'slow down animation'],
     'stills.html': ['export a gif'],
     'elements.html#attributes-speed': ['speed'],
     'ds-load-balancer.html#keep-each-client-on-one-backend-with-sticky-sessions': ['sticky sessions', 'sticky session'],
     'languages.html': ['translate', 'localization'],
   }))
     for (const query of queries) it(`puts ${id} first for "${query}"`, () => assert.equal(idsFor(query)[0], id));
+
+  for (const [question, id] of [
+    ['CSP', 'publishing.html#content-security-policy-csp'],
+    ['force 3D', 'appearance.html#force-3d-or-2d'],
+    ['How do I stop a diagram from playing by itself?', 'appearance.html#stop-a-diagram-from-playing-automatically'],
+    ['How do I export a PNG or GIF of a diagram?', 'stills.html#export-a-png-or-gif-from-the-menu'],
+    ['How do I translate the interface into German?', 'languages.html'],
+    ['How do I rename the servers?', 'appearance.html#rename-servers-roles-and-labels'],
+    ['My diagram is blank. Why?', 'troubleshooting.html#the-diagram-is-blank-or-shows-only-its-text'],
+    ['How many diagrams can one page hold?', 'hosting-reference.html#how-many-diagrams-one-page-can-hold'],
+    ['How do I pin a version, and what may change on upgrade?', 'install.html#pin-a-version-and-upgrade'],
+    ['How much will this slow down my page load?', 'install.html#download-size-and-performance'],
+    ['How do I make every reader see exactly the same run each time?', 'stories.html#every-reader-sees-the-same-run'],
+    ['How do I walk readers through it step by step with my own explanations?', 'reading-steps.html'],
+    ['How do I change the camera angle the diagram starts with?', 'authors-guide.html#highlight-nodes-and-zoom-in'],
+  ] as const)
+    it(`has the answer to "${question}" among its first three results`, () => {
+      assert.ok(idsFor(question).slice(0, 3).includes(id), idsFor(question).slice(0, 3).join());
+    });
+
+  it('does not take an unknown abbreviation for a misspelling', () => assert.deepEqual(idsFor('CQP'), []));
 
   it('puts each section first for all of its everyday words', () => {
     for (const [id, words] of Object.entries<string[]>(searchWords))
@@ -50,7 +66,7 @@ describe('the ranking of the docs', () => {
     ['recognized', 'recognised'],
     ['labeled', 'labelled'],
     ['catalog', 'catalogue'],
-    ['defenses', 'defences'],
+    ['license', 'licence'],
   ] as const)
     it(`finds the same for "${american}" as for "${british}", and highlights the word as it is written`, () => {
       assert.deepEqual(idsFor(american), idsFor(british));
@@ -66,6 +82,6 @@ describe('the ranking of the docs', () => {
   });
 
   it('finds a British word that is only half typed', () => {
-    assert.equal(idsFor('colou')[0], 'publishing.html#colours-and-background');
+    assert.equal(idsFor('colou')[0], 'appearance.html#colours-and-background');
   });
 });

@@ -47,13 +47,13 @@ describe('docs search', () => {
   });
 
   it('is accessible, and opens a result with the keyboard', async () => {
-    await search('explain');
+    await search('toimage');
     assert.equal((await violations(page.querySelector('dialog')!)).join(), '');
     press('ArrowDown');
     assert.equal(page.activeElement, results()[0]);
     press('ArrowUp');
     press('Enter');
-    await until(() => page.querySelector('tr:target th')?.textContent === 'explain', 'the row');
+    await until(() => page.querySelector('tr:target th')?.textContent === 'toImage(options?)', 'the row');
     assert.equal(page.querySelector('dialog')!.open, false);
   });
 });
@@ -61,9 +61,12 @@ describe('docs search', () => {
 describe('a link to a part of the docs that has moved', () => {
   for (const [old, address] of [
     ['authors-guide.html#9-buttons', 'authors-guide.html#add-buttons'],
-    ['architecture.html#glossary', 'glossary.html#glossary'],
-    ['architecture.html#story-terms', 'glossary.html#story-terms'],
-    ['figures.html#the-switch', 'figure-reference.html#the-switch'],
+    ['architecture.html#story-terms', 'architecture.html#glossary'],
+    ['glossary.html#story-terms', 'architecture.html#glossary'],
+    ['figures.html#the-switch', 'authors-guide.html#add-a-switch'],
+    ['figures.html#use-your-own-names', 'appearance.html#rename-servers-roles-and-labels'],
+    ['layout-shift.html#limits', 'hosting-reference.html#limits-of-reserved-space'],
+    ['publishing.html#colours-and-background---ds-surface', 'appearance.html#colours-and-background'],
     ['your-own-protocol.html#liveness', 'protocol-reference.html#liveness'],
     ['your-own-protocol.html#tutorial-gossip', 'your-own-protocol.html#tutorial-gossip'],
     ['trail.html', 'reading-steps.html#the-trail'],

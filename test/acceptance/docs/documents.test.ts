@@ -45,7 +45,7 @@ describe('the examples in the docs', () => {
     assert.ok(loadersIn('README.md').length > 0);
     // These describe the module loader's own uses: `blocking="render"`, and hashes in an import map.
     assert.deepEqual(files.filter((file) => loadersIn(file).includes('ds-elements.js')).sort(), [
-      'docs/layout-shift.md',
+      'docs/install.md',
       'docs/publishing.md',
     ]);
   });

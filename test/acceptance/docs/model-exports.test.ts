@@ -1,11 +1,13 @@
-/** Runs the examples and the table of docs/model-exports.md against the modules that the package exports. */
+/** Runs the examples and the table of the models in docs/javascript.md against the modules that the package exports. */
 import { access, readFile } from 'node:fs/promises';
 import type { Model } from '../../../src/models/kernel/model.ts';
 import { Timeline } from '../../../src/models/kernel/timeline.ts';
 import { assert } from '../../assert.ts';
 import { modelSlugs } from '../../golden.ts';
 
-const page = await readFile(new URL('../../../docs/model-exports.md', import.meta.url), 'utf8');
+const readPage = (name: string): Promise<string> => readFile(new URL(`../../../docs/${name}`, import.meta.url), 'utf8');
+/** javascript.browser.test.ts runs the examples above this heading. */
+const page = (await readPage('javascript.md')).split(/^## Run a simulation in Node/m)[1]!;
 
 /** Mirrors `exports` in package.json. */
 const importModule = (name: string): Promise<Record<string, unknown>> =>
@@ -23,7 +25,7 @@ async function outputOf(example: string): Promise<string> {
   return lines.join('\n');
 }
 
-describe('docs/model-exports.md', () => {
+describe('the models in docs/javascript.md', () => {
   it('shows the output of each example', async () => {
     const examples = [...page.matchAll(/^```js\n([^]*?)^```\n\n```text\n([^]*?)\n```$/gm)];
     assert.equal(examples.length, page.match(/^```js$/gm)!.length);
@@ -34,7 +36,10 @@ describe('docs/model-exports.md', () => {
     const { exports } = JSON.parse(await readFile(new URL('../../../package.json', import.meta.url), 'utf8')) as {
       readonly exports: Record<string, unknown>;
     };
-    const lists = page.split('## Kernel modules')[1]!.match(/^\|[^|]*|^These paths.*/gm)!;
+    const lists = [
+      ...page.split('## Kernel modules')[1]!.match(/^\|[^|]*/gm)!,
+      /These paths.*/.exec(await readPage('upgrading.md'))![0],
+    ];
     const names = [...lists.join().matchAll(/`([^`]+)`/g)].map(([, name]) => name!);
     assert.deepEqual(Object.fromEntries(Object.entries(exports).filter(([path]) => path.includes('/kernel/'))), {
       ...Object.fromEntries(names.map((name) => [`./models/kernel/${name}.js`, `./dist/models/kernel/${name}.js`])),

@@ -46,8 +46,7 @@ describe('the slides recipe', () => {
     assert.ok(fetched.every((address) => address.startsWith('https://cdn.jsdelivr.net/npm/reveal.js@5/dist/')));
     const local = recipe
       .replace(/<link [^>]*https:[^>]*>\n/g, '')
-      .replace(/<script src="https:[^"]*"><\/script>/, () => `<script>${standIn}</script>`)
-      .replace('src="ds-elements.classic.js"', 'src="/cdn/ds-elements.classic.js"');
+      .replace(/<script src="https:[^"]*"><\/script>/, () => `<script>${standIn}</script>`);
     assert.ok(!local.includes('https:'));
     const html = local.replace('<head>', '<head><base href="/docs/">');
     const visited = await visitWritten(html, { width: 1000, height: 760 });

@@ -1,4 +1,4 @@
-/** Plays each row of the table under "When a reader acts" in the story reference, with and without the action. */
+/** Plays each row of the table under "When a reader acts" in the manual, with and without the action. */
 import { readFileSync } from 'node:fs';
 import type { Action } from '../../../src/models/kernel/model.ts';
 import { parseStep } from '../../../src/story/markup/parse-step.ts';
@@ -57,7 +57,7 @@ const rows: { readonly [page: string]: readonly Case[] } = {
       afterAction: true,
     },
   ],
-  'Your `picture`, `follow` or hidden layers, or a gallery figure': [
+  'Your `picture`, `follow` or hidden layers, or a figure': [
     {
       slug: 'raft-cluster',
       attributes: 'picture="failover"',
@@ -103,33 +103,32 @@ const rows: { readonly [page: string]: readonly Case[] } = {
       afterAction: 'freeze',
     },
   ],
-  'Such children in a [figure](figures.md), with `scenario="auto"` or `fault`, or beside [reading steps](reading-steps.md)':
-    [
-      {
-        slug: 'raft-cluster',
-        attributes: 'scenario="none" auto-pace',
-        children: freeze,
-        untouched: 'freeze',
-        afterAction: '',
-      },
-      {
-        slug: 'raft-cluster',
-        attributes: 'scenario="auto"',
-        children: freeze,
-        watch: (session) => faults(session).includes('freeze'),
-        untouched: true,
-        afterAction: false,
-      },
-      {
-        slug: 'raft-cluster',
-        attributes: 'scenario="none"',
-        children: freeze,
-        hasStep: true,
-        untouched: 'freeze',
-        afterAction: '',
-      },
-    ],
-  'Your [`fault`](faults.md)': [
+  'Such children in a figure, or with `auto-pace`, `scenario="auto"`, `fault` or reading steps': [
+    {
+      slug: 'raft-cluster',
+      attributes: 'scenario="none" auto-pace',
+      children: freeze,
+      untouched: 'freeze',
+      afterAction: '',
+    },
+    {
+      slug: 'raft-cluster',
+      attributes: 'scenario="auto"',
+      children: freeze,
+      watch: (session) => faults(session).includes('freeze'),
+      untouched: true,
+      afterAction: false,
+    },
+    {
+      slug: 'raft-cluster',
+      attributes: 'scenario="none"',
+      children: freeze,
+      hasStep: true,
+      untouched: 'freeze',
+      afterAction: '',
+    },
+  ],
+  'Your `fault`': [
     { slug: 'raft-cluster', attributes: 'fault="freeze n2 then recover"', untouched: 'freeze thaw', afterAction: '' },
   ],
   'Your `partition-at` or `heal-at`': [
@@ -235,10 +234,8 @@ async function outcomes(example: Case, isTouched: boolean): Promise<unknown[]> {
 describe('When a reader acts', () => {
   useIdleObservers();
 
-  it('the story reference has the rows that are played here', () => {
-    const table = /\| What the page has .*\n.*\n((?:\|.*\n)+)/.exec(
-      readFileSync('docs/story-reference.md', 'utf8'),
-    )![1]!;
+  it('the manual has the rows that are played here', () => {
+    const table = /\| What the page has .*\n.*\n((?:\|.*\n)+)/.exec(readFileSync('docs/authors-guide.md', 'utf8'))![1]!;
     assert.deepEqual(
       [...table.matchAll(/^\| (.+?) \|/gm)].map(([, page]) => page),
       Object.keys(rows),
@@ -246,7 +243,7 @@ describe('When a reader acts', () => {
   });
 
   for (const [page, cases] of Object.entries(rows))
-    it(`the story reference is right about: ${page}`, async () => {
+    it(`the manual is right about: ${page}`, async () => {
       for (const example of cases) {
         const tag = `${example.slug} ${example.attributes ?? ''}`;
         for (const found of await outcomes(example, false)) assert.equal(found, example.untouched, `${tag}, untouched`);

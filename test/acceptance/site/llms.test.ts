@@ -25,8 +25,10 @@ describe('llms.txt', () => {
         assert.match(content, /^\[[^\]]+\]\([^)\s]+\)(?:: .+)?$/);
     });
 
-  it('leads with a script', () => {
-    assert.match(blocksOf(text).find(({ type }) => type === 'fence')!.content, /^sequenceDiagram\n +%% ds state/);
+  it('leads with a tag, as the manual does, and has a whole script for other topics', () => {
+    const fences = blocksOf(text).flatMap(({ type, content }) => (type === 'fence' ? content : []));
+    assert.match(fences[0]!, /^<ds-raft-cluster .*fault=/);
+    assert.ok(fences.some((content) => /^sequenceDiagram\n +%% ds state/.test(content)));
   });
 
   it('teaches fault before timed actions, and lists it only for the elements that take it', () => {

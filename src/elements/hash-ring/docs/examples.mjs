@@ -45,6 +45,6 @@ export const examples = [
     title: 'Use your own names and colours',
     attributes:
       'servers="3" vnodes="8" names="Oslo, Lima, Pune" style="--ds-owner-1: #0b7285; --ds-owner-2: #ffc914; --ds-owner-2-text: light-dark(#7a5c00, #ffc914); --ds-owner-3: #862e9c"',
-    text: 'Up to eight servers can each have a colour, in `--ds-owner-1` to `--ds-owner-8`. Set the properties in `style`, or [in your style sheet](../publishing.md#colours-and-background). The picture shades these colours, as light would. If one is too pale or too dark for text, give the text its own, as in `--ds-owner-2-text`.',
+    text: 'Up to eight servers can each have a colour, in `--ds-owner-1` to `--ds-owner-8`. Set the properties in `style`, or [in your style sheet](../appearance.md#colours-and-background). The picture shades these colours, as light would. If one is too pale or too dark for text, give the text its own, as in `--ds-owner-2-text`.',
   },
 ];

@@ -1,5 +1,7 @@
 /**
- * Assigns a script's participants to tiers, from its text alone. The width of the stage has no say.
+ * Assigns a script's participants to tiers, from its text alone. The width of the stage has no say. A tier is a row of
+ * cards, or a column on a wide stage. The space between two tiers is a channel, and an arrow that skips a tier runs in a
+ * gutter at the side.
  *
  * Participants stand in written order, and share a tier until one talks to someone in it. Numbered peers, such as
  * `Node 1` to `Node 3`, get a tier of their own even if they talk. A `box` starts and ends a tier.
