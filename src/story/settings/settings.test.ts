@@ -20,6 +20,14 @@ describe('settings', () => {
     assert.equal(attributeOf('maxInflightMessages', { kind: 'boolean', change: 'live' }), 'max-inflight-messages');
   });
 
+  it('take over a leader’s fault, but not a protocol’s own setting of that name', () => {
+    const written = new WrittenSettings(new Map([['fault', { kind: 'string', fallback: '', change: 'restart' }]]));
+    const faultWith = (element: { usualFaults?: string[] }) =>
+      resolveSettings(written, { scenarios: new Map(), ...element }, { leadersFault: 'crash n1' }).get('fault');
+
+    assert.deepEqual([faultWith({ usualFaults: [] }), faultWith({})], ['crash n1', '']);
+  });
+
   const resolved = (written: WrittenSettings, settings = {}) =>
     resolveSettings(written, { scenarios: new Map([['', { settings, actions: [], stillMs: 0 }]]) });
 
