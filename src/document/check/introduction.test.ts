@@ -85,6 +85,15 @@ describe('check, on a tag with scenario="auto"', () => {
 
     assert.equal(cure, 'fault="crash n2 then recover n2"');
     assert.equal(await notesOn(raft(cure)), '');
+    assert.match(await notesOn(stacked), /^<ds-at.*> comes on top/);
+  });
+
+  it('does not advise fault for more steps than it can have', async () => {
+    const steps = Array.from(
+      { length: 9 },
+      (_, at) => `<ds-at time="${at + 1}ms" do="slow n2 factor=${at + 2}"></ds-at>`,
+    );
+    assert.ok(!/comes on top/.test(await notesOn(raft(auto, steps.join('')))));
   });
 
   it('asks for an ending if the author’s action leaves none, and accepts the note that it suggests', async () => {
