@@ -7,7 +7,7 @@ export interface TimedAction extends Action {
   readonly when?: string;
   /** It comes from `fault`. */
   readonly isFault?: true;
-  /** For a repair in `fault`, the index of the command that it undoes. A rehearsal replaces it with a target. */
+  /** For a repair in `fault`, the index of the command that it undoes. A rehearsal gives it that command's target. */
   readonly undoes?: number;
 }
 

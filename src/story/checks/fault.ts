@@ -2,7 +2,7 @@
 import { faultSteps, mostFaultSteps } from '../../models/kernel/fault-story.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { FirstPicture } from '../concept.ts';
-import { parseStep, writtenFault } from '../fault/commands.ts';
+import { parseFaultStep, writtenFault } from '../fault/commands.ts';
 import type { Settings } from '../settings/settings.ts';
 import { message } from '../text/message.ts';
 import type { Phrase } from '../text/strings.ts';
@@ -19,7 +19,7 @@ export function faultProblems({ usualFaults, settings: own, scripted }: Element,
 
   const steps = faultSteps(fault);
   const unread = steps.flatMap((step) => {
-    const parsed = parseStep(step);
+    const parsed = parseFaultStep(step);
     return parsed.ok
       ? []
       : checkMessage('markup.fault-unread', { value, step: excerpt(step), why: message(parsed.reason) });

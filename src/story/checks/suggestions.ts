@@ -58,14 +58,17 @@ function inFault(fault: string, { action, target }: TimedAction): string {
 /** Turns a suggestion for a `<ds-at>`, such as `target="b2"`, into one for the whole attribute. */
 function correctedFault(fault: string, { action, target = '' }: TimedAction, suggestion: string): string {
   const [, name, value = ''] = /^(\w+)="(.*)"$/.exec(suggestion) ?? [];
-  const quoted = /\s/.test(value) && name === 'target' ? `'${value}'` : value;
   const wrong = name === 'target' ? target : value.includes(';') ? `${action} ${target}` : action;
-  return (name === 'do' || name === 'target') && fault.includes(wrong)
-    ? attribute(
-        'fault',
-        fault.replace(wrong, () => quoted),
-      )
-    : suggestion;
+
+  // Only whole words count, because a typo may be a part of another word, as `cras` is of `crash`.
+  const wordsOf = (text: string): string => ` ${text.toLowerCase().replace(/[\s;,"']/g, ' ')} `;
+  const at = wordsOf(fault).indexOf(wordsOf(wrong));
+  if ((name !== 'do' && name !== 'target') || at < 0) return suggestion;
+
+  const before = fault.slice(0, at);
+  const needsQuotes = name === 'target' && /\s/.test(value) && !/["']$/.test(before);
+  // An excerpt might end before the correction.
+  return `fault="${before}${needsQuotes ? `'${value}'` : value}${fault.slice(at + wrong.length)}"`;
 }
 
 /** Why a setting cannot be changed during a run. */
@@ -248,7 +251,7 @@ export function idleActionMessages(
           : undefined;
     // Some valid actions have no button, and so are not in `verbs`.
     const isStrange = refusal.values?.['action'] === done.action && !verbs.includes(done.action);
-    const names = isStrange ? verbs : [...new Set(nodes.filter((_, at) => at % 2 === 1))];
+    const names = [...new Set(isStrange ? verbs : nodes.filter((_, at) => at % 2 === 1))];
     const told = other === undefined ? withSyntax(why, done) : why;
     const meant = fault && other ? correctedFault(fault, done, other) : other;
     const all =

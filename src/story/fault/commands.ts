@@ -18,7 +18,7 @@ const withQuotedTarget = (command: string): string =>
   lacksItsValue.test(command) ? command : command.replace(/^(\s*\S+\s+)([^='"]+?)(?=\s+\S+=|\s*$)/, "$1'$2'");
 
 /** A target may be written as the picture shows it, as in `crash Server 2`. */
-export function parseStep(step: string): CommandsParsed {
+export function parseFaultStep(step: string): CommandsParsed {
   const parsed = parseCommands(step);
   const quoted = parsed.ok ? parsed : parseCommands(step.split(';').map(withQuotedTarget).join(';'));
   return quoted.ok ? quoted : parsed;
@@ -52,7 +52,7 @@ function repairsFor(repair: TimedAction, earlier: readonly TimedAction[]): Timed
 export function faultCommands(fault: string, { steps }: FaultTimes): TimedAction[] {
   const commands: TimedAction[] = [];
   for (const [at, step] of faultSteps(fault).slice(0, mostFaultSteps).entries()) {
-    const parsed = parseStep(step);
+    const parsed = parseFaultStep(step);
     for (const each of parsed.ok ? parsed.commands : [])
       commands.push(...repairsFor({ ...each, timeMs: steps[at]!.atMs, isFault: true }, commands));
   }

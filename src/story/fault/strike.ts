@@ -22,7 +22,7 @@ function targetsOf({ concept }: Story, run: StoryRun, command: TimedAction, earl
 
 /** Pictures and sentences know nodes by id, and a role may mean another node a moment later. */
 function take({ concept }: Story, run: StoryRun, command: TimedAction) {
-  const { timeMs: _, ...action } = command;
+  const { timeMs: _, undoes: __, ...action } = command;
   const events = viewCommands.includes(action.action) ? [] : run.act(action, 'scenario').events;
   const [hit, another] = events.filter(({ type }) => type === `fault.${action.action}`);
   const { target } = action;
@@ -39,7 +39,7 @@ function take({ concept }: Story, run: StoryRun, command: TimedAction) {
 
 /** @param earlier - Those of the earlier steps. A repair goes to the nodes that its fault has hit. */
 export function strike(story: Story, run: StoryRun, command: TimedAction, earlier: readonly Strike[]): Strike {
-  const { undoes: _, ...timed } = { ...command, timeMs: run.nowMs };
+  const timed = { ...command, timeMs: run.nowMs };
   const results = targetsOf(story, run, command, earlier).map((target) =>
     take(story, run, target === undefined ? timed : { ...timed, target }),
   );

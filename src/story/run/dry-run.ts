@@ -110,5 +110,11 @@ export async function dryRun<Config extends object, State>(
     const cut = found.has(at) ? undefined : unheededArgument(concept, recipe.actions[at]!);
     if (cut !== undefined && Object.hasOwn(declared!, cut)) found.set(at, { at, cut, declared });
   }
+
+  // One `recover` in `fault` may stand for several repairs. It has an effect if any of them has.
+  const repairs = [...watched.values()].filter(({ at }) => actions[at]!.undoes !== undefined).map(({ at }) => at);
+  const repairedMs = repairs.flatMap((at) => (found.has(at) ? [] : actions[at]!.timeMs));
+  for (const at of repairs) if (found.get(at)?.refusal && repairedMs.includes(actions[at]!.timeMs)) found.delete(at);
+
   return [...found.values()].sort((a, b) => a.at - b.at);
 }

@@ -77,7 +77,7 @@ export class Run<Config extends object, State> {
     const systemActions = timed.filter((action) => !viewCommands.includes(action.action));
     this.#cues = timed.filter((action) => viewCommands.includes(action.action));
     const commands = systemActions
-      .map(({ timeMs, by = 'scenario', ...action }): Command => ({ ...action, timeUs: toUs(timeMs), by }))
+      .map(({ timeMs, by = 'scenario', undoes: _, ...action }): Command => ({ ...action, timeUs: toUs(timeMs), by }))
       .sort((a, b) => a.timeUs - b.timeUs);
     return this.#start(commands);
   }

@@ -1,0 +1,44 @@
+import { assert } from '../../../test/assert.ts';
+import { FakeMachine } from '../../cli/testing.ts';
+import { readPage } from '../source/page.ts';
+import { checkPage } from './page.ts';
+
+async function problemsOf(fault: string, slug = 'raft-cluster'): Promise<string> {
+  const machine = new FakeMachine({ 'a.html': `<ds-${slug} fault="${fault}"></ds-${slug}>` });
+  const { problems } = await checkPage(await readPage('a.html', machine));
+  return problems.map(({ text }) => text).join('\n');
+}
+
+describe('check, on a tag with fault', () => {
+  for (const [written, meant] of [
+    ['cut leader then crash leade', 'cut leader then crash leader'],
+    ['crash n1 then cras n2', 'crash n1 then crash n2'],
+    ['Crsh n1', 'crash n1'],
+    ['crash n1 and n2', 'crash n1; crash n2'],
+    ["crash 'Sever 2'", "crash 'Server 2'"],
+    [
+      'crash n1 then recover then crash n2 then crash folower',
+      'crash n1 then recover then crash n2 then crash follower',
+    ],
+  ] as const)
+    it(`corrects only the mistake in ${written}`, async () => {
+      assert.equal(/Did you mean fault="(.*)"\?$/.exec(await problemsOf(written))?.[1], meant);
+    });
+
+  it('lists each action once', async () => {
+    const actions = /Choose from: (.*)/.exec(await problemsOf('explode b1', 'load-balancer'))![1]!.split(', ');
+    assert.deepEqual(actions, [...new Set(actions)]);
+  });
+
+  for (const fault of [
+    'freeze n2 then crash n2 then recover',
+    'crash leader then recover n1 then crash n2 then recover',
+  ])
+    it(`accepts ${fault}, although one of its faults is over by then`, async () => {
+      assert.equal(await problemsOf(fault), '');
+    });
+
+  it('reports a recover that finds nothing to repair', async () => {
+    assert.match(await problemsOf('crash leader then recover n1 then recover'), /has no effect: .* is not down/);
+  });
+});
