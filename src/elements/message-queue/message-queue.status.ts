@@ -59,7 +59,13 @@ function queueTakeover({ state, last }: QueueMoment): Takeover {
   const old = state.members.get(before?.node ?? '');
   if (again && old && (!old.up || old.frozen)) return { heirs: [again.node!], old: old.id, timeUs: again.timeUs };
 
-  return { heirs: [queueHost(state)], old: 'b1', timeUs: 0 };
+  // The first broker that runs has the queue, so of those before it, the one that stopped last had it.
+  const host = queueHost(state);
+  const brokers = [...state.brokers.keys()];
+  const stoppedUs = (id: string): number =>
+    Math.max(...['fault.crash', 'fault.freeze'].map((type) => last?.(type, ({ node }) => node === id)?.timeUs ?? 0));
+  const [former = host] = brokers.slice(0, brokers.indexOf(host)).sort((a, b) => stoppedUs(b) - stoppedUs(a));
+  return { heirs: [host], old: former, timeUs: 0 };
 }
 
 function takeover(moment: QueueMoment): Takeover | undefined {

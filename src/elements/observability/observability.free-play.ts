@@ -4,6 +4,7 @@ import { windowUs } from '../../models/observability/alerts.ts';
 import { collectorId } from '../../models/observability/state.ts';
 import { queuedBatches } from '../../models/observability/views.ts';
 import type { Sentence } from '../../story/concept.ts';
+import { isRepair } from '../../story/own-write.ts';
 import { fullerPicture } from '../../story/picture/fuller-picture.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
 import { leadWith } from '../../story/text/status.ts';
@@ -31,8 +32,7 @@ function latestResult(moment: ObservingMoment, latest: Command): string | undefi
   const topic = topicOf(latest);
   if (topic === 'requestRate' || topic === 'errorRate') return countedWords(moment);
 
-  const isRepair = ['recover', 'thaw', 'heal'].includes(topic);
-  if (isRepair && moment.nowUs - latest.timeUs < 1.5 * windowUs && state.alerts.some(({ firing }) => firing))
+  if (isRepair(latest) && moment.nowUs - latest.timeUs < 1.5 * windowUs && state.alerts.some(({ firing }) => firing))
     return text('observability.now.lags');
   return undefined;
 }

@@ -89,7 +89,7 @@ export const strings: HashRingWords = {
   'hash-ring.copies-all': '各 {copies} 份副本，每台一份；要求 {replicas} 份',
   'hash-ring.joined': '{name} 加入：{keys} 个键中迁移了 {count} 个。',
   'hash-ring.joined-rest': '全部迁往新服务器。若用哈希取模 N，则为 {modulo} 个。',
-  'hash-ring.back': '{name} 恢复：{keys} 个键中迁移了 {count} 个。',
+  'hash-ring.back': '{name} 已恢复：{keys} 个键中迁移了 {count} 个。',
   'hash-ring.left': '{name} 离开：{keys} 个键中迁移了 {count} 个。',
   'hash-ring.crashed': '{name} 崩溃：{keys} 个键中迁移了 {count} 个。',
   'hash-ring.rebuilt': '新设置使 {keys} 个键中的 {count} 个迁移。',

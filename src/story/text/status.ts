@@ -2,6 +2,7 @@
  * The rule for every status sentence: it names the faults that are in force, then who has taken over, and then the
  * effect on the system's users. It is the same whether a reader, an author or a story caused the fault.
  */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { Moment, Sentence } from '../concept.ts';
 import type { SharedId } from '../../languages/words.ts';
 import { changedUsOf, isChange } from '../moment.ts';
@@ -173,14 +174,20 @@ function wordings(causes: readonly string[], takeover: Succession | undefined, e
  */
 export function repairWords(moment: Told, grouped = (ids: string[]) => ids): string | undefined {
   const latest = moment.readerActions?.at(-1);
-  if (!latest?.isFault || !isRepair(latest)) return undefined;
+  if (!latest?.isFault || !(isRepair(latest) || (latest.action === 'slow' && latest.args?.['factor'] === 1)))
+    return undefined;
   if (latest.action === 'heal') return latest.target === undefined ? moment.text('fault.say.heal') : undefined;
 
-  const ids: string[] = [];
-  moment.last?.(`fault.${latest.action}`, ({ timeUs, node }) => {
-    if (timeUs === latest.timeUs && node) ids.unshift(node);
-    return timeUs < latest.timeUs;
-  });
+  // One `recover` undoes crashes, pauses and slowdowns alike.
+  const repaired: ModelEvent[] = [];
+  for (const type of ['fault.recover', 'fault.thaw', 'fault.slow'])
+    moment.last?.(type, (event) => {
+      const { timeUs, node, data } = event;
+      if (timeUs === latest.timeUs && node && !data['link'] && (data['factor'] ?? 1) === 1) repaired.push(event);
+      return timeUs < latest.timeUs;
+    });
+
+  const ids = [...new Set(repaired.sort((a, b) => a.seq - b.seq).map(({ node }) => node!))];
   return ids.length > 0 ? moment.text('fault.now.back', namesOf(moment, grouped(ids))) : undefined;
 }
 

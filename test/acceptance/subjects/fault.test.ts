@@ -210,6 +210,32 @@ describe('a tag with fault', () => {
       assert.equal(faultsOf(session).join(', ').replaceAll('fault.', ''), faults);
     });
 
+  it('finds the steps before a name with an apostrophe', async () => {
+    const names = `names="Oslo, St John's, Rome"`;
+    const session = await ended('raft-cluster', `${names} fault="crash Oslo then crash &quot;St John's&quot;"`);
+    assert.deepEqual(faultsOf(session), ['fault.crash n1', 'fault.crash n2']);
+  });
+
+  for (const [slug, fault, ending] of [
+    ['load-balancer', 'slow b2 factor=10 then recover', /^Backend 2 is back\. /],
+    ['load-balancer', 'crash b1; freeze b2 then recover', /^Backend 1 and Backend 2 are back\. /],
+    ['service-mesh', 'slow h2 then recover', /^stock A is back\. /],
+    ['system', 'slow postgres factor=10 then recover', /^postgres is back\. /],
+    ['hash-ring', 'crash s2 then recover', /^Server B is back: /],
+  ] as const)
+    it(`names all that <ds-${slug} fault="${fault}"> has repaired, once`, async () => {
+      assert.match(statusOf(await ended(slug, `fault="${fault}"`)), ending);
+    });
+
+  for (const [fault, old] of [
+    ['crash b1 then crash b2', 2],
+    ['crash b2 then crash b1', 1],
+  ] as const)
+    it(`names the broker that had the queue last, after ${fault}`, async () => {
+      const session = await ended('message-queue', `mode="queue" brokers="3" fault="${fault}"`);
+      assert.match(statusOf(session), new RegExp(`Broker 3 has taken over from Broker ${old}\\.`));
+    });
+
   it('means all the hosts of a service by its name', async () => {
     const mesh = 'services="web > cart > payments" breaker="classic"';
     const session = await ended('service-mesh', `${mesh} fault="crash payments then recover"`);
