@@ -107,7 +107,7 @@ function bonusForPhrases(asked, { title, text, words = [] }) {
 /** How many of the best results are compared by their phrases. */
 const compared = 40;
 
-/** A result that has only some of the words is left out if its score is below this share of the best. */
+/** A result that has only some of the words needs more than one letter of them, and this share of the best score. */
 const leastShare = 0.2;
 
 /**
@@ -189,7 +189,9 @@ export async function createSearch(MiniSearch, records) {
     found.sort((a, b) => b.score - a.score);
 
     const leastScore = leastShare * (found[0]?.score ?? 0);
-    return found.filter(({ score, queryTerms }) => queryTerms.length === count || score >= leastScore);
+    /** @param {Found} result */
+    const isCloseEnough = ({ score, queryTerms }) => score >= leastScore && queryTerms.some(({ length }) => length > 1);
+    return found.filter((result) => result.queryTerms.length === count || isCloseEnough(result));
   }
 
   return (typed) => {

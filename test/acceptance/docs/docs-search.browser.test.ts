@@ -47,13 +47,13 @@ describe('docs search', () => {
   });
 
   it('is accessible, and opens a result with the keyboard', async () => {
-    await search('toimage');
+    await search('author or authors, date');
     assert.equal((await violations(page.querySelector('dialog')!)).join(), '');
     press('ArrowDown');
     assert.equal(page.activeElement, results()[0]);
     press('ArrowUp');
     press('Enter');
-    await until(() => page.querySelector('tr:target th')?.textContent === 'toImage(options?)', 'the row');
+    await until(() => page.querySelector('tr:target th')?.textContent === 'author or authors, date', 'the row');
     assert.equal(page.querySelector('dialog')!.open, false);
   });
 });

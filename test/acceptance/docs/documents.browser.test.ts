@@ -79,12 +79,11 @@ function assertSound(box: ParentNode): void {
       !figure.notes.some((note) => note.text === text) &&
       [...figure.querySelectorAll('ds-note[when]')].some((note) => note.textContent === text);
     const notes = writtenNotes(figure).filter((text) => !isLeftOut(text));
+    const isBuiltIn = figure.getAttribute('scenario') === 'auto' || figure.hasAttribute('fault');
     if (notes.length > 0)
       assert.deepEqual(
-        // An introduction lists its own captions too.
-        figure.notes
-          .map(({ text }) => text)
-          .filter((text) => figure.getAttribute('scenario') !== 'auto' || notes.includes(text)),
+        // A built-in story lists its own captions too.
+        figure.notes.map(({ text }) => text).filter((text) => !isBuiltIn || notes.includes(text)),
         notes,
         'every caption, whole and in order',
       );
@@ -267,7 +266,7 @@ const shareMoved = (readouts: Read): number => (readouts['lastMove'] as { readon
 function sourceOf(page: string): string {
   if (page === 'index') return 'README.md';
   if (page === 'decisions') return 'decisions/README.md';
-  if (page === 'elements' || page.startsWith('ds-')) return `reference/${page}.md`;
+  if (['elements', 'commands'].includes(page) || page.startsWith('ds-')) return `reference/${page}.md`;
   return `${page.replace(/^decisions-/, 'decisions/')}.md`;
 }
 
