@@ -29,7 +29,7 @@ async function setUp() {
       useSteps: (all) => {
         plan = all;
       },
-      stepDriver: { awaitReader: () => undefined, goTo: (step) => void orders.push(plan[step]) },
+      stepDriver: { isAhead: false, arrive: () => undefined, goTo: (step) => void orders.push(plan[step]) },
     },
     {
       closePanels: () => {

@@ -7,12 +7,12 @@ import type { StepDriver } from '../playback/step-driver.ts';
 import { idOfDiagram, meansAnother } from '../page/find-diagram.ts';
 import { loadPart } from '../page/load-part.ts';
 import { sceneAttribute } from '../page/scene.ts';
-import { arrivalAt } from './step-arrival.ts';
+import { isAhead, onArrival } from './step-arrival.ts';
 import type { StepTracker } from './step-tracker.ts';
 
 /** The part of the session that the steps drive. */
 type StepTarget = Pick<Session<object, unknown>, 'useSteps'> & {
-  readonly stepDriver: Pick<StepDriver, 'goTo' | 'awaitReader'>;
+  readonly stepDriver: Pick<StepDriver, 'goTo' | 'isAhead' | 'arrive'>;
 };
 
 /** The pointing words of the steps, once their code has loaded. */
@@ -180,8 +180,10 @@ export class ReadingSteps implements ReactiveController {
     if (this.controls?.moveTo(step, asked) === false) return;
     if (this.#current) this.#requests.closePanels();
     this.#current = step;
-    this.#session.stepDriver.awaitReader(arrivalAt(step));
-    this.#session.stepDriver.goTo(this.#steps.indexOf(step), asked);
+    const { stepDriver } = this.#session;
+    stepDriver.isAhead = isAhead(step);
+    onArrival(step, () => step === this.#current && stepDriver.arrive());
+    stepDriver.goTo(this.#steps.indexOf(step), asked);
     this.#words?.release();
     if (asked) this.report(step);
   }

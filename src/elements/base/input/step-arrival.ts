@@ -2,23 +2,23 @@
  * The first step is current long before the reader gets to it. Its tracker notes that here, so that its diagram can
  * wait on the step's starting state.
  */
-interface Arrival {
-  readonly promise: Promise<void>;
-  readonly resolve: () => void;
-}
 
-const arrivals = new WeakMap<Element, Arrival>();
+/** The steps that are ahead of the reader, each with what to do on arrival. */
+const ahead = new WeakMap<Element, (() => void) | undefined>();
+
+export const isAhead = (step: Element): boolean => ahead.has(step);
 
 export function markAhead(step: Element): void {
-  let resolve = (): void => undefined;
-  const promise = new Promise<void>((done) => (resolve = done));
-  arrivals.set(step, { promise, resolve });
+  if (!isAhead(step)) ahead.set(step, undefined);
 }
 
+/** The diagram follows at once, because a control in the step may be about to act on it. */
 export function markReached(step: Element): void {
-  arrivals.get(step)?.resolve();
-  arrivals.delete(step);
+  const arrive = ahead.get(step);
+  ahead.delete(step);
+  arrive?.();
 }
 
-/** Resolves when the reader reaches the step. Undefined if the step is not ahead of them. */
-export const arrivalAt = (step: Element): Promise<void> | undefined => arrivals.get(step)?.promise;
+export function onArrival(step: Element, arrive: () => void): void {
+  if (isAhead(step)) ahead.set(step, arrive);
+}

@@ -13,7 +13,7 @@ import { coveredBy, hysteresis, readingLine } from '../place/reading-line.ts';
 import { isInView, offsetOf, panesOf, scrollNow, viewOf, visibleRange } from '../place/view.ts';
 import { followCaret } from './caret.ts';
 import { focusedIn, followFocus } from './focus.ts';
-import { arrivalAt, markAhead, markReached } from './step-arrival.ts';
+import { isAhead, markAhead, markReached } from './step-arrival.ts';
 import { linkSelector, StepKeys } from './step-keys.ts';
 import type { Reading } from './step-keys.ts';
 
@@ -39,7 +39,7 @@ const arrivedShare = 0.75;
 function shareInView(element: Element, { top, bottom, height } = element.getBoundingClientRect()): number {
   const range = visibleRange(element);
   const seen = Math.min(bottom, range.bottom) - Math.max(top, range.top);
-  return seen / Math.min(height, range.bottom - range.top);
+  return seen / Math.min(height, viewOf(element).height);
 }
 
 /** The box of a step's text. The step's own box goes on to the next step. */
@@ -110,7 +110,7 @@ export class StepTracker implements Reading {
   }
 
   get #isAhead(): boolean {
-    return this.#current !== null && arrivalAt(this.#current) !== undefined;
+    return this.#current !== null && isAhead(this.#current);
   }
 
   /** Tracks these steps from now on. An empty list stops tracking. */
@@ -176,7 +176,7 @@ export class StepTracker implements Reading {
 
     // The first step can also come into view without any scrolling, as when a fold opens.
     const appearance = new IntersectionObserver(() => this.#evaluate(), { threshold: [0, arrivedShare] });
-    appearance.observe(this.#figure);
+    for (const each of [this.#figure, this.#steps[0]!]) appearance.observe(each);
     this.#observers.push(appearance);
   }
 
@@ -199,11 +199,12 @@ export class StepTracker implements Reading {
       return;
     this.#heldAt = null;
     const next = this.#stepAt(at);
-    if (next) this.#makeCurrent(next, next === first && !this.#hasReached(first, at));
+    if (next) this.#makeCurrent(next, next !== first || this.#hasReached(first, at));
   }
 
   #hasReached(step: Element, at: number): boolean {
-    if (step.getBoundingClientRect().top <= at + hysteresis / 2) return true;
+    // A pane's line can be below the window.
+    if (at <= visibleRange(step).bottom && step.getBoundingClientRect().top <= at + hysteresis / 2) return true;
     return shareInView(this.#figure) >= arrivedShare && shareInView(step, textBox(step)) >= arrivedShare;
   }
 
@@ -229,10 +230,10 @@ export class StepTracker implements Reading {
     return this.#steps[found];
   }
 
-  #makeCurrent(step: Element, isAhead = false): void {
-    if (!isAhead) markReached(step);
+  #makeCurrent(step: Element, isReached = true): void {
+    if (isReached) markReached(step);
     if (step === this.#current) return;
-    if (isAhead && !arrivalAt(step)) markAhead(step);
+    if (!isReached) markAhead(step);
     this.#current?.removeAttribute('aria-current');
     this.#current = step;
     step.setAttribute('aria-current', 'step');

@@ -15,6 +15,8 @@ const instantMs = 0.001;
 export class StepDriver {
   /** The reader paused playback, so a step must not resume it. */
   isPausedByReader = false;
+  /** The reader has yet to reach the current step, so it stays on its starting state. */
+  isAhead = false;
   readonly #context: DiagramContext;
   readonly #session: AnySessionState;
   readonly #playhead: Playhead;
@@ -28,10 +30,8 @@ export class StepDriver {
   #tempoSpeed: number | undefined;
   /** Where a paced step waits for its scene. */
   #arrivalMs: number | undefined;
-  /** Resolves when the reader reaches the current step, if it is still ahead of them. */
-  #reader: Promise<void> | undefined;
-  /** Plays the step that has been waiting for the reader. */
-  #start: (() => void) | undefined;
+  /** Where a step waits for its reader. */
+  #waitingMs: number | undefined;
 
   constructor(context: DiagramContext, session: AnySessionState, playhead: Playhead, looks: Camera) {
     this.#context = context;
@@ -102,14 +102,11 @@ export class StepDriver {
     return !this.#context.preferences.reduced && !this.isPausedByReader;
   }
 
-  /** Keeps the next step on its starting state until `arrival`, unless the reader asks for the step. */
-  awaitReader(arrival: Promise<void> | undefined): void {
-    this.#reader = arrival;
-    void arrival?.then(() => {
-      if (this.#reader !== arrival) return;
-      this.#reader = undefined;
-      this.#start?.();
-    });
+  /** Plays the step that has been waiting. If it has already been played or scrubbed, it stays where it is. */
+  arrive(): void {
+    const isUntouched = this.#waitingMs === this.#playhead.destinationMs;
+    this.isAhead = false;
+    if (isUntouched && this.plays) this.#start();
   }
 
   /**
@@ -121,7 +118,6 @@ export class StepDriver {
     this.#leastPace = 0;
     this.#session.outcome.clear();
     if (asked) this.isPausedByReader = false;
-    if (asked) this.#reader = undefined;
     this.#play(index, rests);
     this.#context.changes.emit('view');
   }
@@ -157,7 +153,7 @@ export class StepDriver {
   leave(): void {
     this.#leastPace = 0;
     this.#holdMs = Infinity;
-    this.#arrivalMs = this.#start = undefined;
+    this.#arrivalMs = this.#waitingMs = undefined;
     this.#looks.clear();
   }
 
@@ -174,8 +170,8 @@ export class StepDriver {
     const untouched = run.branches[0]?.id;
     const plays = step.restMs > step.atMs && !rests;
     const startMs = plays ? step.atMs : step.restMs;
-    const waits = this.#reader !== undefined;
-    if (!plays || waits) session.clock.pause('author');
+    const playsNow = plays && !this.isAhead;
+    if (!playsNow) session.clock.pause('author');
     const isJustBefore = run.branch === untouched && startMs === step.atMs && nowMs < startMs && nowMs >= this.#holdMs;
     // Advance instead of seeking, to show the events between the previous step and this one.
     if (isJustBefore && !session.clock.underway) this.#playhead.advance(startMs);
@@ -184,13 +180,16 @@ export class StepDriver {
     this.#arrivalMs = session.steps[index]?.pace ? step.atMs : undefined;
     this.#looks.atStep(index);
     // If the step is not playing, `play` would run into the next step.
-    const commands = step.view.filter(({ action }) => (plays && !waits) || action !== 'play');
+    const commands = step.view.filter(({ action }) => playsNow || action !== 'play');
     inTurn(session, commands, (command) => runViewCommand(session, command, 'author'));
-    const start = (): void =>
-      session.clock.afterSeek(() => {
-        if (plays && !this.isPausedByReader) session.clock.play('author');
-      });
-    this.#start = waits ? start : undefined;
-    if (!waits) start();
+    this.#waitingMs = plays && this.isAhead ? this.#playhead.destinationMs : undefined;
+    if (playsNow) this.#start();
+  }
+
+  #start(): void {
+    const { clock } = this.#session;
+    clock.afterSeek(() => {
+      if (!this.isPausedByReader) clock.play('author');
+    });
   }
 }
