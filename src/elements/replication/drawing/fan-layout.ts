@@ -51,7 +51,6 @@ export function fanOf(state: ReplicationState, tall: boolean): Layout {
   return {
     ...pillars,
     plate: { ...pillars.plate, width, depth, headroom: 3.6, level: true },
-    islands: pillars.islands.map((island) => ({ ...island })),
     nameOf: (id) => (places.get(id) === hub ? { nameSide: id === 'p1' ? 'left' : 'above' } : pillars.nameOf(id)),
     client: { at: client, ground: pillar(client, 1.1), name: {} },
     wayOf,
