@@ -104,6 +104,19 @@ function bonusForPhrases(asked, { title, text, words = [] }) {
   return 1 + pairs.length / 2;
 }
 
+/**
+ * Whether a term starts like the stem of the query's last word, but not like that word, as `stream` does for `string`.
+ *
+ * @param {string} query
+ * @returns {(term: string) => boolean}
+ */
+function strayTermsOf(query) {
+  const asked = stemsOf(query);
+  const last = normalize(tokenize(query).at(-1) ?? '');
+  const stem = stemOf(last);
+  return (term) => term.startsWith(stem) && !term.startsWith(last) && !asked.includes(term);
+}
+
 /** How many of the best results are compared by their phrases. */
 const compared = 40;
 
@@ -176,12 +189,13 @@ export async function createSearch(MiniSearch, records) {
   function matchesOf(query) {
     const asked = stemsOf(query);
     const count = asked.length;
+    const isStray = strayTermsOf(query);
     const found = /** @type {Found[]} */ (
       index.search(query, {
         prefix: (_term, at) => at === count - 1,
         fuzzy: (term) => (term.length > 4 && index.search(term, { prefix: true }).length === 0 ? 0.25 : false),
         boostTerm: (term) => (commonVerbs.has(term) ? 0.4 : 1),
-        boostDocument: (id) => weightOf(id, count > 1),
+        boostDocument: (id, term) => (isStray(term) ? 0 : weightOf(id, count > 1)),
       })
     );
 
@@ -189,7 +203,11 @@ export async function createSearch(MiniSearch, records) {
     found.sort((a, b) => b.score - a.score);
 
     const leastScore = leastShare * (found[0]?.score ?? 0);
-    return found.filter(({ score, queryTerms }) => queryTerms.length === count || score >= leastScore);
+    // A single letter says nothing about a query whose other words are missing.
+    return found.filter(
+      ({ score, queryTerms }) =>
+        queryTerms.length === count || (score >= leastScore && queryTerms.some((term) => term.length > 1)),
+    );
   }
 
   return (typed) => {

@@ -81,6 +81,16 @@ describe('the ranking of the docs', () => {
     assert.equal(idsFor('The trail')[0], 'reading-steps.html#the-trail');
   });
 
+  for (const [word, other] of [
+    ['string', 'stream'],
+    ['speed', 'speech'],
+    ['state', 'status'],
+  ] as const)
+    it(`does not find "${other}" for "${word}", which only starts like it`, () => {
+      const terms = search(word).flatMap((result) => result.terms);
+      assert.deepEqual([terms.includes(word), terms.includes(other)], [true, false]);
+    });
+
   it('finds a British word that is only half typed', () => {
     assert.equal(idsFor('colou')[0], 'appearance.html#colours-and-background');
   });
