@@ -32,7 +32,8 @@ function forward(find, sections, successor, isGone) {
   const isInPage = (id) => document.getElementById(id) !== null;
   const follow = () => {
     const id = location.hash.slice(1);
-    if (id ? isInPage(id) : !isGone) return;
+    // A fragment with `=` holds a diagram's run, and names no section.
+    if (!isGone && (!id || id.includes('=') || isInPage(id))) return;
     const address = find(id, sections, successor, isInPage);
     if (address) location.replace(address);
   };

@@ -22,7 +22,8 @@ describe('docs search', () => {
 
   before(async () => {
     frame.style.cssText = 'width:360px;height:700px';
-    frame.src = '/demo/docs/command-line.html';
+    // The result that a test opens is on this page, so that the frame keeps its document.
+    frame.src = '/demo/docs/elements.html';
     document.body.append(frame);
     await new Promise((resolve) => frame.addEventListener('load', resolve));
     page = frame.contentDocument!;
@@ -81,5 +82,15 @@ describe('a link to a part of the docs that has moved', () => {
       } finally {
         frame.remove();
       }
+    });
+
+  for (const address of ['your-own-protocol.html#ds-raft=a-b', 'ds-chart.html#ds-chart-2=a'])
+    it(`is not assumed for the run in ${address}`, async () => {
+      const frame = Object.assign(document.createElement('iframe'), { src: `/demo/docs/${address}` });
+      document.body.append(frame);
+      await new Promise((resolve) => frame.addEventListener('load', resolve));
+      const { href } = frame.contentWindow!.location;
+      frame.remove();
+      assert.equal(href, frame.src);
     });
 });
