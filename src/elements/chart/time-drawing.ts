@@ -1,7 +1,8 @@
 /** Draws readouts over time. The lines are built once; only the playhead and its labels change while a diagram plays. */
+import { boxAround, overlaps } from '../../scene/layout/boxes.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Scene, Size } from '../attached/time-view.ts';
-import { futureOpacity, multiples, roundStep, thumb } from '../../story/plot/axis.ts';
+import { aroundThumb, futureOpacity, multiples, roundStep, thumb } from '../../story/plot/axis.ts';
 import { measuredText, plainNumber, timeUnit } from '../../story/plot/quantity.ts';
 import { colour, group, label, line, shape } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
@@ -42,6 +43,8 @@ export class TimeDrawing {
   readonly #data: TimeData;
   readonly #frame: Frame;
   readonly #axisY: number;
+  /** In the unit of the axis. */
+  readonly #ticks: readonly number[];
   readonly #curves = new Map<Line, Curve>();
   readonly #ghosts = new Map<Line, Curve>();
   readonly #marks: Shape;
@@ -84,6 +87,7 @@ export class TimeDrawing {
         this.#curves.set(each, this.#curveOf(panel, each, each.points));
         this.#ghosts.set(each, this.#curveOf(panel, each, this.#data.ghosts.get(each) ?? []));
       }
+    this.#ticks = this.#chooseTicks();
     this.#marks = group(this.#drawMarks());
     this.#axes = group([...this.#frame.shapes, ...this.#drawAxis()]);
     this.#backdrop = group(this.#frame.panels.flatMap((panel) => this.#drawBackdrop(panel)));
@@ -156,25 +160,44 @@ export class TimeDrawing {
     });
   }
 
+  /** A single time gives no scale, so closer ticks are tried until the thumb leaves two in view at the ending. */
+  #chooseTicks(): number[] {
+    const { startMs, endMs } = this.#data;
+    const { left, right } = this.#frame;
+    const [, unitMs] = timeUnit(endMs);
+    let ticks: number[] = [];
+    for (const count of [Math.max(1, Math.min(8, Math.floor((right - left) / (this.#hasMargin ? 38 : 46)))), 5, 8])
+      if (this.#drawTimes(ticks, endMs).length < 2)
+        ticks = multiples(startMs / unitMs, endMs / unitMs, roundStep((endMs - startMs) / unitMs / count));
+    return ticks;
+  }
+
   #drawAxis(): Shape[] {
-    const { startMs, endMs, text } = this.#data;
     const { left, right } = this.#frame;
     const y = this.#axisY;
-    const [unit, unitMs] = timeUnit(endMs);
-    let ticks: number[] = [];
-    // A single time gives no scale. Five steps always have two.
-    for (const count of [Math.max(1, Math.min(8, Math.floor((right - left) / (this.#hasMargin ? 38 : 46)))), 5])
-      if (ticks.length < 2)
-        ticks = multiples(startMs / unitMs, endMs / unitMs, roundStep((endMs - startMs) / unitMs / count));
+    const [, unitMs] = timeUnit(this.#data.endMs);
     return [
       line(left, y, right, y, 'grid', { 'stroke-width': 3, 'stroke-linecap': 'round' }),
-      ...ticks.flatMap((tick, at) => {
-        const x = this.#x(tick * unitMs);
-        const words = plainNumber(tick, text.tag) + (at === ticks.length - 1 ? `\u202f${unit}` : '');
-        const centre = Math.min(x, right + 1 - textWidth(words, 12) / 2);
-        return [line(x, y, x, y + 6, 'link'), label(centre, y + 24, words, { anchor: 'middle' })];
-      }),
+      ...this.#ticks.map((tick) => this.#x(tick * unitMs)).map((x) => line(x, y, x, y + 6, 'link')),
     ];
+  }
+
+  /** The labels of the ticks that are clear of the thumb at `timeMs`. The last of them has the unit. */
+  #drawTimes(ticks: readonly number[], timeMs: number): Shape[] {
+    const { endMs, text } = this.#data;
+    const within = this.#frame.right + 1;
+    const y = this.#axisY;
+    const [unit, unitMs] = timeUnit(endMs);
+    const covered = aroundThumb(this.#x(timeMs), y, formatTime(timeMs, text.tag, endMs), within);
+    const labels: Shape[] = [];
+    for (const tick of [...ticks].reverse()) {
+      const words = plainNumber(tick, text.tag) + (labels.length === 0 ? `\u202f${unit}` : '');
+      const width = textWidth(words, 12);
+      const centre = Math.min(this.#x(tick * unitMs), within - width / 2);
+      if (!overlaps(boxAround(centre, y + 20, width, 14), covered))
+        labels.unshift(label(centre, y + 24, words, { anchor: 'middle' }));
+    }
+    return labels;
   }
 
   #drawValues(
@@ -268,6 +291,7 @@ export class TimeDrawing {
     const shapes = [
       hidesFuture ? clipped(0, 0, x + 1, height, [this.#marks]) : this.#marks,
       this.#axes,
+      group(this.#drawTimes(this.#ticks, timeMs)),
       hidesFuture ? clipped(0, 0, x, height, [this.#backdrop]) : this.#backdrop,
       group(hidesFuture ? [] : this.#lines, { opacity: futureOpacity }),
       clipped(0, 0, x, height, this.#lines),

@@ -3,7 +3,7 @@ import { clamp } from '../../scene/clamp.ts';
 import { boxAround, grown, overlaps } from '../../scene/layout/boxes.ts';
 import type { Box } from '../../scene/layout/nearness.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
-import { multiples, roundStep, thumb } from '../../story/plot/axis.ts';
+import { aroundThumb, multiples, roundStep, thumb } from '../../story/plot/axis.ts';
 import { group, label } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
 import { formatTime } from '../../story/text/format.ts';
@@ -21,8 +21,6 @@ interface AxisLabel {
 const nameStyle = { size: 13, weight: 600, token: 'text' };
 /** A fallback font may be this much wider than the estimate of a name's width. */
 const fontReserve = 1.1;
-/** At the end of a horizontal axis in a figure, the thumb hides the times in this length. */
-const hiddenByThumb = 95;
 
 /** A figure needs the row under its axis for a key, so it has its times on the axis itself. */
 const isInline = ({ excerpt, room }: Frame): boolean => excerpt.isInFigure && !room.vertical;
@@ -102,11 +100,12 @@ function ticksAt(frame: Frame, words: Words, spacing: number): readonly AxisLabe
 function chooseTicks(frame: Frame, words: Words): { ticks: readonly AxisLabel[]; hasScale: boolean } {
   if (!isInline(frame)) return { ticks: ticksAt(frame, words, 58), hasScale: true };
 
+  const covered = aroundThumb(frame.end, frame.axis, words.time(frame.excerpt.untilUs), frame.room.width);
   let ticks: readonly AxisLabel[] = [];
   for (const spacing of [44, 22, 11]) {
     ticks = ticksAt(frame, words, spacing);
     const [, second] = ticks;
-    if (second && second.box.left < frame.end - hiddenByThumb) return { ticks, hasScale: true };
+    if (second && second.box.right <= covered.left) return { ticks, hasScale: true };
   }
   return { ticks, hasScale: false };
 }
@@ -185,9 +184,7 @@ export class Axis {
     const [x, y] = frame.room.vertical ? [0, along] : [along, frame.axis];
     const text = thumbText(frame, this.#words, nowUs);
 
-    // The thumb hides the times that it would touch.
-    const thumbBox = { ...centred(frame, x, y, text).box, top: y - 12, bottom: y + 14 };
-    const covered = grown(thumbBox, isInline(frame) ? 22 : 0, 0);
+    const covered = aroundThumb(x, y, text, frame.room.width);
     const shown = this.#ticks.filter(({ box }) => !overlaps(box, covered));
 
     return group([

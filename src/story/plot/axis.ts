@@ -1,4 +1,6 @@
 /** Tick values, and the thumb that marks the playhead on an axis. */
+import { boxAround, grown } from '../../scene/layout/boxes.ts';
+import type { Box } from '../../scene/layout/nearness.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import { colour, group, label, shape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
@@ -19,14 +21,22 @@ export function multiples(from: number, to: number, step: number): number[] {
   return Array.from({ length }, (_, at) => Number(((first + at) * step).toPrecision(12)));
 }
 
-/** A pill with text, centred on a point but kept inside a drawing that is `within` px wide. */
-export function thumb(x: number, y: number, text: string, within: number, token = 'text', least = 58): Shape {
+function thumbBox(x: number, y: number, text: string, within: number, least = 58): Box {
   const width = Math.max(least, textWidth(text, 12, 600) + 14);
-  const middle = Math.max(width / 2, Math.min(within - width / 2, x));
+  return boxAround(Math.max(width / 2, Math.min(within - width / 2, x)), y, width, 24);
+}
+
+/** A tick's label that reaches into this box would touch the thumb, so it is hidden. */
+export const aroundThumb = (x: number, y: number, text: string, within: number): Box =>
+  grown(thumbBox(x, y, text, within), 6, 2);
+
+/** A pill with text, centred on a point but kept inside a drawing that is `within` px wide. */
+export function thumb(x: number, y: number, text: string, within: number, token = 'text', least?: number): Shape {
+  const { left, right, top } = thumbBox(x, y, text, within, least);
   return group(
     [
-      shape('rect', { x: middle - width / 2, y: y - 12, width, height: 24, rx: 12, fill: colour(token) }),
-      label(middle, y + 4.3, text, { weight: 600, anchor: 'middle', token: 'page' }),
+      shape('rect', { x: left, y: top, width: right - left, height: 24, rx: 12, fill: colour(token) }),
+      label((left + right) / 2, y + 4.3, text, { weight: 600, anchor: 'middle', token: 'page' }),
     ],
     { class: 'thumb' },
   );

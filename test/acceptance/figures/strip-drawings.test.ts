@@ -5,6 +5,7 @@ import { drawPoster } from '../../../src/elements/chart/chart.poster.ts';
 import { readSheet } from '../../../src/elements/sequence/sequence.poster.ts';
 import { Sheet } from '../../../src/elements/sequence/sheet.ts';
 import { overlaps } from '../../../src/scene/layout/boxes.ts';
+import { textWidth } from '../../../src/scene/layout/widths.ts';
 import { fetchWords } from '../../../src/story/text/languages.ts';
 import type { Shape } from '../../../src/story/plot/shapes.ts';
 import { assert } from '../../assert.ts';
@@ -139,6 +140,45 @@ describe('the check of a sequence strip', () => {
     const sheet = await strip('raft-cluster', 'tied-votes', { types: '' });
     assert.ok(sequenceDefects(sheet).includes('there are more than twelve messages'));
   });
+});
+
+describe('the thumb of a strip', () => {
+  const visible = (shapes: Shape['content']): Shape[] =>
+    typeof shapes === 'string'
+      ? []
+      : shapes.flatMap((each) => (each.attributes['visibility'] ? [] : [each, ...visible(each.content)]));
+
+  /** The times on the axis or under it, each with its horizontal distance from the thumb. */
+  function timesOf(shapes: readonly Shape[]): { text: string; gap: number }[] {
+    const all = visible(shapes);
+    const [pill, own] = visible(all.find(({ attributes }) => attributes['class'] === 'thumb')!.content);
+    const [left, top, width] = ['x', 'y', 'width'].map((name) => Number(pill!.attributes[name]));
+    return all
+      .filter((each) => each !== own && each.tag === 'text' && Number(each.attributes['y']) > top! + 12)
+      .map((each) => ({ text: textOf(each), distance: Math.abs(Number(each.attributes['x']) - left! - width! / 2) }))
+      .filter(({ text }) => /^\d/.test(text))
+      .map(({ text, distance }) => ({ text, gap: distance - (width! + textWidth(text, 12)) / 2 }));
+  }
+
+  for (const width of [312, 672]) {
+    it(`is clear of the times of a sequence diagram, at ${width} px`, async () => {
+      for (const [slug, name] of [
+        ['checkout', 'outbox'],
+        ['network-partition', 'lease'],
+      ] as const) {
+        const sheet = await readSheet({ ...requestFor(await sharedFigure(slug, name)), width });
+        const times = timesOf(sheet.draw(sheet.options.nowUs).shapes);
+        assert.ok(times.length >= 2 && times.every(({ gap }) => gap >= 5), JSON.stringify(times));
+      }
+    });
+
+    it(`is clear of the times of a chart, whose last one keeps the unit, at ${width} px`, async () => {
+      const { drawing } = await drawPoster({ ...requestFor(await sharedFigure('system', 'lost-zone')), width });
+      const times = timesOf(drawing.shapes);
+      assert.ok(times.length >= 2 && times.every(({ gap }) => gap >= 5), JSON.stringify(times));
+      assert.match(times.at(-1)!.text, /s$/);
+    });
+  }
 });
 
 describe('a chart in a figure', () => {
