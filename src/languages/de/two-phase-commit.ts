@@ -95,7 +95,9 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.legend.prepare': 'Vorbereiten',
 
   'two-phase-commit.legend.yes': 'Ja',
+  'two-phase-commit.legend.no': 'Nein',
   'two-phase-commit.legend.commit': 'Festschreiben',
+  'two-phase-commit.legend.abort': 'Abbrechen',
   'two-phase-commit.verdict.atomic':
     '{count} {count|Transaktion wurde|Transaktionen wurden} bei einem Teilnehmer festgeschrieben und bei einem anderen abgebrochen',
   'two-phase-commit.verdict.no-blocking': 'Teilnehmer waren {count}-mal in der Schwebe',

@@ -92,7 +92,9 @@ export const liveWords = {
   'two-phase-commit.legend.participant': 'Participant',
   'two-phase-commit.legend.prepare': 'Prepare',
   'two-phase-commit.legend.yes': 'Yes',
+  'two-phase-commit.legend.no': 'No',
   'two-phase-commit.legend.commit': 'Commit',
+  'two-phase-commit.legend.abort': 'Abort',
   'two-phase-commit.verdict.atomic':
     '{count} {count|transaction|transactions} committed at one participant and aborted at another',
   'two-phase-commit.verdict.no-blocking': 'participants were in doubt {count} {count|time|times}',

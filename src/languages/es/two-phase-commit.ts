@@ -95,7 +95,9 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.legend.prepare': 'Preparar',
 
   'two-phase-commit.legend.yes': 'Sí',
+  'two-phase-commit.legend.no': 'No',
   'two-phase-commit.legend.commit': 'Confirmar',
+  'two-phase-commit.legend.abort': 'Abortar',
   'two-phase-commit.verdict.atomic':
     '{count} {count|transacción se confirmó|transacciones se confirmaron} en un participante y se {count|abortó|abortaron} en otro',
   'two-phase-commit.verdict.no-blocking': 'hubo participantes en duda {count} {count|vez|veces}',

@@ -89,7 +89,9 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.legend.prepare': '准备',
 
   'two-phase-commit.legend.yes': '赞成',
+  'two-phase-commit.legend.no': '反对',
   'two-phase-commit.legend.commit': '提交',
+  'two-phase-commit.legend.abort': '中止',
   'two-phase-commit.verdict.atomic': '{count} 个事务在一个参与者上提交，在另一个上中止',
   'two-phase-commit.verdict.no-blocking': '参与者有 {count} 次处于未决状态',
   'two-phase-commit.follow.prepare': '可以提交吗？',

@@ -59,4 +59,13 @@ describe('the legend of a tag', () => {
   it('explains that kind if the author’s names do not', async () => {
     assert.ok((await unlabelled('names="b1=Ann, b2=Ben, b3=Cy"')).includes('Backend'));
   });
+
+  it('explains both votes and both decisions of two-phase commit', async () => {
+    const tag = await openedTag('two-phase-commit', '');
+    const entries = legendOf(tag.concept, await momentAfter(tag, 0), ({ labelled }) => !labelled);
+    assert.deepEqual(
+      entries.slice(-4).map(({ role, shape, label }) => `${role} ${shape}: ${label}`),
+      ['ok ball: Yes', 'fail ball: No', 'ok cube: Commit', 'fail cube: Abort'],
+    );
+  });
 });
