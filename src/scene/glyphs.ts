@@ -54,6 +54,8 @@ export const GLYPHS = {
   draft: 'M2 2h12v12H2Zm2 2v8h8V4Z',
   ballot: 'M8 .8 15.2 8 8 15.2.8 8Zm0 4L4.8 8 8 11.2 11.2 8Z',
   key: `M7.8 6.8H16v4.7h-2V9.2h-1v1.8h-2V9.2H7.8a4 4 0 1 1 0-2.4${circle(4, 8, 1.5)}`,
+  pin: `${circle(8, 4.6, 4.2)}M7.1 8.8h1.8v7H7.1Z`,
+  stopwatch: `M6 0h4v1.6H8.8V3H7.2V1.6H6Z${circle(8, 9.4, 6.4)}M8 9.4V4.6a4.8 4.8 0 0 1 4.8 4.8Z`,
   ring: circle(8, 8, 5.5) + circle(8, 8, 2.7),
   ball: circle(8, 8, 4.4),
   round: circle(8, 8, 6.4),

@@ -71,6 +71,7 @@ export const strings: HashRingWords = {
   'hash-ring.at-most': 'Lastfaktor {factor}',
   'hash-ring.spoken-down': 'ausgefallen, besitzt nichts',
   'hash-ring.down': 'aus',
+  'hash-ring.legend.token': 'Token',
   'hash-ring.key': 'Schlüssel',
   'hash-ring.server': 'Server {name}',
   'hash-ring.kept-by': 'Liegt bei',

@@ -69,6 +69,7 @@ export const liveWords = {
   'hash-ring.at-most': 'load factor {factor}',
   'hash-ring.spoken-down': 'down, owns nothing',
   'hash-ring.down': 'down',
+  'hash-ring.legend.token': 'Token',
   'hash-ring.key': 'Key',
   'hash-ring.server': 'Server {name}',
   'hash-ring.kept-by': 'Held by',

@@ -71,6 +71,7 @@ export const strings: HashRingWords = {
   'hash-ring.at-most': 'factor de carga {factor}',
   'hash-ring.spoken-down': 'caído, no posee nada',
   'hash-ring.down': 'caído',
+  'hash-ring.legend.token': 'token',
   'hash-ring.key': 'clave',
   'hash-ring.server': 'Servidor {name}',
   'hash-ring.kept-by': 'Guardada en',

@@ -71,6 +71,7 @@ export const strings: HashRingWords = {
   'hash-ring.at-most': '负载系数 {factor}',
   'hash-ring.spoken-down': '已宕机，不拥有任何键',
   'hash-ring.down': '宕机',
+  'hash-ring.legend.token': '令牌',
   'hash-ring.key': '键',
   'hash-ring.server': '服务器 {name}',
   'hash-ring.kept-by': '保存于',

@@ -47,8 +47,8 @@ describe('hiding the frame', () => {
 });
 
 describe('the legend of a tag', () => {
-  async function unlabelled(attributes: string): Promise<string[]> {
-    const tag = await openedTag('load-balancer', attributes);
+  async function unlabelled(attributes: string, slug = 'load-balancer'): Promise<string[]> {
+    const tag = await openedTag(slug, attributes);
     return legendOf(tag.concept, await momentAfter(tag, 0)).flatMap(({ label, labelled }) => (labelled ? [] : label));
   }
 
@@ -58,6 +58,19 @@ describe('the legend of a tag', () => {
 
   it('explains that kind if the author’s names do not', async () => {
     assert.ok((await unlabelled('names="b1=Ann, b2=Ben, b3=Cy"')).includes('Backend'));
+  });
+
+  it('explains the pins of a ring, if it has any', async () => {
+    assert.ok((await unlabelled('vnodes="1"', 'hash-ring')).includes('Token'));
+    for (const attributes of ['vnodes="64"', 'scenario="hash-mod-n"', 'scenario="key-lookup" hide="ring"'])
+      assert.ok(!(await unlabelled(attributes, 'hash-ring')).includes('Token'), attributes);
+  });
+
+  it('explains the stopwatches of Raft, unless they are hidden', async () => {
+    assert.ok((await unlabelled('', 'raft-cluster')).includes('Election timeout'));
+    assert.ok(
+      !(await unlabelled('scenario="leader-election" hide="timers"', 'raft-cluster')).includes('Election timeout'),
+    );
   });
 
   it('explains both votes and both decisions of two-phase commit', async () => {

@@ -8,7 +8,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
 import { at, radii } from './ring.ts';
 
-const pin = defineBody('pin', () => [drum('dark', 0.05, 0.5), placed(0, 0.66, 0, ball('tone', 0.24))]);
+export const pin = defineBody('pin', () => [drum('dark', 0.05, 0.5), placed(0, 0.66, 0, ball('tone', 0.24))]);
 
 /** The middle of the band, where the tokens are. */
 export const tokenRadius = (radii.inner + radii.outer) / 2;
@@ -16,6 +16,12 @@ export const tokenRadius = (radii.inner + radii.outer) / 2;
 /** The arcs if they end in tokens, and there are no more than `most`. */
 export const pinned = ({ state }: RingMoment, arcs: readonly ArcMark[], most: number): readonly ArcMark[] =>
   schemeOf(state).tokens && arcs[0]?.node !== '' && arcs.length <= most ? arcs : [];
+
+/** The arcs if each of a few servers has one token. Every picture of the ring has pins for these. */
+export function singlePins(moment: RingMoment, arcs: readonly ArcMark[]): readonly ArcMark[] {
+  const pins = pinned(moment, arcs, 8);
+  return new Set(pins.map(({ node }) => node)).size === pins.length ? pins : [];
+}
 
 /** @param node - The server that clicking it selects. */
 export function drawPin(id: string, turn: number, role: Role, picture: PictureBuilder, node?: string): void {

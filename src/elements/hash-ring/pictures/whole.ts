@@ -5,7 +5,7 @@ import { isReadersChange, walksAt } from '../hash-ring.free-play.ts';
 import { circleMoved, drawComparedCount } from '../drawing/moved.ts';
 import { drawCompared, drawFull, drawHandOvers, drawReplicas, drawScores } from '../drawing/rack-marks.ts';
 import { drawStill } from '../drawing/ring.ts';
-import { drawPins, pinned } from '../drawing/tokens.ts';
+import { drawPins, pinned, singlePins } from '../drawing/tokens.ts';
 import type { RingPicture } from '../hash-ring.types.ts';
 import { changeShownUs } from '../hash-ring.words.ts';
 
@@ -15,8 +15,7 @@ export const whole: RingPicture = {
     const layout = drawStill(moment, picture);
     const { arcs, first, second } = layout;
     const pins = pinned(moment, arcs, 8);
-    // Only if each server has one token.
-    if (new Set(pins.map(({ node }) => node)).size === pins.length) drawPins(moment, pins, picture);
+    drawPins(moment, singlePins(moment, arcs), picture);
     drawLargeKeys(moment, { pins, hasLargeKeys: false }, picture);
     drawFull(moment, first, picture);
     drawCompared(moment, layout, picture);
