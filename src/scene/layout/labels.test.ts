@@ -440,6 +440,24 @@ describe('label layout', () => {
   });
 });
 
+describe('the line of a callout', () => {
+  const pointing = (more: object) =>
+    laidOut(MIDDLE, (picture) => {
+      picture.node({ ...B2, caption: '', badge: undefined });
+      picture.label({ ...verdict('cause', 0), at: { x: 0, y: 1.7, z: 0 }, ...more });
+    });
+
+  it('runs on to the body of its node', () => {
+    const { at, bodies } = pointing({ node: 'b2' });
+    assert.closeTo(at('label/cause').leader!.to.y, bodies[0]!.top, 2);
+  });
+
+  it('does not run on to a body that it is not about', () => {
+    const { at, bodies } = pointing({});
+    assert.ok(at('label/cause').leader!.to.y < bodies[0]!.top - 10);
+  });
+});
+
 describe('text widths', () => {
   it('grow with the text, its size and its weight', () => {
     assert.ok(textWidth('Leader', 13) > textWidth('Leade', 13));

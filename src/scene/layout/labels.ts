@@ -17,7 +17,7 @@ import type { Picture } from '../picture.ts';
 import { boxAround, cardBoxes, gapBetween, grown, isInView, obstacles, overlaps, type Box } from './boxes.ts';
 import { clamp } from '../clamp.ts';
 import { isSame } from '../is-same.ts';
-import { leaderOf } from './leader.ts';
+import { leaderOf, reaching } from './leader.ts';
 import { contoursOf } from './contours.ts';
 import { hasCloseRival, isOwn, isStruck, type Ground } from './costs.ts';
 import { fixedTexts } from './fixed.ts';
@@ -192,11 +192,13 @@ const backed = ({ look }: LabelRequest, size: Measured, box: Box, ground: Ground
 
 /** The line to a label's subject, where its place alone does not tell what it describes. */
 function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['leader'] {
-  const { target, around, needed, sure, hasLine } = request;
+  const { target, around, node, needed, sure, hasLine } = request;
   const pointer = target && leaderOf(grown(box, 5), boxAround(target.x, target.y, 0, 0));
   if (pointer && !ground.texts.some((text) => crosses(pointer, text))) return pointer;
   const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, request, ground);
-  return hasLine || isAstray ? leaderOf(box, around) : undefined;
+  if (!hasLine) return isAstray ? leaderOf(box, around) : undefined;
+  const own = ground.bodies.filter((body) => overlaps(body, around) || (node !== undefined && body.node === node));
+  return reaching(leaderOf(box, around), own);
 }
 
 /** Places labels one by one, the most important first. */

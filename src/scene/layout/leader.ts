@@ -1,5 +1,6 @@
 /** The line between a callout and its cause. */
 import { clamp } from '../clamp.ts';
+import { boxAround, overlaps } from './boxes.ts';
 import type { Box, Stroke } from './nearness.ts';
 
 /** The line from the edge of a callout to the dot on its cause. */
@@ -9,4 +10,17 @@ export function leaderOf(box: Box, { left, right, top, bottom }: Box): Stroke {
   const isBeside = box.bottom > top && box.top < bottom;
   const to = isBeside ? { x: box.left > x ? right : left, y } : { x, y: box.top > y ? bottom : top };
   return { from: { x: clamp(to.x, box.left + 4, box.right - 4), y: clamp(to.y, box.top + 4, box.bottom - 4) }, to };
+}
+
+/** How many px a line may grow to reach its subject. */
+const REACH = 24;
+
+/** A callout is anchored a little clear of its subject, where a dot would mark nothing. So its line runs on to the body. */
+export function reaching({ from, to }: Stroke, bodies: readonly Box[]): Stroke {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  for (let more = 0; more <= REACH; more += 2) {
+    const end = { x: to.x + ((to.x - from.x) * more) / length, y: to.y + ((to.y - from.y) * more) / length };
+    if (bodies.some((body) => overlaps(body, boxAround(end.x, end.y, 0, 0), 1))) return { from, to: end };
+  }
+  return { from, to };
 }

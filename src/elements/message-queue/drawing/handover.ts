@@ -68,7 +68,7 @@ export function drawHandover(scene: Scene): boolean {
   if (owned?.heir && row) {
     const values = { name: name(owned.heir), lane: laneName(name, owned.partition) };
     point(
-      { x: layout.isColumn ? layout.endX - 2.4 : layout.tilesX - 1, y: 0.5 * layout.size, z: row.z },
+      { x: layout.isColumn ? layout.endX - 2.4 : layout.tilesX - 1, y: 0, z: row.z },
       'ok',
       owned.inherited > 1
         ? text('message-queue.handover.reads-several', { name: values.name, count: owned.inherited })
