@@ -73,6 +73,17 @@ describe('flat picture', () => {
     assert.equal(texts.length, 2);
   });
 
+  it('gives the background of a label on a line no border', () => {
+    const builder = new PictureBuilder();
+    const points = [-4, 4].map((x) => ({ x, z: 0 }));
+    builder.paint({ form: 'line', id: 'line', points, tone: 'text', width: 3 });
+    const label = { at: { x: 0, y: 0, z: 0 }, role: 'text', priority: 'fact', side: 'below' } as const;
+    builder.label({ ...label, id: 'over', text: 'on a line', ground: 'plain' });
+    const svg = svgText(shot(builder.picture()), allMarks);
+    assert.ok(svg.includes(`fill="${defaults('dark')['pill']}"`));
+    assert.ok(!svg.includes(`stroke="${defaults('dark')['pill-edge']}"`));
+  });
+
   it('paints objects back to front', () => {
     const builder = new PictureBuilder();
     builder.node({ id: 'front', role: 'follower', x: 0, z: 1, inlay: '', caption: '', spoken: '' });

@@ -58,6 +58,8 @@ export function textPrimitives(
   const of = (token: string): string => colour(colours, token);
   const { key, leader, ground, badge, size, badgeSize = size, weight } = item;
   const isPlaque = item.kind === 'callout' || item.isPadded;
+  // A label's background only hides the line under it. With a border, it would look like a card.
+  const isLabel = item.kind === 'name' || item.kind === 'plain';
   if (leader) {
     const x = rounded(leader.to.x);
     const y = rounded(leader.to.y);
@@ -71,7 +73,7 @@ export function textPrimitives(
       key: `${key}/ground`,
       d: plaque(item.left - pad, item.top, item.right + pad, item.bottom, radius),
       fill: of(ground),
-      ...(ground === 'pill' && { stroke: of('pill-edge'), width: 1 }),
+      ...(ground === 'pill' && !isLabel && { stroke: of('pill-edge'), width: 1 }),
     });
   }
   const lines = linesOf(item);

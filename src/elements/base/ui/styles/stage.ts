@@ -216,18 +216,9 @@ export const stageStyles = css`
   .light .type b {
     background: color-mix(in srgb, var(--cb) 20%, var(--_pill));
   }
-  /* Lines and rims pass under the text. */
+  /* The glow follows the letters, because a patch would show as a box on the sky and on a slab's edge. */
   .type .rimmed {
-    --ground: color-mix(in srgb, var(--_inlay) 80%, transparent);
-    border-radius: 4px;
-    background: var(--ground);
-    box-shadow: 0 0 3px 2px var(--ground);
-  }
-  /* Few lines cross a close picture, so a faint glow is enough. */
-  .close .type .rimmed {
-    --ground: color-mix(in srgb, var(--_inlay) 55%, transparent);
-    background: none;
-    box-shadow: none;
+    --ground: color-mix(in srgb, var(--_inlay) 70%, transparent);
     text-shadow:
       0 0 2px var(--ground),
       0 0 3px var(--ground),
@@ -246,6 +237,11 @@ export const stageStyles = css`
   .type .boxed {
     padding-inline: 3px;
     box-shadow: 0 0 0 1px var(--_pill-edge);
+  }
+  /* A label's background only hides the line under it. With a border, it would look like a card. */
+  .type .boxed:is(.name, .plain) {
+    border-radius: 6px;
+    box-shadow: 0 0 4px 1px var(--_pill);
   }
   .type .digit {
     font-variant-numeric: tabular-nums;
