@@ -83,7 +83,11 @@ describe('ds-steps', () => {
     assert.ok(box('[data-ds-for]').right <= left);
     assert.equal(root.scrollWidth, root.clientWidth);
     assert.deepEqual(['.title', '.cards'].filter(isShown), []);
-    assert.equal(figure.shadowRoot!.querySelectorAll('.legend li').length, 2, 'only messages need a legend');
+    assert.deepEqual(
+      [...figure.shadowRoot!.querySelectorAll('.legend li')].map(({ textContent }) => textContent.trim()),
+      ['Candidate / vote', 'AppendEntries', 'Election timeout'],
+      'only messages and timers need a legend',
+    );
 
     const { style: frame } = [...open][0]!;
     page.querySelector('nav')!.style.cssText = 'position:fixed;inset:0 auto 0 0;width:200px';
