@@ -50,8 +50,8 @@ export class WebglPainter implements Painter {
   #passes: readonly { readonly names: ReadonlySet<SolidName>; readonly ends: boolean }[] = [];
   #fitted: { readonly shot: Shot; readonly camera: Camera } | null = null;
   readonly #camera = new SteadyCamera();
-  /** What the cached shapes were built for. */
   #footing: Footing | undefined;
+  /** What the cached shapes were built for. */
   #built: RenderContext | null = null;
 
   constructor(renderer: PainterBackend, document: Document) {

@@ -13,6 +13,7 @@ import { PictureBuilder } from '../../../scene/picture.ts';
 import type { Moment } from '../../../story/concept.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
+import { commonWords } from '../../../languages/en/base.ts';
 import { firstWords, liveWords, panelWords } from '../../../languages/en/replication.ts';
 import { firstShown } from '../lanes.ts';
 import { crossing } from '../../../scene/cracks.ts';
@@ -91,7 +92,7 @@ describe('The replication picture', () => {
     assert.deepEqual(ways, [1, -1, 1]);
   });
 
-  before(() => addDefaults('en', { ...firstWords, ...liveWords, ...panelWords }));
+  before(() => addDefaults('en', { ...commonWords, ...firstWords, ...liveWords, ...panelWords }));
 
   it('draws unique ids and every message in flight, in every scenario', () => {
     for (const name of replicationScenarios.keys()) {
