@@ -26,6 +26,7 @@ import { topicLayout } from './topic-layout.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
 import { wholeOf } from '../../../story/text/status.ts';
+import { commonWords } from '../../../languages/en/base.ts';
 
 type Run = Timeline<QueueConfig, QueueState>;
 const ms = 1000;
@@ -98,6 +99,7 @@ describe('The message queue picture', () => {
 
   before(() =>
     addDefaults('en', {
+      ...commonWords,
       ...firstWords,
       ...liveWords,
       ...panelWords,

@@ -19,6 +19,7 @@ import { stripOf } from '../drawing/tiles.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
 import { wholeOf } from '../../../story/text/status.ts';
+import { commonWords } from '../../../languages/en/base.ts';
 
 type Run = Timeline<PartitionConfig, PartitionState>;
 const ms = 1000;
@@ -73,7 +74,7 @@ describe('The network partition picture', () => {
     assert.deepEqual([2400, 5000, 9000].map(unsureAt), [['n2/unsure'], [], []]);
   });
 
-  before(() => addDefaults('en', { ...firstWords, ...liveWords, ...panelWords }));
+  before(() => addDefaults('en', { ...commonWords, ...firstWords, ...liveWords, ...panelWords }));
 
   it('crowns both primaries of a split brain, opens a chasm, and leaves a seam after healing', () => {
     const before = pictureOf(run(1_500));
