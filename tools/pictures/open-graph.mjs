@@ -12,7 +12,7 @@ const styles = `
   .scene { inline-size: 672px; grid-row: 2 }
   .top, .foot, .tally, .places, .scene ds-overview { visibility: hidden }
   .scene ds-overview::part(canvas) { visibility: visible }
-  .theme, .view-switch { display: none }`;
+  .theme, .view-switch, .versions, .hero .markup { display: none }`;
 
 const server = await servePages({ built: false });
 const browser = await launchBrowser({ protocolTimeout: 120_000 });
