@@ -23,7 +23,7 @@ describe('docs search', () => {
   before(async () => {
     frame.style.cssText = 'width:360px;height:700px';
     // The result that a test opens is on this page, so that the frame keeps its document.
-    frame.src = '/demo/docs/elements.html';
+    frame.src = '/demo/docs/command-line.html';
     document.body.append(frame);
     await new Promise((resolve) => frame.addEventListener('load', resolve));
     page = frame.contentDocument!;
