@@ -59,7 +59,8 @@ export const untilShadowHas = (frame, tag, selector) =>
 export async function untilLive(frame, tag) {
   await frame.$eval(tag, (diagram) => diagram.scrollIntoView());
   await untilShadowHas(frame, tag, 'button[aria-label]');
-  await frame.$eval(tag, async (diagram) => void (await diagram.ready));
+  // The element keeps this promise. Chromium may collect one that nothing keeps before it has reported the result.
+  await frame.$eval(tag, (diagram) => diagram.ready);
 }
 
 async function expectPost(frame) {

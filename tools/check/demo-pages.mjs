@@ -86,6 +86,12 @@ async function emptyFrames(tab) {
   return empty;
 }
 
+/** A tag that is only named in an attribute, such as the label of a table's column, does not count. */
+function hasOurTags(html) {
+  const body = html.split('</head>').at(-1);
+  return body.replaceAll(/="[^"]*"/g, '').includes('<ds-');
+}
+
 /** Returns a page's errors, or null. `use(tab)` runs first. */
 async function visit(browser, address, use) {
   const tab = await browser.newPage();
@@ -108,7 +114,7 @@ async function visit(browser, address, use) {
     await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
     const response = await tab.goto(address);
     if (use) await use(tab).catch((error) => said.push(error.message));
-    else if ((await response.text()).split('</head>').at(-1).includes('<ds-'))
+    else if (hasOurTags(await response.text()))
       await tab.waitForSelector(diagrams.join(), { timeout: timeoutMs }).catch(() => said.push('no diagram comes'));
     said.push(...(await tab.evaluate(findEmptyElements, timeoutMs, diagrams)), ...(await emptyFrames(tab)));
     for (const width of widths) {
