@@ -15,6 +15,8 @@ describe('check, on a tag with fault', () => {
     ['crash n1 then cras n2', 'crash n1 then crash n2'],
     ['Crsh n1', 'crash n1'],
     ['crash n1 and n2', 'crash n1; crash n2'],
+    ['crash n1, crash n2', 'crash n1; crash n2'],
+    ['crash leader and freeze follower', 'crash leader; freeze follower'],
     ["crash 'Sever 2'", "crash 'Server 2'"],
     [
       'crash n1 then recover then crash n2 then crash folower',
@@ -38,7 +40,20 @@ describe('check, on a tag with fault', () => {
       assert.equal(await problemsOf(fault), '');
     });
 
+  it('ignores a then that nothing follows', async () => {
+    assert.equal(await problemsOf('crash n1 then'), '');
+  });
+
   it('reports a recover that finds nothing to repair', async () => {
     assert.match(await problemsOf('crash leader then recover n1 then recover'), /has no effect: .* is not down/);
+  });
+});
+
+describe('check, on a note without a time', () => {
+  it('quotes the note as it was written if the run ends before it', async () => {
+    const machine = new FakeMachine({ 'a.html': '<ds-hash-ring until="1s"><ds-note>Done.</ds-note></ds-hash-ring>' });
+    const { problems } = await checkPage(await readPage('a.html', machine));
+
+    assert.match(problems[0]!.text, /^<ds-note> has no effect: the run ends earlier/);
   });
 });

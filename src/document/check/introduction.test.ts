@@ -88,6 +88,13 @@ describe('check, on a tag with scenario="auto"', () => {
     assert.match(await notesOn(stacked), /^<ds-at.*> comes on top/);
   });
 
+  it('advises fault="none" for a fault that waits for a condition', async () => {
+    const waiting = '<ds-at when="term>=1" do="crash n2"></ds-at>';
+
+    assert.match(await notesOn(raft(auto, waiting)), /comes on top .* add fault="none" to the tag/);
+    assert.equal(await notesOn(raft('fault="none"', waiting)), '');
+  });
+
   it('does not advise fault for more steps than it can have', async () => {
     const steps = Array.from(
       { length: 9 },

@@ -26,7 +26,7 @@ export const mostFaultSteps = 8;
 
 /** The commands of each step. A `then` in quotes is part of a name. */
 export function faultSteps(fault: string): string[] {
-  const steps = fault.split(/[\s,;]+(?:and\s+)?then[\s,]+(?=(?:[^"']|"[^"]*"|'[^']*')*$)/i);
+  const steps = fault.split(/[\s,;]+(?:and\s+)?then(?:[\s,]+|$)(?=(?:[^"']|"[^"]*"|'[^']*')*$)/i);
   return steps.map((step) => step.trim()).filter((step) => step !== '' && step.toLowerCase() !== 'none');
 }
 

@@ -3,6 +3,7 @@ import type { Action, ActionArguments, ActionResult, Argument, Arguments } from 
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingSpec, SettingSpecs } from '../../models/kernel/settings.ts';
+import type { Caption } from '../markup/timed-children.ts';
 import { tableArguments, unheededArgument } from '../run/table-arguments.ts';
 import type { Acting } from '../run/table-arguments.ts';
 import { allowedOf } from '../settings/allowed-values.ts';
@@ -48,6 +49,12 @@ function written({ timeMs, action, target, args = {}, by }: TimedAction & { read
   const written = [['do', action], ...(target === undefined ? [] : [['target', target]]), ...entries] as const;
   return `<ds-at time="${timeMs}ms" ${written.map(([name, value]) => attribute(kebab(String(name)), value)).join(' ')}>`;
 }
+
+type Note = Pick<Caption, 'fromMs' | 'beforeEnding'>;
+
+/** A note that captions the ending has a time, but its author did not write one. */
+const writtenNote = ({ fromMs, beforeEnding }: Note): string =>
+  beforeEnding === undefined ? `<ds-note time="${fromMs}ms">` : '<ds-note>';
 
 /** Quotes the attribute, and also the command if there are several. */
 function inFault(fault: string, { action, target }: TimedAction): string {
@@ -143,11 +150,19 @@ export function namedValue({ action, target = '' }: Action): string | undefined 
   return amount && name ? `${name}=${amount}` : undefined;
 }
 
-/** Suggests a fix for an unknown target or a list of targets. Undefined if there is no clear match. */
-function targetMeant({ action, target = '' }: TimedAction, nodes: readonly string[]): string | undefined {
-  const targets = target.split(/\s*(?:,|&|\band\b)\s*/);
-  if (targets.length > 1 && targets.every((each) => nodes.includes(each)))
-    return attribute('do', targets.map((each) => `${action} ${each}`).join('; '));
+/** Suggests a fix for an unknown target, or for a list of targets or commands. Undefined if there is no clear match. */
+function targetMeant(
+  { action, target = '' }: TimedAction,
+  nodes: readonly string[],
+  verbs: readonly string[],
+): string | undefined {
+  const commands = target
+    .split(/\s*(?:,|&|\band\b)\s*/)
+    .map((each) => (nodes.includes(each) ? `${action} ${each}` : each));
+  const isKnown = (command: string): boolean =>
+    verbs.some((verb) => nodes.some((node) => command === `${verb} ${node}`));
+  if (commands.length > 1 && commands.every(isKnown)) return attribute('do', commands.join('; '));
+
   const name = nearest(target, nodes);
   // `S9` is equally close to every server name.
   const letters = (word: string): string => bare(word).replace(/\d+$/, '');
@@ -184,7 +199,7 @@ export const afterEnd = (child: string, endMs: number): Phrase =>
  */
 export function shortStoryMessages(
   settings: Settings,
-  notes: readonly { readonly fromMs: number }[],
+  notes: readonly Note[],
   endMs: number,
   pace: number,
 ): readonly Phrase[] {
@@ -192,7 +207,7 @@ export function shortStoryMessages(
   const until = settings.textOf('until');
   const late = [
     ...(time !== null && Number(settings.get('time')) > endMs ? [attribute('time', time)] : []),
-    ...notes.filter(({ fromMs }) => fromMs > endMs).map(({ fromMs }) => `<ds-note time="${fromMs}ms">`),
+    ...notes.filter(({ fromMs }) => fromMs > endMs).map(writtenNote),
   ];
   const found = late.map((child) => afterEnd(child, endMs));
   if (until === null || endMs >= pace || !/^\s*[1-9]\d*\s*$/.test(until)) return found;
@@ -202,8 +217,7 @@ export function shortStoryMessages(
   return [withMeant(why, attribute('until', `${until.trim()}s`)), ...found];
 }
 
-export const briefNoteMessage = ({ fromMs }: { readonly fromMs: number }): Phrase =>
-  checkMessage('markup.brief-note', { child: `<ds-note time="${fromMs}ms">` });
+export const briefNoteMessage = (note: Note): Phrase => checkMessage('markup.brief-note', { child: writtenNote(note) });
 
 interface Checked extends Pick<Story, 'specs'>, Partial<Pick<Story, 'recipe'>> {
   readonly endMs: number;
@@ -245,7 +259,7 @@ export function idleActionMessages(
     const other = verb
       ? `do="${verb}"`
       : isMissing
-        ? targetMeant(done, [...nodes, ...roles])
+        ? targetMeant(done, [...nodes, ...roles], verbs)
         : why.id?.endsWith('.invalid-groups')
           ? sidesMeant(done.args?.['groups'])
           : undefined;
