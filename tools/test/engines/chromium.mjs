@@ -40,6 +40,12 @@ async function launchOptions(isWatching) {
 const startOrMove = (point, at) => ({ type: at ? 'touchMove' : 'touchStart', touchPoints: [point] });
 const end = { type: 'touchEnd', touchPoints: [] };
 
+/**
+ * How long a finger rests before it lifts, in seconds. One that lifts while it moves starts momentum scrolling, which
+ * `scrollTo()` does not stop, so the page would still be moving during the next tests.
+ */
+const restSeconds = 0.2;
+
 async function touching(session, use) {
   const client = await session.browser.getPage(session.id).createCDPSession();
   await use((event) => client.send('Input.dispatchTouchEvent', event));
@@ -62,7 +68,10 @@ export async function engine({ isWatching }) {
       tap: (point, session) => touching(session, (send) => Promise.all([send(startOrMove(point, 0)), send(end)])),
       swipe: (points, session) =>
         touching(session, async (send) => {
-          for (const event of [...points.map(startOrMove), end]) await send(event);
+          // The browser derives the finger's speed from the events' times, so earlier times save the wait.
+          const moves = points.map(startOrMove);
+          for (const event of moves) await send({ ...event, timestamp: Date.now() / 1000 - restSeconds });
+          await send(end);
         }),
     },
   };
