@@ -158,15 +158,29 @@ export function describeFigure<Config extends object, State>(
     return figure;
   }
 
+  function removeDiagrams(): void {
+    for (const box of bodies.splice(0)) box.remove();
+  }
+
+  /**
+   * For a test that sets every sample at once. Some samples have no effect on a given diagram, and a background check
+   * says so if it finishes before the test does. Removing the diagrams stops that check.
+   */
+  const allowingIdleSamples = (test: () => Promise<void>) => async (): Promise<void> => {
+    const lines = await warningsOf(() => test().finally(removeDiagrams));
+    assert.deepEqual(
+      lines.filter((line) => !/has no trail|changed nothing in the picture/.test(line)),
+      [],
+    );
+  };
+
   const keep = (figure: Figure) =>
     JSON.stringify({ ...figure.snapshot(), values: specs.map(([name]) => String(propertyOf(figure, name))) });
   const press = (target: Element, key: string) =>
     target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, composed: true, cancelable: true }));
 
   describe(`<${tag}>, like every diagram,`, () => {
-    afterEach(() => {
-      for (const box of bodies.splice(0)) box.remove();
-    });
+    afterEach(removeDiagrams);
 
     it('renders a picture and reports its view', async () => {
       const figure = await show({ paused: '', view: '2d' });
@@ -175,28 +189,31 @@ export function describeFigure<Config extends object, State>(
       assert.ok(figure.summary().length > 10);
     });
 
-    it('reaches the same state regardless of how and in what order its attributes are set', async () => {
-      const forward = await show();
-      for (const { attribute, text } of samples) forward.setAttribute(attribute, text);
-      const wanted = keep(forward);
+    it(
+      'reaches the same state regardless of how and in what order its attributes are set',
+      allowingIdleSamples(async () => {
+        const forward = await show();
+        for (const { attribute, text } of samples) forward.setAttribute(attribute, text);
+        const wanted = keep(forward);
 
-      const backward = await show();
-      for (const { attribute, text } of [...samples].reverse()) backward.setAttribute(attribute, text);
-      assert.equal(keep(backward), wanted, 'backwards');
+        const backward = await show();
+        for (const { attribute, text } of [...samples].reverse()) backward.setAttribute(attribute, text);
+        assert.equal(keep(backward), wanted, 'backwards');
 
-      const parsed = await show(
-        Object.fromEntries([['paused', ''], ...samples.map(({ attribute, text }) => [attribute, text])]),
-      );
-      assert.equal(keep(parsed), wanted, 'before it was connected');
+        const parsed = await show(
+          Object.fromEntries([['paused', ''], ...samples.map(({ attribute, text }) => [attribute, text])]),
+        );
+        assert.equal(keep(parsed), wanted, 'before it was connected');
 
-      const assigned = await show();
-      for (const { name, text, boolean } of samples) assignTo(assigned, name, boolean ? true : text);
-      assert.equal(keep(assigned), wanted, 'by property');
+        const assigned = await show();
+        for (const { name, text, boolean } of samples) assignTo(assigned, name, boolean ? true : text);
+        assert.equal(keep(assigned), wanted, 'by property');
 
-      for (const { attribute } of samples) forward.removeAttribute(attribute);
-      const plain = await show();
-      assert.equal(keep(forward), keep(plain), 'removed again');
-    });
+        for (const { attribute } of samples) forward.removeAttribute(attribute);
+        const plain = await show();
+        assert.equal(keep(forward), keep(plain), 'removed again');
+      }),
+    );
 
     it("keeps each setting's type and bounds for invalid attribute values, reports them, and repeats no warning", async () => {
       const figure = await show();
@@ -312,25 +329,28 @@ export function describeFigure<Config extends object, State>(
 
     if (!testsBase) return;
 
-    it('adopts properties that were set before it was upgraded', async () => {
-      const early = document.createElement(`${tag}-early`) as Figure;
-      for (const { name, text, boolean } of samples) assignTo(early, name, boolean ? true : text);
-      assignTo(early, 'paused', true);
-      document.body.append(early);
-      bodies.push(early);
-      customElements.define(early.localName, class extends (element as CustomElementConstructor) {});
-      await early.updateComplete;
+    it(
+      'adopts properties that were set before it was upgraded',
+      allowingIdleSamples(async () => {
+        const early = document.createElement(`${tag}-early`) as Figure;
+        for (const { name, text, boolean } of samples) assignTo(early, name, boolean ? true : text);
+        assignTo(early, 'paused', true);
+        document.body.append(early);
+        bodies.push(early);
+        customElements.define(early.localName, class extends (element as CustomElementConstructor) {});
+        await early.updateComplete;
 
-      const usual = await show(
-        Object.fromEntries([['paused', ''], ...samples.map(({ attribute, text }) => [attribute, text])]),
-      );
-      for (const { name } of samples) {
-        assert.ok(!Object.hasOwn(early, name), `${name} no longer hides its accessor`);
-        assert.equal(propertyOf(early, name), propertyOf(usual, name), name);
-      }
-      assert.equal(early.playing, false);
-      assert.equal(early.snapshot().hash, usual.snapshot().hash);
-    });
+        const usual = await show(
+          Object.fromEntries([['paused', ''], ...samples.map(({ attribute, text }) => [attribute, text])]),
+        );
+        for (const { name } of samples) {
+          assert.ok(!Object.hasOwn(early, name), `${name} no longer hides its accessor`);
+          assert.equal(propertyOf(early, name), propertyOf(usual, name), name);
+        }
+        assert.equal(early.playing, false);
+        assert.equal(early.snapshot().hash, usual.snapshot().hash);
+      }),
+    );
 
     it('coerces property values the same way as attributes', async () => {
       const byProperty = await show();
