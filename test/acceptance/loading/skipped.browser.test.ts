@@ -1,6 +1,6 @@
 /** An author can let the browser skip distant sections with `content-visibility`. Measuring inside one would undo that. */
 import { assert } from '../../assert.ts';
-import { frames, until } from '../../until.ts';
+import { frames, observersReported, until } from '../../until.ts';
 import { leave, visitWritten } from '../visit.ts';
 
 /** Counts how often a script reads the style or size of something inside the section. */
@@ -33,5 +33,26 @@ describe('a section that the browser skips', () => {
     await until(() => isDrawn('#last'), 'the last diagram');
     await until(() => one('section > div').style.overflowX === 'clip', 'a wrapper that lets the diagram stick');
     await until(() => one('section ds-steps').style.getPropertyValue('--_left') !== '', 'the width of the stage');
+  });
+
+  it('keeps the target of a link in place if its stage widens before the page hears of the jump', async () => {
+    const styles = `<style>body { max-width: 500px } section > div { overflow: visible !important }
+      section:has(:target) { content-visibility: visible !important }</style>`;
+    const { one, view, page: visited } = await visitWritten(`${page}${styles}`);
+    await until(() => one('#first').matches(':defined'), 'the first diagram');
+    await observersReported(visited);
+    const target = one('section ds-steps > :last-child');
+    target.id = 'target';
+
+    // When the page grows, each stage measures itself in the next frame, right after the jump and before its event.
+    await new Promise((resolve) => view.requestAnimationFrame(resolve));
+    one('body > div:empty').style.height = '7000px';
+    await new Promise((resolve) => view.requestAnimationFrame(resolve));
+    view.location.hash = 'target';
+    await until(() => one('section ds-steps').style.getPropertyValue('--_right') !== '', 'the width of the stage');
+    await observersReported(visited);
+
+    const margin = parseFloat(view.getComputedStyle(target).scrollMarginTop);
+    assert.closeTo(target.getBoundingClientRect().top, margin, 1);
   });
 });
