@@ -36,7 +36,7 @@ describe('a section that the browser skips', () => {
   });
 
   it('keeps the target of a link in place if its stage widens before the page hears of the jump', async () => {
-    const styles = `<style>body { max-width: 500px } section > div { overflow: visible !important }
+    const styles = `<style>body { max-width: 500px; padding-bottom: 6000px } section > div { overflow: visible !important }
       section:has(:target) { content-visibility: visible !important }</style>`;
     const { one, view, page: visited } = await visitWritten(`${page}${styles}`);
     await until(() => one('#first').matches(':defined'), 'the first diagram');
