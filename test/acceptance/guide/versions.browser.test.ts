@@ -46,8 +46,10 @@ describe('the versions of the guide', () => {
     assert.ok(words < 5000, `${words} words`);
   });
 
-  it("take at most 100 of a laptop's screens in the full guide", async () => {
+  it("take at most 100 of a laptop's screens in the full guide, also in a wide font", async () => {
     const { page, one } = await visit('/demo/index.html', laptop);
+    // Many Linux desktops use this font, which makes the guide about four screens longer than others do.
+    one('body').style.fontFamily = "'DejaVu Sans', var(--font)";
     layOutChapters(page);
     for (const tag of ['ds-steps', 'ds-slider', 'ds-challenge'])
       await until(() => {
