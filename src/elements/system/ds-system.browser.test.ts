@@ -102,11 +102,16 @@ describe('ds-system', () => {
       }
       await until(() => !system.shadowRoot!.querySelector('.what-if'), 'the closed sheet');
     };
+    const play = async (reading: string): Promise<void> => {
+      await choose(`.readings > ${reading}`);
+      // The crashed part gets the focus a few frames later, which closes a sheet that lies over it by then.
+      await until(() => !!system.shadowRoot!.querySelector('.node:focus'), 'the focus on the crashed part');
+    };
     for (const [button, fails] of [
       [':last-child', false],
       [':first-child', true],
     ] as const) {
-      await choose(`.readings > ${button}`);
+      await play(button);
       assert.deepEqual(
         system.snapshot().actions.map(({ target }) => target),
         ['stripe'],
@@ -116,7 +121,7 @@ describe('ds-system', () => {
     }
     system.reset();
     assert.equal(system.overrides, 'users.rate=10');
-    await choose('.readings > *');
+    await play('*');
     await choose('.restore');
     assert.equal(system.overrides, 'users.rate=10');
   });
