@@ -247,6 +247,8 @@ async function visitsAroundUpdate(tab, site, { beforeUpdate, afterUpdate = retur
   await tab.goto(`${site.address}/first`);
   await shows(tab, 'API', 'Data table');
   await beforeUpdate?.(tab, site);
+  // If the update deleted a part that is still on its way, this visit would already refresh the cache for the next.
+  await tab.waitForNetworkIdle();
 
   site.files = new Map([...(keepsChunks ? site.earlier : []), ...site.current]);
   site.isUpdated = true;
