@@ -32,7 +32,7 @@ describe('the versions of the guide', () => {
       const visited = await visit(`/demo/${file}`, phone);
       const links = visited.all('.versions a');
       assert.match(
-        links.map(({ innerText }) => innerText.replace(/\s+/g, ' ')).join(),
+        links.map(({ innerText }) => innerText.replace(/\s+/g, ' ').trim()).join(),
         /^Short version \d+ minutes,Full guide \d+ minutes,All steps/,
       );
       assert.ok(links.every((link) => isInView(visited, link) && link.offsetHeight >= 44));
