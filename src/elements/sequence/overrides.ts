@@ -38,9 +38,12 @@ export function endOf({ from, until }: Overrides, endMs: number, durationMs: num
   const start = Number.isFinite(from) ? from : 0;
   if (until <= start) throw problem('until', 'sequence.error.invalid-range', { from: start, until });
   const tooLate = 'sequence.error.too-late';
-  if (start >= limit) throw problem('from', tooLate, { attribute: 'from', time: from, limit });
+  if (from >= limit && from < Infinity) throw problem('from', tooLate, { attribute: 'from', time: from, limit });
   if (until > limit && until < Infinity) throw problem('until', tooLate, { attribute: 'until', time: until, limit });
-  return toUs(Math.min(durationMs, Math.max(endMs, Number.isFinite(until) ? until : start + 20 * pace)));
+
+  const wantedMs = Math.max(endMs, Number.isFinite(until) ? until : start + 20 * pace);
+  // The time axis needs a length, even if the run ends at once.
+  return Math.max(1, toUs(Math.min(durationMs, wantedMs)));
 }
 
 const wordsOf = (text: string): string[] => plain(text).match(/[^\s,;，、]+/g) ?? [];

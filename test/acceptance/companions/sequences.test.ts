@@ -292,6 +292,14 @@ describe('sequence diagrams', () => {
     await assert.rejects(sheetOf(await storyOf('hash-ring'), 0), /sends no messages/);
   });
 
+  it('draw the lifelines of a run that ends at once, without blaming a `from` that nobody wrote', async () => {
+    const story = await storyOf('raft-cluster', { until: '0' });
+    const sheet = await sheetOf(story, 0);
+    assert.ok(sheet.excerpt.lifelines.length > 1);
+    assert.equal(/NaN|Infinity/.exec(JSON.stringify(sheet.draw(0))), null);
+    await assert.rejects(sheetOf(story, 0, { from: '1s' }), /too late/);
+  });
+
   it('keep a bounded number of messages around the playhead in a long run', async () => {
     const story = await storyOf('raft-cluster');
     const replay = new Replay(story, await story.concept.notation!());
