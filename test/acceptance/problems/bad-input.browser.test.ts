@@ -1,6 +1,6 @@
 /** Given bad input, a diagram keeps running and reports the problem and the fallback value. */
 import type { ErrorDetail } from '../../../src/elements/base/events.ts';
-import { attributeOf } from '../../../src/models/kernel/settings.ts';
+import { attributeOf, fallbackOf } from '../../../src/models/kernel/settings.ts';
 import { settingsOf } from '../../../src/story/settings/settings.ts';
 import type { SettingSpec } from '../../../src/models/kernel/settings.ts';
 import { assert } from '../../assert.ts';
@@ -112,7 +112,9 @@ for (const { tag, type, node } of elements) {
           // The diagram loads the check of `fault` on demand.
           if (name === 'fault') await import('../../../src/story/checks/fault.ts').then(() => settled(figure));
           const detail = reported.get(`${row} ${attribute}`);
-          if (strict.includes(spec.kind) && never.includes(text))
+          // A script may write back the automatic default that it has read, although it is out of range.
+          const isAutomatic = text === '-1' && fallbackOf(spec) === -1 && !figure.hasAttribute(attribute);
+          if (strict.includes(spec.kind) && never.includes(text) && !isAutomatic)
             assert.ok(detail, `${attribute}="${text.slice(0, 20)}" was reported`);
           if (!detail) continue;
           assert.equal(detail.attribute, attribute);
@@ -120,7 +122,11 @@ for (const { tag, type, node } of elements) {
           const shown = messagesOf(figure).find((message) => message.includes(`${attribute}="`));
           assert.ok(shown, `${attribute}="${text.slice(0, 20)}" is told on the page`);
           assert.ok(shown.includes(text.slice(0, 8)), `${shown} names the value`);
-          assert.match(shown, / is not .+; using .+|: .+; .+/, 'what is allowed, and what holds');
+          assert.match(
+            shown,
+            / is not .+; using .+|: .+; .+| is ignored, because .+\. Write .+/,
+            'what is allowed, and what holds',
+          );
           assert.ok(shown.length < 600, `${shown.length} characters`);
         }
         unset(name, attribute);
