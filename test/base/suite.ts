@@ -362,8 +362,8 @@ export function describeFigure<Config extends object, State>(
             assignTo(byProperty, name, text);
             byAttribute.setAttribute(attributeOf(name, spec), text);
             // A script may write back the automatic default that it has read, although it is out of range.
-            const isAutomatic = text === '-1' && fallbackOf(spec) === -1;
-            const expected = isAutomatic ? -1 : propertyOf(byAttribute, name);
+            const isAutomatic: boolean = text === '-1' && fallbackOf(spec) === -1;
+            const expected: SettingValue = isAutomatic ? -1 : propertyOf(byAttribute, name);
             assert.equal(propertyOf(byProperty, name), expected, `${name} = ${text.slice(0, 30)}`);
           }
           for (const value of [Symbol('x'), {}, [], () => 1, NaN, Infinity, Object.create(null)])
