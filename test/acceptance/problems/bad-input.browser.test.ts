@@ -113,20 +113,17 @@ for (const { tag, type, node } of elements) {
           if (name === 'fault') await import('../../../src/story/checks/fault.ts').then(() => settled(figure));
           const detail = reported.get(`${row} ${attribute}`);
           // A script may write back the automatic default that it has read, although it is out of range.
-          const isAutomatic = text === '-1' && fallbackOf(spec) === -1 && !figure.hasAttribute(attribute);
-          if (strict.includes(spec.kind) && never.includes(text) && !isAutomatic)
-            assert.ok(detail, `${attribute}="${text.slice(0, 20)}" was reported`);
+          const isAutomatic: boolean = text === '-1' && fallbackOf(spec) === -1 && !figure.hasAttribute(attribute);
+          if (strict.includes(spec.kind) && never.includes(text))
+            assert.equal(Boolean(detail), !isAutomatic, `whether ${attribute}="${text.slice(0, 20)}" was reported`);
           if (!detail) continue;
           assert.equal(detail.attribute, attribute);
           assert.equal(detail.recoverable, true);
           const shown = messagesOf(figure).find((message) => message.includes(`${attribute}="`));
           assert.ok(shown, `${attribute}="${text.slice(0, 20)}" is told on the page`);
           assert.ok(shown.includes(text.slice(0, 8)), `${shown} names the value`);
-          assert.match(
-            shown,
-            / is not .+; using .+|: .+; .+| is ignored, because .+\. Write .+/,
-            'what is allowed, and what holds',
-          );
+          if (name === 'fault' && shown.includes('does not take fault')) assert.match(shown, /Write scenario="none"/);
+          else assert.match(shown, / is not .+; using .+|: .+; .+/, 'what is allowed, and what holds');
           assert.ok(shown.length < 600, `${shown.length} characters`);
         }
         unset(name, attribute);
