@@ -89,6 +89,7 @@ function layOut(shell: Shell, view: FakeViewModel): void {
       role,
       x: at.x,
       y: at.y + 40,
+      left: at.x - 30,
       size: 13,
       weight: 650,
       tone: 'text',

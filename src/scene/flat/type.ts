@@ -91,25 +91,21 @@ export function textPrimitives(
     // Widths are estimates, so parts that share a line are anchored where they meet.
     const joint = item.x - line.width / 2 + line.own;
     const isAlone = line.own === line.width;
-    if (line.words)
-      words.push({
-        ...look,
-        text: line.words,
-        weight,
-        x: rounded(isAlone ? item.x : joint),
-        anchor: isAlone ? 'middle' : 'end',
-      });
-    if (line.soft) {
-      const x = rounded(line.words ? joint + 0.3 * size : item.x - chip / 2);
+    const [x, anchor] = !isAlone
+      ? ([joint, 'end'] as const)
+      : item.starts
+        ? ([item.left, 'start'] as const)
+        : ([item.x, 'middle'] as const);
+    if (line.words) words.push({ ...look, text: line.words, weight, x: rounded(x), anchor });
+    if (line.soft)
       words.push({
         ...look,
         text: line.soft.trim(),
         weight: CAPTION_WEIGHT,
         fill: mix(look.fill, of('plate'), 0.15),
-        x,
+        x: rounded(line.words ? joint + 0.3 * size : item.x - chip / 2),
         anchor: line.words ? 'start' : 'middle',
       });
-    }
     if (!badge || !chip) continue;
     const right = item.x + line.width / 2;
     const half = badgeSize / 2 + 2.5;

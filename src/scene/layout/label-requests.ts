@@ -267,7 +267,7 @@ export function labelRequests(picture: Picture, camera: Camera): LabelRequest[] 
           }
         : ground === 'disc'
           ? { ...look, kind: 'disc', weight: 650, tone: 'pill', ground: tone }
-          : { ...look, kind: named ? 'name' : 'plain', tone },
+          : { ...look, kind: named ? 'name' : 'plain', tone, starts: label.sure && side === 'right' },
       node: label.node,
       link: label.link,
       owner: id.split('/')[0],

@@ -72,11 +72,11 @@ const LONGEST_LINE = 110;
 /** Places a label at its anchor, clamped to the stage. Null if the anchor is off the stage. */
 function standing({ around, side }: LabelRequest, { width, height }: Measured, stage: Box): Place | null {
   if (!overlaps(around, stage)) return null;
-  // A wider font than the estimated one must not start before the anchor.
-  const middle = (around.left + around.right) / 2 + (side === 'right' ? 0.53 * width : 0);
+  const middle = (around.left + around.right) / 2 + (side === 'right' ? width / 2 : 0);
   const x = clamp(middle, stage.left + width / 2, stage.right - width / 2);
   const y = clamp((around.top + around.bottom) / 2, stage.top + height / 2, stage.bottom - height / 2);
-  const box = boxAround(Math.round(x), Math.round(y), width, height);
+  // Texts that start at the same anchor must not be rounded apart.
+  const box = boxAround(side === 'right' ? x : Math.round(x), Math.round(y), width, height);
   return { side: 'centre', across: 0, down: 0, faults: 0, cost: 0, box };
 }
 

@@ -18,7 +18,7 @@ export type Said = Pick<LaidText, 'text' | 'caption' | 'badge'> & { readonly siz
 
 /** A label to be placed. A later request with the same key replaces the earlier one, if there is room. */
 export interface LabelRequest extends Seeker {
-  readonly look: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'size' | 'weight' | 'tone' | 'ground'>;
+  readonly look: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'size' | 'weight' | 'tone' | 'ground' | 'starts'>;
   /** The preferred text, followed by fallbacks. */
   readonly says: readonly Said[];
   readonly priority: number;

@@ -33,6 +33,8 @@ export interface LaidText extends Box {
   /** Colour token of the background, if it has one. */
   readonly ground?: string | undefined;
   readonly isPadded?: boolean;
+  /** It starts at the left of its box instead of being centred, because the box's width is only an estimate. */
+  readonly starts?: boolean | undefined;
   /** The line from a callout to the dot on its cause. */
   readonly leader?: { readonly [end in 'from' | 'to']: { readonly x: number; readonly y: number } } | undefined;
 }
@@ -58,7 +60,8 @@ export function laid(
     tone,
     on,
     ground,
-  }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'on' | 'ground'>,
+    starts,
+  }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'on' | 'ground' | 'starts'>,
   words: Pick<LaidText, 'text' | 'caption' | 'badge' | 'badgeSize' | 'size'>,
   { left, top, right, bottom }: Box,
 ): LaidText {
@@ -66,7 +69,7 @@ export function laid(
   const y = (top + bottom) / 2;
   const { text, caption, badge, badgeSize, size } = words;
   // prettier-ignore
-  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, on, ground, text, caption, badge, badgeSize, size };
+  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, on, ground, starts, text, caption, badge, badgeSize, size };
 }
 
 export function write(camera: Camera, at: Point, words: Words): LaidText {

@@ -10,6 +10,7 @@ describe('the text layer', () => {
     role: 'leader',
     x: 100,
     y: 50,
+    left: 80,
     size: 13,
     weight: 500,
     tone: 'text',

@@ -80,7 +80,7 @@ export class TextLayer implements Labels {
   #show(kept: LabelElement, text: PlacedText): void {
     const { element } = kept;
     const tone = toneIn(this.#colours, text);
-    const look = `${text.kind} r-${text.role} ${tone} ${text.size} ${text.badgeSize} ${text.weight} ${text.ground}`;
+    const look = `${text.kind} r-${text.role} ${tone} ${text.size} ${text.badgeSize} ${text.weight} ${text.ground} ${text.starts}`;
     if (look !== kept.look) {
       kept.look = look;
       element.className = `${text.kind} r-${text.role} ${hasRim(text) ? 'rimmed' : text.isPadded ? 'padded' : text.ground === 'pill' ? 'boxed' : ''}`;
@@ -89,6 +89,7 @@ export class TextLayer implements Labels {
       element.style.fontSize = `${text.size}px`;
       element.style.setProperty('--_badge', `${text.badgeSize ?? text.size}px`);
       element.style.fontWeight = String(text.weight);
+      element.style.textAlign = text.starts ? 'left' : '';
     }
     const words = inOrder(text.text);
     if (kept.words.data !== words) {
@@ -100,12 +101,13 @@ export class TextLayer implements Labels {
     this.#showPart(kept, 'em', text.caption && inOrder(text.caption));
     this.#showLine(kept, text);
     // Rounding to half a px keeps text crisp, and stops centred labels of odd width from jittering.
-    const x = Math.round(text.x * 2) / 2;
+    const x = Math.round((text.starts ? text.left : text.x) * 2) / 2;
     const y = Math.round(text.y * 2) / 2;
     // In a font that is wider than estimated, a text would run off the stage. All but callouts yield only a little, so
     // that they stay with their node.
-    const inside = `clamp(${MARGIN - x}px, -50%, 100cqw - ${x + MARGIN}px - 100%)`;
-    const across = text.kind === 'callout' ? inside : `clamp(-50% - ${YIELD}, ${inside}, ${YIELD} - 50%)`;
+    const back = text.starts ? '0%' : '-50%';
+    const inside = `clamp(${MARGIN - x}px, ${back}, 100cqw - ${x + MARGIN}px - 100%)`;
+    const across = text.kind === 'callout' ? inside : `clamp(${back} - ${YIELD}, ${inside}, ${back} + ${YIELD})`;
     const moved = `translate(${x}px, ${y}px) translate(${across}, -50%)`;
     if (moved !== kept.moved) element.style.transform = kept.moved = moved;
   }
