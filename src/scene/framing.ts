@@ -1,5 +1,5 @@
 /** The automatic camera: it turns towards its subjects and moves closer, but keeps the whole system in view. */
-import { cameraOf, fitCamera, poseFor } from './camera.ts';
+import { cameraOf, fitCamera, poseFor, ROOMY } from './camera.ts';
 import { clamp } from './clamp.ts';
 import { cornersOf, extentOf, turnsTowards } from './focus.ts';
 import type { Box } from './layout/boxes.ts';
@@ -17,8 +17,6 @@ const CLOSEST_CROPPED = 1.1;
 const SMALLEST = 0.92;
 /** The same share in a smaller frame. */
 const SMALLEST_NARROW = 0.96;
-/** The least size of a roomy frame, in px. */
-const ROOMY = 640;
 /** Room around the outermost bodies. */
 const MARGIN = { side: 0.03, top: 0.05, bottom: 0.03, least: 10 } as const;
 /** Roughly how far a label extends sideways from its anchor, in world units. */

@@ -225,4 +225,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '72daf2fc', ring: 'e0e23d8' };
+const GOLDEN = { cluster: '7daaafe0', ring: '58972e93' };

@@ -28,6 +28,8 @@ export type Face = Fill | Curtain;
 
 /** The height of the band between the ground's rim and its cliff. */
 export const LIP = 0.2;
+/** The thickness of ground that has no cliff. */
+export const SLAB = 0.1;
 
 export const raised = ({ x, z }: Floor, y: number): Point => ({ x, y, z });
 

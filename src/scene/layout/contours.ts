@@ -2,13 +2,13 @@
 import type { Camera } from '../camera.ts';
 import { carve } from '../ground/carve.ts';
 import { chasmsOf } from '../ground/chasm.ts';
-import { LIP, raised } from '../ground/face.ts';
+import { raised, SLAB } from '../ground/face.ts';
 import { linesOf } from '../ground/roads.ts';
 import { isSame } from '../is-same.ts';
 import type { PaintPoint } from '../marks/paint.ts';
 import { packetTrail } from '../packet-styles.ts';
 import type { LinkMark, PaintMark, Picture } from '../picture.ts';
-import { arcPoints, LINK } from '../shapes.ts';
+import { arcPoints, LINK, strokePx } from '../shapes.ts';
 import { arrowHead, linePoints } from '../solid-shapes.ts';
 import { whileStanding } from '../standing.ts';
 import { grown, whileSeen } from './boxes.ts';
@@ -29,7 +29,7 @@ const FAINT = 0.25;
 
 function along(camera: Camera, points: readonly PaintPoint[], of: string, kind: Contour['kind'], width = 0): Contour[] {
   const spots = points.map(({ x, y = 0, z }) => camera.project({ x, y, z }));
-  const reach = (width * camera.scale) / 2;
+  const reach = (kind === 'road' ? width * camera.scale : strokePx(width, camera.scale, 0)) / 2;
   return spots.slice(1).map((to, at) => {
     const from = spots[at]!;
     const left = Math.min(from.x, to.x) - reach;
@@ -82,7 +82,7 @@ function carveRims(islands: Picture['islands'], walls: Picture['walls']): PaintP
   if (last && isSame(last.ground, [islands, walls])) return last.rims;
   const { shores } = carve([...islands, ...chasmsOf(walls).map((outline) => ({ outline, cuts: true }))]);
   const rims = shores.flatMap(({ from, to }) =>
-    (from.x < to.x ? [0, -LIP] : [0]).map((y) => [raised(from, y), raised(to, y)]),
+    (from.x < to.x ? [0, -SLAB] : [0]).map((y) => [raised(from, y), raised(to, y)]),
   );
   last = { ground: [islands, walls], rims };
   return rims;

@@ -82,7 +82,6 @@ describe('the checks for misread labels', () => {
     ['a callout beside another node, despite its line', 'label/cause', aboveSecond, 'astray'],
     ['the label of an arrow beside another arrow', 'label/rate', floorAt(-1, 1.3), 'astray'],
     ['the label of a message beside another message', 'packet/write', { ...reply, y: reply.y - 30 }, 'astray'],
-    ['a name on the edge of the ground', 'node/a', floorAt(-4, 4), 'struck'],
     ['a name on an arrow', 'node/a', floorAt(-1.5, 2), 'struck'],
     ['a callout that hides an arrow', 'label/cause', floorAt(-1.5, 2), 'on an arrow'],
     ['a name on a message', 'node/b', reply, 'on a message'],

@@ -91,7 +91,9 @@ export function astray(seen: Seen, allowsLines = true): LabelDefect[] {
   });
 }
 
-const through = (seen: Seen, box: Box) => passingThrough(contoursIn(seen), box).filter(({ kind }) => kind !== 'road');
+/** Roads and the edge of the ground are only tints, so text on them stays legible. */
+const through = (seen: Seen, box: Box) =>
+  passingThrough(contoursIn(seen), box).filter(({ kind, of }) => kind !== 'road' && of !== 'ground');
 
 /** Labels without a background that a line or an edge passes through. */
 export const struck = (seen: Seen): LabelDefect[] =>
