@@ -48,17 +48,15 @@ export class Words {
     return key && this.#hasOneKey ? text.replace(`${key.key}=`, '') : text;
   }
 
-  /** Describes what was omitted, either in sentences for the legend or in short form. */
-  omissions({ request, hidesClients, hides, omitted }: Excerpt, form: 'key' | 'short' = 'key'): string {
+  /** Describes what was omitted, either in sentences for the legend or in short form. A figure has room for one word. */
+  omissions({ request, hidesClients, hides, omitted, isInFigure }: Excerpt, form: 'key' | 'short' = 'key'): string {
     const values = { count: omitted, id: Number(request?.slice(1)) };
-    // A strip has one row for this, so two kinds of hidden message share a note.
-    const hidden = hides && this.term({ label: hidesClients ? 'short-messages' : `short-${hides}` });
-    return (
-      [request !== undefined && 'request', omitted > 0 && 'omitted', hidesClients && !hides && 'clients'] as const
-    )
-      .flatMap((what) => (what ? this.term({ label: `${form}-${what}`, values }) : []))
-      .concat(hidden ?? [])
-      .join(form === 'key' ? ' ' : ' · ');
+    const kinds = [request !== undefined && 'request', omitted > 0 && 'omitted', hidesClients && 'clients'] as const;
+    const notes = kinds.flatMap((what) => (what ? this.term({ label: `${form}-${what}`, values }) : []));
+    if (hides) notes.push(this.term({ label: `key-hidden-${hides}` }));
+
+    if (form === 'key') return notes.join(' ');
+    return isInFigure && notes.length > 0 ? this.term({ label: 'excerpt' }) : notes.join(' · ');
   }
 
   time(timeUs: number): string {

@@ -69,14 +69,16 @@ export function sequenceDefects(sheet: Sheet, labels = sheet.labels, texts = tex
       .map(({ role }) => ({ label: role === 'crashed' ? 'crashes' : 'freezes', values: {} }) as const),
     ...(excerpt.timeouts.length > 0 ? [{ label: 'election-timeout', values: {} } as const] : []),
     ...(excerpt.messages.some(({ loss }) => loss) ? [{ label: 'lost', values: {} } as const] : []),
-    ...(frame.folds.length > 0 ? [{ label: 'short-folds', values: {} } as const] : []),
   ];
   const names = new Set(
     symbols.map(({ label, values }) => words.term({ label, values: { ...values, node: '' } }).trim()),
   );
   const shown = texts.flatMap(({ content }) => String(content).split(/ · |× /));
   const times = texts.filter(({ content }) => /^[\d.,]+$/.test(String(content)));
-  const hasScale = times.length >= 2 && new Set(times.map(({ attributes }) => attributes['y'])).size === 1;
+  const rows = new Set(times.map(({ attributes }) => Number(attributes['y'])));
+  const hasScale = times.length >= 2 && rows.size === 1;
+  const skips = frame.folds.map(({ fromUs, untilUs }) => words.duration(untilUs - fromUs));
+  const explainsFolds = skips.length === 0 || skips.some((time) => shown.some((text) => text.includes(time)));
   return [
     ...labels.flatMap((label) => {
       const others = labels.filter((other) => other !== label);
@@ -84,6 +86,8 @@ export function sequenceDefects(sheet: Sheet, labels = sheet.labels, texts = tex
     }),
     ...[...names].filter((name) => !shown.includes(name)).map((name) => `"${name}" is missing`),
     ...(excerpt.messages.length > 12 ? ['there are more than twelve messages'] : []),
+    ...(explainsFolds ? [] : ['no fold says how much time it skips']),
+    ...([...rows].every((y) => y >= frame.axis + 16) ? [] : ['the times do not stand under the track']),
     ...(hasScale ? [] : ['the axis needs two times in one row']),
   ];
 }

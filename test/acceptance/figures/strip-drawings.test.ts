@@ -2,6 +2,7 @@
 import { enclosingOf } from '../../../src/document/source/figure-strip.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { drawPoster } from '../../../src/elements/chart/chart.poster.ts';
+import { summaryOf } from '../../../src/elements/sequence/descriptions.ts';
 import { readSheet } from '../../../src/elements/sequence/sequence.poster.ts';
 import { Sheet } from '../../../src/elements/sequence/sheet.ts';
 import { overlaps } from '../../../src/scene/layout/boxes.ts';
@@ -62,7 +63,8 @@ describe('a sequence diagram in a figure', () => {
       [beats(all).find(({ loss }) => loss)!.id],
     );
     assert.ok(beats(all).length > 5);
-    assert.ok(wordsOf(some).includes('Routine messages hidden') && !wordsOf(all).includes('Routine messages hidden'));
+    assert.ok(wordsOf(some).includes('Excerpt') && !wordsOf(all).includes('Excerpt'));
+    assert.match(summaryOf(some), /Routine messages are not shown\./);
   });
 
   it('names a fault once it has happened, also if it began before the window', async () => {
@@ -93,7 +95,8 @@ describe('the messages that an author chooses for a figure', () => {
       sheet.excerpt.messages.map(({ from, style }) => `${from} ${style.label}`).join(),
       'p1 yes,c1 commit,c1 commit',
     );
-    assert.ok(wordsOf(sheet).some((text) => text.startsWith('Some messages hidden')));
+    assert.ok(wordsOf(sheet).some((text) => text.startsWith('Excerpt')));
+    assert.match(summaryOf(sheet), /Some messages are not shown\./);
   });
 
   it('must have a known type and sender', async () => {
