@@ -42,6 +42,13 @@ describe('the bar on a phone', () => {
     for (const value of shown(figure, '.pair button')) assert.ok(boxOf(value).width >= 44);
   });
 
+  for (const tag of ['message-queue', 'load-balancer algorithm="least-connections"'])
+    it(`wraps the switch of <ds-${tag}> before the scrubber gets short`, async () => {
+      const figure = await open(tag, 358);
+      assert.ok(boxOf(find(figure, '.scrubber')).width >= 80, `${boxOf(find(figure, '.scrubber')).width} px`);
+      assertOneRow(figure);
+    });
+
   it('fits long values in a wide font', async () => {
     const figure = await open('hash-ring algorithm="rendezvous"', 288);
     // The switch is made 12 px too wide for its room, whichever font it has.

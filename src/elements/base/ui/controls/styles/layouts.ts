@@ -24,8 +24,9 @@ export const controlLayoutStyles = css`
     th {
       white-space: normal;
     }
+    /* The labels of a switch wrap before it shrinks. */
     .scrubber {
-      flex-basis: 24px;
+      flex-basis: 96px;
       min-inline-size: 24px;
       block-size: 40px;
     }
