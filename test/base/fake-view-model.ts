@@ -241,8 +241,9 @@ export class FakeViewModel implements ViewModel {
     };
   }
 
-  get unlabelledLegend(): ViewModel['legend'] {
-    return this.legend.filter(({ labelled }) => !labelled);
+  get headerLegend(): ViewModel['headerLegend'] {
+    const offered = this.legend.filter(({ labelled }) => !labelled);
+    return { offered, listed: offered };
   }
 
   loadInspector(): Promise<void> {

@@ -309,8 +309,9 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get legend() {
     return this.#say((moment) => legendOf(this.#session.concept, moment), []);
   }
-  get unlabelledLegend() {
-    return this.#say((moment) => legendOf(this.#session.concept, moment, ({ labelled }) => !labelled), []);
+  get headerLegend() {
+    const offered = this.#say((moment) => legendOf(this.#session.concept, moment, ({ labelled }) => !labelled), []);
+    return { offered, listed: this.#parts.stage.legend.choose(offered) };
   }
   get keepsLegend(): boolean {
     return this.#session.concept.needsLegend === true && !this.compact && !this.unboxed;

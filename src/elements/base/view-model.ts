@@ -243,8 +243,8 @@ export interface ViewModel {
   /** The page's caption for the whole diagram. */
   readonly figureCaption: string;
   readonly legend: ReturnType<Concept<object, unknown>['legend']>;
-  /** The entries of the legend that the picture does not label. */
-  readonly unlabelledLegend: ReturnType<Concept<object, unknown>['legend']>;
+  /** The entries that may come to stand above the picture, and those among them that it needs now. */
+  readonly headerLegend: { readonly [which in 'offered' | 'listed']: ViewModel['legend'] };
   /** The legend stays above the picture on phones. */
   readonly keepsLegend: boolean;
   readonly rules: readonly string[];

@@ -5,7 +5,8 @@ import { isRunning, presentIn, roleOf } from '../../models/protocol/state.ts';
 import type { Label, Member, Packet, ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolColor } from '../../models/protocol/types.ts';
 import type { Role } from '../../scene/picture.ts';
-import type { Concept, Moment } from '../../story/concept.ts';
+import type { Moment } from '../../story/concept.ts';
+import type { LegendEntry } from '../../story/picture/legend.ts';
 import { roleWhileUp } from '../../story/notation.ts';
 import { withNames } from '../../story/text/node-names.ts';
 
@@ -87,8 +88,6 @@ export function describeTable({ state: { table = [] }, text, name }: ProtocolMom
   return rows.map((cells) => `${cells.map((cell) => withNames(cell.text, name) || '–').join(text.comma)}.`).join(' ');
 }
 
-type LegendEntry = ReturnType<Concept<object, ProtocolState>['legend']>[number];
-
 /**
  * Lists clients, the author's colours, and the message types seen so far, except background types and those that a
  * colour explains.
@@ -108,6 +107,7 @@ export function legendOf(
     ...(Object.entries(legend) as [ProtocolColor, string][]).map(([color, label]) => ({
       role: nodeRoleOf(color),
       label: withNames(label, name),
+      isColour: true,
       // A colour that no node has stands for cells, links or messages, which have no sign.
       ...((color === 'blue' || !presentIn(state).some((each) => each.label.color === color)) && {
         shape: 'record' as const,

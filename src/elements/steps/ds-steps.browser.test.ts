@@ -83,11 +83,8 @@ describe('ds-steps', () => {
     assert.ok(box('[data-ds-for]').right <= left);
     assert.equal(root.scrollWidth, root.clientWidth);
     assert.deepEqual(['.title', '.cards'].filter(isShown), []);
-    assert.deepEqual(
-      [...figure.shadowRoot!.querySelectorAll('.legend li')].map(({ textContent }) => textContent.trim()),
-      ['Candidate / vote', 'AppendEntries', 'Election timeout'],
-      'only messages and timers need a legend',
-    );
+    const legend = () => [...figure.shadowRoot!.querySelectorAll('.legend li')].map((li) => li.textContent.trim());
+    await until(() => legend().join() === 'Election timeout', 'a legend of only the timers');
 
     const { style: frame } = [...open][0]!;
     page.querySelector('nav')!.style.cssText = 'position:fixed;inset:0 auto 0 0;width:200px';

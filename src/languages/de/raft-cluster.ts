@@ -37,7 +37,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.figure.deposed-leader': 'Abgesetzter Leader',
   'raft-cluster.figure.election-restriction': 'Wahlbeschränkung',
   'raft-cluster.figure.total-order-broadcast': 'Total geordneter Broadcast',
-  'raft-cluster.legend.vote': 'Kandidat / Stimme',
+  'raft-cluster.legend.vote': 'Stimme',
   'raft-cluster.legend.append': 'AppendEntries',
   'raft-cluster.leader': 'Leader',
   'raft-cluster.nobody': 'keiner',

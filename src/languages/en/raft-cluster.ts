@@ -33,7 +33,7 @@ export const firstWords = {
 };
 
 export const liveWords = {
-  'raft-cluster.legend.vote': 'Candidate / vote',
+  'raft-cluster.legend.vote': 'Vote',
   'raft-cluster.legend.append': 'AppendEntries',
   'raft-cluster.leader': 'Leader',
   'raft-cluster.nobody': 'none',

@@ -38,7 +38,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.figure.deposed-leader': 'Líder depuesto',
   'raft-cluster.figure.election-restriction': 'Restricción electoral',
   'raft-cluster.figure.total-order-broadcast': 'Difusión con orden total',
-  'raft-cluster.legend.vote': 'Candidato / voto',
+  'raft-cluster.legend.vote': 'Voto',
   'raft-cluster.legend.append': 'AppendEntries',
   'raft-cluster.leader': 'Líder',
   'raft-cluster.nobody': 'ninguno',

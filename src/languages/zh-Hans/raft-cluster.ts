@@ -37,7 +37,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.figure.deposed-leader': '被取代的领导者',
   'raft-cluster.figure.election-restriction': '选举限制',
   'raft-cluster.figure.total-order-broadcast': '全序广播',
-  'raft-cluster.legend.vote': '候选人 / 投票',
+  'raft-cluster.legend.vote': '投票',
   'raft-cluster.legend.append': 'AppendEntries',
   'raft-cluster.leader': '领导者',
   'raft-cluster.nobody': '无',

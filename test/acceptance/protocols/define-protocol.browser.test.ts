@@ -110,13 +110,18 @@ describe('defineProtocol', () => {
   });
 
   it('keeps its legend on a phone, and lists its rules in the menu', async () => {
-    defineProtocol('legend-ring', { init: () => ({}), legend: { green: 'Done' }, rules: ['Pass it on.'] });
+    defineProtocol('legend-ring', {
+      init: () => ({}),
+      label: () => ({ color: 'green' }),
+      legend: { green: 'Done', red: 'Failed' },
+      rules: ['Pass it on.'],
+    });
     box.innerHTML = '<legend-ring paused view="2d" loading="eager" style="width: 360px"></legend-ring>';
     const diagram = find('legend-ring');
     await diagram.ready;
     const inside = (selector: string) => diagram.shadowRoot!.querySelector<HTMLElement>(selector);
     await until(() => inside('.controls [aria-haspopup]') !== null, 'the menu button');
-    assert.equal(inside('.header .legend')!.innerText.trim(), 'Done');
+    await until(() => inside('.header .legend')!.innerText.trim() === 'Done', 'only the colour that is drawn');
     assert.ok(inside('.header .legend')!.offsetHeight > 0);
     inside('.controls [aria-haspopup]')!.click();
     await shows('legend-ring', /Rules\s+Pass it on/);

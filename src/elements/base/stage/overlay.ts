@@ -6,6 +6,8 @@ import type { Picture } from '../../../scene/picture.ts';
 import { nodeBox, obstacles } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
 import type { LaidText } from '../../../scene/layout/labels.ts';
+import { labelledPackets } from '../../../scene/layout/label-requests.ts';
+import type { Sight } from '../../../story/picture/needed-entries.ts';
 import type { Shot } from '../../../scene/view.ts';
 import type { SelectionKind } from '../events.ts';
 import type { NodePlace } from '../view-model.ts';
@@ -80,6 +82,12 @@ export class Overlay {
     if (layouts === this.#texts.layouts && this.#camera === before) return;
     this.#places = placesOf(picture, this.#camera, words);
     this.#nodes.update(this.#places);
+  }
+
+  get sight(): Sight | undefined {
+    const picture = this.#picture;
+    if (!picture || !this.#camera || !this.#shown) return undefined;
+    return { picture, texts: this.#shown.texts, labelled: labelledPackets(picture, this.#camera) };
   }
 
   /** Whether a label will appear or disappear even if the picture stands still. */

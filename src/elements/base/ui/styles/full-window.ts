@@ -32,7 +32,6 @@ export const unboxedStyles = css`
     font-size: calc(19 * var(--u));
   }
   .unboxed .header .legend {
-    justify-content: end;
     row-gap: 0;
     max-inline-size: 40%;
   }

@@ -48,9 +48,9 @@ export const headerStyles = css`
   }
   .stacked > .legend {
     flex: 1 1 30%;
-    justify-content: end;
   }
   .legend {
+    position: relative;
     display: flex;
     flex-wrap: wrap;
     gap: 3px 14px;
@@ -60,6 +60,32 @@ export const headerStyles = css`
     list-style: none;
     color: var(--_muted);
     font-size: calc(12.5 * var(--u));
+  }
+  .legend > ul {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    flex-flow: inherit;
+    align-content: start;
+    justify-content: inherit;
+    gap: inherit;
+    margin: 0;
+    padding: inherit;
+  }
+  /* As large as the entry, with its glyph. */
+  [data-entry]::before {
+    content: attr(data-entry);
+    display: block;
+    min-block-size: calc(16 * var(--u));
+    padding-inline-start: calc(16 * var(--u) + 7.1px);
+    font-style: normal;
+  }
+  [data-entry],
+  .unused {
+    visibility: hidden;
+  }
+  .header > .legend {
+    justify-content: end;
   }
   .legend-menu {
     margin-inline-start: auto;

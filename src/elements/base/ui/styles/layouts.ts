@@ -68,7 +68,7 @@ export const layoutStyles = css`
     .header > .legend:not(.needed) {
       display: none;
     }
-    .legend.needed {
+    .header > .legend.needed {
       flex-basis: 100%;
       order: 2;
       justify-content: start;
