@@ -82,8 +82,8 @@ describe('the Markdown plugins', () => {
   }
 
   it('give remark-stringify one line of HTML', () => {
-    const value =
-      '<div class="ds-fence"><ds-system id="s"><pre>flowchart LR&#10;&#10;a --&gt; b</pre></ds-system></div>';
+    const style = '--ds-narrow-height: 383px; --ds-wide-height: 360px';
+    const value = `<div class="ds-fence"><ds-system id="s" style="${style}"><pre>flowchart LR&#10;&#10;a --&gt; b</pre></ds-system></div>`;
     assert.deepEqual(compiledBy('**x**\n'), { node: { type: 'html', value }, errors: [] });
   });
 

@@ -1,14 +1,13 @@
 /** Notes a height that leaves a diagram too little room for its picture on a phone. */
 import { isOn } from '../../models/kernel/settings.ts';
+import { LEAST_HEIGHT } from '../../story/picture/breakpoints.ts';
 import { frameShows } from '../../story/picture/layers.ts';
 import { noteOn } from '../source/diagnostics.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';
 import type { SourceElement } from '../source/elements.ts';
 import type { Page } from '../source/page.ts';
 
-/** The least useful height in px. On a phone, the heading, the readouts, the caption and the bar take about half. */
-const leastHeight = 360;
-/** How much less is enough without each part of the frame. */
+/** How much less than the least height is enough without each part of the frame. */
 const savedBy = { heading: 30, readouts: 20, captions: 40, controls: 60 };
 const pxPerEm = 16;
 
@@ -80,7 +79,7 @@ function leastHeightOf(attributes: ReadonlyMap<string, string>): number {
   const settings = { hide: attributes.get('hide') ?? '', minimal: isOn(attributes.get('minimal')) };
   const isHidden = (layer: string): boolean =>
     !frameShows(settings, layer) || (layer === 'controls' && isOn(attributes.get('no-controls')));
-  return Object.entries(savedBy).reduce((least, [layer, px]) => least - (isHidden(layer) ? px : 0), leastHeight);
+  return Object.entries(savedBy).reduce((least, [layer, px]) => least - (isHidden(layer) ? px : 0), LEAST_HEIGHT);
 }
 
 export function checkHeights(page: Page): SourceProblem[] {

@@ -1,8 +1,10 @@
+import { css } from 'lit';
 import type { ActionsOf } from '../../models/kernel/action-table.ts';
 import type { actionTable } from '../../models/system/action-table.ts';
 import type { SystemConfig } from '../../models/system/config.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
+import { FOOTER, WIDE } from '../../story/picture/breakpoints.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { define } from '../base/page/define.ts';
 import { loadPart } from '../base/page/load-part.ts';
@@ -17,6 +19,20 @@ import type { ExplainOptions, Explanation } from './explain/index.ts';
 import { useImporter } from './lazy-import.ts';
 import { concept } from './system.concept.ts';
 import type { readouts } from './system.words.ts';
+
+const systemStyles = css`
+  /* A low picture of an author's own system gets a lower stage than usual. */
+  .root:not(.compact, .unboxed) .stage[style*='--_fitted'] {
+    --fitted: calc(var(--_fitted) + var(--_for-cards, 0px) - var(--grown, 0px));
+    flex-basis: calc(max(min(var(--usual), var(--fitted)), var(--_content, 0px), 180px) + var(--freed));
+  }
+  /* The cards bring the room of the readout line with them, so that the diagram is as high as in a narrower column. */
+  @container (min-width: ${WIDE}px) {
+    .carded .stage {
+      --_for-cards: ${FOOTER.middle - FOOTER.wide}px;
+    }
+  }
+`;
 
 /**
  * Simulates every request through your own system of clients, services, caches, databases, queues and third-party APIs.
@@ -38,6 +54,8 @@ export class DsSystem
   extends DsDiagram<SystemConfig, SystemState, SystemReadouts, SystemActions>
   implements SettingProperties<typeof own>
 {
+  static override styles = [...DsDiagram.styles, systemStyles];
+
   protected override readonly concept = concept;
   /**
    * The call graph. `a > b` means that a calls b, and `;` starts another chain. `b, c` calls both in sequence, `b + c`

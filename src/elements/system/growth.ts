@@ -1,6 +1,7 @@
 /** Loads the graph layout for the first system that needs it. */
 import type { Growth } from '../../story/concept.ts';
-import { hasGraphLayout, needsGraphLayout, sizing } from './drawing/layout.ts';
+import { hasGraphLayout, needsGraphLayout } from './drawing/layout.ts';
+import { sizing } from './drawing/sizing.ts';
 import { lazyImport } from './lazy-import.ts';
 import type { SystemMoment } from './system.types.ts';
 

@@ -11,7 +11,7 @@ import type { Adjustment, FirstPictureOf, SettingValues } from '../../story/conc
 import { firstWords } from '../../languages/en/system.ts';
 import { children } from './children.ts';
 import { isDrawn, isOwnSystem, settings, systemOf } from './description.ts';
-import { sizing } from './drawing/layout.ts';
+import { sizing } from './drawing/sizing.ts';
 import { impliedPicture, pictures } from './pictures/index.ts';
 import type { SystemMoment, Id } from './system.types.ts';
 import { isFounded } from './metrics.ts';

@@ -26,6 +26,20 @@ export const FIGURE_STRIP = { chart: 148, sequence: 176 };
 /** Height in px of a script's sequence while it is folded to its button, as on a phone. */
 export const FOLDED_STRIP = 44;
 
+/** The least useful height of a diagram in px. On a phone, the heading, the readouts, the caption and the bar take about half. */
+export const LEAST_HEIGHT = 360;
+
+/** The width of a text column, the usual stage in it, and what lies below that stage, in px. */
+export interface Column {
+  readonly width: number;
+  readonly stage: number;
+  readonly below: number;
+}
+
+/** The columns for which markup carries its heights. */
+export const typicalColumn = (isPhone: boolean): Column =>
+  isPhone ? { width: 358, stage: 358, below: FOOTER.phone } : { width: 720, stage: 450, below: FOOTER.middle };
+
 export type Layout = 'wide' | 'middle' | 'phone';
 
 /** Layout at a container width in CSS px. */

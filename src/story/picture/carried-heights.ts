@@ -2,19 +2,17 @@
 import type { Growth, Moment } from '../concept.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import type { LayOutSheet, Scripted } from '../scripted.ts';
-import { FIGURE_STRIP, FOLDED_STRIP, FOOTER, HEADER } from './breakpoints.ts';
+import { FIGURE_STRIP, FOLDED_STRIP, FOOTER, HEADER, typicalColumn } from './breakpoints.ts';
 import { shows } from './layers.ts';
 
-/** A typical column of each kind: its width, a system's usual stage, and what lies below that stage, in px. */
 const columns = [
-  { property: '--ds-narrow-height', width: 358, stage: 358, below: FOOTER.phone, tall: true },
-  { property: '--ds-wide-height', width: 720, stage: 450, below: FOOTER.middle, tall: false },
+  { property: '--ds-narrow-height', tall: true },
+  { property: '--ds-wide-height', tall: false },
 ];
 /** In px: a script's line and controls, the controls alone, and the padding of an open sequence. */
 const heights = { belowScript: 78, controls: FOOTER.wide, drawer: 16 };
 
-export interface Measured<State> {
-  readonly size: Growth<Moment<State>>['size'];
+export interface Measured<State> extends Pick<Growth<Moment<State>>, 'size' | 'fittedHeight'> {
   readonly scripted?: Scripted<Moment<State>> | undefined;
   /** Lays out the sequence below a script. */
   readonly code?: LayOutSheet<Moment<State>> | undefined;
@@ -40,10 +38,12 @@ export interface CarriedHeight {
 
 /** Returns the heights in a narrow and a wide column, or none if the picture is hidden. */
 export const carriedHeights = <State>(diagram: Measured<State>, opening: Moment<State>): CarriedHeight[] =>
-  (shows(opening, 'picture') ? columns : []).map(({ property, width, stage, below, tall }) => {
+  (shows(opening, 'picture') ? columns : []).map(({ property, tall }) => {
+    const { width, stage, below } = typicalColumn(tall);
     const moment = { ...opening, tall };
-    const picture = (diagram.size(moment, width)?.height ?? 0) + HEADER;
-    const isUsual = !diagram.scripted && picture <= stage;
+    const fitted = diagram.fittedHeight?.(moment, width);
+    const picture = Math.max(fitted ?? 0, (diagram.size(moment, width)?.height ?? 0) + HEADER);
+    const isUsual = !diagram.scripted && !fitted && picture <= stage;
     const footer =
       (diagram.scripted ? heights.belowScript : below) - (moment.settings['noControls'] ? heights.controls : 0);
     const px = Math.ceil((isUsual ? stage : picture) + footer + stripHeight(diagram, moment, width));

@@ -1,7 +1,7 @@
 /** Output and layout sizes of stills. */
 import type { Size } from '../../scene/chart-view.ts';
 import type { Growth, Moment } from '../concept.ts';
-import { HEADER, layoutAt, WIDE } from '../picture/breakpoints.ts';
+import { HEADER, layoutAt, typicalColumn, WIDE } from '../picture/breakpoints.ts';
 
 /** A still's output size and layout size. Larger stills are scaled up, so that their text stays in proportion. */
 export interface StillSize {
@@ -15,7 +15,7 @@ export interface StillSize {
 /** A still cannot be panned, so its picture is laid out in full and then scaled to fit. */
 export const stillRoom = ({ laid }: StillSize): Size => ({ width: laid.width, height: Infinity });
 
-/** Like `stillSize`, but as tall as a growing picture needs. Loads its layout code. */
+/** Like `stillSize`, but as tall as a picture with a size of its own needs. Loads its layout code. */
 export async function grownStillSize<State>(
   growth: Growth<Moment<State>> | undefined,
   moment: Moment<State>,
@@ -23,11 +23,16 @@ export async function grownStillSize<State>(
   height?: number,
 ): Promise<StillSize> {
   const usual = stillSize(width, height);
-  await growth?.load({ ...moment, tall: usual.tall });
-  const content = height === undefined && growth?.size({ ...moment, tall: usual.tall }, usual.laid.width);
-  if (!content) return usual;
-  const laidHeight = HEADER + content.height * Math.min(1, usual.laid.width / content.width);
-  return stillSize(width, Math.max(usual.height, Math.ceil((laidHeight * width) / usual.laid.width)));
+  const { laid, tall } = usual;
+  await growth?.load({ ...moment, tall });
+  if (!growth || height !== undefined) return usual;
+
+  const toOutput = (laidHeight: number): number => Math.ceil((laidHeight * width) / laid.width);
+  const content = growth.size({ ...moment, tall }, laid.width);
+  const needed = content ? HEADER + content.height * Math.min(1, laid.width / content.width) : 0;
+  // The readouts and the caption take their room from a still's picture, so it is as high as the whole diagram.
+  const fitted = (growth.fittedHeight?.({ ...moment, tall }, laid.width) ?? Infinity) + typicalColumn(tall).below;
+  return stillSize(width, Math.max(toOutput(needed), Math.min(usual.height, toOutput(fitted))));
 }
 
 /**

@@ -12,6 +12,8 @@ const long = `sequenceDiagram\n%% ds state${'\nA->>B: Write\nNote over B: x = 1\
 const script = (text: string) =>
   `<ds-script view="2d" paused><pre>${text}</pre><ds-sequence></ds-sequence></ds-script>`;
 const flowchart = '<ds-system view="2d" paused><pre>flowchart TD\na --> b --> c --> d --> e --> f</pre></ds-system>';
+const lowFlowchart = '<ds-system view="2d" paused><pre>flowchart LR\nusers --> api --> db</pre></ds-system>';
+const lowFlow = '<ds-system view="2d" paused flow="clients > api > postgres"></ds-system>';
 const diagrams = {
   'a bare tag': '<ds-hash-ring view="2d" paused></ds-hash-ring>',
   'a bare tag whose attribute chooses a strip': '<ds-checkout keep-note="outbox" view="2d" paused></ds-checkout>',
@@ -22,6 +24,8 @@ const diagrams = {
   'a long script': script(long),
   'a script with a folded sequence': script(long).replace('<ds-sequence', '$& folded'),
   'a tall flowchart': flowchart,
+  'a flowchart of one row': lowFlowchart,
+  'a flow of one row': lowFlow,
   'a stand-in': `<div data-ds="script" data-ds-view="2d" data-ds-paused><pre>${short}</pre><div data-ds="sequence"></div></div>`,
 };
 /** Captions and readouts wrap differently with each system's fonts. */
@@ -68,6 +72,11 @@ describe('markup that reserves its space', () => {
     it(`keeps the height of ${name} from the first paint until it is drawn, in a narrow and a wide column`, async () => {
       const columns = post([358, 720].map((width) => [width, withHeights(html)]));
       await assertSteady(columns);
+    });
+
+  for (const [name, html] of Object.entries({ flowchart: lowFlowchart, flow: lowFlow }))
+    it(`keeps the height of a low ${name} in columns that were not measured`, async () => {
+      await assertSteady(post([600, 1100].map((width) => [width, withHeights(html)])));
     });
 
   for (const [language, html] of Object.entries({

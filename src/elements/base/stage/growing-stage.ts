@@ -43,8 +43,9 @@ export class GrowingStage {
     // The stage keeps its height while a panel is open, or the bar would move away from the pointer.
     const { panelWidth, unit } = this.#size;
     const resting = panelWidth ? { ...moment, tall: false } : moment;
-    const size = growth.size(resting, this.room.width + panelWidth / unit);
-    this.#size.fitContent(size);
+    const width = this.room.width + panelWidth / unit;
+    const size = growth.size(resting, width);
+    this.#size.fitContent(size, growth.fittedHeight?.(resting, width));
     if (!size) this.dispose();
     else
       this.viewport ??= growth.viewport({

@@ -52,7 +52,6 @@ export class StageSize {
   #framed = true;
   #onPaper = false;
   #content: Size | undefined;
-  #contentHeight = '';
   /** The element's greatest height that was found too low for both the picture and a built-in strip. */
   #squeezedAt = -1;
 
@@ -139,14 +138,24 @@ export class StageSize {
     };
   }
 
-  /** Requests a stage tall enough for a picture. A height that the page sets on the element still wins. */
-  fitContent(content: Size | undefined): void {
+  /**
+   * Requests a stage tall enough for a picture. A height that the page sets on the element still wins.
+   *
+   * @param fitted - The most that the picture can use of the usual stage.
+   */
+  fitContent(content: Size | undefined, fitted?: number): void {
     this.#content = content;
     // The room of an empty header is the picture's, so the diagram is as tall as the space reserved for it.
     const top = Math.max(this.frame(false).inset.top, this.#isHeaderEmpty && this.#framed ? HEADER : 0);
-    const height = content ? `${Math.ceil(content.height * this.#unit + top)}px` : '';
-    if (this.#onPaper || height === this.#contentHeight) return;
-    this.#shell?.stage?.style.setProperty('--_content', (this.#contentHeight = height));
+    this.#request('--_content', content && content.height * this.#unit + top);
+    this.#request('--_fitted', fitted && fitted * this.#unit);
+  }
+
+  #request(property: string, px: number | undefined): void {
+    const style = this.#shell?.stage?.style;
+    const height = px ? `${Math.ceil(px)}px` : '';
+    if (this.#onPaper || height === style?.getPropertyValue(property)) return;
+    style?.setProperty(property, height);
     this.#known = false;
   }
 

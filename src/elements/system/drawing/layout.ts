@@ -1,6 +1,5 @@
 /** Positions of parts, zones and roads. Small systems use a built-in layout; others load dagre and grow the stage. */
 import type { SystemConfig } from '../../../models/system/config.ts';
-import { chartSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Growth } from '../../../story/concept.ts';
 import { includes } from '../../../story/picture/layers.ts';
@@ -25,6 +24,12 @@ export function useGraphLayout(layout: GraphLayout): void {
 }
 
 export const hasGraphLayout = (): boolean => graphLayout !== undefined;
+
+/** Which part of a graph layout to show. */
+export const graphViews: Pick<Growth<SystemMoment>, 'firstPose' | 'viewport'> = {
+  firstPose: (picture, frame) => graphLayout?.firstPose(picture, frame),
+  viewport: (host) => graphLayout?.viewport(host),
+};
 
 const known = new WeakMap<SystemConfig, Map<string, ReturnType<typeof smallLayout>>>();
 
@@ -57,11 +62,19 @@ export function layoutOf(moment: SystemMoment): Layout {
 
 const flows = new WeakMap<SystemConfig, Map<string, Layout | undefined>>();
 
+/** A single row would leave most of a nearly square stage empty. */
+function slopeIn({ room, tall }: SystemMoment): number {
+  const shape = room ? room.height / room.width : Infinity;
+  if (tall) return shape > 0.75 ? 0.45 : shape > 0.65 ? 0.25 : 0;
+  return shape > 0.7 && shape < Infinity ? 0.55 : 0;
+}
+
 /** Falls back to `layoutOf` for a system that is not short. */
-export function flowLayoutOf(moment: SystemMoment, slope: number): Layout {
+export function flowLayoutOf(moment: SystemMoment): Layout {
   const config = drawnConfig(moment);
   if (needsGraphLayout(moment)) return layoutOf(moment);
   const layouts = flows.get(config) ?? new Map<string, Layout | undefined>();
+  const slope = slopeIn(moment);
   const key = `${moment.tall} ${slope}`;
   if (!layouts.has(key)) flows.set(config, layouts.set(key, flowLayout(config, moment.tall, slope)));
   return layouts.get(key) ?? layoutOf(moment);
@@ -80,13 +93,3 @@ export function isPair(moment: SystemMoment): boolean {
 /** Puts two parts side by side, even on a phone. */
 export const pairLayout = (moment: SystemMoment): Layout =>
   smallLayoutOf(drawnConfig(moment), { ...optionsOf(moment), staysAcross: true });
-
-/** Determines the stage's height, and which part of the picture to show. */
-export const sizing: Omit<Growth<SystemMoment>, 'load'> = {
-  size(moment, width) {
-    const { plate } = layoutOf({ ...moment, room: { width, height: Infinity } });
-    return plate.scale === undefined ? undefined : chartSize(plate);
-  },
-  firstPose: (picture, frame) => graphLayout?.firstPose(picture, frame),
-  viewport: (host) => graphLayout?.viewport(host),
-};

@@ -19,7 +19,7 @@ import type { Content } from './content.ts';
 /** Margin around the graph, in px. */
 const RIM = { x: 3, y: 18 };
 /** Minimum plate size in px, so that a small system is not enlarged out of proportion. */
-const SMALLEST = { width: 440, height: 190 };
+const SMALLEST = { width: 440, height: 125 };
 
 /** The thickness of an island, in px. It is thin, because links run across its front edge. */
 const SLAB = 4;

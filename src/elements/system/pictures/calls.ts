@@ -3,7 +3,6 @@ import { captions, compact, designOf } from '../drawing/design.ts';
 import type { Looks } from '../drawing/design.ts';
 import { drawIdle } from '../drawing/idle.ts';
 import { flowLayoutOf } from '../drawing/layout.ts';
-import type { SystemMoment } from '../system.types.ts';
 import type { SystemPicture } from '../drawing/system-picture.ts';
 
 const counts = { ...captions, countsWorkers: true, hasFlows: true } as const;
@@ -31,16 +30,9 @@ const looks: Looks = {
   chart: { ...compact.chart, ...captions, countsWorkers: true },
 };
 
-/** A single row would leave most of a nearly square stage empty. */
-function slopeIn({ room, tall }: SystemMoment): number {
-  const shape = room ? room.height / room.width : Infinity;
-  if (tall) return shape > 0.75 ? 0.45 : shape > 0.65 ? 0.25 : 0;
-  return shape > 0.7 && shape < Infinity ? 0.55 : 0;
-}
-
 export const calls: SystemPicture = {
   omits: ['traced', 'tickets', 'patience', 'relief'],
   isCropped: true,
   draw: (moment, picture, live) =>
-    (live?.drawSystem ?? drawIdle)(moment, designOf(flowLayoutOf(moment, slopeIn(moment)), looks), picture),
+    (live?.drawSystem ?? drawIdle)(moment, designOf(flowLayoutOf(moment), looks), picture),
 };

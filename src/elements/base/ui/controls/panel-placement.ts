@@ -183,7 +183,7 @@ export class PanelPlacement {
     if (!compact && (isSmall ? mayCover : isForReading)) return this.#standOver(panel);
 
     const below = (insists = false): Place | undefined => this.#standBelow(panel, isNew, keepPlace, insists);
-    const beside = !isSmall && ((!mayCover && this.#fitsBelowChart && below()) || this.#standInColumn(panel, isNew));
+    const beside = !isSmall && ((!mayCover && this.#prefersBelow && below()) || this.#standInColumn(panel, isNew));
     if (beside) return beside;
 
     // The foot of a stage that is taller than the viewport may be far from the selection.
@@ -210,9 +210,10 @@ export class PanelPlacement {
     return this.#hasOwnHeight && this.#stage.offsetHeight > viewOf(this.#base).height - (this.#isChart ? LOW / 2 : 0);
   }
 
-  /** A panel goes below a chart if the viewport has room. */
-  get #fitsBelowChart(): boolean {
-    if (!this.#isChart || this.#view.unboxed || layoutAt(this.#view.width) === 'wide') return false;
+  /** A panel goes below a chart or a low picture if the viewport has room, because a column would squeeze it. */
+  get #prefersBelow(): boolean {
+    const needsWidth = this.#isChart || this.#stage.style.getPropertyValue('--_fitted') !== '';
+    if (!needsWidth || this.#view.unboxed || layoutAt(this.#view.width) === 'wide') return false;
 
     const { top, bottom } = this.#sight;
     return this.#barBottom - HEADER + LOW <= bottom - top;

@@ -110,6 +110,8 @@ export const stageStyles = css`
     --usual: initial;
     --grown: initial;
     --_content: initial;
+    --_fitted: initial;
+    --fitted: initial;
   }
   /* Contained, so that changes inside do not lay out the rest of the page. */
   .type,
