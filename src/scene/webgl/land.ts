@@ -1,5 +1,5 @@
 /** Fills the faces of the ground, and draws the lines of links. */
-import type { Face } from '../ground/face.ts';
+import { raised, type Face } from '../ground/face.ts';
 import type { Line } from '../ground/roads.ts';
 import { LINK } from '../shapes.ts';
 import { ribbonWidth, tone } from './render-context.ts';
@@ -19,10 +19,16 @@ export function drawFace(sheet: Sheet, face: Face): void {
   );
 }
 
+/** A line faces the viewer. Lying on the floor, it would be foreshortened to half of its width in 2D. */
 export function drawLine(sheet: Sheet, context: RenderContext, line: Line): void {
   const { points, opacity = 1, phase } = line;
   const width = ribbonWidth(context, line.width, line.least);
   const paint = { colour: tone(context, line.tone), opacity };
-  if (phase === undefined) sheet.ribbon(points, 0, width, paint);
+  if (phase === undefined)
+    sheet.strip(
+      points.map((at) => raised(at, 0)),
+      width,
+      paint,
+    );
   else sheet.dashes(points, 0, width, LINK.dash, paint, -phase);
 }

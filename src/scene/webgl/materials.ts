@@ -108,6 +108,7 @@ void main() {
   gl_Position = onScreen(position);
 }`;
 
+/** `vSoft.xy` is a place in a soft disc, and `vSoft.z` the steepness of its edge, or 0 for a plain fill. */
 const flatFragment = `
 precision highp float;
 in vec4 vColour;
@@ -117,7 +118,7 @@ void main() {
   float alpha = vColour.a;
   if (vSoft.z > 0.5) {
     vec2 from = vSoft.xy - 1.0;
-    float fall = max(0.0, 1.0 - dot(from, from));
+    float fall = clamp(vSoft.z * (1.0 - dot(from, from)), 0.0, 1.0);
     alpha *= fall * fall;
   }
   colour = vec4(vColour.rgb * alpha, alpha * vSoft.w);

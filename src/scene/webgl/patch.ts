@@ -5,7 +5,7 @@ import type { Box } from '../layout/boxes.ts';
 /** Floats per vertex: the position. */
 export const pointFloats = 3;
 /**
- * Bytes per vertex: red, green, blue, opacity; u and v in a soft disc; a soft flag; and a flag for covering or additive
+ * Bytes per vertex: red, green, blue, opacity; u and v in a soft disc; the steepness of its edge; and a flag for covering or additive
  * blending.
  */
 export const lookBytes = 8;

@@ -75,8 +75,11 @@ export class Sheet {
     this.#cover = paint.light ? 0 : 1;
   }
 
-  /** `u` and `v` are coordinates in a soft disc, from −1 to 1. Without them, the triangle has no falloff. */
-  #vertex(x: number, y: number, z: number, alpha = this.#alpha, u?: number, v = 0): number {
+  /**
+   * `u` and `v` are coordinates in a soft disc, from −1 to 1. The higher `steepness` is, the nearer to the rim the
+   * disc fades. At 0, the triangle has no falloff.
+   */
+  #vertex(x: number, y: number, z: number, steepness = 0, u = 0, v = 0): number {
     const at = this.#vertices;
     const points = this.#points;
     const looks = this.#looks;
@@ -87,10 +90,10 @@ export class Sheet {
     looks[look] = this.#red;
     looks[look + 1] = this.#green;
     looks[look + 2] = this.#blue;
-    looks[look + 3] = alpha;
-    looks[look + 4] = u === undefined ? 0 : u + 1;
+    looks[look + 3] = this.#alpha;
+    looks[look + 4] = u + 1;
     looks[look + 5] = v + 1;
-    looks[look + 6] = u === undefined ? 0 : 1;
+    looks[look + 6] = steepness;
     looks[look + 7] = this.#cover;
     this.#vertices = at + 1;
     return at;
@@ -111,6 +114,16 @@ export class Sheet {
     const first = this.#vertices;
     for (const point of outline) this.#vertex(at.x + point.x, y, at.z + point.z);
     fillConvex(length - 1, (a, b, c) => this.#triangle(first + a, first + b, first + c));
+  }
+
+  /** A polygon around `at` that is even in the middle, and fades out towards its outline. */
+  softPolygon(outline: readonly Floor[], y: number, paint: Paint, at: Floor, steepness: number): void {
+    const { length } = outline;
+    this.#room(length + 1, length * 3);
+    this.#use(paint);
+    const centre = this.#vertex(at.x, y, at.z, steepness);
+    for (const { x, z } of outline) this.#vertex(at.x + x, y, at.z + z, steepness, 1);
+    for (let i = 0; i < length; i += 1) this.#triangle(centre, centre + 1 + i, centre + 1 + ((i + 1) % length));
   }
 
   /** Fills the area between successive pairs of points. A pair without its own paint has that of the one before. */
@@ -241,7 +254,7 @@ export class Sheet {
     }
   }
 
-  /** Dashes along a polyline, in world units, shifted by `phase`. */
+  /** Dashes along a polyline that face the viewer, in world units, shifted by `phase`. */
   dashes(
     points: readonly Floor[],
     y: number,
@@ -256,12 +269,16 @@ export class Sheet {
       const a = points[i]!;
       const b = points[i + 1]!;
       const length = Math.hypot(b.x - a.x, b.z - a.z);
-      const at = (s: number): Floor => ({ x: a.x + ((b.x - a.x) * s) / length, z: a.z + ((b.z - a.z) * s) / length });
+      const at = (s: number): Point => ({
+        x: a.x + ((b.x - a.x) * s) / length,
+        y,
+        z: a.z + ((b.z - a.z) * s) / length,
+      });
       let start = Math.ceil(-travelled / period) * period + travelled - period;
       for (; start < length; start += period) {
         const from = Math.max(0, start);
         const to = Math.min(length, start + on);
-        if (to > from) this.ribbon([at(from), at(to)], y, width, paint);
+        if (to > from) this.strip([at(from), at(to)], width, paint);
       }
       travelled = ((((travelled - length) % period) + period) % period) - period;
     }
@@ -272,8 +289,7 @@ export class Sheet {
     if ((paint.opacity ?? 1) <= 0.004) return;
     this.#room(4, 6);
     this.#use(paint);
-    const corner = (u: number, v: number): number =>
-      this.#vertex(at.x + u * radius, y, at.z + v * radius, this.#alpha, u, v);
+    const corner = (u: number, v: number): number => this.#vertex(at.x + u * radius, y, at.z + v * radius, 1, u, v);
     const a = corner(-1, -1);
     const b = corner(1, -1);
     const c = corner(1, 1);

@@ -3,8 +3,8 @@ import { FINE_FROM } from '../bodies/body.ts';
 import { drawnAs } from '../bodies/prop.ts';
 import { shadowOf, type Footing } from '../ground/shadow.ts';
 import { CONTOUR, SHADOW_OPACITY } from '../light.ts';
-import type { PaintMark, Point, SolidMark } from '../picture.ts';
-import { LINK } from '../shapes.ts';
+import type { Floor, PaintMark, Point, SolidMark } from '../picture.ts';
+import { circle, LINK } from '../shapes.ts';
 import {
   arrowHead,
   bevelHeight,
@@ -20,11 +20,29 @@ import type { Sheet, Paint } from './sheet.ts';
 import { glowPaint, ribbonWidth, tone } from './render-context.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
 
+/** A soft shadow is this much larger and darker than the 2D one, so that it is as clear although its edge fades. */
+const SOFT_SHADOW = { size: 1.28, opacity: 1.6 };
+/** A soft edge hides the corners of an outline, so it needs only the farthest ones in these directions. */
+const SHADOW_DIRECTIONS = circle(1, 12);
+
+function simplified(outline: readonly Floor[]): Floor[] {
+  const farthest = SHADOW_DIRECTIONS.map(({ x, z }) =>
+    outline.reduce((best, each) => ((each.x - best.x) * x + (each.z - best.z) * z > 0 ? each : best)),
+  );
+  return [...new Set(farthest)];
+}
+
 export function drawShadow(sheet: Sheet, context: RenderContext, solid: SolidMark, footing: Footing): void {
-  const { size } = drawnAs(solid);
-  const opacity = SHADOW_OPACITY[context.scheme] * (solid.tween?.presence ?? 1);
-  const outline = shadowOf(solid, footing).map(({ x, z }) => ({ x: x * size, z: z * size }));
-  if (outline.length > 0) sheet.polygon(outline, 0.003, { colour: tone(context, 'shadow'), opacity }, solid);
+  const larger = { ...solid, width: solid.width * SOFT_SHADOW.size };
+  const outline = shadowOf(larger, footing);
+  if (outline.length === 0) return;
+
+  const { body, size } = drawnAs(larger);
+  const corners = simplified(outline).map(({ x, z }) => ({ x: x * size, z: z * size }));
+  const opacity = SOFT_SHADOW.opacity * SHADOW_OPACITY[context.scheme] * (solid.tween?.presence ?? 1);
+  // Where the ground cuts a shadow short, a wide fade would leave nothing of it outside the body.
+  const steepness = outline === body.shadow ? 2 : 4;
+  sheet.softPolygon(corners, 0.003, { colour: tone(context, 'shadow'), opacity }, solid, steepness);
 }
 
 export function drawSolid({ instances, overlay }: DrawTargets, context: RenderContext, solid: SolidMark): void {
