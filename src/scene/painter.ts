@@ -36,8 +36,10 @@ export interface FrameClock {
 
 /** A page's 3D renderer, as its diagrams see it. */
 export interface Renderer {
-  /** Whether 3D is suspended because its frames were slow. This ends after a pause, without notice. */
+  /** Whether 3D is suspended for moving pictures, because its frames were slow. This ends after a pause, without notice. */
   readonly isTooSlow: boolean;
+  /** Ends that pause at once, unless this has been tried before in vain. */
+  forgiveSlowness(): void;
   /** Throws with a reason if it cannot draw on this machine. */
   createPainter(document: Document, client: PainterClient): Painter;
 }

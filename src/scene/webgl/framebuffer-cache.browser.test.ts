@@ -4,7 +4,7 @@ import { FramebufferCache } from './framebuffer-cache.ts';
 describe('FramebufferCache', () => {
   it('keeps pictures that fit its pixel budget, and evicts the older one when they do not', () => {
     const gl = Object.assign(document.createElement('canvas'), { width: 32, height: 32 }).getContext('webgl2')!;
-    const kept = new FramebufferCache(gl, true, 1000);
+    const kept = new FramebufferCache(gl, 1000);
     const [one, other] = [{}, {}];
     assert.equal(kept.has(one, 20, 20), false, 'new');
     assert.equal(kept.has(one, 20, 20), true);

@@ -33,11 +33,10 @@ export class FramebufferCache {
   /** In LRU order, most recent last. */
   readonly #kept = new Map<object, Buffer>();
 
-  /** @param smooth - Enables multisample antialiasing. */
-  constructor(gl: WebGL2RenderingContext, smooth: boolean, most = maxPixels) {
+  constructor(gl: WebGL2RenderingContext, most = maxPixels) {
     this.#gl = gl;
     this.#most = most;
-    this.#samples = smooth ? Math.min(4, Number(gl.getParameter(gl.MAX_SAMPLES))) : 0;
+    this.#samples = Math.min(4, Number(gl.getParameter(gl.MAX_SAMPLES)));
   }
 
   #make(width: number, height: number, samples: number, depth: boolean): Buffer {
@@ -99,7 +98,7 @@ export class FramebufferCache {
       const up = (size: number, least = 0): number => Math.max(least, Math.ceil(size / grain) * grain);
       const wide = up(width, before?.width);
       const high = up(height, before?.height);
-      this.#settled = this.#samples > 0 ? this.#make(wide, high, 0, false) : null;
+      this.#settled = this.#make(wide, high, 0, false);
       this.#drawn = this.#make(wide, high, this.#samples, true);
     }
     gl.bindFramebuffer(gl.FRAMEBUFFER, this.#drawn!.frame);
@@ -110,9 +109,9 @@ export class FramebufferCache {
   /** Copies a region of the shared buffer into the owner's picture. */
   take(owner: object, area: Area): void {
     const drawn = this.#drawn!.frame;
-    const settled = this.#settled?.frame;
-    if (settled) this.#copy(drawn, settled, area);
-    this.#copy(settled ?? drawn, this.#kept.get(owner)!.frame, area);
+    const settled = this.#settled!.frame;
+    this.#copy(drawn, settled, area);
+    this.#copy(settled, this.#kept.get(owner)!.frame, area);
     this.#gl.bindFramebuffer(this.#gl.FRAMEBUFFER, drawn);
   }
 

@@ -6,7 +6,7 @@ import type { Camera } from '../camera.ts';
 import { layersOf } from '../ground/layers.ts';
 import { footingOf, type Footing } from '../ground/shadow.ts';
 import type { Box } from '../layout/boxes.ts';
-import type { Frame, Shot } from '../view.ts';
+import type { Shot } from '../view.ts';
 import { Batch } from './batch.ts';
 import { InstanceBatch } from './instance-batch.ts';
 import { addFloors, addStanding, partOf } from './marks.ts';
@@ -25,7 +25,7 @@ import type { Painter } from '../painter.ts';
 export interface PainterBackend {
   readonly materials: Materials;
   readonly solids: SolidStore;
-  draw(painter: WebglPainter, frame: Frame, canvas: HTMLCanvasElement): boolean;
+  draw(painter: WebglPainter, shot: Shot, canvas: HTMLCanvasElement): boolean;
   release(painter: WebglPainter): void;
 }
 
@@ -99,7 +99,7 @@ export class WebglPainter implements Painter {
       ...(aside ? [partOf(aside.picture, { ...context, colours: aside.colours })] : []),
       partOf(picture, context),
     ]);
-    return this.#renderer.draw(this, shot.frame, this.#canvas);
+    return this.#renderer.draw(this, shot, this.#canvas);
   }
 
   /**

@@ -50,6 +50,22 @@ describe('Pace', () => {
 
 type Look = 'full' | 'lowered' | '2d';
 
+function onScreenWithRatio(devicePixelRatio: number): void {
+  before(() => Object.assign(globalThis, { devicePixelRatio }));
+  after(() => Reflect.deleteProperty(globalThis, 'devicePixelRatio'));
+}
+
+/** A quality, and a function that draws moving frames of one cost. */
+function measured() {
+  const clock = { frame: 0, lastFrameMs: 16, now: () => 0 };
+  const quality = new Quality(clock);
+  const draw = (frames: number, ms: number): void => {
+    clock.lastFrameMs = ms;
+    for (let left = frames; left > 0 && !quality.isTooSlow; left -= 1, clock.frame += 1) quality.noteFrame();
+  };
+  return { quality, draw };
+}
+
 /** Plays for some minutes. Returns each change of the look, and the seconds that each fallback to 2D lasted. */
 function play(minutes: number, frameMs: (now: number, look: Look) => number) {
   let now = 0;
@@ -62,7 +78,7 @@ function play(minutes: number, frameMs: (now: number, look: Look) => number) {
   while (now < minutes * 60_000) {
     quality.recover();
     if (!quality.isTooSlow) quality.noteFrame();
-    const look = quality.isTooSlow ? '2d' : quality.level.antialias ? 'full' : 'lowered';
+    const look = quality.isTooSlow ? '2d' : quality.ratio(true) === quality.ratio(false) ? 'full' : 'lowered';
     if (look !== looks.at(-1)) {
       if (looks.at(-1) === '2d') pauses.push(Math.round((now - changedAt) / 1000));
       looks.push(look);
@@ -76,8 +92,31 @@ function play(minutes: number, frameMs: (now: number, look: Look) => number) {
 }
 
 describe('Quality', () => {
+  onScreenWithRatio(1.5);
+
+  it('gives up resolution and then frames, but only while the picture moves', () => {
+    const { quality, draw } = measured();
+    draw(1000, 70);
+    assert.deepEqual([quality.ratio(true), quality.ratio(false), quality.isTooSlow], [1, 1.5, false]);
+    draw(1000, 100);
+    assert.deepEqual([quality.ratio(false), quality.isTooSlow], [1.5, true]);
+  });
+
+  it('forgives one fallback, and another only after full quality has proved itself', () => {
+    const { quality, draw } = measured();
+    const isForgiven = (): boolean => {
+      draw(1000, 200);
+      assert.ok(quality.isTooSlow);
+      quality.forgive();
+      return !quality.isTooSlow;
+    };
+    assert.ok(isForgiven());
+    draw(1300, 16);
+    assert.deepEqual([isForgiven(), isForgiven()], [true, false]);
+  });
+
   it('is full again ten seconds after a busy moment ended 3D', () => {
-    const played = play(1, (now) => (now < 4000 ? 50 : 16));
+    const played = play(1, (now) => (now < 9000 ? 100 : 16));
     assert.deepEqual(played, { looks: ['full', 'lowered', '2d', 'full'], pauses: [10] });
   });
 
@@ -86,7 +125,7 @@ describe('Quality', () => {
   });
 
   it('does not try again while the page is still busy', () => {
-    assert.deepEqual(play(2, (now) => (now < 100_000 ? 50 : 16)).looks, ['full', 'lowered', '2d', 'full']);
+    assert.deepEqual(play(2, (now) => (now < 100_000 ? 100 : 16)).looks, ['full', 'lowered', '2d', 'full']);
   });
 
   it('does not add up separate busy moments', () => {
@@ -97,11 +136,11 @@ describe('Quality', () => {
   });
 
   it('keeps the pause short if full quality works in between', () => {
-    assert.deepEqual(play(4, (now) => (now % 60_000 < 4000 ? 50 : 16)).pauses, [10, 10, 10, 10]);
+    assert.deepEqual(play(4, (now) => (now % 60_000 < 9000 ? 100 : 16)).pauses, [10, 10, 10, 10]);
   });
 
   it('tries a slow GPU ever more rarely', () => {
-    for (const ms of [50, 1000])
+    for (const ms of [100, 1000])
       assert.deepEqual(play(20, (_, look) => (look === '2d' ? 16 : ms)).pauses, [10, 40, 160, 640]);
   });
 
@@ -111,7 +150,7 @@ describe('Quality', () => {
   });
 
   it('falls back to 2D if a level that kept up becomes slow and stays so', () => {
-    const { looks } = play(1, (now) => (now < 2000 || now > 7000 ? 50 : 16));
+    const { looks } = play(1, (now) => (now < 2000 ? 50 : now > 7000 ? 100 : 16));
     assert.deepEqual(looks, ['full', 'lowered', '2d']);
   });
 });

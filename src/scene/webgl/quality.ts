@@ -4,32 +4,28 @@
  */
 import type { FrameClock } from '../painter.ts';
 
-/** A quality level. */
-export interface QualityLevel {
-  readonly antialias: boolean;
+/** A frame that costs more counts as slow, weighted by its length. */
+const SLOW_MS = 42;
+
+/** A quality level. Edges are antialiased at every level, because a jagged picture looks worse than the 2D one. */
+interface QualityLevel {
   /** The maximum pixel ratio. */
   readonly most: number;
+  /** The cost of a frame that is too slow for this level. */
+  readonly slowMs: number;
 }
 
-/**
- * The pixel ratio to render at: the device's, capped by the quality level.
- * @param enlarged - The scale factor of a page that is shown enlarged.
- */
-export const ratioFor = ({ most }: QualityLevel, enlarged = 1): number =>
+/** The device's pixel ratio, capped by the quality level. */
+const ratioFor = ({ most }: QualityLevel, enlarged = 1): number =>
   Math.min(most, (globalThis.devicePixelRatio || 1) * enlarged);
 
-/** The quality levels to try before falling back to 2D. Antialiasing goes first, then resolution. */
+/** The quality levels to try before falling back to 2D. Resolution goes first, and then half of the frames. */
 function ladder(): readonly QualityLevel[] {
   const coarse = globalThis.matchMedia?.('(pointer: coarse)').matches ?? false;
-  const most = coarse ? 1.5 : 2;
-  return [
-    { antialias: true, most },
-    ...[most, 1.5, 1].filter((ratio, i) => i === 0 || ratio < most).map((ratio) => ({ antialias: false, most: ratio })),
-  ];
+  const ratios = coarse ? [1.5, 1] : [2, 1.5, 1];
+  return [...ratios.map((most) => ({ most, slowMs: SLOW_MS })), { most: 1, slowMs: 2 * SLOW_MS }];
 }
 
-/** A frame that costs more counts as slow, weighted by its length. */
-export const SLOW_MS = 42;
 /** The number of frames to ignore at the start of a run, while shaders and code are still compiling. */
 export const WARM_UP = 12;
 /** The debt at which quality drops: this many barely slow frames, or a quarter as many that are four times as slow. */
@@ -52,7 +48,7 @@ export class Pace {
    * Records a frame. Several diagrams drawn in the same frame count once.
    * @returns Whether quality must drop.
    */
-  note({ frame, lastFrameMs: ms }: Omit<FrameClock, 'now'>): boolean {
+  note({ frame, lastFrameMs: ms }: Omit<FrameClock, 'now'>, slowMs = SLOW_MS): boolean {
     if (frame === this.#last) return false;
     const follows = frame === this.#last + 1;
     this.#last = frame;
@@ -62,8 +58,8 @@ export class Pace {
     }
     this.#run += 1;
     if (this.#run <= WARM_UP) return false;
-    if (ms <= SLOW_MS) this.onTime += 1;
-    this.#debt = ms > SLOW_MS ? this.#debt + Math.min(MAX_FRAME_DEBT, ms / SLOW_MS) : Math.max(0, this.#debt - CREDIT);
+    if (ms <= slowMs) this.onTime += 1;
+    this.#debt = ms > slowMs ? this.#debt + Math.min(MAX_FRAME_DEBT, ms / slowMs) : Math.max(0, this.#debt - CREDIT);
     return this.#debt >= LIMIT;
   }
 }
@@ -77,8 +73,9 @@ const CALM_FRAMES = 120;
 const PROVEN_FRAMES = 1200;
 
 /**
- * Lowers the quality while frames are slow, down to 2D. Other work on the page slows frames just as a weak GPU does, so
- * full quality is tried again after a pause. No timer ends that pause, because a resting diagram must stay idle.
+ * Lowers the quality of moving pictures while frames are slow, down to 2D. Other work on the page slows frames just as a
+ * weak GPU does, so full quality is tried again after a pause. No timer ends that pause, because a resting diagram must
+ * stay idle.
  */
 export class Quality {
   readonly #clock: FrameClock;
@@ -88,13 +85,23 @@ export class Quality {
   #pace = new Pace();
   #pauseMs = 0;
   #retryAt = Infinity;
+  /** Whether a fallback to 2D has been forgiven since full quality last proved itself. */
+  #hasForgiven = false;
 
   constructor(clock: FrameClock) {
     this.#clock = clock;
   }
 
-  get level(): QualityLevel {
+  get #level(): QualityLevel {
     return this.#ladder[this.#rung]!;
+  }
+
+  /**
+   * The pixel ratio to render at. A picture at rest is drawn only once, so it can always afford the highest.
+   * @param enlarged - The scale factor of a page that is shown enlarged.
+   */
+  ratio(isMoving: boolean, enlarged?: number): number {
+    return ratioFor(isMoving ? this.#level : this.#ladder[0]!, enlarged);
   }
 
   /** Whether even the lowest level was slow, and it is too early to try again. */
@@ -109,31 +116,42 @@ export class Quality {
 
   /** Returns to full quality if the pause is over. */
   recover(): void {
-    if (!this.#isRetryDue) return;
+    if (this.#isRetryDue) this.#retry();
+  }
+
+  /** Ends a fallback to 2D early. It does so only once, or a slow GPU would change views with every pause. */
+  forgive(): void {
+    if (!this.isTooSlow || this.#hasForgiven) return;
+    this.#hasForgiven = true;
+    this.#retry();
+  }
+
+  #retry(): void {
     this.#rung = 0;
     this.#isExhausted = false;
     this.#retryAt = Infinity;
     this.#pace = new Pace();
   }
 
-  /** Records a frame that was drawn in 3D. */
+  /** Records a frame of a moving picture. */
   noteFrame(): void {
-    if (!this.#pace.note(this.#clock)) return;
+    if (!this.#pace.note(this.#clock, this.#level.slowMs)) return;
     const { onTime } = this.#pace;
     this.#pace = new Pace();
 
     if (this.#rung === 0) {
       const hasRetryFailed = this.#pauseMs > 0 && onTime < PROVEN_FRAMES;
       this.#pauseMs = hasRetryFailed ? this.#pauseMs * PAUSE_GROWTH : FIRST_PAUSE_MS;
+      this.#hasForgiven &&= hasRetryFailed;
     }
     if (this.#rung === 0 || onTime < CALM_FRAMES) this.#stepDown();
   }
 
   /** Skips the levels that make no difference on this screen. */
   #stepDown(): void {
-    const { level } = this;
+    const level = this.#level;
     const lower = this.#ladder.findIndex(
-      (rung, at) => at > this.#rung && (rung.antialias !== level.antialias || ratioFor(rung) < ratioFor(level)),
+      (rung, at) => at > this.#rung && (rung.slowMs > level.slowMs || ratioFor(rung) < ratioFor(level)),
     );
     if (lower < 0) this.#isExhausted = true;
     else this.#rung = lower;

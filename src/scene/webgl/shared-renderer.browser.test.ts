@@ -4,13 +4,14 @@ import { needs } from '../../../test/driver.ts';
 import { until } from '../../../test/until.ts';
 import { fitCamera } from '../camera.ts';
 import { nodeHeight } from '../node-body.ts';
-import { lit } from '../light.ts';
+import { lit, SHADOW_OPACITY } from '../light.ts';
 import { channels, defaults } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
 import { block } from '../ground/outlines.ts';
 import { logRail } from '../kits/log-rail.ts';
 import { PictureBuilder } from '../picture.ts';
-import type { ArcMark, Picture } from '../picture.ts';
+import type { ArcMark, Floor, Picture } from '../picture.ts';
+import { LINK, strokePx } from '../shapes.ts';
 import type { Frame, Shot } from '../view.ts';
 import { SharedRenderer } from './index.ts';
 import type { WebglPainter } from './index.ts';
@@ -428,37 +429,123 @@ describe('the 3D renderer', () => {
     painter.dispose();
   });
 
-  it('lowers its quality but stays in 3D while the reader accepts slow frames', () => {
-    const clock = { frame: 0, lastFrameMs: 300, now: () => 0 };
-    let acceptsSlow = true;
-    const slow = new SharedRenderer(document, clock, () => acceptsSlow);
-    const painter = slow.createPainter(document, { ...quiet, lost: (reason) => assert.equal(reason, null) });
-
-    for (; clock.frame < 80; clock.frame += 1) assert.ok(painter.paint(shotOf(cluster(clock.frame % 2))));
-    acceptsSlow = false;
-    assert.ok(slow.isTooSlow, 'these frames would have ended 3D');
+  it('draws a link equally wide in every direction, and as wide as in 2D', async () => {
+    const painter = renderer.createPainter(document, quiet);
+    const widthSeen = async (to: Floor, state: 'live' | 'blocked'): Promise<number> => {
+      const builder = new PictureBuilder();
+      builder.link({ id: 'link', from: { x: -to.x, z: -to.z }, to, state, role: 'leader', road: 0 });
+      painter.paint(shotOf(builder.picture()));
+      const image = await pixels(painter);
+      const { x, y } = fitCamera(builder.picture().plate, frame).project({ x: to.x / 2, y: 0, z: to.z / 2 });
+      const offsets = Array.from({ length: 15 }, (_, i) => i - 7);
+      const cover = (along: number, across: number): number =>
+        (to.x ? at(image, x + along, y + across) : at(image, x + across, y + along))[3]! / 255;
+      // The widest cut goes through a dash.
+      return Math.max(...offsets.map((along) => offsets.reduce((sum, across) => sum + cover(along, across), 0)));
+    };
+    const in2d = strokePx(LINK.width, fitCamera(new PictureBuilder().picture().plate, frame).scale, LINK.least);
+    for (const state of ['live', 'blocked'] as const) {
+      assert.closeTo(await widthSeen({ x: 3, z: 0 }, state), in2d, 0.26);
+      assert.closeTo(await widthSeen({ x: 0, z: 3 }, state), in2d, 0.26);
+    }
     painter.dispose();
-    slow.dispose();
   });
 
-  it('falls back to 2D after sustained late frames, and draws at full quality again after a pause', async () => {
-    const clock = { frame: 0, lastFrameMs: 300, now: () => 0 };
-    const slow = new SharedRenderer(document, clock);
-    const reasons: string[] = [];
-    const painter = slow.createPainter(document, { lost: (reason) => reasons.push(reason), repaint: () => undefined });
-    painter.paint(shotOf(cluster(2)));
-    const atFirst = await pixels(painter);
-    for (let i = 0; i < 400 && reasons.length === 0; i += 1, clock.frame += 1) painter.paint(shotOf(cluster(i % 2)));
-    assert.deepEqual(reasons, ['slow']);
-    assert.equal(slow.info.contexts, 1);
-    assert.equal(slow.info.pixelRatio, 1);
-    assert.throws(() => slow.createPainter(document, quiet), /slow/);
-
-    Object.assign(clock, { lastFrameMs: 16, now: () => 10_000 });
-    assert.ok(painter.paint(shotOf(cluster(2))));
-    assert.equal(differingChannels(await pixels(painter), atFirst), 0);
+  it('gives a body a shadow that is clear at its foot, and fades out in at most twelve triangles', async () => {
+    const painter = renderer.createPainter(document, quiet);
+    const { y } = fitCamera(new PictureBuilder().picture().plate, frame).project({ x: 0, y: 0, z: 0 });
+    const draw = async (shadow: boolean) => {
+      const builder = new PictureBuilder();
+      builder.island(land);
+      builder.prop({ id: 'a', body: 'discs', role: 'follower', x: 0, z: 0, size: 2.5, shadow });
+      // New colours have everything drawn again.
+      painter.paint({ ...shotOf(builder.picture(), 'light'), colours: defaults('light') });
+      return { triangles: renderer.info.triangles, image: await pixels(painter) };
+    };
+    const [bare, shaded] = [await draw(false), await draw(true)];
+    const darkness = Array.from({ length: frame.width / 2 }, (_, i) => frame.width / 2 + i)
+      .map((x) => at(bare.image, x, y)[0]! - at(shaded.image, x, y)[0]!)
+      .filter((each) => each > 0);
+    assert.ok(Math.max(...darkness) >= 255 * SHADOW_OPACITY.light, `${darkness}`);
+    assert.ok(new Set(darkness).size >= 8 && darkness.at(-1)! < 6, `${darkness}`);
+    assert.ok(shaded.triangles - bare.triangles <= 12);
     painter.dispose();
-    slow.dispose();
+  });
+
+  describe('on a slow machine', () => {
+    const clock = { frame: 0, lastFrameMs: 300, now: () => 0 };
+    /** An enlarged page has a resolution to give up. */
+    const still = (packets: number): Shot => ({ ...shotOf(cluster(packets)), frame: { ...frame, enlarged: 1.5 } });
+    const moving = (packets: number): Shot => ({ ...still(packets), isMoving: true });
+    const play = (painter: WebglPainter, frames = 70): boolean => {
+      for (let i = 0; i < frames; i += 1) {
+        clock.frame += 1;
+        if (!painter.paint(moving(i % 2))) return false;
+      }
+      return true;
+    };
+    beforeEach(() => Object.assign(clock, { lastFrameMs: 300, now: () => 0 }));
+
+    it('gives up resolution for a reader who asked for 3D, but neither smooth edges nor 3D', async () => {
+      let acceptsSlow = true;
+      renderer = new SharedRenderer(document, clock, () => acceptsSlow);
+      const painter = renderer.createPainter(document, { ...quiet, lost: (reason) => assert.fail(reason) });
+      painter.paint(shotOf(cluster(2)));
+      const smooth = await pixels(painter);
+
+      assert.ok(play(painter));
+      painter.paint(moving(2));
+      assert.equal(differingChannels(await pixels(painter), smooth), 0);
+      acceptsSlow = false;
+      assert.ok(renderer.isTooSlow, 'these frames would have ended 3D');
+      painter.dispose();
+    });
+
+    it('draws a picture that comes to rest at full quality, and allocates nothing while another plays beside it', async () => {
+      renderer = new SharedRenderer(document, clock, () => true);
+      const [resting, playing] = [renderer.createPainter(document, quiet), renderer.createPainter(document, quiet)];
+      resting.paint(still(2));
+      const atFirst = await pixels(resting);
+      play(playing, 25);
+      resting.paint(moving(2));
+      assert.ok(differingChannels(await pixels(resting), atFirst) > 0, 'it is lowered while it moves');
+      resting.paint(still(2));
+      assert.equal(differingChannels(await pixels(resting), atFirst), 0);
+
+      const { prototype } = WebGL2RenderingContext;
+      const { createFramebuffer } = prototype;
+      let allocations = 0;
+      prototype.createFramebuffer = function () {
+        allocations += 1;
+        return createFramebuffer.call(this);
+      };
+      try {
+        for (const packets of [0, 1, 0, 1]) assert.ok(playing.paint(moving(packets)) && resting.paint(still(packets)));
+      } finally {
+        prototype.createFramebuffer = createFramebuffer;
+      }
+      assert.equal(allocations, 0);
+      for (const painter of [resting, playing]) painter.dispose();
+    });
+
+    it('sends only a moving picture to 2D, and draws it at full quality again after a pause', async () => {
+      renderer = new SharedRenderer(document, clock);
+      const reasons: string[] = [];
+      const painter = renderer.createPainter(document, { ...quiet, lost: (reason) => reasons.push(reason) });
+      const resting = renderer.createPainter(document, { ...quiet, lost: (reason) => assert.fail(reason) });
+      painter.paint(moving(2));
+      const atFirst = await pixels(painter);
+
+      assert.deepEqual([play(painter), reasons], [false, ['slow']]);
+      assert.deepEqual([renderer.info.contexts, renderer.info.pixelRatio], [1, 1]);
+      assert.ok(resting.paint(still(2)));
+      assert.equal(differingChannels(await pixels(resting), atFirst), 0);
+
+      Object.assign(clock, { lastFrameMs: 16, now: () => 10_000 });
+      assert.ok(painter.paint(moving(2)));
+      assert.equal(differingChannels(await pixels(painter), atFirst), 0);
+      for (const each of [painter, resting]) each.dispose();
+    });
   });
 });
 

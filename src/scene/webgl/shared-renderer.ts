@@ -6,12 +6,12 @@
  */
 import { WebGLRenderer } from 'three';
 import type { FrameClock, PainterClient, Renderer } from '../painter.ts';
-import type { Frame } from '../view.ts';
+import type { Shot } from '../view.ts';
 import { areaOf, size } from './buffer-pixels.ts';
 import { ErrorWatch } from './error-watch.ts';
 import { FramebufferCache, type Area } from './framebuffer-cache.ts';
 import { makeMaterials, makeSharedUniforms } from './materials.ts';
-import { Quality, ratioFor } from './quality.ts';
+import { Quality } from './quality.ts';
 import { WebglPainter } from './painter.ts';
 import { SolidStore } from './solid-store.ts';
 
@@ -27,6 +27,7 @@ export interface RendererInfo {
   readonly triangles: number;
   readonly geometries: number;
   readonly textures: number;
+  /** Of moving pictures. */
   readonly pixelRatio: number;
 }
 
@@ -51,8 +52,6 @@ export class SharedRenderer implements Renderer {
   readonly #clients = new Map<WebglPainter, PainterClient>();
   readonly #quality: Quality;
   readonly #acceptsSlow: () => boolean;
-  /** Whether the kept pictures are antialiased. */
-  #antialias = true;
   #contexts = 0;
   #frames = 0;
   #width = 0;
@@ -94,8 +93,7 @@ export class SharedRenderer implements Renderer {
   }
 
   #keep(): FramebufferCache {
-    const gl = this.#renderer.getContext() as WebGL2RenderingContext;
-    return new FramebufferCache(gl, this.#antialias);
+    return new FramebufferCache(this.#renderer.getContext() as WebGL2RenderingContext);
   }
 
   #watchErrors(): ErrorWatch {
@@ -147,11 +145,9 @@ export class SharedRenderer implements Renderer {
     return [buffer, renderer];
   }
 
-  /** Throws if this machine is faulty or too slow for now, or if the context is lost and a new one cannot be created. */
+  /** Throws if this machine is faulty, or if the context is lost and a new one cannot be created. */
   createPainter(document: Document, client: PainterClient): WebglPainter {
     if (this.#failure !== null) throw new Error(this.#failure);
-    this.#quality.recover();
-    if (this.isTooSlow) throw new Error('slow');
     // The retries may have stopped or failed, so try again for each new diagram.
     if (this.#lost) this.#reopen();
     const painter = new WebglPainter(this, document);
@@ -178,12 +174,16 @@ export class SharedRenderer implements Renderer {
       triangles: render.triangles,
       geometries: memory.geometries,
       textures: memory.textures,
-      pixelRatio: ratioFor(this.#quality.level),
+      pixelRatio: this.#quality.ratio(true),
     };
   }
 
   get isTooSlow(): boolean {
     return this.#quality.isTooSlow && !this.#acceptsSlow();
+  }
+
+  forgiveSlowness(): void {
+    this.#quality.forgive();
   }
 
   /** Whether the context is currently lost. */
@@ -192,12 +192,17 @@ export class SharedRenderer implements Renderer {
   }
 
   /** Redraws a diagram's changed regions and transfers the frame to its canvas. False if it cannot. */
-  draw(painter: WebglPainter, frame: Frame, canvas: HTMLCanvasElement): boolean {
-    if (this.#lost || this.#failure !== null || this.isTooSlow || frame.width < 1 || frame.height < 1) return false;
+  draw(painter: WebglPainter, shot: Shot, canvas: HTMLCanvasElement): boolean {
+    if (this.#lost || this.#failure !== null || shot.frame.width < 1 || shot.frame.height < 1) return false;
+    // A diagram at rest costs nothing, so it stays in 3D while the others fall back.
+    if (shot.isMoving && this.isTooSlow) {
+      this.#clients.get(painter)?.lost('slow');
+      return false;
+    }
     const gl = this.#renderer.getContext();
     try {
       // A frame can arrive before the `webglcontextlost` event.
-      if (!gl.isContextLost() && this.#draw(painter, frame, canvas)) return true;
+      if (!gl.isContextLost() && this.#draw(painter, shot, canvas)) return true;
     } catch (error) {
       if (!gl.isContextLost()) {
         // The diagrams share the context, which is now in an unknown state.
@@ -210,9 +215,9 @@ export class SharedRenderer implements Renderer {
     return false;
   }
 
-  #draw(painter: WebglPainter, frame: Frame, canvas: HTMLCanvasElement): boolean {
-    this.#applyQuality();
-    const ratio = ratioFor(this.#quality.level, frame.enlarged);
+  #draw(painter: WebglPainter, { frame, isMoving = false }: Shot, canvas: HTMLCanvasElement): boolean {
+    this.#quality.recover();
+    const ratio = this.#quality.ratio(isMoving, frame.enlarged);
     const width = Math.max(1, Math.round(frame.width * ratio));
     const height = Math.max(1, Math.round(frame.height * ratio));
     const isKept = this.#kept.has(painter, width, height);
@@ -226,8 +231,7 @@ export class SharedRenderer implements Renderer {
     if (!this.#hand(canvas, width, height, ratio)) return false;
     this.#frames += 1;
     this.#retry = 0;
-    this.#quality.noteFrame();
-    if (this.isTooSlow) this.#giveUp('slow');
+    if (isMoving) this.#quality.noteFrame();
     return true;
   }
 
@@ -287,15 +291,6 @@ export class SharedRenderer implements Renderer {
     context.clearRect(0, 0, width, height);
     context.drawImage(this.#buffer, 0, this.#height - height, width, height, 0, 0, width, height);
     return true;
-  }
-
-  #applyQuality(): void {
-    this.#quality.recover();
-    const { antialias } = this.#quality.level;
-    if (antialias === this.#antialias) return;
-    this.#antialias = antialias;
-    this.#kept.dispose();
-    this.#kept = this.#keep();
   }
 
   #giveUp(reason: string): void {

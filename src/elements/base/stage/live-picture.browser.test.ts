@@ -125,6 +125,38 @@ describe('the 3D view', () => {
     assert.ok(figure.shadowRoot!.querySelector('canvas') === canvas);
   });
 
+  it('is drawn once more at full resolution when it is paused or ends after a busy moment', async () => {
+    const busyFrames = new HandFrames();
+    const { SharedRenderer } = await import('../../../scene/webgl/index.ts');
+    const busyPage = new Page(document, async (clock) => new SharedRenderer(document, clock, () => true), busyFrames);
+    define(
+      'ds-busy',
+      class extends DsToy {
+        static override page = () => busyPage;
+      },
+    );
+    // An enlarged page has a resolution to give up.
+    const figure = await show('<ds-busy until="60s" style="width: 240px; scale: 2"></ds-busy>');
+    const sharpness = async (): Promise<number> => {
+      const canvas = figure.shadowRoot!.querySelector('canvas')!;
+      return (await createImageBitmap(canvas)).width / parseFloat(canvas.style.inlineSize);
+    };
+    await until(() => (busyFrames.pass(1), isLive(figure)), '3D');
+
+    for (const stop of [() => figure.pause(), () => figure.seek(59_999)]) {
+      figure.play();
+      for (let at = 0; at < 25; at += 1) {
+        figure.engine.stage.looksChanged();
+        busyFrames.pass(1, 200);
+      }
+      assert.deepEqual([figure.playing, await sharpness()], [true, 1]);
+      void stop();
+      await until(() => (busyFrames.pass(1, 200), !figure.playing && busyFrames.asked === 0), 'rest');
+      assert.equal(await sharpness(), 2);
+    }
+    ((await busyPage.renderer()) as SharedRenderer).dispose();
+  });
+
   it('falls back to 2D while its frames are slow, but not if they are only paced, and then returns', async () => {
     const slowFrames = new TimedFrames();
     const { SharedRenderer } = await import('../../../scene/webgl/index.ts');
@@ -170,9 +202,15 @@ describe('the 3D view', () => {
 
     await fallBack();
     figure.pause();
+    await passUntil(isBack, '3D at rest, without a wait');
+
+    // A machine that stays slow does not change views with every pause.
+    figure.play();
+    await fallBack();
+    figure.pause();
     await passUntil(() => slowFrames.asked + slowFrames.timers.size === 0, 'a diagram without frames or timers');
     assert.equal(view.flatBecause, 'slow');
-    slowFrames.pass(1, 40_000);
+    slowFrames.pass(1, 160_000);
     figure.step();
     await passUntil(isBack, '3D after a step');
     renderer.dispose();

@@ -58,6 +58,7 @@ function setUp(fades = false) {
         () =>
           Promise.resolve({
             isTooSlow: true,
+            forgiveSlowness: () => undefined,
             createPainter(_document, asking) {
               client.push(asking);
               return live;

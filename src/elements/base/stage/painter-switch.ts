@@ -54,6 +54,8 @@ export class PainterSwitch {
     const live = printing ? null : this.#live;
     const painter = live && this.#paints(live, shot) ? live : this.#flat(shot);
     this.#show(painter, container, fades, viewOf(shot));
+    // No later frame would bring a resting picture back to 3D.
+    if (this.reason === 'slow' && !shot.isMoving) this.#renderer?.forgiveSlowness();
     return painter;
   }
 
