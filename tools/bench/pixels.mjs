@@ -104,6 +104,9 @@ async function open(browser, address, body, viewport = { width: 1280, height: 64
   );
   await page.goto(`${address}/bench-pixels`);
   await page.waitForFunction(() => window.seen.frames > 20, { timeout: 180_000 });
+  // A press stops the camera's first swing, which is home again 44 frames later.
+  await page.keyboard.press('Shift');
+  await page.waitForFunction(() => window.seen.frames > 70, { timeout: 180_000 });
   await page.evaluate(() => window.hold(true));
   return { page, session };
 }

@@ -37,9 +37,7 @@ describe('the automatic camera', () => {
         const bodies = picture.nodes;
         const subjects = [bodies[Math.floor(viewer.count / 3) % bodies.length]!.id];
         const now = INTERVAL * viewer.count++;
-        const pose =
-          concept.opening?.(camera.pose, frame, picture.plate, now) ??
-          viewer.moves.next(picture, frame, { subjects, asked: false, crops: false }, now, false);
+        const pose = viewer.moves.next(picture, frame, { subjects, asked: false, crops: false }, now, false);
         assert.ok(pose, where);
         assert.deepEqual(cropped(picture, camera), [], `${where}, at home`);
         assert.deepEqual(cropped(picture, cameraOf({ picture, frame, pose })), [], where);

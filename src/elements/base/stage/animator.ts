@@ -4,12 +4,13 @@ import type { Extent, extentOf } from '../../../scene/focus.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import type { TweenMode, Tweener } from '../../../scene/tweener.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
-import type { Opening } from '../../../story/concept.ts';
 import type { Naming, CameraFocusInput, Topic } from '../../../story/picture/camera-focus.ts';
 import type { staysHome } from './camera-choice.ts';
 import type { Focus, focusOf } from '../../../story/picture/topic.ts';
 import type { Viewport, ViewRequest } from '../../../story/picture/viewport.ts';
 import type { CameraMoves } from './camera-moves.ts';
+import type { Swing } from './swing.ts';
+import type { Swung } from './text-placement.ts';
 import { loadPart } from '../page/load-part.ts';
 import type { Turn } from '../view-model.ts';
 import type { Cast, offsetsBetween } from '../../../scene/glide.ts';
@@ -34,6 +35,8 @@ interface NamedTopic extends Naming {
 export class Animator {
   /** Whether playback alone has led to the latest picture. */
   plays = false;
+  /** It loads once the diagram is in 3D. */
+  swing: Swing | undefined;
   #tweener: Tweener | null = null;
   #camera: CameraMoves | null = null;
   /** The picture and what it hides, the current reading step, and when either last changed. */
@@ -54,9 +57,13 @@ export class Animator {
   /** The viewport that produced the latest pose. */
   #viewport: Viewport | undefined;
 
+  get swung(): Swung | undefined {
+    return this.swing?.labels;
+  }
+
   /** The next picture will differ even if nothing else changes. */
   get moving(): boolean {
-    return this.#tweener?.busy === true || [this.#camera, this.#viewport].some((part) => part?.moving);
+    return this.#tweener?.busy === true || [this.#camera, this.#viewport, this.swing].some((part) => part?.moving);
   }
 
   /** The camera will move once it has dwelt on its subject. */
@@ -102,22 +109,13 @@ export class Animator {
   }
 
   /** The camera pose for a picture, aimed at the current subject. Null at home. */
-  pose(
-    picture: Picture,
-    frame: Frame,
-    spoken: NamedTopic,
-    now: number,
-    transition: Transition,
-    opening?: Opening,
-  ): Pose | null {
+  pose(picture: Picture, frame: Frame, spoken: NamedTopic, now: number, transition: Transition): Pose | null {
     const cut = transition === 'cut';
     this.#viewport = undefined;
     this.#pointed = spoken.focusInput.looks.pointed ?? [];
     if (!this.#find || !this.#camera) return null;
     const { extentOf, staysHome } = this.#find;
     const still = spoken.focusInput.still || staysHome();
-    const arriving = this.#camera.open(still || cut ? undefined : opening, picture, frame, now);
-    if (arriving) return arriving;
     const focus: Focus = still
       ? { subjects: [], asked: true, crops: false }
       : this.#focusOf(spoken, picture, now, transition);

@@ -3,7 +3,6 @@ import { cameraOf, fitCamera } from '../../../scene/camera.ts';
 import { cropped } from '../../../scene/crop.ts';
 import { showsEverything } from '../../../scene/framing.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
-import { opening } from '../../overview/opening.ts';
 import { CameraMoves } from './camera-moves.ts';
 
 const builder = new PictureBuilder();
@@ -49,31 +48,6 @@ describe('the camera', () => {
     assert.equal(at(11_800, 'n3', { asked: true }), 4);
     assert.equal(at(11_900, 'n1', { cut: true }), -4);
     assert.equal(at(12_000, null, { cut: true }), null);
-  });
-
-  it('plays the opening flight once from the home pose, and aborts it on a cut or late frames', () => {
-    const fly = () => {
-      const moves = new CameraMoves();
-      return { moves, at: (ms: number, on = true) => moves.open(on ? opening : undefined, picture, frame, ms) };
-    };
-    const { moves, at } = fly();
-    assert.equal(at(500, false), null);
-    const home = fitCamera(picture.plate, frame).pose;
-    assert.ok(Math.abs(at(1000)!.distance / home.distance - 1) < 1e-6 && moves.moving);
-    assert.ok(at(3000)!.azimuth < home.azimuth - 5);
-    assert.equal(at(9000), null);
-    assert.ok(!moves.moving);
-    assert.equal(at(9100), null);
-    const slow = fly();
-    assert.deepEqual(
-      [0, 300, 600, 900].map((ms) => slow.at(ms) === null),
-      [false, false, false, true],
-      'none where frames come late',
-    );
-    const cut = fly();
-    cut.at(0);
-    assert.equal(cut.at(1000, false), null);
-    assert.equal(cut.at(1100), null);
   });
 
   it('zooms to fit the content, and immediately makes room for a joining node', () => {

@@ -16,7 +16,6 @@ import { smooth } from '../../../scene/palette.ts';
 import type { Floor, Picture } from '../../../scene/picture.ts';
 import { whileStanding } from '../../../scene/standing.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
-import type { Opening } from '../../../story/concept.ts';
 import type { Turn } from '../view-model.ts';
 import type { Focus } from '../../../story/picture/topic.ts';
 import { TurnByHand, turnedBy } from './manual-orbit.ts';
@@ -25,11 +24,6 @@ import { TurnByHand, turnedBy } from './manual-orbit.ts';
 const MIN_MOVE_INTERVAL = 2800;
 /** How long the camera waits without a subject before going home, in ms. Another often follows soon. */
 const LINGER = 1500;
-
-/** The frame interval that counts as late, in ms. */
-const LATE = 150;
-/** How many late frames the opening flight tolerates. */
-const MOST_LATE = 2;
 
 interface Move {
   readonly from: Pose;
@@ -63,14 +57,10 @@ export class CameraMoves {
 
   readonly #framing = new SteadyFraming();
   readonly #hand = new TurnByHand();
-  /** When the opening flight began. Infinity once it is over. */
-  #opened: number | null = null;
-  #flownMs = 0;
-  #late = 0;
 
   /** Whether the camera is moving, so that the next frame will differ even if nothing else changes. */
   get moving(): boolean {
-    return this.#move !== null || this.#hand.springs || Number.isFinite(this.#opened);
+    return this.#move !== null || this.#hand.springs;
   }
 
   /** Whether it has a new goal, but it is too early to move. */
@@ -141,19 +131,6 @@ export class CameraMoves {
 
     const before = pose ?? fitCamera(picture.plate, frame).pose;
     return keptInFrame(picture, frame, before, turnedBy(turn, before));
-  }
-
-  /** The pose during the one-off opening flight, or null at any other time. A cut ends the flight. */
-  open(opening: Opening | undefined, { plate }: Picture, frame: Frame, now: number): Pose | null {
-    if (opening) this.#opened ??= this.#flownMs = now;
-    if (!Number.isFinite(this.#opened)) return null;
-    // Abort the flight if too many frames are late.
-    if (now - this.#flownMs > LATE) this.#late += 1;
-    this.#flownMs = now;
-    const home = fitCamera(plate, frame).pose;
-    const pose = (this.#late <= MOST_LATE && opening?.(home, frame, plate, now - this.#opened!)) || null;
-    if (!pose) this.#opened = Infinity;
-    return pose;
   }
 
   /** Fades everything in the shot except the subjects. */

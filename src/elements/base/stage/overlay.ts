@@ -12,7 +12,7 @@ import type { Shot } from '../../../scene/view.ts';
 import type { SelectionKind } from '../events.ts';
 import type { NodePlace } from '../view-model.ts';
 import type { Translate } from '../../../story/text/strings.ts';
-import { TextPlacement } from './text-placement.ts';
+import { TextPlacement, type Swung } from './text-placement.ts';
 import { loadPart } from '../page/load-part.ts';
 import { nodeLabel } from '../../../story/text/node-label.ts';
 import type { Labels, NodeButtons } from './stage-shell.ts';
@@ -27,6 +27,12 @@ interface Look {
   readonly tall: boolean;
   /** Text scale factor. */
   readonly unit: number;
+}
+
+interface Motion {
+  /** Whether playback alone has led to the shot. */
+  readonly plays?: boolean;
+  readonly swung?: Swung | undefined;
 }
 
 export class Overlay {
@@ -64,19 +70,18 @@ export class Overlay {
   }
 
   /** Lays out a shot's labels without showing them. The first time, most of the work is compiling the code. */
-  place(shot: Shot, { tall, unit }: Look, now: number, plays = false): readonly LaidText[] {
+  place(shot: Shot, { tall, unit }: Look, now: number, { plays = false, swung }: Motion = {}): readonly LaidText[] {
     const options = { unit, badgesOnly: tall, moving: shot.isMoving === true, plays };
-    return this.#texts.place(shot.picture, this.#steady.of(shot), options, now);
+    return this.#texts.place(shot.picture, this.#steady.of(shot), options, now, swung);
   }
 
-  /** @param plays - Whether playback alone has led to this shot. */
-  show(shot: Shot, words: Words, look: Look, now: number, plays: boolean): void {
+  show(shot: Shot, words: Words, look: Look, now: number, motion: Motion): void {
     const { picture } = shot;
     const before = this.#camera;
     this.#camera = this.#steady.of(shot);
     this.#picture = picture;
     const { layouts } = this.#texts;
-    this.#shown = { texts: this.place(shot, look, now, plays), unit: look.unit };
+    this.#shown = { texts: this.place(shot, look, now, motion), unit: look.unit };
     this.#type.update(this.#shown.texts, look.unit, shot.colours);
     // The buttons depend on the same marks as the labels. In a moving picture, they may lag by one layout.
     if (layouts === this.#texts.layouts && this.#camera === before) return;

@@ -161,6 +161,12 @@ export interface Hold {
   next(laid: readonly LaidText[], scene: Scene, nowMs: number, plays: boolean): readonly LaidText[];
 }
 
+/** During a swing, labels are laid out for the camera without it, and then carried to their places. */
+export interface Swung {
+  readonly camera: Camera;
+  carry(texts: readonly LaidText[], picture: Picture, from: Camera, to: Camera): readonly LaidText[];
+}
+
 interface Look {
   /** Text scale factor, above 1 for readers who use larger text. */
   readonly unit: number;
@@ -186,12 +192,14 @@ export class TextPlacement {
   /** Its code loads after the first paint. */
   hold: Hold | undefined;
 
-  place(picture: Picture, camera: Camera, look: Look, nowMs: number): readonly LaidText[] {
-    const view = inUnits(camera, look.unit);
+  place(picture: Picture, camera: Camera, look: Look, nowMs: number, swung?: Swung): readonly LaidText[] {
+    const usual = swung?.camera ?? camera;
+    const view = inUnits(usual, look.unit);
+    const seen = inUnits(camera, look.unit);
     const { plays = false, ...rest } = look;
-    const laid = this.#placed(picture, view, rest, nowMs, camera);
+    const laid = this.#placed(picture, view, rest, nowMs, usual);
     const texts = this.hold?.next(laid, { picture, camera: view }, nowMs, plays) ?? laid;
-    return withPacketValues(texts, picture, camera, view);
+    return withPacketValues(swung?.carry(texts, picture, view, seen) ?? texts, picture, camera, seen);
   }
 
   #placed(picture: Picture, view: Camera, look: Look, nowMs: number, camera: Camera): readonly LaidText[] {
