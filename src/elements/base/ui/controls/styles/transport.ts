@@ -145,7 +145,7 @@ export const transportStyles = css`
   }
   /* Its label changes as the story goes on. With a fixed width, the scrubber stays under the reader's finger. */
   .button.main {
-    inline-size: calc(160 * var(--u));
+    inline-size: calc(172 * var(--u));
     min-inline-size: min-content;
     gap: 5px;
     padding-inline: 6px;
