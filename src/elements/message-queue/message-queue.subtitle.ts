@@ -3,7 +3,8 @@ import { effectiveAcks } from '../../models/message-queue/cluster.ts';
 import { settings as own } from '../../models/message-queue/settings.ts';
 import { attributeOf, fallbackOf } from '../../models/kernel/settings.ts';
 import { mentions } from '../../story/settings/mentions.ts';
-import { hasHeadings, producerNames } from './drawing/column-layout.ts';
+import { hasHeadings } from './drawing/column-layout.ts';
+import { producerNames } from './drawing/crowds-layout.ts';
 import type { Key, QueueMoment } from './message-queue.types.ts';
 
 type Said = Key<'set.'>;

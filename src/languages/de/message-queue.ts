@@ -254,6 +254,7 @@ export const strings: MessageQueueWords = {
   'message-queue.replicating': 'In Replikation',
   'message-queue.bookmark-of': 'Offset von {name}',
   'message-queue.more': '{count} weitere',
+  'message-queue.hidden': 'In der Queue verborgen: {count}',
   'message-queue.queued': 'In der Queue: {count}',
   'message-queue.tried': '{count}-mal versucht',
   'message-queue.try': 'Versuch {count}',

@@ -231,6 +231,7 @@ export const liveWords = {
   'message-queue.replicating': 'Replicating',
   'message-queue.bookmark-of': '{name}’s offset',
   'message-queue.more': '{count} more',
+  'message-queue.hidden': 'Hidden in the queue: {count}',
   'message-queue.queued': 'In the queue: {count}',
   'message-queue.tried': 'Tried {count} {count|time|times}',
   'message-queue.try': 'Try {count}',

@@ -251,6 +251,7 @@ export const strings: MessageQueueWords = {
   'message-queue.replicating': 'Replicando',
   'message-queue.bookmark-of': 'Offset de {name}',
   'message-queue.more': '{count} más',
+  'message-queue.hidden': 'Ocultos en la cola: {count}',
   'message-queue.queued': 'En la cola: {count}',
   'message-queue.tried': '{count} {count|intento|intentos}',
   'message-queue.try': 'Intento {count}',

@@ -220,6 +220,7 @@ export const strings: MessageQueueWords = {
   'message-queue.replicating': '复制中',
   'message-queue.bookmark-of': '{name} 的偏移量',
   'message-queue.more': '还有 {count} 条',
+  'message-queue.hidden': '队列中隐藏：{count}',
   'message-queue.queued': '队列中：{count}',
   'message-queue.tried': '已尝试 {count} 次',
   'message-queue.try': '第 {count} 次',

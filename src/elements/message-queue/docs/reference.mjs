@@ -10,7 +10,7 @@ export const layers = {
 
 export const optionalLayers = {
   headings:
-    'In `takeover` and `redelivery`, the names of the topic and the groups, and the producers as one crowd. A small topic also has its brokers as one crowd. The first group stands in a column beside its partitions.',
+    'In `takeover` and `redelivery`, the names of the topic and the groups, and the producers and the brokers as one crowd each. The picture reads from left to right: the producers, the brokers with their partitions, and the first group in a column. A phone has the crowds at the top, for one group and up to six partitions.',
   ordering:
     'In `takeover`, the order of the records, with `headings`. With `partitioner="key"`, it points out those with the first of the keys A, B, C and so on that goes to partition 0. Otherwise it numbers the records as they were sent.',
   interrupted:

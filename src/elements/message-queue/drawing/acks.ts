@@ -6,7 +6,7 @@ import { drawPackets } from '../../../story/picture/packets.ts';
 import type { Packet } from '../../../story/picture/packets.ts';
 import type { Key, QueueMoment } from '../message-queue.types.ts';
 import { messageSentence } from '../message-sentence.ts';
-import { acksRoom } from './broker-rows.ts';
+import { acksRoom, inletOf } from './broker-rows.ts';
 import { drawCrowd } from './headings.ts';
 import type { Row, Scene } from './layout.ts';
 
@@ -43,15 +43,17 @@ function factsOf(moment: QueueMoment, broker: string): Fact[] {
 }
 
 /** The line between the producers and a broker. Its words stay after the messages have arrived. */
-function drawExchange(scene: Scene, { id, replica, z }: Row, crowd: Floor, size: number): void {
-  const { state, text, layout, picture } = scene;
+function drawExchange(scene: Scene, row: Row, crowd: Floor, size: number): void {
+  const { state, text, picture } = scene;
+  const { id, replica } = row;
   const facts = factsOf(scene, replica!);
   const latest = facts.at(-1);
   if (!latest && state.controller.parts[0]!.leader !== replica) return;
 
+  const { x, z } = inletOf(scene, row);
   const points = [
-    { ...crowd, x: crowd.x - 0.8 },
-    { x: layout.endX + 0.1, z },
+    { ...crowd, x: crowd.x + 0.8 },
+    { x, z },
   ];
   const look = latest === 'missing' ? ({ tone: 'fail', dash: 'dash' } as const) : { tone: ROLES.producer.line };
   picture.paint({ form: 'line', id: `${id}/feed`, width: 0.05, arrow: true, points, ...look });
@@ -61,7 +63,7 @@ function drawExchange(scene: Scene, { id, replica, z }: Row, crowd: Floor, size:
   const y = z < crowd.z ? 0.7 : -0.3 - 0.45 * facts.length;
   picture.label({
     id: `${id}/ack`,
-    at: { x: layout.endX + 0.42 * acksRoom(scene), y, z },
+    at: { x: x - 0.36 * acksRoom(scene), y, z },
     text: facts.map((fact) => text(`message-queue.ack.${fact}`)).join('\n'),
     role: ROLE_OF[latest],
     side: 'centre',
@@ -92,17 +94,19 @@ export function drawAcks(scene: Scene, size: number): void {
   if (state.producers.size === 0) return;
 
   const [first, second = first] = layout.rows;
-  const crowd = { x: layout.endX + acksRoom(scene) - 1, z: (first!.z + second!.z) / 2 };
+  const inlet = inletOf(scene, first!);
+  const crowd = { x: inlet.x - acksRoom(scene) + 1.2, z: inlet.z + (second!.z - first!.z) / 2 };
   drawCrowd(scene, crowd);
   for (const row of layout.rows) drawExchange(scene, row, crowd, size);
 
-  const placeOf = (id: string): Floor | undefined => {
+  const placeOf = (id: string, isCopy: boolean): Floor | undefined => {
     const row = layout.rows.find(({ replica }) => replica === id);
-    return state.producers.has(id) ? crowd : row && { x: layout.endX - 0.5, z: row.z };
+    return state.producers.has(id) ? crowd : row && (isCopy ? { x: layout.endX - 0.5, z: row.z } : inletOf(scene, row));
   };
   const packetOf = ({ message }: { readonly message: Message }): Packet | null => {
     const look = lookOf(message);
-    const ends = { from: placeOf(message.from), to: placeOf(message.to) };
+    const isCopy = message.kind === 'fetch-reply';
+    const ends = { from: placeOf(message.from, isCopy), to: placeOf(message.to, isCopy) };
     return look && { ...look, ...ends, rides: true, spoken: messageSentence(message, scene) };
   };
   drawPackets(scene, picture, { packetOf });

@@ -74,7 +74,11 @@ export function drawBookmarks(
     const place = lane.placeOf(offset);
     const together = lane.cursors.filter((other) => lane.placeOf(other.offset) === place);
     const aside = (together.indexOf(cursor) - (together.length - 1) / 2) * Math.min(2.1 * half, 0.6 / together.length);
-    const x = (place < 0 ? layout.tilesX - (rows.length > 2 ? 0.66 : 0.78) : tileX(layout, place - 0.5)) + aside * size;
+    const x =
+      (place < 0
+        ? layout.tilesX - (layout.isColumn ? 0.88 : rows.length > 2 ? 0.66 : 0.78)
+        : tileX(layout, place - 0.5)) +
+      aside * size;
     const id = `${lane.id}/bookmark/${name}`;
     const role = groupRole(index);
     picture.prop({ id, body, amount: (index % 3) / 2, x, z: lane.z, size, role, node: members[0]!, shadow: false });
@@ -123,7 +127,7 @@ export function nameBookmarks(scene: Scene, marks: readonly Bookmark[], letterin
 export function explainBookmark(scene: Scene, [mark]: readonly Bookmark[], aside = 0): void {
   if (!mark) return;
   const { id, x, lane, role } = mark;
-  const at = { x: x - aside, y: 1.1 * scene.layout.size, z: lane.z };
+  const at = { x: x - aside, y: (scene.layout.rows.length > 2 ? 1.1 : 1.35) * scene.layout.size, z: lane.z };
   const look = { role, side: 'centre', priority: 'detail', ground: 'plain', small: true, sure: true } as const;
   scene.picture.label({
     id: `${id}/name`,

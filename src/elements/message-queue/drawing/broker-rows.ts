@@ -1,15 +1,26 @@
 /** A row for each broker, as far as it can be drawn before the element's code has loaded. */
 import { causeway } from '../../../scene/ground/outlines.ts';
-import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { adds } from '../../../story/picture/layers.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
-import { crowdRoom, levelled, roomFor } from './column-layout.ts';
-import { cached, finished, sceneOf, SLAB } from './layout.ts';
-import type { Layout, Scene } from './layout.ts';
+import { levelled } from './column-layout.ts';
+import { crowdRoom, roomFor } from './crowds-layout.ts';
+import { cached, finished, placeOf, sceneOf, SLAB } from './layout.ts';
+import type { Layout, Row, Scene } from './layout.ts';
 import { drawBroker } from './nodes.ts';
 
-/** The width that the layer `acks` needs after the shelves, for its lines and the producers. */
-export const acksRoom = ({ tall }: QueueMoment): number => (tall ? 6 : 5.2);
+/** The width that the layer `acks` needs before the brokers, for its lines and the producers. */
+export const acksRoom = ({ tall }: QueueMoment): number => (tall ? 6 : 4.9);
+
+/** From where a broker's name begins to the middle of its body. */
+const namesRoom = (moment: QueueMoment): number =>
+  roomFor(moment, [...moment.state.brokers.keys()].map(moment.name)) + (moment.tall ? 1.6 : 1);
+
+/** Where a line from the producers ends: before the name of the row's broker. */
+export const inletOf = (scene: Scene, { replica, z }: Row): Floor => ({
+  x: placeOf(scene.layout, replica!).x - namesRoom(scene),
+  z: z - 0.9,
+});
 
 /** A broker without a replica of the first partition has a shorter shelf. */
 const shelvesOf = ({ places, rows, tilesX, endX }: Layout) =>
@@ -19,18 +30,18 @@ const shelvesOf = ({ places, rows, tilesX, endX }: Layout) =>
   });
 
 function layoutOf(moment: QueueMoment): Layout {
-  const { state, tall, name } = moment;
+  const { state, tall } = moment;
   const ids = [...state.brokers.keys()];
   const { replicas } = state.controller.parts[0]!;
   const hasAcks = adds(moment, 'acks');
   // The acknowledgements widen the picture, so its rows spread out to fill a large stage.
   const pitch = Math.max(2.7, Math.min(hasAcks && !tall ? 4.8 : 4.4, 15 / ids.length));
-  const x = roomFor(moment, ids.map(name)) + 1;
+  const x = (hasAcks ? acksRoom(moment) : 1.4 * crowdRoom(moment)) + namesRoom(moment);
   // With one partition on a few brokers, the words on the shelves need less room.
   const isBrief = state.config.partitions === 1 && ids.length <= Math.min(3, replicas.length);
   const tilesX = x + (tall ? (isBrief && hasAcks ? 5 : 5.8) : isBrief ? 3.9 : 6.2);
   const endX = tilesX + (tall || hasAcks ? 4.2 : 5);
-  const width = endX + (hasAcks ? acksRoom(moment) : 1.2 * crowdRoom(moment));
+  const width = endX + 0.1;
 
   return cached(moment, ['brokers', x, width, replicas], () => {
     const draft = {

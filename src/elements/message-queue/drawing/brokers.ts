@@ -1,12 +1,14 @@
 /** The partitions that each broker leads and follows, and its replica of the first partition. */
 import type { LabelMark, PictureBuilder } from '../../../scene/picture.ts';
+import { ROLES } from '../../../scene/roles.ts';
 import { adds, hiddenAt } from '../../../story/picture/layers.ts';
 import { hasJustCrashed } from '../handover.ts';
 import { laneName, laneValues } from '../lane-names.ts';
 import type { Key, QueueMoment } from '../message-queue.types.ts';
 import { drawAcks } from './acks.ts';
-import { drawBrokerRows } from './broker-rows.ts';
-import { drawHeading, drawProducers, shortLanes } from './headings.ts';
+import { drawBrokerRows, inletOf } from './broker-rows.ts';
+import { crowdRoom } from './crowds-layout.ts';
+import { drawCrowd, drawHeading, shortLanes } from './headings.ts';
 import { drawRecords, laneOf } from './lane.ts';
 import { placeOf, tileX } from './layout.ts';
 import type { Row, Scene } from './layout.ts';
@@ -63,6 +65,21 @@ function drawOutcome(scene: Scene, row: Row, from: number): void {
   else say('handover.leads', { ...toLeader, role: 'ok' });
 }
 
+/** The producers, with a line to the row that they write to. */
+function drawProducers(scene: Scene, fed: readonly Row[]): void {
+  const { state, tall, layout, picture } = scene;
+  if (tall || state.producers.size === 0) return;
+
+  const [first, last] = [layout.rows[0]!, layout.rows.at(-1)!].map((row) => inletOf(scene, row));
+  const at = { x: first!.x - 0.9 * crowdRoom(scene), z: (first!.z + last!.z) / 2 };
+  drawCrowd(scene, at);
+  for (const row of fed) {
+    const end = inletOf(scene, row);
+    const points = [at, { ...at, x: end.x - 0.8 }, { ...end, x: end.x - 0.8 }, end];
+    picture.paint({ form: 'line', id: `${row.id}/feed`, tone: ROLES.producer.line, width: 0.05, arrow: true, points });
+  }
+}
+
 export function drawBrokers(moment: QueueMoment, picture: PictureBuilder): void {
   const { state, name } = moment;
   const scene = drawBrokerRows(moment, picture);
@@ -71,7 +88,7 @@ export function drawBrokers(moment: QueueMoment, picture: PictureBuilder): void 
 
   const led = layout.rows.filter(({ replica }) => replica === state.controller.parts[0]!.leader);
   if (adds(moment, 'acks')) drawAcks(scene, dutySize(scene));
-  else drawProducers(scene, led, layout.endX, 1);
+  else drawProducers(scene, led);
 
   // The last records of the crashed leader stay in view, however many more arrive.
   const first = state.brokers.get('b1')!;
@@ -91,7 +108,7 @@ export function drawBrokers(moment: QueueMoment, picture: PictureBuilder): void 
     drawRecords(scene, laneOf(moment, row, { ...shown, tiles }, []));
   }
 
-  const under = { x: tileX(layout, 1.5), y: -1.4, z: layout.rows.at(-1)!.z };
+  const under = { x: tileX(layout, 1.5), y: -1.15, z: layout.rows.at(-1)!.z };
   drawHeading(scene, 'P0/name', under, laneName(name, 0));
   if (hasCrashed && !hiddenAt(moment).has('cause')) drawOutcome(scene, layout.rows[0]!, from);
 }

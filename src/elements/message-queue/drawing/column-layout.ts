@@ -3,15 +3,22 @@
  * lines do not cross. The other groups stand in front.
  */
 import type { Floor } from '../../../scene/picture.ts';
-import { parseNames } from '../../../story/text/node-names.ts';
 import { adds } from '../../../story/picture/layers.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
+import {
+  apronOf,
+  brokersGround,
+  crowdRoom,
+  crowdsOf,
+  hasBrokerCrowd,
+  rearOf,
+  roomFor,
+  TOP_ROW,
+} from './crowds-layout.ts';
 import { membersOf } from './groups.ts';
 import { groundOf, spacedLayout } from './lanes-layout.ts';
 import { cached, finished, MOST_LANES } from './layout.ts';
 import type { Draft, Layout } from './layout.ts';
-import { listedKind } from '../../../story/text/node-kinds.ts';
-import { nodeKinds } from '../node-kinds.ts';
 
 /** The layers that point at records need the same room as the headings, so they bring those with them. */
 export const hasHeadings = (moment: Parameters<typeof adds>[0]): boolean =>
@@ -21,44 +28,6 @@ export const hasHeadings = (moment: Parameters<typeof adds>[0]): boolean =>
 function castOf({ state }: QueueMoment) {
   const [first = [], ...others] = [...state.groups.keys()].map((name) => membersOf(state, name));
   return state.config.mode === 'queue' ? { beside: [first, ...others].flat(), others: [] } : { beside: first, others };
-}
-
-/** The width that the longest of these names needs. */
-export const roomFor = ({ tall }: QueueMoment, names: readonly string[]): number =>
-  Math.min(20, Math.max(6, ...names.map(({ length }) => length))) * (tall ? 0.36 : 0.27);
-
-/** The producers that `names` refers to. They come first in a list, unless it names another kind of node. */
-function namedProducers(settings: QueueMoment['settings'], count: number): string[] {
-  const { inOrder, byId } = parseNames(String(settings['names'] ?? ''));
-  const listed = listedKind(nodeKinds, inOrder, settings) ? [] : inOrder;
-  return Array.from({ length: count }, (_, nth) => `p${nth + 1}`).filter((id, nth) => listed[nth] || byId.has(id));
-}
-
-/** The names that the author gave to producers. One such as “Producer 2” says no more than their number does. */
-export const producerNames = ({ state, settings, name, text }: QueueMoment): string[] =>
-  namedProducers(settings, state.producers.size)
-    .map(name)
-    .filter((given) => given.replace(/\s\d$/, '') !== text('role.producer'));
-
-/** The width of the producers' crowd, for which a phone has no room. */
-export const crowdRoom = (moment: QueueMoment): number =>
-  moment.tall ? 0 : Math.max(3.2, roomFor(moment, producerNames(moment)) + 0.5);
-
-/** The width of the brokers' crowd, between the producers and the lanes. */
-export const BROKERS_ROOM = 3;
-
-/** Only a small topic has room for the brokers' crowd. On a phone, it stands in front of the lanes, beside the producers. */
-export function hasBrokerCrowd(moment: QueueMoment): boolean {
-  const { config, members, groups } = moment.state;
-  const isSmall = config.mode === 'stream' && Math.max(config.partitions, members.size) <= 3 && groups.size === 1;
-  const isFrontTaken = moment.tall && (adds(moment, 'interrupted') || producerNames(moment).length > 0);
-  return isSmall && !isFrontTaken && !adds(moment, 'ordering');
-}
-
-/** What that crowd adds on each side. A wider picture is drawn smaller, so the consumers' names need more of it too. */
-function roomForBrokers(moment: QueueMoment) {
-  if (!hasBrokerCrowd(moment)) return { left: 0, right: 0, front: 0 };
-  return moment.tall ? { left: 0.5, right: 0.2, front: 5.2 } : { left: BROKERS_ROOM + 0.4, right: 1.2, front: 0 };
 }
 
 /** Seen from straight ahead, each row stays level with its name. */
@@ -78,30 +47,71 @@ function lanesInOrder({ state: { config, groups } }: QueueMoment, ids: readonly 
   return lanes.sort((a, b) => ownerOf(a) - ownerOf(b) || (a % ids.length) - (b % ids.length));
 }
 
-/** A phone has no width to spare, but the few consumers of a queue leave room under each. */
-const hasNamesBelow = ({ tall, state }: QueueMoment): boolean =>
-  tall && state.config.mode === 'queue' && state.members.size <= 3;
+/** Names under a few consumers leave the width to the picture. The name of a group would need the same place. */
+function hasNamesBelow({ tall, state: { config, members, groups } }: QueueMoment): boolean {
+  if (members.size > 3) return false;
+  return config.mode === 'queue' ? tall : groups.size === 1 && groups.has('A');
+}
 
-function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number): Draft {
-  const { tall, state } = moment;
+/** How the lanes and the consumers share the depth, and how large that lets them be. */
+function depthsOf(moment: QueueMoment, lanes: number) {
+  const { tall } = moment;
   const { beside, others } = castOf(moment);
-  const inFront = others.flat();
-  const most = Math.max(lanes.length, beside.length);
-  const extra = roomForBrokers(moment);
-  const room = (tall ? 19.5 : 16.5) - (inFront.length > 0 ? 4.5 : 0) - extra.front;
-  const pitch = Math.max(1.6, Math.min(tall ? 5.8 : 5.2, room / most));
+  const hasFront = others.flat().length > 0;
+  const hasTopRow = tall && hasBrokerCrowd(moment);
+  const most = Math.max(lanes, beside.length);
+  const room = (tall ? 19.5 : 16.5) - (hasFront ? 4.5 : 0) - (hasTopRow ? TOP_ROW : 0);
+  const pitch = Math.max(1.6, Math.min(tall ? 5.8 : 5.5, room / most));
   const depth = most * pitch;
   // A lane is level with its reader, which leaves the idle consumers below the last lane.
   const zOf = (nth: number, count = most): number => ((nth + 0.5) / count - 0.5) * depth;
 
   const size = Math.min(1.35, pitch / 1.75);
-  const scale = Math.min(inFront.length > 0 ? 0.75 : 0.95, depth / beside.length / 3.5);
-  // A phone draws a deep scene smaller, but not the names of its lanes.
-  const nameRoom = lanes.length === 0 ? 0 : !tall ? 1.3 : inFront.length > 0 ? 2.7 : 1.7;
-  const tilesX = extra.left + nameRoom + 2.5 + (lanes.length === 0 ? 0 : crowdRoom(moment));
-  const endX = tilesX + (tall ? 5.1 : 6.6);
-  const memberX = endX + (lanes.length === 0 ? 2.6 : tall ? 1.7 : 2.4);
-  const width = memberX + 0.8 + sideRoom + extra.right;
+  const isStacked = lanes > 0 && hasNamesBelow(moment);
+  const largest = hasFront ? 0.75 : isStacked && !tall ? 1.1 : 0.95;
+  const stackedDepth = tall ? 6.2 : 5;
+  const scale = Math.min(largest, depth / beside.length / (isStacked ? stackedDepth : 3.5));
+
+  const back = Math.min(-depth / 2, zOf(0) - rearOf(moment, size));
+  const front = hasFront ? depth / 2 + 8 : zOf(most - 1) + apronOf(lanes || 3);
+  const headroom = tall ? 2.7 : pitch < 4 ? 2.4 : 1.6;
+  const extent = hasTopRow ? { back: zOf(0) - TOP_ROW - 1.3, front, headroom: 0.9 } : { back, front, headroom };
+  return { depth, zOf, size, scale, extent };
+}
+
+/** The room for a lane's name, the length of its records, the gap to its reader, and any margin after the names. */
+function widthsOf(moment: QueueMoment, lanes: number) {
+  const { tall, state } = moment;
+  if (lanes === 0) return { nameRoom: 0, length: tall ? 5.1 : 6.6, gap: 2.6, margin: 0 };
+
+  // A wide or deep scene is drawn smaller, but not its names. A line to a reader must pass a name that is under another.
+  const isStacked = hasNamesBelow(moment);
+  const saved = isStacked && lanes <= 3 ? 0.25 : 0;
+  const nameRoom = (state.groups.size > 1 ? 2.7 : 1.7) - saved;
+  if (tall) return { nameRoom, length: 5.1, gap: isStacked ? 2.3 : 1.7, margin: 0 };
+  return {
+    nameRoom: 1.4 - saved,
+    ...(isStacked ? { length: 5.9, gap: 2.5, margin: 0 } : { length: 6.6, gap: 2.4, margin: 1.1 }),
+  };
+}
+
+function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number): Draft {
+  const { tall, state } = moment;
+  const { beside, others } = castOf(moment);
+  const inFront = others.flat();
+  const { depth, zOf, size, scale, extent } = depthsOf(moment, lanes.length);
+  const { nameRoom, length, gap, margin } = widthsOf(moment, lanes.length);
+  const rows = lanes.map((partition, nth) => ({ id: `P${partition}`, partition, replica: null, z: zOf(nth) }));
+
+  const crowds = crowdsOf(
+    moment,
+    rows.map(({ z }) => z),
+    scale,
+  );
+  const tilesX = crowds.headX + nameRoom + 2.4;
+  const endX = tilesX + length;
+  const memberX = endX + gap;
+  const width = memberX + 0.8 + sideRoom + margin;
 
   const column = (ids: readonly string[], x: number) =>
     ids.map((id, nth): [string, Floor] => [id, { x, z: zOf(nth, ids.length) }]);
@@ -112,17 +122,12 @@ function arrange(moment: QueueMoment, lanes: readonly number[], sideRoom: number
   );
 
   return {
-    extent: {
-      width,
-      back: -depth / 2,
-      front: depth / 2 + (inFront.length > 0 ? 8 : 1.6) + extra.front,
-      headroom: tall || pitch < 4 ? 2.2 : 1.6,
-    },
-    places: new Map([...column([...state.brokers.keys()], 1), ...column(beside, memberX), ...rank]),
-    rows: lanes.map((partition, nth) => ({ id: `P${partition}`, partition, replica: null, z: zOf(nth) })),
+    extent: { ...extent, width },
+    places: new Map([...crowds.places, ...column([...state.brokers.keys()], 1), ...column(beside, memberX), ...rank]),
+    rows,
     size,
     letters: 3,
-    earlierX: tilesX - 0.2,
+    earlierX: tilesX - (lanes.length > 0 ? 0.45 : 0.2),
     tilesX,
     endX,
     slots: Math.max(5, Math.floor((endX - tilesX) / size)),
@@ -151,9 +156,30 @@ export function columnLayout(moment: QueueMoment): Layout | undefined {
   const heading = roomFor(moment, [moment.text('message-queue.group', { name: state.config.groups[0]?.name ?? '' })]);
   const nameRoom = roomFor(moment, beside.map(name));
   const sideRoom = hasNamesBelow(moment) ? nameRoom / 2 - 0.8 : Math.max(nameRoom, heading - 2.3);
-  return cached(moment, ['column', lanes, sideRoom, crowdRoom(moment), hasBrokerCrowd(moment)], () =>
-    levelled(finished(arrange(moment, lanes, sideRoom), (each) => groundOf(state, each))),
+  return cached(
+    moment,
+    [
+      'column',
+      lanes,
+      sideRoom,
+      crowdRoom(moment),
+      hasBrokerCrowd(moment),
+      hasNamesBelow(moment),
+      adds(moment, 'interrupted'),
+    ],
+    () =>
+      levelled(
+        finished(arrange(moment, lanes, sideRoom), (each) => [
+          ...brokersGround(moment, each),
+          ...groundOf(state, each),
+        ]),
+      ),
   );
 }
 
-export const takeoverLayout = (moment: QueueMoment): Layout => columnLayout(moment) ?? spacedLayout(moment);
+export function takeoverLayout(moment: QueueMoment): Layout {
+  const layout = columnLayout(moment) ?? spacedLayout(moment);
+  // Lanes that fill the stage would leave the callout no room above them.
+  if (layout.isColumn || layout.rows.length < 3) return layout;
+  return { ...layout, plate: { ...layout.plate, headroom: layout.rows.length > 3 ? 3 : 2 } };
+}

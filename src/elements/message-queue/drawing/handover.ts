@@ -47,7 +47,7 @@ function drawMove(scene: Scene, member: string, heirs: Iterable<string>, message
   picture.label({
     ...fact('fail', 'left'),
     id: `${member}/left`,
-    at: { ...from, x: from.x - 0.6, y: 0.5 },
+    at: { ...from, x: from.x - 0.3, y: 0.5 },
     text: text('message-queue.handover.unacked'),
   });
   return from;
@@ -67,13 +67,18 @@ export function drawHandover(scene: Scene): boolean {
   const row = owned && rowOf(layout, state, owned.partition);
   if (owned?.heir && row) {
     const values = { name: name(owned.heir), lane: laneName(name, owned.partition) };
-    point(
-      { x: layout.isColumn ? layout.endX - 2.4 : layout.tilesX - 1, y: 0, z: row.z },
-      'ok',
+    const words =
       owned.inherited > 1
         ? text('message-queue.handover.reads-several', { name: values.name, count: owned.inherited })
-        : text('message-queue.handover.reads', values),
-    );
+        : text('message-queue.handover.reads', values);
+    // It stands above all records, and its line runs down behind the last of them, to where the reader's line begins.
+    const end = { x: layout.endX, y: 0, z: row.z };
+    picture.label({
+      ...callout('ok'),
+      text: words,
+      at: { ...end, y: (scene.tall ? 0.95 : 1.15) * layout.size, z: layout.rows[0]!.z },
+      pointsAt: end,
+    });
   } else if (all && all.size > 1) {
     const at = drawMove(scene, member.id, all.values());
     point({ ...at, y: 1.4 }, 'ok', text('message-queue.handover.several', { count: all.size }));
@@ -81,7 +86,11 @@ export function drawHandover(scene: Scene): boolean {
     const values = { name: name(again.heir), number: again.message.slice(1) };
     if (again.wasHeld) drawMove(scene, member.id, [again.heir], again.message);
     const { x, z, size } = heldPlace(layout, again.heir);
-    point({ x, y: 0.7 * size, z }, 'ok', text('message-queue.handover.redelivered', values));
+    const at = { x, y: 0.7 * size, z };
+    // Beside a consumer in front, the callout would touch the name of the queue.
+    const lower = layout.isColumn &&
+      z > layout.middle + 1 && { at: { x: x - 3, y: -1.7, z }, pointsAt: { x: x - 0.3 * size, y: 0.1, z } };
+    picture.label({ ...callout('ok'), at, text: text('message-queue.handover.redelivered', values), ...lower });
   } else if (lost.length > 0) {
     const values = { name: name(member.id), count: lost.length };
     point(drawLeft(scene, member.id, lost, 'fail'), 'fail', text('message-queue.handover.lost', values));

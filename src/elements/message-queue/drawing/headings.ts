@@ -5,19 +5,17 @@ import { pillar } from '../../../scene/ground/outlines.ts';
 import type { Floor, Point, Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { adds, hiddenAt } from '../../../story/picture/layers.ts';
-import { BROKERS_ROOM, crowdRoom, hasBrokerCrowd, producerNames, roomFor } from './column-layout.ts';
+import { apronOf, producerNames, roomFor } from './crowds-layout.ts';
 import { groupRole, membersOf } from './groups.ts';
-import { placeOf } from './layout.ts';
-import type { Row, Scene } from './layout.ts';
+import { BROKERS_GROUND, headX, placeOf, SLAB } from './layout.ts';
+import type { Scene } from './layout.ts';
 import { drawNodes } from './nodes.ts';
 
-export const drawHeading = (
-  { picture }: Pick<Scene, 'picture'>,
-  id: string,
-  at: Point,
-  text: string,
-  role: Role = 'text',
-) => picture.label({ id, at, text, role, side: 'centre', priority: 'fact', ground: 'plain', strong: true, sure: true });
+const headingOf = (id: string, at: Point, text: string, role: Role = 'text') =>
+  ({ id, at, text, role, side: 'centre', priority: 'fact', ground: 'plain', strong: true, sure: true }) as const;
+
+export const drawHeading = ({ picture }: Pick<Scene, 'picture'>, ...heading: Parameters<typeof headingOf>) =>
+  picture.label(headingOf(...heading));
 
 /** A list such as `P0 P3` or `P0–P5`, where there is no room for the lanes' names. */
 export function shortLanes(partitions: readonly number[]): string {
@@ -31,71 +29,64 @@ export function shortLanes(partitions: readonly number[]): string {
 export const hasReceipts = ({ settings, state, layout }: Scene): boolean =>
   adds({ settings }, 'interrupted') && Math.max(state.members.size, layout.rows.length) <= 3 && state.groups.size === 1;
 
+/** The size of the body that stands for a crowd. */
+const crowdSize = ({ layout }: Scene): number => Math.max(0.95, 1.1 * layout.memberScale);
+
 /** The producers as one body, with their names or their number under it. */
 export function drawCrowd(scene: Scene, at: Floor): void {
   const { state, text, picture } = scene;
-  picture.island({ id: 'producers/pillar', outline: pillar(at, 0.8), drop: 0.16 });
-  picture.prop({ ...at, id: 'producers', body: ROLES.producer.form, role: 'producer', size: 0.85 });
+  const size = crowdSize(scene);
+  picture.island({ id: 'producers/pillar', outline: pillar(at, 0.8 * size), drop: SLAB });
+  picture.prop({ ...at, id: 'producers', body: ROLES.producer.form, role: 'producer', size });
 
   const lines = producerNames(scene)[0]
     ? [...state.producers.keys()].map(scene.name)
     : [text('message-queue.set.producers', { value: state.producers.size })];
-  lines.forEach((line, nth) => drawHeading(scene, `producers/${nth}`, { ...at, y: -1.1 - 0.8 * nth }, line));
-}
-
-/** The producers, to the left (-1) or right (1) of `x`, with a line to each row that they write to. */
-export function drawProducers(scene: Scene, fed: readonly Row[], x: number, side: -1 | 1): void {
-  const { state, tall, layout, picture } = scene;
-  if (tall || state.producers.size === 0) return;
-
-  const at = { x: x + side * (0.45 + crowdRoom(scene) / 2), z: (layout.rows[0]!.z + layout.rows.at(-1)!.z) / 2 };
-  drawCrowd(scene, at);
-
-  const bend = x + side * 0.4;
-  for (const { id, z } of fed) {
-    const points = [at, { ...at, x: bend }, { x: bend, z }, { x, z }];
-    picture.paint({ form: 'line', id: `${id}/feed`, tone: ROLES.producer.line, width: 0.05, arrow: side > 0, points });
-  }
+  lines.forEach((line, nth) => drawHeading(scene, `producers/${nth}`, { ...at, y: -1.05 - 0.8 * nth }, line));
 }
 
 /** The brokers as one body, with their number under it. */
-function drawBrokerCrowd(scene: Scene, at: Floor): void {
+function drawBrokerCrowd(scene: Scene, at: Floor, hasGround: boolean): void {
   const { state, text, picture } = scene;
   const role = [...state.brokers.values()].some(({ up }) => up) ? 'broker' : 'crashed';
-  picture.island({ id: 'brokers/pillar', outline: pillar(at, 0.9), drop: 0.16 });
-  picture.prop({ ...at, id: 'brokers', body: ROLES.broker.form, role, size: 1 });
-  drawHeading(scene, 'brokers', { ...at, y: -1.1 }, text('message-queue.set.brokers', { value: state.brokers.size }));
+  if (!hasGround) picture.island({ id: 'brokers/pillar', outline: pillar(at, 0.9), drop: SLAB });
+  picture.prop({ ...at, id: 'brokers', body: ROLES.broker.form, role, size: 1.15 * crowdSize(scene) });
+  drawHeading(scene, 'brokers', { ...at, y: -1.05 }, text('message-queue.set.brokers', { value: state.brokers.size }));
 }
 
-/** The way of a record to the lanes, whose heads are at `x`: from the producers, through the brokers that hold them. */
-function drawSources(scene: Scene, x: number): void {
+/** The way of a record to the lanes: from the producers, through the brokers that hold them. */
+function drawSources(scene: Scene): void {
   const { state, tall, layout, picture } = scene;
-  if (!hasBrokerCrowd(scene)) return drawProducers(scene, layout.rows, x, -1);
+  const brokers = layout.places.get('brokers');
+  if (!brokers) return;
 
-  const bend = x - 0.4;
-  const middle = (layout.rows[0]!.z + layout.rows.at(-1)!.z) / 2;
-  const brokers = tall ? { x: x + 1.5, z: layout.plate.depth / 2 - 2.2 } : { x: x - 1.9, z: middle };
-  drawBrokerCrowd(scene, brokers);
-  for (const { id, z } of layout.rows) {
-    const points = [brokers, { ...brokers, x: bend }, { x: bend, z }, { x, z }];
-    picture.paint({ form: 'line', id: `${id}/held`, tone: ROLES.broker.line, width: 0.07, points });
+  drawBrokerCrowd(scene, brokers, layout.islands[0]!.id === BROKERS_GROUND);
+  const x = headX(layout);
+  // On a phone, these lines would cross the names of the lanes.
+  for (const { id, z } of tall ? [] : layout.rows) {
+    const points = [brokers, { ...brokers, x: x - 0.35 }, { x: x - 0.35, z }, { x, z }];
+    picture.paint({ form: 'line', id: `${id}/held`, tone: ROLES.broker.line, width: 0.05, points });
   }
   if (state.producers.size === 0) return;
 
-  const producers = { ...brokers, x: tall ? x + 7 : x - BROKERS_ROOM - 0.6 - crowdRoom(scene) / 2 };
-  const points = [producers, { ...brokers, x: brokers.x + (tall ? 1 : -1) }];
+  const producers = placeOf(layout, 'producers');
+  const points = [producers, { ...brokers, x: brokers.x - 0.85 * crowdSize(scene) }];
   drawCrowd(scene, producers);
-  picture.paint({ form: 'line', id: 'producers/feed', tone: ROLES.producer.line, width: 0.05, arrow: true, points });
+  picture.paint({ form: 'line', id: 'producers/feed', tone: ROLES.producer.line, width: 0.06, arrow: true, points });
 }
+
+/** The groups after the first stand in front of the lanes, and have no lines to them. */
+const isInFront = ({ config, groups }: Scene['state'], { group }: Member): boolean =>
+  config.mode === 'stream' && groups.get(group)!.index > 0;
 
 /** What stands under a consumer's name. */
 function memberCaption({ state, text, layout }: Scene, member: Member): string {
   const { id, claims, hand } = member;
-  if (layout.nameSides?.[id])
+  if (isInFront(state, member))
     return memberState(state, member) === 'idle' ? text('message-queue.state.idle') : shortLanes([...claims.keys()]);
 
   // In a long column, a second line would reach the next name.
-  const hasRoom = state.members.size <= 4 || id === [...state.members.keys()].at(-1);
+  const hasRoom = !layout.nameSides?.[id] && (state.members.size <= 4 || id === [...state.members.keys()].at(-1));
   return hand.length > 1 && hasRoom ? text('message-queue.holds', { count: hand.length }) : '';
 }
 
@@ -103,13 +94,13 @@ function memberCaption({ state, text, layout }: Scene, member: Member): string {
 function drawIdle(scene: Scene): void {
   const { state, text, layout } = scene;
   for (const member of state.members.values()) {
-    if (memberState(state, member) !== 'idle' || layout.nameSides?.[member.id]) continue;
+    if (memberState(state, member) !== 'idle' || isInFront(state, member)) continue;
 
     const { x, z } = placeOf(layout, member.id);
     drawHeading(
       scene,
       `${member.id}/idle`,
-      { x: x - 1.1 - layout.memberScale, y: 0.2, z },
+      { x: x - 0.85 - 0.8 * layout.memberScale, y: 0.2, z },
       text('message-queue.state.idle'),
       'warn',
     );
@@ -123,12 +114,13 @@ function drawHeadings(scene: Scene): void {
 
   const topic = text(`message-queue.${top ? 'topic' : 'subtitle-queue'}`, { topic: state.config.topic });
   // Under the lanes, a long name is clear of the records and the callout.
-  const at = { x: (tilesX + endX) / 2 - (top ? 1.85 : 0), y: top ? -1.35 : -1.1, z: rows.at(-1)?.z ?? middle };
-  drawHeading(scene, 'topic', hasReceipts(scene) || hasBrokerCrowd(scene) ? { ...at, y: -2.3 } : at, topic);
   if (top) {
-    drawSources(scene, tilesX - 3.7);
+    const z = rows.at(-1)!.z + (hasReceipts(scene) ? 3.7 : apronOf(rows.length) - 1.3);
+    const at = { x: headX(layout) + 0.1, y: 0, z };
+    scene.picture.label({ ...headingOf('topic', at, topic), side: 'right' });
+    drawSources(scene);
     drawIdle(scene);
-  }
+  } else drawHeading(scene, 'topic', { x: (tilesX + endX) / 2, y: -0.85, z: middle }, topic);
   if (hiddenAt(scene).has('groups')) return;
 
   for (const { name, index } of state.groups.values()) {

@@ -21,29 +21,30 @@ function underline({ state, layout, picture }: Scene, mark: Bookmark, gap: numbe
 const labelOf = ({ lane }: Bookmark, at: Point, text: string, side: LabelMark['side']) =>
   ({ id: `${lane.id}/lag`, at, text, role: 'text', side, ground: 'plain' }) as const;
 
+/** Writes under the dashes from their start, as far as the names at both ends of the lane allow. */
+function nameUnderline({ layout, picture }: Scene, mark: Bookmark, z: number, text: string): void {
+  const x = Math.min(Math.max(mark.x, layout.tilesX + 0.3), layout.endX - 0.19 * text.length);
+  const label = labelOf(mark, { x, y: -0.35 * layout.size, z }, text, 'right');
+  picture.label({ ...label, role: mark.role, priority: 'note', sure: true, small: true });
+}
+
 /** Underlines each group's lag. The first lane names the longest line. */
 export function drawLagLines(scene: Scene, marks: readonly Bookmark[]): void {
-  const { text, tall, layout, picture } = scene;
+  const { text, tall, layout } = scene;
   const [oldest] = [...marks].sort((a, b) => a.offset - b.offset);
   for (const mark of marks) {
-    const end = underline(scene, mark, 0.7);
+    const end = underline(scene, mark, 0.5);
     if (!end || tall || mark !== oldest || mark.place < 0 || mark.lane.id !== layout.rows[0]!.id) continue;
-    const at = { x: mark.x - 0.3, y: 0, z: end.z };
-    picture.label({ ...labelOf(mark, at, text('message-queue.lag'), 'left'), priority: 'hint', small: true });
+    const front = end.z + 0.24 * (marks.at(-1)!.index - mark.index) * layout.size;
+    nameUnderline(scene, mark, front, text('message-queue.lag'));
   }
 }
 
 /** Underlines the lag of a lane's only group, and counts it. Returns whether there is room for that. */
 export function drawLagCount(scene: Scene, mark: Bookmark): boolean {
-  const { text, layout, picture } = scene;
   const end = underline(scene, mark, 0.4);
-  if (!end) return false;
-  const x = Math.max((mark.x + end.x) / 2, mark.x + 0.9 * layout.size);
-  // Near the end of the lane it would touch the reader's name, so it goes before the bookmark.
-  const at = { x: x > layout.endX - 1.7 ? mark.x - 1.1 : x, y: -0.3 * layout.size, z: end.z };
-  const label = labelOf(mark, at, text('message-queue.lag-count', { count: mark.lag }), 'centre');
-  picture.label({ ...label, role: mark.role, priority: 'note', sure: true, small: true });
-  return true;
+  if (end) nameUnderline(scene, mark, end.z, scene.text('message-queue.lag-count', { count: mark.lag }));
+  return end !== undefined;
 }
 
 /** A bracket on the shelf's face, from a lone bookmark to the end of the pile of later records. */

@@ -42,6 +42,8 @@ interface Needs {
   readonly nameRoom?: number;
   /** The width to the right of the first group, if its names stand there. */
   readonly sideRoom?: number;
+  /** The width to the left of the brokers, if their names stand there. */
+  readonly leftRoom?: number;
   /** Whether a lone producer stands behind a lone broker. By default it does on a phone, which has no width to spare. */
   readonly isNarrow?: boolean;
 }
@@ -60,10 +62,10 @@ const SIDE_NAMES = {
 };
 
 /** Up to three lanes leave a gap between records that is wider than a bookmark. */
-export function spacedLayout(moment: QueueMoment, rows = rowsOf(moment)): Layout {
+export function spacedLayout(moment: QueueMoment, rows = rowsOf(moment), leftRoom = 0): Layout {
   const hasGaps = rows.length <= 3 && includes(moment, 'cursors');
   const hasLongNames = included(moment, 'brokers').length === 0 && laneName(moment.name, 0).length > 8;
-  const needs = { rows, nameRoom: hasLongNames ? (moment.tall && rows.length > 3 ? 1.6 : 0.9) : 0 };
+  const needs = { rows, leftRoom, nameRoom: hasLongNames ? (moment.tall && rows.length > 3 ? 1.6 : 0.9) : 0 };
   // In a column, a name under one consumer is also above the next, and in the way of the lines from the lanes.
   const { groups, members } = moment.state;
   const isColumn = groups.size === 1 && members.size <= 6 && included(moment, 'brokers').length === 0;
@@ -144,7 +146,7 @@ function beforeLanes({ tall }: QueueMoment, { inFront, depth }: Cast, endX: numb
 }
 
 function arrange(moment: QueueMoment, needs: Needs): Draft {
-  const { rows, apron = 0, nameRoom = 0, sideRoom = 0 } = needs;
+  const { rows, apron = 0, nameRoom = 0, sideRoom = 0, leftRoom = 0 } = needs;
   const cast = castOf(moment, needs);
   const { depth, isBehind } = cast;
   const sources = sourcesOf(moment, cast, isBehind ? -depth / 2 - ROW / 2 + (rows.length > 1 ? 0.6 : 0) : undefined);
@@ -161,7 +163,7 @@ function arrange(moment: QueueMoment, needs: Needs): Draft {
   return {
     ...sources.looks,
     ...records,
-    extent: { width: beside.right + (sideRoom || nameRoom / 2), back, front, headroom: 1.2 },
+    extent: { left: -leftRoom, width: beside.right + (sideRoom || nameRoom / 2), back, front, headroom: 1.2 },
     places: new Map([...sources.places, ...beside.places, ...inFront.places]),
     rows: rows.map((row, at) => ({ ...row, z: cast.zOf(at, Math.max(levels, rows.length)) })),
     earlierX: tilesX - 0.2,
@@ -191,7 +193,7 @@ export function groundOf(state: QueueState, layout: Layout): IslandMark[] {
       .flatMap((at) => [at, { ...at, x: at.x - (reach ? 0.6 : 0) * memberScale }]);
     // Members in several rows would otherwise share ground with the groups between them.
     const parts =
-      index === 0 && !hasSideNames
+      index === 0 && !hasSideNames && state.config.mode === 'stream'
         ? [corners]
         : [...new Set(corners.map(({ z }) => z))].map((z) => corners.filter((at) => at.z === z));
     parts.forEach((part, at) => add(`terrace/${index}/${at}`, part, 0.72 * memberScale));

@@ -163,16 +163,24 @@ export function sourcesOf(moment: QueueMoment, { zOf, scaleOf }: Columns, behind
 
 /** A layout that starts at x = 0, and has its rows around z = 0. */
 export interface Draft extends Omit<Layout, 'plate' | 'islands' | 'middle' | 'slotPitch'> {
-  readonly extent: { readonly width: number; readonly back: number; readonly front: number; readonly headroom: number };
+  /** `left` extends it before x = 0, for names. */
+  readonly extent: {
+    readonly left?: number;
+    readonly width: number;
+    readonly back: number;
+    readonly front: number;
+    readonly headroom: number;
+  };
 }
 
 /** Moves a draft to the centre of its plate, and adds its ground. */
 export function finished({ extent, ...draft }: Draft, groundOf: (layout: Layout) => IslandMark[]): Layout {
-  const { width, back, front, headroom } = extent;
-  const dx = -width / 2;
+  const { left = 0, back, front, headroom } = extent;
+  const width = extent.width - left;
+  const dx = -left - width / 2;
   const dz = -(back + front) / 2;
   // Cropping to the bodies would take the room of the names.
-  const whole = draft.hasSideNames && { crop: { x: 0, z: 0 } };
+  const whole = (draft.hasSideNames || left < 0) && { crop: { x: 0, z: 0 } };
   const layout: Layout = {
     ...draft,
     plate: { shape: 'rectangle', width, depth: front - back, radius: 0, headroom, ...whole },
@@ -198,6 +206,12 @@ export const pillarsOf = ({ producers }: QueueState, layout: Layout, drop?: numb
     }));
 
 export const placeOf = (layout: Layout, id: string): Floor => layout.places.get(id) ?? { x: 0, z: 0 };
+
+/** The id of the ground that holds all lanes, in a layout that has one. */
+export const BROKERS_GROUND = 'brokers/ground';
+
+/** The left end of a lane that begins with its name. */
+export const headX = ({ tilesX, nameRoom = 0 }: Layout): number => tilesX - 2.4 - nameRoom;
 
 /** The x coordinate of the nth tile's centre. */
 export const tileX = ({ tilesX, slotPitch }: Layout, at: number): number => tilesX + (at + 0.5) * slotPitch;

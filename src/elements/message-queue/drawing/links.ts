@@ -90,7 +90,9 @@ function drawClaimsOf({ state, layout, picture }: Scene, { id, group, claims, up
       { x: track, z: along },
       { x: to.x, z: along },
     ];
-    const direct = isJoined ? [{ x, z: to.z }] : [];
+    // A straight line from a lane further down would cross the name under a member.
+    const bend = layout.isColumn && layout.nameSides?.[id] && z > to.z ? [{ x: to.x - 1.6, z: to.z }] : [];
+    const direct = isJoined ? [{ x, z: to.z }] : bend;
     picture.paint({
       form: 'line',
       id: `claim/${id}/${partition}`,

@@ -62,7 +62,10 @@ function arrange(moment: QueueMoment, across: number): Draft {
   // The first group stays where it is when another joins.
   const standing = members.map((id, at): [string, Floor] => [
     id,
-    { x: endX - (tall ? 0.95 : 1.1) - 4.2 * (at % across), z: half + (Math.floor(at / across) + 0.5) * ROW + 0.5 },
+    {
+      x: endX - (tall ? 0.95 : 1.1) - 4.2 * (at % across),
+      z: half + (Math.floor(at / across) + 0.5) * ROW + (tall ? 0.5 : 0.9),
+    },
   ]);
   const back = -half - (isBehind ? ROW - 0.4 : 0.3) + 0.9;
   const front = half + Math.ceil(members.length / across) * ROW - 0.7 + (members.length === 0 ? 0 : GAP);

@@ -14,7 +14,7 @@ import { lanesLayout } from './lanes-layout.ts';
 import { DECK, legible, placeOf, ROW, tileX } from './layout.ts';
 import type { Layout, Scene } from './layout.ts';
 import { callout, fact } from './notes.ts';
-import { resultsName } from './results.ts';
+import { missingResult, resultsName } from './results.ts';
 import { takenBack } from '../../../models/message-queue/queue-ledger.ts';
 import { doubleHold } from '../handover.ts';
 
@@ -23,8 +23,10 @@ export function queueLayout(moment: QueueMoment): Layout {
   // Two consumers stand far enough apart for a name between them.
   const shared = { rows: [], ...(moment.state.members.size === 2 && { memberPitch: 6.4 }) };
   if (includes(moment, 'dead-letters')) return lanesLayout(moment, { ...shared, least: 3 });
-  const isShort = !moment.tall && moment.state.members.size === 1;
-  return lanesLayout(moment, { ...shared, apron: 3.7, isNarrow: true, ...(isShort && { length: 5.5 }) });
+  const isShort = !moment.tall && moment.state.members.size <= 2;
+  // One row from the producer to the consumer would leave most of a high stage empty.
+  const isNarrow = moment.tall || !moment.room || moment.room.width < 1.5 * moment.room.height;
+  return lanesLayout(moment, { ...shared, apron: 3.7, isNarrow, ...(isShort && { length: 5.5 }) });
 }
 
 /** An envelope with room for its number. */
@@ -85,6 +87,14 @@ export function drawReady(scene: Scene): void {
   });
 }
 
+function drawHidden(scene: Scene, hidden: readonly Queued[]): void {
+  const { layout, picture } = scene;
+  hidden.slice(0, layout.slots - 1).forEach(({ id, payload }, nth) => {
+    const place = { x: tileX(layout, 1 + nth), z: layout.middle };
+    picture.prop({ ...letterOf(scene, layout, payload, place), id: `queue/hidden/${id}`, role: 'idle', opacity: 0.6 });
+  });
+}
+
 /** @param isQuiet - Leaves the room beside the consumers to a callout about redelivery. */
 export function drawQueue(scene: Scene, isQuiet = false): void {
   const { state, text, layout, picture } = scene;
@@ -94,19 +104,26 @@ export function drawQueue(scene: Scene, isQuiet = false): void {
   const host = [...state.brokers.keys()].find((id) => !state.controller.fenced.has(id));
   drawViaduct(layout, { id: 'queue', z }, host, picture);
   drawReady(scene);
+  const leased = [...messages.values()].filter(({ member }) => member !== null);
+  // A queue that is polled would look empty, although it keeps each delivered message until that is deleted.
+  const hidden = state.config.receive === 'poll' && ready.length === 0 ? leased : [];
+  drawHidden(scene, hidden);
+
+  const shown = Math.min(layout.slots, ready.length + hidden.length);
+  const overMessages = { x: tileX(layout, hidden[0] ? 1 : layout.slots - 1 - Math.floor(shown / 2)), y: 0.6 * size, z };
+  const middle = (tilesX + endX) / 2;
   picture.label({
     id: 'queue/ready',
-    at: hasDead
-      ? { x: (tilesX + endX) / 2, y: -0.1, z: z + DECK * size }
-      : { x: isQuiet || layout.isColumn ? tileX(layout, 1) : endX - 0.5 * layout.slotPitch, y: 0.6 * size, z },
-    text: text(hasDead ? 'message-queue.ready' : 'message-queue.queued', { count: ready.length }),
+    at: hasDead ? { x: middle, y: -0.1, z: z + DECK * size } : shown > 0 ? overMessages : { x: middle, y: 0.2, z },
+    text: hidden[0]
+      ? text('message-queue.hidden', { count: hidden.length })
+      : text(hasDead ? 'message-queue.ready' : 'message-queue.queued', { count: ready.length }),
     role: 'broker',
     priority: 'note',
     side: hasDead ? 'below' : 'above',
     ground: 'pill',
     strong: !includes(scene, 'dead-letters') && !isQuiet && ready.length > 0,
   });
-  const leased = [...messages.values()].filter(({ member }) => member !== null);
   for (const holder of state.members.keys()) drawHeld(scene, holder, leased, isQuiet);
   drawLateAcks(scene);
   if (includes(scene, 'dead-letters')) drawDead(scene);
@@ -137,7 +154,12 @@ function drawDone(scene: Scene): void {
       const text = done.length > 1 ? legible(layout, key, place.size) : '';
       picture.prop({ ...place, id: `${member}/result/${nth}`, body, role: 'consumer-a', text });
     });
-  picture.label({ ...resultsName(scene, member), at: { x: middle.x - 2.1, y: 0, z: middle.z }, side: 'left' });
+  // An outline holds the place of each waiting message's result.
+  for (let nth = done.length; nth < Math.min(3, done.length + state.queue.ready.length); nth += 1) {
+    const place = { x: middle.x + (nth - 1) * 1.15, z: middle.z, size: 1.2 };
+    picture.prop({ ...place, id: `${member}/due/${nth}`, body: missingResult, role: 'link', shadow: false });
+  }
+  picture.label({ ...resultsName(scene, member), at: { x: middle.x - 1.85, y: 0, z: middle.z }, side: 'left' });
 }
 
 /**
@@ -244,7 +266,7 @@ function drawLateAcks({ state, text, layout, picture }: Scene): void {
   picture.label({
     id: 'queue/late',
     pointsAt: { x: layout.tilesX + 0.3, y: 0, z: layout.middle + DECK * layout.size },
-    at: { x: layout.tilesX + 0.3, y: -1.3, z: layout.middle + DECK * layout.size },
+    at: { x: layout.tilesX + 0.3, y: -0.5, z: layout.middle + DECK * layout.size },
     text: text('message-queue.late-acks', { count }),
     role: 'fail',
     priority: 'note',

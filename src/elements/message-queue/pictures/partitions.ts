@@ -3,7 +3,6 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { adds } from '../../../story/picture/layers.ts';
 import { canName, countHiddenLag, drawBookmarks, explainBookmark, nameBookmarks } from '../drawing/bookmarks.ts';
 import type { Bookmark } from '../drawing/bookmarks.ts';
-import { hasBrokerCrowd } from '../drawing/column-layout.ts';
 import { drawLagCount, drawLagLines } from '../drawing/lag.ts';
 import { drawFrame } from '../drawing/lane-frame.ts';
 import { BODIES, drawRecords, lanesOf } from '../drawing/lane.ts';
@@ -24,12 +23,13 @@ function drawLag(scene: Scene, marks: readonly Bookmark[]): void {
   const { members } = scene.state;
   const [only, other] = marks;
 
-  // In a column, the callout about a crash stands in the same place.
-  const isTaken = isColumn && [...members.values()].some(({ up }) => !up);
+  // In a column, the callout about a crash stands in the same place, unless three lanes leave it the sky.
+  const hasSky = !scene.tall && rows.length === 3;
+  const isTaken = isColumn && !hasSky && [...members.values()].some(({ up }) => !up);
   if (!isTaken && only?.lane.id === rows[0]!.id) explainBookmark(scene, marks);
 
-  // The name of a large topic is right under the last lane, and many consumers leave no room between the others.
-  const isOnName = only?.lane.id === rows.at(-1)!.id && !hasBrokerCrowd(scene);
+  // A long name of the topic reaches under the last lane's records, and many consumers leave no room between the others.
+  const isOnName = only?.lane.id === rows.at(-1)!.id && scene.state.config.topic.length > 6;
   if (isColumn && (members.size > 4 || isOnName)) return;
   if (only && !other && (scene.tall || scene.readerActions || only.place < 0) && drawLagCount(scene, only)) return;
   drawLagLines(scene, marks);

@@ -3,14 +3,15 @@ import { canName, countHiddenLag, drawBookmarks, explainBookmark, nameBookmarks 
 import { drawDeck, drawOffline } from '../drawing/lane-frame.ts';
 import { drawRecords, lanesOf } from '../drawing/lane.ts';
 import type { Lane } from '../drawing/lane.ts';
+import { roomFor } from '../drawing/crowds-layout.ts';
 import { spacedLayout } from '../drawing/lanes-layout.ts';
-import { hasOneLog, sceneOf } from '../drawing/layout.ts';
+import { hasOneLog, rowsOf, sceneOf } from '../drawing/layout.ts';
 import { drawClaims } from '../drawing/links.ts';
 import { drawNodes } from '../drawing/nodes.ts';
 import { drawOutcomes } from '../drawing/outcomes.ts';
 import { drawTraffic } from '../drawing/packets.ts';
 import { drawStanding, drawWatermark, watermarkName } from '../drawing/replicas.ts';
-import type { QueuePicture } from '../message-queue.types.ts';
+import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
 import { PRODUCERS } from './empty.ts';
 
 /** Shows what is committed, and not what a follower has heard about it. */
@@ -23,9 +24,16 @@ const committedUpTo = (highWatermark: number, lane: Lane): Lane => ({
   ),
 });
 
+/** Several brokers have their names to the left, partly in the margin that their bodies have anyway. */
+function replicasLayout(moment: QueueMoment) {
+  const rows = rowsOf(moment);
+  const names = [...moment.state.brokers.keys()].map(moment.name);
+  return spacedLayout(moment, rows, rows.length > 1 ? roomFor(moment, names) - 0.5 : 0);
+}
+
 export const replicas: QueuePicture = {
   draw(moment, picture) {
-    const layout = spacedLayout(moment);
+    const layout = replicasLayout(moment);
     const scene = sceneOf(moment, layout, picture);
     const lanes = lanesOf(moment, layout);
     const committed = lanes.find(({ isRead }) => isRead)?.highWatermark ?? 0;
@@ -43,7 +51,7 @@ export const replicas: QueuePicture = {
       const place = lane.placeOf(committed);
       drawStanding(scene, lane, {
         x: place === 1 ? layout.endX - 2.4 : layout.tilesX + 1,
-        y: moment.tall ? 0.1 : -0.2,
+        y: 0.1,
         behind,
       });
       const top = lane.isRead && drawWatermark(scene, lane, { height: 1.4, width: 0.11, aside: 0.2 });

@@ -13,8 +13,6 @@ export const takeover: QueuePicture = {
     // A picture has one callout, which may already point at a record.
     if (picture.picture().labels.some(({ id }) => id === 'cause')) return true;
 
-    // Many lanes fill the stage, and would leave the callout no room above them.
-    if (scene.layout.rows.length > 3 && !scene.layout.isColumn) picture.plate({ ...scene.layout.plate, headroom: 3 });
     const hasHandover = drawHandover(scene);
     if (!hasHandover) drawNewOutcomes(scene);
     return hasHandover;

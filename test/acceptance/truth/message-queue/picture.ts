@@ -75,6 +75,7 @@ const names = [
 export const pictureWords: { readonly [key: string]: Says | typeof part } = {
   ...Object.fromEntries(names.map((key) => [key, part])),
   queued: restates('ready'),
+  hidden: restates('inFlight'),
   ready: restates('ready'),
   dead: restates('deadLetters'),
   losses: restates('losses'),

@@ -20,7 +20,8 @@ async function longJob(attributes: string) {
     const seen = seenAt(pictureOf(story.concept, moment), 390, attributes);
     assert.deepEqual(defectsOf(seen), []);
     const { heldTwice, lateAcks } = story.concept.readouts(moment);
-    const words = seen.layout.texts.map(({ text }) => text).filter((text) => /^(?:0$|Timed|Late)/.test(text));
+    const atConsumers = seen.layout.texts.filter(({ id }) => !id.startsWith('queue/hidden/'));
+    const words = atConsumers.map(({ text }) => text).filter((text) => /^(?:0$|Timed|Late)/.test(text));
     return [heldTwice, lateAcks, ...words];
   };
 }
