@@ -1,4 +1,5 @@
 /** While the camera swings, the whole picture stays in view, and its labels stay on their sides. */
+import * as motion from '../../../src/elements/base/stage/motion.ts';
 import { Swing } from '../../../src/elements/base/stage/swing.ts';
 import { anchorsOf, isWhole, TextPlacement } from '../../../src/elements/base/stage/text-placement.ts';
 import { cameraOf, type Camera } from '../../../src/scene/camera.ts';
@@ -17,7 +18,7 @@ describe('the swing', () => {
       const sample = { scenario: 'default', seed: '1', count: 2 };
       for (const { picture, camera, where } of moments(await conceptOf(slug), sample, [390, 760])) {
         const { frame } = camera;
-        const swing = new Swing({ ownerDocument: new EventTarget(), addController: () => undefined });
+        const swing = new Swing({ ownerDocument: new EventTarget(), addController: () => undefined }, motion);
         const poses = Array.from({ length: 12 }, (_, at) => swing.pose({ picture, frame }, null, 200 * at, occasion));
         const swung = cameraOf({ picture, frame, pose: poses.at(-1)! });
         assert.ok(swung.pose.azimuth <= -6, where);

@@ -5,11 +5,10 @@ import type { Picture } from '../../../scene/picture.ts';
 import type { TweenMode, Tweener } from '../../../scene/tweener.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 import type { Naming, CameraFocusInput, Topic } from '../../../story/picture/camera-focus.ts';
-import type { staysHome } from './camera-choice.ts';
 import type { Focus, focusOf } from '../../../story/picture/topic.ts';
 import type { Viewport, ViewRequest } from '../../../story/picture/viewport.ts';
 import type { CameraMoves } from './camera-moves.ts';
-import type { Swing } from './swing.ts';
+import type { CameraRules, Host, Swing } from './swing.ts';
 import type { Swung } from './text-placement.ts';
 import { loadPart } from '../page/load-part.ts';
 import type { Turn } from '../view-model.ts';
@@ -42,13 +41,14 @@ export class Animator {
   /** The picture and what it hides, the current reading step, and when either last changed. */
   #reading: { readonly view: string; readonly step: string | undefined } | null = null;
   #revealedMs = -Infinity;
-  #find: {
-    readonly extentOf: typeof extentOf;
-    readonly focusOf: typeof focusOf;
-    readonly staysHome: typeof staysHome;
-    readonly spotlighted: typeof spotlighted;
-    readonly offsetsBetween: typeof offsetsBetween;
-  } | null = null;
+  #find:
+    | (CameraRules & {
+        readonly extentOf: typeof extentOf;
+        readonly focusOf: typeof focusOf;
+        readonly spotlighted: typeof spotlighted;
+        readonly offsetsBetween: typeof offsetsBetween;
+      })
+    | null = null;
   #focus: { readonly focus: Focus; readonly atMs: number } | null = null;
   #pointed: readonly string[] = [];
   #mode: TweenMode = 'cut';
@@ -83,6 +83,11 @@ export class Animator {
     this.#tweener ??= new Tweener();
     this.#camera ??= new CameraMoves();
     this.#find = find;
+  }
+
+  async loadSwing(host: Host): Promise<Swing> {
+    const [{ Swing }] = await Promise.all([loadPart(() => import('./swing.ts')), this.load()]);
+    return (this.swing ??= new Swing(host, this.#find!));
   }
 
   /** A reading step seeks and changes the view together. The seek must not cut, or the picture would jump. */

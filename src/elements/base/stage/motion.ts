@@ -1,5 +1,6 @@
 /** Code that a diagram loads as one chunk after its first render: animation and hit testing. */
 export { extentOf } from '../../../scene/focus.ts';
+export { keptInFrame } from '../../../scene/framing.ts';
 export { hitTest, spotOf } from '../../../scene/hit.ts';
 export { idsNamed } from '../../../story/picture/subjects.ts';
 export { focusOf } from '../../../story/picture/topic.ts';

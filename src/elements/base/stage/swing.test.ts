@@ -1,5 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
+import * as motion from './motion.ts';
 import { Swing, type Occasion } from './swing.ts';
 
 const builder = new PictureBuilder();
@@ -10,7 +11,7 @@ const frame = { width: 760, height: 475, inset: { top: 0, right: 0, bottom: 0, l
 /** `watch` returns the camera's angle in each frame. */
 function setUp(shot = { picture, frame }) {
   const page = new EventTarget();
-  const swing = new Swing({ ownerDocument: page, addController: () => undefined });
+  const swing = new Swing({ ownerDocument: page, addController: () => undefined }, motion);
   let now = 0;
   const watch = (frames: number, changes: Partial<Occasion> = {}, frameMs = 50): number[] =>
     Array.from({ length: frames }, () => {

@@ -4,11 +4,10 @@
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { fitCamera, ROOMY, SteadyCamera } from '../../../scene/camera.ts';
-import { keptInFrame } from '../../../scene/framing.ts';
 import { smooth } from '../../../scene/palette.ts';
 import type { Plate } from '../../../scene/picture.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
-import { staysHome } from './camera-choice.ts';
+import type * as motion from './motion.ts';
 import { turnedWith } from './swung-labels.ts';
 import type { Swung } from './text-placement.ts';
 
@@ -35,7 +34,10 @@ export interface Occasion {
   readonly isFixed: boolean;
 }
 
-type Host = Pick<ReactiveControllerHost, 'addController'> & { readonly ownerDocument: EventTarget };
+export type Host = Pick<ReactiveControllerHost, 'addController'> & { readonly ownerDocument: EventTarget };
+
+/** Importing these would split the chunk of animation code, and cost every diagram two requests. */
+export type CameraRules = Pick<typeof motion, 'keptInFrame' | 'staysHome'>;
 
 interface Flight {
   readonly isAsked: boolean;
@@ -62,6 +64,7 @@ export class Swing implements ReactiveController {
   /** Whether the reader has just chosen 3D. It counts for the next frame only. */
   isAsked = false;
   readonly #host: Host;
+  readonly #rules: CameraRules;
   readonly #steady = new SteadyCamera();
   #flight: Flight | null = null;
   #hasPlayed = false;
@@ -69,8 +72,9 @@ export class Swing implements ReactiveController {
     if (this.#flight) this.#flight.stoppedMs ??= this.#flight.flownMs;
   };
 
-  constructor(host: Host) {
+  constructor(host: Host, rules: CameraRules) {
     this.#host = host;
+    this.#rules = rules;
     host.addController(this);
   }
 
@@ -90,7 +94,7 @@ export class Swing implements ReactiveController {
 
     const before = pose ?? fitCamera(picture.plate, frame).pose;
     this.labels = { camera: this.#steady.of({ picture, frame, pose: before }), carry: turnedWith };
-    return keptInFrame(picture, frame, before, {
+    return this.#rules.keptInFrame(picture, frame, before, {
       ...before,
       azimuth: before.azimuth + angle * reachIn(picture.plate, frame),
     });
@@ -99,7 +103,7 @@ export class Swing implements ReactiveController {
   #angleAt(now: number, { isAllowed, isPlaying, isFixed }: Occasion): number | null {
     const { isAsked } = this;
     this.isAsked = false;
-    const isHeld = isFixed || staysHome();
+    const isHeld = isFixed || this.#rules.staysHome();
     if (!isAllowed) this.#setFlight(null);
     else if (isAsked || (isPlaying && !this.#hasPlayed)) {
       this.#hasPlayed = true;
