@@ -1,4 +1,5 @@
 /** Computes where a packet is and how it is turned: in flight, and while it falls or bounces after it was lost. */
+import { ELEVATION } from './camera.ts';
 import type { Floor, PacketMark, Point } from './picture.ts';
 import { onCircle, trimmedLine } from './shapes.ts';
 
@@ -10,6 +11,8 @@ const LANDS = 0.45;
 const LIES = 0.25;
 /** The height of a packet that rides on its link. */
 const RIDES = 0.33;
+/** It is this far in front of the link, so that the camera shows it on the line instead of above it. */
+const AHEAD = RIDES / Math.tan((ELEVATION * Math.PI) / 180);
 /** How high an arc rises for each unit of its length. */
 const RISE = 0.13;
 /** The most that an arc rises. Any higher, and it would seem to leave its link. */
@@ -41,7 +44,7 @@ function pointAt({ path, rides }: PacketMark, share: number): Point {
   const length = Math.hypot(path.to.x - path.from.x, path.to.z - path.from.z);
   const way = trimmedLine(path.from, path.to, Math.min(TRIM, length / 5)) ?? path;
   const at = hopPoint(way.from, way.to, share);
-  return rides ? { ...at, y: RIDES } : at;
+  return rides ? { x: at.x, y: RIDES, z: at.z + AHEAD } : at;
 }
 
 /** Where a lost packet was stopped. */
@@ -65,13 +68,17 @@ export function packetPoint(packet: PacketMark, share?: number): Point {
   const { path, lost, falls } = packet;
   const at = impactPoint(packet);
   if (!lost) return at;
-  if (packet.bounces && path.kind === 'line') return bouncePoint(path.from, at, lost);
+  if (packet.bounces && path.kind === 'line')
+    return bouncePoint({ ...path.from, z: path.from.z + (packet.rides ? AHEAD : 0) }, at, lost);
   if (!falls || path.kind === 'arc') return { ...at, y: mix(at.y, LIES, Math.min(1, 2.5 * lost) ** 2) };
   // The wall crosses the whole path at `share`. The flight is trimmed and eased, so it ends slightly off that line.
   const wall = hopPoint(path.from, path.to, packet.share);
   const drift = Math.min(1, 3 * lost);
   return { x: mix(at.x, wall.x, drift), z: mix(at.z, wall.z, drift), y: mix(at.y, -CHASM, lost ** 1.3) };
 }
+
+/** The z by which the 2D view orders a packet. A body that hides a line also hides what rides on it. */
+export const packetDepth = (packet: PacketMark): number => packetPoint(packet).z - (packet.rides ? AHEAD : 0);
 
 /** How far a packet is turned, in radians clockwise on screen. It leans along its arc, and tumbles once it is lost. */
 export function packetRoll({ path, share, lost = 0, falls, rides }: PacketMark): number {

@@ -38,7 +38,7 @@ export interface PacketMark {
   readonly bounces?: boolean;
   /** Scales its size, for packets that carry nothing new. Defaults to 1. */
   readonly scale?: number;
-  /** It travels just above the floor instead of in an arc, so that it stays on its link. */
+  /** It stays on the line of its path, instead of flying above it in an arc. */
   readonly rides?: boolean;
   /** Omits the trail, for when there are many packets. */
   readonly plain?: boolean;

@@ -25,7 +25,7 @@ export type PacketLook = Pick<
   'shape' | 'body' | 'tone' | 'text' | 'role' | 'scale' | 'plain' | 'rides' | 'label' | 'labelSide' | 'cargo'
 >;
 
-/** How an element draws one message. It is omitted if either endpoint is not in the picture. */
+/** How an element draws one message. It rides on its link by default, and is omitted if either endpoint is not in the picture. */
 export interface Packet extends PacketLook {
   readonly from: Floor | undefined;
   readonly to: Floor | undefined;
@@ -61,7 +61,7 @@ export function drawPackets<Message extends Addressed>(
     const { from, to, ...look } = packet;
     if (!from || !to) return null;
     const share = progressOf(envelope, nowUs, receiverEdge, () => wallAt?.(from, to) ?? null);
-    return { id: envelope.id, ...look, path: { kind: 'line', from, to }, share };
+    return { id: envelope.id, rides: true, ...look, path: { kind: 'line', from, to }, share };
   };
   for (const envelope of network.inFlight.values()) {
     const mark = markOf(envelope, false);

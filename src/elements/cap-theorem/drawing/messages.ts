@@ -21,7 +21,9 @@ export function drawLive(moment: CapMoment, picture: PictureBuilder, layout: Lay
   drawPackets(moment, picture, {
     packetOf: (envelope, isLost) => ({
       ...packetOf(moment, layout, envelope),
-      ...(isLost && layout.cable && { plain: true }),
+      plain: isLost,
+      // A cable hangs above the floor.
+      rides: !layout.cable,
     }),
     wallAt: layout.wallAt ?? crossing,
     ...(!layout.cause && { lostLabel: moment.text('cap-theorem.dropped') }),
@@ -91,7 +93,7 @@ function packetOf(moment: CapMoment, layout: Layout, { message, reason }: Envelo
   return {
     ...looksOf(message),
     from: layout.places.get(message.from),
-    ...(fall && to ? { to: { ...to, z: to.z + fall.ahead }, scale: fall.scale } : { to }),
+    ...(fall && to && layout.cable ? { to: { ...to, z: to.z + fall.ahead }, scale: fall.scale } : { to }),
     ...(label && { label }),
     spoken: messageSentence(message, moment),
   };

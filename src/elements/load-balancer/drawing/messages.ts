@@ -60,7 +60,6 @@ const direct: Course<PoolLayout> = (moment, layout, { message }) => {
   return {
     from: endOf(message.from),
     to: endOf(message.to),
-    rides: layout.table !== undefined,
     ...(layout.hasNumbers
       ? numbered(moment, message, 1.25)
       : { plain: true, ...(isRequest(message) && { scale: 0.62 }) }),
@@ -93,7 +92,7 @@ const onRoad: Course = (moment, layout, envelope) => {
   if (!isOutward) road.reverse();
   const share = progressOf(envelope, nowUs);
   const stretch = { from: along(road, share - 0.01), to: along(road, share + 0.01) };
-  return { ...stretch, ...numbered(moment, message, 1.25), rides: true, plain: true };
+  return { ...stretch, ...numbered(moment, message, 1.25), plain: true };
 };
 
 /** Through the air, like cards that are dealt. A request that failed is seen to come back. */
@@ -105,7 +104,7 @@ const dealt: Course = (moment, layout, { message }) => {
     ...(isReturned
       ? { body: 'ticket', scale: 1.25, ...numberOn(moment, { id: message.id }) }
       : numbered(moment, message, 1.5)),
-    ...(kind === 'forward' && { plain: true }),
+    ...(kind === 'forward' && { plain: true, rides: false }),
   };
 };
 

@@ -32,7 +32,8 @@ export function drawMessages(moment: PartitionMoment, picture: PictureBuilder, l
   // Hidden heartbeats are removed last, or older losses would take their place among the latest.
   const all = new PictureBuilder();
   drawPackets(moment, all, {
-    packetOf: ({ message }) => (hasLink(message) && isShown(message) ? packetOf(moment, layout, message) : null),
+    packetOf: ({ message }, isLost) =>
+      hasLink(message) && isShown(message) ? { ...packetOf(moment, layout, message), plain: isLost } : null,
     wallAt: (from, to) => crossing(from, to, layout),
     bounces: true,
     // A chasm has its own label, which does not cover it.
@@ -80,6 +81,8 @@ function packetOf(moment: PartitionMoment, layout: Layout, message: Message): Pa
     ...(message.kind === 'heartbeat' && primaryBeat),
     ...(labelSide && !message.kind.startsWith('client') && { labelSide }),
     ...(refusal === null ? {} : { label: moment.text(`network-partition.refused.${refusal}`) }),
+    // On a phone, a node's name lies on its way to the storage.
+    rides: !(moment.tall && message.kind.startsWith('storage')),
     from: placeOf(layout, message.from),
     // A node's power switch shares the node's position.
     to: placeOf(layout, message.to.replace(/^w/, 'n')),

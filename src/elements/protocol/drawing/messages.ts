@@ -16,11 +16,13 @@ import { stopped } from './system.ts';
 const maxPackets = 150;
 const maxTrails = 24;
 
-/** Moves a path sideways by message type, so that different messages sent together do not hide each other. */
+const batchOf = ({ message, sentUs }: Envelope<ProtocolMessage>): string => `${message.from} ${message.to} ${sentUs}`;
+
+/** Moves a path a little to the side by message type, so that different messages sent together do not hide each other. */
 function laneBetween(from: Floor, to: Floor, typeIndex: number, scale: number): readonly [Floor, Floor] {
   const dx = to.x - from.x;
   const dz = to.z - from.z;
-  const offset = (0.3 * scale * (((typeIndex + 1) % 3) - 1)) / (Math.hypot(dx, dz) || 1);
+  const offset = (0.2 * scale * (((typeIndex + 1) % 3) - 1)) / (Math.hypot(dx, dz) || 1);
   const moved = ({ x, z }: Floor): Floor => ({ x: x - dz * offset, z: z + dx * offset });
   return [moved(from), moved(to)];
 }
@@ -38,12 +40,17 @@ export function drawMessages(
   const foreground = [...state.network.inFlight.values()].filter(({ message }) => !message.background).length;
   // Background traffic gets the room that is left.
   const room = { foreground: maxPackets, background: shows(moment, 'background') ? maxPackets - foreground : 0 };
-  const packetOf = ({ message }: Envelope<ProtocolMessage>): Packet | null => {
+  const types = new Map<string, Set<string>>();
+  for (const envelope of [...state.network.inFlight.values(), ...state.network.lost])
+    types.set(batchOf(envelope), (types.get(batchOf(envelope)) ?? new Set<string>()).add(envelope.message.body.type));
+  const packetOf = (envelope: Envelope<ProtocolMessage>): Packet | null => {
+    const { message } = envelope;
     const { background, body } = message;
     if (message.from === message.to || room[background ? 'background' : 'foreground']-- <= 0) return null;
     const start = layout.places.get(message.from)!;
     const end = layout.places.get(message.to)!;
-    const [from, to] = laneBetween(start, end, state.types.indexOf(body.type), layout.scale);
+    const isAlone = types.get(batchOf(envelope))?.size === 1;
+    const [from, to] = isAlone ? [start, end] : laneBetween(start, end, state.types.indexOf(body.type), layout.scale);
     return {
       ...lookOfPacket(state, message),
       from,

@@ -124,8 +124,7 @@ function drawMessages<Data>({ moment, picture, timeline, rows, now, xs, column, 
     const share = progressOf(envelope, moment.nowUs, 0.86);
     const [x, lostY] = between(from, [xs.get(message.to)!, Math.min(AXIS, from[1] + HOP)], share);
     const tip: Spot = [x, isLost ? lostY : Math.max(0, now)];
-    // A packet hovers above its place on the floor.
-    const under = floor([x, tip[1] + 12]);
+    const at = floor(tip);
     const look = timeline.arrow(message);
     if (from[1] >= 0) picture.paint({ id: `${id}/path`, ...stroke(from, tip, look) });
     if (isLost) write(picture, `${id}/lost`, tip, { text: '×', role: 'fail' });
@@ -134,7 +133,7 @@ function drawMessages<Data>({ moment, picture, timeline, rows, now, xs, column, 
         id,
         shape: 'cube',
         role: look.role,
-        path: { kind: 'line', from: under, to: under },
+        path: { kind: 'line', from: at, to: at },
         share,
         rides: true,
         plain: true,

@@ -127,11 +127,11 @@ function sequenceIn(
 }
 
 /** Each direction keeps to its right of the link, so that messages pass each other. */
-function laneOf({ from, to }: Way, gap: number, ahead: number): Way {
+function laneOf({ from, to }: Way, gap: number): Way {
   const aside = gap / (Math.hypot(to.x - from.x, to.z - from.z) || 1);
   const moved = ({ x, z }: Floor): Floor => ({
     x: x - aside * (to.z - from.z),
-    z: z + 2 * aside * (to.x - from.x) + ahead,
+    z: z + 2 * aside * (to.x - from.x),
   });
   return { from: moved(from), to: moved(to) };
 }
@@ -142,14 +142,13 @@ function shortOf({ from, to }: Way, gap: number): Way {
   return { from, to: { x: from.x + share * (to.x - from.x), z: from.z + share * (to.z - from.z) } };
 }
 
-/** Messages are above the floor, so they move forwards to appear on the line. */
 function alongLink(message: Message, way: Way) {
-  return { ...laneOf(way, 0.2, 0.4), rides: true, ...(isHeartbeat(message) && { scale: 0.72 }) };
+  return { ...laneOf(way, 0.08), ...(isHeartbeat(message) && { scale: 0.72 }) };
 }
 
 /** Requests follow the dots of their arc. Replies pass beside it, as a tick or a cross. */
 function alongArc(message: Message, way: Way): Way & Partial<Packet> {
-  const lane = laneOf(way, message.kind.endsWith('reply') ? 0.2 : 0, 0);
+  const lane = { ...laneOf(way, message.kind.endsWith('reply') ? 0.2 : 0), rides: false };
   if (message.kind === 'vote-reply')
     return {
       ...lane,

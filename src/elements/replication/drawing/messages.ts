@@ -61,12 +61,11 @@ function looksOf(message: Message, from: Role): PacketLook {
   }
 }
 
-/** Records ride on the link and acknowledgements beside it, because on one line they would merge into a chain. */
+/** Records ride on the link and acknowledgements along its side, because on one line they would merge into a chain. */
 function onLink(layout: Layout, message: Message): Pick<Packet, 'from' | 'to'> {
   const { from, to } = layout.wayOf(message.from, message.to);
-  const aside = layout.packets.isOutward({ from, to }) ? 0 : 0.34 * layout.scale;
-  // Packets are above the floor, so they move forwards to appear on the line.
-  const moved = ({ x, z }: Floor): Floor => ({ x: x - aside, z: z + 0.4 + aside });
+  const aside = layout.packets.isOutward({ from, to }) ? 0 : 0.2 * layout.scale;
+  const moved = ({ x, z }: Floor): Floor => ({ x: x - aside, z: z + aside });
   return { from: moved(from), to: moved(to) };
 }
 
@@ -84,7 +83,6 @@ function packetOf(moment: ReplicationMoment, layout: Layout, message: Message): 
     ...looks,
     scale: (looks.scale ?? 1) * layout.packets.scale,
     ...onLink(layout, message),
-    rides: true,
     // The link shows the way.
     plain: true,
     ...(message.kind === 'ship' && {

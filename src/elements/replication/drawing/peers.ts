@@ -212,7 +212,6 @@ export function packetOf(moment: PeersMoment, places: ReadonlyMap<string, Floor>
       moment.state.keys?.includes(message.key) && {
         ...valueFace(versionWords(moment, message.versions), fontOf(moment)),
         scale: 1.35,
-        rides: true,
       }),
     role: message.kind === 'stored' || message.kind === 'copy' ? 'replica' : 'primary',
     ...(moment.state.network.inFlight.size > ROOM && { scale: 0.6, plain: true }),

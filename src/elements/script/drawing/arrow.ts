@@ -9,9 +9,6 @@ import { numbered, sentence, whoOf, withFate } from '../script.words.ts';
 import { arrowheads, headSize } from './arrowheads.ts';
 import { lengthOf, upTo } from './polyline.ts';
 
-/** An envelope hovers above the floor, so its place on the floor is this much lower in the picture. In px. */
-const hoverHeight = 10;
-
 /** How far a step's message has travelled, from 0 to 1. It slows down towards its arrival. */
 export function progressOf({ state: { script, path }, nowUs }: ScriptMoment, step: number): number {
   // In a `par`, a message leaves in an earlier step than the one in which it arrives.
@@ -58,10 +55,10 @@ function spokenFor(moment: ScriptMoment, message: Message, step: number): string
 }
 
 /** The packet for the message of a step. The layout moves it from frame to frame, so its own path has no length. */
-export function envelopeOf(sketch: Sketch, moment: ScriptMoment, id: string, step: number, { x, y }: Spot) {
+export function envelopeOf(sketch: Sketch, moment: ScriptMoment, id: string, step: number, spot: Spot) {
   const { script, path } = moment.state;
   const message = script.rows[path[step - 1]!] as Message;
-  const at = sketch.floor({ x, y: y + hoverHeight });
+  const at = sketch.floor(spot);
 
   return {
     id,

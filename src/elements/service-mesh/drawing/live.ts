@@ -136,7 +136,6 @@ function packetOf(
     to: ends.get(message.to),
     ...(errorBody && 'status' in message && isFailure(message) && { body: errorBody }),
     scale,
-    rides: true,
     plain: true,
     ...(label === null ? {} : { label }),
     spoken: text('service-mesh.message', {

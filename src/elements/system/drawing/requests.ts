@@ -26,9 +26,7 @@ const singly = { usual: 30, watched: 12, crowded: 3 };
 /** Maximum number of packets at a time. */
 const most = 48;
 /** Sideways offset that keeps calls and responses on opposite sides of a road. */
-const aside = 0.22;
-/** How far in front of a line a packet at the start of its flight must be to appear on it. */
-const ahead = 1.1;
+const aside = 0.12;
 /** The room that a packet needs in a chart, in px. */
 const CLEAR = 7;
 
@@ -152,12 +150,13 @@ function clearSpot(points: readonly Floor[], share: number, { roomAt }: Cards): 
 
 const idOf = (id: number, n: number): string => (n === 0 ? `r${id}` : `r${id}.${n}`);
 
-type Flight = Pick<PacketMark, 'path' | 'share' | 'scale'>;
+type Flight = Pick<PacketMark, 'path' | 'share' | 'scale' | 'rides'>;
 type Packet = Omit<PacketMark, 'id' | 'spoken'>;
 
-/** Keeps a packet on its line, instead of letting it fly. */
-const resting = ({ x, z }: Floor, scale: number): Flight => ({
-  path: { kind: 'line', from: { x, z: z + ahead }, to: { x, z: z + ahead + 0.02 } },
+/** A packet at a point of its line. */
+const resting = (at: Floor, scale: number): Flight => ({
+  path: { kind: 'line', from: at, to: at },
+  rides: true,
   share: 0,
   scale,
 });
@@ -166,13 +165,13 @@ const resting = ({ x, z }: Floor, scale: number): Flight => ({
 const laneOf = (road: readonly Floor[], { isAnswer }: Hop): Floor[] =>
   isAnswer ? beside(road, aside).reverse() : beside(road, -aside);
 
-/** A chart's roads bend and lie close together, so no packet flies there. */
+/** A chart's roads bend and lie close together, so a packet skips the parts where it would cover something. */
 function onChart(road: readonly Floor[], { isAnswer, share }: Hop, cards: Cards): Flight {
   const spot = clearSpot(isAnswer ? [...road].reverse() : road, share, cards);
   return resting(spot, cards.roomAt(spot) < CLEAR ? 0.4 : 0.55);
 }
 
-/** A single traced request would fly through the rates beside the road. */
+/** A single traced request keeps clear of the parts at the ends of its road. */
 function tracedPacket({ roads, cards }: Layout, hop: Hop): Packet {
   const road = roads[hop.link]!;
   const flight = cards ? onChart(road, hop, cards) : resting(along(laneOf(road, hop), 0.15 + 0.65 * hop.share), 0.7);
@@ -186,7 +185,7 @@ function flightOf(design: Design, hop: Hop): Flight {
   // A message stays on an arrow of its own.
   if (back) return resting(along(hop.isAnswer ? back : road, 0.15 + 0.5 * hop.share), 1);
   const [from, to] = laneOf(road, hop);
-  return { path: { kind: 'line', ...lengthened(from!, to!) }, share: hop.share, scale: 0.85 };
+  return { path: { kind: 'line', ...lengthened(from!, to!) }, share: hop.share, rides: true, scale: 0.85 };
 }
 
 function plainPacket(design: Design, hop: Hop): Packet {
