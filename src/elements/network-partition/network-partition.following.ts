@@ -36,13 +36,10 @@ function label(message: Message, moment: PartitionMoment): string | undefined {
   return text(`network-partition.message.${message.kind}`);
 }
 
-/** One answer is a callout. Several are plain text, which goes on the cliff, because the chasm is beside the clients. */
-function onCliff(answers: readonly Answer[], layout: Layout): readonly Answer[] {
-  if (answers.length < 2 || layout.isFacing) return answers;
-  return answers.map((answer) => ({
-    ...answer,
-    at: { x: 0.7 * placeOf(layout, answer.node).x, y: -0.95, z: layout.front },
-  }));
+/** A wide stage has no room under a client's name, so the answer stands at the client's feet, towards the middle. */
+function atFeet(answer: Answer, layout: Layout): Answer {
+  const { x, z } = placeOf(layout, answer.node);
+  return { ...answer, at: { x: x - 0.45 * Math.sign(x), y: 0, z: z - 0.1 }, side: x < 0 ? 'right' : 'left' };
 }
 
 /** A primary stores a write before it asks for a majority, so one that it could not confirm may outlive the partition. */
@@ -106,13 +103,13 @@ export const following: Following<PartitionMoment, Message, Layout> = {
     const ofClients = [...moment.state.clients.keys()]
       .filter((id) => showsNode(moment, id) && !isSuperseded(moment, id))
       .flatMap((id) => clientAnswer(moment, id));
-    // Votes leave no room on the cliff, and a phone has none beside facing rows.
+    // Votes leave no room under the clients, and a phone has none beside facing rows.
     const isCrowded = layout.isFacing ? moment.tall : moment.state.nodes.size === 3 || shows(moment, 'majority');
     // Only a single answer becomes the callout, so a value in the bin goes first, and then a refusal without room.
     const first = ofNodes.find(({ at }) => at) ?? ofClients.find(({ outcome }) => isCrowded && outcome === 'fail');
     if (first) return [first];
 
-    // Answers that come and go must stay beside their clients.
-    return [...(moment.readerActions ? ofClients : onCliff(ofClients, layout)), ...ofNodes];
+    const isBeside = ofClients.length > 1 && !moment.tall && !layout.isFacing;
+    return [...ofClients.map((answer) => (isBeside ? atFeet(answer, layout) : answer)), ...ofNodes];
   },
 };

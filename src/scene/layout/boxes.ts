@@ -36,7 +36,7 @@ export function isInView(camera: Camera, place: Floor): boolean {
   return x >= inset.left && x <= width - inset.right && y >= inset.top && y <= height;
 }
 
-function bounds(camera: Camera, points: readonly Point[]): Box {
+export function bounds(camera: Camera, points: readonly Point[]): Box {
   let left = Infinity;
   let right = -Infinity;
   let top = Infinity;
@@ -67,11 +67,17 @@ export function whileSeen<Mark extends object, Value>(compute: (camera: Camera, 
 
 /** The bounding box of a node's body and everything on it. It leaves out the corners, which few bodies fill. */
 export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
-  // A ball has no back edge or front corner that reaches further.
-  const depth = (['orb', 'ball'].includes(formOf(node)) ? 0.3 : 0.8) * nodeHalfDepth(node);
+  const form = formOf(node);
+  // A ball has no back edge or front corner that reaches further, and a drum has no corner to leave out.
+  const depth = (['orb', 'ball'].includes(form) ? 0.3 : form.endsWith('drums') ? 1 : 0.8) * nodeHalfDepth(node);
+  // A crashed body leans to the right.
+  const lean = ROLES[node.role].crossed ? 0.2 * bodyHeight(node) : 0;
   return bounds(camera, [
     ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
     { x: node.x, z: node.z - depth, y: bodyHeight(node) },
+    // The rim of a carried thing, such as a mug or a card, reaches a little higher than its height.
+    { x: node.x, z: node.z, y: nodeHeight(node) + (node.carries ? 0.15 : 0) },
+    { x: node.x + nodeRadius(node) + lean, z: node.z, y: 0 },
     // The sign of a state stands further forward than the body.
     { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.72 * (node.scale ?? 1)) : depth), y: 0 },
   ]);

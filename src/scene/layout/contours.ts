@@ -74,16 +74,26 @@ const ofRing = whileSeen((camera, { id, inner, outer, height }: Picture['rings']
   ),
 );
 
-let last: { readonly ground: unknown; readonly rims: PaintPoint[][] } | undefined;
+/** A line on the ground: its edge, the bank of a chasm, or the seam of a healed one. */
+interface Rim {
+  readonly of: string;
+  readonly points: readonly PaintPoint[];
+}
+
+let last: { readonly ground: unknown; readonly rims: Rim[] } | undefined;
 
 /** The edges of the ground. Those that face the reader have a lip, whose lower edge counts too. */
-function carveRims(islands: Picture['islands'], walls: Picture['walls']): PaintPoint[][] {
+function carveRims(islands: Picture['islands'], walls: Picture['walls']): Rim[] {
   // The frames of a clip or a check have equal ground, although its marks are new objects.
   if (last && isSame(last.ground, [islands, walls])) return last.rims;
   const { shores } = carve([...islands, ...chasmsOf(walls).map((outline) => ({ outline, cuts: true }))]);
-  const rims = shores.flatMap(({ from, to }) =>
-    (from.x < to.x ? [0, -SLAB] : [0]).map((y) => [raised(from, y), raised(to, y)]),
+  const rims: Rim[] = shores.flatMap(({ from, to, of }) =>
+    (from.x < to.x ? [0, -SLAB] : [0]).map((y) => ({
+      of: 'cuts' in of ? 'chasm' : 'ground',
+      points: [raised(from, y), raised(to, y)],
+    })),
   );
+  for (const { id, state, points } of walls) if (state === 'healed') rims.push({ of: id, points });
   last = { ground: [islands, walls], rims };
   return rims;
 }
@@ -92,7 +102,7 @@ const rimsOf = whileStanding((islands: Picture['islands']) =>
   whileStanding((walls: Picture['walls']) => carveRims(islands, walls)),
 );
 
-const ofRims = whileSeen((camera, rims: PaintPoint[][]) => rims.flatMap((rim) => along(camera, rim, 'ground', 'edge')));
+const ofRims = whileSeen((camera, rims: Rim[]) => rims.flatMap(({ of, points }) => along(camera, points, of, 'edge')));
 
 export const contoursOf = ({ islands, walls, links, rings, paints, packets }: Picture, camera: Camera): Contour[] =>
   ofRims(camera, rimsOf(islands)(walls)).concat(

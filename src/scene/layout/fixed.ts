@@ -13,10 +13,11 @@ function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
   const zoom = camera.scale / (plate.scale ?? camera.scale);
   return labels.flatMap(({ id, at, text, role, block }): LaidText[] => {
     if (!block) return [];
-    const { x, y } = camera.project(at);
+    const { x: anchor, y } = camera.project(at);
     const size = Math.round(block.size * zoom * 10) / 10;
     const lines = text.split('\n');
     const width = Math.max(...lines.map((line) => textWidth(line, size, block.weight)));
+    const x = anchor + (block.starts ? width / 2 : 0);
     const pad = block.isPadded ? size : 0;
     const box = boxAround(
       x,

@@ -1,10 +1,11 @@
 /** Decides what each node, packet and label wants to say, how it looks, and how much it matters. */
 import type { Camera } from '../camera.ts';
 import { PRIORITIES } from '../marks/priority.ts';
+import { packetDepth } from '../packet-path.ts';
 import { packetSolids } from '../packet-styles.ts';
 import type { LabelMark, NodeMark, PacketMark, Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
-import { boxAround, gapBetween, nodeBox, overlaps, solidBox, type Body, type Box } from './boxes.ts';
+import { boxAround, gapBetween, grown, nodeBox, overlaps, solidBox, type Body, type Box } from './boxes.ts';
 import { isThere } from './text.ts';
 import type { LabelRequest, Said } from './measure.ts';
 import {
@@ -92,9 +93,7 @@ export function nodeRequests(
     const { id, inlay, role, badge, selected } = node;
     const name = labels.some((label) => label.node === id && isName(label)) ? '' : inlay || node.caption;
     const caption = !inlay || isSaid(inlay, node.caption) ? '' : node.caption;
-    const body = nodeBox(camera, node);
-    // The rim of a carried thing, such as a mug, is a little higher than the node's box.
-    const around = node.carries ? { ...body, top: body.top - camera.scale / 8 } : body;
+    const around = nodeBox(camera, node);
     const under = underOf(camera, node, around, bodies);
     const look = {
       key: `node/${id}`,
@@ -157,7 +156,11 @@ export function nodeRequests(
 export const labelledPackets = ({ packets }: Picture, { frame }: Camera): Picture['packets'] =>
   packets.filter(({ label, followed }) => label && (followed || frame.width >= PACKET_LABELS_FROM));
 
-const packetBox = (camera: Camera, packet: PacketMark): Box => solidBox(camera, packetSolids(packet, camera)[0]!);
+function packetBox(camera: Camera, packet: PacketMark): Box {
+  const [solid] = packetSolids(packet, camera);
+  // The corners of a message that tumbles reach above and below its upright box.
+  return grown(solidBox(camera, solid!), 0, (Math.abs(Math.sin(solid!.roll ?? 0)) * solid!.width * camera.scale) / 3);
+}
 
 /** The boxes of the messages that stand out. A stream of small ones follows a line, which labels avoid anyway. */
 export const messageBoxes = ({ packets, solids }: Picture, camera: Camera): Body[] => [
@@ -174,6 +177,11 @@ export function packetRequests(picture: Picture, camera: Camera): LabelRequest[]
     const { id, role, label, brief, followed } = packet;
     const kind = followed === 'each' ? id : `${packet.shape}/${role}`;
     if (!label || kinds.has(kind) || (packet.lost ?? 0) > 0.9) continue;
+    const around = packetBox(camera, packet);
+    // The label of a message that is behind a body would seem to name that body.
+    const hides = (node: NodeMark): boolean =>
+      node.z > packetDepth(packet) + 0.15 && overlaps(around, nodeBox(camera, node), (around.left - around.right) / 2);
+    if (picture.nodes.some(hides)) continue;
     kinds.add(kind);
     requests.push({
       look: { key: `packet/${id}`, id, kind: 'plain', role, size: labelSize(camera), weight: 500, tone: 'text' },
@@ -181,7 +189,7 @@ export function packetRequests(picture: Picture, camera: Camera): LabelRequest[]
       priority: PRIORITIES[followed ? 'followedMessage' : 'message'],
       message: label,
       side: packet.labelSide ?? 'right',
-      around: packetBox(camera, packet),
+      around,
     });
   }
   return requests;
@@ -191,10 +199,11 @@ export function packetRequests(picture: Picture, camera: Camera): LabelRequest[]
 function aroundLabel(
   { nodes, solids }: Picture,
   camera: Camera,
-  { at, node: id, side }: LabelMark,
+  { at, node: id, side, line }: LabelMark,
 ): Pick<Seeker, 'around' | 'spot'> {
   const { x, y } = camera.project(at);
-  if (side === 'centre') return { around: boxAround(x, y, 0, 0) };
+  if (side === 'centre' || line !== undefined)
+    return { around: boxAround(x, y + 1.3 * nameSize(camera) * (line ?? 0), 0, 0) };
   const spot = boxAround(x, y, 18, 18);
   const node = id === undefined ? undefined : nodes.find((each) => each.id === id);
   // For a node made of solids, use the solid that covers the anchor on screen.

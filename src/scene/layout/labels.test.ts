@@ -1,4 +1,5 @@
 import { assert } from '../../../test/assert.ts';
+import { pillar } from '../ground/outlines.ts';
 import { logRail } from '../kits/log-rail.ts';
 import { fitCamera } from '../camera.ts';
 import { PictureBuilder, type Picture, type Priority } from '../picture.ts';
@@ -245,9 +246,44 @@ describe('label layout', () => {
   it('follows the side and the anchor that a node asks for', () => {
     const beside = laidOut(WIDE, (picture) => picture.node({ ...B2, nameSide: 'left' }));
     assert.ok(beside.at('node/b2').right < beside.bodies[0]!.left);
-    const { at, camera } = laidOut(WIDE, (picture) => picture.node({ ...B2, nameOffset: { z: 2 } }));
+    const { at, camera } = laidOut(WIDE, (picture) => {
+      picture.node({ ...B2, nameOffset: { z: 2 } });
+      picture.island({ id: 'b2/pillar', outline: pillar(B2, 1.9) });
+    });
     const gap = at('node/b2').top - camera.project({ x: 0, y: 0, z: 2 }).y;
     assert.ok(gap > 0 && gap < 8, `${gap} px under the anchor`);
+  });
+
+  it('brings a name or a label to its mark if its anchor lies in empty space', () => {
+    const { at, bodies } = laidOut(WIDE, (picture) => {
+      picture.node({ ...B2, nameOffset: { z: 3 } });
+      picture.label({
+        ...verdict('late', 0, 'note'),
+        at: { x: 3, y: 0.5, z: 0 },
+        side: 'right',
+        strong: false,
+        node: 'b2',
+      });
+    });
+    for (const key of ['node/b2', 'label/late']) {
+      const gap = gapBetween(at(key), bodies[0]!);
+      assert.ok(gap > 0 && gap <= 12 && !at(key).leader, `${key} is ${gap} px from the body`);
+    }
+  });
+
+  it('starts the texts of a list at one edge, a line apart', () => {
+    const { texts } = laidOut(WIDE, (picture) =>
+      ['1. Miss', '2. A much longer step', '3. Hit'].forEach((text, line) =>
+        picture.label({ ...verdict(text, 0, 'fact'), text, side: 'right', sure: true, strong: false, line }),
+      ),
+    );
+    assert.equal(new Set(texts.map(({ left, starts }) => starts && left.toFixed(3))).size, 1);
+    assert.ok(
+      texts.every(
+        ({ starts, top }, at) =>
+          starts && (at === 0 || (top > texts[at - 1]!.bottom && top < texts[at - 1]!.bottom + 12)),
+      ),
+    );
   });
 
   it('moves a name up from an anchor that is closer to another node', () => {
@@ -256,7 +292,7 @@ describe('label layout', () => {
       picture.node({ ...B2, id: 'front', z: 5.4 });
     });
     const gap = at('node/b2').top - bodies[0]!.bottom;
-    assert.ok(gap > 0 && gap < 8, `${gap} px under the body`);
+    assert.ok(gap > 0 && gap <= 12, `${gap} px under the body`);
   });
 
   it('writes a name under the things of its node that stand in front of it', () => {
@@ -279,13 +315,13 @@ describe('label layout', () => {
   });
 
   it('drops the caption before the badge, and never the name for a label', () => {
-    const { at } = laidOut(PHONE, (picture) => {
+    const { at, bodies } = laidOut(PHONE, (picture) => {
       picture.node({ ...B2, caption: 'a caption that is far too long to fit anywhere on the stage of a phone' });
       picture.label({ ...verdict('hint', 0, 'cause'), strong: false, node: 'b2' });
     });
     const { text, caption, badge } = at('node/b2');
     assert.deepEqual([text, caption, badge], ['B2', undefined, '×3']);
-    assert.ok(at('node/b2').y > at('label/hint').y, 'the name has the place under the body');
+    assert.closeTo(at('node/b2').top, bodies[0]!.bottom, 8, 'the name has the place under the body');
   });
 
   it('leaves out a caption that many nodes share on phones', () => {

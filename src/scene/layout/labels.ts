@@ -14,7 +14,17 @@
 import type { Camera } from '../camera.ts';
 import { PRIORITIES } from '../marks/priority.ts';
 import type { Picture } from '../picture.ts';
-import { boxAround, cardBoxes, gapBetween, grown, isInView, obstacles, overlaps, type Box } from './boxes.ts';
+import {
+  boxAround,
+  cardBoxes,
+  gapBetween,
+  grown,
+  isInView,
+  obstacles,
+  overlaps,
+  type Body,
+  type Box,
+} from './boxes.ts';
 import { clamp } from '../clamp.ts';
 import { isSame } from '../is-same.ts';
 import { leaderOf, reaching } from './leader.ts';
@@ -24,6 +34,7 @@ import { fixedTexts } from './fixed.ts';
 import { measure, type LabelRequest, type Measured, type Said } from './measure.ts';
 import { briefAmong, growthOf, isLong, namesIn, sizesDown, SMALLEST } from './names.ts';
 import { crosses } from './nearness.ts';
+import { belongingsOf, lineTo, nearestMark, REACH, withMarks } from './reach.ts';
 import { findPlace, keepPlace, placeAnywhere, type Place, type Side, type Stand } from './sides.ts';
 import { laid, type LaidText } from './text.ts';
 import { labelRequests, messageBoxes, narrowed, nodeRequests, packetRequests } from './label-requests.ts';
@@ -64,6 +75,8 @@ const HOLD_MS = 1000;
 const TOLERANCE = 65;
 /** The cost of other line breaks than the preferred ones. */
 const OTHER_FORM = 14;
+/** How far beyond its reach a label may be without a line, in px. A shorter line would be only a dot. */
+const SLACK = 3;
 /** More lines to names would be a tangle. */
 const MOST_LINES = 4;
 /** In px. Longer lines would be a tangle too. */
@@ -182,7 +195,7 @@ function placeWithMargin(request: LabelRequest, ground: Ground, past: Past): [Me
   const isAtFrame = isWide || Math.min(left - stage.left, stage.right - right) < FRAME_REACH;
   if (!isAtFrame || (inside ? isWellPlaced(request, inside, ground) : !request.needed)) return inside;
 
-  const whole = { ...grown(stage, MARGIN - 2, 0), top: stage.top === MARGIN ? 2 : stage.top };
+  const whole = { ...grown(stage, MARGIN - 2, 0), top: stage.top === MARGIN ? 2 : stage.top - 5 };
   return placeOne(request, { ...ground, stage: whole }, past);
 }
 
@@ -196,7 +209,14 @@ function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['lead
   const pointer = target && leaderOf(grown(box, 5), boxAround(target.x, target.y, 0, 0));
   if (pointer && !ground.texts.some((text) => crosses(pointer, text))) return pointer;
   const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, request, ground);
-  if (!hasLine) return isAstray ? leaderOf(box, around) : undefined;
+  if (!hasLine) {
+    const { mark, gap } = nearestMark(box, request.marks);
+    // What merely lies at a label's anchor may not be its subject, so no line claims that it is.
+    const isSubject =
+      node ?? request.link ?? request.message ?? (mark as Body | undefined)?.id?.startsWith(request.look.id);
+    const isFar = mark && isSubject && gap > REACH + ground.growth + SLACK;
+    return isFar ? lineTo(grown(box, 3, 0), mark) : isAstray ? leaderOf(box, around) : undefined;
+  }
   const own = ground.bodies.filter((body) => overlaps(body, around) || (node !== undefined && body.node === node));
   return reaching(leaderOf(box, around), own);
 }
@@ -208,8 +228,14 @@ function place(requests: readonly LabelRequest[], open: Ground, { previous, nowM
   const lines: Box[] = [];
   const replaced = new Map<LabelRequest, LaidText | undefined>();
   const lost = new Set<string | undefined>();
-  for (const request of requests) {
-    const { key } = request.look;
+  const subjects = new Map<string, string | undefined>();
+  for (const asked of requests) {
+    const { key } = asked.look;
+    const subject = asked.link ?? asked.node;
+    const stack = subject
+      ? [...placed.values()].filter((text) => text.key !== key && subjects.get(text.key) === subject)
+      : [];
+    const request = withMarks(asked, open, stack);
     const last = previous?.get(key);
     const isHeld = open.isMoving && last !== undefined && nowMs - last.sinceMs < HOLD_MS;
     const own = placed.has(key) ? memory.get(key)?.side : undefined;
@@ -227,6 +253,7 @@ function place(requests: readonly LabelRequest[], open: Ground, { previous, nowM
     const text = backed(request, size, box, open);
     if (request.group) replaced.set(request, placed.get(key));
     placed.set(key, leader ? { ...text, leader } : text);
+    subjects.set(key, request.hasLine ? undefined : subject);
     const form = formOf(size);
     const stays = last?.side === side && (request.under || isSame(last, { ...last, across, down, form }));
     memory.set(key, { side, across, down, faults, form, sinceMs: stays ? last.sinceMs : nowMs });
@@ -301,7 +328,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
   const { width, height, inset, hasFreeTop } = camera.frame;
   const stage = {
     left: inset.left + MARGIN,
-    top: hasFreeTop ? MARGIN : Math.max(MARGIN, inset.top - 4),
+    top: hasFreeTop ? MARGIN : Math.max(MARGIN, inset.top + 1),
     right: width - inset.right - MARGIN,
     bottom: height - inset.bottom - 2,
   };
@@ -325,6 +352,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     stage,
     bodies,
     cards: cardBoxes(picture, camera),
+    belongings: belongingsOf(picture, camera),
     texts: fixedTexts(picture, camera),
     contours: requests.length > 0 ? contoursOf(picture, camera) : [],
     claims: requests

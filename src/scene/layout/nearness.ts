@@ -42,11 +42,17 @@ export function crosses({ from, to }: Stroke, { left, right, top, bottom }: Box)
   return Math.abs(aside) <= (right - left) * Math.abs(dy) + (bottom - top) * Math.abs(dx);
 }
 
-function awayFrom({ from, to }: Stroke, x: number, y: number): number {
+/** The point of a stroke that is nearest to another point. */
+export function nearestOn({ from, to }: Stroke, x: number, y: number): Spot {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const share = Math.max(0, Math.min(1, ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1)));
-  return Math.hypot(x - from.x - share * dx, y - from.y - share * dy);
+  return { x: from.x + share * dx, y: from.y + share * dy };
+}
+
+function awayFrom(stroke: Stroke, x: number, y: number): number {
+  const nearest = nearestOn(stroke, x, y);
+  return Math.sqrt((x - nearest.x) ** 2 + (y - nearest.y) ** 2);
 }
 
 /** The distance from a box to another box or to a stroke, or 0 if they touch. */

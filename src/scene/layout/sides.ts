@@ -3,6 +3,7 @@ import type { Size } from '../chart-view.ts';
 import { boxAround, gapBetween, grown, type Box } from './boxes.ts';
 import { near } from './contours.ts';
 import { costOf, isFree, type Ground, type Subject } from './costs.ts';
+import { pullOn, REACH } from './reach.ts';
 
 type Row = 'above' | 'below';
 /** `far` is fully to the side; otherwise it overlaps the subject's width by half. */
@@ -109,27 +110,33 @@ export function keepPlace(seeker: Seeker, size: Size, ground: Ground, last: Stan
   return faults < last.faults + tolerance ? { side, across, down, faults: last.faults, box, cost: 0 } : null;
 }
 
+const UNMOVED = { x: 0, y: 0 };
+
 /** The cheapest place on one side, if any costs less than `limit`. The side itself costs `base`. */
 function placeOn(side: Side, seeker: Seeker, size: Size, ground: Ground, base: number, limit: number): Place | null {
   const usual = boxOn(side, seeker, size, ground);
-  // A place that is taken well within its edges is not worth searching.
-  if (!seeker.isAstray && !isFree(grown(usual, -size.width / 4, -size.height / 3), ground)) return null;
+  // An anchor is in world units, so on a large stage it may lie well clear of its mark.
+  const pull = !seeker.hasLine && pullOn(usual, seeker.marks, REACH / 2 + ground.growth);
   const step = 4 + ground.growth / 2;
   const isBeside = side === 'left' || side === 'right';
   const outwards = side === 'left' || side.startsWith('above') ? -step : step;
   const kind =
     side === 'centre' ? side : seeker.hasLine ? 'callout' : seeker.under && side === 'below' ? 'name' : 'label';
   let best = null as Place | null;
-  for (const { away, along, cost } of SHIFTS[kind]) {
-    if (base + cost >= (best?.cost ?? limit)) break;
-    // The anchor of a label has a margin to move into, whereas a name would touch its body.
-    if (away < 0 && seeker.under) continue;
-    const across = Math.round(isBeside ? away * outwards : along * step);
-    const down = Math.round(isBeside ? along * step : away * outwards);
-    const box = shifted(usual, across, down);
-    const faults = costOf(box, seeker, ground);
-    const total = base + cost + faults;
-    if (total < (best?.cost ?? limit)) best = { side, across, down, faults, box, cost: total };
+  for (const { x, y } of pull ? [pull, UNMOVED] : [UNMOVED]) {
+    // A place that is taken well within its edges is not worth searching.
+    if (!seeker.isAstray && !isFree(grown(shifted(usual, x, y), -size.width / 4, -size.height / 3), ground)) continue;
+    for (const { away, along, cost } of SHIFTS[kind]) {
+      if (base + cost >= (best?.cost ?? limit)) break;
+      // The anchor of a label has a margin to move into, whereas a name would touch its body.
+      if (away < 0 && seeker.under) continue;
+      const across = Math.round(x + (isBeside ? away * outwards : along * step));
+      const down = Math.round(y + (isBeside ? along * step : away * outwards));
+      const box = shifted(usual, across, down);
+      const faults = costOf(box, seeker, ground);
+      const total = base + cost + faults;
+      if (total < (best?.cost ?? limit)) best = { side, across, down, faults, box, cost: total };
+    }
   }
   return best;
 }

@@ -29,6 +29,8 @@ export interface LabelMark {
   readonly pointsAt?: Point | undefined;
   /** Always placed at its anchor, even if that covers something. It starts there on the side `right`, and is centred otherwise. */
   readonly sure?: boolean;
+  /** Its place in a list, in lines of text below its anchor. World units would not follow the size of the text. */
+  readonly line?: number;
   /** Bold, and in the colour of its role. The strong `pill` with the highest priority becomes the callout. */
   readonly strong?: boolean;
   /** Uses a smaller font, for labels that are close together. */
@@ -47,6 +49,8 @@ export interface LabelMark {
     readonly on?: Backing;
     /** Its ground is a rounded plaque, with a margin as around a callout. */
     readonly isPadded?: boolean;
+    /** It starts at its anchor, as in the first column of a table. */
+    readonly starts?: boolean;
   };
   /** Labels in a group are shown together or not at all, because showing only some would be misleading. */
   readonly group?: string;

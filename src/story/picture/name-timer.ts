@@ -1,8 +1,9 @@
 /** Explains the stopwatches that nodes wear. */
+import { nodeHeight } from '../../scene/node-body.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 
-/** The height of a stopwatch on a node of scale 1, and the distance from its centre to its edge. */
-const WATCH = { y: 1.75, radius: 0.4 };
+/** The radius of a stopwatch on a node of scale 1. */
+const WATCH = 0.4;
 
 /** Says what the stopwatches count, beside the leftmost one, which has the most room. */
 export function nameTimer(picture: PictureBuilder, text: string): void {
@@ -10,11 +11,14 @@ export function nameTimer(picture: PictureBuilder, text: string): void {
   const [node] = timed.sort((a, b) => a.x - b.x);
   if (!node) return;
 
-  const { id, x, z, scale = 1 } = node;
+  const { id, x, z, scale = 1, timer } = node;
+  const radius = WATCH * scale * (timer!.size ?? 1);
+  const at = { x: x - radius, y: nodeHeight(node) - 1.3 * radius, z };
   picture.label({
     id: `${id}/timer-name`,
-    node: id,
-    at: { x: x - WATCH.radius * scale, y: WATCH.y * scale, z },
+    at,
+    // The body under the stopwatch is wider, and keeps the label away from it.
+    pointsAt: at,
     text,
     role: 'muted',
     priority: 'hint',

@@ -11,9 +11,12 @@ import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { figurePictures, stages } from '../legibility/figure-pictures.ts';
-import { misreadingsOf } from '../legibility/misreadings.ts';
+import { adrift, misreadingsOf } from '../legibility/misreadings.ts';
 import { withStandIns } from './own-figure.ts';
 import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.ts';
+
+/** These labels describe a whole picture or a row of it, so they have no single mark to stand by. */
+const headings = ['moved', 'before/name'];
 
 const stopsOf = (diagram: Diagram): number[] => diagram.rehearsal!.stopsIn(playedSpan(diagram)!);
 
@@ -35,7 +38,10 @@ async function repeatsIn(diagram: Diagram): Promise<string[]> {
     // The ending is checked on every screen, and the other stops take turns.
     const screens = at === beats.length - 1 ? stages : [stages[(at + 1) % stages.length]!];
     const misread = figurePictures(diagram, run, screens).flatMap((seen) =>
-      misreadingsOf(seen).map(({ kind, what }) => `${seen.where}: ${kind}: ${what}`),
+      [
+        ...misreadingsOf(seen),
+        ...adrift(seen).filter(({ what }) => !headings.some((id) => what.includes(`(label/${id})`))),
+      ].map(({ kind, what }) => `${seen.where}: ${kind}: ${what}`),
     );
     assert.deepEqual(misread, []);
     pictures.push(JSON.stringify(pictureOf(concept, moment), (key, value) => (key === 'spoken' ? '' : value)));

@@ -24,7 +24,7 @@ export function figurePictures(diagram: Diagram, run: StoryRun, screens = stages
     const moment = momentOf(story, run, { settings, tall: layoutAt(width) === 'phone' });
     const inset = insetsAt(width);
     const wanted = inset.top + (concept.growth?.size(moment, width)?.height ?? 0);
-    const frame = { width, height: Math.max(height, wanted - (namedFigure(diagram)!.strip ? yields : 0)), inset };
+    const frame = { width, height: Math.max(height, wanted - (namedFigure(diagram)?.strip ? yields : 0)), inset };
     const picture = pictureOf(concept, { ...moment, room: freeSize(frame) });
     return seenAt(picture, width, `${Math.round(run.nowMs)} ms on a screen of ${screen}`, frame);
   });

@@ -10,7 +10,7 @@ import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { sharedFigure } from '../figures/support.ts';
 import { figurePictures } from './figure-pictures.ts';
-import { misreadingsOf } from './misreadings.ts';
+import { adrift, misreadingsOf } from './misreadings.ts';
 import { seenAt } from './moments.ts';
 
 function scene(add = (_picture: PictureBuilder) => {}) {
@@ -69,12 +69,13 @@ function kindsWith(key: string, { x, y }: { x: number; y: number }): string[] {
   const box = boxAround(x, y, text.right - text.left, text.bottom - text.top);
   const moved = { ...text, ...box, x, y, leader: text.leader && leaderOf(box, first!) };
   const texts = sound.layout.texts.map((each) => (each === text ? moved : each));
-  return misreadingsOf({ ...sound, layout: { ...sound.layout, texts } }).map(({ kind }) => kind);
+  const seen = { ...sound, layout: { ...sound.layout, texts } };
+  return [...misreadingsOf(seen), ...adrift(seen)].map(({ kind }) => kind);
 }
 
 describe('the checks for misread labels', () => {
   it('accept a sound layout', () => {
-    assert.deepEqual([misreadingsOf(sound), sound.layout.hidden], [[], []]);
+    assert.deepEqual([misreadingsOf(sound), adrift(sound), sound.layout.hidden], [[], [], []]);
   });
 
   for (const [fault, key, spot, kind] of [
@@ -82,6 +83,7 @@ describe('the checks for misread labels', () => {
     ['a callout beside another node, despite its line', 'label/cause', aboveSecond, 'astray'],
     ['the label of an arrow beside another arrow', 'label/rate', floorAt(-1, 1.3), 'astray'],
     ['the label of a message beside another message', 'packet/write', { ...reply, y: reply.y - 30 }, 'astray'],
+    ['a name far below its node', 'node/a', { ...name, y: name.y + 25 }, 'adrift'],
     ['a name on an arrow', 'node/a', floorAt(-1.5, 2), 'struck'],
     ['a callout that hides an arrow', 'label/cause', floorAt(-1.5, 2), 'on an arrow'],
     ['a name on a message', 'node/b', reply, 'on a message'],
@@ -105,7 +107,7 @@ describe('a name during play', () => {
     const soon = textOf('node/a', later(lined, 100));
     assert.deepEqual([soon.y, soon.ground], [name.y, 'pill']);
     const moved = later(lined, 1000);
-    assert.deepEqual([textOf('node/a', moved).top >= name.y - 2, textOf('node/a', moved).ground], [true, undefined]);
+    assert.deepEqual([textOf('node/a', moved).y !== name.y, textOf('node/a', moved).ground], [true, undefined]);
     assert.deepEqual(textOf('node/a', later(sound, 2000, moved)), textOf('node/a', moved));
   });
 

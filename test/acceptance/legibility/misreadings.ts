@@ -4,6 +4,7 @@ import { contoursOf, isPartOf, passingThrough } from '../../../src/scene/layout/
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
 import { growthOf } from '../../../src/scene/layout/names.ts';
 import { crosses, gapTo } from '../../../src/scene/layout/nearness.ts';
+import { belongingsOf } from '../../../src/scene/layout/reach.ts';
 import { messageBoxes } from '../../../src/scene/layout/label-requests.ts';
 import { formOf } from '../../../src/scene/node-body.ts';
 import { whileStanding } from '../../../src/scene/standing.ts';
@@ -134,6 +135,57 @@ export const entangled = (seen: Seen): LabelDefect[] =>
       )
       .map((other) => ({ kind: 'entangled', what: `${say(text)} and ${say(other)}` })),
   );
+
+/** Everything that is drawn and could be a label's mark, with the id that tells whose it is. */
+const marksIn = whileStanding((seen: Seen) => {
+  const { picture, camera } = seen;
+  return [
+    ...picture.nodes.map((node) => ({ of: node.id, isOwned: true, shape: nodeBox(camera, node), reach: 0 })),
+    ...picture.solids.map((solid) => ({
+      of: solid.node ?? solid.id,
+      isOwned: !!solid.node,
+      shape: solidBox(camera, solid),
+      reach: 0,
+    })),
+    ...belongingsOf(picture, camera).map((shape) => ({ of: shape.id!, isOwned: false, shape, reach: 0 })),
+    ...contoursIn(seen).map((shape) => ({ of: shape.of, isOwned: false, shape, reach: shape.reach })),
+  ];
+});
+
+/** The distance in px from a label to the nearest mark that it can describe, or to a label that it is stacked on. */
+function reachOf(seen: Seen, text: LaidText): number {
+  if (text.key.startsWith('packet/'))
+    return Math.min(...candidatesFor(seen, text).flatMap(({ isOwn, shape }) => (isOwn ? gapTo(text, shape) : [])));
+
+  const subjectOf = (each: LaidText) =>
+    markOf(seen, each) ? (markOf(seen, each)!.link ?? markOf(seen, each)!.node) : each.id;
+  const mark = markOf(seen, text);
+  const subject = subjectOf(text);
+  const own = marksIn(seen).filter(({ of, isOwned }) => {
+    if (!subject || of === subject || of.startsWith(`${subject}/`)) return true;
+    // A node's label with an anchor of its own may describe a prop or a line, but not another node or the ground.
+    return !!mark && !isOwned && of !== 'ground';
+  });
+  const stack = seen.layout.texts.filter(
+    (other) =>
+      other !== text &&
+      other.kind !== 'callout' &&
+      (mark?.sure ? markOf(seen, other)?.sure : subject && subjectOf(other) === subject),
+  );
+  return Math.min(
+    ...own.map(({ shape, reach }) => gapTo(text, shape) - reach),
+    ...stack.map((other) => gapTo(text, other)),
+  );
+}
+
+/** Labels without a line that are further than about 12 px from their mark. The distance grows with the text. */
+export const adrift = (seen: Seen): LabelDefect[] =>
+  labelsOf(seen).flatMap((text) => {
+    const away = text.leader ? 0 : reachOf(seen, text);
+    return away > 15 + growthOf(seen.camera)
+      ? { kind: 'adrift', what: `${say(text)} is ${Math.round(away)} px from its mark` }
+      : [];
+  });
 
 /** The standard for our own figures and steps, which have room for every label beside its subject. */
 export const misreadingsOf = (seen: Seen): LabelDefect[] => [

@@ -72,10 +72,10 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     const look = { role: 'text', priority: 'note', ground: 'rim', small: true } as const;
     const { x, z } = at(to, tokenRadius);
     const pin = {
-      at: { x: x + (x > 0 ? -1.1 : 1.1), y: 1.1, z },
+      at: { x: x + (x > 0 ? -0.25 : 0.25), y: 0.95, z },
       text: text('hash-ring.token-of', { name: nameOf(server) }),
     };
-    picture.label({ id: 'taken/pin', ...pin, side: 'centre', ...look });
+    picture.label({ id: 'taken/pin', ...pin, side: x > 0 ? 'left' : 'right', ...look });
     const arrow = {
       at: { ...at(to + Math.min(0.08, turns / 2), radii.plate + 0.3), y: 0 },
       text: text('hash-ring.next-token'),

@@ -124,7 +124,7 @@ function drawTable(moment: ProtocolMoment, layout: Layout, member: Member, top: 
     const line = index % lines;
     const value = fitted(text, font, 600, columnWidth - keyWidth + 1);
     const role = !up || color === 'gray' ? 'muted' : color ? colorRoles[color] : 'text';
-    writeOn(picture, layout, `${id}/key-${index}`, at(left + widthOf(key, 500) / 2, line), key, 'muted', 500);
+    writeOn(picture, layout, `${id}/key-${index}`, at(left, line), key, 'muted', 500, true);
     writeOn(
       picture,
       layout,

@@ -36,11 +36,11 @@ export function drawProtocolTable({ state, name }: ProtocolMoment, layout: Layou
   rows.forEach((cells, row) =>
     cells.forEach((cell, at) => {
       const text = fitted(withNames(cell.text, name), font, 600, at === 0 ? left : column);
-      const px = at === 0 ? textWidth(text, font, 600) / 2 : left + (at - 0.5) * column;
+      const px = at === 0 ? 0 : left + (at - 0.5) * column;
       const place = { x: (px - width / 2) * unit.x, z: area.z + (row - (rows.length - 1) / 2) * line * unit.z };
       const plain = row === 0 || at === 0 ? 'muted' : 'text';
       const role = cell.color === 'gray' ? 'muted' : cell.color ? colorRoles[cell.color] : plain;
-      writeOn(picture, layout, `table/${row}-${at}`, place, text, role, 600);
+      writeOn(picture, layout, `table/${row}-${at}`, place, text, role, 600, at === 0);
     }),
   );
 }

@@ -103,7 +103,7 @@ function drawStamp(moment: PeersMoment, id: string, at: Floor, picture: PictureB
   const values = { value: valueWords(moment, write.data['value']), ms: Math.floor(write.timeUs / 1000) };
   const words = text('replication.outcome.stamp', values);
   const look = { role: 'text', priority: 'fact', side: 'above', ground: 'plain' } as const;
-  picture.label({ id: `${id}/stamp`, node: id, at: { x: 0.85 * at.x, y: 3.6, z: at.z }, text: words, ...look });
+  picture.label({ id: `${id}/stamp`, node: id, at: { ...at, y: 3.2 }, text: words, ...look });
 }
 
 function drawPeer(moment: PeersMoment, peer: Peer, at: Floor, picture: PictureBuilder): void {
@@ -146,7 +146,7 @@ function laneOf(from: Floor, to: Floor) {
   const length = Math.hypot(to.x - from.x, to.z - from.z);
   const x = (to.x - from.x) / length;
   const z = (to.z - from.z) / length;
-  const moved = (at: Floor, by: number): Floor => ({ x: at.x + by * x, z: at.z + by * z + (z === 0 ? 0.8 * x : 0) });
+  const moved = (at: Floor, by: number): Floor => ({ x: at.x + by * x, z: at.z + by * z + (z === 0 ? 0.25 * x : 0) });
   return { from: moved(from, 1.5), to: moved(to, -1.5) };
 }
 
@@ -173,7 +173,6 @@ export function drawOutcomes(moment: PeersMoment, picture: PictureBuilder): void
     packetOf: ({ message }) => ({
       ...packetOf(moment, places, message),
       ...laneOf(places.get(message.from)!, places.get(message.to)!),
-      rides: true,
       plain: true,
     }),
     maxLost: 1,

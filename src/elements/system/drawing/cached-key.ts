@@ -2,6 +2,7 @@
 import { slotOf } from '../../../models/system/caches/cache.ts';
 import type { Access } from '../../../models/system/measures/key-history.ts';
 import type { Message } from '../../../models/system/state.ts';
+import { along } from '../../../scene/kits/road.ts';
 import type { PacketMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { isFounded } from '../metrics.ts';
 import { oneKeyParts } from '../one-key.ts';
@@ -11,8 +12,6 @@ import { requestsOf } from './attempts.ts';
 import { terraceOf } from './ground.ts';
 import type { Layout } from './layout.ts';
 
-/** The height of a line of text. */
-const LINE = 0.64;
 const words = { priority: 'fact', ground: 'rim', strong: true } as const;
 
 /** Nothing writes to the source of a read-through cache, so its versions need no numbers. */
@@ -105,15 +104,17 @@ export function drawSteps(moment: SystemMoment, { places }: Layout, picture: Pic
   const steps = requests.slice(continues ? -2 : -1).flatMap(({ id }) => stepsOf(moment, accesses[id]!));
   for (const to of ['cache', 'source'] as const) {
     const own = steps.filter((step) => step.to === to);
-    const { x, z } = places[parts.app]!;
+    const road = [places[parts.app]!, places[parts[to]]!];
+    // The road slopes towards the list, so the list keeps the height that the road has at the end of its words.
+    const at = { x: along(road, moment.tall ? 0.05 : 0.28).x, y: 0, z: along(road, moment.tall ? 0.55 : 0.52).z };
     own.forEach((step, row) =>
       picture.label({
         ...words,
         id: `steps/${to}-${row}`,
-        at:
-          to === 'cache'
-            ? { x: x - 0.2, y: 2.1 + LINE * (own.length - 1 - row), z }
-            : { x: x + 0.3, y: -1.75 - LINE * row, z },
+        at,
+        link: state.config.links.find((link) => link.to === parts[to])!.id,
+        line: to === 'cache' ? row - own.length : row + 1,
+        sure: true,
         side: 'right',
         role: step.role,
         text: `${steps.indexOf(step) + 1}. ${step.text}`,
@@ -159,7 +160,9 @@ export function drawAnswers(moment: SystemMoment, { plate }: Layout, picture: Pi
     picture.label({
       ...words,
       id,
-      at: { x: x - 0.2, y: 0, z },
+      at: { x, y: 0, z: z + 0.6 },
+      line: -0.6,
+      sure: true,
       side: 'right',
       ground: 'plain',
       role,

@@ -1,0 +1,104 @@
+/** A label stands within reach of a mark that it describes, or has a line to one. */
+import type { Camera } from '../camera.ts';
+import { clamp } from '../clamp.ts';
+import type { Spot } from '../marks/point.ts';
+import type { Picture } from '../picture.ts';
+import { bounds, overlaps, solidBox, whileSeen, type Body } from './boxes.ts';
+import { isPartOf, type Contour } from './contours.ts';
+import type { Ground, Subject } from './costs.ts';
+import type { LabelRequest } from './measure.ts';
+import type { LaidText } from './text.ts';
+import { centreOf, gapBetween, gapTo, nearestOn, type Box, type Stroke } from './nearness.ts';
+
+/** In px on a phone. It grows with the text. */
+export const REACH = 12;
+/** A label may describe what is drawn within this many px of the box around its anchor. */
+const AT_ANCHOR = 28;
+
+const pillarOf = whileSeen((camera, { id, outline }: Picture['islands'][number]): Body => ({
+  ...bounds(
+    camera,
+    outline.map(({ x, z }) => ({ x, y: 0, z })),
+  ),
+  id,
+}));
+
+/** Marks that are not obstacles: the ground that belongs to one thing, and the things of a node that come and go. */
+export const belongingsOf = ({ islands, solids }: Picture, camera: Camera): Body[] => [
+  ...islands.filter(({ id }) => id.endsWith('/pillar')).map((island) => pillarOf(camera, island)),
+  ...solids.filter(({ moves, node }) => moves && node).map((solid) => ({ ...solidBox(camera, solid), id: solid.id })),
+];
+
+/**
+ * What a label describes in the picture: its message, its link, or its node's things. One that has its own anchor may
+ * also describe what is drawn there, and as a last resort the ground.
+ */
+function marksOf({ around, spot = around, node, link, owner, message }: Subject, ground: Ground): Box[] {
+  if (message) return [around];
+
+  const { bodies, belongings, contours } = ground;
+  const isAtAnchor = (mark: Box): boolean =>
+    owner !== undefined && overlaps(mark, spot, AT_ANCHOR) && gapTo(spot, mark) < AT_ANCHOR;
+  const ways = link ? contours.filter((each) => isPartOf(each, link)) : [];
+  // A wide arrow covers its link, so a label must stop at the arrow's outline.
+  if (ways.length > 0) return [...ways, ...contours.filter((each) => each.kind === 'line' && isAtAnchor(each))];
+
+  const subject = node ?? owner;
+  const prefix = `${subject}/`;
+  const isOwnBody = (body: Body): boolean =>
+    body.node
+      ? body.node === subject || (!node && overlaps(body, spot))
+      : !!body.id?.startsWith(prefix) || isAtAnchor(body);
+  const isOwnLine = (line: Contour): boolean => line.of !== 'ground' && isAtAnchor(line);
+  const marks = [...bodies, ...belongings].filter(isOwnBody).concat(contours.filter(isOwnLine));
+  return marks.length > 0 ? marks : contours.filter(isAtAnchor);
+}
+
+/**
+ * Tells a label what it must be near. Labels of one subject may stand in a stack, of which only the first touches a mark.
+ *
+ * @param stack - The labels of the same subject that already have their places.
+ */
+export function withMarks(request: LabelRequest, ground: Ground, stack: readonly LaidText[]): LabelRequest {
+  if (request.sure || request.hasLine) return request;
+
+  const { around, spot, side } = request;
+  const name = spot && side === 'below' && stack.find((text) => text.kind === 'name' && text.y > around.bottom);
+  const marks = [...marksOf(request, ground), ...stack];
+  return { ...request, marks, around: name ? { ...around, bottom: name.bottom } : around };
+}
+
+/** The mark that is nearest to a label, and how far away it is. */
+export function nearestMark(
+  box: Box,
+  marks: readonly Box[] = [],
+): { readonly mark: Box | undefined; readonly gap: number } {
+  let mark: Box | undefined;
+  let gap = Infinity;
+  for (const each of marks) {
+    // The bounding box of a contour is quicker to measure, and never further away.
+    const away = gapBetween(box, each) < gap ? Math.max(0, gapTo(box, each) - ((each as Contour).reach ?? 0)) : gap;
+    if (away < gap) [mark, gap] = [each, away];
+  }
+  return { mark, gap: mark ? gap : 0 };
+}
+
+/** A short line from the edge of a label to a mark. */
+export function lineTo(box: Box, mark: Box | Stroke): Stroke {
+  const into = ({ left, right, top, bottom }: Box, { x, y }: Spot): Spot => ({
+    x: clamp(x, left, right),
+    y: clamp(y, top, bottom),
+  });
+  const onMark = (spot: Spot): Spot => ('from' in mark ? nearestOn(mark, spot.x, spot.y) : into(mark, spot));
+  const to = onMark(into(box, onMark(centreOf(box))));
+  return { from: into(box, to), to };
+}
+
+/** The shift in px that brings a label to within `most` px of its nearest mark. */
+export function pullOn(box: Box, marks: readonly Box[] | undefined, most: number): Spot | undefined {
+  const { mark, gap } = nearestMark(box, marks);
+  if (!mark || gap <= most) return undefined;
+  const { from, to } = lineTo(box, mark);
+  const share = (gap - most) / Math.hypot(to.x - from.x, to.y - from.y);
+  return { x: (to.x - from.x) * share, y: (to.y - from.y) * share };
+}
