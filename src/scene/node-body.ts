@@ -119,7 +119,8 @@ export const nodeSolids = whileStanding((node: NodeMark): readonly SolidMark[] =
             x: x + 0.48 * size,
             y: 0.2 * size,
             z: z + 0.8 * size,
-            size,
+            // A sign that grew with a large body would outweigh it.
+            size: Math.min(size, 0.4 + 0.5 * size),
             shadow: false,
           }),
         ]

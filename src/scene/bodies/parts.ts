@@ -190,5 +190,5 @@ export function pointsOf(part: Part): Vector[] {
   if (part.kind === 'tube') return part.path.map((point) => place(part, point));
   const radius = part.radius * sizeOf(part);
   const [x, y, z] = place(part, [0, 0, 0]);
-  return [...polygon(radius, 12).map(([u, v]): Vector => [x + u, y, z + v]), [x, y + radius, z]];
+  return [...polygon(radius, 24).map(([u, v]): Vector => [x + u, y, z + v]), [x, y + radius, z]];
 }

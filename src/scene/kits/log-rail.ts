@@ -66,6 +66,8 @@ export function logRail(picture: PictureBuilder, rail: LogRail): void {
     role: 'link',
     tone: isTray ? 'plate-side' : 'plate-edge',
     opacity: isTray ? 1 : 0.55,
+    // The shadow of so flat a thing would stick out beside the records like a stub.
+    shadow: false,
     ...(rail.node && { node: rail.node }),
   });
   let left = rail.x;

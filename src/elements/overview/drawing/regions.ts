@@ -1,9 +1,9 @@
 /** Draws the machines region by region, and the route of one request between them. */
 import { progressOf } from '../../../models/kernel/progress.ts';
 import { idOf, numberOf, regionOf } from '../../../models/overview/topology.ts';
-import { block } from '../../../scene/ground/outlines.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { roundedRectangle } from '../../../scene/shapes.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { followedRequest } from '../followed-request.ts';
 import type { FollowedRequest } from '../followed-request.ts';
@@ -33,22 +33,27 @@ function drawGround(moment: OverviewMoment, picture: PictureBuilder) {
   const columns = Math.min(most, Math.ceil(Math.sqrt((1.7 * most * width) / room)));
   const rows = Math.ceil(most / columns);
   const scale = Math.min(0.9, (0.5 * width) / columns, (0.36 * room) / rows);
-  const depth = Math.min(room, (3.6 * rows - 1) * scale);
+  const depth = Math.min(room, (3.6 * rows - 0.4) * scale);
+  const outline = roundedRectangle(width, depth, 0.5 * scale);
   const all = Array.from({ length: nodes }, (_, node) => node);
   return Array.from({ length: regions }, (_, region) => {
     const { x, z } = cellOf(region, regions, across, WIDTH, DEPTH);
     const mine = all.filter((node) => regionOf(node, nodes, regions) === region);
     if (mine.length === 0) return [];
-    picture.island({ id: `region-${region + 1}`, outline: block({ x, z }, width, depth), drop: 0.25 });
+    picture.island({ id: `region-${region + 1}`, outline: outline.map((at) => ({ x: x + at.x, z: z + at.z })) });
+    // Arrows between regions pass near the middle of the picture, so a name keeps to the outside.
+    const outwards = Math.sign(Math.round(x));
+    const isBeside = across === 2 && outwards !== 0 && !moment.tall;
     if (shows(moment, 'names'))
       picture.label({
         id: `region-${region + 1}/name`,
-        // Arrows between regions pass near the middle of the picture, so the name keeps to the outside.
-        at: { x: x + 0.27 * width * Math.sign(Math.round(x)), y: -0.3, z: z + depth / 2 },
+        at: isBeside
+          ? { x: x + (outwards * width) / 2, y: 0, z }
+          : { x: x + 0.27 * width * outwards, y: 0, z: z + depth / 2 },
         text: moment.text('overview.region', { region: region + 1 }),
         role: 'muted',
         priority: 'note',
-        side: 'below',
+        side: !isBeside ? 'below' : outwards < 0 ? 'left' : 'right',
         ground: 'plain',
       });
     return mine.map((_node, nth) => {
@@ -69,7 +74,7 @@ function drawRoute(
   const [entry, ...owners] = request.path.map((node) => places[node]!) as [Floor, ...Floor[]];
   owners.forEach((to, nth) => {
     const hasFailed = nth < owners.length - 1 || request.ok === false;
-    const trim = Math.min(0.35, 0.9 / Math.hypot(to.x - entry.x, to.z - entry.z));
+    const trim = Math.min(0.35, 1.1 / Math.hypot(to.x - entry.x, to.z - entry.z));
     picture.paint({
       form: 'line',
       id: `route/${request.id}/${nth}`,
@@ -77,10 +82,8 @@ function drawRoute(
       ...(hasFailed && { dash: 'dash' }),
       width: 0.1,
       arrow: true,
-      over: true,
       points: [trim, 1 - trim].map((share) => ({
         x: entry.x + share * (to.x - entry.x),
-        y: 0.3,
         z: entry.z + share * (to.z - entry.z),
       })),
     });
@@ -93,6 +96,7 @@ function drawRoute(
       ...(kind === 'refused' ? { shape: 'octahedron', role: 'fail' } : { shape: 'cube', role: 'client' }),
       path: { kind: 'line', from: places[numberOf(from)]!, to: places[numberOf(to)]! },
       share: progressOf(envelope, nowUs),
+      rides: true,
       ...(id === request.id
         ? { scale: 1.3, label: text(`overview.kind.${kind}`), followed: 'each' }
         : { scale: 0.6, plain: true }),

@@ -44,7 +44,7 @@ function layoutOf(moment: RaftMoment): ClusterLayout {
     [right, { x, z: 3.8 }],
     [left, { x: -x, z: 3.8 }],
   ]);
-  const logs = new Map([...places].map(([id, at]) => [id, id === top ? { x, z: -6.5 } : { ...at, z: 6 }]));
+  const logs = new Map([...places].map(([id, at]) => [id, id === top ? { x: 3, z: -6.5 } : { ...at, z: 6 }]));
   if (guestOf(moment).client) places.set(clientId, { x: -x - 1.2, z: -6.2 });
   return {
     ...ringLayout(moment),
@@ -57,7 +57,7 @@ function layoutOf(moment: RaftMoment): ClusterLayout {
     records: 'commands',
     numbered: ({ index, command }) => `${index - 1}: ${commandOn(moment, command).text}`,
     wayOf: (from, to) => ({ from: placeOf({ places }, from), to: placeOf({ places }, to) }),
-    nameOf: (id) => ({ nameOffset: id === top ? { x, z: 0.2 } : { z: 2.7 } }),
+    nameOf: (id) => ({ nameOffset: id === top ? { x: 3, z: 0.2 } : { z: 2.7 } }),
   };
 }
 

@@ -9,6 +9,7 @@ import { pillar, terrace } from '../../../scene/ground/outlines.ts';
 import { crackAt } from '../../../scene/kits/banks.ts';
 import { pitchOf, widthFor } from '../../../scene/kits/log-rail.ts';
 import type { Floor, IslandMark } from '../../../scene/picture.ts';
+import { roundedRectangle } from '../../../scene/shapes.ts';
 import { sideIn } from './layout.ts';
 import type { Layout, NamePlace, Way } from './layout.ts';
 import { firstShown } from '../lanes.ts';
@@ -54,9 +55,11 @@ export function pillarsAt(state: ReplicationState, tall: boolean, places: Layout
   const more = valueDepth(state);
   const ahead = PILLAR.ahead + more / 2;
   const deep = PILLAR.deep + more / 2;
+  // The log's rail would overhang a round pillar.
+  const outline = roundedRectangle(2 * PILLAR.half, 2 * deep, 0.6);
   const islands = [...places].map(([id, at]): IslandMark => ({
     id: `${id}/pillar`,
-    outline: pillar({ x: 0, z: 0 }, 1).map(({ x, z }) => ({ x: at.x + x * PILLAR.half, z: at.z + ahead + z * deep })),
+    outline: outline.map(({ x, z }) => ({ x: at.x + x, z: at.z + ahead + z })),
   }));
 
   const width = widthFor(String(endOf(state.servers.get(state.primary)!.log)).length);
@@ -96,7 +99,7 @@ export function pillarsAt(state: ReplicationState, tall: boolean, places: Layout
   return { ...layout, plate: { shape: 'rectangle', radius: 0.9, frontal: true, crop: { x: 0, z: 0 } } as const };
 }
 
-export function pillarsOf(state: ReplicationState, tall: boolean, headroom = 2.4): Layout {
+export function pillarsOf(state: ReplicationState, tall: boolean, headroom = 2.6): Layout {
   const ids = [...state.servers.keys()];
   const [first = '', ...replicas] = ids;
   const more = valueDepth(state);

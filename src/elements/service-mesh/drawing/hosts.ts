@@ -175,7 +175,7 @@ function drawHost(
     spoken: text('service-mesh.spoken', { state: text(`service-mesh.state.${status}`), version, busy }),
     selected: selected === id,
     ...(badge && { badge }),
-    ...(typeof share === 'number' && { timer: { share, urgent: false } }),
+    ...(typeof share === 'number' && { timer: { share, urgent: false, size: 0.75 } }),
     ...(status === 'slow' && { strain: 'slow' }),
     ...(status === 'failing' && { carries: { body: 'alert', role: 'fail', size } }),
   });

@@ -27,7 +27,7 @@ function placeCallers(moment: MeshMoment, plan: Plan, look: Partial<Look>): void
   const isBackTaken = includes(moment, 'control-plane') && cells.some(({ row }) => row < 0);
   const isFrontTaken = cells.some(({ column, row }) => column === 0 && row > 0);
   alone(plan, 'p1', { x: -2.2, z: isBackTaken ? -10 : -4.9, scale: 1, nameSide: 'right' });
-  alone(plan, 'o1', { ...(isFrontTaken ? { x: -1.2, z: 9 } : { x: -3.3, z: 4.9 }), scale: 0.9 }, 0.7);
+  alone(plan, 'o1', { ...(isFrontTaken ? { x: -1.2, z: 9 } : { x: -3.3, z: 4.9 }), scale: 0.9 }, 0.9);
 }
 
 /** The caller faces a column of hosts. Each has room for its results, unless retries appear as arcs. */
@@ -38,7 +38,7 @@ export function resultsLayout(moment: MeshMoment, look: Partial<Look> = {}, plan
   const isWordy = look.showsInjection || adds(moment, 'host-names') || (!look.retries && state.services.size > 2);
   const stretch = moment.tall && isWordy && (state.services.size > 2 || !hasTwo) ? 1.25 : 1;
   const pitch = stretch * (hasTwo ? 5.4 : 3.6);
-  const covers = [-0.2, 1].map((z) => ({ x: look.retries ? 1.6 : 3.45, z }));
+  const covers = [-0.2, look.retries ? 1 : 1.6].map((z) => ({ x: look.retries ? 1.6 : 3.5, z }));
   placeSplit(state, plan, { x: 1, z: 0.3, scale: hasTwo ? 1.4 : SIZE, pitch, covers });
   placeCallers(moment, plan, look);
   if (state.services.size > 2) centre(plan);

@@ -52,7 +52,7 @@ function nameResults({ text }: MeshMoment, picture: PictureBuilder): void {
   const front = Math.max(...marks.map(({ z }) => z));
   picture.label({
     id: 'results',
-    at: { x: left + 1.15, y: 0, z: front + 0.3 },
+    at: { x: left + 1.04, y: 0, z: front },
     text: text('service-mesh.last-calls'),
     role: 'muted',
     priority: 'note',
@@ -132,10 +132,10 @@ export function drawResults(moment: MeshMoment, layout: Layout, picture: Picture
         strong: true,
       });
     shown.forEach((ok, at) => {
-      const mark = { body: ok ? 'tick' : 'cross', role: ok ? 'ok' : 'fail', size: 1.05 } as const;
+      const mark = { body: ok ? 'tick' : 'cross', role: ok ? 'ok' : 'fail', size: 0.9 } as const;
       // Among three hosts, a second row starts at the far end, clear of the next host's name.
       const column = at >= perRow && hosts.length > 2 ? 2 * perRow - 1 - at : at % perRow;
-      const place = { x: left + 0.57 * column, z: z + 0.55 + 1.05 * Math.floor(at / perRow) };
+      const place = { x: left + 0.52 * column, z: z + 0.4 + 0.95 * Math.floor(at / perRow) };
       picture.prop({ id: `${id}/result-${at}`, ...mark, ...place, node: id, shadow: false, moves: true });
       if (retried)
         picture.label({

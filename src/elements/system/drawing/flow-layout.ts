@@ -4,12 +4,11 @@
  */
 import type { NodeConfig, SystemConfig } from '../../../models/system/config.ts';
 import { FORESHORTENING } from '../../../scene/chart-view.ts';
-import { causeway } from '../../../scene/ground/outlines.ts';
 import { along } from '../../../scene/kits/road.ts';
 import { placeInColumns, ranksOf } from '../../../scene/layout/columns.ts';
 import { formOf, hasHeap, zoneDepth } from './footprints.ts';
 import type { Form } from './footprints.ts';
-import { MARGIN, roadWidth, terraceOf } from './ground.ts';
+import { MARGIN, terraceOf } from './ground.ts';
 import type { Layout, Place } from './layout.contract.ts';
 import { nameWidth } from './small-layout.ts';
 
@@ -109,17 +108,10 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean, slop
       // Cropping would follow the piles as they come and go.
       crop: { x: 0, z: 0 },
     },
-    islands: [
-      ...grounds.map(({ left, right, back, front }, at) => ({
-        id: `${nodes[at]!.id}/ground`,
-        outline: terraceOf(left, right, back, front, 0.4),
-      })),
-      ...beds.map((bed, at) => ({
-        id: `road/${links[at]!.id}/ground`,
-        outline: causeway(bed, roadWidth(bed, isChain ? 1.15 : 0.8)),
-        drop: 0.3,
-      })),
-    ],
+    islands: grounds.map(({ left, right, back, front }, at) => ({
+      id: `${nodes[at]!.id}/pillar`,
+      outline: terraceOf(left, right, back, front, 0.4),
+    })),
     isDown: false,
     isCrowded: false,
     hasClearRoads: true,

@@ -4,7 +4,6 @@
  */
 import type { NodeConfig, SystemConfig } from '../../../models/system/config.ts';
 import { FORESHORTENING } from '../../../scene/chart-view.ts';
-import { causeway } from '../../../scene/ground/outlines.ts';
 import { along } from '../../../scene/kits/road.ts';
 import { placeInColumns, ranksOf } from '../../../scene/layout/columns.ts';
 import type { Columns, Footprint } from '../../../scene/layout/columns.ts';
@@ -12,7 +11,7 @@ import { textWidth } from '../../../scene/layout/widths.ts';
 import type { Floor } from '../../../scene/picture.ts';
 import { BODY, formOf, hasHeap, isCountable, isCrowd, withBench } from './footprints.ts';
 import type { Form, Lineup } from './footprints.ts';
-import { MARGIN, roadWidth, terraceOf } from './ground.ts';
+import { MARGIN, terraceOf } from './ground.ts';
 import type { Layout, Place } from './layout.contract.ts';
 
 /** The room in px on the smallest wide and tall stages (text columns and phones). Larger stages scale up. */
@@ -233,20 +232,13 @@ export function smallLayout(config: SystemConfig, options: Options): Layout & { 
       // Room for the signs on the bodies, and for a callout above them.
       headroom: isDown ? (hasWorkers ? 1.2 : 1.6) : 2.3,
     },
-    islands: [
-      ...config.nodes.map(({ id }, at) => {
-        const { x, z } = places[at]!;
-        const { left, right, bottom } = footprints[at]!;
-        const back = z - bottom / FORESHORTENING;
-        const front = z + bottom / FORESHORTENING;
-        return { id: `${id}/ground`, outline: terraceOf(x - left, x + right, back, front, 0.4) };
-      }),
-      ...config.links.map(({ id }, at) => ({
-        id: `road/${id}/ground`,
-        outline: causeway(ends[at]!, roadWidth(ends[at]!, isDown ? 0.6 : 0.85)),
-        drop: 0.2,
-      })),
-    ],
+    islands: config.nodes.map(({ id }, at) => {
+      const { x, z } = places[at]!;
+      const { left, right, bottom } = footprints[at]!;
+      const back = z - bottom / FORESHORTENING;
+      const front = z + bottom / FORESHORTENING;
+      return { id: `${id}/pillar`, outline: terraceOf(x - left, x + right, back, front, 0.4) };
+    }),
     beds: ends.map(
       ([from, to]) =>
         [

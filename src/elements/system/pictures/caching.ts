@@ -1,11 +1,10 @@
 /** One cached key: where it is stored, the way that each request takes, and how long that took. */
 import { isFrozen } from '../../../models/system/requests/reach.ts';
-import { causeway } from '../../../scene/ground/outlines.ts';
 import { along, lengthOf } from '../../../scene/kits/road.ts';
 import { captions, compact } from '../drawing/design.ts';
 import type { Design } from '../drawing/design.ts';
 import { formOf } from '../drawing/footprints.ts';
-import { roadWidth, terraceOf } from '../drawing/ground.ts';
+import { terraceOf } from '../drawing/ground.ts';
 import { drawIdle } from '../drawing/idle.ts';
 import { isSmall } from '../drawing/layout.ts';
 import type { Place } from '../drawing/layout.ts';
@@ -49,18 +48,11 @@ function designFor({ state, tall }: SystemMoment): Design {
     nameGap: 0.2,
     omitsBadges: true,
     plate: { shape: 'rectangle', width: 2 * half, depth: 10.4, radius: 0.1, headroom: 1.5, elevation: 35, level: true },
-    islands: [
-      ...places.map(({ x, z }, at) => ({
-        id: `${nodes[at]!.id}/ground`,
-        outline: terraceOf(x - 0.9, x + (hasCard(at) ? 2.1 : 0.9), z - 1, z + 1, 0.35),
-        drop: 0.6,
-      })),
-      ...beds.map((bed, at) => ({
-        id: `road/${links[at]!.id}/ground`,
-        outline: causeway(bed, roadWidth(bed, 0.55)),
-        drop: 0.2,
-      })),
-    ],
+    islands: places.map(({ x, z }, at) => ({
+      id: `${nodes[at]!.id}/pillar`,
+      outline: terraceOf(x - 0.9, x + (hasCard(at) ? 2.1 : 0.9), z - 1, z + 1, 0.35),
+      drop: 0.6,
+    })),
     isDown: false,
     isCrowded: false,
     places,

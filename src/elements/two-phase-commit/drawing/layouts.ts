@@ -88,10 +88,10 @@ export function roomyLayout({ state: { coordinators, participants }, tall }: Com
   // A row of coordinators must leave room for their disks.
   const back = isShared
     ? { reach: 5.2, shift: 0.6, scale: 1, disk: 1, toDisk: 1.25 }
-    : { reach: tall && !isPair ? 8 : 6.6, shift: 0, scale, disk: 1.7, toDisk: 0.9 * scale + 0.9 };
+    : { reach: tall && !isPair ? 8 : 6.6, shift: 0, scale, disk: tall ? 1.7 : 1.3, toDisk: 0.9 * scale + 0.9 };
   // How far to each side of a participant its things stand.
   const spread = isPair ? 1.45 : 1;
-  const size = 0.45 + 0.55 * spread;
+  const size = tall ? 0.45 + 0.55 * spread : 0.55 + 0.35 * spread;
   const places = new Map([
     ...inRow([...coordinators.keys()], -back.reach / 2 - 0.3, 3.6, 0, back.shift),
     ...inRow([...participants.keys()], back.reach / 2 - 0.3, isPair ? 5.4 : 3.5),

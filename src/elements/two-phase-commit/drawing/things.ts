@@ -11,7 +11,7 @@ import { decisionAt } from './status.ts';
 import type { Progress } from './status.ts';
 
 /** The least size of a disk that has room for a word, or for a sign. */
-const legibleDisk = { word: 1.5, sign: 1 };
+const legibleDisk = { word: 1.3, sign: 1 };
 
 export function drawDecision(moment: CommitMoment, layout: Layout, coordinator: Coordinator, picture: PictureBuilder) {
   const { id } = coordinator;
