@@ -163,7 +163,13 @@ function arrange(moment: QueueMoment, needs: Needs): Draft {
   return {
     ...sources.looks,
     ...records,
-    extent: { left: -leftRoom, width: beside.right + (sideRoom || nameRoom / 2), back, front, headroom: 1.2 },
+    extent: {
+      left: -leftRoom,
+      width: beside.right + (sideRoom || nameRoom / 2 || leftRoom / 4),
+      back,
+      front,
+      headroom: 1.2,
+    },
     places: new Map([...sources.places, ...beside.places, ...inFront.places]),
     rows: rows.map((row, at) => ({ ...row, z: cast.zOf(at, Math.max(levels, rows.length)) })),
     earlierX: tilesX - 0.2,
