@@ -1,7 +1,7 @@
 /** Screen-space bounding boxes, including those of a picture's bodies, which labels avoid. */
 import type { Camera } from '../camera.ts';
 import type { Floor, NodeMark, Picture, Point, SolidMark } from '../picture.ts';
-import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../node-body.ts';
+import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius, nodeSolids } from '../node-body.ts';
 import { ROLES } from '../roles.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
 import { onCircle, RING } from '../shapes.ts';
@@ -75,8 +75,10 @@ export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
   return bounds(camera, [
     ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
     { x: node.x, z: node.z - depth, y: bodyHeight(node) },
-    // The rim of a carried thing, such as a mug or a card, reaches a little higher than its height.
-    { x: node.x, z: node.z, y: nodeHeight(node) + (node.carries ? 0.15 : 0) },
+    // A stopwatch or a card on top leans back, so its rim appears higher than its height alone would.
+    ...nodeSolids(node).flatMap((solid) =>
+      /\/(?:timer|item)$/.test(solid.id) ? { x: node.x, z: node.z - solidDepth(solid) / 2, y: solidTop(solid) } : [],
+    ),
     { x: node.x + nodeRadius(node) + lean, z: node.z, y: 0 },
     // The sign of a state stands further forward than the body.
     { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.72 * (node.scale ?? 1)) : depth), y: 0 },

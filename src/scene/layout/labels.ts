@@ -130,8 +130,8 @@ function searchesFor(request: LabelRequest, ground: Ground, { last, isHeld, own 
   const atHome: Search = (size) => within(last!.faults, findPlace(request, size, ground, request.side));
   const near: Search[] = [
     asBefore(request),
-    // A name that made way for a passing body returns to its own side.
-    request.under && !own && !isHeld && last && last.side !== request.side && atHome,
+    // A name that made way for a passing body returns to its own place.
+    request.under && !own && !isHeld && last && (last.side !== request.side || last.down < -REACH) && atHome,
     // A name stays where it is if any form of its caption fits there, and lies on no line.
     own && ((size) => kept(request, size, own) ?? offLines(size, own)),
     // Beside its node, a wide name would reach the next one, so every form first tries below and above.

@@ -1,5 +1,5 @@
 /** Explains the stopwatches that nodes wear. */
-import { nodeHeight } from '../../scene/node-body.ts';
+import { nodeHeight, nodeRadius } from '../../scene/node-body.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 
 /** The radius of a stopwatch on a node of scale 1. */
@@ -16,7 +16,7 @@ export function nameTimer(picture: PictureBuilder, text: string): void {
   const at = { x: x - radius, y: nodeHeight(node) - 1.3 * radius, z };
   picture.label({
     id: `${id}/timer-name`,
-    at,
+    at: { ...at, x: x - nodeRadius(node) },
     // The body under the stopwatch is wider, and keeps the label away from it.
     pointsAt: at,
     text,

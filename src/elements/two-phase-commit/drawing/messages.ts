@@ -1,6 +1,7 @@
 /** Draws the messages in flight, which only a live diagram has. */
 import type { Message } from '../../../models/two-phase-commit/state.ts';
-import type { PictureBuilder } from '../../../scene/picture.ts';
+import { along } from '../../../scene/kits/road.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { trimmedLine } from '../../../scene/shapes.ts';
 import { drawPackets } from '../../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../../story/picture/packets.ts';
@@ -49,8 +50,14 @@ export function kindOf(message: Message, { text }: Pick<CommitMoment, 'text'>): 
 function packetOf(moment: CommitMoment, layout: Layout, message: Message): Packet {
   const { state, text, name } = moment;
   const { coordinators } = state;
-  const from = layout.places.get(message.from)!;
-  const to = layout.places.get(message.to)!;
+  // A participant stands in front of its bridge, and hides the end of it.
+  const endOf = (id: string, other: string): Floor =>
+    along(
+      [layout.places.get(id)!, layout.places.get(other)!],
+      !coordinators.has(id) && coordinators.has(other) ? 0.15 : 0,
+    );
+  const from = endOf(message.from, message.to);
+  const to = endOf(message.to, message.from);
   // Messages stay apart and in sight at the coordinator, where their paths meet.
   const clear =
     coordinators.has(message.from) !== coordinators.has(message.to) && trimmedLine(from, to, 1.5 * layout.scale);
