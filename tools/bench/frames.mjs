@@ -56,6 +56,9 @@ export async function openPlaying(browser, url) {
     await page.evaluate(() => window.playFrames(1));
   }
   await page.waitForNetworkIdle({ idleTime: 100 });
+  // A press stops the camera's first swing.
+  await page.evaluate(() => window.playFrames(1));
+  await page.keyboard.press('Shift');
   await page.evaluate((count) => window.playFrames(count), framesPerRound);
   return page;
 }

@@ -41,7 +41,7 @@ export function drawShadow(sheet: Sheet, context: RenderContext, solid: SolidMar
   const corners = simplified(outline).map(({ x, z }) => ({ x: x * size, z: z * size }));
   const opacity = SOFT_SHADOW.opacity * SHADOW_OPACITY[context.scheme] * (solid.tween?.presence ?? 1);
   // Where the ground cuts a shadow short, a wide fade would leave nothing of it outside the body.
-  const steepness = outline === body.shadow ? 2 : 4;
+  const steepness = outline === body.shadow ? 2 : 3;
   sheet.softPolygon(corners, 0.003, { colour: tone(context, 'shadow'), opacity }, solid, steepness);
 }
 

@@ -19,6 +19,7 @@ describe('the swing', () => {
       for (const { picture, camera, where } of moments(await conceptOf(slug), sample, [390, 760])) {
         const { frame } = camera;
         const swing = new Swing({ ownerDocument: new EventTarget(), addController: () => undefined }, motion);
+        swing.isAsked = true;
         const poses = Array.from({ length: 12 }, (_, at) => swing.pose({ picture, frame }, null, 200 * at, occasion));
         const swung = cameraOf({ picture, frame, pose: poses.at(-1)! });
         assert.ok(swung.pose.azimuth <= -6, where);

@@ -73,6 +73,13 @@ describe('the swing', () => {
     }
   });
 
+  it('turns a picture that is laid out in px only on request, and half as far', () => {
+    const { swing, watch } = setUp({ picture: { ...picture, plate: { ...picture.plate, scale: 40 } }, frame });
+    assert.equal(widest(watch(100)), 0);
+    swing.isAsked = true;
+    assert.equal(widest(watch(100)), 6);
+  });
+
   it('goes half as far where rows of text have little room', () => {
     const level = { ...picture, plate: { ...picture.plate, level: true } };
     const widestAt = (width: number) => widest(setUp({ picture: level, frame: { ...frame, width } }).watch(100));

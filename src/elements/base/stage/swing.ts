@@ -67,7 +67,8 @@ export class Swing implements ReactiveController {
   readonly #rules: CameraRules;
   readonly #steady = new SteadyCamera();
   #flight: Flight | null = null;
-  #hasPlayed = false;
+  /** Whether playback will start a swing. */
+  #isDue = true;
   readonly #stop = (): void => {
     if (this.#flight) this.#flight.stoppedMs ??= this.#flight.flownMs;
   };
@@ -88,6 +89,8 @@ export class Swing implements ReactiveController {
 
   /** Adds the swing to a pose, which is null at home. */
   pose({ picture, frame }: Pick<Shot, 'picture' | 'frame'>, pose: Pose | null, now: number, occasion: Occasion) {
+    // A picture that is laid out in px is mostly text, which slides off its cards, so it waits to be asked.
+    if (picture.plate.scale) this.#isDue = false;
     const angle = this.#angleAt(now, occasion);
     this.labels = undefined;
     if (!angle) return pose;
@@ -105,8 +108,8 @@ export class Swing implements ReactiveController {
     this.isAsked = false;
     const isHeld = isFixed || this.#rules.staysHome();
     if (!isAllowed) this.#setFlight(null);
-    else if (isAsked || (isPlaying && !this.#hasPlayed)) {
-      this.#hasPlayed = true;
+    else if (isAsked || (isPlaying && this.#isDue)) {
+      this.#isDue = false;
       if (!isHeld) this.#setFlight({ isAsked, lastFrame: now, flownMs: 0, lateFrames: 0 });
     }
     const flight = this.#flight;
