@@ -111,6 +111,9 @@ export function included(moment: QueueMoment, kind: 'producers' | 'brokers'): re
   return ids.some((id) => includesNode(moment, id)) ? ids : [];
 }
 
+/** Whether a flat picture would leave much of the stage's height empty. */
+export const isHigh = ({ width, height }: NonNullable<QueueMoment['room']>): boolean => width < 1.5 * height;
+
 const recent = new Map<string, Layout>();
 
 /** Returns the same layout until something has to move, so that its ground is made only once. */

@@ -11,6 +11,7 @@ import {
   GAP,
   hasOneLog,
   included,
+  isHigh,
   pillarsOf,
   placeOf,
   ROW,
@@ -32,8 +33,9 @@ export function fitsLog(moment: QueueMoment): boolean {
 export function logLayout(moment: QueueMoment): Layout {
   const { state } = moment;
   const hasResults = includes(moment, 'results');
-  return cached(moment, [hasResults, rowsOf(moment), included(moment, 'producers')], () =>
-    finished(arrange(moment, hasResults ? 1 : 2), (layout) => [
+  const apart = !moment.tall && moment.room && isHigh(moment.room) ? 1.2 : 0;
+  return cached(moment, [hasResults, apart, rowsOf(moment), included(moment, 'producers')], () =>
+    finished(arrange(moment, hasResults ? 1 : 2, apart), (layout) => [
       ...pillarsOf(state, layout),
       ...[...state.members.keys()].map((id) => {
         const { x, z } = placeOf(layout, id);
@@ -48,8 +50,11 @@ export function logLayout(moment: QueueMoment): Layout {
   );
 }
 
-/** @param across - The number of consumers that share a row. */
-function arrange(moment: QueueMoment, across: number): Draft {
+/**
+ * @param across - The number of consumers that share a row.
+ * @param apart - Extra depth between the log and the consumers, for a high stage. Its callout needs less headroom.
+ */
+function arrange(moment: QueueMoment, across: number, apart: number): Draft {
   const { state, tall } = moment;
   const members = [...state.groups.keys()].flatMap((name) => membersOf(state, name));
   const producers = included(moment, 'producers').length;
@@ -64,14 +69,14 @@ function arrange(moment: QueueMoment, across: number): Draft {
     id,
     {
       x: endX - (tall ? 0.95 : 1.1) - 4.2 * (at % across),
-      z: half + (Math.floor(at / across) + 0.5) * ROW + (tall ? 0.5 : 0.9),
+      z: half + (Math.floor(at / across) + 0.5) * ROW + 0.5 + apart,
     },
   ]);
   const back = -half - (isBehind ? ROW - 0.4 : 0.3) + 0.9;
-  const front = half + Math.ceil(members.length / across) * ROW - 0.7 + (members.length === 0 ? 0 : GAP);
+  const front = half + Math.ceil(members.length / across) * ROW - 0.7 + (members.length === 0 ? 0 : GAP + apart);
   return {
     ...looks,
-    extent: { width: endX + 0.2 + 0.3, back, front, headroom: isBehind ? 1.2 : 2.7 },
+    extent: { width: endX + 0.2 + 0.3, back, front, headroom: isBehind ? 1.2 : 2.7 - apart / 2 },
     places: new Map([...places, ...standing]),
     rows: rowsOf(moment).map((row) => ({ ...row, z: 0 })),
     size: SIZE,

@@ -83,7 +83,7 @@ export const shownMessages = (moment: QueueMoment): readonly Envelope<Message>[]
     (envelope) => isVisible(moment, envelope) && looksOf(moment.state, envelope.message) !== null,
   );
 
-/** Records for consumers start at their lane, and a queue's acknowledgements end there. Everything else travels from node to node. */
+/** Records for consumers start at their lane, and what a queue's consumers send ends there. Everything else travels from node to node. */
 function endsOf({ state }: QueueMoment, layout: Layout, message: Message): readonly [Floor, Floor] | null {
   const from = layout.places.get(message.from);
   const to = layout.places.get(message.to);
@@ -94,7 +94,7 @@ function endsOf({ state }: QueueMoment, layout: Layout, message: Message): reado
   }
   if (message.kind === 'deliver') return [{ x: layout.endX, z: layout.middle }, to];
   // On its way to the broker's body, it would fly through the waiting messages and their label.
-  if (message.kind === 'settle') return [from, { x: layout.endX, z: layout.middle }];
+  if (message.kind === 'settle' || message.kind === 'close') return [from, { x: layout.endX, z: layout.middle }];
   return [from, to];
 }
 

@@ -11,7 +11,7 @@ import type { QueueMoment } from '../message-queue.types.ts';
 import { drawViaduct } from './lane-frame.ts';
 import { ellipsis } from './lane.ts';
 import { lanesLayout } from './lanes-layout.ts';
-import { DECK, legible, placeOf, ROW, tileX } from './layout.ts';
+import { DECK, isHigh, legible, placeOf, ROW, tileX } from './layout.ts';
 import type { Layout, Scene } from './layout.ts';
 import { callout, fact } from './notes.ts';
 import { missingResult, resultsName } from './results.ts';
@@ -25,7 +25,7 @@ export function queueLayout(moment: QueueMoment): Layout {
   if (includes(moment, 'dead-letters')) return lanesLayout(moment, { ...shared, least: 3 });
   const isShort = !moment.tall && moment.state.members.size <= 2;
   // One row from the producer to the consumer would leave most of a high stage empty.
-  const isNarrow = moment.tall || !moment.room || moment.room.width < 1.5 * moment.room.height;
+  const isNarrow = moment.tall || !moment.room || isHigh(moment.room);
   return lanesLayout(moment, { ...shared, apron: 3.7, isNarrow, ...(isShort && { length: 5.5 }) });
 }
 
