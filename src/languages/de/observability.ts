@@ -56,6 +56,7 @@ export const strings: ObservabilityWords = {
   'observability.per-request': 'Einer pro Anfrage:',
   'observability.unanswered': 'Nächste: schon {ms} ms',
   'observability.named-duration': '{request}: {ms}\u00a0ms',
+  'observability.latest-requests': 'Letzte Anfragen, älteste zuerst',
   'observability.trace-kept': 'behalten',
   'observability.p95-share': '95 % sind schneller',
   'observability.median': 'Median {ms}\u00a0ms',

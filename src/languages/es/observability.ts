@@ -56,6 +56,7 @@ export const strings: ObservabilityWords = {
   'observability.per-request': 'Una por petición:',
   'observability.unanswered': 'Siguiente: ya {ms} ms',
   'observability.named-duration': '{request}: {ms}\u00a0ms',
+  'observability.latest-requests': 'Últimas peticiones, de antigua a nueva',
   'observability.trace-kept': 'conservada',
   'observability.p95-share': 'el 95 % tarda menos',
   'observability.median': 'Mediana {ms}\u00a0ms',

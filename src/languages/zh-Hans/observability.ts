@@ -56,6 +56,7 @@ export const strings: ObservabilityWords = {
   'observability.per-request': '每个请求一条：',
   'observability.unanswered': '下一个：已用 {ms} ms',
   'observability.named-duration': '{request}：{ms} ms',
+  'observability.latest-requests': '最近的请求，从旧到新',
   'observability.trace-kept': '保留',
   'observability.p95-share': '95% 比这更快',
   'observability.median': '中位数 {ms} ms',

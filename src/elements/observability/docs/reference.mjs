@@ -51,7 +51,7 @@ export const pictures = {
     markup: '<ds-observability picture="correlation" scenario="default" time="1200ms"></ds-observability>',
   },
   sampling: {
-    description: 'Sampling keeps some traces, and drops the rest.',
+    description: 'Sampling keeps some traces, and drops the rest. Each bar is a request, as high as its duration.',
     markup: '<ds-observability picture="sampling" sampling="0.25" scenario="none" time="1900ms"></ds-observability>',
   },
   diagnosis: {

@@ -2,9 +2,8 @@
 import type { ObservabilityState } from '../../../models/observability/state.ts';
 import { columnsOf, isArriving, isWorthFollowing } from '../../../models/observability/views.ts';
 import type { Column } from '../../../models/observability/views.ts';
-import { block } from '../../../scene/ground/outlines.ts';
 import type { ObservingMoment } from '../observability.types.ts';
-import type { Lane, Layout, Strip } from './layout.ts';
+import type { Lane, Layout } from './layout.ts';
 
 /** A column and its offset from the lane's left edge. */
 export interface Placed {
@@ -76,9 +75,11 @@ export const itemOf = ({ lanes }: Layout, lane: Lane, { column, at, width }: Pla
   ...(isTraced && { edge: 'text', contour: 1.5 }),
 });
 
-/** The outline of a strip, with some more depth. */
-export const outlineOf = ({ x, z, width, depth }: Strip, more = 0) =>
-  block({ x: x + width / 2, z }, width, depth + more);
-
 /** The look of most text here: it is written on the ground, at a place that the layout keeps free. */
 export const written = { role: 'text', side: 'centre', ground: 'plain' } as const;
+
+/** Text that starts at its place, so that the lines of a column share one edge. */
+export const inColumn = { ...written, side: 'right', priority: 'fact', sure: true } as const;
+
+/** An upright bar of a chart. With more depth, its top would add to its height. */
+export const flatBar = { shape: 'block', depth: 0.04, shadow: false } as const;

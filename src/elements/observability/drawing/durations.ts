@@ -1,7 +1,9 @@
+import { block } from '../../../scene/ground/outlines.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
-import { durationWords, outlineOf, written } from './columns.ts';
+import { durationWords, inColumn } from './columns.ts';
+import { INDENT } from './layout.ts';
 import type { Layout } from './layout.ts';
 
 const rows = 2;
@@ -22,15 +24,15 @@ export function drawDurations(moment: ObservingMoment, { durations, line }: Layo
     .sort((a, b) => a.request - b.request)
     .slice(-rows);
   const longestUs = Math.max(350_000, ...latest.map(({ durationUs }) => durationUs));
-  picture.island({ id: 'durations/board', outline: outlineOf(durations, 0.3) });
+  picture.island({ id: 'durations/board', outline: block({ x: x + width / 2, z }, width, depth + 0.3) });
   latest.forEach(({ request, durationUs, error }, row) => {
     const rowZ = z + depth * ((row + 0.5) / rows - 0.5);
     const length = Math.max(0.05, ((width - names - 0.4) * durationUs) / longestUs);
     const id = `durations/bar-${row}`;
     const bar = { x: x + names + 0.2 + length / 2, z: rowZ + 0.2, width: length, depth: 0.4, height: 0.24 };
     picture.solid({ id, shape: 'block', ...bar, role: error ? 'fail' : 'service', shadow: false, moves: true });
-    const at = { x: x + names / 2 + 0.1, y: 0, z: rowZ };
+    const at = { x: x + INDENT, y: 0, z: rowZ };
     const words = durationWords(moment, { request, durationUs });
-    picture.label({ ...written, id: `${id}/text`, at, text: words, priority: 'fact', sure: true, small: tall });
+    picture.label({ ...inColumn, id: `${id}/text`, at, text: words, small: tall });
   });
 }

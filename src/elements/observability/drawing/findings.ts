@@ -5,9 +5,10 @@ import { block } from '../../../scene/ground/outlines.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { shortId } from '../short-id.ts';
-import { outlineOf, written } from './columns.ts';
+import { inColumn } from './columns.ts';
+import { INDENT } from './layout.ts';
 import type { Lane, LaneView, Layout } from './layout.ts';
-import { causeIn, drawListing, fitted, roleOfLog } from './logs.ts';
+import { causeIn, drawRows, fitted, roleOfLog } from './logs.ts';
 import { p95Words } from './metrics.ts';
 import { rowName } from './row-name.ts';
 import { traceBars } from './traces.ts';
@@ -16,11 +17,11 @@ import { traceBars } from './traces.ts';
 const above = 0.3;
 
 function drawTag(lane: Lane, at: Floor, { traceId }: Column, picture: PictureBuilder): void {
-  const look = { role: 'span', priority: 'fact', side: 'centre', ground: 'disc', sure: true } as const;
-  picture.label({ id: `${lane}/tag`, at: { ...at, y: 0.1 }, text: `trace_id=${shortId(traceId)}`, ...look });
+  const look = { ...inColumn, role: 'span', ground: 'disc' } as const;
+  picture.label({ id: `${lane}/tag`, at: { ...at, y: 0 }, text: `trace_id=${shortId(traceId)}`, ...look });
 }
 
-const afterName = ({ lanes, word }: Layout, lane: Lane): Floor => ({ x: lanes[lane].x + word + 1.7, z: lanes[lane].z });
+const afterName = ({ lanes, word }: Layout, lane: Lane): Floor => ({ x: lanes[lane].x + word + 0.2, z: lanes[lane].z });
 
 /** The most severe log line that has the id of the followed trace. */
 function lineOf(followed: Column | null) {
@@ -35,7 +36,7 @@ export const taggedLine: LaneView = {
   drawFinding(moment, layout, followed, picture) {
     const cause = lineOf(followed);
     const board = { ...layout.boardOf('logs', 1), width: layout.lanes.logs.width };
-    drawListing(moment, { board, rows: 1, lines: cause ? [cause] : [], cause }, picture);
+    drawRows(moment, { board, rows: 1, lines: cause ? [cause] : [], cause }, picture);
     if (followed && cause) drawTag('logs', afterName(layout, 'logs'), followed, picture);
   },
 };
@@ -47,46 +48,35 @@ export const structuredLine: LaneView = {
   drawFinding(moment, { boardOf, lanes }, followed, picture) {
     if (!shows(moment, 'lines')) return;
     const board = { ...boardOf('logs', 2.6), width: lanes.logs.width };
-    picture.island({ id: 'logs/listing', outline: outlineOf(board, 0.3) });
     const cause = lineOf(followed);
     if (!followed || !cause || !shows(moment, 'culprit')) return;
     const role = roleOfLog[cause.severity]!;
-    const points = block({ x: board.x + board.width / 2, z: board.z }, board.width - 0.1, board.depth);
+    const points = block({ x: board.x + board.width / 2, z: board.z }, board.width - INDENT, board.depth);
     picture.paint({ form: 'area', id: 'logs/band', tone: `${role}-body`, opacity: 0.5, edge: role, points });
     const first = board.z - 0.22 * board.depth;
     const second = board.z + 0.28 * board.depth;
-    drawTag('logs', { x: board.x + 1.95, z: first + 0.15 }, followed, picture);
-    const look = { ...written, priority: 'fact', sure: true, small: moment.tall } as const;
+    const x = board.x + INDENT;
+    drawTag('logs', { x, z: first }, followed, picture);
+    const look = { ...inColumn, small: moment.tall };
     const service = `service=${rowName(moment, cause.service)}`;
-    const message = fitted(`msg="${cause.body}"`);
-    picture.label({
-      ...look,
-      id: 'logs/service',
-      at: { x: board.x + (3.9 + board.width) / 2, y: 0, z: first },
-      text: service,
-    });
-    picture.label({
-      ...look,
-      id: 'logs/message',
-      at: { x: board.x + board.width / 2, y: 0, z: second },
-      text: message,
-    });
+    picture.label({ ...look, id: 'logs/service', at: { x: x + 3.7, y: 0, z: first }, text: service });
+    picture.label({ ...look, id: 'logs/message', at: { x, y: 0, z: second }, text: fitted(`msg="${cause.body}"`) });
   },
 };
 
 export const p95InWords: LaneView = {
   lane: 'metrics',
-  room: () => ({ above, below: 0.2 }),
+  room: () => ({ above, below: 0.1 }),
   drawFinding(moment, { lanes: { metrics }, word }, _, picture) {
     const { p95 } = recentMetrics(moment.state);
     if (p95 === null) return;
-    const at = { x: metrics.x + word, y: 0.1, z: metrics.z };
-    const look = { priority: 'fact', side: 'right', ground: 'plain', strong: true, small: moment.tall } as const;
-    picture.label({ id: 'metrics/p95', at, ...p95Words(moment, p95), ...look });
+    const at = { x: metrics.x + word + 0.2, y: 0, z: metrics.z };
+    const look = { ...inColumn, strong: true, small: moment.tall };
+    picture.label({ ...look, id: 'metrics/p95', at, ...p95Words(moment, p95) });
   },
 };
 
-const bars = traceBars({ keepsBoard: true, namesRequest: false });
+const bars = traceBars({ namesRequest: false });
 
 /** The followed trace, opened into its spans. */
 export const taggedTrace: LaneView = {

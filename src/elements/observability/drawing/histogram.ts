@@ -18,20 +18,19 @@ function drawCounts(moment: ObservingMoment, plot: Plot, isFull: boolean, pictur
   if (p50 === null || p95 === null) return;
   const piles = isFull ? drawPiles(moment, plot, counts.slice(BUCKETS.first, BUCKETS.last), picture) : null;
   if (!piles) drawBars(plot, counts, -1, picture);
-  const top = { x: xOf(plot, p95), y: plot.top, z: plot.z + 0.3 };
+  const top = { x: xOf(plot, p95), y: plot.top, z: plot.z + 0.03 };
   const pitch = plot.width / (BUCKETS.last - BUCKETS.first);
   const look = { ...written, small: moment.tall, sure: true };
   counts.slice(BUCKETS.first, BUCKETS.last).forEach((count, bar) => {
     const x = (isFull ? [xOf(plot, p50), top.x] : [top.x]).reduce(beside, plot.x + (bar + 0.5) * pitch);
-    const at = { x, y: (piles?.[bar] ?? (plot.height * count) / Math.max(...counts)) + 0.45, z: plot.z };
+    const at = { x, y: (piles?.[bar] ?? (plot.height * count) / Math.max(...counts)) + 0.3, z: plot.z };
     if (count > 0) picture.label({ ...look, id: `metrics/count-${bar}`, at, text: String(count), priority: 'note' });
   });
   const points = [{ ...top, y: 0 }, top];
-  picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.07, over: true, points });
-  const at = { ...top, y: top.y + (isFull ? 0.15 : 0) };
+  picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.03, over: true, points });
   picture.label({
     id: 'metrics/p95',
-    at,
+    at: top,
     ...p95Words(moment, p95),
     priority: 'fact',
     side: 'above',
@@ -46,10 +45,10 @@ function drawShare({ state, text, tall }: ObservingMoment, plot: Plot, picture: 
   if (p95 === null) return;
   const pitch = plot.width / (BUCKETS.last - BUCKETS.first);
   const from = xOf(plot, p95);
-  const z = plot.z + 0.3;
+  const z = plot.z + 0.03;
   const to = Math.min(from - 1, plot.x + pitch * Math.max(0, counts.findIndex(Boolean) - BUCKETS.first));
   const points = [from, to].map((x) => ({ x, y: plot.top - 0.4, z }));
-  picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.05, arrow: true, points });
+  picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.025, arrow: true, points });
   // The words are longer than the shortest arrow, and must not cross the line.
   const at = { x: Math.min(from - 1.4, (to + Math.min(from, xOf(plot, limits.latencyMs))) / 2), y: plot.top - 0.05, z };
   const words = { at, text: text('observability.p95-share') };
@@ -61,12 +60,12 @@ function drawMedian({ state, text, tall }: ObservingMoment, plot: Plot, picture:
   const { p50, p95 } = recentMetrics(state);
   if (p50 === null || p95 === null) return;
   const id = 'metrics/median';
-  const top = { x: xOf(plot, p50), y: plot.top - 1.2, z: plot.z + 0.3 };
+  const top = { x: xOf(plot, p50), y: plot.top - 1.2, z: plot.z + 0.03 };
   picture.paint({
     form: 'line',
     id,
     tone: 'text',
-    width: 0.05,
+    width: 0.025,
     dash: 'dash',
     over: true,
     points: [{ ...top, y: 0 }, top],

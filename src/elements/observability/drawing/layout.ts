@@ -1,4 +1,4 @@
-/** Stacks the services, a shelf for each lane and the collector from back to front. Telemetry flows forward. */
+/** Stacks the services, a panel for each lane and the collector from back to front. Telemetry flows forward. */
 import { collectorId } from '../../../models/observability/state.ts';
 import type { Column } from '../../../models/observability/views.ts';
 import { ELEVATION } from '../../../scene/camera.ts';
@@ -21,6 +21,8 @@ export interface LaneView {
   readonly lane: Lane;
   /** The heights on screen that it needs above the middle of its shelf, and below the shelf's front edge. */
   readonly room: (measures: Measures) => { readonly above?: number; readonly below?: number };
+  /** Without services, the picture grows up to this width on a wide stage. */
+  readonly widest?: number;
   /** Draws an item for each request, in that request's column. */
   readonly drawColumns?: Part;
   /** Draws what the signal reveals. */
@@ -55,6 +57,8 @@ interface Measures {
   readonly spans: number;
   /** The height that a small histogram takes under its shelf, or 0 if it is not there. */
   readonly inset: number;
+  /** Whether the lanes are long enough to have their findings beside their names. Otherwise those stand in front. */
+  readonly isLong: boolean;
 }
 
 /** `x` is the left edge, and `z` the centre line. */
@@ -73,9 +77,14 @@ export interface Layout extends Required<Plan>, Measures {
   readonly serviceScale: number;
   /** Null unless the author gave the client a body. */
   readonly client: Floor | null;
-  /** `inlet` is where telemetry lands on the road to it. */
+  /** Telemetry runs along a wire behind the lanes, and turns towards the collector at `inlet`. */
   readonly collector: (Floor & { readonly scale: number; readonly inlet: Floor }) | null;
+  /** The shelves, on which the lanes' items stand. */
   readonly lanes: { readonly [lane in Lane]: Strip };
+  /** The ground of a lane, which holds all that it shows. */
+  readonly panelOf: (lane: Lane) => readonly Floor[];
+  /** Where a lane's name starts. */
+  readonly headingOf: (lane: Lane) => Floor;
   /** How far in front of a lane its finding is written. */
   readonly note: number;
   /** The small histogram. Null if there is no room. */
@@ -92,10 +101,13 @@ export interface Layout extends Required<Plan>, Measures {
 export type ObservingPicture = PictureSpec<ObservingMoment, Id, Layout>;
 
 /** The depth of floor that takes one unit of height on screen. Text needs such heights, so the layout is built from them. */
-const deep = 1 / Math.sin((ELEVATION * Math.PI) / 180);
+export const deep = 1 / Math.sin((ELEVATION * Math.PI) / 180);
 
-/** Heights on screen: of the things on each lane, and of half a shelf. */
-const heights = { logs: 0.62, metrics: 0.74, traces: 0.46, shelf: 0.2 } as const;
+/** Heights on screen: of the things on each lane, of half a shelf, between two panels, and of the room for the wire. */
+export const heights = { logs: 0.62, metrics: 0.62, traces: 0.34, shelf: 0.2, gap: 0.15, wire: 0.25 } as const;
+
+/** The distance from a panel's left edge to its text. */
+export const INDENT = 0.25;
 
 export const hasServices = (moment: ObservingMoment): boolean =>
   [...moment.state.services.keys()].some((id) => includesNode(moment, id));
@@ -115,14 +127,22 @@ export const lanesInFocus = (moment: ObservingMoment): readonly Lane[] =>
     (lane) => includes(moment, lane) && ['all', lane].includes(`${moment.settings.signals ?? 'all'}`),
   );
 
+const hasLongLanes = (moment: ObservingMoment, views: readonly LaneView[]): boolean =>
+  !moment.tall &&
+  hasCollector(moment) &&
+  includes(moment, 'columns') &&
+  views.filter(({ drawColumns }) => drawColumns).length > 1;
+
 /** The sizes that follow from the number of services and lanes. */
-function measure(moment: ObservingMoment, lanes: number, collects: boolean, hasInset: boolean) {
+function measure(moment: ObservingMoment, views: readonly LaneView[], collects: boolean, hasInset: boolean) {
   const { state, tall } = moment;
+  const lanes = views.length;
   const lastRow = Math.max(...rowsOf(state.callers).values());
   // A larger tree makes the whole picture smaller, but not its text.
   const crowding = 1 + 0.06 * Math.max(0, lastRow - 1);
   const line = (tall ? 0.44 : 0.36) * crowding;
-  const withCollector = includes(moment, 'columns') ? 12.8 : 11;
+  const isLong = hasLongLanes(moment, views);
+  const withCollector = isLong ? 14 : includes(moment, 'columns') ? 12.8 : 11;
   const width = (collects && !tall ? withCollector : lanes === 3 ? 9.1 : 8.2) * crowding;
   const hasDurations = lanes === 0 && !collects && includes(moment, 'durations');
   const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.72 : 0.95;
@@ -137,12 +157,14 @@ function measure(moment: ObservingMoment, lanes: number, collects: boolean, hasI
   const hasWaterfall = includes(moment, 'waterfall');
   const spans = hasWaterfall ? Math.min(state.services.size, !tall ? 5 : lastRow > 2 ? 3 : 4) : 0;
   const inset = hasInset && hasWaterfall && !collects && !tall ? 1.9 - 0.25 * lanes : 0;
-  return { line, spans, inset, width, tree, hasDurations };
+  return { line, spans, inset, isLong, width, tree, hasDurations };
 }
 
 /** Whether the author's calls, long names or more than `most` services need a fitted layout. */
 export const hasLargeTree = ({ state: { services, config }, name }: ObservingMoment, most: number): boolean =>
   config.callers !== undefined || services.size > most || [...services.keys()].some((id) => name(id).length > 9);
+
+const wireRoom = (moment: ObservingMoment): number => (hasCollector(moment) ? heights.wire : 0);
 
 /** Text does not shrink with the picture, so these sizes keep the plate in the proportions of the stage. */
 function measureFitted(moment: ObservingMoment, { views, isFitted }: Plan) {
@@ -152,21 +174,29 @@ function measureFitted(moment: ObservingMoment, { views, isFitted }: Plan) {
   const beside = hasCollector(moment) ? 2.5 : 0;
   const [width, height] = moment.tall ? [9.1, 7.7] : [(size > 4 ? 13.6 : 11.5) + beside, 8.2];
   // A few spans leave room for rows that stay apart on the narrowest phones.
-  const measures = { line: moment.tall && size <= 4 ? 0.42 : 0.36, spans: Math.min(size, 8), inset: 0 };
-  const tree = fittedTree(moment, width, height - stackLanes(views, measures, 0).bottom);
+  const measures = {
+    line: moment.tall && size <= 4 ? 0.42 : 0.36,
+    spans: Math.min(size, 8),
+    inset: 0,
+    isLong: hasLongLanes(moment, views),
+  };
+  const tree = fittedTree(moment, width, height - stackLanes(views, measures, wireRoom(moment)).bottom);
   return { ...measures, width, tree, hasDurations: false };
 }
 
-/** The distance on screen from the back of the plate to the middle of each shelf, and to the end of the last lane. */
+/** The distances on screen from the back of the plate to each shelf's middle, each panel's edges, and the last one's end. */
 function stackLanes(views: readonly LaneView[], measures: Measures, top: number) {
   const feet = { logs: 0, metrics: 0, traces: 0 };
+  const spread = {} as Record<Lane, { readonly back: number; readonly front: number }>;
   let bottom = top;
   for (const lane of lanesInOrder) {
     const room = views.find((view) => view.lane === lane)?.room(measures);
-    feet[lane] = bottom + (room?.above ?? heights[lane]);
-    if (room) bottom = feet[lane] + heights.shelf + (room.below ?? 1.1 * measures.line);
+    const back = bottom + heights.gap;
+    feet[lane] = back + (room?.above ?? heights[lane]);
+    if (room) bottom = feet[lane] + heights.shelf + (room.below ?? 1.2 * measures.line);
+    spread[lane] = { back, front: bottom };
   }
-  return { feet, bottom };
+  return { feet, spread, bottom };
 }
 
 /** Where the lanes end, and what stands beyond them. `zOf` converts a distance on screen to a place on the floor. */
@@ -175,22 +205,29 @@ type Ending = (at: {
   readonly inset: number;
   readonly hasInset: boolean;
   readonly feet: { readonly [lane in Lane]: number };
+  /** Where the lanes start and end. */
+  readonly top: number;
   readonly bottom: number;
   readonly zOf: (height: number) => number;
 }) => Pick<Layout, 'collector' | 'histogram'> & { readonly length: number; readonly boardWidth?: number };
 
-const collectorBeside: Ending = ({ width, hasInset, feet, bottom, zOf }) => {
-  const x = width / 2 - 1.5;
+const collectorBeside: Ending = ({ width, hasInset, feet, top, bottom, zOf }) => {
+  const x = width / 2 - 1.3;
   return {
     length: width - 3.5,
-    collector: { x, z: zOf(Math.min(feet.metrics, bottom - 1)), scale: 1.05, inlet: { x, z: zOf(feet.logs) } },
+    collector: {
+      x,
+      z: zOf(Math.min(Math.max(feet.metrics + 0.15, top + 1.7), bottom - 1)),
+      scale: 1.05,
+      inlet: { x, z: zOf(top - 0.05) },
+    },
     histogram: hasInset ? { x: x - 1.1, z: zOf(bottom - 0.75), width: 2.2, height: 0.9 } : null,
   };
 };
 
-const collectorInFront: Ending = ({ width, feet, bottom, zOf }) => {
-  const inlet = { x: width / 2 - 0.4, z: zOf(feet.logs) };
-  const collector = { x: width / 2 - 0.95, z: zOf(bottom - 0.6), scale: 0.72, inlet };
+const collectorInFront: Ending = ({ width, top, bottom, zOf }) => {
+  const inlet = { x: width / 2 - 0.45, z: zOf(top - 0.05) };
+  const collector = { x: width / 2 - 0.8, z: zOf(bottom - 0.6), scale: 0.64, inlet };
   return { length: width - 0.8, boardWidth: width - 1.9, collector, histogram: null };
 };
 
@@ -202,9 +239,17 @@ const noCollector: Ending = ({ width, inset, feet, zOf }) => {
 /** At this many px per unit, a row is as high as small text. */
 const labelsFitAt = 32;
 
-/** On a phone's low stage, the picture shrinks more than its text, so the boards take some of the free width. */
+/**
+ * On a phone's low stage, the picture shrinks more than its text, so the boards take some of the free width. A chart
+ * that has a wide stage to itself does the same.
+ */
 function widened(moment: ObservingMoment, { views }: Plan, width: number, height: number): number {
   const { room, tall } = moment;
+  if (!tall && !hasServices(moment)) {
+    const widest = Math.max(width, ...views.map((view) => view.widest ?? 0));
+    // A still has no height yet, and is as wide as a text column.
+    return room && room.height < Infinity ? clamp((height * room.width) / room.height, width, widest) : widest;
+  }
   // A longer shelf would show other requests.
   if (!tall || !room || views.length === 0 || includes(moment, 'columns')) return width;
   return clamp((height * room.width) / room.height, width, 1.4 * width);
@@ -218,10 +263,10 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
   const { views, isCropped = true, hasInset = true } = plan;
   const collects = hasCollector(moment);
   const fitted = measureFitted(moment, plan);
-  const { width: least, tree, hasDurations, ...measures } = fitted ?? measure(moment, views.length, collects, hasInset);
+  const { width: least, tree, hasDurations, ...measures } = fitted ?? measure(moment, views, collects, hasInset);
   const { line, inset } = measures;
-  const top = hasServices(moment) ? tree.height : line;
-  const { feet, bottom: end } = stackLanes(views, measures, hasDurations ? top + 0.5 + 3 * line : top);
+  const top = (hasServices(moment) ? tree.height : 0) + wireRoom(moment);
+  const { feet, spread, bottom: end } = stackLanes(views, measures, hasDurations ? top + 0.5 + 3 * line : top);
   const collectorEnd = collects ? roomForCollector(views, feet) : 0;
   const bottom = Math.max(end, collectorEnd);
   // Beside a lone, low lane, the collector is what reaches furthest to the front.
@@ -232,7 +277,7 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
   const depth = (bottom - (level && !alone ? 0.5 : 0)) * deep;
   const zOf = (height: number): number => height * deep - depth / 2;
   const ending = !collects ? noCollector : moment.tall ? collectorInFront : collectorBeside;
-  const { length, boardWidth = length, ...beyond } = ending({ width, inset, hasInset, feet, bottom, zOf });
+  const { length, boardWidth = length, ...beyond } = ending({ width, inset, hasInset, feet, top, bottom, zOf });
   const strip = (middle: number, height: number, across: number): Strip => ({
     x: 0.1 - width / 2,
     z: zOf(middle),
@@ -240,6 +285,15 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
     depth: height * deep,
   });
   const shelf = (lane: Lane): Strip => strip(feet[lane], 2 * heights.shelf, length);
+  const panelOf = (lane: Lane): readonly Floor[] => {
+    const { back, front } = spread[lane];
+    const at = (across: number, height: number): Floor => ({ x: 0.1 - width / 2 + across, z: zOf(height) });
+    const step = feet[lane] + heights.shelf + 0.1;
+    // The last panel leaves a corner free for a collector that stands in front.
+    const isCut = boardWidth < length && front === end && front > step + line;
+    const corner = isCut ? [at(length, step), at(boardWidth, step), at(boardWidth, front)] : [at(length, front)];
+    return [at(0, back), at(length, back), ...corner, at(0, front)];
+  };
   const crop = isCropped && { crop: { x: 0, z: 0 } };
   return {
     filled: lanesInOrder,
@@ -268,10 +322,15 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
     serviceScale: tree.scale,
     client: tree.client && { x: tree.client.x, z: zOf(tree.client.top) },
     lanes: { logs: shelf('logs'), metrics: shelf('metrics'), traces: shelf('traces') },
-    note: (heights.shelf + 0.1 + line / 2) * deep,
+    panelOf,
+    headingOf: (lane) => ({
+      x: 0.1 - width / 2 + INDENT,
+      z: zOf(Math.min(feet[lane], spread[lane].back + 0.85 * line)),
+    }),
+    note: (heights.shelf + 0.05 + line / 2) * deep,
     durations: hasDurations ? strip(top + 0.5 + 1.5 * line, 3 * line, width - 1.1) : null,
     boardOf: (lane, rows) => strip(feet[lane] + heights.shelf + (rows / 2 + 0.15) * line, rows * line, boardWidth),
-    word: 0.2 + 3.6 * line,
+    word: 0.2 + (measures.isLong ? 11 : 3.6) * line,
     end: length - 0.2,
   };
 }

@@ -5,28 +5,34 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { shortId } from '../short-id.ts';
-import { followedIn, written } from './columns.ts';
+import { followedIn, inColumn } from './columns.ts';
 import { fillFullHistogram, fillLowHistogram } from './histogram.ts';
-import type { Layout, Part } from './layout.ts';
+import type { Lane, Layout, Part } from './layout.ts';
 import { drawRows, roleOfLog } from './logs.ts';
 import { p95Words } from './metrics.ts';
 import { rowName } from './row-name.ts';
 import { drawSample, drawVerdicts } from './sampling.ts';
 
-const onShelf = { ...written, priority: 'fact', ground: 'pill', small: true, sure: true } as const;
+const onShelf = { ...inColumn, small: true } as const;
 
-const drawLine: Part = (moment, { lanes: { logs } }, followed, picture) => {
+const afterName = ({ lanes, line }: Layout, lane: Lane) => ({
+  x: lanes[lane].x + 0.2 + 4.2 * line,
+  y: 0,
+  z: lanes[lane].z,
+});
+
+const drawLine: Part = (moment, layout, followed, picture) => {
   const line = followed?.logs[0] ?? moment.state.stores.logs.at(-1);
   if (!line || !shows(moment, 'culprit')) return;
 
   const text = `${rowName(moment, line.service, moment.tall ? 16 : 32)} · ${line.body}`;
   const look = { ...onShelf, role: roleOfLog[line.severity]!, ...(!moment.tall && { badge: line.severity }) };
-  picture.label({ ...look, id: 'logs/line', at: { x: 0.7, y: 0, z: logs.z }, text });
+  picture.label({ ...look, id: 'logs/line', at: afterName(layout, 'logs'), text });
 };
 
-const drawP95: Part = (moment, { lanes: { metrics } }, _, picture) => {
+const drawP95: Part = (moment, layout, _, picture) => {
   const { p95 } = recentMetrics(moment.state);
-  const at = { x: moment.tall ? -0.5 : 0.7, y: 0, z: metrics.z };
+  const at = afterName(layout, 'metrics');
   if (p95 !== null) picture.label({ ...onShelf, id: 'metrics/p95', at, ...p95Words(moment, p95) });
 };
 
@@ -34,8 +40,6 @@ const rows = 5;
 
 /** The latest lines, each with its trace id if it has one. The latest sign of a service's fault stays in view. */
 const drawWarning: Part = (moment, { boardOf }, _, picture) => {
-  if (!shows(moment, 'lines')) return;
-
   const { stores, services } = moment.state;
   const showsFault = ({ service, severity }: LogRecord): boolean => {
     const { slow, failShare } = services.get(service)!;

@@ -7,8 +7,9 @@ import type { PictureBuilder, Role } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { shortId } from '../short-id.ts';
-import { gap, itemOf, outlineOf, placedIn, tile, written } from './columns.ts';
+import { gap, inColumn, itemOf, placedIn, tile } from './columns.ts';
 import type { Placed } from './columns.ts';
+import { heights, INDENT } from './layout.ts';
 import type { LaneView, Part, Strip } from './layout.ts';
 import { rowName } from './row-name.ts';
 
@@ -59,31 +60,42 @@ const drawPages: Part = ({ state }, layout, followed, picture) => {
         x: layout.lanes.logs.x + offset,
         role: roleOfLog[logs[index]!.severity]!,
         body: page,
-        size: isTraced ? 0.92 : 0.7,
+        size: isTraced ? 0.84 : 0.66,
       });
     });
   }
 };
 
 /** The text of the largest page. */
-const drawCause: Part = (moment, { lanes: { logs }, note, collector, namesTrace }, followed, picture) => {
+const drawCause: Part = (
+  moment,
+  { lanes: { logs }, headingOf, line: height, isLong, word, note, namesTrace },
+  followed,
+  picture,
+) => {
   const line = causeIn(followed);
   if (!line || !shows(moment, 'culprit')) return;
+  const { x, z } = headingOf('logs');
+  const text = `${moment.name(line.service)} · ${line.body}`;
+  // A long line cannot wait for the pages to start.
+  const start = namesTrace || text.length > 38 ? x + 3.6 * height : logs.x + word;
   picture.label({
+    ...inColumn,
     id: 'logs/line',
-    at: { x: logs.x + logs.width * (moment.tall && collector ? 0.46 : 0.5), y: 0, z: logs.z + note },
-    text: `${moment.name(line.service)} · ${line.body}`,
+    at: isLong ? { x: start, y: 0, z } : { x, y: 0, z: logs.z + note },
+    text,
     badge: namesTrace ? `${line.severity} ${shortId(line.traceId!)}` : line.severity,
     role: roleOfLog[line.severity]!,
-    priority: 'fact',
-    side: 'centre',
-    ground: 'pill',
-    sure: true,
     small: true,
   });
 };
 
-export const logPages: LaneView = { lane: 'logs', room: () => ({}), drawColumns: drawPages, drawFinding: drawCause };
+export const logPages: LaneView = {
+  lane: 'logs',
+  room: ({ isLong, line }) => (isLong ? { above: heights.logs + 1.5 * line, below: 0 } : {}),
+  drawColumns: drawPages,
+  drawFinding: drawCause,
+};
 
 /** As many characters as fit in a row on a phone. */
 const rowLength = 52;
@@ -99,20 +111,13 @@ interface Listing {
   readonly lines: readonly Line[];
   /** The root cause's line, which `hide` can leave out. */
   readonly cause: Line | undefined;
-  /** The line that a search has found. */
-  readonly found?: Line | undefined;
   readonly nameLength?: number;
   readonly idOf?: (line: Line) => string | null;
 }
 
-export function drawListing(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
-  if (!shows(moment, 'lines')) return;
-  picture.island({ id: 'logs/listing', outline: outlineOf(listing.board, 0.3) });
-  drawRows(moment, listing, picture);
-}
-
 export function drawRows(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
-  const { board, rows, lines, cause, found, idOf } = listing;
+  if (!shows(moment, 'lines')) return;
+  const { board, rows, lines, cause, idOf } = listing;
   const pitch = board.depth / rows;
   lines.forEach((line, row) => {
     if (line === cause && !shows(moment, 'culprit')) return;
@@ -123,22 +128,20 @@ export function drawRows(moment: ObservingMoment, listing: Listing, picture: Pic
     const role = roleOfLog[line.severity]!;
     const isNotable = line.severity !== 'INFO' && idOf?.(line) !== unknownId;
     // Coloured text alone would be fainter than the lines around it.
-    const [share, band] =
-      line === found
-        ? [0.9, { id: 'logs/found', tone: 'pill', edge: 'text' }]
-        : [1, { id: `logs/band-${row}`, tone: `${role}-body`, opacity: 0.5, edge: role }];
-    const points = block({ x: board.x + board.width / 2, z }, board.width - 0.1, share * pitch);
+    const band = {
+      id: `logs/band-${row}`,
+      tone: `${role}-body`,
+      opacity: 0.5,
+      edge: role,
+    };
+    const points = block({ x: board.x + board.width / 2, z }, board.width - INDENT, Math.min(pitch, 1));
     if (isNotable) picture.paint({ form: 'area', ...band, points });
     picture.label({
-      ...written,
+      ...inColumn,
       id: `logs/row-${row}`,
-      at: { x: board.x + 0.55, y: 0, z },
+      at: { x: board.x + INDENT, y: 0, z },
       text: fitted(text),
-      role: isNotable && line === found ? role : 'text',
       strong: isNotable,
-      priority: 'fact',
-      side: 'right',
-      sure: true,
       small: moment.tall,
     });
   });
@@ -154,24 +157,25 @@ function latestOf(moment: ObservingMoment, followed: Column | null, lines: reado
 /** The lines that the collector stored last, newest at the bottom. */
 export const logLines = (rows: number): LaneView => ({
   lane: 'logs',
-  room: ({ line }) => ({ below: (rows + 0.3) * line }),
+  room: ({ line }) => ({ above: heights.traces, below: (rows + 0.5) * line }),
   drawFinding(moment, { boardOf }, followed, picture) {
     const latest = latestOf(moment, followed, moment.state.stores.logs, rows);
-    drawListing(moment, { ...latest, board: boardOf('logs', rows) }, picture);
+    drawRows(moment, { ...latest, board: boardOf('logs', rows) }, picture);
   },
 });
 
 /** A search of the logs for the id of the followed trace. Until there is one, it lists the latest lines. */
 export const logSearch: LaneView = {
   lane: 'logs',
-  room: ({ line }) => ({ below: 5.9 * line }),
+  widest: 9.4,
+  room: ({ line }) => ({ above: heights.traces, below: 5.5 * line }),
   drawFinding(moment, { boardOf }, followed, picture) {
     const { logs } = moment.state.stores;
     const found = followed?.trace && includes(moment, 'culprit') ? causeIn(followed) : undefined;
     const latest = latestOf(moment, followed, found ? logs.filter((line) => line.traceId === found.traceId) : logs, 5);
     const rows = found ? Math.max(latest.lines.length, 3) : 5;
     const idOf = ({ traceId }: Line) => (followed?.trace ? (traceId ? shortId(traceId) : unknownId) : null);
-    drawListing(moment, { ...latest, board: boardOf('logs', 5), rows, found, idOf }, picture);
+    drawRows(moment, { ...latest, board: boardOf('logs', 5), rows, idOf }, picture);
   },
 };
 
@@ -180,7 +184,7 @@ const rollRows = 5;
 /** The latest lines of one service, on a till roll: those of the selected service, or else of the last. */
 export const logRoll: LaneView = {
   lane: 'logs',
-  room: ({ line }) => ({ below: (rollRows + 0.8) * line }),
+  room: ({ line }) => ({ above: heights.traces, below: (rollRows + 0.8) * line }),
   drawFinding(moment, { boardOf, lanes: { logs } }, _, picture) {
     const { state, selected } = moment;
     if (!shows(moment, 'lines')) return;

@@ -2,7 +2,8 @@
 import { progressOf } from '../../../models/kernel/progress.ts';
 import { collectorId } from '../../../models/observability/state.ts';
 import type { Batch, Message } from '../../../models/observability/state.ts';
-import type { PacketMark, PictureBuilder } from '../../../scene/picture.ts';
+import { lengthOf } from '../../../scene/kits/road.ts';
+import type { Floor, PacketMark, PictureBuilder } from '../../../scene/picture.ts';
 import { trimmedLine } from '../../../scene/shapes.ts';
 import { shows, showsNode } from '../../../story/picture/layers.ts';
 import { drawPackets, isQuick } from '../../../story/picture/packets.ts';
@@ -10,6 +11,7 @@ import type { Packet } from '../../../story/picture/packets.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import type { Lane, Layout } from './layout.ts';
 import { page } from './logs.ts';
+import { wireFrom } from './wires.ts';
 import { isSevered } from '../../../models/kernel/network-state.ts';
 import { callerOf } from '../../../models/observability/topology.ts';
 
@@ -49,10 +51,22 @@ function drawFlows(
   }
 }
 
-/** Telemetry moves in single file from its service to the road, and along that to the collector. */
+/** The distance along a wire between the packets of one batch. */
+const APART = 1.1;
+
+/** The stretch of a wire that a packet is on, and how far along that it is. */
+function onWire(corners: readonly Floor[], progress: number, index: number): Pick<PacketMark, 'path' | 'share'> {
+  const stretches = corners.slice(1).map((to, at) => [corners[at]!, to] as const);
+  const length = stretches.reduce((sum, each) => sum + lengthOf(each), 0);
+  let left = index * APART + progress * (length - APART);
+  while (stretches.length > 1 && left > lengthOf(stretches[0]!)) left -= lengthOf(stretches.shift()!);
+  const [from, to] = stretches[0]!;
+  return { path: { kind: 'line', from, to }, share: Math.min(1, left / (lengthOf([from, to]) || 1)) };
+}
+
+/** Telemetry moves in single file along the wire from its service to the collector. */
 function drawTelemetry(moment: ObservingMoment, layout: Layout, lanes: readonly Lane[], picture: PictureBuilder): void {
   const { name, text } = moment;
-  const { x, z, inlet } = layout.collector!;
   const isFast = hasFastHops(moment);
   for (const envelope of moment.state.network.inFlight.values()) {
     const { id, message } = envelope;
@@ -60,12 +74,11 @@ function drawTelemetry(moment: ObservingMoment, layout: Layout, lanes: readonly 
     const has = carries(message.batch);
     const spoken = text('observability.message.export', { from: name(message.from), to: name(message.to) });
     for (const [index, lane] of lanes.filter((each) => has[each]).entries()) {
-      const way = 2 * progressOf(envelope, moment.nowUs) ** (1 + 0.3 * index);
-      const [from, to] = way < 1 ? [layout.places.get(message.from)!, inlet] : [inlet, { x, z }];
-      const place = { path: { kind: 'line', from, to }, share: way < 1 ? way : way - 1 } as const;
+      const place = onWire(wireFrom(layout, message.from), progressOf(envelope, moment.nowUs), index);
       // The first packet uses the message's id, so that it can be dropped or delayed.
       const own = index === 0 ? id : `${id}/${lane}`;
-      if (shows(moment, lane)) picture.packet({ ...signals[lane], id: own, spoken, plain: true, ...place });
+      if (shows(moment, lane))
+        picture.packet({ ...signals[lane], id: own, spoken, plain: true, rides: true, ...place });
     }
   }
 }
@@ -104,6 +117,7 @@ function packetOf({ name, text }: ObservingMoment, layout: Layout, message: Mess
     to: way?.to ?? end,
     scale: (kind === 'call' ? 0.7 : 0.55) * Math.min(1, layout.serviceScale),
     plain: layout.plate.level === true,
+    rides: true,
     spoken: text(`observability.message.${kind}`, { from: name(from), to: name(to) }),
   };
 }

@@ -8,7 +8,8 @@ import type { LabelMark, PictureBuilder } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
-import { durationWords, itemOf, placedIn, written } from './columns.ts';
+import { durationWords, flatBar, inColumn, itemOf, placedIn, written } from './columns.ts';
+import { deep, heights } from './layout.ts';
 import type { Chart, LaneView, Layout, Part } from './layout.ts';
 
 /** The histogram buckets that are shown: nearly all requests take between 25 ms and 2.5 s. */
@@ -35,11 +36,15 @@ export function drawBars(histogram: Chart, counts: readonly number[], exemplar: 
   for (let bucket = BUCKETS.first; bucket < BUCKETS.last; bucket += 1) {
     const x = histogram.x + (bucket - BUCKETS.first + 0.5) * pitch;
     const height = 0.02 + (histogram.height * (counts[bucket] ?? 0)) / Math.max(...counts);
-    const bar = { x, z, width: pitch * 0.8, depth: Math.min(0.4, pitch * 0.8), shadow: false };
-    // Seen from above, even a flat bar looks like a count.
-    if (counts[bucket])
-      picture.solid({ ...bar, id: `metrics/bucket-${bucket}`, shape: 'block', height, role: 'metric' });
-    const ball = { body: 'ball', size: bar.depth / 0.6, role: 'span', edge: 'text', contour: 1.5 } as const;
+    const bar = { ...flatBar, x, z, width: pitch * 0.8 };
+    if (counts[bucket]) picture.solid({ ...bar, id: `metrics/bucket-${bucket}`, height, role: 'metric' });
+    const ball = {
+      body: 'ball',
+      size: Math.min(0.4, bar.width) / 0.6,
+      role: 'span',
+      edge: 'text',
+      contour: 1.5,
+    } as const;
     if (bucket === exemplar) picture.prop({ ...ball, id: 'metrics/exemplar', x, y: height, z, shadow: false });
   }
 }
@@ -66,24 +71,30 @@ const drawPins: Part = ({ state }, layout, followed, picture) => {
 };
 
 /** Draws the p95, and the histogram that it is estimated from. */
-const drawLatency: Part = (moment, { lanes: { metrics }, note, histogram, collector }, followed, picture) => {
+const drawLatency: Part = (
+  moment,
+  { lanes: { metrics }, headingOf, line, isLong, note, histogram, collector },
+  followed,
+  picture,
+) => {
   const { state, text } = moment;
   const { counts, p95 } = recentMetrics(state);
   if (p95 === null) return;
-  const at = { x: metrics.x + 2.5, y: 0, z: metrics.z + note };
+  const heading = headingOf('metrics');
+  const at = { ...heading, y: 0, z: isLong ? heading.z + 1.1 * line * deep : metrics.z + note };
   const look = { ...written, small: true };
   // Each pin is one request, so under a selected one, the p95 would read as its value.
   const words =
     followed && moment.selected === `trace:${followed.traceId}`
       ? { text: durationWords(moment, followed) }
       : p95Words(moment, p95);
-  picture.label({ ...look, id: 'metrics/p95', at, ...words, priority: 'fact', ground: 'pill' });
+  picture.label({ ...inColumn, id: 'metrics/p95', at, ...words, small: true });
   if (!histogram || !shows(moment, 'histogram')) return;
   drawBars(histogram, counts, exemplarBucket(state, followed), picture);
   const middle = { x: histogram.x + histogram.width / 2, z: histogram.z };
-  picture.island({ id: 'metrics/histogram', outline: block(middle, histogram.width + 0.4, 0.75), drop: 0.12 });
-  // Under its shelf, it has the next lane right in front of it.
+  // Under its shelf, it stands on the lane's panel, and has the next lane right in front of it.
   if (!collector) return;
+  picture.island({ id: 'metrics/histogram', outline: block(middle, histogram.width + 0.4, 0.75), drop: 0.06 });
   const [from, to] = [BUCKETS.first, BUCKETS.last].map((bucket) => boundsUs[bucket - 1]! / 1000);
   const axis = {
     at: { ...middle, y: 0, z: middle.z + note },
@@ -94,7 +105,8 @@ const drawLatency: Part = (moment, { lanes: { metrics }, note, histogram, collec
 
 export const metricPins: LaneView = {
   lane: 'metrics',
-  room: ({ inset }) => (inset > 0 ? { below: inset - 0.2 } : {}),
+  room: ({ inset, isLong, line }) =>
+    isLong ? { above: Math.max(heights.metrics, 1.9 * line), below: 0.08 } : inset > 0 ? { below: inset - 0.2 } : {},
   drawColumns: drawPins,
   drawFinding: drawLatency,
 };
@@ -117,25 +129,32 @@ export const xOf = ({ x, width }: Plot, ms: number): number => x + width * along
 function drawAxis({ text, tall }: ObservingMoment, plot: Plot, { note }: Layout, picture: PictureBuilder): void {
   const { z, top } = plot;
   const limit = xOf(plot, limits.latencyMs);
-  const end = plot.x + plot.width + 0.4;
-  const corner = (x: number, y: number) => ({ x, y, z: z + 0.3 });
+  const end = plot.x + plot.width;
+  const corner = (x: number, y: number) => ({ x, y, z: z - 0.03 });
   const zone = [corner(limit, 0), corner(end, 0), corner(end, top), corner(limit, top)];
-  picture.paint({ form: 'area', id: 'metrics/too-slow', tone: 'fail', opacity: 0.3, points: zone });
+  picture.paint({ form: 'area', id: 'metrics/too-slow', tone: 'fail', opacity: 0.12, points: zone });
+  picture.paint({
+    form: 'line',
+    id: 'metrics/axis/line',
+    tone: 'link',
+    width: 0.02,
+    points: [corner(plot.x, 0), corner(end, 0)],
+  });
   const look = { ...written, small: tall };
-  const words = { at: corner(end, top - 0.35), text: text('observability.too-slow') };
-  picture.label({ ...look, id: 'metrics/too-slow', ...words, priority: 'detail', side: 'left' });
+  const words = { at: corner(end - (tall ? 0.85 : 0.75), top - 0.3), text: text('observability.too-slow') };
+  picture.label({ ...look, id: 'metrics/too-slow', ...words, role: 'fail', priority: 'detail', sure: true });
   for (const ms of [50, limits.latencyMs, 1000]) {
     const x = xOf(plot, ms);
-    const points = [0.15, 0.39].map((ahead) => ({ x, z: z + ahead }));
+    const points = [0, 0.2].map((ahead) => ({ x, z: z + ahead }));
     picture.paint({ form: 'line', id: `metrics/tick-${ms}`, tone: 'text', width: 0.03, points });
     const tick = {
       id: `metrics/tick-${ms}/text`,
-      at: { x, y: 0, z: z + note },
+      at: { x, y: 0, z: z + 0.7 * note },
       text: text('observability.ms', { ms }),
     };
     picture.label({ ...look, ...tick, role: ms === limits.latencyMs ? 'fail' : 'text', priority: 'note', sure: tall });
   }
-  const at = { x: plot.x + plot.width / 2, y: 0, z: z + (tall ? 1.9 : 1.8) * note };
+  const at = { x: plot.x + plot.width / 2, y: 0, z: z + (tall ? 1.6 : 1.55) * note };
   picture.label({ ...look, id: 'metrics/axis', at, text: text('observability.axis'), priority: 'note', sure: tall });
 }
 
@@ -144,12 +163,12 @@ function plotOf({ lanes: { metrics }, line }: Layout, height: number, top: numbe
 }
 
 export const lowPlot = (layout: Layout): Plot => plotOf(layout, 1.38, 2.33);
-export const fullPlot = (layout: Layout): Plot => plotOf(layout, 2.99, 5.2);
+export const fullPlot = (layout: Layout): Plot => plotOf(layout, 3.2, 5.2);
 
 /** A histogram that leaves room for the services. */
 export const lowHistogram: LaneView = {
   lane: 'metrics',
-  room: ({ line }) => ({ above: 1.38 + 3.2 * line, below: 2.1 * line }),
+  room: ({ line }) => ({ above: 1.55 + 3.2 * line, below: 2.1 * line }),
   drawFinding(moment, layout, _, picture) {
     if (shows(moment, 'histogram')) drawAxis(moment, lowPlot(layout), layout, picture);
   },
@@ -159,6 +178,7 @@ export const lowHistogram: LaneView = {
 /** A histogram that fills the stage, and explains the p95 beside the median. */
 export const fullHistogram: LaneView = {
   lane: 'metrics',
+  widest: 11.5,
   room: ({ line }) => ({ above: 3.5 + 4.4 * line, below: 2.1 * line }),
   drawFinding(moment, layout, _, picture) {
     if (shows(moment, 'histogram')) drawAxis(moment, fullPlot(layout), layout, picture);

@@ -8,11 +8,16 @@ import { verdicts } from '../pictures/verdicts.ts';
 import { drawSample, drawVerdicts } from './sampling.ts';
 
 describe('A picture of sampling', () => {
-  for (const [name, draw, idOf] of [
-    ['on the shelf', drawSample, (_request: unknown, at: number) => `traces/sample-${at}`],
-    ['in the rows of outcomes', drawVerdicts, (request: unknown) => `traces/verdict-${String(request)}`],
+  for (const [name, draw, idOf, looks] of [
+    ['as a pale bar', drawSample, (_request: unknown, at: number) => `traces/sample-${at}`, ['link', 'span']],
+    [
+      'as a dashed outline',
+      drawVerdicts,
+      (request: unknown) => `traces/verdict-${String(request)}`,
+      ['missing', 'record'],
+    ],
   ] as const)
-    it(`draws a kept trace as a solid record and a dropped one as a dashed outline, ${name}`, () => {
+    it(`draws a kept trace solid, and a dropped one ${name}`, () => {
       const run = systemOf({ sampling: 0.5 });
       const state = play(run, 2500);
       const moment: ObservingMoment = {
@@ -27,7 +32,7 @@ describe('A picture of sampling', () => {
       };
       const builder = new PictureBuilder();
       draw(moment, verdicts.draw(moment, new PictureBuilder()), null, builder);
-      const bodies = new Map(builder.picture().solids.map(({ id, body }) => [id, body]));
+      const bodies = new Map(builder.picture().solids.map(({ id, body, role }) => [id, body ?? role]));
 
       // A sampled trace that is still on its way to the store is neither kept nor dropped.
       const drawn = state.finished.flatMap(({ request, traceId, sampled }, at) => {
@@ -35,6 +40,6 @@ describe('A picture of sampling', () => {
         if (!sampled) return `dropped: ${body}`;
         return state.stores.traces.has(traceId) ? `kept: ${body}` : [];
       });
-      assert.deepEqual([...new Set(drawn)].sort(), ['dropped: missing', 'kept: record']);
+      assert.deepEqual([...new Set(drawn)].sort(), [`dropped: ${looks[0]}`, `kept: ${looks[1]}`]);
     });
 });

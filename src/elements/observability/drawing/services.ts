@@ -1,17 +1,17 @@
-/** Draws the services, their calls, and the collector with the roads that lead to it. */
+/** Draws the services, their calls, and the collector. */
 import { isSevered } from '../../../models/kernel/network-state.ts';
 import { collectorId } from '../../../models/observability/state.ts';
 import type { Service, Span } from '../../../models/observability/state.ts';
 import { callerOf } from '../../../models/observability/topology.ts';
 import { activeAt, isOverloaded, queuedBatches } from '../../../models/observability/views.ts';
 import { causeway, pillar } from '../../../scene/ground/outlines.ts';
-import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
 import { scaleAs } from '../../../scene/roles.ts';
 import { bodyOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { clientId } from './layout.ts';
-import type { Lane, Layout } from './layout.ts';
+import type { Layout } from './layout.ts';
 
 export const roleOf = ({ up, frozen }: Pick<Service, 'up' | 'frozen'>): 'crashed' | 'frozen' | 'service' =>
   !up ? 'crashed' : frozen ? 'frozen' : 'service';
@@ -112,6 +112,7 @@ export function drawCollector(moment: ObservingMoment, { collector }: Layout, pi
   const waiting = queuedBatches(state);
   const role = !up ? 'crashed' : frozen ? 'frozen' : 'collector';
   const word = text(`role.${role}`);
+  picture.island({ id: `${collectorId}/pillar`, outline: pillar({ x, z }, 0.85 * scale) });
   picture.node({
     id: collectorId,
     role,
@@ -145,19 +146,5 @@ export function drawCalls({ state }: ObservingMoment, { places, serviceScale }: 
     const points = [trim, 1 - trim].map((s) => ({ x: from.x + (to.x - from.x) * s, z: from.z + (to.z - from.z) * s }));
     const look = up ? { tone: 'client' } : ({ tone: 'link', dash: 'dash' } as const);
     picture.paint({ form: 'line', id: `${id}/call`, ...look, width: 0.05, arrow: true, points });
-  }
-}
-
-/** The collector's pillar, and the roads that join the lanes to it. */
-export function drawRoads({ collector, lanes, views }: Layout, shown: readonly Lane[], picture: PictureBuilder): void {
-  const { scale, inlet, ...at } = collector!;
-  picture.island({ id: `${collectorId}/pillar`, outline: pillar(at, 1.15 * scale) });
-  const road = (id: string, ...path: Floor[]): void =>
-    picture.island({ id, outline: causeway(path, 0.6), drop: 0.12, tone: 'grid' });
-  if (views.length > 0)
-    road('road', { ...inlet, z: inlet.z - 0.3 }, { ...inlet, z: Math.max(at.z, lanes[views.at(-1)!.lane].z + 0.3) });
-  for (const lane of shown) {
-    const { x, z, width } = lanes[lane];
-    road(`${lane}/feed`, { x: x + width, z }, { x: inlet.x, z });
   }
 }

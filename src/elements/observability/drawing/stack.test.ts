@@ -238,18 +238,33 @@ describe('The observability picture', () => {
     assert.deepEqual(atEnd, [`Request 1: ${Math.round((root.endUs - root.startUs) / 1000)} ms`]);
   });
 
-  it('draws which of the latest traces were kept, in three rows, in `sampling`', () => {
+  it('draws which of the latest traces were kept, in their order, in `sampling`', () => {
     const run = systemOf({ sampling: 0.5, errorRate: 0 });
     const { finished, stores } = play(run, 2000);
     const { solids } = pictureOf(run, { settings: { picture: 'sampling' } });
     const records = solids.filter(({ id }) => id.startsWith('traces/sample'));
     assert.deepEqual(
-      records.map(({ body }) => body),
-      finished.map(({ traceId }) => (stores.traces.has(traceId) ? 'record' : 'missing')),
+      records.map(({ role }) => role),
+      finished.map(({ traceId }) => (stores.traces.has(traceId) ? 'span' : 'link')),
     );
-    assert.equal(new Set(records.map(({ body }) => body)).size, 2);
-    assert.equal(new Set(records.map(({ y = 0 }) => Math.abs(y))).size, 3);
+    assert.equal(new Set(records.map(({ role }) => role)).size, 2);
+    assert.ok(records.every(({ x }, at) => at === 0 || x > records[at - 1]!.x));
+    records.forEach(({ height }, at) =>
+      assert.closeTo(height / records[0]!.height, finished[at]!.durationUs / finished[0]!.durationUs, 0.01),
+    );
   });
+
+  for (const picture of ['signals', 'correlation', 'traces', 'findings'])
+    for (const tall of [false, true])
+      it(`starts the lanes’ names and rows at one edge in \`${picture}\`${tall ? ', on a phone' : ''}`, () => {
+        const run = systemOf({ errorRate: 0 });
+        play(run, 2000);
+        const { labels } = pictureOf(run, { tall, settings: { picture } });
+        const column = labels.filter(({ id }) => /\/word$|^logs\/row-|^traces\/span-/.test(id));
+        assert.ok(column.length > 3);
+        assert.ok(column.every(({ side, sure }) => side === 'right' && sure));
+        assert.equal(new Set(column.map(({ at }) => at.x.toFixed(3))).size, 1);
+      });
 
   it('starts each of the latest log lines with the id of its trace, while no line is marked as the cause', () => {
     const run = systemOf({ sampling: 0.5, errorRate: 0 });
@@ -272,12 +287,12 @@ describe('The observability picture', () => {
     const { traceId } = finished.at(-1)!;
     const rows = labels.filter(({ id }) => id.startsWith('logs/row'));
     assert.deepEqual(
-      rows.map(({ text, role }) => [...text.split(' · ', 2), role === 'warn']),
+      rows.map(({ text, strong }) => [...text.split(' · ', 2), strong]),
       stores.logs
         .filter((line) => line.traceId === traceId)
         .map(({ service }) => [traceId.slice(0, 4), service, service === 's3']),
     );
-    assert.ok(paints.some(({ id }) => id === 'logs/found'));
+    assert.ok(paints.some(({ id }) => id === `logs/band-${rows.findIndex(({ strong }) => strong)}`));
   });
 
   it('draws cut links as blocked, and omits packets that are too quick to see', () => {

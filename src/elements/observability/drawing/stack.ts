@@ -4,29 +4,20 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows, showsNode } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { shortId } from '../short-id.ts';
-import { itemOf, outlineOf, placedIn, roleOfLane } from './columns.ts';
+import { inColumn, itemOf, placedIn, roleOfLane } from './columns.ts';
 import { drawDurations } from './durations.ts';
 import { layoutOf } from './layout.ts';
 import type { Lane, Layout, Part, Plan } from './layout.ts';
 import { causeIn, pagesOf } from './logs.ts';
 import { blamedIn, shownIn } from './open-trace.ts';
-import { drawCalls, drawClient, drawCollector, drawRoads, drawService } from './services.ts';
+import { drawCalls, drawClient, drawCollector, drawService } from './services.ts';
+import { drawWires } from './wires.ts';
 
-/** A lane's ground, with its name at the left end. */
-function drawShelf({ text }: ObservingMoment, { lanes }: Layout, lane: Lane, picture: PictureBuilder): void {
-  const outline = outlineOf(lanes[lane]);
-  picture.island({ id: `${lane}/shelf`, outline, drop: 0.12 });
-  picture.paint({ form: 'area', id: `${lane}/tray`, points: outline, tone: 'lane' });
-  const at = { x: lanes[lane].x + 0.8, y: 0.1, z: lanes[lane].z };
-  const look = {
-    role: roleOfLane[lane],
-    priority: 'fact',
-    side: 'centre',
-    ground: 'pill',
-    strong: true,
-    sure: true,
-  } as const;
-  picture.label({ id: `${lane}/word`, at, text: text(`observability.${lane}`), ...look });
+/** A lane's ground, with its name in the first corner. */
+function drawPanel({ text, tall }: ObservingMoment, layout: Layout, lane: Lane, picture: PictureBuilder): void {
+  picture.island({ id: `${lane}/panel`, outline: layout.panelOf(lane), drop: 0.06 });
+  const words = { at: { ...layout.headingOf(lane), y: 0 }, text: text(`observability.${lane}`) };
+  picture.label({ ...inColumn, id: `${lane}/word`, ...words, role: roleOfLane[lane], strong: true, small: tall });
 }
 
 /** Joins the followed trace to whatever references it: a log line with its id, and the latency sample as an exemplar. */
@@ -41,7 +32,7 @@ const drawThread: Part = (moment, layout, followed, picture) => {
     x: lane === 'logs' ? lanes.logs.x + pagesOf(traced, true)[0]! : x,
     z: lanes[lane].z,
   }));
-  picture.paint({ form: 'line', id: 'thread', tone: 'text', width: 0.06, dash: 'dots', points });
+  picture.paint({ form: 'line', id: 'thread', tone: 'text', width: 0.04, dash: 'dots', points });
   // Without the collector, the lanes close up. The id then matters only as the link to a log line.
   if (!layout.namesTrace || (!collector && views[0]!.lane !== 'logs')) return;
   const id = shortId(traced.column.traceId);
@@ -60,14 +51,14 @@ export function drawStack(moment: ObservingMoment, picture: PictureBuilder, plan
   const hasCollector = shows(moment, 'collector') && showsNode(moment, collectorId);
   const culprit = layout.blames && shows(moment, 'culprit') ? blamedIn(moment, followed) : null;
   picture.plate(layout.plate);
-  for (const lane of shown) drawShelf(moment, layout, lane, picture);
+  for (const lane of shown) drawPanel(moment, layout, lane, picture);
   if (shows(moment, 'columns')) {
     for (const { drawColumns } of filled) drawColumns?.(moment, layout, followed, picture);
     drawThread(moment, layout, followed, picture);
   }
   for (const { drawFinding } of filled) drawFinding?.(moment, layout, followed, picture);
   drawDurations(moment, layout, picture);
-  if (hasCollector) drawRoads(layout, shown, picture);
+  if (hasCollector) drawWires(moment, layout, shown, picture);
   drawCalls(moment, layout, picture);
   drawClient(moment, layout, picture);
   for (const service of moment.state.services.values())

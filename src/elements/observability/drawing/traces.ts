@@ -7,7 +7,8 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { adds, includes, shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { shortId } from '../short-id.ts';
-import { itemOf, outlineOf, placedIn, requestName, written } from './columns.ts';
+import { inColumn, itemOf, placedIn, requestName, written } from './columns.ts';
+import { INDENT } from './layout.ts';
 import type { LaneView, Layout, Part } from './layout.ts';
 import { blamedIn } from './open-trace.ts';
 import { rowName } from './row-name.ts';
@@ -74,52 +75,44 @@ export function nameBars(moment: ObservingMoment, layout: Layout, picture: Pictu
   const openUs = open ? nowUs - open.startUs : 0;
   const isLate = placed.every(({ column }) => column.durationUs < openUs);
   const words = text(`observability.${isLate ? 'unanswered' : 'per-request'}`, { ms: Math.floor(openUs / 1000) });
-  const look = isLate ? ({ ...written, role: 'warn', ground: 'disc' } as const) : written;
+  const look = { ...written, side: 'left', ...(isLate && ({ role: 'warn', strong: true } as const)) } as const;
   const { x, z } = layout.lanes.traces;
-  const at = { x: x + free - (isLate ? 2.7 : 1.5), y: 0, z };
-  picture.label({ ...look, id: 'traces/key', at, text: words, priority: 'note', small: true, sure: true });
+  const at = { x: x + free + 0.05, y: 0, z };
+  picture.label({ ...look, id: 'traces/key', at, text: words, priority: 'fact', small: true });
   return layout;
 }
 
 interface Waterfall {
   /** Starts each row with the id of the trace, which leads from the spans to the log lines. */
   readonly hasIds?: boolean;
-  /** Keeps the empty board while there is no trace to open. */
-  readonly keepsBoard?: boolean;
   /** Whether a shelf without columns says whose trace it is, if the author names requests. Defaults to true. */
   readonly namesRequest?: boolean;
 }
 
 /** The followed trace, one named row for each span, with the root cause outlined. */
 const waterfall =
-  ({ hasIds, keepsBoard, namesRequest = true }: Waterfall): Part =>
-  (moment, { boardOf, spans, line, views, lanes, isFitted }, followed, picture) => {
+  ({ hasIds, namesRequest = true }: Waterfall): Part =>
+  (moment, { boardOf, spans, line, views, lanes, isFitted, isLong, word }, followed, picture) => {
     const { text } = moment;
     if (!shows(moment, 'waterfall')) return;
     const board = boardOf('traces', spans);
-    if (followed?.trace || keepsBoard) picture.island({ id: 'traces/waterfall', outline: outlineOf(board, 0.3) });
     if (!followed?.trace) return;
     const culprit = includes(moment, 'culprit') ? blamedIn(moment, followed) : null;
     const nameOf = (service: string): string => rowName(moment, service, isFitted ? 22 : undefined);
     const longest = Math.max(...[...moment.state.services.keys()].map((service) => nameOf(service).length));
-    const forNames = isFitted ? 0.18 * (longest + 9) : 7.2 * line;
-    const [id, names] = hasIds ? [`${shortId(followed.traceId)} · `, 9 * line] : ['', forNames];
+    const forNames = isFitted ? 0.18 * (longest + 9) : isLong ? word : 7.8 * line;
+    const [id, names] = hasIds ? [`${shortId(followed.traceId)} · `, 9.6 * line] : ['', forNames];
     const length = board.width - names - 0.2;
     // A span would not be seen to grow on an axis that grows with it.
     const grows = adds(moment, 'open-spans');
     const rows = waterfallOf(followed.trace, spans, grows ? slowTraceUs : 1);
     const zOf = (row: number): number => board.z + board.depth * ((row + 0.5) / spans - 0.5);
     // The layout keeps a column free for the names.
-    const look = {
-      ...written,
-      priority: 'fact',
-      sure: true,
-      small: moment.tall || isFitted || views.length > 2,
-    } as const;
+    const look = { ...inColumn, small: moment.tall || isFitted || views.length > 2 };
     // Without the columns, nothing else would show that the trace of another request has taken its place.
     if (namesRequest && moment.settings.requestName && !shows(moment, 'columns')) {
-      const at = { x: board.x + names + length / 2, y: 0.1, z: lanes.traces.z };
-      picture.label({ ...look, id: 'traces/request', at, text: requestName(moment, followed.request) });
+      const at = { x: board.x + names + length / 2, y: 0, z: lanes.traces.z };
+      picture.label({ ...look, id: 'traces/request', at, side: 'centre', text: requestName(moment, followed.request) });
     }
     // The trace cannot tell when a missing span ran, so its gap is as long as the whole.
     followed.torn.slice(0, spans - rows.length).forEach((piece, at) => {
@@ -128,19 +121,22 @@ const waterfall =
       const points = block({ x: board.x + names + length / 2, z }, length, 0.42);
       picture.paint({ form: 'line', id: gap, tone: 'fail', width: 0.04, dash: 'dash', closed: true, points });
       const name = nameOf(nestedSpans(piece.spans)[0]!.span.service);
-      const words = { at: { x: board.x + names / 2, y: 0, z }, text: text('observability.no-span', { name }) };
+      const words = { at: { x: board.x + INDENT, y: 0, z }, text: text('observability.no-span', { name }) };
       picture.label({ ...look, id: gap, ...words, role: 'fail', strong: true });
     });
     rows.forEach(({ span, from, share, ms }, row) => {
       const z = zOf(row);
       const isMarked = span === culprit && shows(moment, 'culprit');
+      // A stripe leads from the name to its bar.
+      const points = block({ x: board.x + board.width / 2, z }, board.width - INDENT, (0.88 * board.depth) / spans);
+      picture.paint({ form: 'area', id: `traces/row-${row}`, tone: 'lane', points });
       picture.solid({
         id: `traces/span-${row}`,
         shape: 'block',
         x: board.x + names + (from + share / 2) * length,
         width: Math.max(0.1, share * length),
         // An outline goes around the top face only, so that bar is flat.
-        ...(span === culprit ? { z, depth: 0.42, height: 0.01 } : { z: z + 0.1, depth: 0.26, height: 0.13 }),
+        ...(span === culprit ? { z, depth: 0.42, height: 0.01 } : { z: z + 0.08, depth: 0.24, height: 0.1 }),
         ...(isMarked && { edge: 'text', contour: 1.5 }),
         ...(grows && span.endUs === moment.nowUs && { moves: true }),
         role: span.error ? 'fail' : 'span',
@@ -150,7 +146,7 @@ const waterfall =
       picture.label({
         ...look,
         id: `traces/span-${row}/text`,
-        at: { x: board.x + names / 2, y: 0, z },
+        at: { x: board.x + INDENT, y: 0, z },
         text: `${id}${nameOf(span.service)} ${text('observability.ms', { ms })}`,
         brief: rowName(moment, span.service),
         ...(isMarked && { role: 'span', strong: true }),
@@ -160,13 +156,14 @@ const waterfall =
 
 export const traceBars = (options: Waterfall = {}): LaneView => ({
   lane: 'traces',
-  room: ({ spans, line }) => (spans > 0 ? { below: (spans + 0.3) * line } : {}),
+  room: ({ spans, line }) => (spans > 0 ? { below: (spans + 0.5) * line } : { below: 0.1 }),
   drawColumns: drawBars,
   drawFinding: waterfall(options),
 });
 
 export const traceSample: LaneView = {
   lane: 'traces',
-  room: () => ({ above: 4.2 }),
+  widest: 10,
+  room: ({ line }) => ({ above: 4.4, below: 1.1 * line }),
   live: 'sample',
 };

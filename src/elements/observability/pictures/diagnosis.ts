@@ -13,10 +13,7 @@ export function viewsInFocus(moment: ObservingMoment): readonly LaneView[] {
   const lanes = lanesInFocus(moment);
   const hasRoomFor = (layer: string): boolean => lanes.length === 1 && includes(moment, layer);
   const views = [hasRoomFor('lines') ? logLines(4) : logPages, hasRoomFor('histogram') ? lowHistogram : metricPins];
-  // With sampling, traces come and go, and the picture would change its size each time.
-  const { sampling, tailSampling } = moment.state.config;
-  const keepsBoard = sampling < 1 || tailSampling !== 'none';
-  return [...views, traceBars({ keepsBoard })].filter(({ lane }) => lanes.includes(lane));
+  return [...views, traceBars()].filter(({ lane }) => lanes.includes(lane));
 }
 
 export const diagnosis: ObservingPicture = {

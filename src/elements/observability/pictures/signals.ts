@@ -8,7 +8,7 @@ import type { ObservingMoment } from '../observability.types.ts';
 import { viewsInFocus } from './diagnosis.ts';
 
 /** A shelf with its finding written on it, which leaves room for a large tree and all of its spans. */
-const slim = (lane: 'logs' | 'metrics'): LaneView => ({ lane, room: () => ({ above: 0.35, below: 0 }), live: lane });
+const slim = (lane: 'logs' | 'metrics'): LaneView => ({ lane, room: () => ({ above: 0.2, below: 0 }), live: lane });
 
 function usualViews(moment: ObservingMoment): readonly LaneView[] {
   const { state, tall } = moment;

@@ -6,7 +6,7 @@ import { drawStack } from '../drawing/stack.ts';
 import { traceBars } from '../drawing/traces.ts';
 import type { ObservingPicture } from '../drawing/layout.ts';
 
-const views = [logPages, metricPins, traceBars({ keepsBoard: true })];
+const views = [logPages, metricPins, traceBars()];
 
 export const whole: ObservingPicture = {
   draw: (moment, picture) =>

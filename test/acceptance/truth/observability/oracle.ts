@@ -293,7 +293,7 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
 
   // A tick of the axis, or the length of a span.
   ms: ({ ms }, seen) =>
-    [50, 300, 1000].includes(Number(ms)) ||
+    [0, 50, 300, 1000].includes(Number(ms)) ||
     traces(seen).some(({ spans }) => spans.some(({ startUs, endUs }) => Math.round((endUs - startUs) / 1000) === ms)),
   'p95-share': (_, seen) => shareUnder(10_000, seen) >= 0.95,
   firing: (_, { ledger }) => ledger.alerts.size > 0,
@@ -315,6 +315,7 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
   median: ({ ms }, seen) => isQuantile(0.5, ms, seen),
   // The service's span of some request is in another trace than the request's first.
   'per-request': part,
+  'latest-requests': part,
   unanswered: ({ ms }, { ledger, nowUs }) =>
     [...ledger.handling.values()].some(
       ({ request }) => Math.floor((nowUs - ledger.arrivedUs[request - 1]!) / 1000) === ms,

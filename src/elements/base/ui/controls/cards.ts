@@ -12,7 +12,9 @@ import { vars } from '../../style/vars.ts';
 const afterValue = (note: string): string => (/^\d/.test(note) ? `· ${note}` : note);
 
 function factCard(fact: Fact): TemplateResult {
-  return html`<div class="card ${roleClass(fact.role)}">
+  // Half a row has room for six letters of the usual size, and a name must not break.
+  const size = /\p{L}{7}/u.test(fact.value) ? 'long' : '';
+  return html`<div class="card ${roleClass(fact.role)} ${size}">
     <dt>${fact.label}</dt>
     <dd>${factValue(fact)}${fact.note ? html` ${afterValue(fact.note)}` : nothing}</dd>
   </div>`;

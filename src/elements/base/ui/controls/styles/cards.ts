@@ -71,6 +71,10 @@ export const cardStyles = css`
     font-size: calc(22 * var(--u));
     letter-spacing: -0.01em;
   }
+  .long:not(:last-child:nth-child(odd)) dd .value {
+    font-size: calc(16 * var(--u));
+    line-height: calc(26.4 * var(--u));
+  }
   .card-title {
     display: flex;
     justify-content: space-between;
