@@ -21,7 +21,7 @@ import { followedIn } from './drawing/columns.ts';
 import { clientId } from './drawing/layout.ts';
 import { BUCKETS, exemplarBucket } from './drawing/metrics.ts';
 import { roleOf } from './drawing/services.ts';
-import { waterfallOf } from './drawing/traces.ts';
+import { waterfallOf } from './drawing/waterfall.ts';
 import { inMs, keptShare, percent, withSignalDamage } from './observability.words.ts';
 import { shortId } from './short-id.ts';
 import type { ObservabilityAction } from '../../models/observability/actions.ts';

@@ -81,9 +81,9 @@ const bars = traceBars({ namesRequest: false });
 /** The followed trace, opened into its spans. */
 export const taggedTrace: LaneView = {
   lane: 'traces',
+  waterfall: bars.waterfall!,
   room: (measures) => ({ ...bars.room(measures), above }),
   drawFinding(moment, layout, followed, picture) {
-    bars.drawFinding!(moment, layout, followed, picture);
     if (followed && shows(moment, 'waterfall')) drawTag('traces', afterName(layout, 'traces'), followed, picture);
   },
 };

@@ -16,6 +16,13 @@ export type Lane = (typeof lanesInOrder)[number];
 
 export type Part = (moment: ObservingMoment, layout: Layout, followed: Column | null, picture: PictureBuilder) => void;
 
+export interface Waterfall {
+  /** Starts each row with the id of the trace, which leads from the spans to the log lines. */
+  readonly hasIds?: boolean;
+  /** Whether a shelf without columns says whose trace it is, if the author names requests. Defaults to true. */
+  readonly namesRequest?: boolean;
+}
+
 /** One way to show a signal. */
 export interface LaneView {
   readonly lane: Lane;
@@ -27,6 +34,8 @@ export interface LaneView {
   readonly drawColumns?: Part;
   /** Draws what the signal reveals. */
   readonly drawFinding?: Part;
+  /** Opens the followed trace into its spans. */
+  readonly waterfall?: Waterfall;
   /** Names a finding in `live-findings.ts`. */
   readonly live?: 'logs' | 'metrics' | 'warning' | 'sample' | 'verdicts' | 'lowHistogram' | 'fullHistogram';
 }

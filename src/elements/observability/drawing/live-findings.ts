@@ -5,13 +5,15 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { shortId } from '../short-id.ts';
-import { followedIn, inColumn } from './columns.ts';
+import { followedIn, inColumn, itemOf, placedIn } from './columns.ts';
 import { fillFullHistogram, fillLowHistogram } from './histogram.ts';
 import type { Lane, Layout, Part } from './layout.ts';
-import { drawRows, roleOfLog } from './logs.ts';
+import { causeIn, drawRows, pagesOf, roleOfLog } from './logs.ts';
 import { p95Words } from './metrics.ts';
+import { shownIn } from './open-trace.ts';
 import { rowName } from './row-name.ts';
 import { drawSample, drawVerdicts } from './sampling.ts';
+import { waterfallPart } from './waterfall.ts';
 
 const onShelf = { ...inColumn, small: true } as const;
 
@@ -52,6 +54,29 @@ const drawWarning: Part = (moment, { boardOf }, _, picture) => {
   drawRows(moment, { ...listing, idOf: ({ traceId }) => traceId && shortId(traceId) }, picture);
 };
 
+/** Joins the followed trace to whatever references it: a log line with its id, and the latency sample as an exemplar. */
+const drawThread: Part = (moment, layout, followed, picture) => {
+  const { lanes, views, collector } = layout;
+  const traced = placedIn(moment.state, layout).find(({ column }) => column.request === followed?.request);
+  const refers = { logs: causeIn(followed), metrics: moment.state.config.exemplars, traces: true };
+  const joined = views.flatMap(({ lane, drawColumns }) => (drawColumns && refers[lane] ? [lane] : []));
+  if (!traced || joined.length < 2 || !joined.includes('traces') || joined.some((lane) => !shows(moment, lane))) return;
+  const { x, z } = itemOf(layout, 'traces', traced, true);
+  const points = joined.map((lane) => ({
+    x: lane === 'logs' ? lanes.logs.x + pagesOf(traced, true)[0]! : x,
+    z: lanes[lane].z,
+  }));
+  picture.paint({ form: 'line', id: 'thread', tone: 'text', width: 0.04, dash: 'dots', points });
+  // Without the collector, the lanes close up. The id then matters only as the link to a log line.
+  if (!layout.namesTrace || (!collector && views[0]!.lane !== 'logs')) return;
+  const id = shortId(traced.column.traceId);
+  const words =
+    !collector && traced.width > 1
+      ? ({ at: { x, y: 0.2, z }, text: id, side: 'centre', sure: true } as const)
+      : ({ at: { x, y: 0, z: z - 1.1 }, text: moment.text('observability.trace', { id }), side: 'right' } as const);
+  picture.label({ id: 'thread/label', ...words, role: 'span', priority: 'detail', ground: 'pill', small: true });
+};
+
 const parts = {
   logs: drawLine,
   metrics: drawP95,
@@ -63,6 +88,11 @@ const parts = {
 };
 
 export function drawLiveFindings(moment: ObservingMoment, picture: PictureBuilder, layout: Layout): void {
+  const shown = shownIn(moment);
+  if (shows(moment, 'columns')) drawThread(moment, layout, shown, picture);
+  for (const { lane, waterfall } of layout.views)
+    if (waterfall && shows(moment, lane) && layout.filled.includes(lane))
+      waterfallPart(waterfall)(moment, layout, shown, picture);
   for (const { lane, live } of layout.views)
     if (live && shows(moment, lane)) parts[live](moment, layout, followedIn(moment.state, moment.selected), picture);
 }
