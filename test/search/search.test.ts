@@ -6,7 +6,7 @@ import { runsOf } from '../../src/story/search/batch.ts';
 import type { FindViolationOptions, SearchResult } from '../../src/story/search/types.ts';
 import { momentOf } from '../../src/story/moment.ts';
 import type { Recipe } from '../../src/story/run/recipe.ts';
-import { readSnapshot } from '../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../src/story/run/read-snapshot.ts';
 import { startRun } from '../../src/story/story.ts';
 import type { Story } from '../../src/story/story.ts';
 import { assert } from '../assert.ts';

@@ -2,7 +2,7 @@
  * Assigns modules to chunks, so that a first picture needs few bytes and at most four requests. `picture` has the
  * shared modules of the smallest first picture (the hash ring), `marks` the other first pictures'
  * shared modules, and `base` those of the live elements. `faults` has the part of that which `<ds-script>` never uses,
- * mostly the actions, sentences and cracks of simulated faults.
+ * mostly the actions, sentences and cracks of simulated faults, and `systems` the part that protocols do not use either.
  * The bundler decides the rest: model code that only two elements share, and dynamic imports (controls, painter).
  */
 import { basename, dirname, join } from 'node:path';
@@ -61,10 +61,14 @@ function chunksOf(graph) {
     // Nor may a protocol.
     if (!isShared(id) && users(protocols, id) > 0 && users(firstPictures, id) > 0) return 'marks';
     if (entries.has(id) || !isShared(id)) return null;
+    // Only the hash ring and the 3D painter need these, and the ring's first picture has a request to spare.
+    if (tightest.has(id) && users(firstPictures, id) === 1 && users(elements, id) === 1) return 'arcs';
     if (tightest.has(id)) return 'picture';
     if (users(firstPictures, id) > 0) return 'marks';
+    if (users(elements, id) === 0) return null;
     if (!isSmall(id) && users(elements, id) <= (id.startsWith(scene) ? 1 : 2)) return null;
-    return ofScript.has(id) ? 'base' : 'faults';
+    if (ofScript.has(id)) return 'base';
+    return users(protocols, id) > 0 ? 'faults' : 'systems';
   };
 }
 

@@ -109,10 +109,10 @@ for (const [slug, first] of firsts) parts.set(`first picture, ${slug}`, first);
 
 /**
  * Chunks that a live diagram loads only on demand: for a pointer, button, attribute, timed action, reading step, figure, inline
- * value, gesture, trail, flowchart, chart, sequence, error or other language.
+ * value, gesture, trail, flowchart, chart, sequence, saved run, error or other language.
  */
 const onDemand =
-  /^chunks\/(retry-import|unclosed-tag|stray-children|nearest|inline-message|unknown-tag-message|meant-figure|still-image|recorded-run|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|did-you-mean|buttons|unknown-names|idle-attributes|reword|use-timing|unfit-pictures|pointing-words|step-tracker|step-scrubber|step-tempo|step-readout|prepare-figure|figure-markup|condition-grammar|step-controls|step-times|gestures|stepper|live-trail|still|readout-conditions|what-if|reveal|search|search-sheet|explain|guesses|subject|check-message|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|validation|companion|graph|failed-claims|[\w-]+\.(measures|inspector|late|search|sequence|targets|trail)|(value|at|chart|sequence)\.entry)-/;
+  /^chunks\/(retry-import|unclosed-tag|stray-children|nearest|inline-message|unknown-tag-message|meant-figure|still-image|recorded-run|replay|read-snapshot|saved-run-message|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|did-you-mean|buttons|unknown-names|idle-attributes|reword|use-timing|unfit-pictures|pointing-words|step-tracker|step-scrubber|step-tempo|step-readout|prepare-figure|figure-markup|condition-grammar|step-controls|step-times|gestures|stepper|live-trail|still|readout-conditions|what-if|reveal|search|search-sheet|explain|guesses|subject|check-message|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|validation|companion|graph|failed-claims|[\w-]+\.(measures|inspector|late|search|sequence|targets|trail)|(value|at|chart|sequence)\.entry)-/;
 const wholes = new Map(firstPictureSlugs().map((slug) => [slug, withNeeds([entry(slug)], new Set(firsts.get(slug)))]));
 for (const [slug, whole] of wholes) {
   // The loader's own dynamic imports are the other elements.

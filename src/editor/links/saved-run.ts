@@ -7,7 +7,8 @@ import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import { commandsLine, duration, settingText } from '../../story/markup/write-markup.ts';
 import type { Recipe, StagedRecipe } from '../../story/run/recipe.ts';
-import { readSnapshot, recipeInAddress } from '../../story/run/snapshot.ts';
+import { readSnapshot } from '../../story/run/read-snapshot.ts';
+import { recipeInAddress } from '../../story/run/snapshot.ts';
 import { markupOf } from './written-tag.ts';
 import type { WrittenTag } from './written-tag.ts';
 

@@ -8,7 +8,7 @@ import { colour, group, label, line, shape } from '../../story/plot/shapes.ts';
 import type { Shape } from '../../story/plot/shapes.ts';
 import { formatTime } from '../../story/text/format.ts';
 import type { Translate } from '../../story/text/strings.ts';
-import { numberOf } from '../../story/text/value-text.ts';
+import { numberOf } from '../../story/text/number-text.ts';
 import type { ChartPoint, Playhead } from './chart.ts';
 import { endLabels, marginFor } from './end-labels.ts';
 import { frameOf, scaleFor } from './frame.ts';

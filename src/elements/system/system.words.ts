@@ -20,7 +20,7 @@ import { sampleWindow } from '../../models/system/measures/overdue.ts';
 import { isOverloaded } from '../../models/system/measures/rates.ts';
 import { duplicateFetches } from '../../models/system/measures/duplicate-fetches.ts';
 import { peakCalls } from '../../models/system/measures/monitor.ts';
-import { shownNumber } from '../../story/text/value-text.ts';
+import { shownNumber } from '../../story/text/number-text.ts';
 import { isFounded } from './metrics.ts';
 import { analysisAt, crashedParts, doubtfulPart } from './outage.ts';
 

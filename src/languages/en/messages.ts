@@ -67,6 +67,25 @@ export const messages = {
   'sync.cycle': 'the diagrams would follow each other in a cycle. Remove sync from one of them',
   'saved-run.load-failed': '{attribute}="{value}": {why}; using the attributes instead',
   'saved-run.invalid-link': 'The saved run in the URL cannot be read: {why}; showing the default run',
+  'saved-run.file-too-large': 'the file is larger than 8 MB',
+  'saved-run.corrupt': 'it is truncated or corrupt',
+  'saved-run.invalid-time': 'the snapshot time is out of range',
+  'saved-run.too-large': 'the snapshot is larger than 64 KB',
+  'saved-run.too-many-actions':
+    'the run has {count} actions, but a saved run holds at most {most}. Repeat the run with fewer actions',
+  'saved-run.too-long-for-link':
+    'the run is larger than the 64 KB that a link holds. Repeat it with fewer actions, or save it with export("ds-json")',
+  'error.no-webgl': 'view="3d" is not available: {why}; showing the 2D view',
+  'error.load-layout': 'Please reload the page. The graph layout could not be loaded: {why}',
+  'error.load-controls': 'Please reload the page. The controls could not be loaded: {why}',
+  'error.load-language': 'Please reload the page. The translation for lang="{value}" could not be loaded: {why}',
+  'error.model-stopped': 'The model stopped: {why} ({where}, scenario {scenario})',
+  'error.did-you-mean': '{why}. Did you mean {other}?',
+  'error.missing-node': '{why}. To get that node, write {attribute} on the diagram',
+};
+
+/** Loaded with the code that reads or replays a saved run. */
+export const savedRunMessages = {
   'saved-run.other-version':
     'This run was saved by version {saved} and is replayed by version {version}, so the result may differ',
   'saved-run.incomplete': 'Part of the saved run could not be used, so this run differs from it',
@@ -76,38 +95,23 @@ export const messages = {
   'saved-run.invalid-protocol': 'only http and https URLs are supported',
   'saved-run.http-status': 'the server responded with {status}',
   'saved-run.invalid-encoding': 'the file must be uncompressed JSON, saved as UTF-8',
-  'saved-run.file-too-large': 'the file is larger than 8 MB',
   'saved-run.too-deep': 'the data is nested more than 16 levels deep',
   'saved-run.file-not-json': 'the file is not JSON. Save the run with export("ds-json")',
   'saved-run.newer-format': 'its format is newer than this version of the library',
   'saved-run.invalid-format': 'not a run saved by export("ds-json")',
-  'saved-run.corrupt': 'it is truncated or corrupt',
-  'saved-run.invalid-time': 'the snapshot time is out of range',
   'saved-run.unknown-scenario': 'the snapshot uses the unknown scenario {value}',
   'saved-run.missing-config': 'the snapshot is missing config or actions',
   'saved-run.missing-time': 'the snapshot is missing time or hash',
   'saved-run.invalid-action': 'an action in the snapshot is not an object',
   'saved-run.incomplete-action': 'an action in the snapshot has no name or time',
-  'saved-run.too-large': 'the snapshot is larger than 64 KB',
-  'saved-run.too-many-actions':
-    'the run has {count} actions, but a saved run holds at most {most}. Repeat the run with fewer actions',
   'saved-run.not-a-time':
     '{name} is {value}, but must be a number of milliseconds that is at least 0 and has no quotes, such as 2250',
-  'saved-run.too-long-for-link':
-    'the run is larger than the 64 KB that a link holds. Repeat it with fewer actions, or save it with export("ds-json")',
   'saved-run.too-many-for-html':
     'the run has {count} actions and notes, but HTML holds at most {most}. Repeat it with fewer actions, or save it with export("ds-json")',
   'saved-run.too-long-for-html':
     'an action of the run is longer than the {most} characters that HTML holds. Save the run with export("ds-json"), and open it with src',
   'saved-run.not-json': 'the snapshot is not JSON',
   'saved-run.wrong-element': 'the snapshot is for {other}, not {tag}',
-  'error.no-webgl': 'view="3d" is not available: {why}; showing the 2D view',
-  'error.load-layout': 'Please reload the page. The graph layout could not be loaded: {why}',
-  'error.load-controls': 'Please reload the page. The controls could not be loaded: {why}',
-  'error.load-language': 'Please reload the page. The translation for lang="{value}" could not be loaded: {why}',
-  'error.model-stopped': 'The model stopped: {why} ({where}, scenario {scenario})',
-  'error.did-you-mean': '{why}. Did you mean {other}?',
-  'error.missing-node': '{why}. To get that node, write {attribute} on the diagram',
 };
 
 /** Loaded with the checks that report them. */

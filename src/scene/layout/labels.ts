@@ -33,8 +33,8 @@ import { hasCloseRival, isOwn, isStruck, type Ground } from './costs.ts';
 import { fixedTexts } from './fixed.ts';
 import { measure, type LabelRequest, type Measured, type Said } from './measure.ts';
 import { briefAmong, growthOf, isLong, namesIn, sizesDown, SMALLEST } from './names.ts';
-import { crosses } from './nearness.ts';
-import { belongingsOf, lineTo, nearestMark, REACH, withMarks } from './reach.ts';
+import { crosses, nearestMark, REACH } from './nearness.ts';
+import { belongingsOf, lineTo, withMarks } from './reach.ts';
 import { findPlace, keepPlace, placeAnywhere, type Place, type Side, type Stand } from './sides.ts';
 import { laid, type LaidText } from './text.ts';
 import { labelRequests, messageBoxes, narrowed, nodeRequests, packetRequests } from './label-requests.ts';
@@ -235,7 +235,7 @@ function place(requests: readonly LabelRequest[], open: Ground, { previous, nowM
     const stack = subject
       ? [...placed.values()].filter((text) => text.key !== key && subjects.get(text.key) === subject)
       : [];
-    const request = withMarks(asked, open, stack);
+    const request = asked.sure || asked.hasLine ? asked : withMarks(asked, open, stack);
     const last = previous?.get(key);
     const isHeld = open.isMoving && last !== undefined && nowMs - last.sinceMs < HOLD_MS;
     const own = placed.has(key) ? memory.get(key)?.side : undefined;

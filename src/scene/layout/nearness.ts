@@ -67,3 +67,22 @@ export function gapTo(box: Box, other: Box | Stroke): number {
     Math.min(awayFrom(other, box.right, box.top), awayFrom(other, box.right, box.bottom)),
   );
 }
+
+/** How far a label may be from its mark without a line, in px on a phone. It grows with the text. */
+export const REACH = 12;
+
+/** The mark that is nearest to a label, and how far away it is. A line's `reach` is half of its width. */
+export function nearestMark(
+  box: Box,
+  marks: readonly (Box & { readonly reach?: number })[] = [],
+): { readonly mark: Box | undefined; readonly gap: number } {
+  let mark: Box | undefined;
+  let gap = Infinity;
+  for (const each of marks) {
+    // The bounding box of a contour is quicker to measure, and never further away.
+    const away = gapBetween(box, each) < gap ? Math.max(0, gapTo(box, each) - (each.reach ?? 0)) : gap;
+    if (away < gap) [mark, gap] = [each, away];
+  }
+  return { mark, gap: mark ? gap : 0 };
+}
+

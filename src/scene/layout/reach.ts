@@ -6,12 +6,9 @@ import type { Picture } from '../picture.ts';
 import { bounds, overlaps, solidBox, whileSeen, type Body } from './boxes.ts';
 import { isPartOf, type Contour } from './contours.ts';
 import type { Ground, Subject } from './costs.ts';
-import type { LabelRequest } from './measure.ts';
 import type { LaidText } from './text.ts';
-import { centreOf, gapBetween, gapTo, nearestOn, type Box, type Stroke } from './nearness.ts';
+import { centreOf, gapTo, nearestMark, nearestOn, type Box, type Stroke } from './nearness.ts';
 
-/** In px on a phone. It grows with the text. */
-export const REACH = 12;
 /** A label may describe what is drawn within this many px of the box around its anchor. */
 const AT_ANCHOR = 28;
 
@@ -59,28 +56,15 @@ function marksOf({ around, spot = around, node, link, owner, message }: Subject,
  *
  * @param stack - The labels of the same subject that already have their places.
  */
-export function withMarks(request: LabelRequest, ground: Ground, stack: readonly LaidText[]): LabelRequest {
-  if (request.sure || request.hasLine) return request;
-
+export function withMarks<Request extends Subject & { readonly side: string }>(
+  request: Request,
+  ground: Ground,
+  stack: readonly LaidText[],
+): Request {
   const { around, spot, side } = request;
   const name = spot && side === 'below' && stack.find((text) => text.kind === 'name' && text.y > around.bottom);
   const marks = [...marksOf(request, ground), ...stack];
   return { ...request, marks, around: name ? { ...around, bottom: name.bottom } : around };
-}
-
-/** The mark that is nearest to a label, and how far away it is. */
-export function nearestMark(
-  box: Box,
-  marks: readonly Box[] = [],
-): { readonly mark: Box | undefined; readonly gap: number } {
-  let mark: Box | undefined;
-  let gap = Infinity;
-  for (const each of marks) {
-    // The bounding box of a contour is quicker to measure, and never further away.
-    const away = gapBetween(box, each) < gap ? Math.max(0, gapTo(box, each) - ((each as Contour).reach ?? 0)) : gap;
-    if (away < gap) [mark, gap] = [each, away];
-  }
-  return { mark, gap: mark ? gap : 0 };
 }
 
 /** A short line from the edge of a label to a mark. */

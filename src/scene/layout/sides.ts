@@ -3,7 +3,8 @@ import type { Size } from '../chart-view.ts';
 import { boxAround, gapBetween, grown, type Box } from './boxes.ts';
 import { near } from './contours.ts';
 import { costOf, isFree, type Ground, type Subject } from './costs.ts';
-import { pullOn, REACH } from './reach.ts';
+import { REACH } from './nearness.ts';
+import { pullOn } from './reach.ts';
 
 type Row = 'above' | 'below';
 /** `far` is fully to the side; otherwise it overlaps the subject's width by half. */

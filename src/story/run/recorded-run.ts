@@ -1,4 +1,5 @@
 /** Recorded runs from a file named by `src`. */
+import { savedRunError } from './saved-run-message.ts';
 import { MessageError } from '../text/message.ts';
 import { utf8Text } from '../text/utf8.ts';
 import { longestFile } from './snapshot.ts';
@@ -16,15 +17,15 @@ export async function fetchSource(
   try {
     url = new URL(address, base);
   } catch {
-    throw new MessageError('saved-run.invalid-url');
+    throw savedRunError('saved-run.invalid-url');
   }
-  if (url.protocol !== 'https:' && url.protocol !== 'http:') throw new MessageError('saved-run.invalid-protocol');
+  if (url.protocol !== 'https:' && url.protocol !== 'http:') throw savedRunError('saved-run.invalid-protocol');
   const response = await fetch(url, { signal, credentials: 'same-origin' });
-  if (!response.ok) throw new MessageError('saved-run.http-status', { status: String(response.status) });
+  if (!response.ok) throw savedRunError('saved-run.http-status', { status: String(response.status) });
   if (Number(response.headers.get('content-length') ?? 0) > longestFile)
     throw new MessageError('saved-run.file-too-large');
   const text = utf8Text(new Uint8Array(await response.arrayBuffer()));
-  if (text === null) throw new MessageError('saved-run.invalid-encoding');
+  if (text === null) throw savedRunError('saved-run.invalid-encoding');
   return parseSource(text, imports);
 }
 
@@ -34,11 +35,11 @@ export function parseSource(text: string, imports?: (text: string) => unknown): 
   // Our own snapshots start with their format name.
   if (imports && !text.slice(0, 64).includes('"ds-snapshot"')) return imports(text);
   const depth = nestingDepth(text);
-  if (depth > 16) throw new MessageError('saved-run.too-deep');
+  if (depth > 16) throw savedRunError('saved-run.too-deep');
   try {
     return JSON.parse(text.replace(/^\ufeff/, ''));
   } catch {
-    throw new MessageError('saved-run.file-not-json');
+    throw savedRunError('saved-run.file-not-json');
   }
 }
 

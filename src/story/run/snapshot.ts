@@ -1,10 +1,9 @@
-/** Saves a run as its recipe rather than its state. The result is small JSON, and only known keys are read back. */
+/** Saves a run as its recipe rather than its state. The result is small JSON, which `read-snapshot.ts` reads back. */
 import type { Action, ActedBy, Command, Plain } from '../../models/kernel/model.ts';
 import type { SettingValues } from '../concept.ts';
-import { asTheyWereSaved, forSaving } from './former-arguments.ts';
+import { forSaving } from './former-arguments.ts';
 import type { Recipe } from './recipe.ts';
 import type { Acting } from './table-arguments.ts';
-import { coerceSetting, fallbackOf, wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs, SettingValue } from '../../models/kernel/settings.ts';
 import { MessageError } from '../text/message.ts';
 import { version } from '../version.ts';
@@ -42,14 +41,14 @@ export interface Snapshot {
   readonly violation?: { readonly guarantee: string; readonly time: number };
 }
 
-const formatVersion = 2;
+export const formatVersion = 2;
 
 /** The most characters of JSON in a permalink, and in a file. */
 const longestLink = 65_536;
 export const longestFile = 8 * 1024 * 1024;
 const mostActions = 2000;
 /** One week in simulated ms. No run goes further, and none could be replayed that far. */
-const latest = 604_800_000;
+export const latest = 604_800_000;
 
 interface Saved {
   readonly concept: Acting;
@@ -101,7 +100,7 @@ export function takeSnapshot(saved: Saved): Snapshot {
 }
 
 /** The limits of every saved run, which apply when it is written and when it is read. */
-function assertWithinLimits({ length: count }: readonly unknown[], time: number): void {
+export function assertWithinLimits({ length: count }: readonly unknown[], time: number): void {
   if (count > mostActions) throw new MessageError('saved-run.too-many-actions', { count, most: mostActions });
   if (time > latest) throw new MessageError('saved-run.invalid-time');
 }
@@ -122,134 +121,14 @@ export function snapshotCode({ tagSettings: _, ...snapshot }: Snapshot): string 
   return code;
 }
 
-/** A snapshot that has been parsed and validated. */
-export interface SavedRun {
-  readonly recipe: Recipe;
-  /** Undefined in a link, in an imported recording and in version 1 of the format. `withSavedTag()` checks the values. */
-  readonly tagSettings: SettingValues | undefined;
-  readonly timeMs: number;
-  readonly hash: string;
-  readonly version: string;
-  readonly revision: number;
-  /** The fields that had an invalid value and were skipped, such as `config.latency`. */
-  readonly skipped: readonly string[];
-}
-
-/** Parses a snapshot. Throws `TypeError` if it has the wrong tag or format. */
-export function readSnapshot(
-  given: unknown,
-  tag: string,
-  specs: SettingSpecs,
-  base: SettingValues,
-  concept: Acting,
-): SavedRun {
-  const value = typeof given === 'string' ? parseJson(given) : given;
-  if (!isRecord(value) || own(value, 'format') !== 'ds-snapshot') throw new MessageError('saved-run.invalid-format');
-  if (Number(textOf(own(value, 'formatVersion'))) > formatVersion) throw new MessageError('saved-run.newer-format');
-  if (own(value, 'tag') !== tag)
-    throw new MessageError('saved-run.wrong-element', {
-      other: `<${String(own(value, 'tag')).slice(0, 40)}>`,
-      tag: `<${tag}>`,
-    });
-  const config = own(value, 'config');
-  const actions = own(value, 'actions');
-  const time = timeOf(value, 'time');
-  const hash = own(value, 'hash');
-  if (!isRecord(config) || !Array.isArray(actions)) throw new MessageError('saved-run.missing-config');
-  if (time === undefined || typeof hash !== 'string') throw new MessageError('saved-run.missing-time');
-  assertWithinLimits(actions, time);
-  const scenario = textOf(own(value, 'scenario'));
-  const scenarios = specs.get('scenario');
-  if (scenario !== '' && scenarios?.kind === 'enum' && !wordsOf(scenarios).includes(scenario))
-    throw new MessageError('saved-run.unknown-scenario', { value: scenario.slice(0, 40) });
-  const settings = new Map<string, SettingValue>(Object.entries(base));
-  const seed = textOf(own(value, 'seed'));
-  const skipped = actions.flatMap(unusableFields);
-  if (!['string', 'number', 'undefined'].includes(typeof own(value, 'seed'))) skipped.unshift('seed');
-  for (const [name, spec] of specs) {
-    const fallback = fallbackOf(spec);
-    if (!Object.hasOwn(config, name)) {
-      // The run was saved before this setting existed, so the page's value would change it. An import has no hash.
-      if (spec.isOptional && hash !== '') settings.set(name, fallback);
-      continue;
-    }
-    // A default may not be a valid input.
-    const read = Object.is(config[name], fallback) ? fallback : coerceSetting(config[name], spec)?.value;
-    if (read === undefined) skipped.push(`config.${name}`);
-    else settings.set(name, read);
-  }
-  if (scenario !== '') settings.set('scenario', scenario);
-  const violation = own(value, 'violation');
-  const values = Object.freeze(Object.fromEntries(settings));
-  const recipe: Recipe = {
-    settings: values,
-    seed,
-    scenario,
-    actions: asTheyWereSaved({ concept, specs, settings: values }, (actions as readonly unknown[]).map(readAction)),
-    ...(isRecord(violation) && {
-      violation: {
-        guarantee: textOf(own(violation, 'guarantee')),
-        timeMs: Math.min(latest, Math.max(0, Number(textOf(own(violation, 'time'))) || 0)),
-      },
-    }),
-  };
-  return {
-    recipe,
-    tagSettings: settingsIn(own(value, 'tagSettings')),
-    timeMs: time,
-    hash,
-    version: textOf(own(value, 'version')),
-    revision: Number(textOf(own(value, 'revision'))) || 1,
-    skipped,
-  };
-}
-
-function settingsIn(given: unknown): SettingValues | undefined {
-  if (!isRecord(given)) return undefined;
-  return Object.fromEntries(Object.entries(given).filter(([, value]) => typeof value !== 'object')) as SettingValues;
-}
-
-/** Undefined if the record has no `time`. Throws `TypeError` for one that is not a time, such as `"2250"`. */
-function timeOf(record: { readonly [key: string]: unknown }, name: string): number | undefined {
-  const time = own(record, 'time');
-  if (time === undefined || (typeof time === 'number' && time >= 0 && time < Infinity)) return time;
-  throw new MessageError('saved-run.not-a-time', { name, value: JSON.stringify(plainOf(time, 1)).slice(0, 40) });
-}
-
-function unusableFields(action: unknown, at: number): string[] {
-  if (!isRecord(action)) return [];
-  return [
-    ...(typeof (own(action, 'target') ?? '') === 'string' ? [] : [`actions[${at}].target`]),
-    ...(isRecord(own(action, 'args') ?? {}) ? [] : [`actions[${at}].args`]),
-  ];
-}
-
-function readAction(given: unknown, at: number): Recipe['actions'][number] {
-  if (!isRecord(given)) throw new MessageError('saved-run.invalid-action');
-  const action = own(given, 'action');
-  const time = timeOf(given, `actions[${at}].time`);
-  const target = own(given, 'target');
-  const by = own(given, 'by');
-  const args = own(given, 'args');
-  if (typeof action !== 'string' || time === undefined) throw new MessageError('saved-run.incomplete-action');
-  return {
-    action,
-    timeMs: time,
-    by: by === 'user' || by === 'script' ? by : 'scenario',
-    ...(own(given, 'isFault') === true && { isFault: true }),
-    ...(typeof target === 'string' && { target }),
-    ...(isRecord(args) && { args: Object.fromEntries(copyPlain(args, 8) as [string, Plain][]) }),
-  };
-}
-
 /** Copies JSON entry by entry, so that only plain data gets through. */
-function copyPlain(value: { readonly [key: string]: unknown }, depth: number): [string, Plain][] {
+export function copyPlain(value: { readonly [key: string]: unknown }, depth: number): [string, Plain][] {
   return Object.entries(value)
     .slice(0, 64)
     .map(([key, item]) => [key, plainOf(item, depth - 1)]);
 }
 
-function plainOf(value: unknown, depth: number): Plain {
+export function plainOf(value: unknown, depth: number): Plain {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return value;
   if (typeof value === 'number') return Number.isFinite(value) ? value : null;
   if (depth <= 0) return null;
@@ -264,25 +143,8 @@ export function plainArguments(given: unknown): { readonly [name: string]: Plain
   return Object.fromEntries(copyPlain(given, 8));
 }
 
-function textOf(value: unknown): string {
-  return typeof value === 'string' || typeof value === 'number' ? String(value).slice(0, 1024) : '';
-}
-
-function isRecord(value: unknown): value is { readonly [key: string]: unknown } {
+export function isRecord(value: unknown): value is { readonly [key: string]: unknown } {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function own(value: { readonly [key: string]: unknown }, key: string): unknown {
-  return Object.hasOwn(value, key) ? value[key] : undefined;
-}
-
-function parseJson(text: string): unknown {
-  if (text.length > longestFile) throw new MessageError('saved-run.file-too-large');
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new MessageError('saved-run.not-json');
-  }
 }
 
 function isJson(text: string): boolean {

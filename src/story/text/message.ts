@@ -32,18 +32,23 @@ export const joinMessages = (phrases: readonly Phrase[]): Phrase => ({
 });
 
 /** An error whose message is a phrase. */
-export class MessageError extends TypeError {
+export class PhraseError extends TypeError {
   readonly phrase: Phrase;
-  constructor(id: MessageId, values?: PhraseValues) {
-    const phrase = message(id, values);
+  constructor(phrase: Phrase) {
     super(inEnglish(phrase));
     this.phrase = phrase;
   }
 }
 
+export class MessageError extends PhraseError {
+  constructor(id: MessageId, values?: PhraseValues) {
+    super(message(id, values));
+  }
+}
+
 /** An error's message as a phrase. Browser messages are not translated. */
 export function errorMessage(error: unknown): Phrase {
-  return error instanceof MessageError
+  return error instanceof PhraseError
     ? error.phrase
     : { template: error instanceof Error ? error.message : String(error) };
 }

@@ -1,6 +1,7 @@
 /** A saved run replays as it was saved, even if one of its actions now has another default. */
 import type { Recipe } from '../../../src/story/run/recipe.ts';
-import { readSnapshot, takeSnapshot } from '../../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../../src/story/run/read-snapshot.ts';
+import { takeSnapshot } from '../../../src/story/run/snapshot.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { open, tagOf } from '../figures/support.ts';

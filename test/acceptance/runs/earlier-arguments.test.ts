@@ -2,7 +2,8 @@
 import { parseCommands } from '../../../src/story/markup/commands.ts';
 import type { Recipe } from '../../../src/story/run/recipe.ts';
 import { Run } from '../../../src/story/run/run.ts';
-import { readSnapshot, takeSnapshot } from '../../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../../src/story/run/read-snapshot.ts';
+import { takeSnapshot } from '../../../src/story/run/snapshot.ts';
 import { specsOf } from '../../../src/story/settings/specs.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, runOf } from '../../golden.ts';

@@ -1,5 +1,5 @@
 import type { HashRingState } from '../../../src/models/hash-ring/state.ts';
-import { readSnapshot } from '../../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../../src/story/run/read-snapshot.ts';
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { opened } from '../play/experiments.ts';

@@ -1,7 +1,8 @@
 /** One more line in a model's table of settings reaches the model, and changes no run that leaves it at its default. */
 import type { SettingSpec } from '../../../src/models/kernel/settings.ts';
 import { Run } from '../../../src/story/run/run.ts';
-import { readSnapshot, takeSnapshot } from '../../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../../src/story/run/read-snapshot.ts';
+import { takeSnapshot } from '../../../src/story/run/snapshot.ts';
 import { specsOf } from '../../../src/story/settings/specs.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, runOf, modelSlugs } from '../../golden.ts';

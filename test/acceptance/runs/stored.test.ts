@@ -4,7 +4,8 @@
  */
 import { readPost } from '../../../src/editor/post/post.ts';
 import { textOfFragment } from '../../../src/editor/links/open.ts';
-import { readSnapshot, recipeInAddress } from '../../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../../src/story/run/read-snapshot.ts';
+import { recipeInAddress } from '../../../src/story/run/snapshot.ts';
 import type { Snapshot } from '../../../src/story/run/snapshot.ts';
 import { editableForm, fencedTextOf, savedForm } from '../../../src/wordpress/markup.ts';
 import { assert } from '../../assert.ts';

@@ -4,7 +4,7 @@ import { attributeOf } from '../../../src/models/kernel/settings.ts';
 import type { SettingValue } from '../../../src/models/kernel/settings.ts';
 import { outlineOf, storyFrom } from '../../../src/story/markup/outline.ts';
 import { settingText } from '../../../src/story/markup/write-markup.ts';
-import { readSnapshot } from '../../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../../src/story/run/read-snapshot.ts';
 import { startWithIds } from '../../../src/story/story.ts';
 import { noteAt } from '../../../src/story/text/choose-caption.ts';
 import { assert } from '../../assert.ts';

@@ -4,12 +4,9 @@ import { loadPart } from '../page/load-part.ts';
 import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { linkedRun } from './permalink.ts';
-import { readSnapshot } from '../../../story/run/snapshot.ts';
-import type { StagedRecipe } from '../../../story/run/recipe.ts';
-import type { SavedRun } from '../../../story/run/snapshot.ts';
+import type { Replay } from './replay.ts';
 import type { Session } from '../playback/session.ts';
 import { message, errorMessage } from '../../../story/text/message.ts';
-import { version } from '../../../story/version.ts';
 
 /** After a reload or the Back button, the browser restores the reader's own place. */
 const isNewVisit = (): boolean =>
@@ -28,6 +25,8 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   readonly #session: Session<Config, State>;
   /** The run that the page's URL had for this diagram when it was last read. Undefined until then. */
   #linked: string | null | undefined;
+  /** Settles once the run in the address that the page opened with has replaced the diagram's own. */
+  openingLink: Promise<void> | undefined;
   #source = '';
   #loading: AbortController | null = null;
 
@@ -37,7 +36,8 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   }
 
   hostConnected(): void {
-    if (this.#linked === undefined) void this.#readAddress();
+    if (this.#linked === undefined)
+      this.openingLink = this.#readAddress().finally(() => (this.openingLink = undefined));
     addEventListener('hashchange', this.#readAddress);
   }
 
@@ -64,7 +64,9 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
       if (linked === null || linked === before) return;
       problems.clear('address');
       if (hashChange || isNewVisit()) scrollToDiagram(host);
-      void this.#judge(await this.#replay(linked, 'link'));
+      const replay = await this.#replayer();
+      // The address may have changed again while that code loaded.
+      if (linked === this.#linked) void replay.judge(await replay.open(linked, 'link'));
     } catch (error) {
       problems.report('address', {
         code: 'bad-source',
@@ -95,14 +97,17 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     this.#context.updates.ask();
     loadPart(() => import('../../../story/run/recorded-run.ts'))
       .then(({ fetchSource }) =>
-        fetchSource(address, this.#context.host.ownerDocument.baseURI, signal, this.#session.concept.imports),
+        Promise.all([
+          fetchSource(address, this.#context.host.ownerDocument.baseURI, signal, this.#session.concept.imports),
+          this.#replayer(),
+        ]),
       )
-      .then(async (run) => {
+      .then(async ([run, replay]) => {
         const { settings } = this.#context;
         const timeMs = settings.textOf('time') === null ? undefined : Number(settings.get('time'));
         if (signal.aborted) return;
-        const saved = await this.#replay(run, 'src', timeMs);
-        void this.#judge(linked ? await this.#replay(linked, 'link').catch(() => saved) : saved);
+        const saved = await replay.open(run, 'src', timeMs);
+        void replay.judge(linked ? await replay.open(linked, 'link').catch(() => saved) : saved);
       })
       .catch((error: unknown) => {
         if (signal.aborted) return;
@@ -134,80 +139,14 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
 
   /** Resolves to true if the state matches the saved hash. Rejects with a `TypeError` for the wrong tag or format. */
   async restore(snapshot: unknown): Promise<boolean> {
-    const { hash } = await this.#replay(snapshot, 'script');
+    const { hash } = await (await this.#replayer()).open(snapshot, 'script');
     await this.#session.playhead.seeking.arrived();
     return this.#session.run.timeline.hash() === hash;
   }
 
-  /**
-   * Replaces the current run with a saved one, synchronously unless it has dependencies to load. Returns the parsed
-   * run.
-   */
-  async #replay(snapshot: unknown, from: 'link' | 'src' | 'script', timeMs?: number): Promise<SavedRun> {
-    const { host, problems } = this.#context;
-    const session = this.#session;
-    const read = () =>
-      readSnapshot(snapshot, host.localName, session.settings.specs, session.settings.values, session.concept);
-    let saved = read();
-    const coming = session.concept.loadDependencies?.(saved.recipe.settings);
-    if (coming) await coming;
-    if (from === 'src') {
-      session.markup.useSavedTag(saved.tagSettings);
-      // A run takes its names and its picture from the tag, which has just changed.
-      saved = read();
-    }
-    let recipe: StagedRecipe = { ...saved.recipe, mode: session.settings.mode };
-    if (recipe.violation) {
-      const { captioned } = await loadPart(() => import('../search/search.ts'));
-      recipe = await captioned({ ...this.#session.story, recipe });
-    }
-    // A reader's search opens its result as a script does.
-    const isAuthors = from === 'src' || (from === 'script' && !recipe.violation);
-    this.#session.restore(recipe, timeMs ?? saved.timeMs, isAuthors);
-    this.#noteVersion(saved.version);
-    problems.clear('replay');
-    return saved;
-  }
-
-  /** Reports why a replay did not reach the state that was saved. */
-  async #judge(saved: SavedRun): Promise<void> {
-    const { run } = this.#session;
-    await this.#session.playhead.seeking.arrived();
-    // Imported traces have no hash, and anything the reader did meanwhile is not the file's fault.
-    if (!saved.hash || this.#session.run !== run || run.nowMs !== saved.timeMs) return;
-    if (run.timeline.hash() === saved.hash) return;
-    const { revision = 1 } = this.#session.concept.model;
-    const otherRules = saved.revision !== revision && saved.skipped.length === 0;
-    if (!otherRules && saved.version !== version) return;
-    this.#context.problems.clear('version');
-    this.#context.problems.report('replay', {
-      code: 'bad-source',
-      topic: 'replay',
-      phrase: message(
-        !otherRules
-          ? 'saved-run.incomplete'
-          : saved.revision < revision
-            ? 'saved-run.older-rules'
-            : 'saved-run.newer-rules',
-      ),
-    });
-  }
-
-  /** A run saved by another version may replay differently, so warn but still show it. */
-  #noteVersion(saved: string): void {
-    const { problems } = this.#context;
-    // Files from other tools have no version.
-    if (saved === '' || saved === version) problems.clear('version');
-    else
-      problems.report('version', {
-        code: 'bad-source',
-        topic: `version ${excerpt(saved)}`,
-        value: excerpt(saved),
-        used: version,
-        phrase: message('saved-run.other-version', {
-          saved: excerpt(saved),
-          version,
-        }),
-      });
+  /** Few pages open a saved run, so the code that replays one loads on demand. */
+  async #replayer(): Promise<Replay<Config, State>> {
+    const { Replay } = await loadPart(() => import('./replay.ts'));
+    return new Replay(this.#context, this.#session);
   }
 }

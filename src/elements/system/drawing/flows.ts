@@ -7,7 +7,7 @@ import { inTwoLines } from '../../../scene/layout/names.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
-import { shownNumber } from '../../../story/text/value-text.ts';
+import { shownNumber } from '../../../story/text/number-text.ts';
 import { isFounded } from '../metrics.ts';
 import type { SystemMoment } from '../system.types.ts';
 import type { Design } from './design.ts';

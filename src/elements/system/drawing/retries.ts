@@ -10,7 +10,7 @@ import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
 import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
-import { shownNumber } from '../../../story/text/value-text.ts';
+import { shownNumber } from '../../../story/text/number-text.ts';
 import { isPile } from './footprints.ts';
 import type { Design } from './design.ts';
 import type { Road } from './inputs.ts';

@@ -3,7 +3,7 @@ import type { LinkReadouts } from '../../../models/system/measures/rates.ts';
 import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
-import { shownNumber } from '../../../story/text/value-text.ts';
+import { shownNumber } from '../../../story/text/number-text.ts';
 import type { SystemMoment } from '../system.types.ts';
 import { bounceRate, drawBounces } from './bounces.ts';
 import type { Design } from './design.ts';

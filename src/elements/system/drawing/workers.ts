@@ -2,7 +2,7 @@
 import type { SystemState, Replica } from '../../../models/system/state.ts';
 import { sumOf } from '../../../models/system/measures/window.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
-import { shownNumber } from '../../../story/text/value-text.ts';
+import { shownNumber } from '../../../story/text/number-text.ts';
 import type { SystemMoment } from '../system.types.ts';
 import type { Unit } from './bodies.ts';
 import { BODY } from './footprints.ts';

@@ -1,7 +1,7 @@
 /** Tests trace files from import to status sentence. The cases are modelled on Zipkin's and Jaeger's sample traces. */
 import { Run } from '../../../../src/story/run/run.ts';
 import { specsOf } from '../../../../src/story/settings/specs.ts';
-import { readSnapshot } from '../../../../src/story/run/snapshot.ts';
+import { readSnapshot } from '../../../../src/story/run/read-snapshot.ts';
 import { translator } from '../../../../src/story/text/strings.ts';
 import { Stream } from '../../../../src/models/kernel/random.ts';
 import { pick } from '../../../../src/models/kernel/testing.ts';

@@ -3,7 +3,7 @@ import { readouts } from '../../../../src/elements/system/system.words.ts';
 import type { SystemMoment } from '../../../../src/elements/system/system.types.ts';
 import type { Picture } from '../../../../src/scene/picture.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
-import { numberOf } from '../../../../src/story/text/value-text.ts';
+import { numberOf } from '../../../../src/story/text/number-text.ts';
 import { concept } from '../../../../src/elements/system/system.concept.ts';
 
 /** Each quantity, with its value in the picture, if any, and as the readouts and the chart write it. */

@@ -1,0 +1,88 @@
+/** Puts a saved run in the place of a diagram's own, and reports if it ends differently. */
+import { excerpt } from '../../../models/kernel/grammar.ts';
+import { readSnapshot, type SavedRun } from '../../../story/run/read-snapshot.ts';
+import type { StagedRecipe } from '../../../story/run/recipe.ts';
+import { savedRunMessage } from '../../../story/run/saved-run-message.ts';
+import { version } from '../../../story/version.ts';
+import type { DiagramContext } from '../context.ts';
+import { loadPart } from '../page/load-part.ts';
+import type { Session } from '../playback/session.ts';
+
+export class Replay<Config extends object, State> {
+  readonly #context: DiagramContext;
+  readonly #session: Session<Config, State>;
+
+  constructor(context: DiagramContext, session: Session<Config, State>) {
+    this.#context = context;
+    this.#session = session;
+  }
+
+  /** Replaces the current run with a saved one, and returns the parsed run. */
+  async open(snapshot: unknown, from: 'link' | 'src' | 'script', timeMs?: number): Promise<SavedRun> {
+    const { host, problems } = this.#context;
+    const session = this.#session;
+    const read = () =>
+      readSnapshot(snapshot, host.localName, session.settings.specs, session.settings.values, session.concept);
+    let saved = read();
+    const coming = session.concept.loadDependencies?.(saved.recipe.settings);
+    if (coming) await coming;
+    if (from === 'src') {
+      session.markup.useSavedTag(saved.tagSettings);
+      // A run takes its names and its picture from the tag, which has just changed.
+      saved = read();
+    }
+    let recipe: StagedRecipe = { ...saved.recipe, mode: session.settings.mode };
+    if (recipe.violation) {
+      const { captioned } = await loadPart(() => import('../search/search.ts'));
+      recipe = await captioned({ ...this.#session.story, recipe });
+    }
+    // A reader's search opens its result as a script does.
+    const isAuthors = from === 'src' || (from === 'script' && !recipe.violation);
+    this.#session.restore(recipe, timeMs ?? saved.timeMs, isAuthors);
+    this.#noteVersion(saved.version);
+    problems.clear('replay');
+    return saved;
+  }
+
+  /** Reports why a replay did not reach the state that was saved. */
+  async judge(saved: SavedRun): Promise<void> {
+    const { run } = this.#session;
+    await this.#session.playhead.seeking.arrived();
+    // Imported traces have no hash, and anything the reader did meanwhile is not the file's fault.
+    if (!saved.hash || this.#session.run !== run || run.nowMs !== saved.timeMs) return;
+    if (run.timeline.hash() === saved.hash) return;
+    const { revision = 1 } = this.#session.concept.model;
+    const otherRules = saved.revision !== revision && saved.skipped.length === 0;
+    if (!otherRules && saved.version !== version) return;
+    this.#context.problems.clear('version');
+    this.#context.problems.report('replay', {
+      code: 'bad-source',
+      topic: 'replay',
+      phrase: savedRunMessage(
+        !otherRules
+          ? 'saved-run.incomplete'
+          : saved.revision < revision
+            ? 'saved-run.older-rules'
+            : 'saved-run.newer-rules',
+      ),
+    });
+  }
+
+  /** A run saved by another version may replay differently, so warn but still show it. */
+  #noteVersion(saved: string): void {
+    const { problems } = this.#context;
+    // Files from other tools have no version.
+    if (saved === '' || saved === version) problems.clear('version');
+    else
+      problems.report('version', {
+        code: 'bad-source',
+        topic: `version ${excerpt(saved)}`,
+        value: excerpt(saved),
+        used: version,
+        phrase: savedRunMessage('saved-run.other-version', {
+          saved: excerpt(saved),
+          version,
+        }),
+      });
+  }
+}
