@@ -4,7 +4,8 @@
  * use the result.
  *
  * 1. A label tries each side of its subject, with small shifts, and takes the cheapest place (`costs.ts`) at which it is
- *    nearer to that subject than to anything else (`nearness.ts`).
+ *    nearer to that subject than to anything else (`nearness.ts`). It stays within about 12 px of one of the subject's
+ *    marks, or else gets a line to it (`reach.ts`).
  * 2. A label without such a place is left out. Names, strong labels and those with the priority `fact` or higher stay,
  *    and get a line to their subject.
  * 3. The callout is the one label that is drawn as a solid box. It always has a line, so it moves into the open sky
