@@ -1,9 +1,11 @@
 /** The lane of traces: a bar for each, with one opened as a waterfall, or a chart of what sampling kept. */
 import { durationOf } from '../../../models/observability/durations.ts';
+import { textWidth } from '../../../scene/layout/widths.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { itemOf, placedIn, written } from './columns.ts';
+import { deep } from './layout.ts';
 import type { LaneView, Layout, Part, Waterfall } from './layout.ts';
 
 /** A trace is as long as its duration. One that was not kept is only an outline. */
@@ -37,10 +39,14 @@ export function nameBars(moment: ObservingMoment, layout: Layout, picture: Pictu
   const openUs = open ? nowUs - open.startUs : 0;
   const isLate = placed.every(({ column }) => column.durationUs < openUs);
   const words = text(`observability.${isLate ? 'unanswered' : 'per-request'}`, { ms: Math.floor(openUs / 1000) });
-  const look = { ...written, side: 'left', ...(isLate && ({ role: 'warn', strong: true } as const)) } as const;
+  const look = { ...written, ...(isLate && ({ role: 'warn', strong: true } as const)) } as const;
   const { x, z } = layout.lanes.traces;
-  const at = { x: x + free + 0.05, y: 0, z };
-  picture.label({ ...look, id: 'traces/key', at, text: words, priority: 'fact', small: true });
+  // The words are centred, so their place depends on how many px a unit has. They end just before the first bar.
+  const { width, height } = moment.room ?? { width: moment.tall ? 340 : 680, height: Infinity };
+  const scale = Math.min(width / layout.plate.width, height / (layout.plate.depth / deep + 0.6));
+  const half = textWidth(words, 13, isLate ? 650 : 400) / scale / 2;
+  const at = { x: x + free - half - 0.12, y: 0.05, z };
+  picture.label({ ...look, id: 'traces/key', at, text: words, priority: 'fact', small: true, sure: true });
   return layout;
 }
 
