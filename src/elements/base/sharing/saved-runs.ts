@@ -4,9 +4,17 @@ import { loadPart } from '../page/load-part.ts';
 import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { linkedRun } from './permalink.ts';
-import type { Replay } from './replay.ts';
+import type * as Replaying from './replay.ts';
 import type { Session } from '../playback/session.ts';
 import { message, errorMessage } from '../../../story/text/message.ts';
+
+/** Few pages open a saved run, so this code loads on demand. From then on, a run is replaced synchronously. */
+let replaying: typeof Replaying | undefined;
+const loadReplaying = async (): Promise<unknown> => (replaying ??= await loadPart(() => import('./replay.ts')));
+
+/** Loads that code if the page was opened by a permalink, so that its diagram can start with the linked run. */
+export const prepareForLink = (): Promise<unknown> | undefined =>
+  !replaying && /[#?&]ds-[^&]+(?:=|%3D)/i.test(globalThis.location?.href ?? '') ? loadReplaying() : undefined;
 
 /** After a reload or the Back button, the browser restores the reader's own place. */
 const isNewVisit = (): boolean =>
@@ -64,7 +72,8 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
       if (linked === null || linked === before) return;
       problems.clear('address');
       if (hashChange || isNewVisit()) scrollToDiagram(host);
-      const replay = await this.#replayer();
+      if (!replaying) await loadReplaying();
+      const replay = this.#replay;
       // The address may have changed again while that code loaded.
       if (linked === this.#linked) void replay.judge(await replay.open(linked, 'link'));
     } catch (error) {
@@ -99,10 +108,11 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
       .then(({ fetchSource }) =>
         Promise.all([
           fetchSource(address, this.#context.host.ownerDocument.baseURI, signal, this.#session.concept.imports),
-          this.#replayer(),
+          loadReplaying(),
         ]),
       )
-      .then(async ([run, replay]) => {
+      .then(async ([run]) => {
+        const replay = this.#replay;
         const { settings } = this.#context;
         const timeMs = settings.textOf('time') === null ? undefined : Number(settings.get('time'));
         if (signal.aborted) return;
@@ -139,14 +149,14 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
 
   /** Resolves to true if the state matches the saved hash. Rejects with a `TypeError` for the wrong tag or format. */
   async restore(snapshot: unknown): Promise<boolean> {
-    const { hash } = await (await this.#replayer()).open(snapshot, 'script');
+    if (!replaying) await loadReplaying();
+    const { hash } = await this.#replay.open(snapshot, 'script');
     await this.#session.playhead.seeking.arrived();
     return this.#session.run.timeline.hash() === hash;
   }
 
-  /** Few pages open a saved run, so the code that replays one loads on demand. */
-  async #replayer(): Promise<Replay<Config, State>> {
-    const { Replay } = await loadPart(() => import('./replay.ts'));
-    return new Replay(this.#context, this.#session);
+  /** Call it once `replaying` has loaded. */
+  get #replay(): Replaying.Replay<Config, State> {
+    return new replaying!.Replay(this.#context, this.#session);
   }
 }
