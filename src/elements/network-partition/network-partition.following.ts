@@ -39,7 +39,7 @@ function label(message: Message, moment: PartitionMoment): string | undefined {
 /** A wide stage has no room under a client's name, so the answer stands at the client's feet, towards the middle. */
 function atFeet(answer: Answer, layout: Layout): Answer {
   const { x, z } = placeOf(layout, answer.node);
-  return { ...answer, at: { x: x - 0.45 * Math.sign(x), y: 0, z: z - 0.1 }, side: x < 0 ? 'right' : 'left' };
+  return { ...answer, at: { x: x - 0.3 * Math.sign(x), y: 0.3, z }, side: x < 0 ? 'right' : 'left' };
 }
 
 /** A primary stores a write before it asks for a majority, so one that it could not confirm may outlive the partition. */

@@ -225,4 +225,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '13be0e63', ring: '4bca042d' };
+const GOLDEN = { cluster: '1e4b96b1', ring: 'aa4b77' };

@@ -75,10 +75,12 @@ export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
   return bounds(camera, [
     ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
     { x: node.x, z: node.z - depth, y: bodyHeight(node) },
-    // A stopwatch or a card on top leans back, so its rim appears higher than its height alone would.
+    // A stopwatch on top leans back, so its rim appears higher than its height alone would.
     ...nodeSolids(node).flatMap((solid) =>
-      /\/(?:timer|item)$/.test(solid.id) ? { x: node.x, z: node.z - solidDepth(solid) / 2, y: solidTop(solid) } : [],
+      solid.id.endsWith('/timer') ? { x: node.x, z: node.z - solidDepth(solid) / 2, y: solidTop(solid) } : [],
     ),
+    // So does the rim of a carried thing, such as a mug or a card.
+    { x: node.x, z: node.z, y: nodeHeight(node) + (node.carries ? 0.15 : 0) },
     { x: node.x + nodeRadius(node) + lean, z: node.z, y: 0 },
     // The sign of a state stands further forward than the body.
     { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.72 * (node.scale ?? 1)) : depth), y: 0 },

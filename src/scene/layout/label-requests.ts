@@ -170,7 +170,7 @@ export const messageBoxes = ({ packets, solids }: Picture, camera: Camera): Body
   ...solids.filter(({ moves, body }) => moves && body).map((solid) => solidBox(camera, solid)),
 ];
 
-export function packetRequests(picture: Picture, camera: Camera): LabelRequest[] {
+export function packetRequests(picture: Picture, camera: Camera, isMoving: boolean): LabelRequest[] {
   const requests: LabelRequest[] = [];
   const kinds = new Set<string>();
   for (const packet of labelledPackets(picture, camera)) {
@@ -178,10 +178,10 @@ export function packetRequests(picture: Picture, camera: Camera): LabelRequest[]
     const kind = followed === 'each' ? id : `${packet.shape}/${role}`;
     if (!label || kinds.has(kind) || (packet.lost ?? 0) > 0.9) continue;
     const around = packetBox(camera, packet);
-    // The label of a message that is behind a body would seem to name that body.
+    // At rest, the label of a message that is behind a body would seem to name that body.
     const hides = (node: NodeMark): boolean =>
       node.z > packetDepth(packet) + 0.15 && overlaps(around, nodeBox(camera, node), (around.left - around.right) / 2);
-    if (picture.nodes.some(hides)) continue;
+    if (!isMoving && picture.nodes.some(hides)) continue;
     kinds.add(kind);
     requests.push({
       look: { key: `packet/${id}`, id, kind: 'plain', role, size: labelSize(camera), weight: 500, tone: 'text' },

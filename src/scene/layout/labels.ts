@@ -68,12 +68,16 @@ export interface Layout {
 
 /** The least distance from a label to the frame, in px. Below the picture, there is a caption instead of a frame. */
 const MARGIN = 10;
+/** On a stage that is lower than this, in px, a label may reach into the padding of the header. */
+const LOW = 330;
 /** The margin does not affect the label of a subject that is farther than this from the frame, in px. */
 const FRAME_REACH = 100;
 /** How long a label stays in a place before it may switch, in ms of viewing time. */
 const HOLD_MS = 1000;
 /** How much worse a label's place may get before it moves. A new line through it is reason enough, but an edge is not. */
 const TOLERANCE = 65;
+/** The faults of about three lines. A link's label in such a place would confuse more than it explains, so it is left out. */
+const TANGLED = 200;
 /** The cost of other line breaks than the preferred ones. */
 const OTHER_FORM = 14;
 /** How far beyond its reach a label may be without a line, in px. A shorter line would be only a dot. */
@@ -126,22 +130,29 @@ function searchesFor(request: LabelRequest, ground: Ground, { last, isHeld, own 
   // A callout has its line, so it may stand anywhere.
   if (request.hasLine) return [[asBefore(astray), (size) => kept(astray, size) ?? placeAnywhere(astray, size, ground)]];
   const waits = isHeld && !request.needed;
+  const worst = request.link && request.needed ? TANGLED : Infinity;
   const offLines = (size: Measured, side?: Side) => within(TOLERANCE, findPlace(request, size, ground, side));
   const on = (side: Side) => (size: Measured) => kept(request, size, side) ?? findPlace(request, size, ground, side);
   const atHome: Search = (size) => within(last!.faults, findPlace(request, size, ground, request.side));
   const near: Search[] = [
     asBefore(request),
     // A name that made way for a passing body returns to its own place.
-    request.under && !own && !isHeld && last && (last.side !== request.side || last.down < -REACH) && atHome,
+    request.under &&
+      !own &&
+      !isHeld &&
+      last &&
+      (last.side !== request.side || (!ground.isMoving && last.down < -REACH)) &&
+      atHome,
     // A name stays where it is if any form of its caption fits there, and lies on no line.
     own && ((size) => kept(request, size, own) ?? offLines(size, own)),
     // Beside its node, a wide name would reach the next one, so every form first tries below and above.
     ...(request.isWide && request.side === 'below' && !own ? [on('below'), on('above')] : []),
     !(own && request.fixed) &&
-      ((size) => kept(request, size) ?? (own ? offLines(size) : waits ? null : findPlace(request, size, ground))),
+      ((size) =>
+        kept(request, size) ?? (own ? offLines(size) : waits ? null : within(worst, findPlace(request, size, ground)))),
     own && on(own),
   ];
-  return [near, [request.needed && ((size) => kept(astray, size) ?? findPlace(astray, size, ground))]];
+  return [near, [request.needed && ((size) => kept(astray, size) ?? within(worst, findPlace(astray, size, ground)))]];
 }
 
 /** What a text says, wherever its lines break. */
@@ -196,7 +207,7 @@ function placeWithMargin(request: LabelRequest, ground: Ground, past: Past): [Me
   const isAtFrame = isWide || Math.min(left - stage.left, stage.right - right) < FRAME_REACH;
   if (!isAtFrame || (inside ? isWellPlaced(request, inside, ground) : !request.needed)) return inside;
 
-  const whole = { ...grown(stage, MARGIN - 2, 0), top: stage.top === MARGIN ? 2 : stage.top - 5 };
+  const whole = { ...grown(stage, MARGIN - 2, 0), top: stage.top === MARGIN ? 2 : stage.top };
   return placeOne(request, { ...ground, stage: whole }, past);
 }
 
@@ -226,7 +237,7 @@ function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['lead
 function place(requests: readonly LabelRequest[], open: Ground, { previous, nowMs = 0 }: LayoutOptions): Layout {
   const placed = new Map<string, LaidText>();
   const memory = new Map<string, Remembered>();
-  const lines: Box[] = [];
+  const lines = new Map<string, Box>();
   const replaced = new Map<LabelRequest, LaidText | undefined>();
   const lost = new Set<string | undefined>();
   const subjects = new Map<string, string | undefined>();
@@ -236,12 +247,13 @@ function place(requests: readonly LabelRequest[], open: Ground, { previous, nowM
     const stack = subject
       ? [...placed.values()].filter((text) => text.key !== key && subjects.get(text.key) === subject)
       : [];
-    const request = asked.sure || asked.hasLine ? asked : withMarks(asked, open, stack);
+    const request = asked.sure || asked.hasLine || asked.target ? asked : withMarks(asked, open, stack);
     const last = previous?.get(key);
     const isHeld = open.isMoving && last !== undefined && nowMs - last.sinceMs < HOLD_MS;
     const own = placed.has(key) ? memory.get(key)?.side : undefined;
-    const texts = [...open.texts, ...lines, ...open.cards.filter(({ node }) => node !== request.node)];
+    const texts = [...open.texts, ...open.cards.filter(({ node }) => node !== request.node)];
     for (const text of placed.values()) if (text.key !== key) texts.push(text);
+    for (const [of, line] of lines) if (of !== key) texts.push(line);
     const ground = { ...open, texts };
     const found = !lost.has(request.group) && placeWithMargin(request, ground, { last, isHeld, own });
     if (!found) {
@@ -258,9 +270,13 @@ function place(requests: readonly LabelRequest[], open: Ground, { previous, nowM
     const form = formOf(size);
     const stays = last?.side === side && (request.under || isSame(last, { ...last, across, down, form }));
     memory.set(key, { side, across, down, faults, form, sinceMs: stays ? last.sinceMs : nowMs });
+    lines.delete(key);
     if (!leader) continue;
     const { from, to } = leader;
-    lines.push(boxAround((from.x + to.x) / 2, (from.y + to.y) / 2, Math.abs(from.x - to.x), Math.abs(from.y - to.y)));
+    lines.set(
+      key,
+      boxAround((from.x + to.x) / 2, (from.y + to.y) / 2, Math.abs(from.x - to.x), Math.abs(from.y - to.y)),
+    );
   }
   for (const [{ look, group }, before] of replaced) {
     if (!lost.has(group)) continue;
@@ -329,7 +345,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
   const { width, height, inset, hasFreeTop } = camera.frame;
   const stage = {
     left: inset.left + MARGIN,
-    top: hasFreeTop ? MARGIN : Math.max(MARGIN, inset.top + 1),
+    top: hasFreeTop ? MARGIN : Math.max(MARGIN, inset.top + (height < LOW ? -4 : 1)),
     right: width - inset.right - MARGIN,
     bottom: height - inset.bottom - 2,
   };
@@ -339,16 +355,16 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     node
       ? unseen.has(node) && (kind === 'name' || kind === 'callout' || !!spot)
       : unseen.size > 0 && kind === 'callout' && !overlaps(around, stage);
+  const isMoving = options.waits ?? options.previous !== undefined;
   const bodies = obstacles(picture, camera);
   const requests = [
     ...nodeRequests(picture, camera, bodies, options.badgesOnly === true && !picture.plate.crop),
-    ...packetRequests(picture, camera),
+    ...packetRequests(picture, camera, isMoving),
     ...labelRequests(picture, camera),
   ]
     .filter((request) => !isAway(request))
     // Labels that cannot move come first, so that the others avoid them.
     .sort((a, b) => Number(b.sure ?? 0) - Number(a.sure ?? 0) || b.priority - a.priority);
-  const isMoving = options.waits ?? options.previous !== undefined;
   const ground: Ground = {
     stage,
     bodies,

@@ -22,15 +22,15 @@ const pillarOf = whileSeen((camera, { id, outline }: Picture['islands'][number])
 
 /** Marks that are not obstacles: the ground that belongs to one thing, and the things of a node that come and go. */
 export const belongingsOf = ({ islands, solids }: Picture, camera: Camera): Body[] => [
-  ...islands.filter(({ id }) => id.endsWith('/pillar')).map((island) => pillarOf(camera, island)),
+  ...islands.filter(({ id }) => /\/(?:pillar|ledge|viaduct)$/.test(id)).map((island) => pillarOf(camera, island)),
   ...solids.filter(({ moves, node }) => moves && node).map((solid) => ({ ...solidBox(camera, solid), id: solid.id })),
 ];
 
 /**
- * What a label describes in the picture: its message, its link, or its node's things. One that has its own anchor may
+ * What a label describes in the picture: its message, its link, the things with its id, or else its node's things. One that has its own anchor may
  * also describe what is drawn there, and as a last resort the ground.
  */
-function marksOf({ around, spot = around, node, link, owner, message }: Subject, ground: Ground): Box[] {
+function marksOf({ around, spot = around, node, link, owner, message }: Subject, id: string, ground: Ground): Box[] {
   if (message) return [around];
 
   const { bodies, belongings, contours } = ground;
@@ -40,14 +40,18 @@ function marksOf({ around, spot = around, node, link, owner, message }: Subject,
   // A wide arrow covers its link, so a label must stop at the arrow's outline.
   if (ways.length > 0) return [...ways, ...contours.filter((each) => each.kind === 'line' && isAtAnchor(each))];
 
+  const things = [...bodies, ...belongings];
+  const namesakes = owner ? things.filter((each) => each.id === id || each.id?.startsWith(`${id}/`)) : [];
+  if (namesakes.length > 0) return namesakes;
+
   const subject = node ?? owner;
   const prefix = `${subject}/`;
   const isOwnBody = (body: Body): boolean =>
     body.node
       ? body.node === subject || (!node && overlaps(body, spot))
       : !!body.id?.startsWith(prefix) || isAtAnchor(body);
-  const isOwnLine = (line: Contour): boolean => line.of !== 'ground' && isAtAnchor(line);
-  const marks = [...bodies, ...belongings].filter(isOwnBody).concat(contours.filter(isOwnLine));
+  const isOwnLine = (line: Contour): boolean => (line.of !== 'ground' || subject === 'ground') && isAtAnchor(line);
+  const marks = things.filter(isOwnBody).concat(contours.filter(isOwnLine));
   return marks.length > 0 ? marks : contours.filter(isAtAnchor);
 }
 
@@ -56,14 +60,14 @@ function marksOf({ around, spot = around, node, link, owner, message }: Subject,
  *
  * @param stack - The labels of the same subject that already have their places.
  */
-export function withMarks<Request extends Subject & { readonly side: string }>(
+export function withMarks<Request extends Subject & { readonly side: string; readonly look: { readonly id: string } }>(
   request: Request,
   ground: Ground,
   stack: readonly LaidText[],
 ): Request {
   const { around, spot, side } = request;
   const name = spot && side === 'below' && stack.find((text) => text.kind === 'name' && text.y > around.bottom);
-  const marks = [...marksOf(request, ground), ...stack];
+  const marks = [...marksOf(request, request.look.id, ground), ...stack];
   return { ...request, marks, around: name ? { ...around, bottom: name.bottom } : around };
 }
 

@@ -88,15 +88,16 @@ function boxOn(
   const reach = (right - left) / 2 + (off && off + 2) + 0.53 * width;
   const far = side.includes('far') || side === 'left' || side === 'right' ? reach : reach / 2;
   const across = side.endsWith('left') ? -far : side.endsWith('right') ? far : 0;
+  // The edge that faces the subject is rounded, so that a name keeps that edge when its caption adds a line.
   const down = side.startsWith('above')
-    ? top - off - height / 2
+    ? Math.round(top - off) - height / 2
     : side.startsWith('below')
-      ? bottom + off + height / 2
-      : y;
+      ? Math.round(bottom + off) + height / 2
+      : Math.round(y);
   // Above or below a subject at the edge of the stage, it slides inwards.
   const inside = Math.max(stage.left + width / 2 + 1, Math.min(stage.right - width / 2 - 1, x));
   const slides = (side === 'above' || side === 'below') && Math.abs(inside - x) < width / 2;
-  return boxAround(Math.round(slides ? inside : x + across), Math.round(down), width, height);
+  return boxAround(Math.round(slides ? inside : x + across), down, width, height);
 }
 
 function shifted({ left, right, top, bottom }: Box, across: number, down: number): Box {

@@ -1,5 +1,5 @@
 /** Finds labels that a reader would match with the wrong thing, and those that lines, edges or messages run into. */
-import { boxAround, grown, nodeBox, overlaps, solidBox, type Box } from '../../../src/scene/layout/boxes.ts';
+import { bounds, boxAround, grown, nodeBox, overlaps, solidBox, type Box } from '../../../src/scene/layout/boxes.ts';
 import { contoursOf, isPartOf, passingThrough } from '../../../src/scene/layout/contours.ts';
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
 import { growthOf } from '../../../src/scene/layout/names.ts';
@@ -166,6 +166,24 @@ function reachOf(seen: Seen, text: LaidText): number {
     // A node's label with an anchor of its own may describe a prop or a line, but not another node or the ground.
     return !!mark && !isOwned && of !== 'ground';
   });
+  // A heading may stand anywhere on its own panel.
+  const panels = seen.picture.islands.filter(
+    ({ id }) => id.includes('/') && id.split('/')[0] === text.id.split('/')[0],
+  );
+  if (
+    mark &&
+    panels.some(({ outline }) =>
+      overlaps(
+        text,
+        bounds(
+          seen.camera,
+          outline.map((at) => ({ ...at, y: 0 })),
+        ),
+      ),
+    )
+  )
+    return 0;
+
   const stack = seen.layout.texts.filter(
     (other) =>
       other !== text &&

@@ -13,7 +13,8 @@ describe('the legend of a playing diagram', () => {
     const heights = () => [figure.offsetHeight, header.offsetHeight];
     const before = heights();
 
-    const lists: string[][] = [];
+    // A busy machine may draw all later entries in one frame, so the first list counts too.
+    const lists = [entries()];
     const observer = new MutationObserver(() => {
       if (figure.playing) lists.push(entries());
     });

@@ -95,12 +95,13 @@ const onRoad: Course = (moment, layout, envelope) => {
   return { ...stretch, ...numbered(moment, message, 1.25), plain: true };
 };
 
-/** Through the air, like cards that are dealt. A request that failed is seen to come back. */
-const dealt: Course = (moment, layout, { message }) => {
+/** Through the air, like cards that are dealt. Responses take the road, and a request that failed is seen to come back. */
+const dealt: Course = (moment, layout, envelope) => {
+  const { message } = envelope;
   const { kind } = message;
   const isReturned = (kind === 'answer' || kind === 'reply') && looksOf(kind, httpStatusOf(message)).role === 'fail';
   return {
-    ...forkEnds(moment, layout, message),
+    ...(kind === 'answer' ? onRoad(moment, layout, envelope) : forkEnds(moment, layout, message)),
     ...(isReturned
       ? { body: 'ticket', scale: 1.25, ...numberOn(moment, { id: message.id }) }
       : numbered(moment, message, 1.5)),

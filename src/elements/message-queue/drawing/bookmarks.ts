@@ -93,7 +93,10 @@ export type Lettering = (mark: Bookmark) => Partial<LabelMark>;
 /** By default, high enough to clear other bookmarks, and the box of a transaction. */
 export const above =
   (layout: Layout, height = 1.55): Lettering =>
-  ({ lane, x }) => ({ at: { ...bookmarkTop(layout, lane, x), y: height * layout.size }, side: 'above' });
+  ({ lane, x }) => {
+    const top = bookmarkTop(layout, lane, x);
+    return { at: { ...top, y: height * layout.size }, pointsAt: top, side: 'above' };
+  };
 
 function labelOf({ text }: QueueMoment, { rows }: Layout, { id, role, tail, lag }: Bookmark): LabelMark {
   const brief = text('message-queue.behind', { count: lag });

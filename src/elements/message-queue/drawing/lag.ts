@@ -22,8 +22,8 @@ const labelOf = ({ lane }: Bookmark, at: Point, text: string, side: LabelMark['s
   ({ id: `${lane.id}/lag`, at, text, role: 'text', side, ground: 'plain' }) as const;
 
 /** Writes under the dashes from their start, as far as the names at both ends of the lane allow. */
-function nameUnderline({ layout, picture }: Scene, mark: Bookmark, z: number, text: string): void {
-  const x = Math.min(Math.max(mark.x, layout.tilesX + 0.3), layout.endX - 0.19 * text.length);
+function nameUnderline({ tall, layout, picture }: Scene, mark: Bookmark, z: number, text: string): void {
+  const x = Math.min(Math.max(mark.x, layout.tilesX + 0.3), layout.endX - (tall ? 0.36 : 0.19) * text.length);
   const label = labelOf(mark, { x, y: -0.35 * layout.size, z }, text, 'right');
   picture.label({ ...label, role: mark.role, priority: 'note', sure: true, small: true });
 }

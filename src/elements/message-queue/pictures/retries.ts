@@ -114,7 +114,7 @@ export const retries: QueuePicture = {
     picture.label({
       ...note,
       id: 'queue/ready',
-      at: { x, y: 1.2, z: layout.middle },
+      at: { x, y: state.queue.ready.length > 0 ? 1.2 : 0.4, z: layout.middle },
       text: text('message-queue.queued', { count: state.queue.ready.length }),
       role: 'text',
       side: 'above',

@@ -234,7 +234,8 @@ export function drawComparison(
     const { x } = footOf(rivals, column);
     // A person turns to the middle, so on the arrow both stand on the left, and face along it.
     const from = isVector ? { x, z: FRONT + 0.9 } : { x: Math.min(0, x - 2.45), z: FRONT };
-    if (isVector) picture.island({ id: `${client}/pillar`, outline: pillar(from, 0.9) });
+    // On the arrow, a pillar merges with it, and lets the name stand below the edge.
+    picture.island({ id: `${client}/pillar`, outline: pillar(from, isVector ? 0.9 : 0.84) });
     places.set(client, from);
     if (isVector && !bothStay) name(isKept ? 'stays' : 'replaced', 0.6 * x);
     else if (!isKept) {

@@ -14,7 +14,7 @@ const GAP = 1.35;
 /** Every second node of a row stands this much further back, so that the roads between them stay apart. */
 const STAGGER = 1.5;
 /** The depth from the first row of nodes to the clients, and the ground behind the nodes and in front of the clients. */
-const ROOM = { clients: 4.4, back: 1.3, front: 1.1 } as const;
+const ROOM = { clients: 4.7, back: 1.3, front: 1 } as const;
 /** The radius of a service's pillar. */
 export const PILLAR = 0.95;
 
@@ -141,7 +141,7 @@ function inRows(state: PartitionState, sides: readonly (readonly string[])[], ta
     });
     for (const { id, home } of state.clients.values())
       if (side.includes(home))
-        places.set(id, { x: from(isOuter ? widths[at]! - (most === 1 ? 1 : 0.8) : widths[at]! / 2), z: ahead });
+        places.set(id, { x: from(isOuter ? widths[at]! - (most === 1 ? 0.9 : 0.8) : widths[at]! / 2), z: ahead });
     return { x: from(1.75), z: ahead - 0.1 };
   });
   return { borders, depth, places, nameSides, yards, isFacing: false };

@@ -81,8 +81,8 @@ function packetOf(moment: PartitionMoment, layout: Layout, message: Message): Pa
     ...(message.kind === 'heartbeat' && primaryBeat),
     ...(labelSide && !message.kind.startsWith('client') && { labelSide }),
     ...(refusal === null ? {} : { label: moment.text(`network-partition.refused.${refusal}`) }),
-    // On a phone, a node's name lies on its way to the storage.
-    rides: !(moment.tall && message.kind.startsWith('storage')),
+    // These ways lead to the front, past cards and names, and an arc above them still appears along their lines.
+    rides: !/^(?:client|storage)/.test(message.kind),
     from: placeOf(layout, message.from),
     // A node's power switch shares the node's position.
     to: placeOf(layout, message.to.replace(/^w/, 'n')),

@@ -141,8 +141,8 @@ function drawAxis({ text, tall }: ObservingMoment, plot: Plot, { note }: Layout,
     points: [corner(plot.x, 0), corner(end, 0)],
   });
   const look = { ...written, small: tall };
-  const words = { at: corner(end - (tall ? 0.85 : 0.75), top - 0.3), text: text('observability.too-slow') };
-  picture.label({ ...look, id: 'metrics/too-slow', ...words, role: 'fail', priority: 'detail', sure: true });
+  const words = { at: corner(end, top - 0.35), text: text('observability.too-slow') };
+  picture.label({ ...look, id: 'metrics/too-slow', ...words, role: 'fail', priority: 'detail', side: 'left' });
   for (const ms of [50, limits.latencyMs, 1000]) {
     const x = xOf(plot, ms);
     const points = [0, 0.2].map((ahead) => ({ x, z: z + ahead }));

@@ -33,7 +33,7 @@ function drawGround(moment: OverviewMoment, picture: PictureBuilder) {
   const columns = Math.min(most, Math.ceil(Math.sqrt((1.7 * most * width) / room)));
   const rows = Math.ceil(most / columns);
   const scale = Math.min(0.9, (0.5 * width) / columns, (0.36 * room) / rows);
-  const depth = Math.min(room, (3.6 * rows - 0.4) * scale);
+  const depth = Math.min(room, (3.6 * rows + 0.2) * scale);
   const outline = roundedRectangle(width, depth, 0.5 * scale);
   const all = Array.from({ length: nodes }, (_, node) => node);
   return Array.from({ length: regions }, (_, region) => {
@@ -74,7 +74,10 @@ function drawRoute(
   const [entry, ...owners] = request.path.map((node) => places[node]!) as [Floor, ...Floor[]];
   owners.forEach((to, nth) => {
     const hasFailed = nth < owners.length - 1 || request.ok === false;
-    const trim = Math.min(0.35, 1.1 / Math.hypot(to.x - entry.x, to.z - entry.z));
+    const length = Math.hypot(to.x - entry.x, to.z - entry.z);
+    // The arrow passes over the machines between its ends. Seen along its length, it would also lie on the machine in front.
+    const trimAt = (end: Floor, other: Floor): number =>
+      Math.min(0.35, (end.z - other.z > 0.95 * length ? 2.2 : 0.9) / length);
     picture.paint({
       form: 'line',
       id: `route/${request.id}/${nth}`,
@@ -82,7 +85,8 @@ function drawRoute(
       ...(hasFailed && { dash: 'dash' }),
       width: 0.1,
       arrow: true,
-      points: [trim, 1 - trim].map((share) => ({
+      over: true,
+      points: [trimAt(entry, to), 1 - trimAt(to, entry)].map((share) => ({
         x: entry.x + share * (to.x - entry.x),
         z: entry.z + share * (to.z - entry.z),
       })),

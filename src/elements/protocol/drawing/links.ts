@@ -100,6 +100,17 @@ function liveLinks(state: ProtocolState): ReadonlyMap<string, Role> {
   return live;
 }
 
+/** The lines under background messages, which would otherwise float between a protocol's own arrows. */
+function backgroundLinks(moment: ProtocolMoment): string[] {
+  const { members, network } = moment.state;
+  // More lines would run through the labels of arrows.
+  const hasLabels = [...members.values()].some(({ arrows }) => arrows?.some(({ text }) => text));
+  if (hasLabels || !shows(moment, 'background') || network.inFlight.size > maxLive) return [];
+  return [...network.inFlight.values()].flatMap(({ message: { from, to, background } }) =>
+    background && from !== to ? linkId(members.get(from)!, members.get(to)!) : [],
+  );
+}
+
 /** The lines to draw: those that messages have used, and those that are cut, except where an arrow stands for them. */
 function linesOf(moment: ProtocolMoment, layout: Layout, hasWalls: boolean, live: ReadonlyMap<string, Role>): string[] {
   const { state } = moment;
@@ -110,7 +121,11 @@ function linesOf(moment: ProtocolMoment, layout: Layout, hasWalls: boolean, live
       background ? [] : linkId(state.members.get(from)!, state.members.get(to)!),
     ),
   );
-  const idle = members.some((member) => member.arrows) || state.links.size > maxIdle ? [] : state.links;
+  const idle = members.some((member) => member.arrows)
+    ? backgroundLinks(moment)
+    : state.links.size > maxIdle
+      ? []
+      : state.links;
   const used = shows(moment, 'links') ? [...idle, ...(live.size > maxIdle ? [] : live.keys())] : [];
   const severed = severedPairs(state, layout, hasWalls).map(([a, b]) => linkId(a, b));
   return [...new Set([...used, ...severed])].filter((id) => !covered.has(id));

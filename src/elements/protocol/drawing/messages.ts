@@ -43,7 +43,7 @@ export function drawMessages(
   const types = new Map<string, Set<string>>();
   for (const envelope of [...state.network.inFlight.values(), ...state.network.lost])
     types.set(batchOf(envelope), (types.get(batchOf(envelope)) ?? new Set<string>()).add(envelope.message.body.type));
-  const packetOf = (envelope: Envelope<ProtocolMessage>): Packet | null => {
+  const packetOf = (envelope: Envelope<ProtocolMessage>, isLost: boolean): Packet | null => {
     const { message } = envelope;
     const { background, body } = message;
     if (message.from === message.to || room[background ? 'background' : 'foreground']-- <= 0) return null;
@@ -56,7 +56,8 @@ export function drawMessages(
       from,
       to,
       ...(message.cargo && { body: message.cargo, cargo: 'none' }),
-      plain: background === true || foreground > maxTrails,
+      // The long trail of a lost message would double its link.
+      plain: background === true || (isLost && shows(moment, 'links')) || foreground > maxTrails,
       ...layout.sizing.packet,
       // A message must not be larger than a node.
       scale: Math.min(layout.sizing.packet.scale, 0.35 + 0.65 * layout.scale) * (background ? 0.65 : 1),

@@ -24,7 +24,10 @@ export function drawMessages(moment: RaftMoment, picture: PictureBuilder, layout
   drawPackets(moment, picture, {
     packetOf: ({ message }) => packetOf(moment, layout, message),
     wallAt: (from, to) => crossing(from, to, layout.cracks),
-    lostLabel: moment.text('raft-cluster.dropped'),
+    // The cross on a crashed server already says why its messages are lost.
+    ...(moment.state.network.lost.some(({ message }) => moment.state.members.get(message.to)?.up !== false) && {
+      lostLabel: moment.text('raft-cluster.dropped'),
+    }),
     maxLost: 4,
   });
 }

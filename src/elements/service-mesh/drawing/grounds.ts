@@ -36,7 +36,7 @@ export function drawGrounds(
         : ({
             at: {
               x: hasMachineRows(moment) ? Math.min(...xs) + 1.4 : (Math.min(...xs) + Math.max(...xs)) / 2,
-              y: -0.55,
+              y: moment.tall ? -0.55 : -0.4,
               z: Math.max(...zs),
             },
             side: 'centre',

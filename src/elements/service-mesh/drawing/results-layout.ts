@@ -38,7 +38,11 @@ export function resultsLayout(moment: MeshMoment, look: Partial<Look> = {}, plan
   const isWordy = look.showsInjection || adds(moment, 'host-names') || (!look.retries && state.services.size > 2);
   const stretch = moment.tall && isWordy && (state.services.size > 2 || !hasTwo) ? 1.25 : 1;
   const pitch = stretch * (hasTwo ? 5.4 : 3.6);
-  const covers = [-0.2, look.retries ? 1 : 1.6].map((z) => ({ x: look.retries ? 1.6 : 3.5, z }));
+  // The results and their name need ground in front, unless other services need that room.
+  const covers = [-0.2, look.retries || state.services.size > 2 ? 1 : 1.6].map((z) => ({
+    x: look.retries ? 1.6 : 3.5,
+    z,
+  }));
   placeSplit(state, plan, { x: 1, z: 0.3, scale: hasTwo ? 1.4 : SIZE, pitch, covers });
   placeCallers(moment, plan, look);
   if (state.services.size > 2) centre(plan);

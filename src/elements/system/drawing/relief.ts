@@ -106,8 +106,7 @@ export function drawRelief(
       shadow: false,
     }),
   );
-  // Retries fly in front of the bin.
-  const over = hasRetries(read) ? { x: spot.x + 0.6, y: 2.2, z: spot.z } : { x: spot.x - 0.9, y: 1.7, z: spot.z };
+  const over = { ...spot, y: 1.9 };
   const total = text('system.thrown-away', { count: state.monitor.parts[to]!.shed });
   picture.label(note(`${id}/bin`, over, total, { role: 'fail', priority: 'fact', strong: true }));
   if (new TimeWindow(state, nowUs, 500_000).part(to, 'shed') === 0) return;
