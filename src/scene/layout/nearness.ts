@@ -85,4 +85,3 @@ export function nearestMark(
   }
   return { mark, gap: mark ? gap : 0 };
 }
-

@@ -56,7 +56,7 @@ describe('the ending of a figure', () => {
     ['observability', 'tail-latency', /Median 73.ms/, /Median 429.ms/],
     ['observability', 'trace-sampling', /slow request left no trace/, /slow request was traced/],
     ['observability', 'distributed-tracing', /stock 279.ms/, /stock: no span/],
-    ['observability', 'correlation-id', /logs\/found/, /^(?!.*logs\/(found|band)).*\?{4} · stock/],
+    ['observability', 'correlation-id', /logs\/band/, /^(?!.*logs\/band).*\?{4} · stock/],
     ['load-balancer', 'path-routing', /"text":"\/images"/, /^(?!.*\/done\/).*busy with \/images.*"text":"\/cart"/],
     ['load-balancer', 'path-based-routing', /busy with \/cart.*0 waiting/, /^(?!.*with \/cart).*"text":"\/cart"/],
     [
