@@ -271,6 +271,15 @@ describe('label layout', () => {
     }
   });
 
+  it('leaves the label of a zone at its anchor, however far the rest of its chart is', () => {
+    const zone = { x: 4, y: 0, z: 0 };
+    const { at, camera } = laidOut(WIDE, (picture) => {
+      picture.solid({ id: 'chart/bar', shape: 'block', role: 'log', x: -2, z: 0, width: 0.6, height: 1 });
+      picture.label({ ...verdict('chart/zone', 0, 'detail'), at: zone, side: 'left', strong: false });
+    });
+    assert.closeTo(at('label/chart/zone').right, camera.project(zone).x, 24);
+  });
+
   it('starts the texts of a list at one edge, a line apart', () => {
     const { texts } = laidOut(WIDE, (picture) =>
       ['1. Miss', '2. A much longer step', '3. Hit'].forEach((text, line) =>

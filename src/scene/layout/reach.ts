@@ -46,10 +46,11 @@ function marksOf({ around, spot = around, node, link, owner, message }: Subject,
 
   const subject = node ?? owner;
   const prefix = `${subject}/`;
+  // Without a node, a prefix may name a whole chart, and a distant part of that is something else.
+  const isRelated = (body: Body): boolean =>
+    !!body.id?.startsWith(prefix) && (!!node || overlaps(body, spot, 2 * AT_ANCHOR));
   const isOwnBody = (body: Body): boolean =>
-    body.node
-      ? body.node === subject || (!node && overlaps(body, spot))
-      : !!body.id?.startsWith(prefix) || isAtAnchor(body);
+    body.node ? body.node === subject || (!node && overlaps(body, spot)) : isRelated(body) || isAtAnchor(body);
   const isOwnLine = (line: Contour): boolean => (line.of !== 'ground' || subject === 'ground') && isAtAnchor(line);
   const marks = things.filter(isOwnBody).concat(contours.filter(isOwnLine));
   return marks.length > 0 ? marks : contours.filter(isAtAnchor);

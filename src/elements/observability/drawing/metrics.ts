@@ -141,8 +141,12 @@ function drawAxis({ text, tall }: ObservingMoment, plot: Plot, { note }: Layout,
     points: [corner(plot.x, 0), corner(end, 0)],
   });
   const look = { ...written, small: tall };
-  const words = { at: corner(end, top - 0.35), text: text('observability.too-slow') };
-  picture.label({ ...look, id: 'metrics/too-slow', ...words, role: 'fail', priority: 'detail', side: 'left' });
+  // On a phone, the words may have to make way for those of the p95 and the median.
+  const place = tall
+    ? ({ at: corner(end, top - 0.35), side: 'left' } as const)
+    : { at: corner(end - 0.75, top - 0.3), sure: true };
+  const words = { ...place, text: text('observability.too-slow') };
+  picture.label({ ...look, id: 'metrics/too-slow', ...words, role: 'fail', priority: 'detail' });
   for (const ms of [50, limits.latencyMs, 1000]) {
     const x = xOf(plot, ms);
     const points = [0, 0.2].map((ahead) => ({ x, z: z + ahead }));
