@@ -15,7 +15,6 @@ import { DiagramParts } from './parts.ts';
 import { plainArguments, type Snapshot } from '../../story/run/snapshot.ts';
 import type { ClipOptions } from './sharing/clip.ts';
 import type { ImageOptions } from './sharing/picture-export.ts';
-import { prepareForLink } from './sharing/saved-runs.ts';
 import { PageTranslation } from './page/page-translation.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Measures } from '../../story/text/measures.ts';
@@ -95,8 +94,6 @@ export abstract class DsDiagram<
 > extends DiagramSettings<Config, State> {
   /** Version of the library. */
   static readonly version = version;
-  /** @internal */
-  static readonly prepare = prepareForLink;
   static override styles = [shellStyles, styleProbeStyles];
 
   readonly #internals = new Internals(this);

@@ -6,6 +6,7 @@ import type { SystemState } from '../../models/system/state.ts';
 import type { ReadoutsOf } from '../../story/concept.ts';
 import { FOOTER, WIDE } from '../../story/picture/breakpoints.ts';
 import { DsDiagram } from '../base/diagram.ts';
+import { prepareForLink } from '../base/sharing/saved-runs.ts';
 import { define } from '../base/page/define.ts';
 import { loadPart } from '../base/page/load-part.ts';
 import { ownSheets } from '../base/ui/controls/custom-sheet.ts';
@@ -133,5 +134,5 @@ useImporter(loadPart);
 const coming = typeof document === 'undefined' ? null : loadDependenciesIn(document, 'ds-system');
 const defineTag = (): void => define('ds-system', DsSystem);
 // Defer the definition until the parser loads. The diagram's space stays reserved until then.
-if (coming) coming.then(defineTag, defineTag);
+if (coming) Promise.all([coming, prepareForLink()]).then(defineTag, defineTag);
 else defineTag();

@@ -5,20 +5,10 @@ const warned = new Set<string>();
 
 /**
  * Defines a tag unless it is already defined, so that two copies of the library can share a page. Warns once if their
- * versions differ. Does nothing without custom element support (Node). An element's `prepare()` can delay the definition.
+ * versions differ. Does nothing without custom element support (Node).
  */
-export function define(
-  tag: string,
-  element: CustomElementConstructor & { prepare?(): Promise<unknown> | undefined },
-): void {
+export function define(tag: string, element: CustomElementConstructor): void {
   if (typeof customElements === 'undefined') return;
-  const coming = element.prepare?.();
-  const now = (): void => defineNow(tag, element);
-  if (coming) coming.then(now, now);
-  else now();
-}
-
-function defineNow(tag: string, element: CustomElementConstructor): void {
   const known = customElements.get(tag) as (CustomElementConstructor & { readonly version?: string }) | undefined;
   if (!known) {
     customElements.define(tag, element);

@@ -12,7 +12,7 @@ import { message, errorMessage } from '../../../story/text/message.ts';
 let replaying: typeof Replaying | undefined;
 const loadReplaying = async (): Promise<unknown> => (replaying ??= await loadPart(() => import('./replay.ts')));
 
-/** Loads that code if the page was opened by a permalink, so that its diagram can start with the linked run. */
+/** Loads that code if the page was opened by a permalink. A tag whose definition waits anyway can then start with its run. */
 export const prepareForLink = (): Promise<unknown> | undefined =>
   !replaying && /[#?&]ds-[^&]+(?:=|%3D)/i.test(globalThis.location?.href ?? '') ? loadReplaying() : undefined;
 
