@@ -175,6 +175,8 @@ export function drawRebalancing(scene: Scene): void {
       id: `group/${name}`,
       node,
       at: { ...placeOf(layout, node), y: 0.5 },
+      // On a phone, the consumers stand at the edge, where only a narrow label fits above them.
+      ...(scene.tall && { small: true }),
       role: 'warn',
       priority: 'fact',
       side: 'above',
