@@ -1,19 +1,12 @@
 /** Removes the comments from a built page: those of HTML, and those in the text of its diagrams. */
-import { apply } from '../../document/article/edits.ts';
 import type { Parent } from '../../document/article/tree.ts';
-import {
-  commentsInDiagram,
-  describedDiagrams,
-  isPrivateComment,
-  parentsIn,
-} from '../../document/source/private-comments.ts';
+import { describedDiagrams, isPrivateComment, parentsIn, syntaxOf } from '../../document/source/private-comments.ts';
+import { withoutComments } from '../../models/kernel/comments.ts';
 
 export function removeComments(document: Parent): void {
   for (const parent of parentsIn(document))
     parent.childNodes = parent.childNodes.filter((node) => !isPrivateComment(node));
   for (const { flow, texts } of describedDiagrams(document))
-    for (const each of flow ? [flow, ...texts] : texts) {
-      const edits = commentsInDiagram(each.value, flow !== undefined).map((span) => ({ ...span, text: '' }));
-      each.value = apply(each.value, edits).text;
-    }
+    for (const each of flow ? [flow, ...texts] : texts)
+      each.value = withoutComments(each.value, syntaxOf(each.value, flow !== undefined));
 }

@@ -1,31 +1,22 @@
 /** Finds the comments that readers must not receive. `build` and the editor's Share menu both remove them. */
-import { isSequenceDiagram, marker } from '../../fences/fence.ts';
+import { isSequenceDiagram, statementsOf } from '../../fences/fence.ts';
+import { mermaidComments } from '../../models/kernel/comments.ts';
+import { sequenceComments } from '../../models/script/comments.ts';
+import { flowchartComments, flowComments } from '../../models/system/reading/comments.ts';
 import { attributeOf, descendants, hasWord } from '../article/tree.ts';
 import type { Element, Parent } from '../article/tree.ts';
-import type { Span } from './figures.ts';
 
 type Node = Parent['childNodes'][number];
 type Text = Extract<Node, { value: string }>;
 
-const mermaidComment = /^[^\S\n]*%%.*/gm;
-/** After a message or a label, these signs are part of its text. */
-const sequenceComment =
-  /^[ \t]*#.*|;(?<![#&]\w+;)[ \t]*%%(?!\{).*|(?:%%(?!\{)| #)(?<=^[ \t]*(?:sequenceDiagram|end|autonumber|(?:de)?activate|destroy)\b[^:;\n]*).*/gim;
-const flowComment = /(?:^|[^\S\n])(?:#|\/\/|%%)[^\S\n].*/gm;
-
-/** Directives, corrections and the `%% ds` line have an effect, so they stay. */
-const hasEffect = (line: string): boolean => /^\s*%%(?:\{|\s*(?:<|&lt;)ds-)/i.test(line) || marker.test(line);
-
-const spansOf = (text: string, pattern: RegExp): Span[] =>
-  [...text.matchAll(pattern)]
-    .filter(([comment]) => !hasEffect(comment))
-    .map(({ 0: comment, index }) => ({ from: index, to: index + comment.length }));
-
-/** The comments in the text of a diagram. One may lie inside another. */
-export const commentsInDiagram = (text: string, isFlow: boolean): Span[] => [
-  ...spansOf(text, mermaidComment),
-  ...(isFlow ? spansOf(text, flowComment) : isSequenceDiagram(text) ? spansOf(text, sequenceComment) : []),
-];
+/**
+ * How comments are written in the text of a diagram.
+ * @param isFlow - Whether the text is that of a `flow` attribute, which may also hold a flowchart.
+ */
+export function syntaxOf(text: string, isFlow: boolean): RegExp {
+  if (/^\s*(?:flowchart|graph)\b(?!.*\s>\s)/.test(statementsOf(text))) return flowchartComments;
+  return isFlow ? flowComments : isSequenceDiagram(text) ? sequenceComments : mermaidComments;
+}
 
 /** Those without words stay, because frameworks use them to mark places. */
 export const isPrivateComment = (node: Node): boolean => 'data' in node && /[\p{L}\p{N}]/u.test(node.data);

@@ -4,12 +4,8 @@ import { CST, Lexer } from 'yaml';
 import { scanComments } from '../../document/source/comments.ts';
 import { formatOf } from '../../document/source/format.ts';
 import { frontMatter, readMarkdown } from '../../document/source/markdown.ts';
-import {
-  commentsInDiagram,
-  describedDiagrams,
-  isPrivateComment,
-  parentsIn,
-} from '../../document/source/private-comments.ts';
+import { describedDiagrams, isPrivateComment, parentsIn, syntaxOf } from '../../document/source/private-comments.ts';
+import { commentsIn } from '../../models/kernel/comments.ts';
 import { applyEdits } from '../post/edits.ts';
 import { asHtml, unquoted } from '../post/fence-places.ts';
 import { asFile } from '../post/file.ts';
@@ -29,7 +25,7 @@ const moved = (spans: readonly Span[], by: number): Span[] =>
 function inDiagram(text: string, { from, to }: Span, isFlow: boolean): Span[] {
   // A line break may be written as a character reference.
   const lines = text.slice(from, to).replace(/&#(?:10|x0*a);/gi, (reference) => '\n'.padEnd(reference.length, '\r'));
-  return moved(commentsInDiagram(lines, isFlow), from);
+  return moved(commentsIn(lines, syntaxOf(lines, isFlow)), from);
 }
 
 /** @param html - The text at its own length, as an HTML parser must see it. */
@@ -62,7 +58,7 @@ function inFence({ text, figures }: Post, fence: Fence): Span[] {
   const head = content.slice(0, end);
   const { ofHtml, ofDiagrams } = inMarkup(content, blank(head) + asHtml(content.slice(end)));
   const lines = [...head.matchAll(commentLine)].map(({ 0: all, index }) => ({ from: index, to: index + all.length }));
-  const ofHead = commentsInDiagram(head, figure?.element.hasAttribute('flow') ?? false);
+  const ofHead = commentsIn(head, syntaxOf(head, figure?.element.hasAttribute('flow') ?? false));
   // The marks of a block quote are spaces in `content`, and must stay in the text.
   const spans = [...ofHead, ...lines, ...ofHtml, ...ofDiagrams].map((span) => ({
     ...span,

@@ -1,5 +1,7 @@
 /** A Mermaid sequence diagram as a concept, so that it plays in the element that protocols and simulations use. */
+import { withoutComments } from '../../models/kernel/comments.ts';
 import { lineOfFlag } from '../../models/kernel/marker.ts';
+import { sequenceComments } from '../../models/script/comments.ts';
 import { endOf, scriptModel, stepMs } from '../../models/script/model.ts';
 import type { ScriptConfig, ScriptState } from '../../models/script/model.ts';
 import { idOf, indexOf, isHarmless } from '../../models/script/script.ts';
@@ -38,6 +40,9 @@ function problemsIn(settings: GivenValues, areHarmless: boolean) {
   return problems.length > 0 ? import('./script.problems.ts').then(({ phraseOf }) => problems.map(phraseOf)) : null;
 }
 
+const isEmpty = (settings: GivenValues): boolean => scriptOf(settings).rows.length === 0;
+const bare = (source: string): string => withoutComments(source, sequenceComments);
+
 /** Without state, a still shows the first message on its way. There are no readouts for the cards to show. */
 const scenario = { actions: [], stillMs: 1.6 * stepMs, settings: { panels: 'none' } };
 
@@ -48,7 +53,10 @@ export const concept: Concept<ScriptConfig, ScriptState> = {
   model: scriptModel,
   settings: own,
   children,
-  configure: (settings) => ({ source: sourceOf(settings) }),
+  uncommented: { source: bare },
+  // The hash of a run covers this text, and must be the same for a saved run, which has no comments. A text that is
+  // rejected stays as it is, because it might be short enough without them.
+  configure: (settings) => ({ source: isEmpty(settings) ? sourceOf(settings) : bare(sourceOf(settings)) }),
   scenarios: new Map(['default', 'none'].map((name) => [name, scenario])),
   scripted: {
     endMs: (settings, actions) => endOf(sourceOf(settings), actions),
@@ -66,7 +74,7 @@ export const concept: Concept<ScriptConfig, ScriptState> = {
       // A number is the position of a branch.
       return keepsState && /^\d*\D.*/.exec(participants[indexOf(id)]?.key ?? '')?.[0];
     },
-    isEmpty: (settings) => scriptOf(settings).rows.length === 0,
+    isEmpty,
     ignored: (settings) => problemsIn(settings, true),
     position: (ms, text, isOnScale) =>
       text(isOnScale ? '{step}' : 'script.position', { step: Math.floor(ms / stepMs) }),

@@ -64,7 +64,8 @@ export function readSnapshot(
     // A default may not be a valid input.
     const read = Object.is(config[name], fallback) ? fallback : coerceSetting(config[name], spec)?.value;
     if (read === undefined) skipped.push(`config.${name}`);
-    else settings.set(name, read);
+    // A saved run has no comments, so the tag keeps its own text if nothing else differs.
+    else if (!differOnlyInComments(concept, name, read, base[name])) settings.set(name, read);
   }
   if (scenario !== '') settings.set('scenario', scenario);
   const violation = own(value, 'violation');
@@ -85,12 +86,21 @@ export function readSnapshot(
     recipe,
     tagSettings: settingsIn(own(value, 'tagSettings')),
     timeMs: time,
-    hash,
+    hash: hasHashOfComments(concept, config) ? '' : hash,
     version: textOf(own(value, 'version')),
     revision: Number(textOf(own(value, 'revision'))) || 1,
     skipped,
   };
 }
+
+function differOnlyInComments({ uncommented }: Acting, name: string, one: SettingValue, other?: SettingValue): boolean {
+  const bare = uncommented?.[name];
+  return bare !== undefined && bare(String(one)) === bare(String(other));
+}
+
+/** A script was once saved with its comments, which its hash covered. No replay reaches that hash, so it is not checked. */
+const hasHashOfComments = ({ uncommented }: Acting, { source }: { readonly [key: string]: unknown }): boolean =>
+  typeof source === 'string' && (uncommented?.['source']?.(source) ?? source) !== source;
 
 function settingsIn(given: unknown): SettingValues | undefined {
   if (!isRecord(given)) return undefined;

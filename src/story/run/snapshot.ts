@@ -4,6 +4,7 @@ import type { SettingValues } from '../concept.ts';
 import { forSaving } from './former-arguments.ts';
 import type { Recipe } from './recipe.ts';
 import type { Acting } from './table-arguments.ts';
+import { uncommented } from './uncommented.ts';
 import type { SettingSpecs, SettingValue } from '../../models/kernel/settings.ts';
 import { MessageError } from '../text/message.ts';
 import { version } from '../version.ts';
@@ -82,8 +83,8 @@ export function takeSnapshot(saved: Saved): Snapshot {
     version,
     revision: concept.model.revision ?? 1,
     tag,
-    ...(tagSettings && { tagSettings }),
-    config,
+    ...(tagSettings && { tagSettings: uncommented(concept, tagSettings) }),
+    config: uncommented(concept, config),
     seed: recipe.seed,
     scenario: recipe.scenario,
     actions: forSaving({ concept, specs, settings: recipe.settings }, actions).map(

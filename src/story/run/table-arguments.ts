@@ -3,7 +3,7 @@ import { readArgument } from '../../models/kernel/action-table.ts';
 import type { Action, Arguments } from '../../models/kernel/model.ts';
 import type { Concept } from '../concept.ts';
 
-export type Acting = Pick<Concept<object, unknown>, 'model' | 'protocol'>;
+export type Acting = Pick<Concept<object, unknown>, 'model' | 'protocol' | 'uncommented'>;
 
 /** Undefined for an unknown action, for `set`, and for a protocol's own action, which checks its arguments itself. */
 export function tableArguments(

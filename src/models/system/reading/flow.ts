@@ -5,6 +5,7 @@
  */
 import type { Callee, Calls, Choice, NodeDescription, Together } from '../configuration/description.ts';
 import { pooled } from '../configuration/routing.ts';
+import { flowComments } from './comments.ts';
 import { isPool } from './kinds.ts';
 import { keyOf, longestName } from './names.ts';
 import type { MessageValues, ProblemCode, SyntaxProblem } from './syntax-problems.ts';
@@ -36,7 +37,7 @@ const normalizeInput = (text: string): string =>
   text
     .replace(/&(?:amp;){0,3}(#?\w{1,8});/g, decoded)
     .replace(/<\/?(?:br|p)\b[^<>]{0,99}>/gi, (tag) => '\n'.padEnd(tag.length, filler))
-    .replace(/(?:^|[^\S\n])(?:#|\/\/|%%)[^\S\n].*$/gm, (comment) => ' '.repeat(comment.length))
+    .replace(flowComments, (comment) => ' '.repeat(comment.length))
     .replace(/[！-～]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
     .replace(/、/g, ',')
     .replace(/[→⇒⟶➔➜]/g, '>')
