@@ -19,11 +19,14 @@ function known(target: string, ids: readonly string[], nameOf: DisplayNames): st
   const possible = [...new Set(ids.map(kindOf))].flatMap((kind) =>
     Array.from({ length: mostNodes }, (_, n) => kind + (n + 1)),
   );
-  for (const among of [ids, possible])
+  for (const among of [ids, possible]) {
+    // An action at time 0 may have removed `s1`, and `S1` is the name of the ring's 45th server.
+    if (among.includes(target)) return target;
     for (const name of [nameOf.former, nameOf, nameOf.alias, nameOf.written]) {
       const found = among.find((id) => meantBy(name(id)) === meant);
       if (found !== undefined) return found;
     }
+  }
   // `N4` is the usual name of `n4`, and still means it when the node has another.
   return ids.find((id) => /^n\d+$/.test(id) && id === meant);
 }
