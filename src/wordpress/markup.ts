@@ -12,7 +12,7 @@ import { readPost } from '../editor/post/post.ts';
 import type { Post, Span } from '../editor/post/post.ts';
 import { protocolScripts } from '../editor/protocols.ts';
 import { plainHtml } from '../editor/share/plain-html.ts';
-import { libraryFile } from '../editor/share/scripts.ts';
+import { libraryFile } from '../story/source/library-address.ts';
 import { escapeText } from '../scene/escape.ts';
 
 /** The protocols that have a script of their own in the plugin, and its path. */

@@ -251,9 +251,29 @@ describe('a copy', () => {
 
   it('says that readers cannot reach a local site', () => {
     for (const form of [asHtml, asMarkdownPost, asStandIns, asEditLink, asViewLink, asFrame]) {
-      assert.match(notesOf(form, ring, 'http://localhost:8000/demo/'), /points to localhost/);
+      assert.match(notesOf(form, ring, 'http://192.168.1.7:8000/demo/'), /points to 192\.168\.1\.7/);
       assert.equal(notesOf(form, ring), '');
     }
+    for (const form of [asEditLink, asViewLink, asFrame])
+      assert.match(notesOf(form, ring, 'http://localhost:8000/demo/'), /points to localhost/);
+  });
+
+  it('drops only the host from a script’s address on the author’s own computer', () => {
+    const page = 'http://localhost:8000/lib/demo/';
+    for (const form of [asHtml, asMarkdownPost, asStandIns]) {
+      const { text, script = '', notes } = form(readPost(`${ring}<single-paxos></single-paxos>`), page);
+      assert.deepEqual(`${script}${text}`.match(/(?<=src=")[^"]+/g), [
+        '/lib/cdn/ds-elements.classic.js',
+        '/lib/cdn/protocols/single-paxos.js',
+      ]);
+      assert.ok(!notes.join().includes('localhost'), notes.join());
+    }
+    assert.deepEqual(contentWarnings(readPost(asHtml(readPost(ring), page).text), page, [], 'markup'), []);
+  });
+
+  it('warns of an address on localhost that the author typed', () => {
+    const typed = `<script src="http://localhost:8000/cdn/ds-elements.classic.js"></script>${ring}`;
+    assert.match(notesOf(asHtml, typed, 'http://localhost:8000/demo/'), /points to localhost/);
   });
 
   it('says what it cannot carry', () => {

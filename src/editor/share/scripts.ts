@@ -2,13 +2,13 @@
 import type { SourceElement } from '../../document/source/elements.ts';
 import { quoted } from '../../scene/escape.ts';
 import { isOurs } from '../../story/markup/tags.ts';
+import { libraryFile, publicAddress } from '../../story/source/library-address.ts';
 import { applyEdits } from '../post/edits.ts';
 import { readPost } from '../post/post.ts';
 import type { Post } from '../post/post.ts';
 import { protocolScripts, protocolsIn } from '../protocols.ts';
 import { listed, localNotes } from './form.ts';
 
-export const libraryFile = /(?:^|\/)ds-elements(?:@[^/]+|(?:\.classic|\.all|\.min)?\.js)?$/;
 const harmless = /^(?:src|type|async|defer|integrity|crossorigin|data-version|data-ds-fences)$/;
 /** A module script would make Firefox ignore an import map further down the author's page. */
 const library = '../cdn/ds-elements.classic.js';
@@ -24,7 +24,9 @@ export const libraryScriptIn = (post: Post): SourceElement | undefined =>
 
 /** The URLs of scripts that are not this site's, whatever their files are called. */
 export function foreignScripts(post: Post, page: string): string[] {
-  const own = [library, moduleLibrary, ...protocolScripts.values()].map((url) => new URL(url, page).href);
+  const own = [library, moduleLibrary, ...protocolScripts.values()]
+    .map((url) => new URL(url, page).href)
+    .flatMap((url) => [url, publicAddress(url)]);
   return scriptsIn(post).flatMap((script) => {
     const src = script.getAttribute('src')!;
     // `data-ds-files` moves the library to another host, and a script in an SVG ignores its `src`.
@@ -55,7 +57,7 @@ export function fileNotes(post: Post): string[] {
 
 /** The tags that the post lacks, and notes on the files that it needs. */
 export function scriptsFor(post: Post, page: string, libraryAttributes = ''): { tags: string[]; notes: string[] } {
-  const src = (url: string): string => `src=${quoted(new URL(url, page).href)}`;
+  const src = (url: string): string => `src=${quoted(publicAddress(new URL(url, page).href))}`;
   const protocols = [...new Set([...post.figures, ...protocolsIn(post.html)].map(({ tag }) => tag))].filter(
     (tag) => !isOurs(tag) && !scriptsIn(post).some((script) => defines(script, tag)),
   );
@@ -66,7 +68,10 @@ export function scriptsFor(post: Post, page: string, libraryAttributes = ''): { 
       .map((url) => `<script type="module" ${src(url)}></script>`),
   ];
   const unknown = protocols.filter((tag) => !protocolScripts.has(tag)).map((tag) => `<${tag}>`);
-  const usesSite = tags.length > 0 || sourcesIn(post).some((src) => src.startsWith(new URL('/', page).href));
+  const site = new URL('/', page).href;
+  // A tag that the author typed keeps its host, and so does one that is added on another computer of their network.
+  const usesSite =
+    (tags.length > 0 && publicAddress(site) === site) || sourcesIn(post).some((src) => src.startsWith(site));
   const cure = 'copy the built cdn/ folder to your site, and change the address';
   const notes = usesSite ? localNotes('The script tag', page, cure) : [];
   if (unknown.length > 0) notes.push(`Your page needs the script that defines ${listed(unknown)}.`);
