@@ -27,6 +27,7 @@ import { momentOf } from '../moment.ts';
 import { pictureOf } from '../picture/picture-of.ts';
 import { runInSlices } from '../run/slices.ts';
 import { toMs, toUs } from '../run/time.ts';
+import { uncommented } from '../run/uncommented.ts';
 import { settingsAt } from '../settings/current-settings.ts';
 import { scenarioOf } from '../settings/resolved-settings.ts';
 import { startRun } from '../story.ts';
@@ -34,6 +35,7 @@ import type { Story } from '../story.ts';
 import { keyName, nodeNames, parseNames } from '../text/node-names.ts';
 import { titlesOf } from '../text/titles.ts';
 import { writtenNotes } from './captions.ts';
+import { writableActions } from './same-run.ts';
 import { summaries } from './summaries.ts';
 import { actionLines, writeSwitch } from './write-switch.ts';
 import { isWritten, offClock, onClock, unsettled } from '../run/timing.ts';
@@ -51,6 +53,8 @@ export interface SourceOptions {
   readonly lines?: readonly string[];
   /** False if the author's edit has replaced the figure's chart or sequence diagram, or defeated it. */
   readonly hasStrip?: boolean;
+  /** Replaces the story's own picture. */
+  readonly picture?: string | undefined;
   /** For a copy of a run, which opens where the reader is, and may go on after the story's end. */
   readonly playhead?: { readonly timeMs: number; readonly playing: boolean };
 }
@@ -152,7 +156,7 @@ function keptWaits(markup: Markup, { recipe: { timing, actions } }: Story, playh
 export async function writeSource(
   diagram: Markup & FigureMarkup,
   story: Story,
-  { tag, text, liveNotes, lines = [], hasStrip = true, playhead }: SourceOptions,
+  { tag, text, liveNotes, lines = [], hasStrip = true, picture, playhead }: SourceOptions,
 ): Promise<string> {
   const { concept, specs } = story;
   const { timing } = story.recipe;
@@ -165,15 +169,17 @@ export async function writeSource(
   const figure = namedFigure(markup);
   const conditions = await loadConditions(concept);
   const autoPace = isFigure(markup);
-  // The captions, the end and the question belong to the story, which a reader's action has left.
+  // The captions and the end belong to the story, which a reader's action has left.
   const leftMs = recipe.actions.find(({ by }) => by === 'user')?.timeMs ?? Infinity;
   const goesOn = leftMs < Infinity || (playhead?.timeMs ?? 0) > played.endMs;
-  // An introduction ends a microsecond before its last caption does.
+  // An introduction ends a microsecond before its last caption does, which only the copy of a run needs to keep.
   const endMs = goesOn
     ? Infinity
     : autoPace
       ? asWritten(played.endMs)
-      : Math.max(Math.floor(played.endMs), playhead?.timeMs ?? 0);
+      : playhead
+        ? played.endMs
+        : Math.floor(played.endMs);
 
   const momentAt = async (ms: number): Promise<Moment<unknown>> => {
     const run = startRun(story);
@@ -201,9 +207,10 @@ export async function writeSource(
     pace,
   }));
   const paces = autoPace ? (pacing ?? []) : startRun(story).paces;
-  const control = leftMs < Infinity ? null : await writeSwitch(diagram, { ...story, recipe });
+  // After an action that is not the story's, the switch may have no answer.
+  const control = recipe.actions.every(isWritten) ? await writeSwitch(diagram, { ...story, recipe }) : null;
 
-  const given = settingsAt(markup.settings, recipe.settings);
+  const given = uncommented(concept, settingsAt(markup.settings, recipe.settings));
   const values: SettingValues = {
     ...given,
     ...(await concept.spellOut?.(given)),
@@ -211,6 +218,7 @@ export async function writeSource(
     ...(playhead && { paused: !playhead.playing }),
     // The copy has the actions that a fault came to, and must ask for the picture that they need.
     ...(timing?.fault && { fault: '', picture: last.stepPicture ?? given['picture']! }),
+    ...(picture && { picture }),
     scenario: 'none',
     seed: recipe.seed,
   };
@@ -244,7 +252,7 @@ export async function writeSource(
     ...(fallback ? [fallback] : []),
     ...(concept.children?.markup(String(values[concept.children.setting])) ?? []),
     ...actionLines(
-      recipe.actions.filter(({ timeMs, when }) => timeMs <= endMs && (kept || !when)),
+      writableActions({ recipe }).filter(({ timeMs, when }) => timeMs <= endMs && (kept || !when)),
       control,
       compactLines,
     ),

@@ -1,9 +1,10 @@
-import { assert } from '../../../../test/assert.ts';
-import { defaultsOf } from '../../../models/kernel/scenario.ts';
-import { parseCommands } from '../../../story/markup/commands.ts';
-import { elementMarkup, scriptMarkup } from './run-markup.ts';
-import type { MarkupSource } from './run-markup.ts';
-import type { SettingSpec } from '../../../models/kernel/settings.ts';
+import { assert } from '../../../test/assert.ts';
+import { defaultsOf } from '../../models/kernel/scenario.ts';
+import { parseCommands } from '../markup/commands.ts';
+import { beyond } from './same-run.ts';
+import { elementMarkup } from './write-element.ts';
+import type { MarkupSource } from './write-element.ts';
+import type { SettingSpec } from '../../models/kernel/settings.ts';
 
 const specs = new Map<string, SettingSpec>([
   ['seed', { kind: 'string', fallback: '1', change: 'restart' }],
@@ -23,7 +24,6 @@ const figured = (more: Partial<MarkupSource> = {}): MarkupSource => ({
   settings: usual,
   defaults: {},
   actions: [],
-  ownActions: [],
   notes: [],
   timeMs: 0,
   playing: true,
@@ -62,7 +62,7 @@ describe('a run as markup', () => {
       { timeMs: 900, action: 'recover' },
     ];
     assert.equal(
-      elementMarkup(figured({ defaults: defaultsOf(scenario), settings, actions, ownActions: scenario.actions })),
+      elementMarkup(figured({ defaults: defaultsOf(scenario), settings, actions: beyond(actions, scenario.actions) })),
       [
         '<ds-toy scenario="dark">',
         '  <ds-at time="5ms" do="crash" target="n1"></ds-at>',
@@ -118,30 +118,5 @@ describe('a run as markup', () => {
 
   it('names `default` if a tag without `scenario` would play another story', () => {
     assert.equal(elementMarkup(figured({ needsScenario: true })), '<ds-toy scenario="default">\n</ds-toy>');
-  });
-});
-
-describe('the script tag of a copy', () => {
-  const copyOf = (src: string, type = '') =>
-    scriptMarkup([{ src, type, integrity: 'sha384-x', crossOrigin: 'anonymous' }], 'ds-toy');
-  const plain = (src: string): string => `<script src="${src}" data-version="0.1.0"></script>`;
-
-  it('is the page’s own, with its hash, if that is no module', () => {
-    for (const src of ['https://a.test/cdn/ds-elements.classic.js?ver=2', 'https://a.test/ds-elements.all.js'])
-      assert.equal(copyOf(src), plain(src).replace(' data', ' integrity="sha384-x" crossorigin="anonymous" data'));
-  });
-
-  it('is the classic loader beside a module', () => {
-    for (const path of ['', '/cdn/ds-elements.js?ver=2', '/cdn/elements/toy.js'])
-      assert.equal(
-        copyOf(`https://a.test/ds-elements@1${path}`, 'module'),
-        plain('https://a.test/ds-elements@1/cdn/ds-elements.classic.js'),
-      );
-  });
-
-  it('has the address in the documentation if no reader could reach the page’s', () => {
-    for (const host of ['localhost:8000', 'blog.localhost', '127.0.0.1:8000', '127.1.2.3', '[::1]:8000'])
-      assert.equal(copyOf(`http://${host}/files/ds-elements.classic.js`), plain('/cdn/ds-elements.classic.js'));
-    assert.equal(copyOf('https://a.test/bundle.js'), plain('/cdn/ds-elements.classic.js'));
   });
 });

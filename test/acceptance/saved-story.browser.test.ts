@@ -1,0 +1,128 @@
+/** Random tags are saved at random moments in each form, and must come back as they were. */
+import '../../src/loader/loader.ts';
+import { captionText } from '../../src/story/text/choose-caption.ts';
+import { wholeOf } from '../../src/story/text/status.ts';
+import { isWritten } from '../../src/story/run/timing.ts';
+import { assert } from '../assert.ts';
+import { isDeep } from '../options.ts';
+import { makeMoves, randomCase } from './saved-story-cases.ts';
+import type { Case } from './saved-story-cases.ts';
+import { forms } from './saved-story-forms.ts';
+import type { Form } from './saved-story-forms.ts';
+import { clear, frames, messagesOf, put, until } from './support.ts';
+import type { Figure } from './support.ts';
+
+const cases = await Promise.all(Array.from({ length: isDeep ? 400 : 30 }, (_, number) => randomCase(number)));
+
+/** A run without an ending is compared again after this many seconds of playback. */
+const laterSeconds = 8;
+
+const errors: string[] = [];
+const noteError = (event: Event): void => void errors.push(JSON.stringify((event as CustomEvent).detail));
+
+async function added(markup: string): Promise<Figure> {
+  const figure = put(markup).firstElementChild as Figure;
+  figure.addEventListener('ds-error', noteError);
+  await customElements.whenDefined(figure.localName);
+  return figure;
+}
+
+async function settled(figure: Figure): Promise<void> {
+  await figure.ready;
+  const { session, savedRuns } = figure.engine;
+  await until(
+    async () =>
+      (await figure.updateComplete) && !savedRuns.loading && !session.figure.isPreparing && !session.clock.underway,
+    'the rehearsal',
+  );
+}
+
+async function opened(markup: string): Promise<Figure> {
+  const figure = await added(markup);
+  await settled(figure);
+  return figure;
+}
+
+/** The diagram at the moment at which it is saved. An early one may not be ready yet. */
+async function played({ markup, moves, earlyFrames, isReopened }: Case): Promise<Figure> {
+  const figure = await added(markup);
+  if (earlyFrames !== undefined) return frames(earlyFrames).then(() => figure);
+
+  await settled(figure);
+  await makeMoves(figure.engine.session, moves, () => settled(figure));
+  if (!isReopened) return figure;
+
+  const snapshot = figure.snapshot();
+  clear();
+  const reopened = await opened(markup);
+  assert.ok(await reopened.restore(snapshot), 'the saved run opens');
+  await settled(reopened);
+  reopened.pause();
+  return reopened;
+}
+
+/** What a reader finds at a time. */
+async function sightAt(figure: Figure, timeMs: number) {
+  if (figure.currentTime !== timeMs) await figure.seek(timeMs);
+  const { concept, run, narration, moment } = figure.engine.session;
+  await concept.growth?.load(moment);
+  const { caption, status } = narration;
+  return {
+    timeMs: run.nowMs,
+    hash: run.timeline.hash(),
+    status: wholeOf(status!),
+    caption: caption && captionText(caption, moment, concept.nodes(moment.state)),
+  };
+}
+
+function endingOf(figure: Figure): number {
+  const { currentTime, pace, duration } = figure;
+  const { endMs = Infinity } = figure.engine.session.figure.span ?? {};
+  return Math.min(duration, currentTime <= endMs && endMs < Infinity ? endMs : currentTime + laterSeconds * pace);
+}
+
+/** Presses Replay, and pauses at once. */
+async function replay(figure: Figure): Promise<void> {
+  figure.engine.session.clock.replay('opening');
+  figure.pause();
+  await settled(figure);
+}
+
+async function assertComesBack(form: Form, given: Case): Promise<void> {
+  const figure = await played(given);
+  const saved = await form.save(figure);
+  await settled(figure);
+  const hasOtherWords = form.adoptsActions && !figure.engine.session.run.actions.every(isWritten);
+  const [timeMs, endMs] = [figure.currentTime, endingOf(figure)];
+  const [moment, ending] = [await sightAt(figure, timeMs), await sightAt(figure, endMs)];
+  clear();
+  errors.length = 0;
+
+  const copy = await opened(form.open(saved, given.markup));
+  async function assertShows(expected: typeof moment, when: string, atMs = expected.timeMs): Promise<void> {
+    const { status, caption } = expected;
+    const sight = { ...(await sightAt(copy, atMs)), ...(hasOtherWords && { status, caption }) };
+    assert.deepEqual({ ...sight, when, saved }, { ...expected, when, saved });
+  }
+  await assertShows(moment, 'on opening', copy.currentTime);
+  await assertShows(ending, 'at the ending');
+  await replay(copy);
+  await assertShows(moment, 'after Replay');
+  await assertShows(ending, 'at the ending after Replay');
+
+  const problems = [...((await form.problemsIn?.(saved)) ?? []), ...errors, ...messagesOf(copy)];
+  assert.deepEqual(problems, [], saved);
+  assert.ok(!saved.includes('A private remark'), saved);
+}
+
+for (const form of forms)
+  describe(`a diagram that is saved as ${form.name}`, () => {
+    afterEach(() => {
+      clear();
+      form.close?.();
+    });
+
+    for (const [number, given] of cases.entries())
+      it(`comes back with its state, sentence and ending in case ${number}, <ds-${given.slug} ${given.attributes}>`, () =>
+        assertComesBack(form, given));
+  });
