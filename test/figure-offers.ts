@@ -99,7 +99,7 @@ async function offersOfFigure(markup: string, concept: Concept<object, unknown>,
 export async function offersOf(slug: string): Promise<Offers> {
   const concept = await builtInConcept(slug);
   addDefaults('en', concept.strings);
-  const measures = (await concept.measures?.()) ?? {};
+  const measures = concept.measures ?? {};
   const figures: Offers['figures'] = {};
   for (const [name, markup] of figuresOf(slug, concept))
     figures[name] = await offersOfFigure(markup, concept, measures);

@@ -212,6 +212,8 @@ export class FakeViewModel implements ViewModel {
     allows: () => true,
     choose: () => undefined,
     startHealthy: () => undefined,
+    permalink: async () => this.link!,
+    savedRun: async () => '{}',
   };
   chosen = '';
   isChosen({ verb }: ActionSpec): boolean {
@@ -282,9 +284,6 @@ export class FakeViewModel implements ViewModel {
   }
   get hasPermalink(): boolean {
     return this.link !== null;
-  }
-  permalink(): string {
-    return this.link!;
   }
   /** The error from lazy-loading the panels: null on success, or undefined while pending. */
   lacks: unknown = undefined;

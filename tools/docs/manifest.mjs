@@ -85,7 +85,7 @@ for (const slug of slugs()) {
 
 /** A protocol has no table of readouts, so its file in `diagrams/` describes them. */
 async function protocolReadouts({ slug, concept, readouts }) {
-  return Object.entries(await concept.measures()).map(([name, unit]) => {
+  return Object.entries(concept.measures).map(([name, unit]) => {
     if (!readouts[name]) throw new Error(`src/elements/${slug}/docs/reference.mjs: readout ${name} is not described`);
     return { name, unit, description: readouts[name] };
   });

@@ -1,7 +1,7 @@
 /** `ds-elements run` */
 import { roundStep } from '../../story/plot/axis.ts';
 import { findParameter, parseValue, parseValues, settingText, withValue } from '../../story/run/parameters.ts';
-import { loadConditions } from '../../story/figure/conditions.ts';
+import { conditionsOf } from '../../story/figure/conditions.ts';
 import { momentOf } from '../../story/moment.ts';
 import { startRun, storyLength } from '../../story/story.ts';
 import { readoutNames } from '../../story/text/measures.ts';
@@ -76,7 +76,7 @@ function restTimes({ concept: { scripted }, recipe: { settings, actions } }: Sto
 /** Rejects if `--show` or `--vary` does not apply to the diagram. */
 async function planRuns(diagram: Diagram, heading: string, args: Arguments) {
   const { story } = diagram;
-  const measured = (await loadConditions(story.concept)).measure(momentOf(story, startRun(story)));
+  const measured = conditionsOf(story.concept).measure(momentOf(story, startRun(story)));
   const { measures } = measured;
   const names = args.all('show').flatMap((list) => list.split(/[,;]/).flatMap((name) => name.trim() || []));
   const holdsValues = readoutNames(measures, measured.readouts, measured.nameOf).some((name) => !(name in measures));

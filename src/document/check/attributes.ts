@@ -26,7 +26,7 @@ import type { SettingTable } from '../../models/kernel/settings.ts';
 import { own as challenge } from '../../story/settings/challenge.settings.ts';
 import { checkChallenge } from './challenge/check.ts';
 import type { Settings } from '../../story/settings/settings.ts';
-import { loadConditions } from '../../story/figure/conditions.ts';
+import { conditionsOf } from '../../story/figure/conditions.ts';
 import { momentOf } from '../../story/moment.ts';
 import { startRun } from '../../story/story.ts';
 import { checkSlider } from './controls.ts';
@@ -39,7 +39,7 @@ import type { SourceProblem } from '../source/diagnostics.ts';
 
 async function checkValue({ stories, attributes }: PosterRequest): Promise<void> {
   const story = stories[0]!;
-  const measured = (await loadConditions(story.concept)).measure(momentOf(story, startRun(story)));
+  const measured = conditionsOf(story.concept).measure(momentOf(story, startRun(story)));
   const phrase = unknownReadout(attributes.get('name')?.trim() ?? '', measured, `ds-${story.concept.slug}`);
   if (phrase) throw new BadAttribute('name', phrase);
 }

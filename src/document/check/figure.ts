@@ -6,7 +6,7 @@ import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { figureProblems, missedMessage } from '../../story/checks/figure-markup.ts';
 import { refusalOf } from '../../story/checks/suggestions.ts';
 import { unfitPictures } from '../../story/checks/unfit-pictures.ts';
-import { loadConditions } from '../../story/figure/conditions.ts';
+import { conditionsOf } from '../../story/figure/conditions.ts';
 import { rehearse } from '../../story/figure/rehearse.ts';
 import { captionsOf, namedFigure, storySpan } from '../../story/figure/span.ts';
 import { loadSwitch, questionOf } from '../../story/figure/switch.ts';
@@ -84,7 +84,7 @@ async function settledPositions(diagram: Diagram, control: Switch | undefined): 
 
 /** Gives each of the other positions a rehearsal of its own. */
 async function rehearsed([opening, ...others]: readonly Position[]): Promise<Position[]> {
-  const conditions = await loadConditions(opening!.concept);
+  const conditions = conditionsOf(opening!.concept);
   const positions = [opening!];
   for (const other of others)
     positions.push({ ...other, rehearsal: other.rehearsal && (await rehearse(other, other.story, conditions)) });
@@ -221,7 +221,7 @@ async function checkLosses(diagram: Diagram, positions: readonly Position[]): Pr
   const lost = new Map(usual.flatMap(({ rehearsal }) => rehearsal!.beats.map(({ caption, text }) => [caption, text])));
   // An author's caption replaces one on purpose.
   const uncaptioned = { ...diagram, children: { ...placedChildren(children), notes: [] } };
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   for (const each of positions) {
     const { beats } = children.notes.length > 0 ? await rehearse(uncaptioned, each.story, conditions) : each.rehearsal!;
     for (const { caption } of beats) lost.delete(caption);

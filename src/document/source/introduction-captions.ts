@@ -1,5 +1,5 @@
 /** The captions that an introduction shows, with the times at which a `<ds-note>` rewords them. */
-import { loadConditions } from '../../story/figure/conditions.ts';
+import { conditionsOf } from '../../story/figure/conditions.ts';
 import { isFigure } from '../../story/figure/span.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 import { momentOf } from '../../story/moment.ts';
@@ -33,7 +33,7 @@ export const playsIntroduction = (diagram: Diagram): boolean => diagram.span !==
  */
 export async function captionsAt(diagram: Diagram, times: readonly number[], notes: readonly Caption[]) {
   const { concept, story } = diagram;
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   const run = startRun(story);
   const captions = storyCaptions(run.scenario, { notes });
 

@@ -125,7 +125,9 @@ export async function readPage(path: string, files: Files, reading: Reading = {}
       problems.push(problemOnError(each.figure.element, error));
     }
   }
-  return { ...markup, ...found, problems, path, source, isMarkdown, prepared, diagrams, remote };
+  // A tag with `src` is judged with what it takes from its file.
+  const whole = prepared.map((each) => (diagrams.get(each.figure)?.isRecorded ? diagrams.get(each.figure)! : each));
+  return { ...markup, ...found, problems, path, source, isMarkdown, prepared: whole, diagrams, remote };
 }
 
 /** Strips control characters, so that text from a page cannot move the terminal's cursor. */

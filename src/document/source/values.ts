@@ -21,7 +21,7 @@ addDefaults('en', strings);
 export async function readValue(element: MarkupElement, parent: Diagram, page: Page): Promise<CaptionAt<unknown>> {
   const id = element.getAttribute('for')?.replace(/^#/, '');
   const diagram = id ? [...page.diagrams.values()].find(({ figure }) => figure.id === id) : parent;
-  const measures = (await diagram?.concept.measures?.()) ?? {};
+  const measures = diagram?.concept.measures ?? {};
   const name = element.getAttribute('name')?.trim() ?? '';
   if (!diagram || !entryOf(name, measures)) return () => textIn(element);
   await fetchWords(parent.figure.language, 'value');

@@ -7,7 +7,6 @@ import { asChild } from '../../story/markup/children.ts';
 import type { MarkupElement } from '../../story/markup/element.ts';
 import { parseTimedChildren } from '../../story/markup/timed-children.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
-import { isReaders } from '../../story/run/yielding.ts';
 import { loadCaptions } from '../../story/still/captions.ts';
 import type { CaptionAt } from '../../story/still/captions.ts';
 import { proseOf, renderedStep } from './step-text.ts';
@@ -31,16 +30,12 @@ export async function captionsOf(diagram: Diagram, page: Page, hasScenario = tru
     );
   }
   const notes = [...texts.keys()].sort((a, b) => a.fromMs - b.fromMs);
-  const captionAt = await loadCaptions(diagram.story, {
+  return loadCaptions(diagram.story, {
     hasScenario,
     notes,
     textOf: (note, moment) => texts.get(note)!(moment),
     rehearsal: diagram.rehearsal,
   });
-  // In a saved run, the captions of a figure or a built-in story do not describe what follows a reader's action.
-  const isOwnStory = diagram.settings.mode === 'plain';
-  const leftMs = isOwnStory ? Infinity : (diagram.story.recipe.actions.find(isReaders)?.timeMs ?? Infinity);
-  return (moment) => (moment.nowUs / 1000 < leftMs ? captionAt(moment) : '');
 }
 
 /**

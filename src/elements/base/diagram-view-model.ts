@@ -63,7 +63,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     this.#steady = new SteadySentence(context.changes, () => context.ticker.now());
     this.lesson = new Lesson(context, session);
     this.story = new StoryControls(context, session);
-    this.menu = menuView(context, session, this.#say.bind(this));
+    this.menu = menuView(context, session, this.#say.bind(this), parts.runExport);
   }
 
   /** Invalidates the moment cached for the last render. */
@@ -392,9 +392,6 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   get hasPermalink(): boolean {
     return this.#parts.runExport.hasPermalink;
-  }
-  permalink(): string {
-    return this.#parts.runExport.permalink();
   }
   missing(error: unknown): void {
     reportMissingControls(this.#context.problems, 'sheets', error);

@@ -116,6 +116,13 @@ export abstract class DsDiagram<
     return (this.#made ??= this.#make());
   }
 
+  /** The session, for a method that must not see a run whose times are about to move. */
+  get #rehearsed() {
+    const { session } = this.#parts;
+    session.figure.finishRehearsal();
+    return session;
+  }
+
   #make(): DiagramParts<Config, State> {
     addDefaults('en', this.concept.strings);
     return new DiagramParts(this, this.concept, {
@@ -222,7 +229,7 @@ export abstract class DsDiagram<
   seek(ms: number, branch?: string): Promise<void> {
     if (typeof ms !== 'number' || !Number.isFinite(ms)) throw new TypeError('seek(ms) needs a number');
     if (ms < 0) throw new RangeError('seek(ms) needs a time of 0 or later');
-    return this.#parts.session.clock.seek(ms, branch).then(() => this.#written());
+    return this.#rehearsed.clock.seek(ms, branch).then(() => this.#written());
   }
 
   /** Resolves once all text is up to date. A note picks up its values one render later. */
@@ -278,7 +285,7 @@ export abstract class DsDiagram<
   events(from = 0, to = this.currentTime): readonly ModelEventDetail[] {
     if (typeof from !== 'number' || typeof to !== 'number' || Number.isNaN(from) || Number.isNaN(to))
       throw new TypeError('events(from, to) needs numbers');
-    return this.#parts.session.run.events(Math.max(0, from), Math.min(Math.max(0, to), 1e12)).map(detailOf);
+    return this.#rehearsed.run.events(Math.max(0, from), Math.min(Math.max(0, to), 1e12)).map(detailOf);
   }
 
   /**
@@ -339,7 +346,8 @@ export abstract class DsDiagram<
 
   /** Returns a localized description of the current state. */
   summary(): string {
-    const { view } = this.#parts;
+    const { view, session } = this.#parts;
+    session.figure.finishRehearsal();
     view.refresh();
     return withoutIsolates(view.summary());
   }
@@ -352,8 +360,8 @@ export abstract class DsDiagram<
   }
 
   /** @internal Names and units of the readouts. */
-  measures(): Promise<Measures> {
-    return loadPart(() => this.concept.measures?.() ?? Promise.resolve({}));
+  get measures(): Measures {
+    return this.concept.measures ?? {};
   }
 
   /** @internal The readouts of the author's story at `ms`, regardless of the playhead and reader actions. */

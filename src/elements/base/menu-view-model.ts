@@ -5,6 +5,7 @@ import { isCut } from './cut-arguments.ts';
 import type { Session } from './playback/session.ts';
 import { wouldAccept } from './playback/would-accept.ts';
 import type { MenuView } from './view-model.ts';
+import type { RunExport } from './sharing/run-export.ts';
 
 /** Reads the moment that is being rendered, or returns `otherwise` if the run has stopped with an error. */
 type Read<State> = <Value>(from: (moment: Moment<State>) => Value, otherwise: Value) => Value;
@@ -13,6 +14,7 @@ export function menuView<Config extends object, State>(
   { announcer, language }: DiagramContext,
   session: Session<Config, State>,
   read: Read<State>,
+  runExport: RunExport<Config, State>,
 ): MenuView {
   return {
     get settings() {
@@ -35,6 +37,16 @@ export function menuView<Config extends object, State>(
     },
 
     startHealthy: () => session.actions.startHealthy(),
+
+    async permalink() {
+      await session.pending;
+      return runExport.permalink();
+    },
+
+    async savedRun() {
+      await session.pending;
+      return runExport.toText('ds-json');
+    },
 
     get zones() {
       return read(({ state }) => session.concept.forSystem?.zones(state) ?? [], []);

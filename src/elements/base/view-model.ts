@@ -127,6 +127,10 @@ export interface MenuView {
   choose(setting: MainSetting, value: SettingValue): void;
   /** Starts over without the story. */
   startHealthy(): void;
+  /** These two wait for a run that is still being loaded or rehearsed, and so do not block the page. */
+  permalink(): Promise<string>;
+  /** The text of the run's file. */
+  savedRun(): Promise<string>;
   /** Groups of nodes that can be acted on as one. */
   readonly zones: readonly string[];
   /** Whether any link of the network is cut. */
@@ -282,8 +286,6 @@ export interface ViewModel {
   toHtml(isSource?: boolean): Promise<string>;
   /** False if the diagram has no id or the page has no shareable URL. */
   readonly hasPermalink: boolean;
-  /** A URL that opens this run. Throws if the run does not fit into one. */
-  permalink(): string;
   /** Announces a response to the reader, and displays it unless `isShown` is false. */
   answer(message: string, isShown?: boolean): void;
 

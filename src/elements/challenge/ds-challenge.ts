@@ -168,14 +168,13 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
 
   #measure({ source }: Game): MeasuredMoment {
     const { naming, readouts, concept, story, run } = source.parts.session;
-    const measures = this.fetched(concept.measures) ?? {};
+    const measures = concept.measures ?? {};
     return { ...naming, moment: momentOf(story, run), text: this.text, readouts, measures };
   }
 
-  /** Null while it or the measures load, and undefined if the reasons only compare readouts. */
+  /** Null while it loads, and undefined if the reasons only compare readouts. */
   #grammar({ parts: { session } }: Game['source']) {
-    const all = this.fetched(session.concept.measures);
-    return all === null ? null : this.fetched(grammarOfReasons(session.concept, reasonElements(this), all ?? {}));
+    return this.fetched(grammarOfReasons(session.concept, reasonElements(this), session.concept.measures ?? {}));
   }
 
   #reasons(game: Game): readonly Reason[] {

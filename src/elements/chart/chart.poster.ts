@@ -9,7 +9,6 @@ import type { ChartSettings } from './chart.settings.ts';
 import type { Chart } from './chart.ts';
 import { createChart } from './create-chart.ts';
 import { Sampler } from './sampler.ts';
-import { settlerOf } from './sweep.ts';
 
 /** Creates the chart that the attributes describe, without computing it. Rejects with `BadAttribute`. */
 export async function readChart({
@@ -31,8 +30,7 @@ export async function readChart({
     story,
     figure,
     endMs: Math.max(figure?.endMs ?? storyLength(story), nowMs),
-    measures: (await story.concept.measures?.()) ?? {},
-    settler: story.recipe.waits && (await settlerOf(story.concept)()),
+    measures: story.concept.measures ?? {},
     targets: await story.concept.forSystem?.targets?.(),
   }));
   return createChart(await Promise.all(subjects), settings.values as ChartSettings, text);

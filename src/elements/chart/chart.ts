@@ -13,7 +13,6 @@ import type { PhraseValues, Translate } from '../../story/text/strings.ts';
 import type { Readouts } from './sampler.ts';
 import { chartMessages } from '../../languages/en/chart.ts';
 import { defineMessages } from '../../story/text/message.ts';
-import type { Settler } from '../../story/figure/settle.ts';
 
 /** A diagram that is plotted. */
 export interface Subject {
@@ -24,8 +23,6 @@ export interface Subject {
   readonly lineName?: string | undefined;
   readonly isBaseline?: boolean;
   readonly story: Story;
-  /** For a sweep of a story that waits. */
-  readonly settler?: Settler | undefined;
   readonly endMs: number;
   readonly measures: Measures;
   readonly targets: ParameterTargets | undefined;

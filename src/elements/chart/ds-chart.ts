@@ -13,7 +13,6 @@ import { mostDiagrams, own } from './chart.settings.ts';
 import type { Chart, ChartSeries, ChartView, Subject } from './chart.ts';
 import { figureHeight } from './chart.ts';
 import { createChart } from './create-chart.ts';
-import { settlerOf } from './sweep.ts';
 
 export type { ChartPoint, ChartSeries } from './chart.ts';
 
@@ -157,12 +156,9 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
   protected override prepare(): void {
     const { sources, text } = this;
     const found = sources.flatMap(({ id, element, story, endMs }) => {
-      const measures = this.fetched(story.concept.measures);
+      const { measures } = story.concept;
       const targets = this.fetched(this.vary ? story.concept.forSystem?.targets : undefined);
-      const settler = this.fetched(this.vary && story.recipe.waits ? settlerOf(story.concept) : undefined);
-      return measures && targets !== null && settler !== null
-        ? { id, label: element.label || id, story, endMs, measures, targets, settler }
-        : [];
+      return measures && targets !== null ? { id, label: element.label || id, story, endMs, measures, targets } : [];
     });
     const subjects = found.length === sources.length ? found : [];
     const figure = this.figureSpan;

@@ -70,7 +70,7 @@ export class SweepChart implements Chart {
       if (names.length === 0) names.push(defaultSweepName(subject));
       const entries = [...names.map(({ entry }) => entry), ...(parameter.isLoad ? ['capacity'] : [])];
       const values = valuesFor(subject, parameter, settings.values, this.#present);
-      const fresh = new Sweep({ story, parameter, entries, measures, seeds, timeMs, settler: subject.settler }, values);
+      const fresh = new Sweep({ story, parameter, entries, measures, seeds, timeMs }, values);
       const { settings: all, ...recipe } = withValue(fresh.story, parameter, values[0]!).recipe;
       const own = ['names', ...Object.keys(story.concept.settings)].map((name) => all[name]);
       const key = JSON.stringify([recipe, own, vary, target, entries, seeds, fresh.timeMs, text.tag]);

@@ -10,7 +10,7 @@ import { problem } from './chart.ts';
 import { readColumns } from './recording.ts';
 import type { NamedColumn } from './recording.ts';
 import { Sampler } from './sampler.ts';
-import type { Settler } from '../../story/figure/settle.ts';
+import { settler } from '../../story/figure/settle.ts';
 import type { Measures } from '../../story/text/measures.ts';
 
 /** Event limit for one run of a sweep, a few seconds of CPU time. */
@@ -18,18 +18,7 @@ const mostEvents = 2_000_000;
 /** After this many events, the rest of a run can be estimated. */
 const probeEvents = 100_000;
 
-const loaders = new WeakMap<object, () => Promise<Settler>>();
-
-/** The same loader each time, so that a chart fetches it once. */
-export function settlerOf(concept: Story['concept']): () => Promise<Settler> {
-  if (!loaders.has(concept))
-    loaders.set(concept, async () => (await import('../../story/figure/settle.ts')).loadSettler(concept));
-  return loaders.get(concept)!;
-}
-
 export interface SweepPlan {
-  /** Each value and seed has its own times in a story that waits. */
-  readonly settler?: Settler | undefined;
   readonly story: Story;
   readonly parameter: Parameter;
   readonly entries: readonly string[];
@@ -47,9 +36,11 @@ export class Sweep {
   values: readonly SettingValue[];
   /** The multiplier that timed actions have applied to the setting at sampling time, or null if they replaced it. */
   factor: number | null = 1;
-  readonly #settler: Settler | undefined;
+  /** Each value and seed has its own times in a story that waits. */
+  readonly #hasWaits: boolean;
   readonly #results = new Map<SettingValue, ReadonlyMap<string, number | null>[]>();
-  #running: { readonly value: SettingValue; readonly settle: ReturnType<Settler>; sampler?: Sampler } | null = null;
+  #running: { readonly value: SettingValue; readonly settle: ReturnType<typeof settler>; sampler?: Sampler } | null =
+    null;
 
   constructor(plan: SweepPlan, values: readonly SettingValue[]) {
     const { story, timeMs } = plan;
@@ -59,7 +50,7 @@ export class Sweep {
     const actions = story.recipe.actions.filter((action) =>
       isToEnd ? action.timeMs <= 0 || (hasFault && isWritten(action)) : action.timeMs <= timeMs,
     );
-    this.#settler = hasFault || !isToEnd ? plan.settler : undefined;
+    this.#hasWaits = hasFault || !isToEnd;
     this.plan = plan;
     this.values = values;
     this.story = { ...story, recipe: { ...story.recipe, actions } };
@@ -124,6 +115,6 @@ export class Sweep {
     const story = withValue(this.story, this.plan.parameter, value);
     const seed = String((parseSeed(story.recipe.seed) + this.#runsOf(value).length) >>> 0);
     const seeded = { ...story, recipe: { ...story.recipe, seed } };
-    return { value, settle: this.#settler?.(seeded) ?? (() => seeded) };
+    return { value, settle: this.#hasWaits ? settler(seeded) : () => seeded };
   }
 }

@@ -158,7 +158,7 @@ export function protocolConcept(
     table: (moment) => table(protocol, moment),
     inspect: (moment, kind, id) => inspect(protocol, moment, kind, id),
     readouts: (moment) => readoutsOf(protocol, moment),
-    measures: async () => measuresOf(protocol),
+    measures: measuresOf(protocol),
     notation: async () => notationOf(protocol),
     trail: definition.trail && (async () => (await import('./protocol.trail.ts')).ruleOf(protocol)),
     expects: guarantees.map(kebabCase),

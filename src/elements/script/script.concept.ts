@@ -107,6 +107,6 @@ export const concept: Concept<ScriptConfig, ScriptState> = {
   table,
   inspect,
   readouts,
-  measures: async () => measures,
+  measures,
   strings,
 };

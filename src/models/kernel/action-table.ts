@@ -130,3 +130,12 @@ export function taking<Specs extends Arguments, Rest extends unknown[]>(
     return verb(args, ...rest);
   };
 }
+
+/** When the first of these actions breaks something. Undefined if none does. */
+export function firstFaultMs(
+  model: object,
+  actions: readonly { readonly action: string; readonly timeMs: number }[],
+): number | undefined {
+  const faults = actions.filter((action) => roleOf(model, action) === 'fault');
+  return faults.length > 0 ? faults.reduce((ms, { timeMs }) => Math.min(ms, timeMs), Infinity) : undefined;
+}

@@ -11,7 +11,7 @@ import { paceAt } from '../run/run.ts';
 import type { Story } from '../story.ts';
 import { advice } from './goal.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
-import { settledOnDemand } from '../figure/settle-on-demand.ts';
+import { settleWritten } from '../figure/settle.ts';
 
 /** One of the challenge's buttons. */
 export interface Move {
@@ -86,7 +86,7 @@ export const withChoices = (authored: Story, { choices }: Attempt): Story =>
 
 /** A choice may move the events that the story waits for. A move does not, like any action of a reader. */
 export const settledWithChoices = (authored: Story, attempt: Attempt): Promise<Story> =>
-  settledOnDemand(withChoices(authored, attempt));
+  settleWritten(withChoices(authored, attempt));
 
 /** Targets may still be display names. */
 export function withMoves(story: Story, attempt: Attempt, { startMs, turnMs }: Rules): Story {

@@ -14,7 +14,7 @@ import type { Condition } from './goal.ts';
 export const maxEvents = 2_000_000;
 
 export async function measuredOf(story: Story, run: ReturnType<typeof startWithIds>): Promise<MeasuredMoment> {
-  return measuredAt(story, run, (await story.concept.measures?.()) ?? {});
+  return measuredAt(story, run, story.concept.measures ?? {});
 }
 
 /** The readouts at the end of an attempt, or null if the run exceeds the event limit. */

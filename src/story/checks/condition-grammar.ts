@@ -2,7 +2,7 @@
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { Moment } from '../concept.ts';
-import { loadConditions } from '../figure/conditions.ts';
+import { conditionsOf } from '../figure/conditions.ts';
 import type { Conditions } from '../figure/conditions.ts';
 import { allowedOf } from '../settings/allowed-values.ts';
 import type { Story } from '../story.ts';
@@ -42,7 +42,7 @@ export function conditionProblem(
 }
 
 export async function loadGrammar(concept: Story['concept']): Promise<Grammar> {
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   return (condition, measured) => {
     const { moment } = measured;
     const [problem] = alternativesIn(condition).flatMap(

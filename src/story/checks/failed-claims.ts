@@ -31,7 +31,7 @@ export async function failedClaims<Config extends object, State>(
   isWanted: () => boolean = () => true,
 ): Promise<readonly FailedClaim[]> {
   const { concept } = story;
-  const measures = (await concept.measures?.()) ?? {};
+  const measures = concept.measures ?? {};
   const written = claims.flatMap(({ attribute, expect }) => (attribute === 'data-ds-readout' ? [] : expect));
   const grammar = await grammarLoader(concept as unknown as Story['concept'], written, measures)?.();
   const run = startRun(story);

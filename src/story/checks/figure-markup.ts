@@ -1,6 +1,6 @@
 /** Checks the `when`, `readout` and switch that an author wrote. A page loads this only if it has one of them. */
 import type { Moment } from '../concept.ts';
-import { loadConditions } from '../figure/conditions.ts';
+import { conditionsOf } from '../figure/conditions.ts';
 import { chosenReadouts } from '../figure/readouts.ts';
 import { placed, storySpan } from '../figure/span.ts';
 import type { FigureMarkup } from '../figure/span.ts';
@@ -76,7 +76,7 @@ export async function figureProblems(
   known?: readonly Story[],
 ): Promise<Finding[]> {
   const story = { ...written, recipe: startWithIds(written).recipe };
-  const conditions = await loadConditions(story.concept);
+  const conditions = conditionsOf(story.concept);
   const control = await loadSwitch(markup, written).catch(() => null);
   const stories = [story, ...(control?.values.map((_, at) => control.vary(story, at)) ?? [])];
   const settled = known ?? (await Promise.all([...new Set(stories)].map((each) => settle(each))));

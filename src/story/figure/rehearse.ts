@@ -19,7 +19,7 @@ import { sightingAt, stillAmong, stopsOf } from './stops.ts';
 import type { Sighting } from './stops.ts';
 import { storedBeats } from './stored-beats.ts';
 import type { Stretch } from './stored-beats.ts';
-import { onClock } from '../run/timing.ts';
+import { isWritten, onClock } from '../run/timing.ts';
 import { nextTestMs } from './conditions.ts';
 import { exactMs } from '../../models/kernel/grammar.ts';
 import { fallbackOf } from '../../models/kernel/settings.ts';
@@ -110,18 +110,27 @@ function pacesOf(beats: readonly Beat[], written: readonly number[], markup: Fig
   );
 }
 
+/** A saved run has the actions that were added after its rehearsal, and must get the same captions and paces again. */
+function asWritten<Config extends object, State>(story: Story<Config, State>): Story<Config, State> {
+  const { concept, recipe } = story;
+  // The branches that were picked in a script are part of its story.
+  if (concept.scripted || recipe.actions.every(isWritten)) return story;
+  return { ...story, recipe: { ...recipe, actions: recipe.actions.filter(isWritten) } };
+}
+
 /**
  * @param given - Of a figure. Its captions are read again for each moment, because a value in one changes its text.
- * @param story - Settled, with ids as targets, and the switch in the wanted position.
+ * @param whole - Settled, with ids as targets, and the switch in the wanted position.
  * @param store - What built-in figures are known to find. One that is among them needs no run.
  */
 export async function rehearse<Config extends object, State>(
   given: FigureMarkup,
-  story: Story<Config, State>,
+  whole: Story<Config, State>,
   conditions: Conditions<State>,
   isWanted: () => boolean = () => true,
   store: readonly string[] = [],
 ): Promise<Rehearsal<State>> {
+  const story = asWritten(whole);
   const { timing } = story.recipe;
   const markup = placed(given, timing);
   const { scripted } = story.concept;

@@ -8,10 +8,10 @@ import type { Priority } from '../run/slices.ts';
 import { workInSlices } from '../run/sliced-work.ts';
 import { isWritten, movedAction, onClock, unsettled } from '../run/timing.ts';
 import type { Delay, Waits } from '../run/timing.ts';
-import { startRun } from '../story.ts';
+import { startRun, startWithIds } from '../story.ts';
 import type { Story } from '../story.ts';
 import { compare, conditionsIn } from '../text/comparisons.ts';
-import { loadConditions, nextTestMs } from './conditions.ts';
+import { conditionsOf, nextTestMs } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
 import { setAt } from '../../models/kernel/scenario.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
@@ -100,13 +100,11 @@ function* waitFor<Config extends object, State>(
  *
  * @param story - With ids as targets. It may have been settled before, for other settings.
  */
-function* settling<Config extends object, State>(
-  story: Story<Config, State>,
-  conditions: Conditions<State>,
-): Generator<void, Story<Config, State>> {
+function* settling<Config extends object, State>(story: Story<Config, State>): Generator<void, Story<Config, State>> {
   const recipe = unsettled(story.recipe);
   const { waits } = recipe;
   if (!waits) return story;
+  const conditions = conditionsOf(story.concept);
   const fault = waits.fault && (yield* rehearseFault({ ...story, recipe } as Story));
   const written = fault?.actions ?? recipe.actions;
   const trackAt = tracksOf(recipe.actions, waits);
@@ -142,15 +140,6 @@ function* settling<Config extends object, State>(
   return { ...story, recipe: { ...recipe, actions: known(), timing } };
 }
 
-/** Continues `settling` while there is time. Undefined until it is done. */
-function settleOn<Result>(work: Generator<void, Result>, hasTime: () => boolean): Result | undefined {
-  for (;;) {
-    const next = work.next();
-    if (next.done) return next.value;
-    if (!hasTime()) return undefined;
-  }
-}
-
 /** `settling`, in slices. Returns the story as it is once the result is no longer wanted. */
 export async function settle<Config extends object, State>(
   story: Story<Config, State>,
@@ -158,17 +147,24 @@ export async function settle<Config extends object, State>(
   priority?: Priority,
 ): Promise<Story<Config, State>> {
   if (!story.recipe.waits) return story;
-  const work = settling(story, await loadConditions(story.concept));
-  return (await workInSlices(work, { isWanted, priority })) ?? story;
+  return (await workInSlices(settling(story), { isWanted, priority })) ?? story;
 }
 
-/** For callers that slice their own work. Each call of the result continues it. */
-export type Settler = (story: Story) => (hasTime: () => boolean) => Story | undefined;
+/** As `settle`, for a story whose targets may still be display names. */
+export const settleWritten = async (story: Story): Promise<Story> =>
+  story.recipe.waits ? settle({ ...story, recipe: startWithIds(story).recipe }) : story;
 
-export async function loadSettler(concept: Story['concept']): Promise<Settler> {
-  const conditions = await loadConditions(concept);
-  return (story) => {
-    const work = settling(story, conditions);
-    return (hasTime) => settleOn(work, hasTime);
+/** For callers that slice their own work. Each call of the result continues it, and returns undefined until it is done. */
+export function settler(story: Story): (hasTime: () => boolean) => Story | undefined {
+  const work = settling(story);
+  return (hasTime) => {
+    for (;;) {
+      const next = work.next();
+      if (next.done) return next.value;
+      if (!hasTime()) return undefined;
+    }
   };
 }
+
+/** For callers that cannot wait, however long it takes. */
+export const settleAtOnce = (story: Story): Story => settler(story)(() => true)!;

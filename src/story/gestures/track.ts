@@ -10,7 +10,7 @@ import { startWithIds } from '../story.ts';
 import type { Story } from '../story.ts';
 import type { Gesture } from './gesture.ts';
 import { objectsOf } from './targets.ts';
-import { settledOnDemand } from '../figure/settle-on-demand.ts';
+import { settleWritten } from '../figure/settle.ts';
 
 export interface Offer {
   readonly values: readonly SettingValue[];
@@ -45,7 +45,7 @@ export async function trackOf(
   const stopsAt = async (timeMs: number): Promise<Track['stops']> => {
     const stops = [];
     for (const value of thinned(offer.values)) {
-      const story = await settledOnDemand(offer.storyFor(value));
+      const story = await settleWritten(offer.storyFor(value));
       const run = startWithIds(story);
       await runInSlices(run, timeMs);
       const [mark] = objectsOf(gesture, pictureOf(story.concept, momentOf(story, run, viewing)), naming);

@@ -1,5 +1,5 @@
 /** What a diagram's markup means, as one value that never changes. The page, the commands and the editor start here. */
-import { roleOf } from '../../models/kernel/action-table.ts';
+import { firstFaultMs } from '../../models/kernel/action-table.ts';
 import type { Concept } from '../concept.ts';
 import { playedSpan } from '../figure/span.ts';
 import type { Span } from '../figure/span.ts';
@@ -44,8 +44,7 @@ function ownFaultMs(
   { children, steps }: WrittenMarkup,
 ): number | undefined {
   const ofSteps = steps.flatMap(({ commands, timeMs }) => commands.map((each) => ({ ...each, timeMs: timeMs ?? 0 })));
-  const faults = [...children.actions, ...ofSteps].filter((action) => roleOf(model, action) === 'fault');
-  return faults.length > 0 ? faults.reduce((ms, { timeMs }) => Math.min(ms, timeMs), Infinity) : undefined;
+  return firstFaultMs(model, [...children.actions, ...ofSteps]);
 }
 
 /** @param before - An earlier outline. What has not changed keeps its identity, since pictures and checks cache by it. */

@@ -9,13 +9,19 @@ import type { Recipe } from './recipe.ts';
 import { savedRunError } from './saved-run-message.ts';
 import { assertWithinLimits, copyPlain, formatVersion, isRecord, latest, longestFile, plainOf } from './snapshot.ts';
 import type { Acting } from './table-arguments.ts';
+import { firstFaultMs, roleOf } from '../../models/kernel/action-table.ts';
+import type { Wait } from '../../models/kernel/timed.ts';
+import type { SavedTag } from '../settings/saved-tag.ts';
+import { isWritten } from './timing.ts';
+import type { Settings } from '../settings/settings.ts';
 
 /** A snapshot that has been parsed and validated. */
 export interface SavedRun {
   readonly recipe: Recipe;
-  /** Undefined in a link, in an imported recording and in version 1 of the format. `withSavedTag()` checks the values. */
-  readonly tagSettings: SettingValues | undefined;
+  /** Undefined in a link, in an imported recording and in version 1 of the format. */
+  readonly savedTag: SavedTag | undefined;
   readonly timeMs: number;
+  readonly isPaused: boolean;
   readonly hash: string;
   readonly version: string;
   readonly revision: number;
@@ -23,17 +29,22 @@ export interface SavedRun {
   readonly skipped: readonly string[];
 }
 
+/** The moment at which a tag opens its `src` file. Undefined for the one that was saved. */
+export const askedTime = (tag: Pick<Settings, 'get' | 'textOf'>): number | undefined =>
+  tag.textOf('time') === null ? undefined : Number(tag.get('time'));
+
 /** Parses a snapshot. Throws `TypeError` if it has the wrong tag or format. */
 export function readSnapshot(
   given: unknown,
   tag: string,
   specs: SettingSpecs,
   base: SettingValues,
-  concept: Acting,
+  concept: Acting & { readonly model: object },
 ): SavedRun {
   const value = typeof given === 'string' ? parseJson(given) : given;
   if (!isRecord(value) || own(value, 'format') !== 'ds-snapshot') throw savedRunError('saved-run.invalid-format');
-  if (Number(textOf(own(value, 'formatVersion'))) > formatVersion) throw savedRunError('saved-run.newer-format');
+  const savedFormat = Number(textOf(own(value, 'formatVersion')));
+  if (savedFormat > formatVersion) throw savedRunError('saved-run.newer-format');
   if (own(value, 'tag') !== tag)
     throw savedRunError('saved-run.wrong-element', {
       other: `<${String(own(value, 'tag')).slice(0, 40)}>`,
@@ -69,12 +80,23 @@ export function readSnapshot(
   }
   if (scenario !== '') settings.set('scenario', scenario);
   const violation = own(value, 'violation');
-  const values = Object.freeze(Object.fromEntries(settings));
+  const acting = { concept, specs, settings: Object.fromEntries(settings) };
+  const done = asTheyWereSaved(
+    acting,
+    actions.map((each, at) => readAction(each, `actions[${at}]`)),
+  );
+  const savedTag = readTag(value, savedFormat < 3 ? ownActionsAmong(done, config, concept.model) : []);
+  // A link has no tag of its own, so it keeps this value of its page.
+  if (savedTag) {
+    const faultMs = 'scenario' in savedTag.settings ? undefined : firstFaultMs(concept.model, savedTag.actions);
+    if (faultMs === undefined) settings.delete('ownFaultMs');
+    else settings.set('ownFaultMs', faultMs);
+  }
   const recipe: Recipe = {
-    settings: values,
+    settings: Object.freeze(Object.fromEntries(settings)),
     seed,
     scenario,
-    actions: asTheyWereSaved({ concept, specs, settings: values }, (actions as readonly unknown[]).map(readAction)),
+    actions: done,
     ...(isRecord(violation) && {
       violation: {
         guarantee: textOf(own(violation, 'guarantee')),
@@ -84,8 +106,9 @@ export function readSnapshot(
   };
   return {
     recipe,
-    tagSettings: settingsIn(own(value, 'tagSettings')),
+    savedTag,
     timeMs: time,
+    isPaused: own(value, 'paused') === true,
     hash: hasHashOfComments(concept, config) ? '' : hash,
     version: textOf(own(value, 'version')),
     revision: Number(textOf(own(value, 'revision'))) || 1,
@@ -102,9 +125,32 @@ function differOnlyInComments({ uncommented }: Acting, name: string, one: Settin
 const hasHashOfComments = ({ uncommented }: Acting, { source }: { readonly [key: string]: unknown }): boolean =>
   typeof source === 'string' && (uncommented?.['source']?.(source) ?? source) !== source;
 
-function settingsIn(given: unknown): SettingValues | undefined {
-  if (!isRecord(given)) return undefined;
-  return Object.fromEntries(Object.entries(given).filter(([, value]) => typeof value !== 'object')) as SettingValues;
+/** @param usual - The author's actions if the file does not list them. */
+function readTag(file: { readonly [key: string]: unknown }, usual: SavedTag['actions']): SavedTag | undefined {
+  const settings = own(file, 'tagSettings');
+  if (!isRecord(settings)) return undefined;
+
+  const listed = own(file, 'tagActions');
+  const entries: readonly unknown[] = Array.isArray(listed) ? listed : [];
+  assertWithinLimits(entries, 0);
+  const actions = [...usual];
+  const waits: Wait[] = [];
+  for (const [at, entry] of entries.entries()) {
+    if (!isRecord(entry)) throw savedRunError('saved-run.invalid-action');
+    const when = textOf(own(entry, 'when'));
+    const postpones = textOf(own(entry, 'postpones'));
+    // An entry with a condition and no action only waits.
+    const { by: _, ...action } = readAction({ ...(when && { action: '' }), ...entry }, `tagActions[${at}]`);
+    if (action.action) actions.push({ ...action, ...(when && { when }) });
+    else waits.push({ timeMs: action.timeMs, when, ...(postpones && { postpones }) });
+  }
+  const plain = Object.entries(settings).filter(([, value]) => typeof value !== 'object');
+  return { settings: Object.fromEntries(plain) as SettingValues, actions, waits };
+}
+
+/** Version 2 does not list the author's actions. But if the story had no fault, all faults and repairs are theirs. */
+function ownActionsAmong(all: Recipe['actions'], config: { readonly [key: string]: unknown }, model: object) {
+  return own(config, 'fault') === 'none' ? all.filter((each) => isWritten(each) && roleOf(model, each)) : [];
 }
 
 /** Undefined if the record has no `time`. Throws `TypeError` for one that is not a time, such as `"2250"`. */
@@ -122,10 +168,10 @@ function unusableFields(action: unknown, at: number): string[] {
   ];
 }
 
-function readAction(given: unknown, at: number): Recipe['actions'][number] {
+function readAction(given: unknown, place: string): Recipe['actions'][number] {
   if (!isRecord(given)) throw savedRunError('saved-run.invalid-action');
   const action = own(given, 'action');
-  const time = timeOf(given, `actions[${at}].time`);
+  const time = timeOf(given, `${place}.time`);
   const target = own(given, 'target');
   const by = own(given, 'by');
   const args = own(given, 'args');

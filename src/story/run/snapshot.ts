@@ -1,6 +1,6 @@
 /** Saves a run as its recipe rather than its state. The result is small JSON, which `read-snapshot.ts` reads back. */
 import type { Action, ActedBy, Command, Plain } from '../../models/kernel/model.ts';
-import type { SettingValues } from '../concept.ts';
+import type { SavedTag } from '../settings/saved-tag.ts';
 import { forSaving } from './former-arguments.ts';
 import type { Recipe } from './recipe.ts';
 import type { Acting } from './table-arguments.ts';
@@ -14,7 +14,7 @@ import { base64Url, bytesOfBase64Url } from './base64.ts';
 export interface Snapshot {
   /** Identifies the file format. */
   readonly format: 'ds-snapshot';
-  /** The version of the file format, which is 2. A run without one has version 1, which lacks `tagSettings`. */
+  /** The version of the file format, which is 3. Version 2 lacks `tagActions` and `paused`. A run without one has version 1, which also lacks `tagSettings`. */
   readonly formatVersion?: number;
   /** The library version that saved the run. */
   readonly version: string;
@@ -24,6 +24,8 @@ export interface Snapshot {
   readonly tag: string;
   /** The settings that were written on the tag, by property name. A tag that opens the file with `src` takes them. */
   readonly tagSettings?: { readonly [name: string]: SettingValue };
+  /** The author's timed actions and waits, at their written times. A tag that opens the file with `src` takes them. */
+  readonly tagActions?: readonly (Partial<Action> & { readonly time: number; readonly when?: string })[];
   /** The model's initial settings, by property name. */
   readonly config: { readonly [name: string]: SettingValue };
   /** The random seed. */
@@ -34,6 +36,8 @@ export interface Snapshot {
   readonly actions: readonly (Action & { readonly time: number; readonly by: ActedBy })[];
   /** The time at which the run opens, in simulated ms. */
   readonly time: number;
+  /** Set if the diagram was paused. The run then opens paused. */
+  readonly paused?: true;
   /** Id of the saved branch. */
   readonly branch: string;
   /** A hash of the state at `time`, as 16 hex digits. */
@@ -42,7 +46,7 @@ export interface Snapshot {
   readonly violation?: { readonly guarantee: string; readonly time: number };
 }
 
-export const formatVersion = 2;
+export const formatVersion = 3;
 
 /** The most characters of JSON in a permalink, and in a file. */
 const longestLink = 65_536;
@@ -54,20 +58,21 @@ export const latest = 604_800_000;
 interface Saved {
   readonly concept: Acting;
   readonly tag: string;
-  readonly tagSettings?: SettingValues | undefined;
+  readonly savedTag?: SavedTag | undefined;
   readonly specs: SettingSpecs;
   readonly recipe: Recipe;
   /** The settings that a reader has chosen for the story. They are saved even if they change only the view. */
   readonly chosen?: readonly string[];
   readonly actions: readonly (Omit<Command, 'timeUs'> & { readonly timeMs: number })[];
   readonly timeMs: number;
+  readonly isPaused?: boolean;
   readonly branch: string;
   readonly hash: string;
 }
 
 /** The recipe of a run at a given time, as JSON-compatible data. */
 export function takeSnapshot(saved: Saved): Snapshot {
-  const { concept, tag, tagSettings, specs, recipe, chosen, actions, timeMs, branch, hash } = saved;
+  const { concept, tag, savedTag, specs, recipe, chosen, actions, timeMs, isPaused, branch, hash } = saved;
   const config = Object.fromEntries(
     [...specs]
       .filter(([name, spec]) => spec.change !== 'view' || chosen?.includes(name))
@@ -77,13 +82,15 @@ export function takeSnapshot(saved: Saved): Snapshot {
         return [name, value === Infinity ? 'never' : value];
       }),
   );
+  const own = savedTag ? [...savedTag.actions, ...savedTag.waits] : [];
   return {
     format: 'ds-snapshot',
     formatVersion,
     version,
     revision: concept.model.revision ?? 1,
     tag,
-    ...(tagSettings && { tagSettings: uncommented(concept, tagSettings) }),
+    ...(savedTag && { tagSettings: uncommented(concept, savedTag.settings) }),
+    ...(own.length > 0 && { tagActions: own.map(({ timeMs: time, ...rest }) => ({ time, ...rest })) }),
     config: uncommented(concept, config),
     seed: recipe.seed,
     scenario: recipe.scenario,
@@ -91,6 +98,7 @@ export function takeSnapshot(saved: Saved): Snapshot {
       ({ timeMs: time, isForReader: _, ...action }) => ({ time, ...action }),
     ),
     time: timeMs,
+    ...(isPaused && { paused: true }),
     branch,
     hash,
     ...(recipe.violation &&
@@ -115,7 +123,7 @@ export function snapshotText(snapshot: Snapshot): string {
 }
 
 /** A snapshot as it goes into a permalink, whose page has the tag. Throws `TypeError` if no page would open it. */
-export function snapshotCode({ tagSettings: _, ...snapshot }: Snapshot): string {
+export function snapshotCode({ tagSettings: _, tagActions: __, ...snapshot }: Snapshot): string {
   const text = snapshotText(snapshot);
   const code = toBase64Url(text);
   if (text.length > longestLink || fromBase64Url(code) === null) throw new MessageError('saved-run.too-long-for-link');

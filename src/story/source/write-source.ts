@@ -8,7 +8,7 @@ import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { Pace, TimedAction, Wait } from '../../models/kernel/timed.ts';
 import { escapeText, quoted } from '../../scene/escape.ts';
 import type { Moment, SettingValues } from '../concept.ts';
-import { loadConditions } from '../figure/conditions.ts';
+import { conditionsOf } from '../figure/conditions.ts';
 import { chosenReadouts } from '../figure/readouts.ts';
 import { rehearse } from '../figure/rehearse.ts';
 import { isFigure, namedFigure, placed, playedSpan, storySpan } from '../figure/span.ts';
@@ -167,7 +167,7 @@ export async function writeSource(
   const span = storySpan(markup)!;
   const played = playedSpan(markup)!;
   const figure = namedFigure(markup);
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   const autoPace = isFigure(markup);
   // The captions and the end belong to the story, which a reader's action has left.
   const leftMs = recipe.actions.find(({ by }) => by === 'user')?.timeMs ?? Infinity;

@@ -4,7 +4,7 @@ import { textWidth } from '../../scene/layout/widths.ts';
 import { colour } from '../../scene/palette.ts';
 import { ROLES } from '../../scene/roles.ts';
 import type { Concept, Fact, Moment } from '../concept.ts';
-import { loadConditions } from '../figure/conditions.ts';
+import { conditionsOf } from '../figure/conditions.ts';
 import { chosenReadouts } from '../figure/readouts.ts';
 import type { FigureMarkup } from '../figure/span.ts';
 import { shownReadouts } from '../story-facts.ts';
@@ -35,7 +35,7 @@ export async function loadChosenFacts<Config extends object, State>(
   markup: FigureMarkup,
   { concept, text }: Story<Config, State>,
 ): Promise<FactsAt<State> | undefined> {
-  const { measure } = await loadConditions(concept);
+  const { measure } = conditionsOf(concept);
   const chosen = chosenReadouts(markup, text);
   if (!chosen) return undefined;
 

@@ -106,7 +106,7 @@ describe('a chart over time', () => {
   for (const slug of slugs) {
     it(`plots every numeric readout of ${slug}, matching a seek at five sample times`, async () => {
       const story = await storyOf(slug);
-      const name = Object.keys(numericMeasures(await story.concept.measures!())).join(' ');
+      const name = Object.keys(numericMeasures(story.concept.measures!)).join(' ');
       const { series } = await plot({ name, until: `${story.concept.pace * 13}ms` }, story);
       const { points } = series[0]!;
       const run = startRun(story);

@@ -78,7 +78,7 @@ describe('a number of a system', () => {
     const { concept, story } = diagram;
     const measured = {
       readouts: concept.readouts(moment),
-      measures: await concept.measures!(),
+      measures: concept.measures!,
       text: story.text,
       nameOf: moment.name,
       idOf: (name: string) => name,

@@ -19,7 +19,7 @@ export async function chartEndings(positions: readonly Diagram[]) {
   if (slug !== 'chart') return [];
   const settings = new WrittenSettings(new Map(Object.entries(own)));
   for (const [name, value] of Object.entries(attributes)) settings.writeText(name, value);
-  const measures = await positions[0]!.concept.measures!();
+  const measures = positions[0]!.concept.measures!;
   let chart: Chart | null = null;
   return positions.flatMap((diagram) => {
     const { story } = diagram;

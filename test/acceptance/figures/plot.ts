@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { findFigures } from '../../../src/document/source/figures.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { parseEach } from '../../../src/story/markup/timed-children.ts';
 import { conceptOf } from '../../golden.ts';
 import type { Plot, Stories } from '../ten-seconds/watch.ts';
@@ -15,7 +15,7 @@ import { sharedFigure } from './support.ts';
  */
 export async function markedPlot(diagram: Diagram, figure = diagram.figure): Promise<Plot> {
   const { concept, rehearsal } = diagram;
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   const marks = figure.children.map(({ element }) => element.getAttribute('data-plot'));
   const marked = (mark: string) => {
     const [note, another] = parseEach(figure.children).flatMap(({ notes }, at) => (marks[at] === mark ? notes : []));

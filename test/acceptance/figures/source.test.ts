@@ -1,6 +1,6 @@
 import { builtInFigures, fullName, sourceOf } from '../../../src/document/source/figure-source.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { chosenReadouts } from '../../../src/story/figure/readouts.ts';
 import { playedSpan } from '../../../src/story/figure/span.ts';
 import { questionOf } from '../../../src/story/figure/switch.ts';
@@ -25,7 +25,7 @@ const spaced = (text = ''): string => text.replace(/\s/g, ' ');
 /** What a reader sees at each time. */
 async function seen(diagram: Diagram, times: readonly number[]) {
   const { concept, story, settings, rehearsal, children } = diagram;
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   const { captions } = concept;
   const run = startRun(story);
   const frames = [];

@@ -3,7 +3,7 @@ import { runCommand } from '../../../src/cli/main.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { captionsOf } from '../../../src/story/figure/span.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { playedSpan } from '../../../src/story/figure/span.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
@@ -23,7 +23,7 @@ const stopsOf = (diagram: Diagram): number[] => diagram.rehearsal!.stopsIn(playe
 /** Asserts that each stop has its caption and clear labels. Returns the captions that have the picture of the one before. */
 async function repeatsIn(diagram: Diagram): Promise<string[]> {
   const { concept, story, settings, rehearsal } = diagram;
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   const beats = rehearsal!.beats.filter(({ text }) => text);
   const stops = stopsOf(diagram);
   assert.deepEqual([stops.length, stops.at(-1)], [beats.length, playedSpan(diagram)!.endMs]);

@@ -1,6 +1,6 @@
 /** A page takes the beats of a built-in figure from a store. The command line always rehearses, and so is the judge. */
 import type { Diagram } from '../../../src/document/source/diagram.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { rehearsals } from '../../../src/story/figure/rehearsals.ts';
 import { rehearse } from '../../../src/story/figure/rehearse.ts';
 import { startRun } from '../../../src/story/story.ts';
@@ -10,7 +10,7 @@ import { figureNames, open, positionsOf, sharedFigure, tagOf } from './support.t
 
 /** Asserts that a page finds what a rehearsal does. Returns whether it did so without testing a caption. */
 async function isStored(diagram: Diagram): Promise<boolean> {
-  const conditions = await loadConditions(diagram.concept);
+  const conditions = conditionsOf(diagram.concept);
   let tests = 0;
   const hold: typeof conditions.hold = (when, moment) => (tests++, conditions.hold(when, moment));
   const found = await rehearse(diagram, diagram.story, { ...conditions, hold }, undefined, rehearsals);
@@ -21,7 +21,7 @@ async function isStored(diagram: Diagram): Promise<boolean> {
 
 /** As `isStored`, but it stops at the first test of a caption, and so compares nothing. */
 async function needsRun(diagram: Diagram): Promise<boolean> {
-  const conditions = await loadConditions(diagram.concept);
+  const conditions = conditionsOf(diagram.concept);
   let hasTested = false;
   const hold = (): boolean => (hasTested = true);
   await rehearse(diagram, diagram.story, { ...conditions, hold }, () => !hasTested, rehearsals);

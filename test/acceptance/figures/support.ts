@@ -3,7 +3,7 @@ import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { withWaits } from '../../../src/document/source/diagram.ts';
 import { readPage } from '../../../src/document/source/page.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { rehearse } from '../../../src/story/figure/rehearse.ts';
 import { loadSwitch } from '../../../src/story/figure/switch.ts';
 import { conceptOf } from '../../golden.ts';
@@ -50,6 +50,6 @@ async function otherPositionOf(diagram: Diagram): Promise<Diagram> {
   const varied = await withWaits(diagram, control.vary(story, 1 - opening));
   const other = varied.story;
   if (control.positionIn(other.recipe) !== 1 - opening) throw new Error('The switch does not stay in position.');
-  const rehearsal = await rehearse(diagram, other, await loadConditions(diagram.concept));
+  const rehearsal = await rehearse(diagram, other, conditionsOf(diagram.concept));
   return { ...varied, rehearsal, story: { ...other, recipe: { ...other.recipe, paces: rehearsal.paces } } };
 }

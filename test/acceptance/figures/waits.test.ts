@@ -7,7 +7,7 @@ import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { sample } from '../../sample.ts';
 import { open, positionsOf, sharedFigure, tagOf } from './support.ts';
-import { Sweep, settlerOf } from '../../../src/elements/chart/sweep.ts';
+import { Sweep } from '../../../src/elements/chart/sweep.ts';
 import { findParameter } from '../../../src/story/run/parameters.ts';
 
 const slow = 'election-timeout="10s 11.5s" heartbeat="2s"';
@@ -70,8 +70,7 @@ describe('a wait', () => {
   it('is found again for each value and seed of a sweep', async () => {
     const { story } = await open(raft('<ds-at when="elected" do="crash leader"></ds-at>', ''));
     const parameter = findParameter(story, undefined, { attribute: 'name', name: 'latency', target: '' });
-    const settler = await settlerOf(story.concept)();
-    const sweep = new Sweep({ story, parameter, settler, entries: ['term'], seeds: 3, timeMs: 30_000 }, [30]);
+    const sweep = new Sweep({ story, parameter, entries: ['term'], seeds: 3, timeMs: 30_000 }, [30]);
     sweep.work(() => true);
     assert.equal(sweep.resultOf(30, 'term')!.low, 2);
   });

@@ -1,7 +1,7 @@
 /** Watches a figure to its end as a reader does, and lists what is missing, late, too fast or illegible. */
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { readValue } from '../../../src/story/checks/readout-conditions.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { chosenReadouts } from '../../../src/story/figure/readouts.ts';
 import { playedSpan } from '../../../src/story/figure/span.ts';
 import { momentOf } from '../../../src/story/moment.ts';
@@ -31,7 +31,7 @@ function nextFrame(run: Run<object, unknown>, endMs: number): number {
 export async function watchFigure(diagram: Diagram, plot?: Plot) {
   const { concept, story, settings, rehearsal } = diagram;
   const { openMs, endMs } = playedSpan(diagram)!;
-  const conditions = await loadConditions(concept);
+  const conditions = conditionsOf(concept);
   const faults: string[] = [];
   const run = new Run(concept, story.specs, story.recipe, ({ action }) => faults.push(`${action} is refused`));
   const now = () => momentOf(story, run, { settings });

@@ -33,7 +33,7 @@ describe('the readout table', () => {
       const concept = await conceptOf(slug);
       // A diagram's own table can label its readouts, so that adding one need not touch the chart.
       const labels = { ...chartStrings, ...concept.strings };
-      const unlabelled = Object.entries((await concept.measures!()) as Measures).flatMap(([entry, unit]) => {
+      const unlabelled = Object.entries(concept.measures! as Measures).flatMap(([entry, unit]) => {
         const name = entry.split('.').filter((part) => !/^<|^compared$/.test(part));
         const hasLabel = [name.join('.'), name.at(-1)].some((each) => `chart.readout.${each}` in labels);
         // Percentiles have a generic label in every language.
@@ -45,7 +45,7 @@ describe('the readout table', () => {
   for (const slug of slugs) {
     it(`of ${slug} lists the readouts that its scenarios produce, with the right units, and no unknown ones`, async function () {
       const concept = await conceptOf(slug);
-      const measures = (await concept.measures?.()) ?? assert.fail('no table');
+      const measures = concept.measures ?? assert.fail('no table');
       const seen = new Set<string>();
       const wrong = new Set<string>();
       const known = new Set<string>();

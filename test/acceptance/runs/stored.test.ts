@@ -28,7 +28,7 @@ async function restored(slug: string, attributes: string, text: string) {
   await session.playhead.seeking.arrived();
 
   const { run, concept } = session;
-  assert.deepEqual([saved.skipped, saved.tagSettings, run.nowMs], [[], stored.tagSettings, stored.time]);
+  assert.deepEqual([saved.skipped, saved.savedTag?.settings, run.nowMs], [[], stored.tagSettings, stored.time]);
   assert.deepEqual(
     run.actions.map(({ action, timeMs }) => [action, timeMs]),
     stored.actions.map(({ action, time }) => [action, time]),

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { runCommand } from '../../../src/cli/main.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
 import { readValue } from '../../../src/document/source/values.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { assert } from '../../assert.ts';
 import { open, race, scriptTag } from './open.ts';
 
@@ -80,7 +80,7 @@ describe('state in words', () => {
 
   it('has readouts by name, key or id, and none without the opt-in', async () => {
     const { concept, at } = await open(scriptTag('state names="Redis=Cache"', race));
-    const { hold } = await loadConditions(concept);
+    const { hold } = conditionsOf(concept);
     for (const when of ['Cache.price=10', 'redis.Price<11', 'C.price!=12', 'main db.price>=12', 'n2.price=12'])
       assert.deepEqual([hold(when, at(4600)), hold(when, at(1600))], [true, when.includes('!')], when);
     const plain = await open(scriptTag('', race));
@@ -95,7 +95,7 @@ describe('state in words', () => {
     ];
     const { concept, at } = await open(scriptTag('state', lines));
     assert.deepEqual(concept.readouts(at(1600))['n1'], { größe: 'é' });
-    assert.ok((await loadConditions(concept)).hold('café.größe=é'.normalize('NFD'), at(1600)));
+    assert.ok(conditionsOf(concept).hold('café.größe=é'.normalize('NFD'), at(1600)));
   });
 
   it('shows them in run, and names the nearest for a slip', async () => {

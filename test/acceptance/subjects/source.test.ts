@@ -3,7 +3,7 @@ import { momentOf } from '../../../src/story/moment.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { writeSource } from '../../../src/story/source/write-source.ts';
-import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { chosenReadouts } from '../../../src/story/figure/readouts.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { entryOf } from '../../../src/story/text/measures.ts';
@@ -21,7 +21,7 @@ async function seenAt(diagram: Diagram, ms: number) {
   const moment = { ...momentOf(story, run, diagram), usPerViewingMs: Number(run.pace.toPrecision(4)) };
   await concept.growth?.load(moment);
 
-  const measured = (await loadConditions(concept)).measure(moment);
+  const measured = conditionsOf(concept).measure(moment);
   return {
     subtitle: concept.subtitle(moment),
     facts: chosenReadouts(diagram, story.text)?.map((each) => readoutFact(each, measured)) ?? concept.facts(moment),
@@ -45,7 +45,7 @@ for (const [slug, tags] of documentedTags)
   describe(`the written-out story of ${slug}`, () => {
     it('can name each of its facts, because they are ordinary readouts', async () => {
       const concept = await conceptOf(slug);
-      const measures = await concept.measures!();
+      const measures = concept.measures!;
       const names = Object.keys(concept.readoutFacts ?? {});
       assert.ok(names.length > 0);
       for (const name of names) assert.ok(entryOf(name, measures), name);

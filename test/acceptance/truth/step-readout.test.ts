@@ -8,7 +8,7 @@ describe("a step's readout", () => {
   for (const slug of slugs)
     it(`of ${slug} passes as an expectation at the same moment`, async () => {
       const concept = await conceptOf(slug);
-      const measures = (await concept.measures?.()) ?? {};
+      const measures = concept.measures ?? {};
       const run = runOf(concept, { scenario: [...concept.scenarios.keys()][0]!, seed: '1' });
       for (const seconds of [2, 10]) {
         run.advance(seconds * concept.pace, () => false);

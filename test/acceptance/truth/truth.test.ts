@@ -25,7 +25,7 @@ describe('every readout', () => {
   for (const slug of slugs) {
     it(`of ${slug} has a check or an exemption, and every check has a readout`, async () => {
       const { concept, oracle } = await loadOracle(slug);
-      const entries = Object.keys(await concept.measures!());
+      const entries = Object.keys(concept.measures!);
       const covered = [...Object.keys(oracle.readouts ?? {}), ...(oracle.auditedReadouts ?? [])];
       assert.deepEqual(
         {

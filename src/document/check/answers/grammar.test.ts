@@ -40,7 +40,7 @@ describe('settings, alternatives and named conditions', () => {
   it('are not loaded for comparisons of readouts', async () => {
     const [diagram] = (await read(ring())).diagrams.values();
     const { concept } = diagram!.story;
-    const measures = await concept.measures!();
+    const measures = concept.measures!;
     const loads = (written: string): boolean => grammarLoader(concept, [written], measures) !== undefined;
     assert.deepEqual(
       ['servers>=4; lastMove.share < 50%', 'joins', 'algorithm=ring', 'servers=1 or servers=2'].map(loads),

@@ -4,7 +4,7 @@ import { rootFor } from '../../../story/text/measures.ts';
 import { startRun } from '../../../story/story.ts';
 import { momentOf } from '../../../story/moment.ts';
 import type { Story, StoryRun } from '../../../story/story.ts';
-import type { Settler } from '../../../story/figure/settle.ts';
+import { settleAtOnce } from '../../../story/figure/settle.ts';
 
 export interface Wish {
   /** Counts the events of a type, such as `raft.leader`, or reads a readout, such as `lastMove.share`. */
@@ -81,10 +81,10 @@ type Results = Generator<{ readonly tried: number; readonly found: Found | null 
  *
  * @param story - With ids as targets.
  */
-export function* seedsOf(story: Story, wish: Wish, from: number, settler?: Settler): Results {
+export function* seedsOf(story: Story, wish: Wish, from: number): Results {
   for (let seed = from; ; seed += 1) {
     const seeded = { ...story, recipe: { ...story.recipe, seed: String(seed) } };
-    const timeMs = whenMet(settler?.(seeded)(() => true) ?? seeded, wish);
+    const timeMs = whenMet(settleAtOnce(seeded), wish);
     yield { tried: seed, found: timeMs === null ? null : { seed, timeMs } };
   }
 }

@@ -2,7 +2,6 @@
 import type { Diagram } from '../../../document/source/diagram.ts';
 import { seedsOf, whenMet } from './run-seeds.ts';
 import type { Found, Wish } from './run-seeds.ts';
-import { loadSettler } from '../../../story/figure/settle.ts';
 import { duration } from '../../../story/markup/write-markup.ts';
 import { startRun, storyLength } from '../../../story/story.ts';
 import { entryOf } from '../../../story/text/measures.ts';
@@ -49,7 +48,7 @@ async function completed(wish: OpenWish, diagram: Diagram): Promise<Wish> {
     throw new Error(
       `The story ends at ${duration(endMs)}, before ${duration(byMs)}. Search until an earlier time, or set a later until.`,
     );
-  const measures: Measures = (await concept.measures?.()) ?? {};
+  const measures: Measures = concept.measures ?? {};
   if (wish.of === 'event' || measures[entryOf(wish.name, measures) ?? ''] !== 'name') return { ...wish, byMs };
   const { state } = startRun(story).timeline;
   const { target } = withIds({ action: '', target: String(wish.value) }, concept.nodes(state), story.nameOf.at(state));
@@ -61,7 +60,7 @@ export async function searchSeeds(order: SeedOrder, send: (progress: SeedProgres
   const { text, figure, from, to } = order;
   const post = readPost(text);
   const diagram = await diagramOf(text, figure);
-  const { story, concept } = diagram;
+  const { story } = diagram;
   const wish = await completed(order.wish, diagram);
 
   /** A seed can also move the end of the story, so a match counts only if it holds in the text that the author gets. */
@@ -75,7 +74,7 @@ export async function searchSeeds(order: SeedOrder, send: (progress: SeedProgres
 
   let matches = 0;
   let sentMs = -Infinity;
-  for (const { tried, found } of seedsOf(story, wish, from, await loadSettler(concept))) {
+  for (const { tried, found } of seedsOf(story, wish, from)) {
     const match = found ? await confirm(tried) : undefined;
     const isLast = (match && ++matches === mostMatches) || tried >= to;
     if (!match && !isLast && performance.now() - sentMs < everyMs) continue;

@@ -55,7 +55,7 @@ export class StepAnswers<Config extends object, State> {
     const authored = authoredOf(this.#session);
     const { plan, endMs, concept } = authored;
     const story = authored.story as unknown as Story;
-    this.#measures = (await concept.measures?.()) ?? {};
+    this.#measures = concept.measures ?? {};
     const read = steps.flatMap((step, at) => {
       if (!hasAnswers(step)) return [];
       const planned = plan.steps[at]!;

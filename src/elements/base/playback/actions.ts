@@ -20,6 +20,7 @@ import type { SessionState } from './session.contract.ts';
 import type { KeyIn, StringId } from '../../../languages/words.ts';
 import { loadPart } from '../page/load-part.ts';
 import { freePlayAfter } from '../../../story/run/free-play.ts';
+import { isChoice } from '../../../story/run/yielding.ts';
 
 /** Maximum length of a rejection reason, in characters. */
 const longestReason = 300;
@@ -100,6 +101,8 @@ export class Actions<Config extends object, State> {
       reason: language.text(`refused.${why}`),
     });
     if (this.#session.halted) return refused('stopped');
+    // Any other action of a reader ends the story, and so needs no rehearsal.
+    if (by !== 'user' || isChoice({ action })) this.#session.figure.finishRehearsal();
     if (by === 'user' && this.#session.clock.underway) {
       this.#session.clock.afterSeek(() => this.act(action, target, args, by));
       return { ok: true };
@@ -193,7 +196,7 @@ export class Actions<Config extends object, State> {
   startHealthy(): void {
     const session = this.#session;
     const from = session.nowMs;
-    session.restart();
+    session.rewind();
     const { run, clock, figure } = session;
     run.restart({ ...run.recipe, actions: [] });
     for (const name of schedulingSettings.filter((each) => Number.isFinite(run.settings[each])))

@@ -5,7 +5,7 @@ import { repeatable, withScripted } from '../../../story/markup/script.ts';
 import { recipeEnd, startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
 import type { SessionState } from './session.contract.ts';
-import { loadPart } from '../page/load-part.ts';
+import { settle } from '../../../story/figure/settle.ts';
 
 export interface Authored<Config extends object, State> extends Outline<Config, State> {
   /** The story is a saved run that the page has opened, and has none of the markup's actions. */
@@ -52,7 +52,6 @@ export async function settledOf<Config extends object, State>(
   authored: Authored<Config, State>,
 ): Promise<Authored<Config, State>> {
   if (!authored.recipe.waits) return authored;
-  const { settle } = await loadPart(() => import('../../../story/figure/settle.ts'));
   if (!settled.has(authored.story)) settled.set(authored.story, settle(authored.story));
   const story = (await settled.get(authored.story)) as Story<Config, State>;
   return { ...placedOutline(authored, story.recipe), story };

@@ -38,7 +38,7 @@ export interface Clock {
   /** Resets to time 0. A saved run stays loaded. */
   reset(): void;
   /**
-   * Plays the story again from its opening, without the reader's actions.
+   * Plays the story again from its opening, without what the reader has done since. A saved run keeps its actions.
    *
    * @param still - What to show instead with reduced motion.
    */

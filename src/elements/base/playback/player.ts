@@ -166,8 +166,6 @@ export class Player implements Clock, Playable {
   replay(still: 'opening' | 'outcome'): void {
     const session = this.#session;
     const { reduced } = this.#context.preferences;
-    // A saved run would keep its reader's actions.
-    if (session.restored && session.touched) session.restart();
     this.reset();
     const { span, stops } = session.figure;
     const stillMs = still === 'opening' ? stops[0] : (span?.endMs ?? session.storyMs);

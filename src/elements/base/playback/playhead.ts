@@ -6,6 +6,7 @@ import type { EventReporter } from './event-reporter.ts';
 import { Seeking } from './seeking.ts';
 import type { AnySessionState } from './session.contract.ts';
 import { runViewCommand } from './view-commands.ts';
+import { isWritten } from '../../../story/run/timing.ts';
 
 type Reports = Pick<EventReporter<object, unknown>, 'report'>;
 
@@ -68,7 +69,8 @@ export class Playhead {
 
   /** Postpones a step that has to wait for a seek, and returns the time to report for it. Null if it can run now. */
   deferStep(n: number, by: PlayedBy, toMs?: number): number | null {
-    const { clock } = this.#session;
+    const { clock, figure } = this.#session;
+    figure.finishRehearsal();
     const step = (): void => void this.#session.clock.step(n, by, toMs);
     if (by === 'user' && clock.underway) {
       clock.afterSeek(step);
@@ -84,9 +86,16 @@ export class Playhead {
     return arrival;
   }
 
+  /** Whether the run has an action that playback would not reach if it stopped where the story ends. */
+  get outlastsStory(): boolean {
+    const { run, touched, storyMs, figure } = this.#session;
+    const endMs = Math.min(storyMs, figure.span?.endMs ?? Infinity);
+    return touched || run.actions.some((action) => !isWritten(action) && action.timeMs >= endMs);
+  }
+
   /** Seeks to the time of a saved run that has just replaced the previous run. */
   enter(timeMs: number, from: number, patient?: boolean): void {
-    this.isExtended = this.#session.touched || timeMs > this.#session.storyMs;
+    this.isExtended = this.outlastsStory || timeMs > this.#session.storyMs;
     void this.go(timeMs, undefined, patient);
     this.emitSeek(from);
   }

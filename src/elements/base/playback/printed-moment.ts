@@ -43,6 +43,7 @@ export function goToKeyMoment<Config extends object, State>(
 ): (() => void) | undefined {
   const { stepDriver, playhead, clock } = session;
   if (session.leader || session.restored) return undefined;
+  session.figure.finishRehearsal();
   if (session.steps.length > 0) {
     const { index } = stepDriver;
     if (scene !== 'hidden' && (index > 0 || session.touched || session.varied)) return undefined;

@@ -76,6 +76,8 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly hasRun: boolean;
   /** The run is a saved one, not the one that the markup describes. */
   readonly restored: boolean;
+  /** The saved run that is the diagram's story. It outlasts a reader's search or choice, but not a change of markup. */
+  savedStory: { readonly recipe: StagedRecipe; readonly isAuthors: boolean } | undefined;
   /** A reader has changed the story with a slider, a switch or a choice in the menu. */
   readonly varied: boolean;
   /** Set if the run is one that a search found. */
@@ -109,7 +111,9 @@ export interface SessionState<Config extends object, State> extends Markup, View
   inForce(name: string): SettingValue;
   /** Replaces the run, if it has been built, with the one that the markup describes now, at time 0. */
   restart(): void;
-  /** Like `restart`, but keeps a saved run, unless a search found it. */
+  /** Like `restart`, for a reader's choice. It returns to the saved story if that has what they have chosen. */
+  restartFor(hasChoice: (saved: StagedRecipe) => boolean): void;
+  /** Like `restart`, but keeps a saved run, unless a reader's search found it. */
   rewind(): void;
   /** Keeps errors of a model or concept from reaching the page: it halts the run and reports how to reproduce the error. */
   guard<Result>(work: () => Result): Result | undefined;

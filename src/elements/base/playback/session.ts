@@ -79,6 +79,11 @@ export class Session<Config extends object, State> implements SessionState<Confi
   readonly #player: Player;
   #following: { readonly leader: AnySession; readonly clock: Clock } | null = null;
   #run: Run<Config, State> | null = null;
+  /** What the run was when it was restored, because a reader can start over without its actions. */
+  #restoredRecipe: StagedRecipe | undefined;
+  savedStory: SessionState<Config, State>['savedStory'];
+  /** Set while a saved run is loading that is about to replace this one. */
+  incoming: Promise<unknown> | undefined;
   /** Called for every state that the run passes through. */
   onInstant: (() => void) | undefined;
   halted = false;
@@ -271,19 +276,30 @@ export class Session<Config extends object, State> implements SessionState<Confi
     if (this.hasRun) this.#startOver(() => this.#newRun());
   }
 
+  restartFor(hasChoice: (saved: StagedRecipe) => boolean): void {
+    this.#startOver(() => this.#newStory(hasChoice));
+  }
+
   rewind(): void {
     this.#startOver(() => {
-      if (!this.restored || this.violation) return this.#newRun();
+      if (this.violation) return this.#newStory(() => true);
+      if (!this.restored) return this.#newRun();
       this.#revive();
-      this.guard(() => this.#run?.restart());
+      this.guard(() => this.#run?.restart(this.figure.withTiming(this.#restoredRecipe!)));
     });
+  }
+
+  #newStory(isWanted: (saved: StagedRecipe) => boolean): void {
+    const saved = this.savedStory;
+    this.#newRun();
+    if (saved && isWanted(saved.recipe)) this.#adopt(saved.recipe, saved.isAuthors);
   }
 
   #startOver(replaceRun: () => void): void {
     this.playhead.seeking.leave();
     replaceRun();
     this.stepDriver.leave();
-    this.playhead.isExtended = false;
+    this.playhead.isExtended = this.restored && this.playhead.outlastsStory;
     this.pacer.wake();
     this.#context.changes.emit('restart');
   }
@@ -363,6 +379,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   edit(write: () => void): void {
     this.edition += 1;
     this.reader.clear();
+    this.savedStory = undefined;
     this.markup.close();
     this.#revive();
     this.#run = null;
@@ -384,18 +401,32 @@ export class Session<Config extends object, State> implements SessionState<Confi
   /** Replaces the current run with a saved one. */
   restore(recipe: StagedRecipe, timeMs: number, isAuthors = false): void {
     const from = this.hasRun ? this.nowMs : 0;
-    const adopted = this.markup.adopt(recipe, isAuthors);
-    this.#run = new Run(
-      this.concept,
-      this.settings.specs,
-      this.#withTelling({ ...adopted, fixed: this.settings.fixed }),
-    );
-    this.#run.watch(() => this.onInstant?.());
+    this.#adopt(recipe, isAuthors);
     this.playhead.enter(timeMs, from);
+  }
+
+  #adopt(recipe: StagedRecipe, isAuthors: boolean): void {
+    const adopted = this.markup.adopt(recipe, isAuthors);
+    this.#restoredRecipe = this.#withTelling({ ...adopted, fixed: this.settings.fixed });
+    this.#run = new Run(this.concept, this.settings.specs, this.#restoredRecipe);
+    this.#run.watch(() => this.onInstant?.());
+  }
+
+  /** Set until the run is loaded, rehearsed and at its time. Whatever can wait for that does so before it reads the run. */
+  get pending(): Promise<void> | undefined {
+    const { figure, playhead } = this;
+    // A setting that was just written would start its rehearsal only with the next render.
+    figure.hostUpdate();
+    const work = this.incoming ?? figure.settling ?? (playhead.seeking.underway && playhead.seeking.arrived());
+    if (work) return work.then(() => this.pending);
+    // A diagram that is not on a page has no rehearsal in the background.
+    figure.finishRehearsal();
+    return undefined;
   }
 
   /** Replaces a saved run with the one that the settings describe. */
   unrestore(): void {
+    this.savedStory = undefined;
     if (!this.restored) return;
     const from = this.nowMs;
     this.restart();

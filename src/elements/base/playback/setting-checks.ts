@@ -7,6 +7,7 @@ import type { Phrase } from '../../../story/text/strings.ts';
 import type { DiagramContext } from '../context.ts';
 import type { SessionState } from './session.contract.ts';
 import { loadPart } from '../page/load-part.ts';
+import { isOnlyRecording } from '../../../story/settings/saved-tag.ts';
 
 export class SettingChecks<Config extends object, State> implements ReactiveController {
   readonly #context: DiagramContext;
@@ -60,9 +61,6 @@ export class SettingChecks<Config extends object, State> implements ReactiveCont
       );
     report(settings.textOf('fault') ? inFault() : null, 'fault');
     report(concept.scripted?.ignored(settings.written.values), 'ignored', true);
-    report(
-      concept.validate?.(values, (name) => settings.textOf(name)),
-      'system',
-    );
+    report(isOnlyRecording(settings) ? null : concept.validate?.(values, (name) => settings.textOf(name)), 'system');
   }
 }

@@ -124,7 +124,8 @@ export class WhatIf<Config extends object, State> {
     const question = this.#playsSubject ? this.#question : undefined;
     const isOnSwitch = question?.name === name && question.values.includes(value) && !question.changesSubject;
     session.markup.retell({ name, values, isOnSwitch });
-    session.restart();
+    const chosen = Object.entries({ ...session.reader.retelling?.values, ...values });
+    session.restartFor((saved) => chosen.every(([each, its]) => saved.settings[each] === its));
     session.clock.replay('outcome');
     fire(host, 'ds-change', { name, value });
     return true;

@@ -1,10 +1,9 @@
 /** The parts of a live diagram's story that exports need. */
 import type { Readouts } from '../../../story/concept.ts';
-import { loadConditions } from '../../../story/figure/conditions.ts';
+import { conditionsOf } from '../../../story/figure/conditions.ts';
 import { rehearse } from '../../../story/figure/rehearse.ts';
 import { withNotesForAnyRun } from '../../../story/settings/retelling.ts';
 import type { TimedChildren } from '../../../story/markup/timed-children.ts';
-import { isReaders } from '../../../story/run/yielding.ts';
 import { loadCaptions } from '../../../story/still/captions.ts';
 import type { FilmSource } from '../../../story/still/film.ts';
 import { loadChosenFacts } from '../../../story/still/readouts.ts';
@@ -26,20 +25,17 @@ export async function withNarration<Config extends object, State>(
     return isRetold ? withNotesForAnyRun(written) : written;
   };
   const { notes } = placedChildren(childrenAt(), story.recipe.timing);
-  const rehearsal = figure.isFigure ? await rehearse(session, story, await loadConditions(concept)) : null;
+  const rehearsal = figure.isFigure ? await rehearse(session, story, conditionsOf(concept)) : null;
   const captionAt = await loadCaptions(source.story, {
     notes,
     // A `<ds-value>` in a note shows the value of each frame, not the one that is on screen.
     textOf: (note, moment) => childrenAt(concept.readouts(moment)).notes[notes.indexOf(note)]?.text ?? '',
     rehearsal,
   });
-  // The captions of a figure or a built-in story do not describe what follows a reader's action.
-  const hasOwnCaptions = !rehearsal && notes.length > 0;
-  const leftMs = hasOwnCaptions ? Infinity : (recipe.actions.find(isReaders)?.timeMs ?? Infinity);
   return {
     ...source,
     story: { ...source.story, recipe: { ...recipe, paces: rehearsal?.paces } },
-    captionAt: (moment) => (moment.nowUs / 1000 < leftMs ? captionAt(moment) : ''),
+    captionAt,
     factsAt: await loadChosenFacts(session, story),
   };
 }

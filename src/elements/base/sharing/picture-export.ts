@@ -48,8 +48,8 @@ export class PictureExport<Config extends object, State> {
   async toImage(options: ImageOptions): Promise<Blob> {
     const wording = loadWording(this.#context.settings.values, loadPart);
     if (wording) await wording;
-    if (this.#session.figure.settling) await this.#session.figure.settling;
-    if (this.#session.clock.underway) await this.#session.playhead.seeking.arrived();
+    const { pending } = this.#session;
+    if (pending) await pending;
     const { type = 'png' } = options;
     if (type !== 'png' && type !== 'svg') throw new RangeError('toImage({type}) is "png" or "svg"');
     const { host } = this.#context;
@@ -76,7 +76,8 @@ export class PictureExport<Config extends object, State> {
 
   /** Exports part of the run as a clip, without affecting playback. */
   async toClip(options: ClipOptions): Promise<Blob> {
-    if (this.#session.figure.settling) await this.#session.figure.settling;
+    const { pending } = this.#session;
+    if (pending) await pending;
     const source = this.#sourceFor(this.#lookFor('toClip', options));
     const { recordClip } = await loadPart(() => import('./clip.ts'));
     const look = await this.#grown(source.look, options);

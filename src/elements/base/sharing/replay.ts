@@ -1,12 +1,14 @@
 /** Puts a saved run in the place of a diagram's own, and reports if it ends differently. */
 import { excerpt } from '../../../models/kernel/grammar.ts';
-import { readSnapshot, type SavedRun } from '../../../story/run/read-snapshot.ts';
+import { askedTime, readSnapshot, type SavedRun } from '../../../story/run/read-snapshot.ts';
 import type { StagedRecipe } from '../../../story/run/recipe.ts';
 import { savedRunMessage } from '../../../story/run/saved-run-message.ts';
 import { version } from '../../../story/version.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';
 import type { Session } from '../playback/session.ts';
+
+export type Origin = 'link' | 'src' | 'script';
 
 export class Replay<Config extends object, State> {
   readonly #context: DiagramContext;
@@ -17,8 +19,12 @@ export class Replay<Config extends object, State> {
     this.#session = session;
   }
 
-  /** Replaces the current run with a saved one, and returns the parsed run. */
-  async open(snapshot: unknown, from: 'link' | 'src' | 'script', timeMs?: number): Promise<SavedRun> {
+  /**
+   * Replaces the current run with a saved one, and returns the parsed run.
+   *
+   * @param isWanted - Asked after each wait, because another run may have been opened meanwhile.
+   */
+  async open(snapshot: unknown, from: Origin, isWanted: () => boolean): Promise<SavedRun | undefined> {
     const { host, problems } = this.#context;
     const session = this.#session;
     const read = () =>
@@ -26,8 +32,9 @@ export class Replay<Config extends object, State> {
     let saved = read();
     const coming = session.concept.loadDependencies?.(saved.recipe.settings);
     if (coming) await coming;
+    if (!isWanted()) return undefined;
     if (from === 'src') {
-      session.markup.useSavedTag(saved.tagSettings);
+      session.markup.useSavedTag(saved.savedTag);
       // A run takes its names and its picture from the tag, which has just changed.
       saved = read();
     }
@@ -35,13 +42,26 @@ export class Replay<Config extends object, State> {
     if (recipe.violation) {
       const { captioned } = await loadPart(() => import('../search/search.ts'));
       recipe = await captioned({ ...this.#session.story, recipe });
+      if (!isWanted()) return undefined;
     }
     // A reader's search opens its result as a script does.
     const isAuthors = from === 'src' || (from === 'script' && !recipe.violation);
-    this.#session.restore(recipe, timeMs ?? saved.timeMs, isAuthors);
+    if (isAuthors || !recipe.violation) session.savedStory = { recipe, isAuthors };
+    session.restore(recipe, (from === 'src' ? askedTime(session.settings) : undefined) ?? saved.timeMs, isAuthors);
     this.#noteVersion(saved.version);
     problems.clear('replay');
     return saved;
+  }
+
+  /** A tag with `src` plays on if it asks for another moment than the saved one, or for a loop. */
+  pauseAsSaved({ isPaused }: SavedRun, from: Origin): void {
+    const { settings, clock } = this.#session;
+    const isOverruled = from === 'src' && (askedTime(settings) !== undefined || settings.get('loop') === true);
+    if (!isPaused || isOverruled) return;
+
+    clock.pause('author');
+    // A diagram that has not started yet reads the attribute when it does.
+    this.#context.host.toggleAttribute('paused', true);
   }
 
   /** Reports why a replay did not reach the state that was saved. */

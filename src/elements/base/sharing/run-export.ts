@@ -6,6 +6,7 @@ import { idInUrl, linkTo } from './permalink.ts';
 import { snapshotCode, snapshotText, takeSnapshot } from '../../../story/run/snapshot.ts';
 import type { Snapshot } from '../../../story/run/snapshot.ts';
 import { tagToSave } from '../../../story/settings/saved-tag.ts';
+import type { SavedTag } from '../../../story/settings/saved-tag.ts';
 
 export class RunExport<Config extends object, State> {
   readonly #context: DiagramContext;
@@ -16,25 +17,36 @@ export class RunExport<Config extends object, State> {
     this.#session = session;
   }
 
-  snapshot(): Snapshot {
-    const { clock, run } = this.#session;
+  /** These methods are synchronous, so they do at once what the diagram would do in the background. */
+  #catchUp(): void {
+    const { clock, figure } = this.#session;
+    figure.finishRehearsal();
+    // Only a flowchart whose parser is still loading cannot be rehearsed.
+    if (figure.isUnrehearsed && !this.#session.hasRun)
+      throw new Error('the diagram is still loading; await its ready promise first');
     clock.finishSeek();
+  }
+
+  snapshot(): Snapshot {
+    this.#catchUp();
+    const { clock, run } = this.#session;
     return takeSnapshot({
       concept: this.#session.concept,
       tag: this.#context.host.localName,
-      tagSettings: this.#tagSettings,
+      savedTag: this.#savedTag,
       specs: this.#context.settings.specs,
       recipe: run.recipe,
       chosen: Object.keys(this.#session.markup.retelling?.values ?? {}),
       actions: run.actions,
       timeMs: this.#session.nowMs,
+      isPaused: !clock.playing,
       branch: run.branch,
       hash: run.timeline.hash(),
     });
   }
 
   /** Undefined for a recording that its tag does not describe, such as an imported trace. */
-  get #tagSettings(): Snapshot['tagSettings'] {
+  get #savedTag(): SavedTag | undefined {
     const { markup, step, settings } = this.#session;
     if (settings.lead === 'run') return undefined;
 
@@ -42,14 +54,13 @@ export class RunExport<Config extends object, State> {
     // A file has no reading steps to choose its picture.
     for (const name of ['picture', 'hide', 'follow', 'trail'] as const)
       if (step?.[name] !== undefined) written.writeValue(name, step[name]);
-    return tagToSave(written);
+    return tagToSave(written, markup.authored);
   }
 
   /** Throws a `RangeError` for an unsupported format. */
   toText(format: string): string {
-    const { clock } = this.#session;
     const { exports } = this.#session.concept;
-    clock.finishSeek();
+    this.#catchUp();
     const write = exports?.get(format);
     if (write) return write(this.#session.state);
     if (format !== 'ds-json')
@@ -73,8 +84,7 @@ export class RunExport<Config extends object, State> {
 
   async toHtml(isSource = false, hasScript = true): Promise<string> {
     const { markupOf } = await loadPart(() => import('./run-markup.ts'));
-    await this.#session.figure.settling;
-    await this.#session.playhead.seeking.arrived();
+    await this.#session.pending;
     return markupOf(this.#context, this.#session, isSource, hasScript);
   }
 }

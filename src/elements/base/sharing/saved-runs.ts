@@ -1,12 +1,13 @@
 /** Loads saved runs from the page URL, the `src` file or a script. */
 import type { ReactiveController } from 'lit';
-import { loadPart } from '../page/load-part.ts';
+import { loadPart, PartUnavailable } from '../page/load-part.ts';
 import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { linkedRun } from './permalink.ts';
 import type * as Replaying from './replay.ts';
 import type { Session } from '../playback/session.ts';
 import { message, errorMessage } from '../../../story/text/message.ts';
+import type { SavedRun } from '../../../story/run/read-snapshot.ts';
 
 /** Few pages open a saved run, so this code loads on demand. From then on, a run is replaced synchronously. */
 let replaying: typeof Replaying | undefined;
@@ -33,9 +34,14 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   readonly #session: Session<Config, State>;
   /** The run that the page's URL had for this diagram when it was last read. Undefined until then. */
   #linked: string | null | undefined;
+  /** The page's URL at that time. */
+  #address = '';
   /** Settles once the run in the address that the page opened with has replaced the diagram's own. */
   openingLink: Promise<void> | undefined;
   #source = '';
+  /** The requests to open a run are numbered, so that a slow one cannot replace the run of a later one. */
+  #requests = 0;
+  #opened = 0;
   #loading: AbortController | null = null;
 
   constructor(context: DiagramContext, session: Session<Config, State>) {
@@ -47,10 +53,12 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     if (this.#linked === undefined)
       this.openingLink = this.#readAddress().finally(() => (this.openingLink = undefined));
     addEventListener('hashchange', this.#readAddress);
+    addEventListener('popstate', this.#revisit);
   }
 
   hostDisconnected(): void {
     removeEventListener('hashchange', this.#readAddress);
+    removeEventListener('popstate', this.#revisit);
   }
 
   hostUpdated(): void {
@@ -62,21 +70,32 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     return this.#loading !== null;
   }
 
+  /** Following the link that the page is already at fires no `hashchange`. */
+  readonly #revisit = (event: Event): void => {
+    if (!this.#linked || location.href !== this.#address) return;
+    this.#linked = null;
+    void this.#readAddress(event);
+  };
+
   /** Replays this element's run from the page URL, unless it has already done so, and leads the reader to it. */
-  readonly #readAddress = async (hashChange?: Event): Promise<void> => {
+  readonly #readAddress = async (navigation?: Event): Promise<void> => {
     const { host, problems } = this.#context;
     const before = this.#linked;
     this.#linked = null;
+    this.#address = location.href;
     try {
       const linked = (this.#linked = linkedRun(host));
       if (linked === null || linked === before) return;
       problems.clear('address');
-      if (hashChange || isNewVisit()) scrollToDiagram(host);
-      if (!replaying) await loadReplaying();
-      const replay = this.#replay;
-      // The address may have changed again while that code loaded.
-      if (linked === this.#linked) void replay.judge(await replay.open(linked, 'link'));
+      if (navigation || (before === undefined && isNewVisit())) scrollToDiagram(host);
+      // The address may change again while the code loads.
+      const opening = this.#open(linked, 'link', ++this.#requests, () => linked === this.#linked);
+      this.#present(await this.#expect(opening), 'link');
     } catch (error) {
+      if (error instanceof PartUnavailable) {
+        this.#linked = null;
+        addEventListener('online', () => void this.#readAddress(), { once: true });
+      }
       problems.report('address', {
         code: 'bad-source',
         topic: 'address',
@@ -104,7 +123,9 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     const loading = (this.#loading = new AbortController());
     const { signal } = loading;
     this.#context.updates.ask();
-    loadPart(() => import('../../../story/run/recorded-run.ts'))
+    const request = ++this.#requests;
+    const isWanted = (): boolean => !signal.aborted;
+    const work = loadPart(() => import('../../../story/run/recorded-run.ts'))
       .then(({ fetchSource }) =>
         Promise.all([
           fetchSource(address, this.#context.host.ownerDocument.baseURI, signal, this.#session.concept.imports),
@@ -112,12 +133,9 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
         ]),
       )
       .then(async ([run]) => {
-        const replay = this.#replay;
-        const { settings } = this.#context;
-        const timeMs = settings.textOf('time') === null ? undefined : Number(settings.get('time'));
-        if (signal.aborted) return;
-        const saved = await replay.open(run, 'src', timeMs);
-        void replay.judge(linked ? await replay.open(linked, 'link').catch(() => saved) : saved);
+        const file = await this.#open(run, 'src', request, isWanted);
+        const link = linked && (await this.#open(linked, 'link', request, isWanted).catch(() => undefined));
+        this.#present(link || file, link ? 'link' : 'src');
       })
       .catch((error: unknown) => {
         if (signal.aborted) return;
@@ -140,6 +158,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
         this.#loading = null;
         this.#context.updates.ask();
       });
+    void this.#expect(work);
   }
 
   #leaveSource(): void {
@@ -149,10 +168,40 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
 
   /** Resolves to true if the state matches the saved hash. Rejects with a `TypeError` for the wrong tag or format. */
   async restore(snapshot: unknown): Promise<boolean> {
+    const session = this.#session;
+    const request = ++this.#requests;
+    const saved = await this.#expect(this.#open(snapshot, 'script', request));
+    if (!saved || request !== this.#opened) return false;
+    this.#replay.pauseAsSaved(saved, 'script');
+    await session.playhead.seeking.arrived();
+    const isSame = session.run.timeline.hash() === saved.hash;
+    await session.pending;
+    return isSame && request === this.#opened;
+  }
+
+  /** Resolves to undefined if a later request was quicker. */
+  async #open(snapshot: unknown, from: Replaying.Origin, request: number, isWanted = (): boolean => true) {
     if (!replaying) await loadReplaying();
-    const { hash } = await this.#replay.open(snapshot, 'script');
-    await this.#session.playhead.seeking.arrived();
-    return this.#session.run.timeline.hash() === hash;
+    return this.#replay.open(snapshot, from, () => {
+      if (isWanted()) this.#opened = Math.max(this.#opened, request);
+      return isWanted() && request === this.#opened;
+    });
+  }
+
+  #present(saved: SavedRun | undefined, from: Replaying.Origin): void {
+    if (!saved) return;
+    this.#replay.pauseAsSaved(saved, from);
+    void this.#replay.judge(saved);
+  }
+
+  /** Tells the session that its run is about to be replaced. */
+  #expect<Result>(work: Promise<Result>): Promise<Result> {
+    const session = this.#session;
+    const incoming = Promise.allSettled([session.incoming, work]).then(() => {
+      if (session.incoming === incoming) session.incoming = undefined;
+    });
+    session.incoming = incoming;
+    return work;
   }
 
   /** Call it once `replaying` has loaded. */

@@ -32,7 +32,7 @@ const everyMs = 250;
 type ReadoutSource = Diagram & {
   readonly readouts: Readouts;
   readoutsAt(ms: number): Promise<Readouts>;
-  measures(): Promise<Measures>;
+  readonly measures: Measures;
   readonly nameOf: DisplayNames;
   idOf(name: string): string;
   readonly engine?: { readonly session: { readChildren(): void }; readonly context: { readonly changes: Changes } };
@@ -94,7 +94,6 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
     // Update synchronously after a seek, since callers that await it read the value next.
     ({ type }) => (type === 'ds-seek' ? this.#look() : this.#soon()),
   );
-  #measures: Measures | null = null;
   #said: string | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #lastLook = -Infinity;
@@ -147,7 +146,6 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
   /** Called when the linked diagram changes or is removed. */
   #meant(): void {
     const diagram = this.#diagram;
-    this.#measures = null;
     this.#stopListening?.();
     // An edit fires no event unless it moves the playhead.
     this.#stopListening = diagram?.engine?.context.changes.listen((change) => {
@@ -159,15 +157,8 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
       this.#say(null);
       return;
     }
-    diagram.measures().then(
-      (measures) => {
-        if (diagram !== this.#diagram) return;
-        this.#measures = measures;
-        this.#look();
-      },
-      // Keep the fallback text.
-      () => undefined,
-    );
+    // The diagram may be in the middle of connecting.
+    queueMicrotask(() => this.#look());
   }
 
   #complain(about: 'for' | 'name' | 'end', phrase: Phrase | null): void {
@@ -197,8 +188,8 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
 
   #look(): void {
     const diagram = this.#diagram;
-    const measures = this.#measures;
-    if (!diagram || !measures || !this.isConnected) return;
+    if (!diagram || !this.isConnected) return;
+    const { measures } = diagram;
     const look = (this.#lastLook = performance.now());
     this.#complain('end', unclosedValue(this));
     const name = this.name.trim();
@@ -237,7 +228,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
 
   #format(readouts: Readouts): string | null {
     const diagram = this.#diagram;
-    const measures: Measures = this.#measures ?? {};
+    const measures: Measures = diagram?.measures ?? {};
     const name = this.name.trim();
     const entry = entryOf(name, measures);
     const unit = entry && measures[entry];

@@ -106,7 +106,7 @@ function press(step: Step, row: Row, story: Story, run: StoryRun, pressed: Press
 export async function resultsOf(step: Step, row: Row): Promise<Shown[]> {
   const slider = sliderOf(step, row);
   const variants = slider ? await variantsOf(step.diagram, slider) : [[undefined, step.diagram.story] as const];
-  const measures = (await step.diagram.concept.measures?.()) ?? {};
+  const measures = step.diagram.concept.measures ?? {};
   return variants.flatMap(([value, story]) =>
     sequencesOf(step, row).map((presses): Shown => {
       const run = startRun(story);

@@ -7,7 +7,7 @@ import { pick } from '../../../../src/models/kernel/testing.ts';
 import type { ProtocolState } from '../../../../src/models/protocol/state.ts';
 import type { ProtocolMessage } from '../../../../src/models/protocol/types.ts';
 import { captionIndex } from '../../../../src/story/text/choose-caption.ts';
-import { loadConditions } from '../../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../../src/story/figure/conditions.ts';
 import { momentOf } from '../../../../src/story/moment.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../../src/story/story.ts';
@@ -61,7 +61,7 @@ describe('<ds-checkout>', () => {
       for (const more of ['', 'key="try"', 'key="none"', 'keep-note="memory"', 'on-failure="stop"', 'retries="0"']) {
         const { story } = await readDiagram(diagramsIn(parse(`<ds-checkout id="any" scenario="${name}" ${more}>`))[0]!);
         const [run, sent] = [startRun(story), new Map<string, ProtocolMessage>()];
-        const conditions = await loadConditions(story.concept);
+        const conditions = conditionsOf(story.concept);
         const captions = (scenario.figure?.captions ?? []).map((each) => ({ untilMs: Infinity, ...each }));
         for (let ms = 10; ms < 1600; ms += 25) {
           run.seek(ms);

@@ -36,7 +36,7 @@ import { scenarioFor } from '../../../../src/models/kernel/scenario.ts';
 import { noteAt, noteText } from '../../../../src/story/text/choose-caption.ts';
 import { offeredActions } from '../../../../src/story/action-spec.ts';
 import { captionIndex } from '../../../../src/story/text/choose-caption.ts';
-import { loadConditions } from '../../../../src/story/figure/conditions.ts';
+import { conditionsOf } from '../../../../src/story/figure/conditions.ts';
 import type { Conditions } from '../../../../src/story/figure/conditions.ts';
 import type { Span } from '../../../../src/story/figure/span.ts';
 import type { Caption } from '../../../../src/story/markup/timed-children.ts';
@@ -97,7 +97,7 @@ const specsOf = ({ settings, scenarios }: AnyConcept): ReadonlyMap<string, Setti
 /** Adds a concept's English strings, and loads its conditions. */
 export async function learnWords(concept: AnyConcept): Promise<AnyConcept> {
   addStrings('en', { ...commonWords, ...concept.strings });
-  return { ...concept, conditions: await loadConditions(concept) };
+  return { ...concept, conditions: conditionsOf(concept) };
 }
 
 class Verifier {

@@ -41,6 +41,8 @@ export interface FigureState {
   holds(when: string | undefined): boolean;
   /** Lets it play although little of it is in view, because someone has asked for that. */
   insist(): void;
+  /** Gives the run its final times at once, for a caller that cannot wait for the rehearsal in the background. */
+  finishRehearsal(): void;
   /** Keeps the times that a story's waits have found, so that a replay has them at once. */
   remember(written: StagedRecipe, settled: StagedRecipe): void;
 }

@@ -47,7 +47,7 @@ export async function prepareSwitch(context: DiagramContext, session: FigureSess
     if (!loaded) return;
     const [name, value] = loaded.parameter.write(session.recipe.settings, loaded.values[position]!);
     session.reader.choice = { name, vary: (story) => loaded.vary(story, position) };
-    session.restart();
+    session.restartFor((saved) => loaded.positionIn(saved) === position);
     session.clock.replay('outcome');
     fire(context.host, 'ds-change', { name, value });
   }

@@ -1,5 +1,5 @@
 /** What a diagram needs for conditional captions, their pace and a switch. Only diagrams that have them load it. */
-import { loadConditions } from '../../../../story/figure/conditions.ts';
+import { conditionsOf } from '../../../../story/figure/conditions.ts';
 import { rehearse } from '../../../../story/figure/rehearse.ts';
 import { rehearsals } from '../../../../story/figure/rehearsals.ts';
 import { isFigure } from '../../../../story/figure/span.ts';
@@ -10,7 +10,8 @@ import { prepareSwitch } from './live-switch.ts';
 
 export async function prepareFigure(context: DiagramContext, session: FigureSession, isWanted: () => boolean) {
   const story = { ...session.story, recipe: toldRecipe(session) };
-  const [conditions, switchView] = await Promise.all([loadConditions(story.concept), prepareSwitch(context, session)]);
+  const conditions = conditionsOf(story.concept);
+  const switchView = await prepareSwitch(context, session);
   const rehearsal = isFigure(session) ? await rehearse(session, story, conditions, isWanted, rehearsals) : null;
   return { conditions, switchView, rehearsal };
 }

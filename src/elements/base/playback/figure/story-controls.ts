@@ -66,17 +66,13 @@ export class StoryControls<Config extends object, State> implements StoryView {
   /** Returns to the opening of a story, or to 0 in any other run. One that has ended or been left plays again. */
   reset(): void {
     const session = this.#session;
-    const { figure, clock, restored, touched, leader } = session;
-    const control = figure.switch ?? session.whatIf.switch;
+    const { figure, clock, touched, leader } = session;
     if (!this.isAtEnding && !this.isOffStory) {
       clock.reset();
       if (figure.span) void clock.seek(figure.span.openMs, undefined, true);
-    }
-    // The position of the switch outlasts the saved run that brought it.
-    else if (restored && touched && control && control.position >= 0) control.choose(control.position);
-    else {
+    } else {
       // The leader does not know of an action that only its follower took.
-      if (leader && touched) session.restart();
+      if (leader && touched) session.rewind();
       clock.replay('opening');
     }
   }

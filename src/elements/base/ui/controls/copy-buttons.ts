@@ -59,8 +59,7 @@ export class CopyButtons {
 
   async #copy(what: CopyFormat): Promise<void> {
     const view = this.#view;
-    // In a promise, a link that is refused takes the same path as markup that is.
-    const text = what === 'link' ? Promise.resolve().then(() => view.permalink()) : view.toHtml(what === 'source');
+    const text = what === 'link' ? view.menu.permalink() : view.toHtml(what === 'source');
     try {
       await toClipboard(text);
       this.#left = '';

@@ -98,7 +98,7 @@ describe('the diagram UI beyond the transport bar', () => {
   it('tells the reader why a run does not fit into a link', async () => {
     restore = asClipboard({ write: async ([item]) => void (await item!.getType('text/plain')) });
     const view = new RecordingView();
-    view.permalink = () => {
+    view.menu.permalink = async () => {
       throw new MessageError('saved-run.too-long-for-link');
     };
     const figure = await mount(view);

@@ -9,7 +9,6 @@ import type { ViewModel } from '../../view-model.ts';
 interface Diagram extends Element {
   toImage(options: ImageOptions): Promise<Blob>;
   toClip(options: ClipOptions): Promise<Blob>;
-  export(): string;
 }
 
 /** Files are viewed elsewhere, so their size does not depend on this screen. */
@@ -64,8 +63,7 @@ export class SaveButtons {
 
   readonly #saveRun = (event: Event): Promise<void> => {
     const diagram = diagramOf(event);
-    // In a promise, a run that is too large is reported as a picture that fails is.
-    const file = Promise.resolve().then(() => new Blob([diagram.export()], { type: 'application/json' }));
+    const file = this.#view.menu.savedRun().then((text) => new Blob([text], { type: 'application/json' }));
     return this.#download(diagram, 'json', file);
   };
 
