@@ -1,7 +1,7 @@
 /** Every write of the commands. A failure or Ctrl+C leaves no partial file, temporary file or empty new folder. */
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
-import { chmod, mkdir, open, readlink, realpath, rename, rm, rmdir, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, open, readlink, realpath, rename, rm, rmdir, stat, unlink, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import { getSystemErrorMap } from 'node:util';
@@ -99,7 +99,8 @@ async function stage(path, bytes, undo) {
   // Throws for a folder, or for a read-only file, which the rename would replace anyway.
   if (known) await writeFile(target, '', { flag: 'a' });
   await makeFolder(dirname(target), undo);
-  const fresh = join(dirname(target), `.ds-elements-${randomBytes(6).toString('hex')}.tmp`);
+  // The process id tells `leftovers.mjs` whether the file is still in use.
+  const fresh = join(dirname(target), `.ds-elements-${process.pid}-${randomBytes(6).toString('hex')}.tmp`);
   await writeNew(fresh, bytes, undo);
   if (known) await chmod(fresh, known.mode & 0o777);
   return () => replace(fresh, target);
@@ -135,11 +136,14 @@ export const create = (path, bytes) =>
     error.code === 'EEXIST' && error.syscall === 'open' ? false : Promise.reject(new Error(reasonOf(error))),
   );
 
-/** Also removes the folders below `root` that become empty. */
+const ignoreMissing = (error) => (/^(ENOENT|ENOTDIR)$/.test(error.code) ? undefined : Promise.reject(error));
+
+/** Also removes the folders below `root` that are then empty, even if the file or some of them are gone already. */
 export async function remove(path, root) {
-  await withReadableErrors(rm(path));
+  await withReadableErrors(unlink(path).catch(ignoreMissing));
   try {
-    for (let folder = dirname(path); folder.length > root.length; folder = dirname(folder)) await rmdir(folder);
+    for (let folder = dirname(path); folder.length > root.length; folder = dirname(folder))
+      await rmdir(folder).catch(ignoreMissing);
   } catch {
     // The folder has other files.
   }

@@ -9,6 +9,7 @@ import { join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { create, realPath, reasonOf, remove } from './files.mjs';
 import { glob } from './glob.mjs';
+import { removeLeftovers } from './leftovers.mjs';
 import { complain } from './terminal.mjs';
 
 const packageRoot = fileURLToPath(new URL('..', import.meta.url));
@@ -115,6 +116,7 @@ export const host = {
   glob,
   create,
   remove,
+  removeLeftovers,
   entries: (folder) => readdir(folder).catch(() => []),
   // Not resolved as a URL, which would read `%2e%2e` as `..`.
   readPackage: (path) => readFile(join(packageRoot, path)).catch(() => null),

@@ -52,8 +52,14 @@ export interface Host {
   glob(pattern: string): Promise<string[]>;
   /** Writes a new file, creating parent folders. Resolves to false if the path exists. */
   create(path: string, bytes: Uint8Array): Promise<boolean>;
-  /** Deletes a file, and the folders below `root` that this leaves empty. Both are as in `Entry.path`. */
+  /** Deletes a file if it exists, and the folders below `root` that are then empty. Both are as in `Entry.path`. */
   remove(path: string, root: string): Promise<void>;
+  /**
+   * Deletes the temporary files that a killed command has left in a folder, but not those of a running command.
+   *
+   * @param isDeep - Whether to search its subfolders too, except for hidden ones. Those that become empty are deleted.
+   */
+  removeLeftovers(folder: string, isDeep: boolean): Promise<void>;
   /** A file of this package, such as `cdn/ds-elements.js`. Null if there is none. */
   readPackage(path: string): Promise<Uint8Array | null>;
   /** Changes whenever this package is installed or built again. Null if it has not been built. */

@@ -45,6 +45,30 @@ describe('the real machine', () => {
     assert.deepEqual([signal, names()], ['SIGINT', []]);
   });
 
+  it('removes the temporary files of a killed command, but not those of a running one', async () => {
+    const { signal } = await run(`await machine.writeAll((function* () {
+      yield ['site/deep/a', 'a'];
+      process.kill(process.pid, 'SIGKILL');
+    })());`);
+    assert.deepEqual([signal, fs.readdirSync(`${space.root}/site/deep`).length], ['SIGKILL', 1]);
+    const { stderr } = await run(`import { execFileSync } from 'node:child_process';
+      const clean = "import { machine } from '${machineUrl}'; await (await machine.host()).removeLeftovers('site', true)";
+      await machine.writeAll((function* () {
+        yield ['site/b', 'b'];
+        execFileSync(process.execPath, ['--input-type=module', '-e', clean]);
+      })());`);
+    assert.deepEqual([stderr, fs.readdirSync(`${space.root}/site`)], ['', ['b']]);
+  });
+
+  it('removes an old temporary file whose process id is in use again, and no file of the author', async () => {
+    await run(`import fs from 'node:fs';
+      const old = '.ds-elements-' + process.ppid + '-0123456789ab.tmp';
+      for (const name of [old, '.ds-elements-0123456789ab.tmp', '.ds-elements-notes.tmp']) fs.writeFileSync(name, '');
+      fs.utimesSync(old, 0, 0);
+      await (await machine.host()).removeLeftovers('.', false);`);
+    assert.deepEqual(names(), ['.ds-elements-notes.tmp']);
+  });
+
   it('leaves no part of a new file that is too large', async () => {
     const create = `await (await machine.host()).create('posts/a.md', 'a'.repeat(9000))`;
     const { stdout } = await run(
