@@ -19,7 +19,6 @@ import { reasonOf } from '../../document/errors.ts';
 import { encode } from '../../document/source/encoding.ts';
 import type { Machine } from '../machine.ts';
 import { posterClass } from '../../document/source/figures.ts';
-import { removeComments } from './comments.ts';
 import { completeHead, isArticleStyles, summaryOf } from './head.ts';
 import type { Summary } from './head.ts';
 import { Linker } from './linker.ts';
@@ -162,7 +161,6 @@ export async function buildPage(
   for (const { file, svg } of stills) if (file !== null) target.add(file, encode(svg), 'file', post.place);
 
   const document = parseDocument(html);
-  removeComments(document);
   const summary = summaryOf(document, post);
   const linker = new Linker(settings, post);
   await linkDocument(document, post, stills, linker, settings);

@@ -10,6 +10,7 @@ import { insertStills } from '../stills/insert-stills.ts';
 import type { Still } from '../stills/insert-stills.ts';
 import { drawPageStills } from '../stills/page-stills.ts';
 import { Rasterizer } from '../stills/rasterizer.ts';
+import { pageWithoutComments } from './comments.ts';
 import type { Post } from './sources.ts';
 import { relativeUrl } from './target.ts';
 
@@ -20,7 +21,7 @@ export const previewSize = { width: 1200, height: 630 };
 export type PostStill = Omit<Still, 'figure'>;
 
 export interface Illustrated {
-  /** With the stills and the heights of its diagrams. */
+  /** With the stills and the heights of its diagrams, and without comments, because it is cached. */
   readonly html: string;
   readonly stills: readonly PostStill[];
   /** Why a diagram has no still. */
@@ -45,7 +46,7 @@ export async function addStills(post: Post, hasFiles: boolean, plays: Plays, mac
     const file = post.place.replace(/\.html$/, `.still-${at + 1}.svg`);
     return hasFiles ? { ...still, file, url: relativeUrl(file, post.place) } : still;
   });
-  const html = withHeights(withoutSpace(await insertStills(page, stills)));
+  const html = pageWithoutComments(withHeights(withoutSpace(await insertStills(page, stills))));
   return { html, stills: stills.map(({ figure: _, ...still }) => still), failures };
 }
 
