@@ -55,7 +55,8 @@ export async function runCommand(given: readonly string[], machine: Machine): Pr
       );
     const args = new Arguments(rest, usage, machine);
     const { execute } = await commands[name]();
-    if (name !== 'new' && name !== 'list') {
+    // `build` expands its own patterns, because it treats a file that is named differently.
+    if (name !== 'new' && name !== 'list' && name !== 'build') {
       const { expandPatterns } = await import('./find-pages.ts');
       args.operands.push(...(await expandPatterns(args.operands.splice(0), machine)));
     }

@@ -44,7 +44,7 @@ change the exit code.`,
 ds-elements build [options] posts/ --out site/
 
 Checks Markdown, HTML or Mermaid files, and turns them into pages that look like the preview.
-Writes nothing if there is a mistake, and replaces only files that it wrote itself.
+Leaves the output as it is if there is a mistake, and replaces only files that it wrote itself.
 
   --out PATH      a .html file, which holds its images and code, or a folder for a static host
   --url URL       where the file or folder will be published; link previews need it for their image

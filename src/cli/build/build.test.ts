@@ -38,6 +38,10 @@ describe('ds-elements build', () => {
       .map((path) => path.replaceAll('\\', '/'))
       .filter((path) => !path.startsWith('ds-elements'))
       .sort();
+  const cached = (): string =>
+    list('.ds-elements-cache')
+      .map((name) => read(`.ds-elements-cache/${name}`))
+      .join();
   const urlsIn = (path: string): string[] => read(path).match(/(?<= (?:href|src)=")(?!data:)[^"]*/g) ?? [];
   const importsOf = (path: string): Record<string, string> =>
     (
@@ -135,6 +139,21 @@ describe('ds-elements build', () => {
       }
     });
 
+    it('keeps no comment, no deleted or private post, and no entry of an earlier version in the cache', async () => {
+      write({ 'posts/c.md': 'Secret', 'posts/d.md': 'Secret' });
+      await build('posts', 'site');
+      fs.rmSync(`${space.root}/posts/c.md`);
+      write({
+        'posts/d.md': '---\nprivate: true\n---\nSecret',
+        'posts/e.md': '---\n# Secret\ntitle: E\n---\n<!-- Secret -->\n\n~~~ds\n%% Secret\nusers > api # Secret\n~~~\n',
+        [`.ds-elements-cache/${'0'.repeat(64)}.json`]: 'Secret',
+        '.ds-elements-cache/.ds-elements-0123456789ab.tmp': 'Secret',
+      });
+      assert.match(await build('posts', 'site'), /^0/);
+      const entries = contentsOf('.ds-elements-cache');
+      assert.deepEqual([entries.length, entries.filter(([, text]) => text!.includes('Secret'))], [4, []]);
+    });
+
     it('ignores a damaged cache, and keeps it out of Git', async () => {
       assert.equal(read('.ds-elements-cache/.gitignore'), '*\n');
       for (const name of list('.ds-elements-cache')) write({ [`.ds-elements-cache/${name}`]: '{"key' });
@@ -147,12 +166,14 @@ describe('ds-elements build', () => {
       'posts/a.mdx': '# A {/* secret */}\n\n{/* secret */}\n\n<!-- secret -->\n\nText',
       'posts/b.md': '---\ntitle: "B {# secret #}"\ndescription: <!-- secret --> Text\n---\n{# ![](secret.png) #}',
       'posts/c.html': '<!-- secret --><!doctype html><template><!-- secret --></template><p>Text',
+      'posts/d.html': '---\ntitle: D # secret\n---\n<p>Text',
     });
     assert.match(await build('posts', 'site'), /^0/);
-    for (const name of ['a', 'b', 'c', 'index']) {
+    for (const name of ['a', 'b', 'c', 'd', 'index']) {
       assert.ok(!read(`site/${name}.html`).includes('secret'), name);
       assert.match(read(`site/${name}.html`), /Text/);
     }
+    assert.ok(!cached().includes('secret'));
   });
 
   it('publishes no comment of a diagram, but keeps the lines that have an effect', async () => {
@@ -164,8 +185,14 @@ describe('ds-elements build', () => {
     ];
     write({ 'a.md': fences.map((text) => `~~~${text}\n~~~\n`).join('\n') });
     assert.match(await build('a.md', 'site'), /^0/);
-    assert.ok(!read('site/index.html').includes('secret'));
+    assert.ok(!(read('site/index.html') + cached()).includes('secret'));
     assert.match(read('site/index.html'), /%% &lt;ds-node[^]*%% ds state\n[^]*A-&gt;&gt;B: 5 %% 2\n[^]*%% sample/);
+  });
+
+  it('keeps the first line break of preformatted text as it was', async () => {
+    write({ 'a.html': '<pre>\n\n\nText</pre><pre>Text</pre>' });
+    await build('a.html', 'site');
+    assert.match(read('site/index.html'), /<pre>\n\nText<\/pre><pre>Text<\/pre>/);
   });
 
   describe('with a trace', () => {
@@ -484,14 +511,57 @@ describe('ds-elements build', () => {
     assert.ok(!(await build('b.md', 'site')).includes('need a web server'));
   });
 
-  it('builds a draft only if it is named alone', async () => {
+  it('builds a draft only if it is named alone, and only into a single file', async () => {
     write({ 'p/a.md': 'A', 'p/b.md': '---\ndraft: true\n---\nB', 'p/_drafts/c.md': 'C' });
     for (const source of ['p', 'p/**/*.md']) {
       const output = await build(source, 'site');
       assert.equal(output.match(/(b|c)\.md: note: skipped, because it is a draft/g)?.length, 2);
       assert.match(output, /site: 1 page,/);
     }
-    for (const source of ['p/b.md', 'p/_drafts/c.md']) assert.match(await build(source, 'a.html'), /^0 a\.html/);
+    for (const source of ['p/b.md', 'p/_drafts/c.md']) {
+      assert.match(await build(source, 'a.html'), /^0 .*note: built because you named it, although it is a draft\na/);
+      assert.match(await build(source, 'other'), /^1 .*it is a draft\. To build it anyway, give --out a file/);
+    }
+  });
+
+  it('skips the drafts of a pattern or a folder that has nothing else', async () => {
+    write({ 'p/a.md': '---\ndraft: true\n---\nA', 'p/drafts/b.md': 'B', 'p/drafts/c.md': 'C' });
+    for (const out of ['site', 'a.html']) {
+      for (const source of ['p/*.md', 'p/*/b.md', 'p/*/*.md', 'p/drafts'])
+        assert.match(await build(source, out), /^1 .*skipped, because it is a draft\n[^]*has no post/, source);
+      assert.match(await build('p/drafts/b.md', out, `${space.root}/p/drafts/c.md`), /^1 [^]*has no post/);
+    }
+    assert.deepEqual(list(), ['p', 'p/a.md', 'p/drafts', 'p/drafts/b.md', 'p/drafts/c.md']);
+  });
+
+  it('skips a post whose front matter cannot be read, and builds the others', async () => {
+    write({ 'p/a.md': 'A', 'p/b.md': '---\ntitle: B: C\n---\nB' });
+    assert.match(await build('p', 'site'), /^0 p\/b\.md: note: skipped, because line 2 cannot be read.*\nsite: 1 page/);
+  });
+
+  it('does not copy a withheld post that is outside the build, or one that a symbolic link leads to', async () => {
+    write({ 'p/a.md': '![](../b.md)', 'b.md': '---\nprivate: true\n---\nSecret', 'q/a.md': 'A', 'drafts/c.md': 'C' });
+    assert.match(await build('p', 'site'), /^1 p\/a\.md:1: \.\.\/b\.md: it is not published, because it is private/);
+    fs.symlinkSync('../drafts/c.md', `${space.root}/q/c.md`);
+    assert.match(await build('q', 'site'), /^0 q\/c\.md: note: skipped, because it is a draft\nsite: 1 page/);
+  });
+
+  it('removes the last post of a site, with its files, when that becomes private', async () => {
+    write({ 'p/a.md': `# Secret\n\n![](secret.svg)${ring()}`, 'p/secret.svg': '<svg/>' });
+    await build('p', 'site');
+    write({ 'p/a.md': `---\nprivate: true\n---\n${read('p/a.md')}` });
+    assert.match(await build('p/a.md', 'site'), /^0 /);
+    assert.deepEqual(list('site'), ['.ds-elements-build', '.nojekyll', 'index.html']);
+    assert.ok(!read('site/index.html').includes('Secret'));
+    assert.deepEqual(list('.ds-elements-cache'), ['.gitignore']);
+  });
+
+  it('removes the link preview of the post that a single file held before', async () => {
+    write({ 'a.md': ring(), 'b.md': 'B' });
+    await build('a.md', 'out/post.html', '--url', 'https://a.test/');
+    assert.deepEqual(list('out'), ['post.html', 'post.preview.png']);
+    await build('b.md', 'out/post.html');
+    assert.deepEqual(list('out'), ['post.html']);
   });
 
   it('publishes no withheld post, not even through a link, the index or an earlier build', async () => {
@@ -517,7 +587,7 @@ describe('ds-elements build', () => {
       write({ 'p/a.md': markup });
       assert.match(await build('p', 'site'), /^1 [^]*a\.md:1: c\.md: it is not (published|one of the built)/, markup);
     }
-    for (const path of Object.keys(withheld)) assert.match(await build(`p/${path}`, 'a.html'), /^0 a\.html/);
+    for (const path of Object.keys(withheld)) assert.match(await build(`p/${path}`, 'a.html'), /^0 .*\na\.html/);
   });
 
   it('changes nothing if one file cannot be written', async () => {

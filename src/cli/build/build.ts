@@ -2,13 +2,14 @@
 import { UsageError } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
 import { encodePath } from '../assets/references.ts';
-import { remembered } from './cache.ts';
+import { Cache } from './cache.ts';
 import { examine } from './examine.ts';
+import type { Examined } from './examine.ts';
 import { indexOf } from './index-page.ts';
 import { Library, loader } from './library.ts';
 import type { FileProblem } from './linker.ts';
 import { OneFile } from './one-file.ts';
-import { writePage, writeSite } from './output.ts';
+import { isBuiltSite, writePage, writeSite } from './output.ts';
 import { buildPage } from './page.ts';
 import type { BuiltPage, Settings } from './page.ts';
 import { Site } from './site.ts';
@@ -54,6 +55,7 @@ function report(problems: readonly FileProblem[], out: string, machine: Machine)
 
 async function buildPages(
   posts: readonly Post[],
+  examineOne: (post: Post) => Promise<Examined>,
   settings: Settings,
   out: string,
   machine: Machine,
@@ -61,9 +63,7 @@ async function buildPages(
   const problems: FileProblem[] = [];
   const pages: BuiltPage[] = [];
   for (const post of posts) {
-    const examined = await (settings.target.isOneFile
-      ? examine(post, false, machine)
-      : remembered(post, settings.sources, machine, (watched) => examine(post, true, watched)));
+    const examined = await examineOne(post);
     const { illustrated } = examined;
     problems.push(...examined.problems);
     if (illustrated) pages.push(await inContext(post.name, () => buildPage(post, illustrated, settings, machine)));
@@ -78,16 +78,22 @@ async function buildFile(settings: Settings, out: string, name: string, machine:
     throw new UsageError(
       `--out ${out} can hold one post, but there are ${posts.length}. Give a folder, as in --out site/`,
     );
-  const [page] = await buildPages([{ ...posts[0]!, place: name }], settings, out, machine);
+  const [page] = await buildPages(
+    [{ ...posts[0]!, place: name }],
+    (post) => examine(post, false, machine),
+    settings,
+    out,
+    machine,
+  );
   const files = new Map([[out, encode(page!.html)]]);
   if (page!.preview) files.set(machine.beside(out, page!.preview.place), page!.preview.bytes);
   await writePage(files, used, machine);
   for (const file of files) machine.print(`${file[0]}: ${sizeOf(new Map([file]))}`);
 }
 
-async function buildSite(settings: Settings, site: Site, out: string, machine: Machine): Promise<void> {
+async function buildSite(settings: Settings, site: Site, cache: Cache, out: string, machine: Machine): Promise<void> {
   const { posts, used, base } = settings.sources;
-  const pages = await buildPages(posts, settings, out, machine);
+  const pages = await buildPages(posts, (post) => cache.examine(post), settings, out, machine);
   if (!posts.some(({ place }) => place === 'index.html')) {
     const index = indexOf(pages, base);
     pages.push(await buildPage(index, { html: index.html, stills: [], failures: [] }, settings, machine));
@@ -116,12 +122,19 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
   const addressOf = addressesOf(args.text('url'), name);
   const library = new Library(host);
   const remoteImages = args.text('remote-images') === null ? undefined : args.choice('remote-images', ['keep', 'drop']);
-  const sources = await findSources(args.pages, machine);
+  const sources = await findSources(args.pages, name !== undefined, machine);
   const settings = { sources, library, imports: args.all('import'), addressOf, remoteImages };
-  if (name !== undefined) await buildFile({ ...settings, target: new OneFile(library) }, out, name, machine);
-  else {
+  const noPost = new Error(`${args.pages[0]} has no post to build. To start one, run: ds-elements new outage`);
+  if (name !== undefined) {
+    if (sources.posts.length === 0) throw noPost;
+    await buildFile({ ...settings, target: new OneFile(library) }, out, name, machine);
+  } else {
+    const cache = new Cache(sources.folder.root, machine);
+    await cache.keepOnly(sources.posts);
+    // If the last post of a site has been withdrawn, its page must go too.
+    if (sources.posts.length === 0 && !(await isBuiltSite(out, host))) throw noPost;
     const site = new Site(library);
-    await buildSite({ ...settings, target: site }, site, out, machine);
+    await buildSite({ ...settings, target: site }, site, cache, out, machine);
   }
   return true;
 }

@@ -1,17 +1,20 @@
 /** Keeps what a build has found out about each post, so that the next build of a folder skips the unchanged ones. */
+import { reasonOf } from '../../document/errors.ts';
 import { decode, encode } from '../../document/source/encoding.ts';
 import { importedConcepts } from '../../document/source/imported-concepts.ts';
 import type { Machine } from '../machine.ts';
-import type { Post, Sources } from './sources.ts';
+import { examine } from './examine.ts';
+import type { Examined } from './examine.ts';
+import type { Post } from './sources.ts';
 
-/** It stays beside the posts, because the output is published, and a post's source may have private comments. */
+/** It stays beside the posts, because it has the paths of this computer, and the output is published. */
 const folderName = '.ds-elements-cache';
+const entryName = /^[\da-f]{64}\.json$/;
 
-interface Entry<Result> {
-  readonly key: string;
+interface Entry {
   /** The hash of each file that the work has read, by its path. */
   readonly files: { readonly [path: string]: string };
-  readonly result: Result;
+  readonly result: Examined;
 }
 
 async function hashOf(bytes: Uint8Array): Promise<string> {
@@ -25,10 +28,9 @@ const hashAt = (path: string, machine: Machine): Promise<string> => machine.read
 const hasOwnProtocol = ({ html }: Post): boolean =>
   [...importedConcepts.keys()].some((tag) => html.toLowerCase().includes(tag.replace(/^ds-/, '')));
 
-async function readEntry<Result>(path: string, key: string, machine: Machine): Promise<Entry<Result> | undefined> {
+async function readEntry(path: string, machine: Machine): Promise<Entry | undefined> {
   try {
-    const entry = JSON.parse(decode(await machine.read(path))) as Entry<Result>;
-    if (entry.key !== key) return undefined;
+    const entry = JSON.parse(decode(await machine.read(path))) as Entry;
     for (const [file, hash] of Object.entries(entry.files))
       if ((await hashAt(file, machine)) !== hash) return undefined;
     return entry;
@@ -37,41 +39,68 @@ async function readEntry<Result>(path: string, key: string, machine: Machine): P
   }
 }
 
-/**
- * Returns the result of an earlier build if the post, the files that `work` read and the package are all unchanged.
- *
- * @param work - Depends only on the post and on what it reads through its machine. Its result must survive JSON.
- */
-export async function remembered<Result>(
-  post: Post,
-  { folder }: Sources,
-  machine: Machine,
-  work: (machine: Machine) => Promise<Result>,
-): Promise<Result> {
-  const stamp = await (await machine.host()).packageStamp();
-  if (stamp === null || hasOwnProtocol(post)) return work(machine);
+export class Cache {
+  readonly #folder: string;
+  readonly #machine: Machine;
 
-  const cache = `${folder.root}/${folderName}`;
-  const path = `${cache}/${await hashOf(encode(post.path))}.json`;
-  const key = await hashOf(encode(JSON.stringify([stamp, post, [...importedConcepts.keys()]])));
-  const known = await readEntry<Result>(path, key, machine);
-  if (known) return known.result;
-
-  const files: Record<string, string> = {};
-  async function read(file: string): Promise<Uint8Array> {
-    files[file] = 'unread';
-    const bytes = await machine.read(file);
-    files[file] = await hashOf(bytes);
-    return bytes;
+  /** @param root - The absolute path of the folder that holds the cache. */
+  constructor(root: string, machine: Machine) {
+    this.#folder = `${root}/${folderName}`;
+    this.#machine = machine;
   }
-  const result = await work({ ...machine, read });
-  const entry = encode(JSON.stringify({ key, files, result }));
-  // Posts in a read-only folder are built in full each time.
-  await machine
-    .writeAll([
-      [`${cache}/.gitignore`, encode('*\n')],
-      [path, entry],
-    ])
-    .catch(() => undefined);
-  return result;
+
+  /** Removes every entry but those that this package has made for these posts, as they are now. */
+  async keepOnly(posts: readonly Post[]): Promise<void> {
+    const host = await this.#machine.host();
+    const wanted = new Set(await Promise.all(posts.map((post) => this.#pathOf(post))));
+    const paths = (await host.entries(this.#folder))
+      .filter((name) => entryName.test(name))
+      .map((name) => `${this.#folder}/${name}`);
+    try {
+      for (const path of paths) if (!wanted.has(path)) await host.remove(path, this.#folder);
+      await host.removeLeftovers(this.#folder, false);
+    } catch (error) {
+      this.#machine.complain(
+        `${this.#folder}: note: it may hold earlier posts, which cannot be removed: ${reasonOf(error)}. Delete this folder`,
+      );
+    }
+  }
+
+  /** Returns the result of an earlier build if the post, the files that it uses and the package are all unchanged. */
+  async examine(post: Post): Promise<Examined> {
+    const machine = this.#machine;
+    const path = await this.#pathOf(post);
+    if (path === undefined) return examine(post, true, machine);
+    const known = await readEntry(path, machine);
+    if (known) return known.result;
+
+    const files: Record<string, string> = {};
+    async function read(file: string): Promise<Uint8Array> {
+      files[file] = 'unread';
+      const bytes = await machine.read(file);
+      files[file] = await hashOf(bytes);
+      return bytes;
+    }
+    const result = await examine(post, true, { ...machine, read });
+    // A mistake may be a comment that is not closed, and its message may quote that.
+    if (result.illustrated) await this.#store(path, { files, result });
+    return result;
+  }
+
+  /** Undefined if the post is not cached. */
+  async #pathOf(post: Post): Promise<string | undefined> {
+    const stamp = await (await this.#machine.host()).packageStamp();
+    if (stamp === null || hasOwnProtocol(post)) return undefined;
+    return `${this.#folder}/${await hashOf(encode(JSON.stringify([stamp, post, [...importedConcepts.keys()]])))}.json`;
+  }
+
+  async #store(path: string, entry: Entry): Promise<void> {
+    // Posts in a read-only folder are built in full each time.
+    await this.#machine
+      .writeAll([
+        [`${this.#folder}/.gitignore`, encode('*\n')],
+        [path, encode(JSON.stringify(entry))],
+      ])
+      .catch(() => undefined);
+  }
 }

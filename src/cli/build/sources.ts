@@ -3,14 +3,14 @@ import { UsageError } from '../arguments.ts';
 import { documentOf, sourceOf } from '../../document/article/document.ts';
 import type { PostDocument } from '../../document/article/document.ts';
 import { Folder, isPublic } from '../assets/folder.ts';
-import { isSkipped, mermaidOptIn } from '../find-pages.ts';
+import { expandPatterns, isSkipped, mermaidOptIn } from '../find-pages.ts';
 import type { Host } from '../host.ts';
 import { inContext } from '../../document/errors.ts';
 import type { Machine } from '../machine.ts';
-import { isMermaidFile, isPageFile } from '../../document/source/page.ts';
-import { isBuiltPage, manifestName } from './output.ts';
-import { reasonToWithhold } from './withheld.ts';
+import { isMermaidFile, isPageFile, oneLine } from '../../document/source/page.ts';
+import { isBuiltPage, isBuiltSite } from './output.ts';
 import { tracesOf } from './traces.ts';
+import { Withheld } from './withheld/withheld.ts';
 
 export interface Post extends PostDocument {
   /** As on the command line, for messages. */
@@ -40,21 +40,32 @@ export class Sources {
   readonly posts: Post[] = [];
   /** The absolute path of every file that was read. */
   readonly used = new Set<string>();
-  /** Why each draft or private post was skipped, by its absolute path. */
-  readonly withheld = new Map<string, string>();
   /** The absolute path of every file that a diagram reads a trace from. */
   readonly traces = new Set<string>();
+  readonly #withheld: Withheld;
 
-  constructor(folder: Folder, base: string) {
+  constructor(folder: Folder, base: string, withheld: Withheld) {
     this.folder = folder;
     this.base = base;
+    this.#withheld = withheld;
+  }
+
+  /** Undefined if the page may be published. A symbolic link is judged in its own place, and in that of its target. */
+  async reasonToWithhold(path: string): Promise<string | undefined> {
+    const written = withSlash(this.folder.root) + path;
+    for (const file of new Set([written, (await this.folder.find(path))?.path ?? written])) {
+      const reason = isPageFile(file) && (await this.#withheld.reasonFor(file));
+      if (reason) return reason;
+    }
+    return undefined;
   }
 
   /** Rejects for a withheld post, so that no reference to it copies its source. */
   async read(path: string): Promise<Uint8Array> {
     const bytes = await this.folder.read(path);
     const absolute = (await this.folder.find(path))?.path ?? path;
-    const reason = this.withheld.get(absolute);
+    // Only the run of a trace is published, wherever its file is.
+    const reason = !this.traces.has(absolute) && (await this.reasonToWithhold(path));
     if (reason) throw new Error(`it is not published, because ${reason}`);
     this.used.add(absolute);
     return bytes;
@@ -91,7 +102,7 @@ async function listPages(name: string, absolute: string, host: Host, visited: Se
     };
     const entry = await host.inspect(next.name);
     if (!entry?.isFolder) found.push(...(isPageFile(child) ? [{ ...next, isListed: true }] : []));
-    else if (!visited.has(entry.path) && !(await host.inspect(`${next.name}/${manifestName}`)))
+    else if (!visited.has(entry.path) && !(await isBuiltSite(next.name, host)))
       found.push(...(await listPages(next.name, next.absolute, host, visited.add(entry.path))));
   }
   return found;
@@ -148,12 +159,25 @@ async function readPosts(found: readonly Found[], sources: Sources, machine: Mac
   });
 }
 
-export async function findSources(operands: readonly string[], machine: Machine): Promise<Sources> {
+async function openSources(common: string, machine: Machine): Promise<Sources> {
   const host = await machine.host();
-  const { found, common } = await locate(operands, host);
   const current = withSlash((await host.inspect('.'))?.path ?? common);
   const root = common.startsWith(current) && isPublic(common.slice(current.length)) ? current : common;
-  const sources = new Sources(new Folder(root.replace(/(?<=.)\/$/, ''), machine, host), common.slice(root.length));
+  const folder = new Folder(root.replace(/(?<=.)\/$/, ''), machine, host);
+  return new Sources(folder, common.slice(root.length), new Withheld(machine, current, common, Date.now()));
+}
+
+/**
+ * There may be no posts.
+ *
+ * @param typed - Files, folders and patterns.
+ * @param isOneFile - Only then does naming a withheld post build it. A shell turns `posts/*.md` into one name if only
+ *   one post is left, and that must not put a draft on a site.
+ */
+export async function findSources(typed: readonly string[], isOneFile: boolean, machine: Machine): Promise<Sources> {
+  const operands = await expandPatterns(typed, machine);
+  const { found, common } = await locate(operands, await machine.host());
+  const sources = await openSources(common, machine);
   const posts: Omit<Post, 'place'>[] = [];
   for (const { post, isListed } of await readPosts(found, sources, machine)) {
     const { name, path, source } = post;
@@ -161,16 +185,15 @@ export async function findSources(operands: readonly string[], machine: Machine)
       throw new Error(`${name} was written by build. Give the file that it was built from`);
     if (!isListed && source.trim() === '') throw new Error(`${name} is empty`);
     if (!isBuiltPage(source)) sources.used.add((await sources.folder.find(path))!.path);
-    // A pattern such as `posts/*.md` names the drafts too.
-    const withheld =
-      isListed || found.length > 1 ? reasonToWithhold(sources.placeOf(path), source, Date.now()) : undefined;
-    if (withheld) sources.withheld.set((await sources.folder.find(path))!.path, withheld);
-    const reason = (isListed ? reasonToSkip(post) : undefined) ?? withheld;
-    if (reason) machine.complain(`${name}: note: skipped, because ${reason}`);
-    if (reason === undefined) posts.push(post);
+    const reason = (isListed ? reasonToSkip(post) : undefined) ?? (await sources.reasonToWithhold(path));
+    const isNamed = typed.length === 1 && typed[0] === name && !isListed;
+    const isBuilt = reason === undefined || (isNamed && isOneFile);
+    if (isBuilt) posts.push(post);
+    if (!reason) continue;
+    const note = isBuilt ? `built because you named it, although ${reason}` : `skipped, because ${reason}`;
+    const cure = isNamed && !isBuilt ? '. To build it anyway, give --out a file, such as post.html' : '';
+    machine.complain(`${name}: note: ${oneLine(note)}${cure}`);
   }
-  if (posts.length === 0)
-    throw new Error(`${operands[0]} has no post to build. To start one, run: ds-elements new outage`);
   const places = placesOf(posts.map(({ path }) => sources.placeOf(path)));
   for (const [at, post] of posts.entries()) {
     // Some file systems ignore case.

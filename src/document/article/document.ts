@@ -4,8 +4,9 @@ import { escapeText, quoted } from '../../scene/escape.ts';
 import { dialectOf } from '../source/commonmark.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';
 import { decode } from '../source/encoding.ts';
+import { frontMatter } from '../source/markdown.ts';
 import { flowchartPage, isMarkdownFile, isMermaidFile } from '../source/page.ts';
-import { directionOf, noFields } from './front-matter.ts';
+import { directionOf, noFields, readFrontMatter } from './front-matter.ts';
 import type { Fields } from './front-matter.ts';
 import { renderMarkdown } from './markdown.ts';
 
@@ -46,6 +47,10 @@ export function documentOf(path: string, source: string): PostDocument {
     const { html, fields, problems } = renderMarkdown(source, dialectOf(path));
     return article(path, html, fields, problems);
   }
-  const isWholePage = /^(?:\s|<!--(?:(?!-->)[^])*-->|<\?[^>]*>)*<(?:!doctype|html)\b/i.test(source);
-  return isWholePage ? { html: source, isArticle: false, fields: noFields, problems: [] } : article(path, source);
+  // Site generators take front matter in HTML too. It is not a part of the page, and may have private comments.
+  const matter = frontMatter.exec(source)?.[0] ?? '';
+  const { fields, problems } = readFrontMatter(matter);
+  const html = matter.replace(/.+/g, '') + source.slice(matter.length);
+  const isWholePage = /^(?:\s|<!--(?:(?!-->)[^])*-->|<\?[^>]*>)*<(?:!doctype|html)\b/i.test(html);
+  return isWholePage ? { html, isArticle: false, fields, problems } : article(path, html, fields, problems);
 }

@@ -1,9 +1,11 @@
-/** The fields of a post's YAML or TOML front matter that an article uses. */
-import { parse as parseToml, TomlDate, TomlError } from 'smol-toml';
-import { parse as parseYaml, YAMLParseError } from 'yaml';
+/** The fields of a post's front matter that an article uses. */
+import { TomlError } from 'smol-toml';
+import { YAMLParseError } from 'yaml';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { reasonOf } from '../errors.ts';
 import type { SourceProblem } from '../source/diagnostics.ts';
+import { formatOfMatter } from '../source/markdown.ts';
+import { isTable, parseData, textOf, valueAt } from './data.ts';
 import { templateTag, uncommented } from './generators.ts';
 
 /** A missing field is an empty string. */
@@ -13,11 +15,7 @@ export interface Fields {
   /** It may have Markdown links. */
   readonly author: string;
   readonly date: string;
-  /** When Hugo or Astro would publish the post. Readers do not see it. */
-  readonly publishDate: string;
   readonly language: string;
-  readonly isDraft: boolean;
-  readonly isPrivate: boolean;
 }
 
 export const noFields: Fields = {
@@ -25,10 +23,7 @@ export const noFields: Fields = {
   description: '',
   author: '',
   date: '',
-  publishDate: '',
   language: '',
-  isDraft: false,
-  isPrivate: false,
 };
 
 const rightToLeftScript = /^(Adlm|Arab|Hebr|Nkoo|Rohg|Syrc|Thaa)$/;
@@ -40,30 +35,35 @@ export const directionOf = ({ language }: Fields): string =>
 export const markdownLink = /\[([^[\]]+)\]\(((?:[^\s()]|\([^\s()]*\))+)(?: "[^"]*")?\)/g;
 export const withoutLinks = (text: string): string => text.replace(markdownLink, '$1');
 
-const no = /^(false|no|n|off|0)$/i;
-
-function textOf(value: unknown): string {
-  if (value instanceof TomlDate) return value.toISOString();
-  if (Array.isArray(value)) return value.map(textOf).filter(Boolean).join(', ');
-  if (typeof value === 'object' && value) return textOf((value as { readonly name?: unknown }).name);
-  return String(value ?? '')
-    .replace(/\s+/g, ' ')
-    .trim();
-}
-
 function parse(matter: string): unknown {
   // The opening line stays, empty, so that line numbers are those of the file.
-  const text = matter.replace(/\S.*/, '').replace(/.*$/, '').replace(/\r\n?/g, '\n');
-  // In the failsafe schema every value but null is text, so `title: 1.10` keeps its zero.
-  return matter.endsWith('+')
-    ? parseToml(text, { integersAsBigInt: 'asNeeded' })
-    : parseYaml(text, { schema: 'failsafe', customTags: ['null'], uniqueKeys: false, logLevel: 'error' });
+  const text = matter.endsWith('}') ? matter : matter.replace(/\S.*/, '').replace(/.*$/, '');
+  return parseData(text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'), formatOfMatter(matter));
 }
 
 function problemOf(error: unknown): SourceProblem {
   const line = error instanceof YAMLParseError ? error.linePos?.[0].line : error instanceof TomlError ? error.line : 1;
   const reason = reasonOf(error).replace(/( at line \d+, column \d+:)?(\n[^]*)?$/, '');
-  return { line: line ?? 1, text: `Front matter: ${reason}. Put quotes around a value that contains punctuation` };
+  const cure =
+    error instanceof SyntaxError
+      ? 'In JSON, put double quotes around each name, and commas only between values'
+      : 'Put quotes around a value that contains punctuation';
+  return { line: line ?? 1, text: `Front matter: ${reason}. ${cure}` };
+}
+
+/**
+ * All that front matter says, or else why it cannot be read.
+ *
+ * @param matter - With its first and last line, or empty.
+ */
+export function parseFrontMatter(matter: string): { values: Record<string, unknown>; problem?: SourceProblem } {
+  try {
+    const values = parse(matter) ?? {};
+    if (isTable(values)) return { values };
+    return { values: {}, problem: { line: 2, text: 'Front matter: expected lines such as title: My post' } };
+  } catch (error) {
+    return { values: {}, problem: problemOf(error) };
+  }
 }
 
 function isLanguageTag(tag: string): boolean {
@@ -74,31 +74,32 @@ function isLanguageTag(tag: string): boolean {
   }
 }
 
-const opening = /^\s*(---|\+\+\+)\s*[\r\n](?:.+(?:\r\n?|\n))*?(?:title|date|draft|private|published) *[:=]/i;
+const usualField = String.raw`["']?(?:title|\w*date|draft|private|published|headless|permalink|build|cascade)["']? *[:=]`;
+/** A mark (group 1) above a usual field. The mark may be mistyped, indented, or below a comment. */
+const opening = new RegExp(
+  String.raw`^\s*(?:<!--(?:(?!-->)[^])*-->\s*)?([-–—+;]{3,}.*|[–—]-*)\s*[\r\n](?:.+(?:\r\n?|\n))*?[ \t{]*${usualField}`,
+  'i',
+);
+/** Hugo also takes JSON without marks, and the keywords of Org mode. */
+const openingWithoutMark = new RegExp(String.raw`^\s*(?:\{\s*(?:"[^"\n]*"\s*:|${usualField})|#\+\w+:)`, 'i');
 
 /** For a text in which no front matter was found. Its fields would be published as a paragraph, even `draft: true`. */
-export function unclosedFrontMatter(source: string): SourceProblem[] {
-  const mark = opening.exec(source)?.[1];
-  return mark
-    ? [{ line: 1, text: `Front matter: it is not closed. Add a line with only ${mark} below its fields` }]
-    : [];
+export function unreadFrontMatter(source: string): SourceProblem[] {
+  const mark = opening.exec(source)?.[1]!.trim();
+  if (mark === undefined && !openingWithoutMark.test(source)) return [];
+  const isUnclosed = /^\ufeff?(?:\s*[\r\n])?(?:---|\+\+\+)[ \t]*[\r\n]/.test(source);
+  const text = isUnclosed
+    ? `it is not closed. Add a line with only ${mark} below its fields`
+    : 'its start or end cannot be read. Begin the file with a line of only ---, and put another below its YAML fields';
+  return [{ line: 1, text: `Front matter: ${text}` }];
 }
 
-/** @param matter - With its `---` or `+++` lines, or empty. */
+/** @param matter - With its first and last line, or empty. */
 export function readFrontMatter(matter: string): { fields: Fields; problems: SourceProblem[] } {
-  let values: unknown;
-  try {
-    values = parse(matter) ?? {};
-  } catch (error) {
-    return { fields: noFields, problems: [problemOf(error)] };
-  }
-  if (typeof values !== 'object' || Array.isArray(values))
-    return { fields: noFields, problems: [{ line: 2, text: 'Front matter: expected lines such as title: My post' }] };
-  const byName = new Map(Object.entries(values!).map(([name, value]) => [name.toLowerCase(), value]));
+  const { values, problem } = parseFrontMatter(matter);
+  if (problem) return { fields: noFields, problems: [problem] };
   const field = (...names: string[]): string =>
-    names.map((name) => uncommented(textOf(byName.get(name)))).find(Boolean) ?? '';
-  // A value that is not clearly a no counts, so that a typo does not publish a draft.
-  const isSet = (name: string): boolean => field(name) !== '' && !no.test(field(name));
+    names.map((name) => uncommented(textOf(valueAt(values, name)))).find(Boolean) ?? '';
   const language = field('lang').replaceAll('_', '-');
   const isValid = language === '' || isLanguageTag(language);
   const fields = {
@@ -106,10 +107,7 @@ export function readFrontMatter(matter: string): { fields: Fields; problems: Sou
     description: withoutLinks(field('description', 'summary')),
     author: field('author', 'authors'),
     date: field('date'),
-    publishDate: field('publishdate', 'pubdate', 'published'),
     language: isValid ? language : '',
-    isDraft: isSet('draft') || no.test(field('published')),
-    isPrivate: isSet('private'),
   };
   const rows = matter.split(/\r\n?|\n/);
   const line = rows.findIndex((text) => /^lang\b/i.test(text)) + 1 || 1;

@@ -229,7 +229,7 @@ describe('an attribute list', () => {
       '${#a}',
       '{ /* a */ }',
     ])
-      for (const place of ['X', 'A X', '## A X', '- A X', '*A*X', '`A`X', 'A\nX', '| A |\n| - |\n| X |'])
+      for (const place of ['A\n\nX', 'A X', '## A X', '- A X', '*A*X', '`A`X', 'A\nX', '| A |\n| - |\n| X |'])
         assert.ok(
           shown(place.replace('X', () => braces))
             .replaceAll('*', '')

@@ -66,18 +66,34 @@ describe('Markdown in an article', () => {
       description: 'Two lines',
       author: 'A, B',
       date: '2024-12-20 23:30 -0800',
-      publishDate: '',
       language: 'no',
-      isDraft: false,
-      isPrivate: false,
     };
     const typed = [...['\r\n', '\r', ' \n'].map((end) => yaml.replaceAll('\n', end)), yaml.replace('\n', '\n\n')];
     for (const text of [yaml, ...typed]) assert.deepEqual(render(text).fields, fields);
-    const { html, fields: toml } = render(
-      '+++\ntitle = "A" # b\ndate = 2024-12-20T23:30:00-08:00\ndraft = true\n+++\nText',
-    );
+    const { html } = render('+++\ntitle = "A" # b\ndate = 2024-12-20T23:30:00-08:00\ndraft = true\n+++\nText');
     assert.equal(html, '<h1>A</h1>\n<p class="byline">December 20, 2024</p>\n<p>Text</p>\n');
-    assert.equal(toml.isDraft, true);
+  });
+
+  it('reads front matter in JSON, in JavaScript, and in a format that is named after the dashes', () => {
+    for (const matter of [
+      '{\n  "title": "A",\n  "params": { "brace": "}" }\n}',
+      '\ufeff{"Title":"A"}',
+      '---\n{ "title": "A" }\n---',
+      '---json\r\n{ "title": "A" }\r\n---',
+      '--- yaml\ntitle: A\n---',
+      '---toml\ntitle = "A"\n---',
+      '---js\n{ // title: "B"\n  title: "A", note: "title: C", now() { return 1; } }\n---',
+      "---js\nconst title = 'A'\nconst author = authorOf(title);\n---",
+    ]) {
+      const { html, problems } = render(`${matter}\n\nText {1}\n\n---\n`);
+      assert.deepEqual([html, problems], ['<h1>A</h1>\n<p>Text {1}</p>\n<hr>\n', []], matter);
+    }
+  });
+
+  it('reports JSON front matter with a mistake, and front matter in a form that it does not read', () => {
+    assert.match(problemsOn('{ "title": "A", }\n\nText').join(), /^1: Front matter: .*commas only between values$/);
+    for (const text of ['{ "title": "A"\n\nText', '----\ntitle: A\n----', '#+TITLE: A\n'])
+      assert.match(problemsOn(text).join(), /^1: Front matter: its start or end cannot be read/, text);
   });
 
   it('reads front matter that is empty, ends with dots or follows a blank line', () => {

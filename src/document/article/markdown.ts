@@ -16,7 +16,7 @@ import { markStrayTags } from '../source/stray-tags.ts';
 import { admonitions, hasUnreadColons, withColons } from './admonitions.ts';
 import { attributeLists } from './attribute-lists.ts';
 import { formulas } from './formulas.ts';
-import { markdownLink, readFrontMatter, unclosedFrontMatter } from './front-matter.ts';
+import { markdownLink, readFrontMatter, unreadFrontMatter } from './front-matter.ts';
 import type { Fields } from './front-matter.ts';
 import { rewrite } from './generators.ts';
 import { attributeOf, descendants, parseDocument } from './tree.ts';
@@ -147,7 +147,7 @@ export function renderMarkdown(
 ): { html: string; fields: Fields; problems: SourceProblem[] } {
   const matter = frontMatter.exec(source)?.[0] ?? '';
   const { fields, problems } = readFrontMatter(matter);
-  if (!matter) problems.push(...unclosedFrontMatter(source));
+  if (!matter) problems.push(...unreadFrontMatter(source));
   const unused: SourceProblem[] = [];
   const markdown = new MarkdownIt({ html: true, linkify: true })
     .disable(dialect === 'mdx' ? ['code'] : [])

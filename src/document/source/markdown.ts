@@ -47,11 +47,26 @@ const oneLine = (text: string): string => escapeAttribute(text).replace(/[\r\n]/
 
 /** Unless it is empty, it starts with a key, a comment or a table. A rule above a paragraph does not. */
 const matterBetween = (start: string, end: string): string =>
-  String.raw`${start}[ \t]*(?:\r\n?|\n)(?:${start}|(?=[\w#"[]|\s*(?:# .*[\r\n]{1,2})*[^\s:=]+ *[:=] )[^]*?[\r\n](?:${end}))(?=\s|$)`;
-/** YAML can also end with a line of three dots. */
-export const frontMatter = new RegExp(
-  String.raw`^\ufeff?(?:[ \t]*[\r\n])*(?:${matterBetween('---', String.raw`---|\.\.\.(?![ \t]*\S)`)}|${matterBetween('[+]{3}', '[+]{3}')})`,
-);
+  String.raw`${start}[ \t]*(?:\r\n?|\n)(?:${start}|(?=[\w#"[]|\{\s*["\w]|\s*(?:# .*[\r\n]{1,2})*[^\s:=]+ *[:=] )[^]*?[\r\n](?:${end}))(?=\s|$)`;
+/** Eleventy names the format after the dashes. */
+const namedMatter = String.raw`---[ \t]*(?:json|js|javascript|node|ya?ml|toml)[ \t]*(?=[\r\n])[^]*?[\r\n]---(?=\s|$)`;
+/** A regular expression cannot count braces, so it spells out each level. */
+const jsonObject = (levels: number): string =>
+  String.raw`\{[^{}"]*(?:(?:"(?:\\.|[^"\\])*"${levels > 1 ? `|${jsonObject(levels - 1)}` : ''})[^{}"]*)*\}`;
+const matterForms = [
+  // YAML can also end with a line of three dots.
+  matterBetween('---', String.raw`---|\.\.\.(?![ \t]*\S)`),
+  matterBetween('[+]{3}', '[+]{3}'),
+  namedMatter,
+  // Hugo takes JSON without marks around it.
+  String.raw`(?=\{\s*"[^"\n]*"\s*:)${jsonObject(8)}`,
+];
+export const frontMatter = new RegExp(String.raw`^\ufeff?(?:[ \t]*[\r\n])*(?:${matterForms.join('|')})`);
+
+/** The format of what `frontMatter` has matched, such as `yaml`, `toml`, `json` or `js`. */
+export const formatOfMatter = (matter: string): string =>
+  matter.endsWith('}') ? 'json' : matter.endsWith('+') ? 'toml' : (/^\s*---[ \t]*(\w+)/.exec(matter)?.[1] ?? 'yaml');
+
 /** Jekyll and Hugo code blocks. */
 const templateCode = /^\{%-? *highlight\b[^]*?endhighlight *-?%\}|^\{\{< *highlight\b[^]*?\/ *highlight *>\}\}/gm;
 /** These close themselves in JSX, but an HTML parser would take the rest of the file for their text. */

@@ -3,7 +3,7 @@ import { parse } from 'parse5';
 import { CST, Lexer } from 'yaml';
 import { scanComments } from '../../document/source/comments.ts';
 import { formatOf } from '../../document/source/format.ts';
-import { frontMatter, readMarkdown } from '../../document/source/markdown.ts';
+import { formatOfMatter, frontMatter, readMarkdown } from '../../document/source/markdown.ts';
 import { describedDiagrams, isPrivateComment, parentsIn, syntaxOf } from '../../document/source/private-comments.ts';
 import { commentsIn } from '../../models/kernel/comments.ts';
 import { applyEdits } from '../post/edits.ts';
@@ -96,7 +96,7 @@ const tomlStringOrComment = /("{3}|'{3})[^]*?\1|"(?:\\.|[^"\\\n])*"|'[^'\n]*'|#.
 
 function inFrontMatter(text: string): Span[] {
   const [matter = ''] = frontMatter.exec(text) ?? [];
-  if (!matter.trimStart().startsWith('+')) return inYaml(matter);
+  if (formatOfMatter(matter) !== 'toml') return inYaml(matter);
   return [...matter.matchAll(tomlStringOrComment)]
     .filter(([token]) => token.startsWith('#'))
     .map(({ 0: comment, index }) => ({ from: index, to: index + comment.length }));
