@@ -21,18 +21,53 @@ export interface Form {
   readonly adoptsActions?: true;
 }
 
+async function problemsOf(files: Record<string, string>): Promise<string[]> {
+  const page = await readPage('copy.html', {
+    read: (path) => Promise.resolve(new TextEncoder().encode(files[path])),
+    beside: (_, path) => path,
+  });
+  return (await checkPage(page)).problems.map(({ text }) => text);
+}
+
+/** The run was paused when it was saved, so the tag that opens it need not ask for that. */
+const playing = (markup: string): string => markup.replace(' paused', '');
+
+const link: Form = {
+  name: 'a link',
+  save: (figure) => figure.permalink(),
+  open(saved, markup) {
+    history.replaceState(null, '', saved);
+    return playing(markup);
+  },
+  close: () => history.replaceState(null, '', location.href.split('#', 1)[0]),
+};
+
+const { fetch } = globalThis;
+
+/** A file has all of its tag but the captions, which its author writes again. */
+const tagFor = (file: string, markup = ''): string => {
+  const { tag } = JSON.parse(file) as { tag: string };
+  return `<${tag} view="2d" src="run.json">${markup.match(/<ds-note[^]*?<\/ds-note>/g)?.join('') ?? ''}</${tag}>`;
+};
+
+const file: Form = {
+  name: 'a file',
+  save: (figure) => figure.export(),
+  open(saved, markup) {
+    globalThis.fetch = (url, options) =>
+      String(url).endsWith('/run.json') ? Promise.resolve(new Response(saved)) : fetch(url, options);
+    return tagFor(saved, markup);
+  },
+  close: () => void (globalThis.fetch = fetch),
+  problemsIn: (saved) => problemsOf({ 'copy.html': tagFor(saved), 'run.json': saved }),
+};
+
 const html: Form = {
   name: 'HTML',
   save: async (figure) => (await figure.toHtml()).replace(/^<script.*\s*/, ''),
   open: (saved) => saved,
-  async problemsIn(saved) {
-    const files = {
-      read: () => Promise.resolve(new TextEncoder().encode(saved)),
-      beside: (_: string, path: string) => path,
-    };
-    return (await checkPage(await readPage('copy.html', files))).problems.map(({ text }) => text);
-  },
+  problemsIn: (saved) => problemsOf({ 'copy.html': saved }),
   adoptsActions: true,
 };
 
-export const forms: readonly Form[] = [html];
+export const forms: readonly Form[] = [link, file, html];

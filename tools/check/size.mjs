@@ -23,7 +23,7 @@ const limits = {
   'first picture, system': 130,
   'first live 3D diagram': 350,
   'first live 3D diagram, system': 390,
-  'whole diagram': 240,
+  'whole diagram': 250,
   'all in one': 1450,
 };
 /** PHP's default `upload_max_filesize` is 2 MiB. The margin warns before an upload would fail. */

@@ -237,7 +237,7 @@ export abstract class DsDiagram<
     while (!(await this.updateComplete));
   }
 
-  /** Restarts the run and discards its branches. */
+  /** Restarts the run and discards its branches. A saved run keeps the actions that it was saved with. */
   reset(): void {
     this.#parts.session.clock.reset();
   }
@@ -268,7 +268,8 @@ export abstract class DsDiagram<
   }
 
   /**
-   * Replays a snapshot. Resolves to true if the resulting state matches the saved hash.
+   * Replays a snapshot, which becomes the diagram's story. Resolves to true if the resulting state matches the saved
+   * hash, and to false if it differs or a later call has replaced the run.
    *
    * @throws `TypeError` if the snapshot has the wrong format or belongs to another element type.
    */
@@ -281,11 +282,16 @@ export abstract class DsDiagram<
     return (await loadPart(() => import('./search/search.ts'))).search(this.#parts.session, this.localName, options);
   }
 
-  /** Returns this branch's model events with `from` ≤ time < `to` (ms), oldest first. Only the latest 10,000 are kept. */
-  events(from = 0, to = this.currentTime): readonly ModelEventDetail[] {
-    if (typeof from !== 'number' || typeof to !== 'number' || Number.isNaN(from) || Number.isNaN(to))
+  /**
+   * Returns this branch's model events with `from` ≤ time < `to` (ms), oldest first. By default, they end at the current
+   * time. Only the latest 10,000 are kept.
+   */
+  events(from = 0, to?: number): readonly ModelEventDetail[] {
+    const { run } = this.#rehearsed;
+    const untilMs = to === undefined ? run.nowMs : to;
+    if (typeof from !== 'number' || typeof untilMs !== 'number' || Number.isNaN(from) || Number.isNaN(untilMs))
       throw new TypeError('events(from, to) needs numbers');
-    return this.#rehearsed.run.events(Math.max(0, from), Math.min(Math.max(0, to), 1e12)).map(detailOf);
+    return run.events(Math.max(0, from), Math.min(Math.max(0, untilMs), 1e12)).map(detailOf);
   }
 
   /**

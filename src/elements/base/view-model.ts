@@ -127,9 +127,9 @@ export interface MenuView {
   choose(setting: MainSetting, value: SettingValue): void;
   /** Starts over without the story. */
   startHealthy(): void;
-  /** These two wait for a run that is still being loaded or rehearsed, and so do not block the page. */
+  /** A URL that opens this run, once that is loaded and rehearsed. Rejects if the run does not fit into one. */
   permalink(): Promise<string>;
-  /** The text of the run's file. */
+  /** The text of the run's file, at the same moment. */
   savedRun(): Promise<string>;
   /** Groups of nodes that can be acted on as one. */
   readonly zones: readonly string[];
