@@ -73,8 +73,9 @@ export class Playheads {
     const saved = { ...before, opening, timeMs };
     this.#openings.set(diagram, opening);
     this.#pending.set(diagram, saved);
-    await diagram.seek(timeMs);
-    await session.figure.settling;
+    // `diagram.seek()` would finish the rehearsal at once, and so hold up the author's next keystroke.
+    await session.clock.seek(timeMs);
+    await session.pending;
     // A later edit has taken over.
     if (this.#pending.get(diagram) !== saved) return;
     this.#pending.delete(diagram);

@@ -103,7 +103,7 @@ export abstract class DsDiagram<
   readonly firstFrame = new Promise<ReadyDetail>((resolve) => (this.#resolveReady = resolve));
   #made: DiagramParts<Config, State> | null = null;
 
-  /** Resolves when the element has drawn its first frame. Also starts an element that is off screen. */
+  /** Resolves when the element has drawn its first frame, and has opened the run in its `src` or its permalink. Also starts an element that is off screen. */
   get ready(): Promise<ReadyDetail> {
     // Waiting lets a diagram that is on screen know it, and so play, by the time that it is ready.
     void this.updateComplete.then(() => this.#parts.visibility.known).then(() => this.#parts.stage.paintUnseen());

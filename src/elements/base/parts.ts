@@ -106,7 +106,7 @@ export class DiagramParts<Config extends object, State> implements PartsForCompa
     this.session = session;
     const allSteps = () => this.readingSteps.all;
     this.stage = new Stage(context, session, page, allSteps, async (detail) => {
-      if (this.savedRuns.openingLink) await this.savedRuns.openingLink;
+      while (session.incoming) await session.incoming;
       if (session.figure.settling) await session.figure.settling;
       ofElement.resolveReady(detail);
       fire(context.host, 'ds-ready', detail);

@@ -299,15 +299,16 @@ describe('a reader', () => {
         clear();
         forgetWarnings();
         const lines = await warningsOf(async () => {
-          const figure = await show('<ds-raft-cluster paused view="2d" src="/runs/one.json"></ds-raft-cluster>');
-          assert.equal(badge(figure), 'Loading…');
+          const figure = figureIn(put('<ds-raft-cluster paused view="2d" src="/runs/one.json"></ds-raft-cluster>'));
+          await until(() => figure.shadowRoot !== null && badge(figure) === 'Loading…', 'the indicator');
           assert.equal(busy(figure), 'true');
           const usual = figure.snapshot().hash;
           await until(() => answers.length > 0, 'the request');
           for (const answer of answers.splice(0)) answer(response.clone());
+          await figure.ready;
+          assert.equal(figure.snapshot().hash, message ? usual : hash);
           await until(() => busy(figure) === 'false', 'the end of loading');
           assert.equal(badge(figure), undefined);
-          assert.equal(figure.snapshot().hash, message ? usual : hash);
           if (message) assert.match(messagesOf(figure).join(), message);
           else assert.deepEqual(messagesOf(figure), []);
         });

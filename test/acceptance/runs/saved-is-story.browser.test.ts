@@ -15,12 +15,6 @@ const runOf = ({ actions, time, hash }: Snapshot) => ({ actions, time, hash });
 const actionsOf = (figure: Figure): string[] =>
   figure.snapshot().actions.map(({ action, time }) => `${action} ${time}`);
 
-async function opened(markup: string): Promise<Figure> {
-  const figure = await show(markup);
-  await figure.engine.session.pending;
-  return figure;
-}
-
 async function press(figure: Figure, label: string): Promise<void> {
   const button = () =>
     [...inside(figure).querySelectorAll('button')].find((each) => [wordsOf(each), each.ariaLabel].includes(label));
@@ -32,7 +26,7 @@ async function press(figure: Figure, label: string): Promise<void> {
 
 /** The ring after its story has ended, and after its reader has crashed another server. */
 async function crashedRing(): Promise<Figure> {
-  const figure = await opened(ring('paused'));
+  const figure = await show(ring('paused'));
   const { session } = figure.engine;
   await figure.seek(session.figure.span!.endMs);
   assert.ok(session.concept.nodes(session.state).some((id) => session.actions.act('crash', id, undefined, 'user').ok));
@@ -65,15 +59,15 @@ describe('a run that is not rehearsed yet', () => {
     it(`gives ${name} the same result as after \`ready\``, async () => {
       const early = await read(figureIn(put(lostWrite)));
       clear();
-      assert.deepEqual(early, await read(await opened(lostWrite)));
+      assert.deepEqual(early, await read(await show(lostWrite)));
     });
 
     it(`gives ${name} the story of a \`fault\` that was just changed`, async () => {
-      const figure = await opened(lostWrite.replace('crash primary', 'freeze r1'));
+      const figure = await show(lostWrite.replace('crash primary', 'freeze r1'));
       figure.setAttribute('fault', 'crash primary');
       const changed = await read(figure);
       clear();
-      assert.deepEqual(changed, await read(await opened(lostWrite)));
+      assert.deepEqual(changed, await read(await show(lostWrite)));
     });
   }
 
@@ -87,7 +81,7 @@ describe('a run that is not rehearsed yet', () => {
         if (story.knownMs < Infinity) queueMicrotask(() => resolve(figure.snapshot()));
       };
     });
-    const waited = await opened(lostWrite);
+    const waited = await show(lostWrite);
     await waited.seek(early.time);
     assert.deepEqual(runOf(early), runOf(waited.snapshot()));
   });
@@ -95,9 +89,7 @@ describe('a run that is not rehearsed yet', () => {
   it('is saved with the times that its waits find, even if it is on no page', async () => {
     const figure = document.createElement('ds-raft-cluster');
     figure.setAttribute('fault', 'crash leader then recover');
-    const shown = await opened(
-      '<ds-raft-cluster view="2d" fault="crash leader then recover" paused></ds-raft-cluster>',
-    );
+    const shown = await show('<ds-raft-cluster view="2d" fault="crash leader then recover" paused></ds-raft-cluster>');
     assert.deepEqual(actionsOf(figure as Figure), actionsOf(shown));
   });
 
@@ -106,13 +98,13 @@ describe('a run that is not rehearsed yet', () => {
       <ds-at time="1ms" when="term>0" do="crash n1"></ds-at></ds-raft-cluster>`;
     const early = actionsOf(figureIn(put(markup)));
     assert.equal(early.length, 1);
-    assert.deepEqual(early, actionsOf(await opened(markup)));
+    assert.deepEqual(early, actionsOf(await show(markup)));
   });
 
   it('is exported as telemetry with its rehearsed fault', async () => {
     const markup = '<ds-observability view="2d" fault="crash collector" time="20s" paused></ds-observability>';
     const [format] = figureIn(put(markup)).engine.session.concept.exports!.keys();
-    assert.equal(figureIn(put(markup)).export(format), (await opened(markup)).export(format));
+    assert.equal(figureIn(put(markup)).export(format), (await show(markup)).export(format));
   });
 });
 
@@ -120,10 +112,10 @@ describe('a saved run', () => {
   afterEach(tidy);
 
   const ways: Record<string, (saved: Snapshot, link: string) => Promise<Figure>> = {
-    'a link': (_, link) => (history.replaceState(null, '', link), opened(ring())),
-    'a file': (saved) => (serve(saved), opened('<ds-hash-ring view="2d" src="run.json"></ds-hash-ring>')),
+    'a link': (_, link) => (history.replaceState(null, '', link), show(ring())),
+    'a file': (saved) => (serve(saved), show('<ds-hash-ring view="2d" src="run.json"></ds-hash-ring>')),
     'restore()': async (saved) => {
-      const figure = await opened(ring());
+      const figure = await show(ring());
       assert.ok(await figure.restore(saved));
       return figure;
     },
@@ -156,23 +148,23 @@ describe('a saved run', () => {
     assert.equal(paused, true);
     for (const saved of [playing, { ...playing, formatVersion: 2 }]) {
       serve(saved);
-      assert.equal((await opened('<ds-hash-ring view="2d" src="run.json"></ds-hash-ring>')).playing, true);
+      assert.equal((await show('<ds-hash-ring view="2d" src="run.json"></ds-hash-ring>')).playing, true);
     }
   });
 
   it('plays on from a link that opens before its diagram has started', async () => {
-    const source = await opened(ring());
+    const source = await show(ring());
     assert.ok(await source.restore(source.snapshot()));
     history.replaceState(null, '', source.permalink());
     clear();
-    const figure = await opened(ring());
+    const figure = await show(ring());
     assert.deepEqual([figure.engine.session.restored, figure.playing], [true, true]);
   });
 
   for (const asked of ['time="0"', 'loop'])
     it(`plays in a tag with ${asked}, although it was saved while paused`, async () => {
       serve((await crashedRing()).snapshot());
-      assert.equal((await opened(`<ds-hash-ring view="2d" src="run.json" ${asked}></ds-hash-ring>`)).playing, true);
+      assert.equal((await show(`<ds-hash-ring view="2d" src="run.json" ${asked}></ds-hash-ring>`)).playing, true);
     });
 
   it('returns when its reader follows the same link again', async () => {
@@ -199,7 +191,7 @@ describe('a saved run', () => {
   });
 
   it('tells its own fault, from a file of this version or of the one before', async () => {
-    const source = await opened(
+    const source = await show(
       '<ds-raft-cluster view="2d" paused><ds-at time="600ms" do="cut leader"></ds-at></ds-raft-cluster>',
     );
     await source.seek(650);
@@ -210,9 +202,9 @@ describe('a saved run', () => {
     const { tagActions: _, paused: __, ...earlier } = { ...saved, formatVersion: 2 };
     for (const file of [saved, earlier]) {
       serve(file);
-      const bare = await opened('<ds-raft-cluster view="2d" paused></ds-raft-cluster>');
+      const bare = await show('<ds-raft-cluster view="2d" paused></ds-raft-cluster>');
       assert.ok(await bare.restore(file));
-      const withSource = await opened('<ds-raft-cluster view="2d" src="run.json" paused></ds-raft-cluster>');
+      const withSource = await show('<ds-raft-cluster view="2d" src="run.json" paused></ds-raft-cluster>');
       assert.deepEqual([said(bare), said(withSource)], [said(source), said(source)]);
     }
   });
@@ -223,7 +215,6 @@ describe('a saved run', () => {
     const figure = figureIn(put('<ds-script src="run.json"></ds-script>'), 'ds-script');
     figure.addEventListener('ds-error', (event) => errors.push(event));
     await figure.ready;
-    await figure.engine.session.pending;
     await figure.seek(1500);
     assert.deepEqual([errors, messagesOf(figure), figure.summary().includes('Hello')], [[], [], true]);
   });
@@ -234,7 +225,7 @@ describe('a saved run', () => {
     let plain: Snapshot;
     let found: Snapshot;
     before(async () => {
-      const figure = await opened(tag());
+      const figure = await show(tag());
       assert.ok(figure.act('crash', 'r1').ok);
       await figure.seek(300);
       plain = figure.snapshot();
@@ -243,14 +234,14 @@ describe('a saved run', () => {
     });
 
     it('is the one of the later `restore()`, although the earlier one takes longer', async () => {
-      const figure = await opened(tag());
+      const figure = await show(tag());
       assert.deepEqual(await Promise.all([figure.restore(found), figure.restore(plain)]), [false, true]);
       assert.deepEqual(runOf(figure.snapshot()), runOf(plain));
     });
 
     it('returns when the found run is left', async () => {
       serve(plain);
-      const figure = await opened(tag('src="run.json"'));
+      const figure = await show(tag('src="run.json"'));
       assert.ok(await figure.restore(found));
       figure.reset();
       assert.deepEqual(figure.snapshot().actions, plain.actions);
@@ -258,7 +249,7 @@ describe('a saved run', () => {
 
     it('stays if it is itself the found run of a file', async () => {
       serve(found);
-      const figure = await opened(tag('src="run.json"'));
+      const figure = await show(tag('src="run.json"'));
       figure.reset();
       assert.deepEqual(figure.snapshot().actions, found.actions);
     });

@@ -36,8 +36,6 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   #linked: string | null | undefined;
   /** The page's URL at that time. */
   #address = '';
-  /** Settles once the run in the address that the page opened with has replaced the diagram's own. */
-  openingLink: Promise<void> | undefined;
   #source = '';
   /** The requests to open a run are numbered, so that a slow one cannot replace the run of a later one. */
   #requests = 0;
@@ -50,8 +48,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   }
 
   hostConnected(): void {
-    if (this.#linked === undefined)
-      this.openingLink = this.#readAddress().finally(() => (this.openingLink = undefined));
+    if (this.#linked === undefined) void this.#readAddress();
     addEventListener('hashchange', this.#readAddress);
     addEventListener('popstate', this.#revisit);
   }
