@@ -1,11 +1,13 @@
 /** Random tags, and what a reader or a script does with them before they are saved. A number always gives the same case. */
 import { Stream } from '../../src/models/kernel/random.ts';
 import { entries } from '../../src/story/catalogue/entries.ts';
+import { features } from '../../src/story/catalogue/features.ts';
 import { scriptTexts } from '../../src/story/catalogue/script-texts.ts';
 import { escapeCode } from '../../src/scene/escape.ts';
 import { conceptOf, modelSlugs, protocolSlugs } from '../golden.ts';
 import { offersOf } from './play/experiments.ts';
 import type { Played } from './play/experiments.ts';
+import { documentedTags } from './subjects/documented-tags.ts';
 
 interface Tag {
   readonly slug: string;
@@ -65,6 +67,18 @@ function script(random: Stream): Tag {
   return { slug: 'script', attributes: oneOf(random, ['', 'auto-pace']), children: `<pre>${escapeCode(text)}</pre>` };
 }
 
+/** An example from the element's reference page, whose attributes choose its story. */
+const documented = (random: Stream, slug: string): Tag => ({
+  slug,
+  attributes: oneOf(random, documentedTags.get(slug) ?? ['']),
+});
+
+/** A scenario or a setting that has no card in the gallery. Most of these tags have an end and timed children. */
+function feature(random: Stream): Tag {
+  const [, slug, attributes, children] = /^<ds-([\w-]+)([^>]*)>(.*)<\//s.exec(oneOf(random, features).markup)!;
+  return { slug: slug!, attributes: attributes!.trim(), children: children! };
+}
+
 const kinds: readonly ((random: Stream, slug: string) => Tag | Promise<Tag>)[] = [
   (random) => ({ slug: oneOf(random, modelSlugs) }),
   (random, slug) => ({ slug, attributes: `seed="${random.integer(2, 99)}"`, children: oneOf(random, notes) }),
@@ -93,6 +107,8 @@ const kinds: readonly ((random: Stream, slug: string) => Tag | Promise<Tag>)[] =
     )}"`,
     children: oneOf(random, ['', notes[0]!]),
   }),
+  documented,
+  feature,
   script,
   (random) => ({
     slug: 'system',

@@ -27,8 +27,8 @@ export async function substitutePicture(
   moment: Moment<unknown>,
 ): Promise<string | undefined> {
   const asked = askedPicture(story.concept, moment);
+  const drawn = choosePicture(story.concept, moment).name;
   if (asked === undefined || (await fitsThroughout(story, settings, asked))) return undefined;
 
-  const drawn = choosePicture(story.concept, moment).name;
   return (await fitsThroughout(story, settings, drawn)) ? drawn : 'auto';
 }

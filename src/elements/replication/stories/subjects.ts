@@ -35,7 +35,7 @@ export function intro(settings: Settings, isWritten: IsWritten): string {
 }
 
 /** The latency of each replica, where a story needs them to differ. */
-export const distances = ['50ms', '100ms', '150ms', '200ms', '250ms'];
+const distances = ['50ms', '100ms', '150ms', '200ms', '250ms'];
 
 export function implied(settings: Settings, isWritten: IsWritten, scenario: string): SettingValues {
   // The primary comes first in a list, and is Server 1.
@@ -46,5 +46,5 @@ export function implied(settings: Settings, isWritten: IsWritten, scenario: stri
 
   // At equal distances, waiting for one replica would take as long as waiting for all.
   const isSpread = replicas > 1 && (scenario === 'intro-acks' || scenario === 'intro-reads');
-  return { replicas, ...(isSpread && { latency: distances.join(' ') }) };
+  return { replicas, ...(isSpread && { latency: distances.slice(0, replicas).join(' ') }) };
 }
