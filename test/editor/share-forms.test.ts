@@ -266,6 +266,7 @@ describe('a copy', () => {
         '/lib/cdn/ds-elements.classic.js',
         '/lib/cdn/protocols/single-paxos.js',
       ]);
+      assert.ok(notes.includes('Your site must have the built cdn/ folder at /lib/cdn/.'), notes.join());
       assert.ok(!notes.join().includes('localhost'), notes.join());
     }
     assert.deepEqual(contentWarnings(readPost(asHtml(readPost(ring), page).text), page, [], 'markup'), []);

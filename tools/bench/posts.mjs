@@ -51,10 +51,8 @@ const { choices } = await importFile('src/editor/share/choices.ts');
 
 /** What the Share menu gives an author, with the library on the post's own server. */
 export async function sharedFor(destination, source) {
-  const origin = 'http://localhost';
   const { form } = choices.find((choice) => choice.destination === destination);
-  const { text, script, space } = await form(readPost(source), `${origin}/demo/`);
-  return { text: text.replaceAll(origin, ''), script: script?.replaceAll(origin, ''), space };
+  return form(readPost(source), 'http://localhost/demo/');
 }
 
 /** The gallery shares a figure with its summary as fallback text. */

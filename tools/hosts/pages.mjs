@@ -32,7 +32,10 @@ async function throughTinyMce(page, { text, script, space }) {
 async function check(browser, name, destination, publish = (_page, { text }) => text) {
   let html;
   const site = await servePages({ built: true });
-  const host = await servePages({ built: true, middleware: [(context) => (context.body = `<!doctype html>${html}`)] });
+  // Markup that is shared on loopback loads the library from the host's own folder.
+  const servePost = (context, next) =>
+    context.path.startsWith('/cdn/') ? next() : (context.body = `<!doctype html>${html}`);
+  const host = await servePages({ built: true, middleware: [servePost] });
   try {
     const shared = await sharedFrom(site.address, browser, destination);
     await withPage(browser, async (page) => {

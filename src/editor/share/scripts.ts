@@ -55,6 +55,15 @@ export function fileNotes(post: Post): string[] {
   return relative.length > 0 ? [`Your site must have the files that the text names: ${listed(relative)}.`] : [];
 }
 
+/** What an author must do before readers can load the library from the address that a script tag has. */
+function addressNotes(post: Post, page: string, hasNewTags: boolean): string[] {
+  const folder = publicAddress(new URL('../cdn/', page).href);
+  const hasOwnTags = sourcesIn(post).some((src) => src.startsWith(new URL('/', page).href));
+  if (!hasOwnTags && !hasNewTags) return [];
+  if (!hasOwnTags && folder.startsWith('/')) return [`Your site must have the built cdn/ folder at ${folder}.`];
+  return localNotes('The script tag', page, 'copy the built cdn/ folder to your site, and change the address');
+}
+
 /** The tags that the post lacks, and notes on the files that it needs. */
 export function scriptsFor(post: Post, page: string, libraryAttributes = ''): { tags: string[]; notes: string[] } {
   const src = (url: string): string => `src=${quoted(publicAddress(new URL(url, page).href))}`;
@@ -68,12 +77,7 @@ export function scriptsFor(post: Post, page: string, libraryAttributes = ''): { 
       .map((url) => `<script type="module" ${src(url)}></script>`),
   ];
   const unknown = protocols.filter((tag) => !protocolScripts.has(tag)).map((tag) => `<${tag}>`);
-  const site = new URL('/', page).href;
-  // A tag that the author typed keeps its host, and so does one that is added on another computer of their network.
-  const usesSite =
-    (tags.length > 0 && publicAddress(site) === site) || sourcesIn(post).some((src) => src.startsWith(site));
-  const cure = 'copy the built cdn/ folder to your site, and change the address';
-  const notes = usesSite ? localNotes('The script tag', page, cure) : [];
+  const notes = addressNotes(post, page, tags.length > 0);
   if (unknown.length > 0) notes.push(`Your page needs the script that defines ${listed(unknown)}.`);
   return { tags, notes: [...notes, ...fileNotes(post)] };
 }

@@ -119,7 +119,7 @@ describe('the gallery on a phone', () => {
         linksIn(`#${one(selector).id} .further`).filter((href) => !href.includes('editor.html')),
       );
       assert.equal(fence, `\`\`\`ds\n${tag}\n\`\`\`\n`);
-      assert.match(script!, /^<script defer src="http.*ds-elements\.classic\.js" data-ds-fences>/);
+      assert.match(script!, /^<script defer src="\/cdn\/ds-elements\.classic\.js" data-ds-fences>/);
       const pasted = figureIn(put(tag!));
       await pasted.ready;
       pasted.pause();
