@@ -30,8 +30,8 @@ interface Move {
 export interface Case extends Required<Tag> {
   readonly markup: string;
   readonly moves: readonly Move[];
-  /** Set if the tag is saved this many frames after it has entered the page, whether it is ready or not. */
-  readonly earlyFrames: number | undefined;
+  /** Set if the tag is saved a few frames after it has entered the page, ready or not. A script may crash a node first. */
+  readonly early: { readonly frames: number; readonly crashes: boolean } | undefined;
   /** The diagram that is saved has itself opened a saved run. */
   readonly isReopened: boolean;
 }
@@ -48,9 +48,9 @@ async function usualFault(random: Stream, slug: string): Promise<string> {
   return oneOf(random, (await conceptOf(slug)).usualFaults!);
 }
 
-/** A `<ds-at>` with a fault, a few seconds of playback into the story. */
+/** A `<ds-at>` with a fault, a few seconds of playback into the story. Raft has no leader to break at first. */
 async function timedFault(random: Stream, slug: string): Promise<string> {
-  const timeMs = random.integer(1, 12) * (await conceptOf(slug)).pace;
+  const timeMs = 500 + random.integer(1, 12) * (await conceptOf(slug)).pace;
   return `<ds-at time="${timeMs}ms" do="${(await usualFault(random, slug)).split(' then ')[0]}"></ds-at>`;
 }
 
@@ -96,7 +96,11 @@ const kinds: readonly ((random: Stream, slug: string) => Tag | Promise<Tag>)[] =
     attributes:
       slug === 'system'
         ? ''
-        : oneOf(random, ['', 'scenario="none"', `scenario="none" until="${13 * (await conceptOf(slug)).pace}ms"`]),
+        : oneOf(random, [
+            '',
+            'scenario="none"',
+            `scenario="none" until="${500 + 13 * (await conceptOf(slug)).pace}ms"`,
+          ]),
     children: (await timedFault(random, slug)) + oneOf(random, ['', ...notes]),
   }),
   async (random, slug) => ({
@@ -148,7 +152,7 @@ export async function randomCase(number: number): Promise<Case> {
     children,
     markup: `<ds-${slug} id="saved" view="2d" paused ${attributes}>${children}</ds-${slug}>`,
     moves: isEarly ? [] : randomMoves(random),
-    earlyFrames: isEarly ? random.integer(0, 6) : undefined,
+    early: isEarly ? { frames: random.integer(0, 6), crashes: random.chance(0.3) } : undefined,
     isReopened: !isEarly && random.chance(0.2),
   };
 }

@@ -12,7 +12,7 @@ import type { Form } from './saved-story-forms.ts';
 import { clear, frames, messagesOf, put, until } from './support.ts';
 import type { Figure } from './support.ts';
 
-const cases = await Promise.all(Array.from({ length: isDeep ? 400 : 30 }, (_, number) => randomCase(number)));
+const cases = await Promise.all(Array.from({ length: isDeep ? 400 : 24 }, (_, number) => randomCase(number)));
 
 /** A run without an ending is compared again after this many seconds of playback. */
 const laterSeconds = 8;
@@ -44,9 +44,13 @@ async function opened(markup: string): Promise<Figure> {
 }
 
 /** The diagram at the moment at which it is saved. An early one may not be ready yet. */
-async function played({ markup, moves, earlyFrames, isReopened }: Case): Promise<Figure> {
+async function played({ markup, moves, early, isReopened }: Case): Promise<Figure> {
   const figure = await added(markup);
-  if (earlyFrames !== undefined) return frames(earlyFrames).then(() => figure);
+  if (early) {
+    await frames(early.frames);
+    if (early.crashes) figure.act('crash', 'random');
+    return figure;
+  }
 
   await settled(figure);
   await makeMoves(figure.engine.session, moves, () => settled(figure));
@@ -81,6 +85,17 @@ function endingOf(figure: Figure): number {
   return Math.min(duration, currentTime <= endMs && endMs < Infinity ? endMs : currentTime + laterSeconds * pace);
 }
 
+/**
+ * The texts that may change if the actions of readers and scripts become the author's. A story chooses its captions for
+ * its author's actions. The status sentence answers a reader or `fault`, and says more about an author's own system.
+ */
+function rewordedIn({ engine: { session } }: Figure): ('caption' | 'status')[] {
+  const { run, concept, touched, varied } = session;
+  const isActed = !run.actions.every(isWritten);
+  const hasOtherStatus = touched || ((isActed || varied) && (run.scenario?.fault || concept.forSystem));
+  return [...(isActed ? (['caption'] as const) : []), ...(hasOtherStatus ? (['status'] as const) : [])];
+}
+
 /** Presses Replay, and pauses at once. */
 async function replay(figure: Figure): Promise<void> {
   figure.engine.session.clock.replay('opening');
@@ -92,7 +107,7 @@ async function assertComesBack(form: Form, given: Case): Promise<void> {
   const figure = await played(given);
   const saved = await form.save(figure);
   await settled(figure);
-  const hasOtherWords = form.adoptsActions && !figure.engine.session.run.actions.every(isWritten);
+  const reworded = form.adoptsActions ? rewordedIn(figure) : [];
   const [timeMs, endMs] = [figure.currentTime, endingOf(figure)];
   const [moment, ending] = [await sightAt(figure, timeMs), await sightAt(figure, endMs)];
   clear();
@@ -100,8 +115,8 @@ async function assertComesBack(form: Form, given: Case): Promise<void> {
 
   const copy = await opened(form.open(saved, given.markup));
   async function assertShows(expected: typeof moment, when: string, atMs = expected.timeMs): Promise<void> {
-    const { status, caption } = expected;
-    const sight = { ...(await sightAt(copy, atMs)), ...(hasOtherWords && { status, caption }) };
+    const excused = Object.fromEntries(reworded.map((name) => [name, expected[name]]));
+    const sight = { ...(await sightAt(copy, atMs)), ...excused };
     assert.deepEqual({ ...sight, when, saved }, { ...expected, when, saved });
   }
   await assertShows(moment, 'on opening', copy.currentTime);

@@ -207,8 +207,8 @@ export async function writeSource(
     pace,
   }));
   const paces = autoPace ? (pacing ?? []) : startRun(story).paces;
-  // After an action that is not the story's, the switch may have no answer.
-  const control = recipe.actions.every(isWritten) ? await writeSwitch(diagram, { ...story, recipe }) : null;
+  // The switch needs its answer, which is the story's own ending.
+  const control = !goesOn && recipe.actions.every(isWritten) ? await writeSwitch(diagram, { ...story, recipe }) : null;
 
   const given = uncommented(concept, settingsAt(markup.settings, recipe.settings));
   const values: SettingValues = {
