@@ -197,7 +197,14 @@ describe('ds-elements build', () => {
 
   describe('with a trace', () => {
     const trace = JSON.stringify([
-      { traceId: 'a', id: 'b', name: 'pay', timestamp: 1, duration: 900, tags: { authorization: 'secret' } },
+      {
+        traceId: 'a',
+        id: 'b',
+        name: 'pay?token=secret',
+        timestamp: 1,
+        duration: 900,
+        tags: { authorization: 'secret' },
+      },
     ]);
     const diagram = (src: string): string => `<ds-observability src="${src}">A trace.</ds-observability>\n\n`;
     const withData = (text: string): string =>
@@ -232,7 +239,7 @@ describe('ds-elements build', () => {
         'posts/a.md': '[Trace](trace.json) [Copy](copy.json)\n\n<iframe src="trace.json"></iframe>',
         'posts/b.md': diagram('trace.json'),
         'posts/trace.json': trace,
-        'posts/copy.json': trace.replace('secret', 'open'),
+        'posts/copy.json': trace.replaceAll('secret', 'open'),
       });
       assert.match(await build('posts', 'site'), /^0 posts\/a\.md:1: note: the link to trace\.json: it leads to only/);
       assert.ok(!published('site').includes('secret'));

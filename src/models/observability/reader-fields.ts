@@ -84,5 +84,6 @@ const remoteTags = [
 export const remoteIn = (tag: (key: string) => unknown): string =>
   remoteTags.map((key) => nameIn(tag(key), '')).find((name) => name !== '') ?? '';
 
+/** `reader-names.ts` shortens a name further, once it has found the private values in it. */
 export const nameIn = (value: unknown, otherwise: string): string =>
-  typeof value === 'string' && value.trim() !== '' ? value.trim().slice(0, 64).replaceAll('›', '>') : otherwise;
+  typeof value === 'string' && value.trim() !== '' ? value.trim().slice(0, 256).replaceAll('›', '>') : otherwise;

@@ -7,6 +7,7 @@ import { diagnose } from './diagnosis.ts';
 import { checkSpanCount, fail, readLimits } from './reader-fields.ts';
 import type { RawSpan, ReadSpan } from './reader-fields.ts';
 import { spansIn } from './reader-formats.ts';
+import { withPublicNames } from './reader-names.ts';
 import {
   attributeRemotes,
   closeGaps,
@@ -69,7 +70,7 @@ export function recordingOf(all: readonly unknown[]): Recording {
   const raw = dedupeSpans(spansIn(all));
   if (raw.length === 0) fail('the file contains no spans');
   checkSpanCount(raw.length);
-  const timed = correctSkew(dropNegativeDurations(markConsumers(separateNamespaces(raw))));
+  const timed = correctSkew(dropNegativeDurations(markConsumers(separateNamespaces(withPublicNames(raw)))));
   const spans = closeGaps(attributeRemotes(timed));
   checkSpanCount(spans.length);
   // The sort is stable, so a caller comes before a span that starts at the same time.
