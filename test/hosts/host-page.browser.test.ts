@@ -125,23 +125,35 @@ describe('a host page', () => {
     assert.match(linkTo(document, 'ring', 'a'.repeat(9000)), /#\/guide\?ds-ring=a{9000}$/);
   });
 
-  it('shares its canonical address in a permalink, and keeps its query only without one', () => {
-    const linkAt = (address: string, canonical: string): string => {
+  const permalinks: readonly (readonly [what: string, address: string, canonical: string, link: string])[] = [
+    ['the home page', '/post/', '/', '/post/#'],
+    ['the home page, and a query', '/view?doc=raft&utm_source=feed&access_token=a', '/', '/view?doc=raft#'],
+    ['the home page, and a post in its query', '/?post=12&fbclid=a', '/', '/?post=12#'],
+    ['a newer manual', '/v1/raft?gclid=a', '/v2/raft', '/v1/raft#'],
+    ['another site', '/post', 'https://example.org/post', '/post#'],
+    ['another post', '/?p=12', '/?p=7', '/?p=12#'],
+    ['its own path', '/post?invite=a&ref=b#token=c', '/post', '/post#'],
+    ['its own path with a slash', '/post?invite=a', '/post/', '/post#'],
+    ['the folder of its index', '/post/index.html?invite=a', '/post/', '/post/index.html#'],
+    ['another protocol', '/post?invite=a', `https://${location.host}/post.html`, '/post#'],
+    ['its first page', '/blog?page=2&invite=a', '/blog', '/blog?page=2#'],
+    ['a part of its query', '/view?key=a%20b&invite=a', '/view?key=a+b', '/view?key=a%20b#'],
+    ['a preview in WordPress', '/post/?preview_id=12&preview_nonce=a&preview=true', '/post/', '/post/#'],
+    ['a preview by number in WordPress', '/?p=12&preview=1&_ppp=a', '/post/', '/?p=12#'],
+    ['a router', '/?token=a#/guide', 'https://example.org/#/home', '/?'],
+    ['nothing', '/post?invite=a', '', '/post?invite=a#'],
+    ['an invalid URL', '/post?token=a', 'http://', '/post?token=a#'],
+    ['an email address', '/post?token=a', 'mailto:a@example.org', '/post?token=a#'],
+  ];
+  for (const [what, address, canonical, link] of permalinks)
+    it(`gets permalinks to itself if its canonical address is for ${what}`, () => {
+      const { href, origin } = location;
       history.replaceState(null, '', address);
       box.innerHTML = canonical && `<link rel="Canonical" href="${canonical}">`;
-      return linkTo(document, 'ring', 'abc').replace(location.origin, '');
-    };
-    const { href, pathname } = location;
-    try {
-      assert.equal(linkAt('?token=secret', '/post?p=7'), '/post?p=7#ds-ring=abc');
-      assert.equal(linkAt('?token=secret#token=secret', '/post'), '/post#ds-ring=abc');
-      assert.equal(linkAt('?token=secret#/guide', 'https://example.org/'), 'https://example.org/?ds-ring=abc#/guide');
-      for (const unusable of ['', 'http://', 'mailto:a@example.org'])
-        assert.equal(linkAt('?p=7', unusable), `${pathname}?p=7#ds-ring=abc`);
-    } finally {
+      const given = linkTo(document, 'ring', 'abc');
       history.replaceState(null, '', href);
-    }
-  });
+      assert.equal(given, `${origin}${link}ds-ring=abc${/#\/.*/.exec(address)?.[0] ?? ''}`);
+    });
 
   it('can give a heading the same id as a diagram without breaking buttons or values', async () => {
     const diagram = await show(`<h2 id="ring">Ring</h2>${ring}<ds-value for="ring" name="servers"></ds-value>

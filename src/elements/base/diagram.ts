@@ -329,8 +329,8 @@ export abstract class DsDiagram<
   }
 
   /**
-   * Returns a URL that opens this run at the current time, on the page's canonical address if it has one. It names
-   * the element by its `id`, or else by its place on the page. In a shadow root, the element needs an `id`.
+   * Returns a URL that opens this run at the current time, on this page. It names the element by its `id`, or else by
+   * its place on the page. In a shadow root, the element needs an `id`.
    *
    * @throws `TypeError` if the run exceeds a [limit](elements.md#limits) of a permalink.
    */

@@ -26,19 +26,39 @@ export function idInUrl(diagram: Element): string {
   return earlier > 0 ? `${diagram.id}~${earlier + 1}` : diagram.id;
 }
 
+/** Parameters that usually choose what a page shows. Many sites leave them out of their canonical addresses. */
+const choosing = /^(?:p|page.*|(?:.*_)?id|lang|v|version|tab)$/i;
+/** Parameters that usually belong to one visit: tokens, previews and tracking. */
+const ofVisit = /token|nonce|secret|key|auth(?!or)|sig|session|preview|clid|^utm_|^mc_|^_/i;
+
+/** A path without the endings that a server takes for the same page. It is empty for the home page. */
+const pageAt = ({ pathname }: URL | HTMLAnchorElement): string =>
+  pathname.replace(/(?:\/|\/index)?(?:\.html|\.php)?$/, '');
+
 /**
- * The address under which the page is shared. Its canonical address leaves out what is private to this visit, such as
- * an access token. Without one, the query stays, because some sites choose the page by it.
+ * The address under which the page is shared. It is the page's own, because a canonical address may lead anywhere. That
+ * one only shows which parameters the page can do without.
  */
 function publicUrl(page: Document): URL {
-  const { href, hash } = page.location;
+  const url = new URL(page.location.href);
+  // Any other fragment than a route may be private.
+  if (!/^#(?:[/!]|[\w/-]+(?:\?|$))/.test(url.hash)) url.hash = '';
+
   const link = page.querySelector<HTMLLinkElement>('link[rel~="canonical" i][href]');
   // Unlike `new URL()`, an anchor does not throw if the address is invalid.
   const canonical = Object.assign(page.createElement('a'), { href: link?.href ?? '' });
-  if (!link || !/^https?:$/.test(canonical.protocol)) return new URL(href);
-  const url = new URL(canonical.href);
-  // A canonical address seldom has the route. Any other fragment may be private too.
-  url.hash ||= /^#(?:[/!]|[\w/-]+(?:\?|$))/.test(hash) ? hash : '';
+  if (!link || !/^https?:$/.test(canonical.protocol)) return url;
+
+  // Many sites give every page the address of their home page, which then says nothing about this one.
+  const isOfPage = pageAt(url) !== '' && pageAt(url) === pageAt(canonical);
+  const listed = new URLSearchParams(canonical.search);
+  const isNeeded = (name: string): boolean =>
+    listed.has(name) || (!ofVisit.test(name) && (!isOfPage || choosing.test(name)));
+  url.search = url.search
+    .slice(1)
+    .split('&')
+    .filter((part) => isNeeded(part.split('=')[0]!))
+    .join('&');
   return url;
 }
 
