@@ -32,7 +32,7 @@ async function share() {
 
 /**
  * @param {Figure} figure
- * @param {string} [id]
+ * @param {string} id
  */
 function diagramOf({ card, tag, markup }, id) {
   const { kind, scenario } = card.dataset;
@@ -62,7 +62,7 @@ function highlighted(tags) {
 
 /**
  * @param {Figure} figure
- * @param {string} [id] - The diagram's id, if a saved run in the URL refers to it.
+ * @param {string} id - The diagram's id, by which a permalink refers to it.
  */
 export function openViewer(figure, id) {
   const { card, tag, title, summary } = figure;

@@ -116,9 +116,9 @@ function saveView() {
 }
 
 function readFragment() {
-  // The permalink of a run is `#ds-ID=RUN`.
+  // The permalink of a run is `#ds-ID=RUN`. That is the diagram's id: its card's, with or without `-run`.
   const runId = /^#ds-([\w-]+)=/.exec(location.hash)?.[1];
-  const id = runId ?? location.hash.slice(1);
+  const id = runId?.replace(/-run$/, '') ?? location.hash.slice(1);
   const figure = figures.find(({ anchors }) => anchors.has(id));
   return { runId, figure, target: figure?.card ?? document.getElementById(id) };
 }
@@ -138,9 +138,10 @@ function updateViewer() {
   const before = selected;
   selected = playable.find((each) => each === figure);
   for (const [id, anchor] of before?.anchors ?? []) anchor.id = id;
-  // The diagram needs the card's id.
+  // A permalink may need the card's own id for the diagram.
   if (runId) selected?.anchors.get(runId)?.removeAttribute('id');
-  if (selected) return openViewer(selected, runId);
+  // Without an id, the diagram's permalinks would not say which figure it is.
+  if (selected) return openViewer(selected, runId ?? `${selected.id}-run`);
   closeViewer();
   (root.dataset.view === 'main' ? before?.tileLink : before?.link)?.focus();
 }

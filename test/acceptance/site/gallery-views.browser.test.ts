@@ -58,7 +58,7 @@ const isCardInSight = (gallery: Visit, id: string): boolean =>
   isInSight(gallery, `#${id} h3 a`) && isInSight(gallery, `#${id} img`);
 
 /** Checks that the viewer has opened with the figure of this card. */
-async function expectViewer({ one, page }: Visit, id: string, diagramId = ''): Promise<void> {
+async function expectViewer({ one, page }: Visit, id: string, diagramId = `${id}-run`): Promise<void> {
   const { title, tag, kind, scenario } = entryOf(id);
   await until(() => one<HTMLDialogElement>('#viewer').open, `the viewer of ${id}`);
   await until(() => one('#viewer').contains(page.activeElement), `the focus in the viewer of ${id}`);
@@ -70,7 +70,7 @@ async function expectViewer({ one, page }: Visit, id: string, diagramId = ''): P
 }
 
 /** Checks where a link to this card has led, and closes the viewer if the card has one. */
-async function arriveAt(gallery: Visit, id: string, diagramId = ''): Promise<void> {
+async function arriveAt(gallery: Visit, id: string, diagramId = `${id}-run`): Promise<void> {
   if (isPlayable(id)) {
     await expectViewer(gallery, id, diagramId);
     const live = gallery.one('#live > *');

@@ -164,6 +164,24 @@ describe('the gallery', () => {
     assert.equal(live.snapshot().hash, saved.snapshot().hash);
   });
 
+  for (const [id, width] of [
+    ['ds-raft-cluster', 390],
+    ['ds-script-write-skew', 1000],
+  ] as const)
+    it(`reopens ${id} at the moment of its own permalink, at ${width} px`, async () => {
+      const saved = await liveIn(await visit(`${address}#${id}`, { width, height: 700 }));
+      saved.pause();
+      await saved.seek(1500);
+      const [{ tag, hash }, link] = [saved.snapshot(), saved.permalink()];
+      await leave();
+
+      const live = await liveIn(await visit(link, { width, height: 700 }));
+      await until(() => live.engine.session.restored, 'the saved run');
+      live.pause();
+      await live.seek(1500);
+      assert.deepEqual([live.localName, live.snapshot().hash], [tag, hash]);
+    });
+
   it('plays a script, and shares its text', async () => {
     const gallery = await visit(`${address}#ds-script-write-skew`);
     const { all, one, page } = gallery;
