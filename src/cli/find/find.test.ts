@@ -48,6 +48,13 @@ describe('ds-elements find', () => {
       }
     });
 
+  it('prints no comment of a system', async () => {
+    for (const system of ['flow="users > api %% secret">', '><pre>flowchart LR\n%% secret\nusers --> api</pre>']) {
+      const { output } = await run(`<ds-system ${system}</ds-system>`, 'find', '--guarantee=available', '--threads=1');
+      assert.ok(output.includes('<ds-at') && !output.includes('secret'), output);
+    }
+  });
+
   it('keeps fallback text, replaces captions, and encodes control characters', async () => {
     const page = `<ds-system flow="users > api" label="a\x1bb" until="60s">A &lt; <b>B</b>.<img class="ds-poster" src="a.svg" alt="">
       <ds-note time="0">Early</ds-note><ds-note time="59s">Late</ds-note><p slot="caption">Below</p></ds-system>`;

@@ -9,6 +9,7 @@ import { noteLength } from '../../story/markup/timed-children.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 import { actionLine, decimal, duration, noteLine } from '../../story/markup/write-markup.ts';
 import type { Recipe } from '../../story/run/recipe.ts';
+import { uncommented } from '../../story/run/uncommented.ts';
 import type { FoundRun } from '../../story/search/find.ts';
 import { storyOf } from '../../story/search/story-of.ts';
 import { startRun } from '../../story/story.ts';
@@ -101,8 +102,10 @@ export function markupOf(
   if (expect) attributes.set('expect', expect.join(' '));
 
   const tag = tagOf(diagram);
-  const start = [tag, ...[...attributes].map(([name, value]) => (value === '' ? name : `${name}=${quoted(value)}`))];
-  const parts = own && !attributes.has(own.setting) ? own.markup(String(recipe.settings[own.setting] ?? '')) : [];
+  const written = Object.entries(uncommented(concept, Object.fromEntries(attributes)));
+  const start = [tag, ...written.map(([name, value]) => (value === '' ? name : `${name}=${quoted(String(value))}`))];
+  const settings = uncommented(concept, recipe.settings);
+  const parts = own && !attributes.has(own.setting) ? own.markup(String(settings[own.setting] ?? '')) : [];
   const { state } = startRun({ ...story, recipe }).timeline;
   const timed = [
     ...actions.map(
