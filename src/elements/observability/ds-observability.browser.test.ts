@@ -2,6 +2,7 @@ import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { until } from '../../../test/until.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
+import { fromBase64Url } from '../../story/run/snapshot.ts';
 import { DsObservability } from './ds-observability.ts';
 
 describeFigure('ds-observability', DsObservability, { labels: 'route:4' });
@@ -104,6 +105,16 @@ describe('ds-observability', () => {
     assert.equal(await read(JSON.stringify([span]), { time: '2s' }), '');
     assert.equal(element!.snapshot().time, 2000);
     assert.equal(element!.readouts['tracesKept'], 1);
+  });
+
+  it('passes on no private value of a trace’s names', async () => {
+    const localEndpoint = { serviceName: 'secret@example.com' };
+    const span = { traceId: 'a', id: 'b', name: 'GET /reset?token=secret', timestamp: 1, duration: 900, localEndpoint };
+    assert.equal(await read(JSON.stringify([span]), { time: '2s' }), '');
+    const linked = fromBase64Url(element!.permalink().split('=').at(-1)!)!;
+    const exported = ['ds-json', 'otlp-json', 'jaeger-json'].map((format) => element!.export(format));
+    for (const text of [linked, await element!.toHtml(), ...exported])
+      assert.ok(text.includes('GET /reset') && !text.includes('secret'), text);
   });
 
   it('replays a file that starts with a byte order mark', async () => {

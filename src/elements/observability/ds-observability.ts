@@ -18,10 +18,8 @@ import type { readouts } from './observability.words.ts';
  *
  * `src` also accepts JSON traces from OTLP (one object, or one per line), Tempo, Jaeger and Zipkin, including JSON inside
  * Markdown. A file must be UTF-8, and can have up to 2,000 spans and 8 MB. If it has more than 12 services, the least
- * busy are merged into one.
- *
- * The diagram keeps only each span's ids, service, name, times and outcome. A trace file often holds much more, such as
- * tokens, SQL and user ids, so `ds-elements build` publishes the diagram's run in its place.
+ * busy are merged into one. [Publish a trace](../command-line.md#publish-a-trace) explains what the diagram keeps of a
+ * file, and how to keep the rest private.
  *
  * Real traces are read by these rules:
  *
