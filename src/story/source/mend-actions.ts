@@ -5,6 +5,7 @@
 import type { TimedAction } from '../../models/kernel/timed.ts';
 import type { IdleAction } from '../checks/suggestions.ts';
 import { dryRun } from '../run/dry-run.ts';
+import { storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 
 /** What markup has in the place of an action: the same object, another with the same effect, or nothing. */
@@ -19,11 +20,16 @@ function mended(action: TimedAction, { refusal, reconnected, unread = [] }: Idle
   return [{ ...action, args: { ...Object.fromEntries(used), ...(reconnected && { add: false }) } }];
 }
 
-/** Tries the story's actions as `check` does. The result knows them by their identity. */
-export async function menderOf(story: Story): Promise<Mend> {
-  const { actions } = story.recipe;
+/**
+ * Tries the story's actions as `check` does. The result knows them by their identity.
+ *
+ * @param timeMs - The time of the run. A `drop` may find its message only after the story's end, if the run has gone on.
+ */
+export async function menderOf(story: Story, timeMs: number): Promise<Mend> {
+  const { actions, settings } = story.recipe;
+  const recipe = { ...story.recipe, settings: { ...settings, until: Math.max(storyLength(story), 2 * timeMs) } };
   const idle = await dryRun(
-    { ...story, own: [0, actions.length], endMs: Infinity },
+    { ...story, recipe, own: [0, actions.length], endMs: Infinity },
     () => true,
     ({ timeline }) => timeline.handled < mostEvents,
   );

@@ -3,6 +3,7 @@ import { FakeMachine } from '../../../src/cli/testing.ts';
 import { checkPage } from '../../../src/document/check/page.ts';
 import { readPage } from '../../../src/document/source/page.ts';
 import { choosePicture } from '../../../src/story/picture/choose-picture.ts';
+import { tagToSave } from '../../../src/story/settings/saved-tag.ts';
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { copyOf, htmlOf, opened, press } from '../play/experiments.ts';
@@ -76,6 +77,14 @@ describe('copied HTML', () => {
     await assertCopies(session, 4000);
   });
 
+  it('has the actions that came with the tag of a `src` file', async () => {
+    const saving = await opened('hash-ring', 'scenario="none"', '<ds-at time="1s" do="crash s2"></ds-at>');
+    const session = await opened('hash-ring');
+    session.markup.useSavedTag(tagToSave(saving.settings.written, saving.markup.authored));
+    session.restore(saving.run.recipe, 500, true);
+    assert.match(await assertCopies(session, 2000), /do="crash" target="s2"/);
+  });
+
   it('names a server that was removed at time 0', async () => {
     const session = await opened('hash-ring', 'scenario="none"');
     await actAt(session, 0, 'remove', 's1');
@@ -87,6 +96,24 @@ describe('copied HTML', () => {
     await actAt(session, 1000, 'crash', 's1', 'user');
     await actAt(session, 3000, 'crash', 's2', 'user');
     await assertCopies(session, 5000);
+  });
+
+  const drop = '<ds-at time="1s" do="drop n1>n2"></ds-at>';
+
+  it('leaves out a `drop` whose message never comes after a script’s crash', async () => {
+    const session = await opened('raft-cluster', 'scenario="none"', drop);
+    await actAt(session, 900, 'crash', 'n1');
+    assert.ok(!(await assertCopies(session, 950)).includes('drop'));
+  });
+
+  it('keeps a `drop` whose message comes only after `until`', async () => {
+    const session = await opened('raft-cluster', 'scenario="none" until="2s"', drop);
+    await actAt(session, 900, 'crash', 'n2', 'user');
+    await actAt(session, 900, 'crash', 'n1', 'user');
+    for (const id of ['n1', 'n2']) await actAt(session, 3000, 'recover', id, 'user');
+    for (const id of ['n3', 'n4', 'n5']) await actAt(session, 3000, 'crash', id, 'user');
+    await session.clock.seek(4000);
+    assert.match(await assertCopies(session, 5000), /drop/);
   });
 
   it('says that a cut is meant to replace an earlier one', async () => {

@@ -1,10 +1,12 @@
 /** Writes a diagram's children as its author wrote them, without what the library or the page has added since. */
 import { escapeCode, escapeText, quoted } from '../../../scene/escape.ts';
+import type { OwnChildren } from '../../../story/concept.ts';
 import { asChild, timedChildrenOf } from '../../../story/markup/children.ts';
 import { isElement, textData } from '../../../story/markup/element.ts';
 import type { MarkupElement, MarkupNode } from '../../../story/markup/element.ts';
 import { diagramOf, diagramWithId, writtenAs } from '../../../story/markup/find-diagram.ts';
 import { parseTimedChildren } from '../../../story/markup/timed-children.ts';
+import type { Session } from '../playback/session.ts';
 
 type Skips = (element: MarkupElement) => boolean;
 
@@ -25,7 +27,7 @@ function isValueOfAnother(element: MarkupElement): boolean {
   return Boolean(id && diagramWithId(element, id) !== diagramOf(element));
 }
 
-const contentOf = (parent: MarkupElement, skips: Skips): string =>
+const innerMarkup = (parent: MarkupElement, skips: Skips): string =>
   [...parent.childNodes].map((node) => nodeMarkup(node, skips)).join('');
 
 function nodeMarkup(node: MarkupNode, skips: Skips): string {
@@ -37,7 +39,7 @@ function nodeMarkup(node: MarkupNode, skips: Skips): string {
   // A poster shows another moment, from a file that the next page lacks.
   if (skips(node) || node.matches('.ds-poster')) return '';
 
-  const content = contentOf(node, skips);
+  const content = innerMarkup(node, skips);
   // The copy lacks the other diagram, so its value becomes text.
   if (isValueOfAnother(node)) return escapeText(said(node) ?? node.textContent ?? '');
 
@@ -52,7 +54,7 @@ function nodeMarkup(node: MarkupNode, skips: Skips): string {
 }
 
 /** The fallback text as HTML, and a line for each other child. */
-export function copiedChildren(host: MarkupElement, skips: Skips): { text: string; lines: string[] } {
+function copiedChildren(host: MarkupElement, skips: Skips): { text: string; lines: string[] } {
   const isPart = (node: MarkupNode): boolean =>
     isElement(node) && (node.matches(parts) || node.querySelector(parts) !== null);
   const markupOf = (nodes: MarkupNode[]): string[] => nodes.map((node) => nodeMarkup(node, skips));
@@ -67,14 +69,45 @@ export function copiedChildren(host: MarkupElement, skips: Skips): { text: strin
 }
 
 /** The HTML of each note that has live values, by the text that it has now. */
-export function liveNotes(host: MarkupElement): ReadonlyMap<string, string> {
+function liveNotes(host: MarkupElement): ReadonlyMap<string, string> {
   return new Map(
     timedChildrenOf(host)
       .filter((child) => child.querySelector(values))
       .flatMap((child) => {
         const words = { localName: 'ds-note', attributes: [], textContent: asChild(child, said).textContent };
-        const html = contentOf(child, () => false).trim();
+        const html = innerMarkup(child, () => false).trim();
         return parseTimedChildren([words]).notes.map(({ text }) => [text, html] as const);
       }),
   );
+}
+
+/** The children that a copy takes over unchanged. Those that describe the system are written from their setting. */
+export function childrenOf(host: Element, own: OwnChildren | undefined, left: MarkupElement[]) {
+  const isOwn = (child: MarkupElement): boolean =>
+    own !== undefined &&
+    child.matches(own.selector) &&
+    !(child.localName === 'pre' && child.closest('[slot]')?.parentElement === host);
+  const { text, lines } = copiedChildren(host, (child) => left.includes(child) || isOwn(child));
+  // Without a child that describes the system, the text itself may be a flowchart, with the author's comments.
+  const isDescription = own?.read(host) && ![...host.querySelectorAll(own.selector)].some(isOwn);
+  return { tag: host.localName, text: isDescription ? '' : text, lines };
+}
+
+/** What a copy takes from the element if its timed children are written anew, apart from those that wait for a slider. */
+export function contentOf<Config extends object, State>(host: Element, session: Session<Config, State>) {
+  const idIn = (target: string | null | undefined) => target?.replace(/^#/, '').toLowerCase();
+  const switched = idIn(session.children.question?.target);
+  const anew = timedChildrenOf(host).filter(
+    (child) => !parseTimedChildren([asChild(child)]).spare || idIn(child.id) === switched,
+  );
+  // An action that is written anew has no id for a slider to find.
+  const orphans = [...host.querySelectorAll('ds-slider[target]')].filter((slider) =>
+    anew.some(({ id }) => id && idIn(id) === idIn(slider.getAttribute('target'))),
+  );
+  const hasStrip = Boolean(host.shadowRoot?.querySelector('ds-chart,ds-sequence'));
+  return {
+    ...childrenOf(host, session.concept.children, [...anew, ...orphans]),
+    liveNotes: liveNotes(host),
+    hasStrip,
+  };
 }
