@@ -80,7 +80,7 @@ describe('copied HTML', () => {
   it('has the actions that came with the tag of a `src` file', async () => {
     const saving = await opened('hash-ring', 'scenario="none"', '<ds-at time="1s" do="crash s2"></ds-at>');
     const session = await opened('hash-ring');
-    session.markup.useSavedTag(tagToSave(saving.settings.written, saving.markup.authored));
+    session.markup.useSavedTag(tagToSave(saving.settings.written.copy(), saving.markup.authored));
     session.restore(saving.run.recipe, 500, true);
     assert.match(await assertCopies(session, 2000), /do="crash" target="s2"/);
   });
