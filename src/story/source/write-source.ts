@@ -34,6 +34,7 @@ import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
 import { keyName, nodeNames, parseNames } from '../text/node-names.ts';
 import { titlesOf } from '../text/titles.ts';
+import { withoutAbsentNodes } from './absent-nodes.ts';
 import { writtenNotes } from './captions.ts';
 import { writableActions } from './same-run.ts';
 import { summaries } from './summaries.ts';
@@ -171,6 +172,7 @@ export async function writeSource(
   const autoPace = isFigure(markup);
   // The captions and the end belong to the story, which a reader's action has left.
   const leftMs = recipe.actions.find(({ by }) => by === 'user')?.timeMs ?? Infinity;
+  const isAsTold = recipe.actions.every(isWritten);
   const goesOn = leftMs < Infinity || (playhead?.timeMs ?? 0) > played.endMs;
   // An introduction ends a microsecond before its last caption does, which only the copy of a run needs to keep.
   const endMs = goesOn
@@ -208,7 +210,7 @@ export async function writeSource(
   }));
   const paces = autoPace ? (pacing ?? []) : startRun(story).paces;
   // The switch needs its answer, which is the story's own ending.
-  const control = !goesOn && recipe.actions.every(isWritten) ? await writeSwitch(diagram, { ...story, recipe }) : null;
+  const control = !goesOn && isAsTold ? await writeSwitch(diagram, { ...story, recipe }) : null;
 
   const given = uncommented(concept, settingsAt(markup.settings, recipe.settings));
   const values: SettingValues = {
@@ -222,7 +224,10 @@ export async function writeSource(
     scenario: 'none',
     seed: recipe.seed,
   };
-  const names = namesOf(markup, story, values, [first, last]);
+  const named = { ...values, names: namesOf(markup, story, values, [first, last]) };
+  const present = isAsTold
+    ? {}
+    : withoutAbsentNodes(story, named, [first, last, await momentAt(recipe.actions.at(-1)!.timeMs)]);
   const readouts =
     chosenReadouts(markup, story.text)?.map(({ name, label }) => (label ? `${name}: ${label}` : name)) ??
     (leftMs === Infinity ? scenarioOf(markup)?.facts : undefined);
@@ -232,7 +237,7 @@ export async function writeSource(
   const attributes = [
     ...settingAttributes(
       [...order].filter((name) => !apart.includes(name)).map((name) => [name, specs.get(name)!]),
-      { ...values, names, ...(autoPace && { autoPace: false }) },
+      { ...named, ...present, ...(autoPace && { autoPace: false }) },
       copysDefaults(story, concept.scenarios.get('none'), values),
     ).map((each) =>
       /^(?:names|bodies|cargo|hide|show|mention)=/.test(each) ? each.replace(/,(?=[^ ,"])/g, ', ') : each,

@@ -129,6 +129,19 @@ describe('copied HTML', () => {
     assert.ok(!(await assertCopies(session, 1000)).includes('Too brief.'));
   });
 
+  it('keeps a note without a time where it was, although the action that placed it is left out', async () => {
+    const children = '<ds-at time="4s" do="crash s2"></ds-at><ds-note>It is down.</ds-note>';
+    const session = await opened('hash-ring', 'scenario="none"', children);
+    await actAt(session, 1000, 'crash', 's2');
+    assert.match(await assertCopies(session, 5000), /<ds-note time="4s">It is down/);
+  });
+
+  it('does not name a node whose arrival a reader has called off', async () => {
+    const session = await opened('service-mesh', 'scenario="mutual-tls"');
+    await actAt(session, session.nowMs, 'crash', 'p1', 'user');
+    assert.ok(!(await assertCopies(session, 1000)).includes('o1='));
+  });
+
   it('names the picture that is drawn after the run has outgrown its own', async () => {
     const session = await opened('network-partition', 'scenario="crdt"');
     await session.clock.seek(2900);
