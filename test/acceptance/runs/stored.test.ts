@@ -53,6 +53,15 @@ describe('a stored run', () => {
     assert.equal(session.run.recipe.scenario, 'default');
   });
 
+  it('opens from a file of 3c3bcb03, with its author’s fault', async () => {
+    const session = await restored(
+      'raft-cluster',
+      '',
+      '{"format":"ds-snapshot","formatVersion":2,"version":"0.1.0","revision":5,"tag":"ds-raft-cluster","tagSettings":{},"config":{"fault":"none","nodes":5,"electionTimeout":"150ms 300ms","heartbeat":50,"latency":15,"jitter":0,"loss":0,"clientRate":0,"batch":8,"preVote":false,"checkQuorum":false,"reads":"read-index","learners":0,"snapshotAfter":1000,"partition":"","stock":0},"seed":"2695","scenario":"intro","actions":[{"time":600,"action":"cut","target":"leader","by":"scenario"}],"time":650,"branch":"b0","hash":"4f04f108a2a3987a"}',
+    );
+    assert.equal(session.scenario?.notes?.[0]?.untilMs, 600);
+  });
+
   for (const { build, slug, attributes, opensAs, permalink } of links)
     it(`opens from a permalink of ${build} as ${opensAs} on <ds-${slug} ${attributes}>`, async () => {
       const session = await restored(slug, attributes, recipeInAddress(permalink, 'a')!);
