@@ -129,6 +129,7 @@ describe('a host page', () => {
     ['the home page', '/post/', '/', '/post/#'],
     ['the home page, and a query', '/view?doc=raft&utm_source=feed&access_token=a', '/', '/view?doc=raft#'],
     ['the home page, and a post in its query', '/?post=12&fbclid=a', '/', '/?post=12#'],
+    ['the home page, and names like a secret’s', '/view?design=a&keyword=b&sig=c', '/', '/view?design=a&keyword=b#'],
     ['a newer manual', '/v1/raft?gclid=a', '/v2/raft', '/v1/raft#'],
     ['another site', '/post', 'https://example.org/post', '/post#'],
     ['another post', '/?p=12', '/?p=7', '/?p=12#'],

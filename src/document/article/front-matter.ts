@@ -75,9 +75,13 @@ function isLanguageTag(tag: string): boolean {
 }
 
 const usualField = String.raw`["']?(?:title|\w*date|draft|private|published|headless|permalink|build|cascade)["']? *[:=]`;
+/** This is never a line of prose, so it also counts below a blank line. */
+const switchedField = String.raw`["']?(?:draft|private|published|headless|permalink)["']? *[:=] *["']?(?:true|false)\b`;
+const lineEnd = String.raw`(?:\r\n|\r(?!\n)|\n)`;
+const fieldBelow = String.raw`(?:.+${lineEnd})*?[ \t{]*${usualField}|(?:(?!---|[+]{3}|\x60{3}).*${lineEnd})*?[ \t]*${switchedField}`;
 /** A mark (group 1) above a usual field. The mark may be mistyped, indented, or below a comment. */
 const opening = new RegExp(
-  String.raw`^\s*(?:<!--(?:(?!-->)[^])*-->\s*)?([-–—+;]{3,}.*|[–—]-*)\s*[\r\n](?:.+(?:\r\n?|\n))*?[ \t{]*${usualField}`,
+  String.raw`^\s*(?:<!--(?:(?!-->)[^])*-->\s*)?([-–—+;]{3}.*|[–—]-*)\s*[\r\n](?:${fieldBelow})`,
   'i',
 );
 /** Hugo also takes JSON without marks, and the keywords of Org mode. */

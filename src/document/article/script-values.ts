@@ -20,6 +20,9 @@ const definition = new RegExp(
   'g',
 );
 
+/** A property that takes its value from a variable, as in `{ draft }`. */
+const shorthand = /(?<=[{,]\s*)[\w$]+(?=\s*[,}])/g;
+
 function valueOf(written: string | undefined, computed: Computed): unknown {
   if (written === undefined || /^`[^]*\$\{/.test(written)) return computed;
   return /^["'`]/.test(written) ? written.slice(1, -1).replace(/\\(["'`\\])/g, '$1') : JSON.parse(written);
@@ -33,6 +36,8 @@ function valuesIn(code: string, computed: Computed): Record<string, unknown> {
     const value = valueOf(written, computed);
     values.set(name, values.has(name) && values.get(name) !== value ? computed : value);
   }
+  // If the script does not define that variable, it has imported it.
+  for (const [name] of code.matchAll(shorthand)) if (!values.has(name)) values.set(name, computed);
   return Object.fromEntries(values);
 }
 

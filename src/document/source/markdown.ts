@@ -47,7 +47,7 @@ const oneLine = (text: string): string => escapeAttribute(text).replace(/[\r\n]/
 
 /** Unless it is empty, it starts with a key, a comment or a table. A rule above a paragraph does not. */
 const matterBetween = (start: string, end: string): string =>
-  String.raw`${start}[ \t]*(?:\r\n?|\n)(?:${start}|(?=[\w#"[]|\{\s*["\w]|\s*(?:# .*[\r\n]{1,2})*[^\s:=]+ *[:=] )[^]*?[\r\n](?:${end}))(?=\s|$)`;
+  String.raw`${start}(?:[ \t]+#.*|[ \t]*)(?:\r\n?|\n)(?:${start}|(?=[\w#"[]|\{\s*["\w]|\s*(?:#.*[\r\n]\s*)*[^\s:=#][^\s:=]* *[:=]\s)[^]*?[\r\n](?:${end}))(?=\s|$)`;
 /** Eleventy names the format after the dashes. */
 const namedMatter = String.raw`---[ \t]*(?:json|js|javascript|node|ya?ml|toml)[ \t]*(?=[\r\n])[^]*?[\r\n]---(?=\s|$)`;
 /** A regular expression cannot count braces, so it spells out each level. */

@@ -237,7 +237,7 @@ export abstract class DsDiagram<
     while (!(await this.updateComplete));
   }
 
-  /** Restarts the run and discards its branches. A saved run keeps the actions that it was saved with. */
+  /** Restarts the run and discards its branches. A saved run keeps its actions, but a restored result of `findViolation()` is left. */
   reset(): void {
     this.#parts.session.clock.reset();
   }

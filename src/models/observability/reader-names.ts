@@ -16,10 +16,12 @@ const isSql = (name: string): boolean =>
 const withPlainSigns = (name: string): string => name.replace(/%(?:2[237f]|3[adf]|40)/gi, decodeURIComponent);
 
 const withoutCredentials = (name: string): string =>
-  name.replace(/(?<=\/\/)(?:[^\s/:]*:(?!\d+\/)\S*|[^\s/]*)@/g, '').replace(/[^\s/:]+:\S+@(?=\w+\()/g, '');
+  name
+    .replace(/(?<=\/\/)(?:[^\s/:]*:(?!(?<=https?:\/\/[^\s/]*)\d+\/)\S*|[^\s/]*)@/g, '')
+    .replace(/[^\s/:]+:\S+@(?=\w+\()/g, '');
 
 /** The `?` of a route such as `/{id?}` or of a prepared statement stays, and so does `UsersController#show`. */
-const withoutQuery = (name: string): string => name.replace(/(?:(?<=[^\s(=,])\?(?=[^\s/,;)}])|#(?<=\/\S*)).*/, '');
+const withoutQuery = (name: string): string => name.replace(/(?:(?<=[^\s(=,])\?(?=[^\s/,;)}]|;\S)|#(?<=\/\S*)).*/, '');
 
 /** In SQL, double quotes and backticks also surround the names of tables and columns. */
 const withBareIdentifiers = (sql: string): string =>
@@ -46,7 +48,7 @@ const bareValues = [
   /[\p{L}\d._%+'-]+@[\p{L}\d-]+\.[\p{L}\d.-]*/gu, // An email address
   /eyJ[\w-]{8}[\w.-]*/gi, // A JSON Web Token
   /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{0,12}/gi, // A UUID
-  /(?<![a-z\d])(?=[a-f:]*\d)(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}(?![a-z\d])/gi, // An IPv6 or MAC address
+  /(?<![a-z\d])(?=[a-f:]*\d)(?:[\da-f]{0,4}:){2,7}(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{1,4}|(?<=::))(?![a-z\d])/gi, // An IPv6 or MAC address
 ];
 
 /** These come last, because a key that has lost its digits would look like a word. */

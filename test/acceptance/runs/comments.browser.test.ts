@@ -18,6 +18,8 @@ const script = [
   'sequenceDiagram',
   '  %% ds state',
   '  participant A %% A secret name',
+  '  rect rgb(1, 2, 3) %% A secret colour',
+  '  end',
   '  # A secret step',
   '  A->>B: 50 %% more',
   '  Note over B: price = 12',

@@ -93,6 +93,14 @@ describe('a run that is not rehearsed yet', () => {
     assert.deepEqual(actionsOf(figure as Figure), actionsOf(shown));
   });
 
+  it('is still copied if its diagram leaves the page during the rehearsal', async () => {
+    const figure = figureIn(put(lostWrite));
+    const { pending } = figure.engine.session;
+    figure.remove();
+    await pending;
+    assert.match(await figure.toHtml(), /fault="crash primary"/);
+  });
+
   it('has the actions of a `<ds-at>` that waits for a readout', async () => {
     const markup = `<ds-raft-cluster view="2d" scenario="none" paused>
       <ds-at time="1ms" when="term>0" do="crash n1"></ds-at></ds-raft-cluster>`;
@@ -245,6 +253,16 @@ describe('a saved run', () => {
       assert.ok(await figure.restore(found));
       figure.reset();
       assert.deepEqual(figure.snapshot().actions, plain.actions);
+    });
+
+    it('stays if it is itself the found run of a link', async () => {
+      const source = await show(tag('id="found"'));
+      assert.ok(await source.restore(found));
+      history.replaceState(null, '', source.permalink());
+      clear();
+      const figure = await show(tag('id="found"'));
+      figure.engine.view.reset();
+      assert.deepEqual(figure.snapshot().actions, found.actions);
     });
 
     it('stays if it is itself the found run of a file', async () => {

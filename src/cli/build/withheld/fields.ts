@@ -29,7 +29,12 @@ const dateCure = 'Write it as in 2025-03-01, or as in 2025-03-01T09:00-08:00';
 const isSet = (value: unknown): boolean => !isNo(value);
 
 /** The usual code gives `false` only for a draft, and drafts are withheld anyway. */
-const mayBeFalse = (code: string): boolean => /\bfalse\b/.test(code) && !/\bdraft\b/.test(code);
+function mayBeFalse(code: string): boolean {
+  const data = /(\w+)\.draft\b/.exec(code)?.[1];
+  const readsMore = data && new RegExp(String.raw`\b${data}\.(?!draft\b|permalink|page\b|eleventy)`).test(code);
+  const hasOtherCause = readsMore || /draft\s*(?:\|\||or\b)|(?:\|\||\bor)\s+draft/.test(code);
+  return /\bfalse\b/.test(code) && (hasOtherCause || !/\bdraft\b/.test(code));
+}
 
 const hasNoPage = (setting: string): string => `it has no page of its own (${setting})`;
 const rendering = (value: unknown): string | false =>

@@ -39,6 +39,9 @@ describe('the posts that build withholds', () => {
     'starts with any key': '---\n标题: A\ndraft: VALUE\n---',
     'starts with a key in quotes': "---\n'draft': VALUE\n---",
     'starts with a comment': '---\n\n# Note\ndraft: VALUE\n---',
+    'starts with a blank line and a list': '---\n\ntags:\n  - raft\n\ndraft: VALUE\n---',
+    'has blank lines around a comment': '---\r\n\r\n# Note\r\n\r\ntitle: A\r\ndraft: VALUE\r\n---',
+    'has a comment after its first mark': '--- # Note\ntags: a\n\ndraft: VALUE\n---',
     'is TOML': '+++\nDraft = VALUE\n+++',
     'is JSON without marks': '{\n  "a": { "b": "}" },\n  "draft": VALUE\n}',
     'is JSON between dashes': '---\n{ "draft": VALUE }\n---',
@@ -57,6 +60,7 @@ describe('the posts that build withholds', () => {
     for (const start of [
       '---\ntitle: A: B\n---',
       '---\ndraft:true\n---',
+      '----\ntags: a\n\ndraft: true\n----',
       '---\ndraft: true',
       '---\ndraft: true\n--',
       '  ---\ndraft: true\n---',

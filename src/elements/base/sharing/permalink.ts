@@ -29,7 +29,7 @@ export function idInUrl(diagram: Element): string {
 /** Parameters that usually choose what a page shows. Many sites leave them out of their canonical addresses. */
 const choosing = /^(?:p|page.*|(?:.*_)?id|lang|v|version|tab)$/i;
 /** Parameters that usually belong to one visit: tokens, previews and tracking. */
-const ofVisit = /token|nonce|secret|key|auth(?!or)|sig|session|preview|clid|^utm_|^mc_|^_/i;
+const ofVisit = /token|nonce|secret|key$|auth(?!or)|(?<![a-z])sig(?:nature)?$|session|preview|clid|^utm_|^mc_|^_/i;
 
 /** A path without the endings that a server takes for the same page. It is empty for the home page. */
 const pageAt = ({ pathname }: URL | HTMLAnchorElement): string =>

@@ -46,7 +46,7 @@ export class Replay<Config extends object, State> {
     }
     // A reader's search opens its result as a script does.
     const isAuthors = from === 'src' || (from === 'script' && !recipe.violation);
-    if (isAuthors || !recipe.violation) session.savedStory = { recipe, isAuthors };
+    if (isAuthors || from === 'link') session.savedStory = { recipe, isAuthors };
     session.restore(recipe, (from === 'src' ? askedTime(session.settings) : undefined) ?? saved.timeMs, isAuthors);
     this.#noteVersion(saved.version);
     problems.clear('replay');

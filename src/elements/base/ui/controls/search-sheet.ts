@@ -224,6 +224,9 @@ export class SearchSheet implements OwnSheetContent {
     if (phase.kind === 'failed') return [text('search.failed'), html`<p class="failure" lang="en">${phase.reason}</p>`];
     if (phase.kind === 'choosing' || !violation) return [text('search.choose'), this.#choices()];
     const back = (): void => {
+      const { savedStory } = this.#session;
+      // This button leaves a found run even if a link has made it the story.
+      if (savedStory?.recipe.violation && !savedStory.isAuthors) this.#session.savedStory = undefined;
       this.#close();
       this.#view.reset();
     };
