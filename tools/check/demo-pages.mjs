@@ -15,8 +15,11 @@ import { startGuide } from './guide-start.mjs';
 const widths = [360, 640, 700, 1024];
 /** The timeout for one element to appear. */
 const timeoutMs = 15_000;
-/** The most A4 pages that each version of the guide may take. The short one has a page for each chapter. */
-const mostPages = { 'index.html': 60, 'short.html': 14 };
+/**
+ * The most A4 pages that each version of the guide may take, even if the system's font is as wide as DejaVu Sans. The
+ * short one has a page for each chapter.
+ */
+const mostPages = { 'index.html': 64, 'short.html': 14 };
 const guideProtocols = readdirSync(join(root, 'demo/protocols')).filter((name) => name.startsWith('mug-'));
 const diagrams = [
   'ds-script',
