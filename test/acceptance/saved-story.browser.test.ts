@@ -96,6 +96,17 @@ function rewordedIn({ engine: { session } }: Figure): ('caption' | 'status')[] {
   return [...(isActed ? (['caption'] as const) : []), ...(hasOtherStatus ? (['status'] as const) : [])];
 }
 
+/**
+ * Whether a reader's action has dropped the rest of a figure, and a script's earlier action has then replaced the reader's.
+ * The figure keeps the captions that it rehearsed, whereas the saved run can rehearse only what is left of it.
+ */
+function isCutShort({ engine: { session } }: Figure): boolean {
+  const { figure, run, touched } = session;
+  const count = (actions: typeof run.recipe.actions): number =>
+    actions.filter((each) => isWritten(each) && !each.when).length;
+  return figure.isFigure && !touched && count(run.actions) < count(run.recipe.actions);
+}
+
 /** Presses Replay, and pauses at once. */
 async function replay(figure: Figure): Promise<void> {
   figure.engine.session.clock.replay('opening');
@@ -107,7 +118,10 @@ async function assertComesBack(form: Form, given: Case): Promise<void> {
   const figure = await played(given);
   const saved = await form.save(figure);
   await settled(figure);
-  const reworded = form.adoptsActions ? rewordedIn(figure) : [];
+  const reworded = [
+    ...(form.adoptsActions ? rewordedIn(figure) : []),
+    ...(isCutShort(figure) ? (['caption'] as const) : []),
+  ];
   const [timeMs, endMs] = [figure.currentTime, endingOf(figure)];
   const [moment, ending] = [await sightAt(figure, timeMs), await sightAt(figure, endMs)];
   clear();

@@ -1,10 +1,11 @@
+import type { Concept } from '../concept.ts';
 import type { Recipe } from '../run/recipe.ts';
 import { introOf } from './resolve-settings.ts';
 import type { ResolvedSettings } from './resolved-settings.ts';
 import type { Retelling } from './retelling.ts';
 
 interface Tag {
-  readonly concept: Parameters<typeof introOf>[1];
+  readonly concept: Parameters<typeof introOf>[1] & Pick<Concept<object, unknown>, 'questions'>;
   readonly settings: ResolvedSettings;
 }
 
@@ -23,10 +24,17 @@ export function retellingOfSaved(saved: Recipe, { concept, settings }: Tag): Ret
     concept.subjects?.some((row) => row.scenario === scenario && row.about.includes(name)) === true;
   const entries = Object.entries(saved.settings);
   const differing = entries.filter(([name, value]) => name !== 'scenario' && settings.get(name) !== value);
-  const chosen = differing.filter(([name]) => isWritten(name) || isSubject(name));
+  // A switch that leads to another subject stays there, even if the reader moves it back to the tag's own value.
+  const own = String(settings.get('scenario'));
+  const switched = scenario !== own && concept.questions?.[own]?.(settings.values, isWritten)?.name;
+  const chosen = entries.filter((entry) =>
+    differing.includes(entry)
+      ? isWritten(entry[0]) || isSubject(entry[0])
+      : entry[0] === switched && isSubject(switched),
+  );
 
   const hasSameSystem = chosen.length === 0 && !differing.some(([name]) => isOfSystem(name));
-  if (scenario === settings.get('scenario') && hasSameSystem) return undefined;
+  if (scenario === own && hasSameSystem) return undefined;
   // Only the reader of a tag with subjects can overrule what its author wrote.
   if (chosen.length > 0 && !concept.subjects) return undefined;
 

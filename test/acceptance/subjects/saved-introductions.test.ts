@@ -32,4 +32,16 @@ describe('a saved run of an introduction that the tag no longer chooses', () => 
       session.unrestore();
       assert.deepEqual(session.recipe.settings, own.settings);
     });
+
+  it('keeps its names after a switch has led to another subject, and back to the tag’s own value', async () => {
+    const attributes = 'fault="slow h2 factor=10"';
+    const before = await opened('service-mesh', attributes);
+    for (let presses = 0; presses < 2; presses++) before.whatIf.switch!.choose(1 - before.whatIf.switch!.position);
+    const session = await opened('service-mesh', attributes);
+    assert.notEqual(before.run.recipe.scenario, session.run.recipe.scenario);
+
+    const { names: _, ...saved } = before.run.recipe.settings;
+    session.restore({ ...before.run.recipe, settings: saved }, 0);
+    assert.equal(session.moment.name('h2'), before.moment.name('h2'));
+  });
 });
