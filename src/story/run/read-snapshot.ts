@@ -23,6 +23,8 @@ export interface SavedRun {
   readonly timeMs: number;
   readonly isPaused: boolean;
   readonly hash: string;
+  /** Before version 3, a script was saved with its comments, and its hash covered that text. */
+  readonly hashedScript: string | undefined;
   readonly version: string;
   readonly revision: number;
   /** The fields that had an invalid value and were skipped, such as `config.latency`. */
@@ -109,7 +111,8 @@ export function readSnapshot(
     savedTag,
     timeMs: time,
     isPaused: own(value, 'paused') === true,
-    hash: hasHashOfComments(concept, config) ? '' : hash,
+    hash,
+    hashedScript: scriptWithComments(concept, config),
     version: textOf(own(value, 'version')),
     revision: Number(textOf(own(value, 'revision'))) || 1,
     skipped,
@@ -121,9 +124,8 @@ function differOnlyInComments({ uncommented }: Acting, name: string, one: Settin
   return bare !== undefined && bare(String(one)) === bare(String(other));
 }
 
-/** A script was once saved with its comments, which its hash covered. No replay reaches that hash, so it is not checked. */
-const hasHashOfComments = ({ uncommented }: Acting, { source }: { readonly [key: string]: unknown }): boolean =>
-  typeof source === 'string' && (uncommented?.['source']?.(source) ?? source) !== source;
+const scriptWithComments = ({ uncommented }: Acting, { source }: { readonly [key: string]: unknown }) =>
+  typeof source === 'string' && (uncommented?.['source']?.(source) ?? source) !== source ? source : undefined;
 
 /** @param usual - The author's actions if the file does not list them. */
 function readTag(file: { readonly [key: string]: unknown }, usual: SavedTag['actions']): SavedTag | undefined {
@@ -133,7 +135,7 @@ function readTag(file: { readonly [key: string]: unknown }, usual: SavedTag['act
   const listed = own(file, 'tagActions');
   const entries: readonly unknown[] = Array.isArray(listed) ? listed : [];
   assertWithinLimits(entries, 0);
-  const actions = [...usual];
+  const actions = listed ? [] : [...usual];
   const waits: Wait[] = [];
   for (const [at, entry] of entries.entries()) {
     if (!isRecord(entry)) throw savedRunError('saved-run.invalid-action');

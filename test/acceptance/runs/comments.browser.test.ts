@@ -1,6 +1,7 @@
 /** A saved run leaves the author's page, so it has none of the comments in a flowchart or a script. */
 import '../../../src/elements/script/ds-script.ts';
 import { fromBase64Url } from '../../../src/story/run/snapshot.ts';
+import type { Snapshot } from '../../../src/story/run/snapshot.ts';
 import { assert } from '../../assert.ts';
 import { clear, messagesOf, put, until } from '../support.ts';
 import type { Figure } from '../support.ts';
@@ -80,12 +81,22 @@ describe('a saved run with comments in its tag', () => {
       assert.deepEqual({ ...storyOf(elsewhere), settings: story.settings }, story);
       assert.deepEqual(messagesOf(elsewhere), []);
 
-      // Earlier versions saved the comments, and a script’s hash covered them.
+      // Earlier versions saved the comments.
       const texts = Object.entries(story.settings).filter(([, value]) => String(value).includes('secret'));
       const older = { ...snapshot, config: { ...snapshot.config, ...Object.fromEntries(texts) } };
-      await elsewhere.restore(slug === 'script' ? { ...older, hash: '0123456789abcdef' } : older);
+      await elsewhere.restore(older);
       assert.equal(elsewhere.snapshot().hash, story.hash);
       assert.deepEqual(messagesOf(elsewhere), []);
       assert.ok(!elsewhere.export().includes('secret'));
     });
+
+  it('reaches the hash of a script that 3c3bcb03 saved with them, and no other hash', async () => {
+    const stored = JSON.parse(
+      String.raw`{"format":"ds-snapshot","formatVersion":2,"version":"0.1.0","revision":1,"tag":"ds-script","tagSettings":{"source":"sequenceDiagram\n%% A remark\nA->>B: Hello\nB->>A: Hi"},"config":{"fault":"","source":"sequenceDiagram\n%% A remark\nA->>B: Hello\nB->>A: Hi","state":false},"seed":"1","scenario":"default","actions":[],"time":1500,"branch":"b0","hash":"54d308e43533905c"}`,
+    ) as Snapshot;
+    const figure = await opened('<ds-script paused><pre>sequenceDiagram\nC->>D: Other</pre></ds-script>');
+    assert.equal(await figure.restore(stored), true);
+    assert.equal(await figure.restore({ ...stored, time: 2500 }), false);
+    assert.equal(await figure.restore(figure.snapshot()), true);
+  });
 });

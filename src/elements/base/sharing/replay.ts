@@ -1,7 +1,9 @@
 /** Puts a saved run in the place of a diagram's own, and reports if it ends differently. */
 import { excerpt } from '../../../models/kernel/grammar.ts';
+import type { SettingValues } from '../../../story/concept.ts';
 import { askedTime, readSnapshot, type SavedRun } from '../../../story/run/read-snapshot.ts';
 import type { StagedRecipe } from '../../../story/run/recipe.ts';
+import { Run } from '../../../story/run/run.ts';
 import { savedRunMessage } from '../../../story/run/saved-run-message.ts';
 import { version } from '../../../story/version.ts';
 import type { DiagramContext } from '../context.ts';
@@ -64,13 +66,28 @@ export class Replay<Config extends object, State> {
     this.#context.host.toggleAttribute('paused', true);
   }
 
+  /** Whether the run is in the state that was saved. */
+  hasReached({ hash, hashedScript }: SavedRun): boolean {
+    const { run, concept, settings } = this.#session;
+    if (hashedScript === undefined) return run.timeline.hash() === hash;
+
+    const configure = (values: SettingValues) => concept.scripted!.asWritten({ ...values, source: hashedScript });
+    const former = new Run(
+      { ...concept, configure: configure as typeof concept.configure },
+      settings.specs,
+      run.recipe,
+    );
+    former.seek(run.nowMs);
+    return former.timeline.hash() === hash;
+  }
+
   /** Reports why a replay did not reach the state that was saved. */
   async judge(saved: SavedRun): Promise<void> {
     const { run } = this.#session;
     await this.#session.playhead.seeking.arrived();
     // Imported traces have no hash, and anything the reader did meanwhile is not the file's fault.
     if (!saved.hash || this.#session.run !== run || run.nowMs !== saved.timeMs) return;
-    if (run.timeline.hash() === saved.hash) return;
+    if (this.hasReached(saved)) return;
     const { revision = 1 } = this.#session.concept.model;
     const otherRules = saved.revision !== revision && saved.skipped.length === 0;
     if (!otherRules && saved.version !== version) return;

@@ -171,7 +171,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     if (!saved || request !== this.#opened) return false;
     this.#replay.pauseAsSaved(saved, 'script');
     await session.playhead.seeking.arrived();
-    const isSame = session.run.timeline.hash() === saved.hash;
+    const isSame = this.#replay.hasReached(saved);
     await session.pending;
     return isSame && request === this.#opened;
   }
