@@ -49,7 +49,7 @@ export type Told = readonly Pick<ToldStretch, 'fromMs' | 'text'>[];
 
 export interface Scripted<At> {
   /** The model's configuration with the script's comments, which the hash of an earlier saved run covers. */
-  asWritten(settings: GivenValues): object;
+  configureWithComments(settings: GivenValues): object;
   readonly stretchTo: OnSettings<typeof stretchTo>;
   readonly detourOf: OnSettings<typeof detourOf>;
   /** Whether an action works at some step, on some branch. */

@@ -59,7 +59,7 @@ export const concept: Concept<ScriptConfig, ScriptState> = {
   configure: (settings) => ({ source: isEmpty(settings) ? sourceOf(settings) : bare(sourceOf(settings)) }),
   scenarios: new Map(['default', 'none'].map((name) => [name, scenario])),
   scripted: {
-    asWritten: (settings) => ({ source: sourceOf(settings) }),
+    configureWithComments: (settings) => ({ source: sourceOf(settings) }),
     endMs: (settings, actions) => endOf(sourceOf(settings), actions),
     stretchTo: (settings, ...rest) => stretchTo(sourceOf(settings), ...rest),
     detourOf: (settings, ...rest) => detourOf(sourceOf(settings), ...rest),

@@ -27,11 +27,10 @@ export function retellingOfSaved(saved: Recipe, { concept, settings }: Tag): Ret
   // A switch that leads to another subject stays there, even if the reader moves it back to the tag's own value.
   const own = String(settings.get('scenario'));
   const switched = scenario !== own && concept.questions?.[own]?.(settings.values, isWritten)?.name;
-  const chosen = entries.filter((entry) =>
-    differing.includes(entry)
-      ? isWritten(entry[0]) || isSubject(entry[0])
-      : entry[0] === switched && isSubject(switched),
-  );
+  const chosen = [
+    ...differing.filter(([name]) => isWritten(name) || isSubject(name)),
+    ...entries.filter(([name]) => name === switched && isSubject(name)),
+  ];
 
   const hasSameSystem = chosen.length === 0 && !differing.some(([name]) => isOfSystem(name));
   if (scenario === own && hasSameSystem) return undefined;

@@ -1,6 +1,5 @@
 /** Puts a saved run in the place of a diagram's own, and reports if it ends differently. */
 import { excerpt } from '../../../models/kernel/grammar.ts';
-import type { SettingValues } from '../../../story/concept.ts';
 import { askedTime, readSnapshot, type SavedRun } from '../../../story/run/read-snapshot.ts';
 import type { StagedRecipe } from '../../../story/run/recipe.ts';
 import { Run } from '../../../story/run/run.ts';
@@ -69,14 +68,11 @@ export class Replay<Config extends object, State> {
   /** Whether the run is in the state that was saved. */
   hasReached({ hash, hashedScript }: SavedRun): boolean {
     const { run, concept, settings } = this.#session;
-    if (hashedScript === undefined) return run.timeline.hash() === hash;
+    const isSame = run.timeline.hash() === hash;
+    if (isSame || hashedScript === undefined) return isSame;
 
-    const configure = (values: SettingValues) => concept.scripted!.asWritten({ ...values, source: hashedScript });
-    const former = new Run(
-      { ...concept, configure: configure as typeof concept.configure },
-      settings.specs,
-      run.recipe,
-    );
+    const config = concept.scripted!.configureWithComments({ ...run.settings, source: hashedScript }) as Config;
+    const former = new Run({ ...concept, configure: () => config }, settings.specs, run.recipe);
     former.seek(run.nowMs);
     return former.timeline.hash() === hash;
   }
