@@ -1,6 +1,7 @@
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../test/assert.ts';
 import { needs } from '../../../test/driver.ts';
+import { isDeep } from '../../../test/options.ts';
 import { until } from '../../../test/until.ts';
 import { fitCamera } from '../camera.ts';
 import { nodeHeight } from '../node-body.ts';
@@ -28,6 +29,10 @@ const shotOf = (picture: Picture, scheme: Scheme = 'dark'): Shot => ({
   colours: colours[scheme],
   scheme,
 });
+
+/** Without a GPU, each pixel costs time, so the tests that draw many frames draw small ones. */
+const smallFrame: Frame = { ...frame, width: 160, height: 100 };
+const smallShotOf = (picture: Picture): Shot => ({ ...shotOf(picture), frame: smallFrame });
 
 /** Ground that fills the default plate. */
 const land = { id: 'land', outline: block({ x: 0, z: 0 }, 11.6, 7.7) };
@@ -167,7 +172,7 @@ describe('the 3D renderer', () => {
   it('serves twenty diagrams from one context', () => {
     const { frames } = renderer.info;
     const painters = Array.from({ length: 20 }, () => renderer.createPainter(document, quiet));
-    for (const painter of painters) painter.paint(shotOf(cluster(4)));
+    for (const painter of painters) painter.paint(smallShotOf(cluster(4)));
     assert.equal(renderer.info.contexts, 1);
     assert.equal(renderer.info.frames, frames + 20);
     for (const painter of painters) painter.dispose();
@@ -254,11 +259,12 @@ describe('the 3D renderer', () => {
         repaints += 1;
       },
     });
-    for (let times = 1; times <= 5; times += 1) {
-      assert.equal(painter.paint(shotOf(cluster(2))), true);
+    const shot = smallShotOf(cluster(2));
+    for (let times = 1; times <= (isDeep ? 5 : 2); times += 1) {
+      assert.equal(painter.paint(shot), true);
       const loser = renderer.loser!;
       loser.loseContext();
-      assert.equal(painter.paint(shotOf(cluster(2))), false);
+      assert.equal(painter.paint(shot), false);
       assert.equal(repaints, times * 2 - 1, 'something else is to be painted');
       // The browser ignores the request until it has dispatched its own event.
       await until(() => {
@@ -266,7 +272,7 @@ describe('the 3D renderer', () => {
         return repaints >= times * 2;
       }, 'a repaint');
     }
-    assert.equal(painter.paint(shotOf(cluster(2))), true);
+    assert.equal(painter.paint(shot), true);
     painter.dispose();
   });
 
@@ -475,7 +481,7 @@ describe('the 3D renderer', () => {
   describe('on a slow machine', () => {
     const clock = { frame: 0, lastFrameMs: 300, now: () => 0 };
     /** An enlarged page has a resolution to give up. */
-    const still = (packets: number): Shot => ({ ...shotOf(cluster(packets)), frame: { ...frame, enlarged: 1.5 } });
+    const still = (packets: number): Shot => ({ ...shotOf(cluster(packets)), frame: { ...smallFrame, enlarged: 1.5 } });
     const moving = (packets: number): Shot => ({ ...still(packets), isMoving: true });
     const play = (painter: WebglPainter, frames = 70): boolean => {
       for (let i = 0; i < frames; i += 1) {
@@ -490,7 +496,7 @@ describe('the 3D renderer', () => {
       let acceptsSlow = true;
       renderer = new SharedRenderer(document, clock, () => acceptsSlow);
       const painter = renderer.createPainter(document, { ...quiet, lost: (reason) => assert.fail(reason) });
-      painter.paint(shotOf(cluster(2)));
+      painter.paint(smallShotOf(cluster(2)));
       const smooth = await pixels(painter);
 
       assert.ok(play(painter));

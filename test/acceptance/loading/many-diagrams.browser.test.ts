@@ -99,7 +99,10 @@ async function comeAndGo(tag: string, at: number, box: HTMLElement, refs: WeakRe
 }
 
 /** Browsers keep at most 16 contexts alive. */
-const many = isDeep ? 64 : 24;
+const many = isDeep ? 64 : 18;
+
+/** An element is removed once it has rendered, at once, or after a frame. */
+const lives = (tag: string): number[] => (isRepresentative(tag) ? [...Array(41).keys()] : [0, 1, 10]);
 
 describe('many diagrams', () => {
   afterEach(clear);
@@ -178,7 +181,7 @@ describe('many diagrams', () => {
       for (const { tag } of elements) {
         const refs = removed.set(tag, []).get(tag)!;
         const box = put('');
-        for (let i = 0; i <= (isRepresentative(tag) ? 40 : 10); i++) await comeAndGo(tag, i, box, refs);
+        for (const at of lives(tag)) await comeAndGo(tag, at, box, refs);
         await untilIdle(`${tag}, removed`, 10);
         assert.equal((await painters())().painters, 0, `${tag}: painters`);
         assert.equal(contexts.length, 1, `${tag}: contexts`);

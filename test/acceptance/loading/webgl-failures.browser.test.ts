@@ -2,6 +2,7 @@
 import type { DsDiagram } from '../../../src/elements/base/diagram.ts';
 import type { ReadyDetail } from '../../../src/elements/base/events.ts';
 import { assert } from '../../assert.ts';
+import { shortenDelays } from '../../timers.ts';
 import { frames, until } from '../../until.ts';
 import { leave, visitAfter } from '../visit.ts';
 
@@ -39,7 +40,7 @@ window.reports = new Map();
 addEventListener('ds-ready', ({ target, detail }) => reports.set(target, detail));`;
 
 async function open(script: string) {
-  const diagram = '<ds-raft-cluster view="3d" paused style="width:400px;float:left"></ds-raft-cluster>';
+  const diagram = '<ds-raft-cluster view="3d" paused no-controls style="width:240px;float:left"></ds-raft-cluster>';
   const visit = await visitAfter('/demo/blog-post.html', `${tools};${script}`, {
     edit: () =>
       `<!doctype html><head><script type="module" src="/cdn/ds-elements.js"></script></head>${diagram}${diagram}`,
@@ -73,6 +74,8 @@ describe('the diagrams of a page', () => {
     it(`fall back to 2D if ${what} after they have been drawn`, async () => {
       const { view, fallsBack, step, isLive } = await open(`window.fail = () => { ${script} }`);
       await isLive();
+      // The renderer asks for errors only every two seconds.
+      shortenDelays(view);
       view.fail();
       await step();
       await fallsBack(reason);

@@ -2,6 +2,7 @@
 import { assert } from '../../../../test/assert.ts';
 import { expectConsole } from '../../../../test/console.ts';
 import { needs } from '../../../../test/driver.ts';
+import { isDeep } from '../../../../test/options.ts';
 import { until } from '../../../../test/until.ts';
 import type { SharedRenderer } from '../../../scene/webgl/index.ts';
 import { define } from '../page/define.ts';
@@ -56,14 +57,14 @@ describe('the 3D view', () => {
   });
 
   it('recovers from repeated context loss during playback, without an empty frame', async () => {
-    const figure = await show('<ds-played></ds-played>');
+    const figure = await show('<ds-played style="width: 240px"></ds-played>');
     const renderer = (await page.renderer()) as SharedRenderer;
     const seen: string[] = [];
     const look = (): void => {
       frames.pass(1);
       seen.push(surfaces(figure)[0] ?? 'nothing');
     };
-    for (let times = 1; times <= 5; times++) {
+    for (let times = 1; times <= (isDeep ? 5 : 2); times++) {
       await until(() => {
         look();
         return isLive(figure);
