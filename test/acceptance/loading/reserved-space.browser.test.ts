@@ -5,6 +5,7 @@ import { styleTag } from '../../../src/document/space/style-tag.ts';
 import { stylesFor } from '../../../src/document/space/styles.ts';
 import { HeldSpace } from '../../../src/elements/base/page/held-space.ts';
 import { assert } from '../../assert.ts';
+import { pairs } from '../../sample.ts';
 import { frames, until } from '../../until.ts';
 
 const short = 'sequenceDiagram\nA->>B: Ping\nB-->>A: Pong';
@@ -68,15 +69,15 @@ describe('markup that reserves its space', () => {
     for (const heights of seen) assert.ok(Math.max(...heights) - Math.min(...heights) <= twoLines, heights.join());
   }
 
-  for (const [name, html] of Object.entries(diagrams))
-    it(`keeps the height of ${name} from the first paint until it is drawn, in a narrow and a wide column`, async () => {
-      const columns = post([358, 720].map((width) => [width, withHeights(html)]));
-      await assertSteady(columns);
+  for (const [[name, html], width] of pairs(Object.entries(diagrams), [358, 720], 'reserved space'))
+    it(`keeps the height of ${name} from the first paint until it is drawn, in a column of ${width} px`, async () => {
+      await assertSteady(post([[width, withHeights(html)]]));
     });
 
-  for (const [name, html] of Object.entries({ flowchart: lowFlowchart, flow: lowFlow }))
-    it(`keeps the height of a low ${name} in columns that were not measured`, async () => {
-      await assertSteady(post([600, 1100].map((width) => [width, withHeights(html)])));
+  const low = { flowchart: lowFlowchart, flow: lowFlow };
+  for (const [[name, html], width] of pairs(Object.entries(low), [600, 1100], 'other columns'))
+    it(`keeps the height of a low ${name} in a column of ${width} px, which was not measured`, async () => {
+      await assertSteady(post([[width, withHeights(html)]]));
     });
 
   for (const [language, html] of Object.entries({

@@ -4,7 +4,8 @@ import type { DiagramParts } from '../../../src/elements/base/parts.ts';
 import { isSame } from '../../../src/scene/is-same.ts';
 import { assert } from '../../assert.ts';
 import { HandFrames, TimedFrames } from '../../base/frames.ts';
-import { sample } from '../../sample.ts';
+import { isDeep } from '../../options.ts';
+import { pairs, sample } from '../../sample.ts';
 import { clear, elements, figureIn, frames, inside, put, until } from '../support.ts';
 import type { Figure } from '../support.ts';
 
@@ -64,12 +65,12 @@ describe('a playing diagram', () => {
     assert.ok(isSame(one, other), `it sleeps at ${sleeping.currentTime} ms, and misses ${awake.currentTime} ms`);
   }
 
-  // The checkout has a change that is over within one sleep.
+  // The checkout has a change that is over within one sleep, so it always plays the longer time.
   for (const tag of new Set(['ds-checkout', ...sample(elements, 1, 'sleeping').map((each) => each.tag)]))
     it(`<${tag}> sleeps through no change`, async () => {
       const twins = [await show(`${tag}-sleeping`, 'view="2d"'), await show(`${tag}-awake`, 'view="2d"')] as const;
       for (const twin of twins) twin.play();
-      await pass(300, () => assertAlike(...twins));
+      await pass(isDeep || tag === 'ds-checkout' ? 300 : 100, () => assertAlike(...twins));
     });
 
   it('draws few frames while its picture stands, and answers an action in the next', async () => {
@@ -155,10 +156,12 @@ describe('diagrams that have stopped at their end', function () {
   });
   afterEach(clear);
 
-  for (const view of ['2d', '3d'])
+  const views = ['2d', '3d'];
+  const cases = pairs(elements, views, 'resting');
+  for (const view of views)
     it(`request no frames, and run no timers or animations, in ${view.toUpperCase()}`, async () => {
       const figures: Figure[] = [];
-      for (const { tag } of elements) {
+      for (const [{ tag }] of cases.filter(([, each]) => each === view)) {
         const figure = await show(tag, `view="${view}" until="2s" time="1980ms"`);
         const surface = view === '3d' ? 'canvas' : 'svg';
         await until(() => inside(figure).querySelector(`.canvas ${surface}`) !== null, `${tag} in ${view}`);

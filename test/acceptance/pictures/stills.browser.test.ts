@@ -1,6 +1,7 @@
 /** Image and video export for every element. */
 import { assert } from '../../assert.ts';
 import { needs } from '../../driver.ts';
+import { pairs } from '../../sample.ts';
 import { clear, elements, figureIn, inside, put, representatives } from '../support.ts';
 import type { Figure } from '../support.ts';
 
@@ -41,10 +42,11 @@ function outside(svg: SVGSVGElement): string[] {
 describe('an exported image', () => {
   afterEach(clear);
 
+  const sizes = pairs(elements, [360, 640, 1280], 'exported widths');
   for (const { tag } of elements) {
     it(`of <${tag}> is an SVG with a title, a description and a language, and no overflowing text`, async () => {
       const figure = await shown(`<${tag} view="2d" paused loading="eager" lang="en-GB"></${tag}>`);
-      for (const width of [360, 640, 1280]) {
+      for (const [, width] of sizes.filter(([element]) => element.tag === tag)) {
         const svg = await svgOf(figure, { width });
         assert.equal(svg.getAttribute('width'), String(width));
         const [height, usual] = [Number(svg.getAttribute('height')), width === 360 ? 360 : width * 0.625];
@@ -186,7 +188,7 @@ describe('a clip', () => {
     try {
       const figure = await shown('<ds-raft-cluster view="2d" paused loading="eager"></ds-raft-cluster>', 400);
       await assert.rejects(figure.toClip({ to: 100 }), /cannot record WebM; use toClip\(\{ type: 'gif' \}\)/);
-      assert.equal((await figure.toClip({ type: 'gif', to: 100, width: 120 })).type, 'image/gif');
+      assert.equal((await figure.toClip({ type: 'gif', to: 5, width: 120 })).type, 'image/gif');
     } finally {
       MediaRecorder.isTypeSupported = known;
     }

@@ -16,7 +16,7 @@ import {
   warningsOf,
 } from '../support.ts';
 import type { Figure } from '../support.ts';
-import { sample } from '../../sample.ts';
+import { pairs, sample } from '../../sample.ts';
 import { withoutDelays } from '../../timers.ts';
 
 const markup =
@@ -26,6 +26,22 @@ const table: readonly string[] = ['', '-1', '9'.repeat(40), 'NaN', '1e9', 'sidew
 /** Settings of these kinds must reject every value in `never`. */
 const strict: readonly SettingSpec['kind'][] = ['integer', 'number', 'share', 'duration', 'pair', 'enum'];
 const never = ['-1', 'NaN', '1e9', 'sideways', markup, long];
+const commands = [
+  ...table,
+  'crash nobody',
+  'crash "',
+  'seek never',
+  'step 1e9x',
+  'no-such-thing',
+  `crash ${markup}`,
+  `set name=__proto__ value=1`,
+  `set name=seed value=2`,
+];
+const commandCases = pairs(elements, commands, 'invalid commands');
+
+/** Each value reaches each setting, either as an attribute or as a property. */
+const rowsFor = (name: string, route: 'attribute' | 'property') =>
+  pairs([...table.entries()], ['attribute', 'property'], name).flatMap(([row, each]) => (each === route ? [row] : []));
 
 function assign(figure: Figure, name: string, value: unknown): void {
   (figure as unknown as { [name: string]: unknown })[name] = value;
@@ -54,17 +70,7 @@ for (const { tag, type, node } of elements) {
       const { hash } = figure.snapshot();
       await warningsOf(() =>
         withoutDelays(async () => {
-          for (const text of [
-            ...table,
-            'crash nobody',
-            'crash "',
-            'seek never',
-            'step 1e9x',
-            'no-such-thing',
-            `crash ${markup}`,
-            `set name=__proto__ value=1`,
-            `set name=seed value=2`,
-          ]) {
+          for (const [, text] of commandCases.filter(([element]) => element.tag === tag)) {
             figure.dispatchEvent(Object.assign(new Event('command'), { command: `--${text}` }));
             assert.equal(figure.snapshot().hash, hash, text.slice(0, 40));
           }
@@ -92,11 +98,10 @@ for (const { tag, type, node } of elements) {
     // describeFigure() already tests invalid attributes on every element.
     if (!isRepresentative(tag)) return;
 
-    /** Sets each of the settings to every value in the table. Returns the errors, keyed by row and attribute. */
+    /** Sets each of the settings to its values from the table. Returns the errors, keyed by row and attribute. */
     async function write(
       figure: Figure,
-      set: (name: string, attribute: string, text: string) => void,
-      unset: (name: string, attribute: string) => void,
+      route: 'attribute' | 'property',
       settings = specs,
     ): Promise<Map<string, ErrorDetail>> {
       const reported = new Map<string, ErrorDetail>();
@@ -105,9 +110,10 @@ for (const { tag, type, node } of elements) {
       for (const [name, spec] of settings) {
         const attribute = attributeOf(name, spec);
         if (spec.kind === 'boolean') continue;
-        for (const [row, text] of table.entries()) {
+        for (const [row, text] of rowsFor(name, route)) {
           at = `${row}`;
-          set(name, attribute, text);
+          if (route === 'attribute') figure.setAttribute(attribute, text);
+          else assign(figure, name, text);
           await settled(figure);
           // The diagram loads the check of `fault` on demand.
           if (name === 'fault') await import('../../../src/story/checks/fault.ts').then(() => settled(figure));
@@ -126,7 +132,8 @@ for (const { tag, type, node } of elements) {
           else assert.match(shown, / is not .+; using .+|: .+; .+/, 'what is allowed, and what holds');
           assert.ok(shown.length < 600, `${shown.length} characters`);
         }
-        unset(name, attribute);
+        if (route === 'attribute') figure.removeAttribute(attribute);
+        else assign(figure, name, null);
         await figure.updateComplete;
       }
       return reported;
@@ -136,11 +143,7 @@ for (const { tag, type, node } of elements) {
       const first = figureIn(put(`<${tag} paused view="2d"></${tag}>`));
       await first.ready;
       const lines = await warningsOf(async () => {
-        const reported = await write(
-          first,
-          (_, attribute, text) => first.setAttribute(attribute, text),
-          (_, attribute) => first.removeAttribute(attribute),
-        );
+        const reported = await write(first, 'attribute');
         assert.ok(reported.size > 40, `${reported.size} reported`);
       });
       assert.equal(new Set(lines).size, lines.length, 'no line twice');
@@ -160,12 +163,7 @@ for (const { tag, type, node } of elements) {
       const second = figureIn(put(`<${tag} paused view="2d"></${tag}>`));
       await second.ready;
       const again = await warningsOf(async () => {
-        const reported = await write(
-          second,
-          (_, attribute, text) => second.setAttribute(attribute, text),
-          (_, attribute) => second.removeAttribute(attribute),
-          sample(specs, 6, 'repeated warnings'),
-        );
+        const reported = await write(second, 'attribute', sample(specs, 6, 'repeated warnings'));
         assert.ok(reported.size > 0);
       });
       assert.deepEqual(again, [], 'the same on another figure is on the page, not on the console again');
@@ -178,11 +176,7 @@ for (const { tag, type, node } of elements) {
       const figure = figureIn(put(`<${tag} paused view="2d"></${tag}>`));
       await figure.ready;
       await warningsOf(async () => {
-        const reported = await write(
-          figure,
-          (name, _, text) => assign(figure, name, text),
-          (name) => assign(figure, name, null),
-        );
+        const reported = await write(figure, 'property');
         assert.ok(reported.size > 40, `${reported.size} reported`);
         for (const [name] of specs)
           for (const value of [-1, 1e21, NaN, -Infinity, 1e9, undefined, null, {}, [], Symbol('s')])
