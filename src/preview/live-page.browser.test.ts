@@ -59,7 +59,7 @@ describe('a previewed page', () => {
 
   const spacer = '<p style="height: 100px">Text</p>';
   const ring = (attributes = '', children = ''): string =>
-    `<ds-hash-ring view="2d" loading="eager" until="60s" ${attributes}>${children}</ds-hash-ring>`;
+    `<ds-hash-ring view="2d" no-controls loading="eager" until="60s" ${attributes}>${children}</ds-hash-ring>`;
   const documentOf = (body: string): string =>
     `<!doctype html><meta name="ds-preview-version" content="${++saves}"><body>${body}`;
   const save = (body: string): void => page.update({ html: documentOf(body), version: String(saves) });

@@ -74,11 +74,15 @@ describe('printing without scrolling', () => {
     );
   });
 
-  for (const [name, selector, part, words] of [
+  const parts = [
     ['a flowchart fence', 'ds-system', '.canvas text', /checkout/],
     ['a sequence diagram', 'ds-sequence', 'svg text', /Server 1/],
     ['the trail of a diagram', '#trail', '[part=trail] li', /crash/],
     ['the trail of a hidden scene', '#third', '[part=trail] li', /crash/],
-  ] as const)
-    it(`shows ${name}`, () => until(() => words.test(printed(() => inside(selector, part))), name));
+  ] as const;
+  /** Printing is slow, so a test prints again only if the last printout lacks its words. */
+  let printout: string[] = [];
+  const printAll = () => (printout = printed(() => parts.map(([, selector, part]) => inside(selector, part))));
+  for (const [at, [name, , , words]] of parts.entries())
+    it(`shows ${name}`, () => until(() => words.test(printout[at] ?? '') || words.test(printAll()[at]!), name));
 });

@@ -7,6 +7,8 @@ import { define } from '../page/define.ts';
 define('ds-toy', DsToy);
 
 const toy = '<ds-toy paused view="2d" style="position: absolute; top: 0; width: 100%"></ds-toy>';
+/** One that only has to hold a drawing needs no controls. */
+const bareToy = toy.replace('paused', 'paused no-controls');
 /** A diagram whose code has not loaded. It makes the page longer at no cost. */
 const unstarted = '<ds-unstarted></ds-unstarted>';
 
@@ -45,11 +47,12 @@ describe('a diagram that the reader has left behind', () => {
   beforeEach(async () => {
     box = document.body.appendChild(document.createElement('div'));
     box.style.cssText = 'position: absolute; top: 0; width: 400px; background: #fff';
-    box.innerHTML = toy.repeat(5);
+    box.innerHTML = toy.repeat(2) + bareToy.repeat(3);
     const all = [...box.children] as [DsToy, DsToy, ...DsToy[]];
     [diagram, twin, ...others] = all;
     box.insertAdjacentHTML('beforeend', unstarted.repeat(8));
-    await until(() => all.every((each) => inside(each, '.more-button')), 'the controls');
+    await until(() => [diagram, twin].every((each) => inside(each, '.more-button')), 'the controls');
+    await until(() => others.every((other) => inside(other, '.canvas path')), 'the other pictures');
   });
   afterEach(() => box.remove());
 
