@@ -1,7 +1,6 @@
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../test/assert.ts';
 import { needs } from '../../../test/driver.ts';
-import { isDeep } from '../../../test/options.ts';
 import { until } from '../../../test/until.ts';
 import { fitCamera } from '../camera.ts';
 import { nodeHeight } from '../node-body.ts';
@@ -260,7 +259,7 @@ describe('the 3D renderer', () => {
       },
     });
     const shot = smallShotOf(cluster(2));
-    for (let times = 1; times <= (isDeep ? 5 : 2); times += 1) {
+    for (let times = 1; times <= 5; times += 1) {
       assert.equal(painter.paint(shot), true);
       const loser = renderer.loser!;
       loser.loseContext();

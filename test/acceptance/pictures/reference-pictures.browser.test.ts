@@ -1,24 +1,15 @@
 /** Compares SVG exports of the elements with the reference images. */
 import { assert } from '../../assert.ts';
 import { differences, drawn, fileOf, looks, written } from '../../reference-pictures.ts';
-import type { Look } from '../../reference-pictures.ts';
-import { pairs } from '../../sample.ts';
 import { clear, figureIn, put } from '../support.ts';
 
 const onRecord = async (file: string): Promise<string> =>
   (await fetch(new URL(`../../pictures/${file}`, import.meta.url))).text();
 
-const valuesOf = <Key extends keyof Look>(key: Key) => [...new Set(looks.map((look) => look[key]))];
-
-/** Each diagram has every scheme and every width. */
-const chosen = looks.filter(({ slug, scheme, width }) =>
-  pairs(valuesOf('scheme'), valuesOf('width'), slug).some((pair) => pair[0] === scheme && pair[1] === width),
-);
-
 describe('the rendering', () => {
   afterEach(clear);
 
-  for (const look of chosen) {
+  for (const look of looks) {
     const { slug, attributes, scheme, width } = look;
     it(`of ${slug}, ${scheme}, at ${width} px matches the reference image`, async () => {
       const named = Object.entries(attributes)

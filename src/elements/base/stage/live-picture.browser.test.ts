@@ -2,7 +2,6 @@
 import { assert } from '../../../../test/assert.ts';
 import { expectConsole } from '../../../../test/console.ts';
 import { needs } from '../../../../test/driver.ts';
-import { isDeep } from '../../../../test/options.ts';
 import { until } from '../../../../test/until.ts';
 import type { SharedRenderer } from '../../../scene/webgl/index.ts';
 import { define } from '../page/define.ts';
@@ -64,7 +63,7 @@ describe('the 3D view', () => {
       frames.pass(1);
       seen.push(surfaces(figure)[0] ?? 'nothing');
     };
-    for (let times = 1; times <= (isDeep ? 5 : 2); times++) {
+    for (let times = 1; times <= 5; times++) {
       await until(() => {
         look();
         return isLive(figure);
