@@ -15,15 +15,16 @@ const cdn = join(root, 'cdn');
 const files = new Map();
 /**
  * The most that a reader may download, in gzipped kB. A part has the limit of its title, or else that of the words
- * before its comma. The limits leave room for ordinary growth, so load new code on demand before you raise one.
+ * before its comma. Each limit is set 5% above the largest size in a release, rounded up, and stays until the next release.
+ * If a change does not fit, load its code on demand.
  */
 const limits = {
-  loader: 8.5,
-  'first picture': 100,
-  'first picture, system': 130,
-  'first live 3D diagram': 350,
-  'first live 3D diagram, system': 390,
-  'whole diagram': 250,
+  loader: 9,
+  'first picture': 105,
+  'first picture, system': 135,
+  'first live 3D diagram': 370,
+  'first live 3D diagram, system': 410,
+  'whole diagram': 255,
   'all in one': 1450,
 };
 /** PHP's default `upload_max_filesize` is 2 MiB. The margin warns before an upload would fail. */
