@@ -3,6 +3,7 @@ import { importers } from '../../src/loader/elements.ts';
 import { languages } from '../../src/story/text/languages.ts';
 import type { Strings } from '../../src/story/text/strings.ts';
 import { englishTables } from '../english-tables.ts';
+import { assertNoneBut } from '../exceptions.ts';
 
 /** Languages whose tables are not finished yet. */
 const unfinished: readonly string[] = [];
@@ -11,11 +12,7 @@ const unfinished: readonly string[] = [];
 const placesOf = (text: string): string =>
   [...new Set(Array.from(text.matchAll(/\{(\w+)\}/g), ([place]) => place))].sort().join(' ');
 /** Terms that may stay in English. */
-const terms: readonly string[] = [
-  'message-queue.go.at-most-once',
-  'message-queue.go.at-least-once',
-  'message-queue.go.exactly-once',
-];
+const terms: readonly string[] = ['message-queue.go.at-most-once', 'message-queue.go.at-least-once'];
 /** Whether a text has more than two words, so that a translation should differ from it. */
 const isSentence = (text: string): boolean =>
   text
@@ -47,13 +44,25 @@ describe('translations', () => {
     for (const slug of ['base', ...slugs]) {
       const ids = (await englishTables(slug)).flatMap((part) => Object.keys(part));
       for (const [tag, { base, concepts }] of languages) {
-        if (unfinished.includes(tag)) continue;
         const { strings = {} } = (await (slug === 'base' ? base : concepts[slug])?.()) ?? {};
         const absent = ids.filter((id) => !Object.hasOwn(strings, id));
-        if (absent.length > 0) missing.push(`src/languages/${tag}/${slug}.ts: ${absent.join(', ')}`);
+        if (absent.length > 0) missing.push(`src/languages/${tag}/${slug}.ts lacks ${absent.join(', ')}`);
       }
     }
-    assert.ok(missing.length === 0, ['These strings are not translated yet:', ...missing].join('\n'));
+    assertNoneBut(
+      missing,
+      unfinished.map((tag) => new RegExp(`^src/languages/${tag}/`)),
+    );
+  });
+
+  it('keep each term that may stay in English in some language', async () => {
+    for (const id of terms) {
+      const [slug = ''] = id.split('.');
+      const original = (await englishTables(slug)).find((table) => id in table)?.[id] ?? '';
+      const tables = await Promise.all([...languages.values()].map(async ({ concepts }) => concepts[slug]?.()));
+      const isNeeded = isSentence(original) && tables.some((table) => table?.strings[id] === original);
+      assert.ok(isNeeded, `The exception ${id} is not needed. Remove it.`);
+    }
   });
 
   for (const [tag, { base, concepts }] of languages) {

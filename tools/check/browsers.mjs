@@ -22,12 +22,6 @@ const supported = JSON.parse(read('package.json')).browserslist.map((line) => {
 
 const allowed = new Set([
   ...read('test/optional-features.ts').match(/(?<=^ {2}')[\w.]+/gm),
-  // Feature-detected before use.
-  'Float16Array',
-  'VideoFrame',
-  'requestIdleCallback',
-  'scheduler',
-  'trustedTypes',
   // Read only in listeners for touch events, which Safari on a Mac never fires.
   'TouchEvent.touches',
   'TouchList.length',
@@ -41,9 +35,7 @@ const allowed = new Set([
   'overflow-anchor',
   'overscroll-behavior',
   'print-color-adjust',
-  'print-color-adjust: exact',
   'scrollbar-width',
-  'text-size-adjust',
   '-webkit-tap-highlight-color',
   // The same style sheet has a fallback for other browsers.
   'anchor-name',
@@ -51,13 +43,8 @@ const allowed = new Set([
   'inset-block: anchor',
   'position-anchor',
   'position-area',
-  'position-area: bottom',
-  'position-area: span-left',
-  ':popover-open',
   'text-align: match-parent',
   'float: inline-end',
-  'mask-composite',
-  'mask-composite: intersect',
   '-webkit-mask-composite',
   ':-moz-range-thumb',
   ':-moz-range-track',
@@ -67,12 +54,13 @@ const allowed = new Set([
   ':has',
 ]);
 
+/** Only the built files have these, and they detect them before use. */
+const allowedWhenBuilt = new Set(flags.built ? ['Float16Array', 'scheduler', 'trustedTypes'] : []);
+
 /** Allowed only on the demo pages, and in the commands and the pages that they write, not in the library. */
 const allowedOnPages = new Set([
   // The commands run in Node.
   'URL.canParse',
-  // Older versions of Chrome abort with another kind of error.
-  'AbortSignal.timeout',
   // Without these, the pages just look plainer. Each is in a separate rule.
   '@media (scripting)',
   '@page',
@@ -82,21 +70,20 @@ const allowedOnPages = new Set([
   // Used only with content-visibility, which every browser added later.
   'contain-intrinsic-block-size',
   'field-sizing',
-  'field-sizing: content',
-  'scroll-target-group',
-  'scrollbar-color',
   'size',
   'text-wrap',
   'zoom',
   ':details-content',
-  ':target-current',
-  ':-moz-range-progress',
 ]);
 
 const isAllowed = (name, place) =>
-  allowed.has(name) || (allowedOnPages.has(name) && /^demo\/|^src\/(?:cli|document)\/|\.css$/.test(place));
+  allowed.has(name) ||
+  allowedWhenBuilt.has(name) ||
+  (allowedOnPages.has(name) && /^demo\/|^src\/(?:cli|document)\/|\.css$/.test(place));
 
 const found = new Map();
+/** The allowed features that are in use, and that a supported browser lacks. */
+const needed = new Set();
 
 /** The supported browsers that lack a feature. */
 function lacking(feature) {
@@ -122,8 +109,9 @@ const record = (text, place) => found.set(text, (found.get(text) ?? new Set()).a
 
 /** Records a feature that a supported browser lacks. */
 function judge(name, feature, place) {
-  const browsers = isAllowed(name, place) ? [] : lacking(feature);
+  const browsers = lacking(feature);
   if (browsers.length === 0) return;
+  if (isAllowed(name, place)) return void needed.add(name);
   record(`${name} (not in ${browsers.map(({ browser, version }) => `${browser} ${version}`).join(', ')})`, place);
 }
 
@@ -264,4 +252,9 @@ if (flags.built) {
 for (const [text, places] of found) console.log(`${text}: ${[...places].join(', ')}`);
 if (found.size > 0)
   console.log('Do without, or guard it and add it to test/optional-features.ts or tools/check/browsers.mjs.');
-process.exit(found.size === 0 ? 0 : 1);
+// The built files have no types and no pages, so only the sources show which of the other exceptions are needed.
+const unneeded = [...(flags.built ? allowedWhenBuilt : [...allowed, ...allowedOnPages])].filter(
+  (name) => !needed.has(name),
+);
+for (const name of unneeded) console.log(`${name} needs no exception. Remove it from its list.`);
+process.exit(found.size + unneeded.length === 0 ? 0 : 1);

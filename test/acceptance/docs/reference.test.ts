@@ -3,6 +3,7 @@ import { runCommand } from '../../../src/cli/main.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
 import { listedScenarios } from '../../../src/story/settings/specs.ts';
 import { assert } from '../../assert.ts';
+import { assertNoneBut } from '../../exceptions.ts';
 import { conceptOf, modelSlugs, slugs } from '../../golden.ts';
 import { examplesIn } from './docs-examples.ts';
 import { rowsIn, sectionOf } from './reference-page.ts';
@@ -11,8 +12,8 @@ const fs = (await import('node:fs' as string)) as { readFileSync(path: URL, enco
 const pageOf = (slug: string): string =>
   fs.readFileSync(new URL(`../../../docs/reference/ds-${slug}.md`, import.meta.url), 'utf8');
 
-/** Only saved runs write it. */
-const unwritten = ['parts'];
+/** The attributes that no example uses, because only saved runs write them. */
+const unwritten: Record<string, string[]> = { system: ['parts'] };
 
 describe('the controls of the reference', () => {
   const controls = JSON.parse(
@@ -47,10 +48,8 @@ for (const slug of modelSlugs)
       const names = rowsIn(page, 'Attributes').map(({ name }) => name);
 
       assert.ok(names.length > 0);
-      assert.deepEqual(
-        names.filter((name) => !isUsed(name) && !unwritten.includes(name)),
-        [],
-      );
+      const unused = names.filter((name) => !isUsed(name));
+      assertNoneBut(unused, unwritten[slug]);
     });
 
     it('has no example on which check has a note, such as a setting without effect', async () => {

@@ -9,6 +9,7 @@ import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
+import { assertCasesExist, assertNoneBut } from '../../exceptions.ts';
 import { slugs } from '../../golden.ts';
 import { figurePictures, stages } from '../legibility/figure-pictures.ts';
 import { adrift, misreadingsOf } from '../legibility/misreadings.ts';
@@ -51,16 +52,16 @@ async function repeatsIn(diagram: Diagram): Promise<string[]> {
   );
 }
 
-/** The captions that no moment can tell apart from the one before. */
-const unchanged: readonly string[] = [
+/** The captions that no moment can tell apart from the one before, by figure. */
+const unchanged: Record<string, string[]> = {
   // They say that nothing happens.
-  'checkout.note.left-held',
-  'raft-cluster.note.order-stranded',
-  'replication.note.unread',
+  'checkout saga': ['checkout.note.left-held'],
+  'raft-cluster deposed-leader': ['raft-cluster.note.order-stranded'],
+  'replication read-repair': ['replication.note.unread'],
   // They draw a conclusion from the same picture.
-  'hash-ring.note.several-heirs',
-  'hash-ring.note.one-heir',
-];
+  'hash-ring virtual-nodes': ['hash-ring.note.several-heirs', 'hash-ring.note.one-heir'],
+  'hash-ring virtual-nodes-crash': ['hash-ring.note.several-heirs', 'hash-ring.note.one-heir'],
+};
 
 const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNames(slug)] as const));
 
@@ -70,11 +71,13 @@ describe('the stops', () => {
       it(`of ${slug} ${name} each have their caption, clear labels and a picture of their own`, async () => {
         const repeats = [];
         for (const each of await positionsOf(await sharedFigure(slug, name))) repeats.push(...(await repeatsIn(each)));
-        assert.deepEqual(
-          repeats.filter((id) => !unchanged.includes(id)),
-          [],
-        );
+        assertNoneBut(repeats, unchanged[`${slug} ${name}`]);
       });
+
+  it('have exceptions only in figures that exist', () => {
+    const figures = named.flatMap(([slug, names]) => names.map((name) => `${slug} ${name}`));
+    assertCasesExist(unchanged, figures);
+  });
 
   it('of a checkout cover the part that plays', async () => {
     const whole = stopsOf(await sharedFigure('checkout', 'saga'));

@@ -3,6 +3,7 @@
  */
 import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { assert } from '../../assert.ts';
+import { assertCasesExist, assertNoneBut } from '../../exceptions.ts';
 import { layersOf } from '../../../src/scene/ground/layers.ts';
 import { drawFace } from '../../../src/scene/webgl/land.ts';
 import { defaults } from '../../../src/scene/palette.ts';
@@ -46,18 +47,18 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
 }
 
 /** The scenarios whose own picture has only one or two plain nodes. */
-const sparse = new Set([
-  'causal-broadcast/fifo-order',
-  'chandy-lamport/default',
-  'chandy-lamport/distributed-snapshot',
-  'logical-clocks/round-trip',
-  'message-queue/dead-letter-queue',
-]);
+const sparse: Record<string, string[]> = {
+  'causal-broadcast': ['fifo-order'],
+  'chandy-lamport': ['default', 'distributed-snapshot'],
+  'logical-clocks': ['round-trip'],
+  'message-queue': ['dead-letter-queue'],
+};
 
 describe('3D pictures', () => {
   for (const slug of slugs)
     it(`have at most 30,000 triangles and 40 draw calls in each scenario of ${slug}`, async () => {
       const concept = await conceptOf(slug);
+      const belowUsual: string[] = [];
       for (const scenario of concept.scenarios.keys()) {
         const sample = { scenario, seed: '1', count: scenario === 'default' ? 3 : 1 };
         for (const picture of ['whole', undefined])
@@ -66,12 +67,16 @@ describe('3D pictures', () => {
             // The minimum shows that the bodies of nodes are counted. A scenario's own picture may be a chart without any.
             const nodeCount = seen.picture.nodes.length;
             const usual = picture === 'whole' || nodeCount > 0 ? 500 : 0;
-            const least = !picture && sparse.has(`${slug}/${scenario}`) ? Math.min(usual, 200 * nodeCount) : usual;
+            const least = picture ? usual : Math.min(usual, 200 * nodeCount);
+            if (triangles <= usual) belowUsual.push(scenario);
             assert.ok(triangles > least && triangles <= 30_000, `${seen.where}: ${triangles} triangles`);
             assert.ok(calls <= 40, `${seen.where}: ${calls} draw calls`);
           }
       }
+      assertNoneBut(belowUsual, sparse[slug]);
     });
+
+  it('are excused as sparse only in diagrams that exist', () => assertCasesExist(sparse, slugs));
 
   it('have at most 30,000 triangles and 40 draw calls in a busy system of 48 parts', () => {
     const teams = [...'abcdefghi'].map(

@@ -3,21 +3,20 @@ import { fetchWords, languages } from '../../../src/story/text/languages.ts';
 import { lettersIn, mostLetters, wholeOf } from '../../../src/story/text/status.ts';
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
+import { assertCasesExist, assertNoneBut } from '../../exceptions.ts';
 import { opened, play, press } from './experiments.ts';
 import type { Played } from './experiments.ts';
 import { broken, faultsOffered, healthy, secondsOf, sentenceOf, systems } from './faults.ts';
 import type { System } from './faults.ts';
 
-/** Where a sentence may leave out the name of its target, and why. */
-const exceptions: readonly (readonly [sentence: RegExp, reason: string])[] = [
-  [/^The (?:collector|control plane|waypoint) is down/, 'The only node of its kind goes by its role.'],
-];
-
-/** The mesh and the ring add a word to the name that the inspector shows, or put it in lower case. */
-const namesFirst = (session: Played, target: string): boolean => {
-  const { strong } = sentenceOf(session);
-  return strong.includes(session.moment.name(target)) || exceptions.some(([sentence]) => sentence.test(strong));
+/** The only node of its kind goes by its role, so these sentences may leave out the name of their target. */
+const exceptions: Record<string, RegExp[]> = {
+  'ds-service-mesh': [/does not name it first: The control plane is down/],
+  'ds-service-mesh mode="ambient"': [/does not name it first: The waypoint is down/],
+  'ds-observability': [/does not name it first: The collector is down/],
 };
+
+const markupOf = ({ slug, attributes }: System): string => `ds-${slug} ${attributes}`.trim();
 
 function problemsOf(session: Played, target: string, usual: ReadonlySet<string>): string[] {
   const sentence = sentenceOf(session);
@@ -27,7 +26,7 @@ function problemsOf(session: Played, target: string, usual: ReadonlySet<string>)
     .filter((each) => lettersIn(each) > mostLetters);
 
   return [
-    ...(namesFirst(session, target) ? [] : [`does not name it first: ${whole}`]),
+    ...(sentence.strong.includes(session.moment.name(target)) ? [] : [`does not name it first: ${whole}`]),
     ...(sentence.rest ? [] : [`does not say what follows: ${whole}`]),
     ...(usual.has(whole) ? [`reads as if nothing had happened: ${whole}`] : []),
     ...long.map((each) => `is too long for a phone: ${each}`),
@@ -71,10 +70,11 @@ describe('the status sentence under a fault', () => {
 
   for (const system of systems)
     for (const by of ['author', 'reader'] as const)
-      it(`names what the ${by} has broken in <ds-${`${system.slug} ${system.attributes}`.trim()}>`, async () => {
-        const problems = await sweep(system, by);
-        assert.ok(problems.length === 0, problems.join('\n'));
+      it(`names what the ${by} has broken in <${markupOf(system)}>`, async () => {
+        assertNoneBut(await sweep(system, by), exceptions[markupOf(system)]);
       });
+
+  it('has exceptions only for systems that are tested', () => assertCasesExist(exceptions, systems.map(markupOf)));
 
   for (const [slug, attributes, commands, seconds, expected] of [
     ['raft-cluster', '', 'crash leader', 12, /^Server (\d) is down\. Server \d has taken over from Server \1\./],

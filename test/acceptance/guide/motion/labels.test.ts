@@ -2,7 +2,7 @@ import { momentOf } from '../../../../src/story/moment.ts';
 import { STRIP } from '../../../../src/story/picture/breakpoints.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../../src/story/story.ts';
-import { assert } from '../../../assert.ts';
+import { assertCasesExist, assertNoneBut } from '../../../exceptions.ts';
 import { open } from '../../figures/support.ts';
 import { frameSeconds, play, teachingSteps } from './played-steps.ts';
 import type { Frame } from './played-steps.ts';
@@ -16,23 +16,30 @@ const stages = {
 };
 type Screen = keyof typeof stages;
 
-/** The labels that may flash or hop, by step or markup. Truth and room come before reading time. */
-const exceptions: Record<string, RegExp> = {
+const tags = [
+  'ds-cap-theorem',
+  'ds-raft-cluster',
+  'ds-load-balancer',
+  'ds-replication',
+  'ds-network-partition scenario="split-brain"',
+  'ds-raft-cluster scenario="stale-read"',
+  'ds-raft-cluster scenario="heartbeats"',
+];
+
+/** The labels that may flash or hop, by step or markup, and by screen. Truth and room come before reading time. */
+const exceptions: Record<string, Partial<Record<Screen, RegExp[]>>> = {
   // These states last under half a second, and the labels would be false for too long.
-  'mesh-4': /^old config flashes/,
-  'ds-replication': /^Write 1 waits flashes at 0.00/,
-  // The picture is framed anew, which moves a label's place off a phone's stage. The rate moves with each wave.
-  'storm-jitter-step': /^Gave up flashes|\/s bounces/,
-  // These would cover something if they stayed.
-  'split-votes': /^Vote request \(lost\) hops/,
-  'signals-6': /^A slow request left no trace hops/,
-  'votes-outbox': /^The outbox kept the message hops/,
-  'mesh-5': /^no certificate hops/,
+  'mesh-4': { desktop: [/^old config flashes/], phone: [/^old config flashes/] },
+  'ds-replication': { desktop: [/^Write 1 waits flashes at 0.00/] },
+  // The rate moves with each wave.
+  'storm-jitter-step': { desktop: [/\/s bounces/], phone: [/\/s bounces/] },
+  // This would cover something if it stayed.
+  'votes-outbox': { desktop: [/^The outbox kept the message hops/] },
   // These stand on a bar, a pile or a marker, and move with it.
-  'signals-3': /^\d+ bounces/,
-  'balance-sale': /^\d+ waiting bounces/,
-  'stream-5': /^(Offset|Consumer lag|\d+ behind) bounces/,
-  'storm-4': /^\d+ (waiting|shed so far) bounces/,
+  'signals-3': { desktop: [/^\d+ bounces/] },
+  'balance-sale': { desktop: [/^\d+ waiting bounces/] },
+  'stream-5': { desktop: [/^Offset bounces/, /^Consumer lag bounces/], phone: [/^Offset bounces/] },
+  'storm-4': { desktop: [/^\d+ waiting bounces/] },
 };
 
 function assertSteady(name: string, frames: readonly Frame[], screen: Screen): void {
@@ -45,10 +52,7 @@ function assertSteady(name: string, frames: readonly Frame[], screen: Screen): v
   }).flatMap(([fault, labels]) =>
     labels.map(({ words, from, seconds }) => `${words} ${fault} at ${from.toFixed(2)} s + ${seconds.toFixed(2)} s`),
   );
-  assert.deepEqual(
-    faults.filter((fault) => !exceptions[name]?.test(fault)),
-    [],
-  );
+  assertNoneBut(faults, exceptions[name]?.[screen]);
 }
 
 describe('the labels of the guide’s teaching steps', () => {
@@ -61,16 +65,8 @@ describe('the labels of the guide’s teaching steps', () => {
 
 describe('the labels of tags and figures', () => {
   const seconds = 15;
-  for (const [tag, attributes] of [
-    ['ds-cap-theorem', ''],
-    ['ds-raft-cluster', ''],
-    ['ds-load-balancer', ''],
-    ['ds-replication', ''],
-    ['ds-network-partition', 'scenario="split-brain"'],
-    ['ds-raft-cluster', 'scenario="stale-read"'],
-    ['ds-raft-cluster', 'scenario="heartbeats"'],
-  ] as const) {
-    const name = `${tag} ${attributes}`.trim();
+  for (const name of tags) {
+    const [tag] = name.split(' ');
     it(`neither flash nor hop in the first ${seconds} seconds of <${name}>`, async () => {
       const { story, settings } = await open(`<${name}></${tag}>`);
       const run = startRun(story);
@@ -82,4 +78,10 @@ describe('the labels of tags and figures', () => {
       assertSteady(name, frames, 'desktop');
     });
   }
+});
+
+describe('the labels that may flash or hop', () => {
+  it('belong to a step or a tag that is tested', () => {
+    assertCasesExist(exceptions, [...teachingSteps.map(({ id }) => id), ...tags]);
+  });
 });

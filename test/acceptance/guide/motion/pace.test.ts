@@ -1,4 +1,5 @@
 import { assert } from '../../../assert.ts';
+import { assertCasesExist } from '../../../exceptions.ts';
 import { motionOf, play, teachingSteps } from './played-steps.ts';
 
 /** The paced steps whose messages are too many to give each its time, with the reason. Allow at most five. */
@@ -8,6 +9,11 @@ const quickFlights: Record<string, string> = {
 
 describe('every teaching step of the guide', () => {
   it('is found', () => assert.ok(teachingSteps.length >= 81, `only ${teachingSteps.length} were found`));
+
+  it('is excused for quick flights only if it is paced', () => {
+    const paced = teachingSteps.filter(({ request }) => request.pace !== 'even').map(({ id }) => id);
+    assertCasesExist(quickFlights, paced);
+  });
 
   for (const step of teachingSteps)
     it(`can be followed in motion: ${step.id} (ds-${step.diagram.concept.slug})`, async () => {
