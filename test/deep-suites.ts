@@ -1,5 +1,7 @@
 /** The suites of `npm run test:deep`. They are derived from the models and diagrams, so none can be left out. */
+import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import type { SwarmOptions, SwarmReport } from '../src/models/kernel/testing.ts';
 import { lookDeep } from './acceptance/legibility/check-scenarios.ts';
 import { lessons, problemsOf } from './acceptance/site/outages.ts';
@@ -8,7 +10,7 @@ import { verifyDeep } from './acceptance/truth/support/oracles.ts';
 import { slugs } from './golden.ts';
 
 export interface Suite {
-  readonly kind: 'swarms' | 'truth' | 'whole' | 'outages' | 'theory';
+  readonly kind: 'swarms' | 'truth' | 'whole' | 'outages' | 'theory' | 'combinations';
   readonly name: string;
   /** For a suite whose seeds are long runs of a fixed length, the most seeds that it runs. */
   readonly mostSeeds?: number;
@@ -52,6 +54,14 @@ export async function loadSwarm(name: string): Promise<RunSwarm> {
   return runSwarm;
 }
 
+/** Runs every test file with all the combinations that `sample()` and `pairs()` otherwise leave out. */
+function runEveryCombination(): string | null {
+  const runner = fileURLToPath(new URL('../tools/test/test.mjs', import.meta.url));
+  const env = { ...process.env, DS_DEEP: '1' };
+  const { status } = spawnSync(process.execPath, [runner, '.test.ts'], { env, stdio: 'inherit' });
+  return status === 0 ? null : 'The tests that failed are listed above.';
+}
+
 export const allSuites = (): Suite[] => [
   ...swarmsIn(filesIn('../src/models/'), filesIn('./swarms/')).map((name): Suite => ({
     kind: 'swarms',
@@ -84,6 +94,7 @@ export const allSuites = (): Suite[] => [
     mostSeeds: cases.length,
     run: (seed) => compareDeep(group, seed),
   })),
+  { kind: 'combinations', name: 'combinations', mostSeeds: 1, run: runEveryCombination },
 ];
 
 /**

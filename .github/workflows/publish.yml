@@ -24,6 +24,7 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm test
       - run: npm run test:slow
+      - run: npm run test:site
       # Before the build, which links the manifest and the WordPress plugin to the repository.
       - run: node tools/release/publishing.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       # This also builds the files to publish, with their source maps.

@@ -36,6 +36,7 @@ jobs:
       - run: npm test
       - run: npm run build
       - run: npm run test:slow
+      - run: npm run test:site
 
   package:
     runs-on: ubuntu-latest
@@ -108,7 +109,7 @@ jobs:
       - run: npm ci --ignore-scripts
       - run: npm run check:hosts
 
-  # More fault schedules than the two tiers have time for.
+  # More fault schedules than the three tiers have time for.
   deep:
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -125,8 +126,6 @@ jobs:
   every-case:
     runs-on: ubuntu-latest
     timeout-minutes: 120
-    env:
-      DS_DEEP: 1
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
@@ -134,5 +133,4 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci --ignore-scripts
-      - run: npm test
-      - run: npm run test:slow
+      - run: npm run test:deep -- combinations

@@ -1,4 +1,4 @@
-/** The site's three main pages, as a visitor first meets them. The slow tier tests each in detail. */
+/** The site's three main pages, as a visitor first meets them. `npm run test:site` tests each in detail. */
 import { leave, visit } from '../acceptance/visit.ts';
 import { assert } from '../assert.ts';
 import { openEditor } from '../editor/page.ts';

@@ -15,17 +15,22 @@ function filesOf(script: string, ...args: string[]): string[] {
   return lines(process.execPath, ...words, '--list', ...args);
 }
 
-describe('the tiers of the tests', () => {
-  const [quick, slow] = [filesOf('test'), filesOf('test:slow')];
+const [quick, slow, site] = [filesOf('test'), filesOf('test:slow'), filesOf('test:site')];
 
+const seconds = recordedSeconds();
+const secondsOf = (files: readonly string[]): number => files.reduce((sum, file) => sum + (seconds[file] ?? 0), 0);
+const mostSeconds = { gate: 3000, file: 45 };
+const cure = 'Keep every subject, and spread the widths, themes and languages over them with pairs().';
+
+describe('the tiers of the tests', () => {
   it('have every test file in the repository exactly once', () => {
     const all = readdirSync(root, { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && !/^(?:\.|node_modules$)/.test(entry.name))
       .flatMap(({ name }) => readdirSync(new URL(name, root), { recursive: true }).map((path) => `${name}/${path}`))
       .filter((path) => /\.test\.[cm]?[jt]s$/.test(path))
       .map((path) => path.replaceAll('\\', '/'));
-    assert.ok(quick.length > 0 && slow.length > 0);
-    assert.deepEqual([...quick, ...slow].sort(), all.sort());
+    assert.ok(quick.length > 0 && slow.length > 0 && site.length > 0);
+    assert.deepEqual([...quick, ...slow, ...site].sort(), all.sort());
   });
 
   it('keep the golden runs, the translations and a pass through every element and page in the quick one', () => {
@@ -33,29 +38,57 @@ describe('the tiers of the tests', () => {
       assert.ok(quick.includes(`test/quick/${name}.test.ts`), name);
   });
 
-  it('have a quick Node file in the quick one, and a slow one in the other, wherever the file is', () => {
+  it('have a quick Node file in the quick one, and a slow Node file in the slow one, wherever the file is', () => {
     for (const file of ['src/story/markup/change.test.ts', 'test/sample.test.ts'])
       assert.ok(quick.includes(file), file);
     for (const file of ['src/editor/code/offer.test.ts', 'test/acceptance/truth/truth.test.ts'])
       assert.ok(slow.includes(file), file);
   });
 
-  it('both run in the gate, the release and every job that runs one', () => {
-    const jobs = ['test', 'publish'].flatMap((name) => read(`.github/workflows/${name}.yml`).split(/^ {2}[\w-]+:$/m));
-    const testing = jobs.filter((job) => /run: npm test$/m.test(job));
-    assert.equal(testing.length, 3);
-    for (const text of [read('.ci/run'), ...testing]) assert.match(text, /npm test$[^]*npm run test:slow$/m);
+  it('have only browser files in that of the site', () => {
+    assert.ok(site.includes('test/editor/shell.browser.test.ts'));
+    for (const file of site) assert.match(file, /\.browser\.test\.ts$/);
   });
 
-  it('have the build and the size limits between them in the gate, so that those fail early', () => {
+  it('all run on GitHub, for each change and each release', () => {
+    for (const name of ['test', 'publish'])
+      assert.match(read(`.github/workflows/${name}.yml`), /npm test$[^]*npm run test:slow$[^]*npm run test:site$/m);
+  });
+
+  it('have the build and the size limits between the two that the gate runs, so that those fail early', () => {
     const commands = read('.ci/run').match(/^npm .+/gm);
     assert.deepEqual(commands, ['npm test', 'npm run build', 'npm run size', 'npm run test:slow']);
   });
 
-  it('both have their part in the tests of one diagram', () => {
+  it('have their part in the tests of one diagram', () => {
     const files = filesOf('test', '--only', 'hash-ring');
     for (const file of ['test/acceptance/figures/stories.test.ts', 'test/acceptance/truth/truth.test.ts'])
       assert.ok(files.includes(file), file);
+  });
+
+  it('can be cut into shards of about equal time, which have every file once', () => {
+    const shards = [1, 2, 3, 4].map((shard) => filesOf('test:slow', '--shard', `${shard}/4`));
+    assert.deepEqual(shards.flat().sort(), [...slow].sort());
+    for (const shard of shards) assert.closeTo(secondsOf(shard) / secondsOf(slow), 0.25, 0.03);
+  });
+});
+
+describe('the gate', () => {
+  const files = [...quick, ...slow];
+
+  it('has a recorded time for each of its files, so that none is left out of the sum', () => {
+    const missing = files.filter((file) => !(file in seconds));
+    assert.ok(missing.length === 0, `Record the times of new files: npm test -- --record ${missing.join(' ')}`);
+  });
+
+  it(`takes at most ${mostSeconds.gate} recorded seconds`, () => {
+    const sum = Math.round(secondsOf(files));
+    assert.ok(sum <= mostSeconds.gate, `It takes ${sum} s. Make room by shortening another test. ${cure}`);
+  });
+
+  it(`has no file that takes more than ${mostSeconds.file} recorded seconds`, () => {
+    const long = files.filter((file) => seconds[file] > mostSeconds.file);
+    assert.ok(long.length === 0, `Shorten ${long.join(', ')}. ${cure}`);
   });
 });
 
@@ -67,14 +100,14 @@ describe('the browser files', () => {
 
 describe('the Node processes', () => {
   it('get about equal times, with every file in its order', () => {
-    const seconds = { a: 50, b: 10, c: 10, d: 28 };
-    assert.deepEqual(balanced(['a', 'b', 'c', 'd', 'new'], 2, seconds), [['a'], ['b', 'c', 'd', 'new']]);
-    assert.deepEqual(balanced(['b', 'c', 'd', 'a'], 2, seconds), [['b', 'c', 'd'], ['a']]);
-    assert.deepEqual(balanced(['a'], 8, seconds), [['a']]);
+    const times = { a: 50, b: 10, c: 10, d: 28 };
+    assert.deepEqual(balanced(['a', 'b', 'c', 'd', 'new'], 2, times), [['a'], ['b', 'c', 'd', 'new']]);
+    assert.deepEqual(balanced(['b', 'c', 'd', 'a'], 2, times), [['b', 'c', 'd'], ['a']]);
+    assert.deepEqual(balanced(['a'], 8, times), [['a']]);
   });
 
   it('are balanced by the times of files that exist', () => {
-    const files = Object.keys(recordedSeconds());
+    const files = Object.keys(seconds);
     assert.ok(files.length > 0);
     assert.deepEqual(
       files.filter((file) => !existsSync(new URL(file, root))),

@@ -7,6 +7,7 @@
  * - `whole`: whether pictures are complete, or just `whole/raft-cluster`
  * - `theory`: `<ds-system>` against queueing theory, or just `theory/m-m-c`
  * - `outages`: the stories in demo/outages.html, with ten seeds each
+ * - `combinations`: the test files of all three tiers, with every width, theme and language for every subject
  * - `--exact system`: that suite without `system/fleet` and the others below it
  * - `--list`: the names of the selected suites as JSON, without running them
  */

@@ -12,6 +12,7 @@ import { root } from '../paths.mjs';
 import { temporaryFolder } from '../serve/bundler.mjs';
 import { bundlePath, bundleTests } from './bundle.mjs';
 import { testsForNode } from './files.mjs';
+import { passesOf } from './passes.mjs';
 import { countsLine, printSlowest, showProgress } from './summary.mjs';
 import { balanced, recordSeconds } from './times.mjs';
 
@@ -67,6 +68,14 @@ function printFailure(title, error) {
 
 const timings = { files: [], tests: [] };
 
+const passes = passesOf(process.env);
+
+/** Each file is an outermost suite. A failure outside of those may come from any file of its process. */
+function notePass(passed, name, group) {
+  if (!passed) passes.forget(group.includes(name) ? [name] : group);
+  else if (group.includes(name)) passes.add(name);
+}
+
 function record(passed, { name, skip, details: { type, error, duration_ms: ms } }, title) {
   const isTest = type !== 'suite';
   if (passed && isTest && name !== 'end of file') {
@@ -81,14 +90,15 @@ function record(passed, { name, skip, details: { type, error, duration_ms: ms } 
 }
 
 /** Each script has a run of its own, because a shared one holds back a script's results until those before it end. */
-async function runScript(script) {
+async function runScript(script, group) {
   /** The file, suites and test currently being reported. */
   const trail = [];
   for await (const { type, data } of run({ files: [script] })) {
     if (type === 'test:start') trail[data.nesting] = data.name;
-    else if (type === 'test:pass' || type === 'test:fail')
+    else if (type === 'test:pass' || type === 'test:fail') {
       record(type === 'test:pass', data, [...trail.slice(0, data.nesting), data.name].join(' › '));
-    else if (type === 'test:stdout' || type === 'test:stderr') process.stdout.write(withSourcePlaces(data.message));
+      if (data.nesting === 0) notePass(type === 'test:pass', data.name, group);
+    } else if (type === 'test:stdout' || type === 'test:stderr') process.stdout.write(withSourcePlaces(data.message));
     else if (type === 'test:diagnostic' && data.message.startsWith('{')) timings.files.push(JSON.parse(data.message));
     // For example, an error thrown after its test ended.
     else if (type === 'test:diagnostic' && /^(Warning|Error):/.test(data.message)) console.log(data.message);
@@ -97,7 +107,9 @@ async function runScript(script) {
 
 process.chdir(root);
 const endProgress = showProgress('in Node', files.length, () => timings.files.length);
-const ends = await Promise.all(scripts.map((script) => runScript(script).then(() => Math.round(process.uptime()))));
+const ends = await Promise.all(
+  scripts.map((script, at) => runScript(script, groups[at]).then(() => Math.round(process.uptime()))),
+);
 endProgress();
 if (ends.length > 1) console.log(`The Node processes ended after ${ends.join(', ')} s.`);
 

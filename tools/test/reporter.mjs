@@ -2,6 +2,7 @@
 import { relative } from 'node:path';
 import { root, toPosix } from '../paths.mjs';
 import { testsForNode } from './files.mjs';
+import { passesOf } from './passes.mjs';
 import { countsLine, printSlowest, showProgress } from './summary.mjs';
 import { recordSeconds } from './times.mjs';
 
@@ -15,6 +16,7 @@ const fileOf = ({ testFile }) => toPosix(relative(root, testFile));
 export function closingReporter() {
   const started = new Map();
   const files = [];
+  const passes = passesOf(process.env);
   let endProgress;
   return {
     start({ sessions, testFiles, config }) {
@@ -27,6 +29,8 @@ export function closingReporter() {
         if (session.status === 'INITIALIZING') started.set(session.id, performance.now());
         if (session.status !== 'FINISHED') return;
         files.push({ name: fileOf(session), ms: performance.now() - started.get(session.id) });
+        if (session.passed) passes.add(fileOf(session));
+        else passes.forget([fileOf(session)]);
       });
     },
     stop({ sessions }) {
