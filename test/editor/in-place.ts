@@ -1,7 +1,8 @@
 /** The gallery's figures, and earlier drafts of them, for tests that edit a running diagram. */
-import { builtInFigures, fullName, sourceOf } from '../../src/document/source/figure-source.ts';
+import { builtInFigures, fullName } from '../../src/document/source/figure-source.ts';
 import { withLineBreaks } from '../../src/document/source/line-breaks.ts';
 import { readPost } from '../../src/editor/post/post.ts';
+import { sharedSourceOf } from '../acceptance/figures/shared-source.ts';
 
 export interface Figure {
   readonly name: string;
@@ -13,7 +14,7 @@ export interface Figure {
 export const gallery: readonly Figure[] = builtInFigures.map((figure) => ({
   name: fullName(figure),
   tag: figure.tag,
-  html: async () => readPost(withLineBreaks(await sourceOf(figure))).html,
+  html: async () => readPost(withLineBreaks(await sharedSourceOf(figure))).html,
 }));
 
 const flowchart = `<ds-system>

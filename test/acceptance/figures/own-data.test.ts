@@ -1,7 +1,8 @@
 /** Conditions test the mechanism, so a figure tells the same story with an author's own keys, values and commands. */
-import { builtInFigures, fullName, sourceOf } from '../../../src/document/source/figure-source.ts';
+import { builtInFigures, fullName } from '../../../src/document/source/figure-source.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, slugs } from '../../golden.ts';
+import { sharedSourceOf } from './shared-source.ts';
 import { open, positionsOf, tagOf } from './support.ts';
 
 const argument = /key|value|command|item|path|number/;
@@ -51,7 +52,7 @@ describe('with other keys, values and commands', () => {
         )
       )
         return;
-      const source = await sourceOf(figure);
+      const source = await sharedSourceOf(figure);
       const copies = vocabularies.map((each) => withOwnData(source, each)).filter((copy) => copy !== source);
       if (copies.length === 0) return assert.equal(source.match(samples), null);
       const expected = await told(source);

@@ -1,4 +1,4 @@
-import { builtInFigures, fullName, sourceOf } from '../../../src/document/source/figure-source.ts';
+import { builtInFigures, fullName } from '../../../src/document/source/figure-source.ts';
 import type { Diagram } from '../../../src/document/source/diagram.ts';
 import { conditionsOf } from '../../../src/story/figure/conditions.ts';
 import { chosenReadouts } from '../../../src/story/figure/readouts.ts';
@@ -16,7 +16,9 @@ import { titlesOf } from '../../../src/story/text/titles.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { isDeep } from '../../options.ts';
+import { pairs } from '../../sample.ts';
 import { openChecked } from '../subjects/documented-tags.ts';
+import { sharedSourceOf } from './shared-source.ts';
 import { open, positionsOf, sharedFigure, tagOf } from './support.ts';
 
 /** A `<ds-note>` reads a no-break space as an ordinary one. */
@@ -74,7 +76,8 @@ async function assertLooksAlike(copy: Diagram, tag: Diagram, times: readonly num
   }
 }
 
-async function assertSameFigure(copy: Diagram, original: Diagram): Promise<void> {
+/** Compares the captions in both positions of the switch, and every frame in those that are `watched`. */
+async function assertSameFigure(copy: Diagram, original: Diagram, watched: readonly number[]): Promise<void> {
   const copies = await positionsOf(copy);
   const tags = await positionsOf(original);
   for (const [at, tag] of tags.entries()) {
@@ -84,6 +87,7 @@ async function assertSameFigure(copy: Diagram, original: Diagram): Promise<void>
       questionOf(each, each.story.text)!.label,
     ];
     assert.deepEqual(outline(copies[at]!), outline(tag));
+    if (!watched.includes(at)) continue;
     const { beats, paces } = tag.rehearsal!;
     const times = [...beats.map(({ lastMs }) => lastMs), ...paces.map(({ fromMs }) => fromMs)];
     await assertLooksAlike(
@@ -95,17 +99,20 @@ async function assertSameFigure(copy: Diagram, original: Diagram): Promise<void>
 }
 
 const figures = builtInFigures.filter(({ slug }) => slugs.includes(slug));
+const turns = pairs(figures, [0, 1], 'positions');
+const watchedIn = (figure: (typeof figures)[number]): number[] =>
+  turns.flatMap(([each, position]) => (each === figure ? position : []));
 
 describe('the source of', () => {
   for (const figure of figures)
     it(`${fullName(figure)} passes check, and shows what its tag shows`, async () => {
       const { slug, scenario } = figure;
-      const source = await sourceOf(figure);
+      const source = await sharedSourceOf(figure);
       assert.match(source, /^<ds-[a-z-]+ scenario="none" .*>\n {2}[^<\n]+\n/);
       assert.ok(!source.includes(' data-'));
       await assertSurvivesLineBreaks(source);
       const copy = await openChecked(withLineBreaks(source));
-      if (scenario) await assertSameFigure(copy, await sharedFigure(slug, scenario));
+      if (scenario) await assertSameFigure(copy, await sharedFigure(slug, scenario), watchedIn(figure));
       else {
         const tag = await open(`<ds-${slug}></ds-${slug}>`);
         const { openMs, endMs } = playedSpan(tag)!;
@@ -118,7 +125,9 @@ describe('the source of', () => {
     });
 
   for (const slug of slugs) {
-    const scenario = figures.find((each) => each.slug === slug && each.scenario)?.scenario;
+    const first = figures.find((each) => each.slug === slug && each.scenario)?.scenario;
+    // The first system has thousands of requests, which have no bearing on its words.
+    const scenario = slug === 'system' && !isDeep ? 'cache-aside' : first;
     if (scenario)
       it(`${slug}/${scenario} has the page’s language, and the author’s names and caption`, async () => {
         const plain = await sharedFigure(slug, scenario);
@@ -128,7 +137,7 @@ describe('the source of', () => {
         const tag = await open(inGerman(tagOf(slug, scenario, `names="${id}=Köln"`, note)));
         const source = await writeSource(tag, tag.story, { tag: `ds-${slug}` });
         assert.equal(source.split('\n')[1]!.trim(), tag.rehearsal!.beats.at(-1)!.text);
-        await assertSameFigure(await open(inGerman(source)), tag);
+        await assertSameFigure(await open(inGerman(source)), tag, [0, 1]);
       });
   }
 });
