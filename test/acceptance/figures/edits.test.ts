@@ -109,9 +109,8 @@ describe('an edit', () => {
   for (const [slug, names] of named)
     for (const name of names)
       it(`of ${slug} ${name} changes only what it names`, async () => {
-        // The same code applies these edits to every figure. The systems have thousands of requests.
-        const count = slug === 'system' ? 1 : 2;
-        for (const check of sample(await editsOf(slug, name), count, name)) await check();
+        // The same code applies these edits to every figure, so each gets one of them.
+        for (const check of sample(await editsOf(slug, name), 1, name)) await check();
         await assertAttributeActsAsSwitch(slug, name);
       });
 

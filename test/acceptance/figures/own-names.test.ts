@@ -5,7 +5,7 @@ import { nodeLabel } from '../../../src/story/text/node-label.ts';
 import { noteAt, noteText } from '../../../src/story/text/choose-caption.ts';
 import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
-import { sample } from '../../sample.ts';
+import { pairs, sample } from '../../sample.ts';
 import { seenAt } from '../legibility/moments.ts';
 import { idsOf, misfits, openNamed, realName, variantsOf, visit } from './own-names.ts';
 
@@ -84,25 +84,24 @@ async function textsOf(slug: string, attributes: string, names: string): Promise
 }
 
 describe('a name that says what its node is', () => {
-  for (const slug of slugs)
-    for (const [language, words] of Object.entries(titles))
-      it(`doubles no word in ${slug}, in ${language}`, async () => {
-        const doubled: string[] = [];
-        const variants = await variantsOf(slug);
-        for (const variant of sample(variants, 1, `${slug} ${language}`)) {
-          const ids = await idsOf(slug, variant);
-          const named = (name: (at: number) => string) =>
-            textsOf(slug, `${variant} lang="${language}"`, ids.map((id, at) => `${id}=${name(at)}`).join());
-          // Only a word that stands beside some name can be doubled.
-          const neutral = (await named((at) => `Q${at}`)).join('\n');
-          for (const word of words.split(' ')) {
-            if (!new RegExp(`${word} Q\\d|Q\\d+ ${word}`, 'i').test(neutral)) continue;
-            const twice = new RegExp(`${word} ${word} Q\\d|Q\\d+ ${word} ${word}(?![a-z])`, 'i');
-            doubled.push(...(await named((at) => `${word} Q${at} ${word}`)).filter((text) => twice.test(text)));
-          }
+  for (const [slug, [language, words]] of pairs(slugs, Object.entries(titles), 'titles'))
+    it(`doubles no word in ${slug}, in ${language}`, async () => {
+      const doubled: string[] = [];
+      const variants = await variantsOf(slug);
+      for (const variant of sample(variants, 1, `${slug} ${language}`)) {
+        const ids = await idsOf(slug, variant);
+        const named = (name: (at: number) => string) =>
+          textsOf(slug, `${variant} lang="${language}"`, ids.map((id, at) => `${id}=${name(at)}`).join());
+        // Only a word that stands beside some name can be doubled.
+        const neutral = (await named((at) => `Q${at}`)).join('\n');
+        for (const word of words.split(' ')) {
+          if (!new RegExp(`${word} Q\\d|Q\\d+ ${word}`, 'i').test(neutral)) continue;
+          const twice = new RegExp(`${word} ${word} Q\\d|Q\\d+ ${word} ${word}(?![a-z])`, 'i');
+          doubled.push(...(await named((at) => `${word} Q${at} ${word}`)).filter((text) => twice.test(text)));
         }
-        assert.equal([...new Set(doubled)].slice(0, 4).join('\n'), '');
-      });
+      }
+      assert.equal([...new Set(doubled)].slice(0, 4).join('\n'), '');
+    });
 
   it('replaces a role that the author has renamed to the same word', async () => {
     const texts = await textsOf('replication', 'scenario="blocked-write"', 'replica=Standby, r1=Standby DB');

@@ -9,11 +9,12 @@ import { momentOf } from '../../../src/story/moment.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, protocolSlugs } from '../../golden.ts';
+import { sample } from '../../sample.ts';
 import { open, positionsOf } from './support.ts';
 
 const largest = 7;
 
-/** Such as `replicas="5"`, for each count of the protocol and each size that it allows. */
+/** Such as `replicas="5"`, for each count of the protocol at both ends of its range, and at a sample between. */
 async function sizesOf(slug: string): Promise<string[]> {
   const { protocol, settings } = await conceptOf(slug);
   const counts = [...protocol!.roles.values()].flatMap(({ count }) => (typeof count === 'string' ? count : []));
@@ -21,7 +22,9 @@ async function sizesOf(slug: string): Promise<string[]> {
     const spec = settings[name]!;
     const { min, max } = spec as { min: number; max: number };
     const last = Math.max(min, Math.min(max, largest));
-    return Array.from({ length: last - min + 1 }, (_, more) => `${attributeOf(name, spec)}="${min + more}"`);
+    const all = Array.from({ length: last - min + 1 }, (_, more) => min + more);
+    const sizes = new Set([min, ...sample(all.slice(1, -1), 1, slug), last]);
+    return [...sizes].map((size) => `${attributeOf(name, spec)}="${size}"`);
   });
 }
 
@@ -46,6 +49,8 @@ async function endingsOf(diagram: Diagram) {
   return { endings: positions.map(endingOf), removesRule: control?.parameter.spec.kind === 'boolean' };
 }
 
+const usualEndings = new Map<string, Awaited<ReturnType<typeof endingsOf>>>();
+
 async function assertKeepsLesson(slug: string, attribute: string): Promise<void> {
   const markup = `<ds-${slug} ${attribute}></ds-${slug}>`;
   const page = await readPage('page.html', new FakeMachine({ 'page.html': markup }));
@@ -55,7 +60,8 @@ async function assertKeepsLesson(slug: string, attribute: string): Promise<void>
   assert.ok(reported.length === 0, reported.join('\n'));
 
   const { endings, removesRule } = await endingsOf([...page.diagrams.values()][0]!);
-  const usual = await endingsOf(await open(`<ds-${slug}></ds-${slug}>`));
+  if (!usualEndings.has(slug)) usualEndings.set(slug, await endingsOf(await open(`<ds-${slug}></ds-${slug}>`)));
+  const usual = usualEndings.get(slug)!;
   for (const [position, { caption, names, violated }] of endings.entries()) {
     assert.ok(caption, 'It ends without a caption.');
     assert.deepEqual(

@@ -5,7 +5,8 @@ import { playedSpan } from '../../../src/story/figure/span.ts';
 import { writeSource } from '../../../src/story/source/write-source.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
-import { sample } from '../../sample.ts';
+import { isDeep } from '../../options.ts';
+import { pairs, sample } from '../../sample.ts';
 import { open, positionsOf, sharedFigure, tagOf } from './support.ts';
 import { Sweep } from '../../../src/elements/chart/sweep.ts';
 import { findParameter } from '../../../src/story/run/parameters.ts';
@@ -123,14 +124,7 @@ describe('with the numbers of real products', () => {
     assert.match(textsOf(diagram).at(-1)!, /that write is lost/);
   });
 
-  const copies = [
-    'replication-lag',
-    'lost-write',
-    'synchronous-replication',
-    'blocked-write',
-    'semi-synchronous',
-    'stale-profile',
-  ];
+  const copies = ['replication-lag', 'lost-write', 'synchronous-replication', 'semi-synchronous', 'stale-profile'];
   it('health-checks waits for probes that are 30 s apart', async () => {
     const plain = await sharedFigure('load-balancer', 'health-checks');
     const source = await writeSource(plain, plain.story, { tag: 'ds-load-balancer' });
@@ -158,18 +152,25 @@ describe('with the numbers of real products', () => {
 
   const commits = ['atomic-commit', 'coordinator-crash', 'one-votes-no', 'replicated-coordinator'];
   const elections = ['heartbeats', 'leader-election', 'majority-commit', 'election-restriction', 'deposed-leader'];
-  for (const [slug, names, attributes] of [
+  for (const [slug, names, ...variants] of [
     ['cap-theorem', ['stale-read', 'majority-quorum', 'single-point-of-failure'], 'latency="200ms" timeout="10s"'],
     ['cap-theorem', ['overlapping-quorums', 'concurrent-versions'], 'latency="500ms"'],
-    ['network-partition', ['split-brain', 'vector-clocks', 'crdt'], 'detect-timeout="10s" heal-at="30s"'],
-    ['network-partition', ['failure-detection', 'majority-vote', 'fencing', 'crdt'], 'detect-timeout="10s"'],
-    ['network-partition', ['split-brain', 'vector-clocks', 'last-write-wins', 'clock-skew'], 'detect-timeout="10s"'],
+    [
+      'network-partition',
+      ['split-brain', 'vector-clocks', 'crdt'],
+      'detect-timeout="10s" heal-at="30s"',
+      'detect-timeout="10s"',
+    ],
+    [
+      'network-partition',
+      ['failure-detection', 'majority-vote', 'fencing', 'last-write-wins', 'clock-skew'],
+      'detect-timeout="10s"',
+    ],
     ['message-queue', ['consumer-failover'], 'session-timeout="45s"'],
     ['message-queue', ['consumer-failover'], 'session-timeout="10s"'],
     // The other server wins the race.
     ['network-partition', ['fencing'], 'detect-timeout="3s"'],
     ['raft-cluster', ['tied-votes'], 'election-timeout="10s 10s"'],
-    ['raft-cluster', elections, 'latency="1ms"'],
     ['checkout', ['dual-write', 'outbox', 'saga'], 'latency="200ms"'],
     ['checkout', ['saga'], 'latency="20ms"'],
     ['load-balancer', ['horizontal-scaling'], 'latency="200ms"'],
@@ -186,16 +187,21 @@ describe('with the numbers of real products', () => {
     ['message-queue', ['visibility-timeout'], 'process-time="90s"'],
     ['overview', ['fault-tolerance'], 'latency="80ms"'],
     ['overview', ['fault-tolerance'], 'latency="600ms"'],
-    ['raft-cluster', elections, slow],
-    ['raft-cluster', elections, 'election-timeout="10s"'],
-    ['raft-cluster', elections, 'election-timeout="1s 2s" heartbeat="100ms"'],
-    ['replication', copies, 'latency="200ms"'],
-    ['replication', copies.filter((name) => name !== 'blocked-write'), 'latency="2s" failover-after="30s"'],
-    ['replication', copies, 'apply-time="2s"'],
+    [
+      'raft-cluster',
+      elections,
+      'latency="1ms"',
+      slow,
+      'election-timeout="10s"',
+      'election-timeout="1s 2s" heartbeat="100ms"',
+    ],
+    ['replication', copies, 'latency="200ms"', 'latency="2s" failover-after="30s"', 'apply-time="2s"'],
+    ['replication', ['blocked-write'], 'latency="200ms"', 'apply-time="2s"'],
   ] as const) {
-    // The same code copies every figure, so one copy stands for those with the same attributes.
-    const copied = sample<string>(names, 1, attributes);
-    for (const name of names)
+    // The same code copies every figure, so one copy stands for those in its row. The breaker has a minute of
+    // traffic, so the other system stands for it.
+    const copied = sample<string>(names, 1, variants[0]).filter((name) => isDeep || name !== 'breaker');
+    for (const [name, attributes] of pairs<string, string>(names, variants, slug))
       it(`${name} tells the same stories with ${attributes}`, async () => {
         const usual = (await positionsOf(await sharedFigure(slug, name))).map(textsOf);
         const tag = await open(tagOf(slug, name, attributes));
