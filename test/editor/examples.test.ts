@@ -2,7 +2,7 @@
 import { answersOf } from '../../src/document/check/answers/steps.ts';
 import { checkPage } from '../../src/document/check/page.ts';
 import { importProtocols } from '../../src/cli/imports.ts';
-import type { Diagram } from '../../src/document/source/diagram.ts';
+import type { Diagram, Plays } from '../../src/document/source/diagram.ts';
 import { SourceElement } from '../../src/document/source/elements.ts';
 import { builtInFigures, fullName } from '../../src/document/source/figure-source.ts';
 import { findFigures } from '../../src/document/source/figures.ts';
@@ -20,6 +20,7 @@ import { answerText } from '../../src/story/markup/parse-step.ts';
 import { runInSlices } from '../../src/story/run/slices.ts';
 import { startWithIds } from '../../src/story/story.ts';
 import { assert } from '../assert.ts';
+import { isDeep } from '../options.ts';
 import { sample } from '../sample.ts';
 import { all, nameOfQuiz, names, namesIn, sources, textOf, tool, trees } from './offered.ts';
 
@@ -30,23 +31,26 @@ await importProtocols(
   new FakeMachine({}),
 );
 
-const read = (source: string, path = 'post.html') => readPage(path, new FakeMachine({ [path]: source }));
-const diagramsOf = async (html: string): Promise<Diagram[]> => [...(await read(html)).diagrams.values()];
+const read = (source: string, plays: Plays, path = 'post.html') =>
+  readPage(path, new FakeMachine({ [path]: source }), { plays });
+const diagramsOf = async (html: string, plays: Plays = new Map()): Promise<Diagram[]> => [
+  ...(await read(html, plays)).diagrams.values(),
+];
 const originals = new Map<string, Diagram[]>();
 for (const [group, path] of examplePages) originals.set(group, await diagramsOf(sources.get(path)!));
 
 /** The diagrams that a reader sees beside the link. A guide step's diagram has only that step. */
-async function originalsOf(name: string): Promise<Diagram[] | null> {
+async function originalsOf(name: string, plays: Plays): Promise<Diagram[] | null> {
   const [group, id] = name.split('/') as [string, string];
   if (group === 'docs') {
     const path = `docs/${id}.html`;
     const live = all(path, '.live').find((each) => namesIn(each.parentElement!).includes(name))?.place.location;
-    return live ? diagramsOf(sources.get(path)!.slice(live.startOffset, live.endOffset)) : null;
+    return live ? diagramsOf(sources.get(path)!.slice(live.startOffset, live.endOffset), plays) : null;
   }
   // gallery-scripts.test.ts compares these texts with their files.
   if (group === 'script') return null;
   const diagrams = originals.get(group === 'quiz' ? 'runs' : group);
-  if (!diagrams) return diagramsOf(`<ds-${group}${id === 'intro' ? '' : ` scenario="${id}"`}></ds-${group}>`);
+  if (!diagrams) return diagramsOf(`<ds-${group}${id === 'intro' ? '' : ` scenario="${id}"`}></ds-${group}>`, plays);
   const passage = passageIn(diagrams[0]!.figure.element.getRootNode(), id)!;
   return diagrams.flatMap((diagram) => {
     const { figure, plan, steps } = diagram;
@@ -98,14 +102,19 @@ describe('"Edit this figure"', () => {
   for (const name of opened)
     it(`opens ${name}`, async () => {
       const { source, path } = asFile(readPost(await textOf(name)));
-      const page = await read(source, path);
-      const isBrief = page.figures.some(({ slug }) => slug === 'system') && !playedInFull.includes(name);
+      // An original with the same markup as its copy need not be settled and rehearsed again.
+      const plays: Plays = new Map();
+      const page = await read(source, plays, path);
+      // A quiz only adds prose to the text of its run, which has a test of its own.
+      const isBrief =
+        (!isDeep && name.startsWith('quiz/')) ||
+        (page.figures.some(({ slug }) => slug === 'system') && !playedInFull.includes(name));
       assert.deepEqual(
         (await checkPage(isBrief ? { ...page, diagrams: new Map() } : page)).problems.map(({ text }) => text),
         [],
       );
       const copies = [...page.diagrams.values()].filter(({ figure }) => !figure.attributes.has('hidden'));
-      const shown = await originalsOf(name);
+      const shown = await originalsOf(name, plays);
       assert.equal(copies.length, shown?.length ?? 1);
       for (const [at, original] of (shown ?? []).entries()) {
         const copy = copies[at]!;

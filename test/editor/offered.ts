@@ -11,7 +11,19 @@ const { pages } = (await tool('docs/pages.mjs')) as { pages(): ReadonlyMap<strin
 export const sources = new Map([...pages()].map(([file, html]) => [`docs/${file}`, html]));
 for (const path of [...examplePages.values(), 'elements.html']) sources.set(path, await sourceOf(path));
 export const trees = new Map([...sources].map(([path, html]) => [path, parseTree(html, [])]));
-export const textOf = (name: string) => textOfExample(name, (path) => Promise.resolve(trees.get(path) ?? null));
+
+const texts = new Map<string, Promise<string>>();
+
+/** Several tests read each text, and finding one searches a whole page. */
+export function textOf(name: string): Promise<string> {
+  if (!texts.has(name))
+    texts.set(
+      name,
+      textOfExample(name, (path) => Promise.resolve(trees.get(path) ?? null)),
+    );
+  return texts.get(name)!;
+}
+
 export const all = (path: string, selector: string) => trees.get(path)!.querySelectorAll(selector);
 export const namesIn = (parent: SourceElement): string[] =>
   parent.querySelectorAll('a[href*="editor.html#example="]').map((link) => link.getAttribute('href')!.split('=')[1]!);
