@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { assert } from '../assert.ts';
 
 const root = new URL('../../', import.meta.url);
@@ -89,6 +89,27 @@ describe('the gate', () => {
   it(`has no file that takes more than ${mostSeconds.file} recorded seconds`, () => {
     const long = files.filter((file) => seconds[file] > mostSeconds.file);
     assert.ok(long.length === 0, `Shorten ${long.join(', ')}. ${cure}`);
+  });
+});
+
+describe('a resumed run', () => {
+  // Each engine has its own passes, so a made-up one keeps these apart from those of the run that this test is in.
+  const engine = `resumed-${process.pid}`;
+  const { NODE_TEST_CONTEXT: _context, DS_RECORD: _record, DS_ONLY: _only, DS_DEEP: _deep, ...inherited } = process.env;
+  const runner = (...args: string[]): string =>
+    execFileSync(process.execPath, ['tools/test/test.mjs', ...args], {
+      cwd: root,
+      encoding: 'utf8',
+      env: { ...inherited, DS_ENGINE: engine },
+    });
+  after(() => rmSync(new URL(`.cache/passed-tests/${engine}`, root), { recursive: true, force: true }));
+
+  it('leaves out the files that have passed, and says so', () => {
+    const [first, second] = ['test/sample.test.ts', 'test/exceptions.test.ts'];
+    runner(first);
+    assert.equal(runner('--list', '--resume', first, second), `${second}\n`);
+    assert.equal(runner('--list', first), `${first}\n`);
+    assert.match(runner('--resume', first), /^Not repeated: 1 /m);
   });
 });
 
