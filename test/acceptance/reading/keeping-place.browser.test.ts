@@ -1,6 +1,8 @@
 /** The reader keeps their step or paragraph while the layout changes, with and without the browser's scroll anchoring. */
 import { save, savedAt } from '../../../src/elements/base/place/saved-places.ts';
 import { assert } from '../../assert.ts';
+import { isDeep } from '../../options.ts';
+import { pairs } from '../../sample.ts';
 import { frames, observersReported, until } from '../../until.ts';
 import { layOutChapters } from '../guide/excerpt.ts';
 import { frameOf, leave } from '../visit.ts';
@@ -127,6 +129,19 @@ class Tab {
   }
 }
 
+/** Starting the guide's diagrams takes most of a visit. Only `DS_DEEP=1` keeps them, and a reload brings them back. */
+async function guideWithoutDiagrams(css = ''): Promise<Tab> {
+  const tab = await new Tab().open(guide, css);
+  if (isDeep) return tab;
+  tab.one('ds-overview').remove();
+  for (const scene of tab.root.querySelectorAll('[data-steps-scene]'))
+    scene.outerHTML = `<no-diagram id="${scene.id}" style="display: none !important"></no-diagram>`;
+  return tab;
+}
+
+const source = new DOMParser().parseFromString(await (await fetch(guide)).text(), 'text/html');
+const chapters = [...source.querySelectorAll('.chapter')].map(({ id }) => id);
+
 const unanchored = '*{overflow-anchor:none}';
 const paragraph = '#ending + p';
 
@@ -154,44 +169,50 @@ describe('the reader’s place', () => {
     sessionStorage.clear();
   });
 
-  for (const [name, address, step, section, css] of [
-    ['a post without scroll anchoring', post, '#step-4', '#ending', unanchored],
+  const pages = [
     ['a post', post, '#step-4', '#ending', ''],
+    ['a post without scroll anchoring', post, '#step-4', '#ending', unanchored],
     ['the guide without scroll anchoring', guide, '#ring-2', '#yours', unanchored],
-  ] as const) {
-    it(`is the same step in ${name} after a link, a reload, a rotation and larger text`, async () => {
-      const tab = await new Tab().open(address + step, css);
-      await tab.showsStep(step, 'after the link');
-      await tab.scrollTo(step, 400);
-      await tab.showsAt(step, 400, 'before the reload');
-      await tab.reload();
-      await tab.showsAt(step, 400, 'after the reload');
-      await tab.resize(landscape);
-      await tab.showsStep(step, 'in landscape');
-      await tab.resize(phone);
-      await tab.showsAt(step, 400, 'upright again');
-      await tab.enlargeText();
-      await tab.showsStep(step, 'with large text');
-    });
+  ] as const;
+  for (const [[name, address, step, section, css], journey] of pairs(pages, ['reload', 'back'], 'journeys')) {
+    if (journey === 'reload')
+      it(`is the same step in ${name} after a link, a reload, a rotation and larger text`, async () => {
+        const tab = await new Tab().open(address + step, css);
+        await tab.showsStep(step, 'after the link');
+        await tab.scrollTo(step, 400);
+        await tab.showsAt(step, 400, 'before the reload');
+        await tab.reload();
+        await tab.showsAt(step, 400, 'after the reload');
+        await tab.resize(landscape);
+        await tab.showsStep(step, 'in landscape');
+        await tab.resize(phone);
+        await tab.showsAt(step, 400, 'upright again');
+        await tab.enlargeText();
+        await tab.showsStep(step, 'with large text');
+      });
 
-    it(`is the target of a link in ${name} with large text, and of the previous link after Back`, async () => {
-      const tab = await new Tab().open(address + section, `${css}html{font-size:200%;scroll-behavior:auto!important}`);
-      await tab.showsAt(section, 160, 'after the link');
-      tab.view.location.hash = step;
-      await frames(3);
-      await tab.showsStep(step, 'after the link to the step');
-      tab.one('details:not(.bar)').setAttribute('open', '');
-      await frames(3);
-      tab.view.history.back();
-      await until(() => tab.view.location.hash === section, 'the previous address');
-      await tab.showsAt(section, 160, 'back from the step');
-      await tab.back();
-      await tab.showsAt(section, 160, 'back from another page');
-    });
+    if (journey === 'back')
+      it(`is the target of a link in ${name} with large text, and of the previous link after Back`, async () => {
+        const tab = await new Tab().open(
+          address + section,
+          `${css}html{font-size:200%;scroll-behavior:auto!important}`,
+        );
+        await tab.showsAt(section, 160, 'after the link');
+        tab.view.location.hash = step;
+        await frames(3);
+        await tab.showsStep(step, 'after the link to the step');
+        tab.one('details:not(.bar)').setAttribute('open', '');
+        await frames(3);
+        tab.view.history.back();
+        await until(() => tab.view.location.hash === section, 'the previous address');
+        await tab.showsAt(section, 160, 'back from the step');
+        await tab.back();
+        await tab.showsAt(section, 160, 'back from another page');
+      });
   }
 
   async function readingTheGuide(): Promise<Tab> {
-    const tab = await new Tab().open(guide, '');
+    const tab = await guideWithoutDiagrams();
     layOutChapters(tab.view.document);
     await tab.scrollTo('#hashing', 80);
     await tab.started();
@@ -233,27 +254,31 @@ describe('the reader’s place', () => {
     assert.ok(found === element);
   });
 
-  for (const [width, height] of [
+  const sizes = [
     [390, 664],
     [1366, 768],
     [1920, 950],
     [1920, 1300],
-  ] as const)
-    it(`is the step that a link names, for every step of the guide at ${width} × ${height} px`, async function () {
+  ] as const;
+  for (const size of sizes) {
+    const [width, height] = size;
+    const ids = pairs(chapters, sizes, 'linked steps').flatMap(([id, each]) => (each === size ? `#${id}` : []));
+    it(`is the step that a link names, for every step of ${ids.join(', ')} at ${width} × ${height} px`, async function () {
       this.timeout(300_000);
       // Without their diagrams, the steps have the same places and take a fraction of the time.
-      const tab = await new Tab().open(guide, '.stage > * {display: none !important}');
+      const tab = await guideWithoutDiagrams('.stage > * {display: none !important}');
       await tab.resize({ width, height });
-      for (const step of tab.root.querySelectorAll('.steps > li')) {
+      for (const step of tab.root.querySelectorAll(`:is(${ids.join()}) .steps > li`)) {
         tab.view.location.hash = step.id;
         await until(() => step.matches('[aria-current=step]'), `#${step.id}`);
         await observersReported(tab.view.document);
         assert.ok(step.matches('[aria-current=step]'), step.id);
       }
     });
+  }
 
   it('stays at a linked step in a tall window until that step leaves the view', async () => {
-    const tab = await new Tab().open(guide, '');
+    const tab = await guideWithoutDiagrams();
     await tab.resize({ width: 1920, height: 1300 });
     tab.view.location.hash = 'split-3';
     await frames(3);
