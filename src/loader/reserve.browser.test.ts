@@ -1,5 +1,6 @@
 import { assert } from '../../test/assert.ts';
 import { conceptOf, slugs } from '../../test/golden.ts';
+import { pairs } from '../../test/sample.ts';
 import { frames, until } from '../../test/until.ts';
 import { stylesForTags } from '../document/space/styles.ts';
 import { companions, importers } from './elements.ts';
@@ -19,37 +20,39 @@ function tolerance(): number {
   return context.measureText(sample).width > textWidth(sample, 100) ? 40 : 20;
 }
 
-/** Measures an element's height at each width. */
-async function heights(element: HTMLElement, widths: readonly number[]): Promise<number[]> {
-  const found: number[] = [];
-  for (const width of widths) {
-    element.style.width = `${width}px`;
-    // One frame for the resize observer, one for text to rewrap, and one to spare.
-    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
-    found.push(element.getBoundingClientRect().height);
-  }
-  return found;
+function heightAt(element: HTMLElement, width: number): number {
+  element.style.width = `${width}px`;
+  return element.getBoundingClientRect().height;
 }
 
 describe('the space that the loader reserves', () => {
-  const widths = [328, 358, 440, 560, 720, 860, 900, 1100, 1400];
+  // Each diagram gets a width of each layout: for phones, in between, and with the readouts on the stage.
+  const cases = [
+    [328, 358, 440],
+    [560, 720, 860],
+    [900, 1100, 1400],
+  ].flatMap((widths) => pairs(slugs, widths, `reserved from ${widths[0]}`));
 
   for (const slug of slugs) {
     it(`is within a line or two of the height of ds-${slug}, from phone to desktop widths`, async () => {
+      const widths = cases.filter(([each]) => each === slug).map(([, width]) => width);
       const place = new Reserve([`ds-${slug}`]);
       place.keepIn(document);
       const element = document.createElement(`ds-${slug}`);
       element.setAttribute('paused', '');
+      element.setAttribute('view', '2d');
       element.setAttribute('loading', 'eager');
       document.body.append(element);
-      const kept = await heights(element, widths);
+      const kept = widths.map((width) => heightAt(element, width));
       place.release(document);
       await (importers.get(slug) ?? companions.get(slug))!.element();
       await (element as HTMLElement & { readonly ready: Promise<unknown> }).ready;
       // A figure also has captions, which can take a line more or less.
       const most = tolerance() + ((await conceptOf(slug)).scenarios.has('intro') ? 0 : 20);
       for (const [at, width] of widths.entries()) {
-        await heights(element, [width]);
+        element.style.width = `${width}px`;
+        // One frame for the resize observer, one for text to rewrap, and one to spare.
+        await frames(3);
         // A picture that sets its own height lays itself out a few frames after the frame around it.
         const isNear = (): boolean => Math.abs(element.getBoundingClientRect().height - kept[at]!) <= most;
         await until(isNear, `a height within ${most} px of ${kept[at]} at a width of ${width}`);
