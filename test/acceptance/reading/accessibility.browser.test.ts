@@ -2,6 +2,7 @@
 import { sendKeys } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
 import { violations } from '../../axe.ts';
+import { pairs } from '../../sample.ts';
 import { clear, elements, forgetWarnings, frames, inside, put, show, until, warningsOf } from '../support.ts';
 import type { Figure } from '../support.ts';
 
@@ -153,16 +154,13 @@ describe('a screen reader user', () => {
 describe('an accessibility audit finds no violations', () => {
   afterEach(clear);
 
-  for (const { tag } of elements) {
-    it(`in <${tag}>: all rules in the dark theme, and colours in the light one`, async () => {
-      for (const theme of ['dark', 'light']) {
-        const figure = await show(`<${tag} paused view="2d" theme="${theme}"></${tag}>`, 900);
-        figure.parentElement?.style.setProperty('background', theme === 'dark' ? '#0b1220' : '#fff');
-        assert.deepEqual(await violations(figure, theme === 'dark' ? 'all' : 'colors'), [], theme);
-        clear();
-      }
+  const themes = ['dark', 'light'];
+  for (const [{ tag }, theme] of pairs(elements, themes, 'audited elements'))
+    it(`in <${tag}> in the ${theme} theme`, async () => {
+      const figure = await show(`<${tag} paused view="2d" theme="${theme}"></${tag}>`, 900);
+      figure.parentElement?.style.setProperty('background', theme === 'dark' ? '#0b1220' : '#fff');
+      assert.deepEqual(await violations(figure), []);
     });
-  }
 
   const states: readonly (readonly [string, string, (figure: Figure) => void])[] = [
     ['playing', '<ds-raft-cluster view="2d"', () => undefined],
@@ -205,26 +203,16 @@ describe('an accessibility audit finds no violations', () => {
     ],
     ['a ring with a bad attribute', '<ds-hash-ring paused servers="999" view="2d"', () => undefined],
   ];
-  // Audits are slow, so each combination of theme and width checks only every other state.
-  for (const theme of ['light', 'dark']) {
-    for (const width of [360, 1000]) {
-      it(`in the ${theme} theme at ${width} px`, async function () {
-        const found: string[] = [];
-        for (const [at, [name, markup, change]] of states.entries()) {
-          if ((at % 2 === 0) !== ((theme === 'light') === (width === 360))) continue;
-          forgetWarnings();
-          await warningsOf(async () => {
-            const figure = await show(`${markup} theme="${theme}"></${/ds-[a-z-]+/.exec(markup)?.[0] ?? ''}>`, width);
-            figure.parentElement?.style.setProperty('background', theme === 'dark' ? '#0b1220' : '#fff');
-            change(figure);
-            await settle(figure);
-            for (const violation of await violations(figure, theme === 'light' ? 'all' : 'colors'))
-              found.push(`${name}: ${violation}`);
-          });
-          clear();
-        }
-        assert.deepEqual(found, []);
+  const looks = themes.flatMap((theme) => [360, 1000].map((width) => ({ theme, width })));
+  for (const [[name, markup, change], { theme, width }] of pairs(states, looks, 'audited states'))
+    it(`given ${name}, in the ${theme} theme at ${width} px`, async () => {
+      forgetWarnings();
+      await warningsOf(async () => {
+        const figure = await show(`${markup} theme="${theme}"></${/ds-[a-z-]+/.exec(markup)?.[0] ?? ''}>`, width);
+        figure.parentElement?.style.setProperty('background', theme === 'dark' ? '#0b1220' : '#fff');
+        change(figure);
+        await settle(figure);
+        assert.deepEqual(await violations(figure), []);
       });
-    }
-  }
+    });
 });

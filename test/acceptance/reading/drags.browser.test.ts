@@ -7,6 +7,7 @@ import '../../../src/elements/steps/ds-steps.ts';
 import type { Spot } from '../../../src/scene/marks/point.ts';
 import { assert } from '../../assert.ts';
 import { needs } from '../../driver.ts';
+import { pairs } from '../../sample.ts';
 import { clear, figureIn, frames, put, until } from '../support.ts';
 
 /** What reveal.js, Swiper, Embla and Splide listen for. */
@@ -104,7 +105,10 @@ async function heardOfDrag(box: Element, path: Spot[], pointer: keyof typeof poi
   });
 }
 
-for (const pointer of ['a mouse', 'a finger'] as const)
+const pointerNames = ['a mouse', 'a finger'] as const;
+const drags = pairs(Object.entries(controls), pointerNames, 'drags');
+
+for (const pointer of pointerNames)
   describe(`a drag with ${pointer}`, () => {
     before(async function () {
       if (pointer === 'a finger') await needs(this, 'touch');
@@ -115,7 +119,7 @@ for (const pointer of ['a mouse', 'a finger'] as const)
       clear();
     });
 
-    for (const [name, control] of Object.entries(controls))
+    for (const [[name, control]] of drags.filter(([, each]) => each === pointer))
       it(`moves ${name}, and does not reach the page`, async () => {
         const { box, path } = await open(control);
         const before = control.read(box);

@@ -2,6 +2,7 @@
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
 import { emulateMedia } from '../../driver.ts';
+import { pairs } from '../../sample.ts';
 import { observersReported } from '../../until.ts';
 import { clear, inside, show, until } from '../support.ts';
 import type { Figure } from '../support.ts';
@@ -27,10 +28,12 @@ async function closePanel(figure: Figure): Promise<void> {
   await observersReported();
 }
 
+const openers = ['.node', '.more-button'];
+
 /** Checks that each panel opens below the bar and inside `box`, and gives its room back. */
-async function tryPanels(figure: Figure, box: Element): Promise<void> {
+async function tryPanels(figure: Figure, box: Element, pressed = openers): Promise<void> {
   const height = figure.offsetHeight;
-  for (const opener of ['.node', '.more-button']) {
+  for (const opener of pressed) {
     const panel = boxOf(await openPanel(figure, opener));
     assert.ok(panel.top >= boxOf(find(figure, '.controls')).bottom - 1, 'the picture and the bar are free');
     assert.ok(panel.height >= 120 && panel.bottom <= boxOf(box).bottom + 1, 'the panel is whole');
@@ -46,10 +49,10 @@ describe('a diagram on a phone', () => {
   after(() => setViewport({ width: 800, height: 600 }));
   afterEach(clear);
 
-  for (const style of ['height:360px', 'max-height:360px'])
-    it(`grows for a panel that would cover its picture, given ${style}`, async () => {
+  for (const [style, opener] of pairs(['height:360px', 'max-height:360px'], openers, 'own heights'))
+    it(`grows for the panel of ${opener}, which would cover its picture, given ${style}`, async () => {
       const figure = await open(ring(style));
-      await tryPanels(figure, figure);
+      await tryPanels(figure, figure, [opener]);
     });
 
   it('does not give the height of a panel to a chart that had no room', async () => {
@@ -61,16 +64,17 @@ describe('a diagram on a phone', () => {
     assert.deepEqual([figure.offsetHeight > 360, chart.offsetHeight], [true, 0]);
   });
 
-  for (const style of [
+  const clipping = [
     'height:560px;overflow:clip',
     'height:420px;overflow:hidden;border-radius:12px',
     'height:420px;overflow:hidden;transition:all 1s',
     'max-height:420px;overflow:hidden',
-  ])
-    it(`keeps its bar and its panels inside a parent with ${style}`, async () => {
+  ];
+  for (const [style, opener] of pairs(clipping, openers, 'clipping parents'))
+    it(`keeps its bar and the panel of ${opener} inside a parent with ${style}`, async () => {
       const figure = await open(boxed(style));
       assert.ok(boxOf(find(figure, '.controls')).bottom <= boxOf(figure.parentElement!).bottom);
-      await tryPanels(figure, figure.parentElement!);
+      await tryPanels(figure, figure.parentElement!, [opener]);
     });
 
   it('keeps its panels inside a clipping box that has other content too', async () => {
@@ -88,6 +92,7 @@ describe('a diagram on a phone', () => {
       assert.ok(figure.snapshot().actions.some(({ action, by }) => action === 'crash' && by === 'user'));
     });
 
+  let usual: number | undefined;
   for (const [name, style] of Object.entries({
     'is closed': 'height:0',
     'has an automatic height': '',
@@ -96,7 +101,7 @@ describe('a diagram on a phone', () => {
     'is open up to a greatest height': 'max-height:900px;transition:all 1s',
   }))
     it(`is not squeezed by an accordion that ${name}`, async () => {
-      const { offsetHeight: usual } = await open(ring());
+      usual ??= (await open(ring())).offsetHeight;
       clear();
       const keyframes = '<style>@keyframes unfold { from { height: 0 } to { height: 500px } }</style>';
       const figure = await open(keyframes + boxed(`overflow:hidden;${style}`));

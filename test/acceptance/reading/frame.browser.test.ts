@@ -2,6 +2,7 @@
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
 import { unfold } from '../../base/menu.ts';
+import { pairs } from '../../sample.ts';
 import { observersReported } from '../../until.ts';
 import { clear, inside, put, until } from '../support.ts';
 import type { Figure } from '../support.ts';
@@ -32,19 +33,22 @@ describe('the frame', () => {
   after(() => setViewport({ width: 800, height: 600 }));
   afterEach(clear);
 
-  for (const width of [390, 720, 1100])
+  const widths = [390, 720, 1100];
+  const hidden = [
+    ['minimal', '.title, .legend, .scrubber', 60],
+    ['hide="heading legend"', '.title, .legend', 30],
+    ['hide="controls"', '.scrubber, .more-button', 30],
+    ['hide="readouts"', '.line dl > div, .card', 0],
+    ['hide="captions"', '.line p, .words', 15],
+    ['hide="heading legend readouts captions controls"', '.title, .legend, .line, .card, .scrubber', 110],
+  ] as const;
+  for (const width of widths)
     it(`gives the room of its hidden parts to the picture, and keeps its height, at ${width} px`, async () => {
       const usual = await open('raft-cluster', '', width);
       const [height, room] = [usual.offsetHeight, pictureRoom(usual)];
 
-      for (const [attributes, gone, gain] of [
-        ['minimal', '.title, .legend, .scrubber', 60],
-        ['hide="heading legend"', '.title, .legend', 30],
-        ['hide="controls"', '.scrubber, .more-button', 30],
-        ['hide="readouts"', '.line dl > div, .card', 0],
-        ['hide="captions"', '.line p, .words', 15],
-        ['hide="heading legend readouts captions controls"', '.title, .legend, .line, .card, .scrubber', 110],
-      ] as const) {
+      const cases = pairs(hidden, widths, 'hidden parts').filter(([, each]) => each === width);
+      for (const [[attributes, gone, gain]] of cases) {
         const figure = await open('raft-cluster', attributes, width);
         assert.deepEqual(seen(figure, gone), [], attributes);
         assert.closeTo(figure.offsetHeight, height, 1, attributes);

@@ -47,6 +47,7 @@ async function toMessage(figure: Figure): Promise<boolean> {
     figure.seek(figure.currentTime + figure.pace * 0.35);
     await frames(2);
     key(figure, 'm');
+    if (!figure.engine.view.selection) continue;
     await frames(2);
     if (inside(figure).querySelector('.inspector')) return true;
   }

@@ -2,6 +2,7 @@
 import { sendKeys, setViewport } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
 import { emulateMedia } from '../../driver.ts';
+import { pairs } from '../../sample.ts';
 import { observersReported } from '../../until.ts';
 import { clear, frames, inside, show, until } from '../support.ts';
 import type { Figure } from '../support.ts';
@@ -33,9 +34,9 @@ async function closePanel(figure: Figure): Promise<void> {
 }
 
 /** Checks that a pointer can reach all of each panel, and that the element has its former height afterwards. */
-async function tryPanels(figure: Figure, mayGrow = true): Promise<void> {
+async function tryPanels(figure: Figure, mayGrow = true, panels = Object.entries(openers)): Promise<void> {
   const height = figure.offsetHeight;
-  for (const [name, opener] of Object.entries(openers)) {
+  for (const [name, opener] of panels) {
     const panel = await openPanel(figure, opener);
     const [box, around] = [boxOf(panel), boxOf(figure)];
     assert.ok(box.height >= 120, `enough of the ${name} shows`);
@@ -75,25 +76,29 @@ describe('a panel', () => {
   describe('on a phone', () => {
     before(() => setViewport({ width: 390, height: 664 }));
 
-    for (const [name, markup] of Object.entries({
+    const wrappers = Object.entries({
       'a figure that scrolls sideways': `<figure style="margin:0;overflow-x:auto">${raft()}</figure>`,
       'sections with content-visibility': sections('content-visibility:auto'),
       'sections that have faded in': sections('transform:translateZ(0)'),
       'sections that each have a z-index': sections('position:relative;z-index:2'),
       'a box of a fixed height that hides its overflow': `<div style="height:500px;overflow:hidden">${raft()}</div>`,
       'a figure that clips a compact diagram': `<figure style="margin:0;overflow:clip">${compact}</figure>`,
-    }))
-      it(`can be used in ${name}`, async () => tryPanels(await show(markup, 358)));
+    });
+    for (const [[name, markup], panel] of pairs(wrappers, Object.entries(openers), 'wrappers'))
+      it(`can be used in ${name}, if it is the ${panel[0]}`, async () =>
+        tryPanels(await show(markup, 358), true, [panel]));
 
     // WebKit's window cannot be as narrow as a phone, and its scrollbars take the presses near the edge of a pane.
-    for (const [name, markup] of Object.entries({
+    const limits = Object.entries({
       'a fixed height': raft('style="height:460px"'),
       'a greatest height': raft('style="max-height:500px"'),
       'a compact diagram that fills its parent': `<div style="height:230px;overflow:clip">${compact}</div>`,
       'a slide, which cannot scroll': `<div style="position:fixed;inset:0;width:358px;padding:150px 16px 0;overflow:clip">${raft()}</div>`,
       'slides that snap': `<div style="height:664px;overflow:auto;scrollbar-width:none;scroll-snap-type:y mandatory">${slide(raft())}${slide('The end.')}</div>`,
-    }))
-      it(`keeps the element's height, given ${name}`, async () => tryPanels(await show(markup, 358), false));
+    });
+    for (const [[name, markup], panel] of pairs(limits, Object.entries(openers), 'limits'))
+      it(`keeps the element's height, given the ${panel[0]} and ${name}`, async () =>
+        tryPanels(await show(markup, 358), false, [panel]));
 
     it('brings the picture back if the reader has scrolled it out of sight', async () => {
       const figure = await show(`${raft()}<div style="height:200vh"></div>`, 358);

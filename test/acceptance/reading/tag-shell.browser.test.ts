@@ -2,6 +2,7 @@
 import { sendMouse, setViewport } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
 import { emulateMedia } from '../../driver.ts';
+import { pairs } from '../../sample.ts';
 import { CAPTION_LINE } from '../../../src/story/picture/breakpoints.ts';
 import { clear, frames, inside, show, until } from '../support.ts';
 import type { Figure } from '../support.ts';
@@ -78,22 +79,21 @@ describe('the shell of a tag', () => {
       assert.equal(hintOf(tag), null);
     });
 
-    for (const slug of ['replication', 'cap-theorem', 'observability'])
-      for (const width of [720, 360])
-        it(`without covering a label or a node of ${slug} at ${width} px`, async () => {
-          const tag = await open(slug, '', width);
-          await toEnding(tag);
-          await frames(3);
-          const hint = boxOf(hintOf(tag)!);
-          const covered = [...inside(tag).querySelectorAll('.type > *, .node')].filter((each) => {
-            const { left, right, bottom } = boxOf(each);
-            return bottom > hint.top + 1 && right > hint.left && left < hint.right;
-          });
-          assert.deepEqual(
-            covered.map(({ textContent }) => textContent),
-            [],
-          );
+    for (const [slug, width] of pairs(['replication', 'cap-theorem', 'observability'], [720, 360], 'hints'))
+      it(`without covering a label or a node of ${slug} at ${width} px`, async () => {
+        const tag = await open(slug, '', width);
+        await toEnding(tag);
+        await frames(3);
+        const hint = boxOf(hintOf(tag)!);
+        const covered = [...inside(tag).querySelectorAll('.type > *, .node')].filter((each) => {
+          const { left, right, bottom } = boxOf(each);
+          return bottom > hint.top + 1 && right > hint.left && left < hint.right;
         });
+        assert.deepEqual(
+          covered.map(({ textContent }) => textContent),
+          [],
+        );
+      });
 
     for (const attribute of ['readonly', 'no-controls'])
       it(`unless it has ${attribute}`, async () => {

@@ -2,6 +2,7 @@
 import { sendKeys, sendMouse, setViewport } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
 import { emulateMedia } from '../../driver.ts';
+import { pairs } from '../../sample.ts';
 import { clear, figureIn, frames, inside, put, show, until } from '../support.ts';
 import type { Figure } from '../support.ts';
 
@@ -99,73 +100,77 @@ describe('panels and notices', () => {
     );
   });
 
-  for (const screen of screens)
-    describe(`in a window of ${screen.width} × ${screen.height}`, () => {
-      const open = (slug: string, attributes = ''): Promise<Figure> =>
-        show(`<ds-${slug} paused view="2d" ${attributes}></ds-${slug}>`, screen.width - 32);
-      before(() => setViewport(screen));
+  type Open = (slug: string, attributes?: string) => Promise<Figure>;
+  const checks: Record<string, (open: Open) => Promise<void>> = {};
 
-      for (const slug of [...mainTags, 'system'])
-        it(`leave the nodes, sentence, readouts and Pause of ${slug} in sight`, async () =>
-          tryPanels(await open(slug)));
+  for (const slug of [...mainTags, 'system'])
+    checks[`leave the nodes, sentence, readouts and Pause of ${slug} in sight`] = async (open) =>
+      tryPanels(await open(slug));
 
-      for (const attributes of [
-        'dir="rtl"',
-        'scenario="default"',
-        'style="--ds-compact:1;height:260px"',
-        'style="--ds-unboxed:1;height:520px"',
-      ])
-        it(`cover nothing with ${attributes}`, async () => tryPanels(await open('raft-cluster', attributes)));
+  for (const attributes of [
+    'dir="rtl"',
+    'scenario="default"',
+    'style="--ds-compact:1;height:260px"',
+    'style="--ds-unboxed:1;height:520px"',
+  ])
+    checks[`cover nothing with ${attributes}`] = async (open) => tryPanels(await open('raft-cluster', attributes));
 
-      it('cover nothing in a figure with a strip', async () =>
-        tryPanels(await open('system', 'scenario="rate-limited"')));
+  checks['cover nothing in a figure with a strip'] = async (open) =>
+    tryPanels(await open('system', 'scenario="rate-limited"'));
 
-      it('report a crash without moving the bar or the inspector', async () => {
-        const figure = await open('raft-cluster', 'scenario="default"');
-        const tops = (): number[] => shown(figure, '.play, .inspector').map((each) => Math.round(boxOf(each).top));
-        await press(figure, '.node');
-        await assertUncovered(figure, '.inspector');
-        const before = tops();
+  checks['report a crash without moving the bar or the inspector'] = async (open) => {
+    const figure = await open('raft-cluster', 'scenario="default"');
+    const tops = (): number[] => shown(figure, '.play, .inspector').map((each) => Math.round(boxOf(each).top));
+    await press(figure, '.node');
+    await assertUncovered(figure, '.inspector');
+    const before = tops();
 
-        await press(figure, '.inspector button', /Crash/);
-        await assertUncovered(figure, '.status.answer');
-        assert.deepEqual(tops(), before);
-      });
+    await press(figure, '.inspector button', /Crash/);
+    await assertUncovered(figure, '.status.answer');
+    assert.deepEqual(tops(), before);
+  };
 
-      it('keep the picture in view while a setting is moved', async () => {
-        const figure = await open('hash-ring');
-        const changes: unknown[] = [];
-        figure.addEventListener('ds-change', ({ detail }) => changes.push(detail));
-        await press(figure, '.more-button');
-        await assertUncovered(figure, '.sheet [type=range]');
+  checks['keep the picture in view while a setting is moved'] = async (open) => {
+    const figure = await open('hash-ring');
+    const changes: unknown[] = [];
+    figure.addEventListener('ds-change', ({ detail }) => changes.push(detail));
+    await press(figure, '.more-button');
+    await assertUncovered(figure, '.sheet [type=range]');
 
-        await press(figure, '.sheet [type=range]');
-        await until(() => changes.length > 0, 'the change', 240);
-        await assertUncovered(figure, '.sheet.more');
-      });
+    await press(figure, '.sheet [type=range]');
+    await until(() => changes.length > 0, 'the change', 240);
+    await assertUncovered(figure, '.sheet.more');
+  };
 
-      it('show the answer to a request once, along with the sentence', async () => {
-        const figure = await open('hash-ring');
-        await press(figure, '.more-button');
-        await assertUncovered(figure, '.sheet.more');
+  checks['show the answer to a request once, along with the sentence'] = async (open) => {
+    const figure = await open('hash-ring');
+    await press(figure, '.more-button');
+    await assertUncovered(figure, '.sheet.more');
 
-        await press(figure, '.sheet button', /Look up/);
-        await assertUncovered(figure, '.outcome');
-        assert.equal(shown(figure, '.status').length, 0);
-        assert.equal(shown(figure, '.base > .line p, .cards .now').length, 1);
-      });
+    await press(figure, '.sheet button', /Look up/);
+    await assertUncovered(figure, '.outcome');
+    assert.equal(shown(figure, '.status').length, 0);
+    assert.equal(shown(figure, '.base > .line p, .cards .now').length, 1);
+  };
 
-      it('replace the menu with the inspector of a node, and give the room back once it closes', async () => {
-        const figure = await open('raft-cluster');
-        const places = (): string[] => shown(figure, '.node').map(({ style }) => style.cssText);
-        const before = places();
-        await press(figure, '.more-button');
-        await assertUncovered(figure, '.sheet.more');
+  checks['replace the menu with the inspector of a node, and give the room back once it closes'] = async (open) => {
+    const figure = await open('raft-cluster');
+    const places = (): string[] => shown(figure, '.node').map(({ style }) => style.cssText);
+    const before = places();
+    await press(figure, '.more-button');
+    await assertUncovered(figure, '.sheet.more');
 
-        await press(figure, '.node');
-        await assertUncovered(figure, '.inspector:focus');
-        await sendKeys({ press: 'Escape' });
-        await until(() => places().join() === before.join(), 'the picture as it was', 120);
-      });
+    await press(figure, '.node');
+    await assertUncovered(figure, '.inspector:focus');
+    await sendKeys({ press: 'Escape' });
+    await until(() => places().join() === before.join(), 'the picture as it was', 120);
+  };
+
+  for (const [[title, check], { width, height }] of pairs(Object.entries(checks), screens, 'uncovered'))
+    it(`${title}, in a window of ${width} × ${height}`, async () => {
+      await setViewport({ width, height });
+      await check((slug, attributes = '') =>
+        show(`<ds-${slug} paused view="2d" ${attributes}></ds-${slug}>`, width - 32),
+      );
     });
 });
