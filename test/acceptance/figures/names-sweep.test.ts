@@ -70,21 +70,36 @@ async function read(diagram: Diagram, shown?: ShownNames<object, unknown>) {
 
 /** The shop's words. Wherever one is visible, it must be on the list. */
 const examples = /(?<![\w/])(?:mug|tea|price|cart|shop|bank|stock|Paris|Tokyo|Europe|Asia|America)(?=s?\b)/gi;
-/** Where these words are no names. */
-const prose =
-  /^(?:Probe|Log) the|users(?=” of .+ is now)|it probes|logs (?:it|\w+’)|messages to it|A message is d|The price is a|(?:its|each|^)\s?results?(?= and| counts)|service (?:mesh|time)|(?:they|backends|can|may) queue|(?:^|[.:] )A (?=[a-zZ])/gi;
+const article = /(?:^|[.:] )A (?=[a-z])/gi;
+const lostMessage = /A message is d/g;
+/** Where a listed word is no name. */
+const prose: { readonly [slug: string]: readonly RegExp[] } = {
+  abd: [lostMessage],
+  'causal-broadcast': [lostMessage],
+  'chain-replication': [lostMessage],
+  'chandy-lamport': [lostMessage],
+  checkout: [lostMessage],
+  'load-balancer': [/^Probe the/g, /it probes/g],
+  'message-queue': [/^Results(?= and)/g, /its results(?= and)/g],
+  observability: [/^Log the/g, /logs it/g],
+  paxos: [lostMessage],
+  'raft-cluster': [lostMessage, /logs \w+’/g],
+  system: [/users(?=” of .+ is now)/g],
+};
 
 describe('with every listed name replaced', () => {
   for (const slug of slugs)
     it(`the figures of ${slug} show no old name, and keep their runs`, async () => {
       const left = new Set<string>();
+      const phrases = prose[slug] ?? [];
+      const needless = new Set(phrases);
       for (const name of await figureNames(slug)) {
         const plain = await sharedFigure(slug, name);
         const shown = new ShownNames(plain.story);
         const before = await read(plain, shown);
         const { nodes, words } = shown;
         const old = [...new Set([...nodes.values(), ...words])];
-        for (const word of before.texts.flatMap((text) => text.replace(prose, '').match(examples) ?? []))
+        for (const word of before.texts.flatMap((text) => text.match(examples) ?? []))
           if (!shown.has(word)) left.add(`not listed: ${word} in ${name}`);
         // In capitals, `cache` is the word as well as the node with that id.
         const items = old.map((word, at) => `${isId(word) ? word : word.toUpperCase()}=Z${at}zz`);
@@ -92,7 +107,10 @@ describe('with every listed name replaced', () => {
         for (const { phrase } of await unknownNames(renamed.story, renamed.settings, [])) left.add(inEnglish(phrase));
         const after = await read(renamed);
         if (JSON.stringify(after.facts) !== JSON.stringify(before.facts)) left.add(`another run or picture: ${name}`);
-        const texts = after.texts.map((text) => ({ text, withoutProse: text.replace(prose, '') }));
+        const texts = after.texts.map((text) => ({
+          text,
+          withoutProse: [...phrases, article].reduce((rest, phrase) => rest.replace(phrase, ''), text),
+        }));
         for (const word of old.filter((each) => each !== 'a')) {
           const pattern = word.replace(/[^\w ]/g, '\\$&').replace(/y$/, '(?:y|ie)');
           const isOld = new RegExp(
@@ -100,8 +118,11 @@ describe('with every listed name replaced', () => {
             word.length > 2 ? 'i' : '',
           );
           for (const { text, withoutProse } of texts) if (isOld.test(withoutProse)) left.add(text.replace(/\d+/g, '1'));
+          for (const phrase of needless)
+            if (after.texts.some((text) => isOld.test(text.match(phrase)?.[0] ?? ''))) needless.delete(phrase);
         }
       }
       assert.ok(left.size === 0, [...left].slice(0, 30).join('\n'));
+      assert.deepEqual([...needless].map(String), [], 'remove these from prose');
     });
 });

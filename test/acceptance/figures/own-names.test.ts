@@ -9,6 +9,13 @@ import { pairs, sample } from '../../sample.ts';
 import { seenAt } from '../legibility/moments.ts';
 import { idsOf, misfits, openNamed, realName, variantsOf, visit } from './own-names.ts';
 
+const excuses: { readonly [slug: string]: RegExp } = {
+  // A lone ellipsis stands for items.
+  checkout: /cut: “…”/,
+  // Requests and single replicas would count as nearer neighbours.
+  system: /astray:/,
+};
+
 describe('real names', () => {
   it('wrap at spaces, dots and hyphens', () => {
     assert.equal(wrapped('WAREHOUSE.ACME.COM')[0], 'WAREHOUSE.\nACME.COM');
@@ -33,12 +40,12 @@ describe('real names', () => {
         for await (const { moment } of visit(diagram))
           defects.push(...misfits(diagram, moment, 358).map((defect) => `${variant}: ${defect}`));
       }
-      // A lone ellipsis stands for items. In a system, requests and single replicas would count as nearer neighbours.
-      const excused = slug === 'system' ? /astray:/ : /cut: “…”/;
+      const excused = excuses[slug];
       assert.deepEqual(
-        defects.filter((defect) => !excused.test(defect)),
+        defects.filter((defect) => !excused?.test(defect)),
         [],
       );
+      assert.ok(!excused || defects.length > 0, `remove ${slug} from excuses`);
     });
 });
 
