@@ -16,7 +16,7 @@ const sources: Sources = {
 
 /** `‸` marks the cursor. */
 const split = (marked: string) => [marked.replace('‸', ''), marked.indexOf('‸')] as const;
-const offered = async (marked: string, from = sources) => (await offerAt(...split(marked), from)).words;
+const offered = async (marked: string) => (await offerAt(...split(marked), sources)).words;
 const raft = (children = ''): string =>
   `<ds-raft-cluster id="r" nodes="3" scenario="none" names="n1=Oslo">\n${children}\n</ds-raft-cluster>\n`;
 const slow = '<ds-at id="lag" time="1s" do="slow n1 factor=3"></ds-at>';
@@ -169,32 +169,25 @@ describe('completion', () => {
         found.push(...(await reportOn(text)).problems.map((each) => each.text).filter((each) => wrong.test(each)));
       }
       const labels = async (marked: string) => (await offered(marked)).map(({ label }) => label);
-      // Finding a vocabulary tries every action on every node, and all these lines are about the same diagram.
-      const figures = await sources.figuresIn(diagram);
-      const below = (line: string) => offered(diagram + line, { ...sources, figuresIn: async () => figures });
       const each = async (line: string) =>
-        (await below(line)).map(({ label }) => `${line.replace('‸', label)}\n`).join('');
+        diagram + (await labels(diagram + line)).map((label) => line.replace('‸', label)).join('\n');
 
-      const end = (await below('<button commandfor="d" command="--drop ‸')).find(({ isPartial }) => isPartial);
-      await check(
-        diagram +
-          (await each('<ds-value for="d" name="‸"></ds-value>')) +
-          (await each('<p data-ds-for="d" data-ds-time="0" data-ds-hide="‸">Text</p>')) +
-          (await each('<button commandfor="d" command="--crash ‸">Go</button>')) +
-          (end ? await each(`<button commandfor="d" command="--drop ${end.label}>‸">Go</button>`) : ''),
+      await check(await each('<ds-value for="d" name="‸"></ds-value>'));
+      await check(await each('<p data-ds-for="d" data-ds-time="0" data-ds-hide="‸">Text</p>'));
+      await check(await each('<button commandfor="d" command="--crash ‸">Go</button>'));
+      await check(await each('<button commandfor="d" command="‸">Go</button>'), /no action|Choose from|Did you mean/);
+      const [end = ''] = (await offered(`${diagram}<button commandfor="d" command="--drop ‸`)).flatMap(
+        ({ label, isPartial }) => (isPartial ? label : []),
       );
-      await check(
-        diagram + (await each('<button commandfor="d" command="‸">Go</button>')),
-        /no action|Choose from|Did you mean/,
-      );
-      await check(diagram + (await each('<ds-slider for="d" name="‸">Go</ds-slider>')), /name=/);
+      if (end) await check(await each(`<button commandfor="d" command="--drop ${end}>‸">Go</button>`));
+      await check(await each('<ds-slider for="d" name="‸">Go</ds-slider>'), /name=/);
       const attributes = await labels(tag('‸'));
       assert.ok(attributes.includes('speed'));
       await check(tag(attributes.join(' ')), /has no attribute/);
       const keywords = sources.manifest.elements
         .get(`ds-${slug}`)!
         .attributes.filter(({ grammar }) => grammar.kind === 'enum');
-      for (const { name } of sample(keywords, 1, slug))
+      for (const { name } of sample(keywords, 2, slug))
         for (const label of sample(await labels(tag(`${name}="‸"`)), 1, name))
           await check(tag(`${name}="${label}"`), new RegExp(`${name}="${label}" is not`));
       assert.deepEqual(found, []);

@@ -4,16 +4,17 @@ import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { nodeLabel } from '../../../src/story/text/node-label.ts';
 import { noteAt, noteText } from '../../../src/story/text/choose-caption.ts';
 import { assert } from '../../assert.ts';
+import { assertNoneBut } from '../../exceptions.ts';
 import { slugs } from '../../golden.ts';
 import { pairs, sample } from '../../sample.ts';
 import { seenAt } from '../legibility/moments.ts';
 import { idsOf, misfits, openNamed, realName, variantsOf, visit } from './own-names.ts';
 
-const excuses: { readonly [slug: string]: RegExp } = {
+const excuses: { readonly [slug: string]: RegExp[] } = {
   // A lone ellipsis stands for items.
-  checkout: /cut: “…”/,
+  checkout: [/cut: “…”/],
   // Requests and single replicas would count as nearer neighbours.
-  system: /astray:/,
+  system: [/astray:/],
 };
 
 describe('real names', () => {
@@ -40,12 +41,7 @@ describe('real names', () => {
         for await (const { moment } of visit(diagram))
           defects.push(...misfits(diagram, moment, 358).map((defect) => `${variant}: ${defect}`));
       }
-      const excused = excuses[slug];
-      assert.deepEqual(
-        defects.filter((defect) => !excused?.test(defect)),
-        [],
-      );
-      assert.ok(!excused || defects.length > 0, `remove ${slug} from excuses`);
+      assertNoneBut(defects, excuses[slug]);
     });
 });
 
