@@ -1,6 +1,7 @@
 /** A link, a saved file and Copy HTML all bring a diagram back as its reader left it. */
 import { choosePicture } from '../../../src/story/picture/choose-picture.ts';
 import { assert } from '../../assert.ts';
+import { pairs } from '../../sample.ts';
 import { wordsOf } from '../../visible-text.ts';
 import { clear, figureIn, inside, messagesOf, put, show, until } from '../support.ts';
 import type { Figure } from '../support.ts';
@@ -55,12 +56,11 @@ async function crashAsReader(figure: Figure, seconds = 6): Promise<void> {
 describe('a diagram that travels', () => {
   const { fetch } = globalThis;
   const serve = (file: string) => (globalThis.fetch = () => Promise.resolve(new Response(file)));
-  const leaveLink = () => history.replaceState(null, '', location.href.split('#', 1)[0]);
 
   afterEach(() => {
     globalThis.fetch = fetch;
     clear();
-    leaveLink();
+    history.replaceState(null, '', location.href.split('#', 1)[0]);
   });
 
   async function assertOpensAs(markup: string, timeMs: number, looks: ReturnType<typeof looksOf>): Promise<Figure> {
@@ -72,30 +72,32 @@ describe('a diagram that travels', () => {
     return figure;
   }
 
-  for (const [slug, attributes, children = ''] of tags)
-    it(`keeps the state, names and picture of <ds-${slug} ${attributes}> after a reader’s crash`, async () => {
+  for (const [[slug, attributes, children = ''], form] of pairs(tags, ['a link', 'a file', 'HTML'] as const, 'travel'))
+    it(`as ${form} keeps the state, names and picture of <ds-${slug} ${attributes}> after a reader’s crash`, async () => {
       const tag = (own: string): string => `<ds-${slug} paused view="2d" ${own}>${children}</ds-${slug}>`;
       const figure = await opened(tag(attributes));
       await crashAsReader(figure);
       const { currentTime } = figure;
-      const [looks, link, file] = [looksOf(figure), figure.permalink(), figure.export()];
-      const copy = await copyOf(figure);
-      const laterMs = currentTime + 10 * figure.engine.session.pace;
-      await figure.seek(laterMs);
-      const later = figure.snapshot().hash;
+      const looks = looksOf(figure);
 
-      history.replaceState(null, '', link);
-      await assertOpensAs(tag(attributes), currentTime, looks);
-      leaveLink();
+      if (form === 'a link') {
+        history.replaceState(null, '', figure.permalink());
+        await assertOpensAs(tag(attributes), currentTime, looks);
+      } else if (form === 'a file') {
+        serve(figure.export());
+        await assertOpensAs(tag('src="run.json"'), currentTime, looks);
+      } else {
+        const copy = await copyOf(figure);
+        const laterMs = currentTime + 10 * figure.engine.session.pace;
+        await figure.seek(laterMs);
+        const later = figure.snapshot().hash;
 
-      serve(file);
-      await assertOpensAs(tag('src="run.json"'), currentTime, looks);
-
-      assert.ok(!/scenario="(?:auto|intro)/.test(copy), copy);
-      const pasted = await assertOpensAs(copy, currentTime, looks);
-      // What the reader's crash has called off must not happen later either.
-      await pasted.seek(laterMs);
-      assert.equal(pasted.snapshot().hash, later, copy);
+        assert.ok(!/scenario="(?:auto|intro)/.test(copy), copy);
+        const pasted = await assertOpensAs(copy, currentTime, looks);
+        // What the reader's crash has called off must not happen later either.
+        await pasted.seek(laterMs);
+        assert.equal(pasted.snapshot().hash, later, copy);
+      }
     });
 
   it('is copied as it is written while nobody has acted', async () => {
