@@ -1,6 +1,7 @@
 /** Frameworks write attributes and children in any order, and the diagram must not depend on it. */
 import * as fc from 'fast-check';
 import { assert } from '../../assert.ts';
+import { isDeep } from '../../options.ts';
 import { clear, put, until } from '../support.ts';
 import type { Figure } from '../support.ts';
 
@@ -87,7 +88,11 @@ const twoOrders = ({ restarts, others }: Case) =>
     return fc.tuple(shuffled, shuffled);
   });
 
-const options = { seed: 1, numRuns: 6, endOnFailure: true };
+/** All writes forwards and backwards, which has any two of them in both orders. `DS_DEEP=1` adds random orders. */
+function optionsFor({ restarts, others }: Case): fc.Parameters<[[Write[], Write[]]]> {
+  const examples = restarts.map((first): [[Write[], Write[]]] => [[[first, ...others], [first, ...others].reverse()]]);
+  return { seed: 1, examples, numRuns: examples.length + (isDeep ? 6 : 0), endOnFailure: true };
+}
 
 describe('the order in which markup is written', () => {
   afterEach(clear);
@@ -124,7 +129,7 @@ describe('the order in which markup is written', () => {
           put('').append(figure);
           assert.deepEqual(await outcomeOf(figure), expected);
         }),
-        options,
+        optionsFor(given),
       ));
 
     it(`does not matter when one task changes a running ${name}`, () =>
@@ -139,7 +144,7 @@ describe('the order in which markup is written', () => {
           }
           assert.deepEqual(outcomes[0], outcomes[1]);
         }),
-        options,
+        optionsFor(given),
       ));
   }
 });
