@@ -15,6 +15,13 @@ const runOf = ({ actions, time, hash }: Snapshot) => ({ actions, time, hash });
 const actionsOf = (figure: Figure): string[] =>
   figure.snapshot().actions.map(({ action, time }) => `${action} ${time}`);
 
+/** For tests that need no controls. */
+async function opened(markup: string): Promise<Figure> {
+  const figure = figureIn(put(markup));
+  await figure.ready;
+  return figure;
+}
+
 async function press(figure: Figure, label: string): Promise<void> {
   const button = () =>
     [...inside(figure).querySelectorAll('button')].find((each) => [wordsOf(each), each.ariaLabel].includes(label));
@@ -24,15 +31,15 @@ async function press(figure: Figure, label: string): Promise<void> {
   button()!.click();
 }
 
-/** The ring after its story has ended, and after its reader has crashed another server. */
-async function crashedRing(): Promise<Figure> {
-  const figure = await show(ring('paused'));
+/** Saves the ring after its story has ended, and after its reader has crashed another server. */
+async function saveCrashedRing() {
+  const figure = await opened(ring('paused'));
   const { session } = figure.engine;
   await figure.seek(session.figure.span!.endMs);
   assert.ok(session.concept.nodes(session.state).some((id) => session.actions.act('crash', id, undefined, 'user').ok));
   figure.pause();
   await figure.seek(figure.currentTime + 500);
-  return figure;
+  return { saved: figure.snapshot(), link: figure.permalink(), actions: actionsOf(figure) };
 }
 
 function tidy(): void {
@@ -56,18 +63,21 @@ describe('a run that is not rehearsed yet', () => {
     'the menu’s file': (figure) => figure.engine.view.menu.savedRun(),
   };
   for (const [name, read] of Object.entries(readers)) {
+    let result: Promise<unknown> | undefined;
+    const whenReady = () => (result ??= opened(lostWrite).then(read));
+
     it(`gives ${name} the same result as after \`ready\``, async () => {
       const early = await read(figureIn(put(lostWrite)));
       clear();
-      assert.deepEqual(early, await read(await show(lostWrite)));
+      assert.deepEqual(early, await whenReady());
     });
 
     it(`gives ${name} the story of a \`fault\` that was just changed`, async () => {
-      const figure = await show(lostWrite.replace('crash primary', 'freeze r1'));
+      const figure = await opened(lostWrite.replace('crash primary', 'freeze r1'));
       figure.setAttribute('fault', 'crash primary');
       const changed = await read(figure);
       clear();
-      assert.deepEqual(changed, await read(await show(lostWrite)));
+      assert.deepEqual(changed, await whenReady());
     });
   }
 
@@ -81,7 +91,7 @@ describe('a run that is not rehearsed yet', () => {
         if (story.knownMs < Infinity) queueMicrotask(() => resolve(figure.snapshot()));
       };
     });
-    const waited = await show(lostWrite);
+    const waited = await opened(lostWrite);
     await waited.seek(early.time);
     assert.deepEqual(runOf(early), runOf(waited.snapshot()));
   });
@@ -89,7 +99,9 @@ describe('a run that is not rehearsed yet', () => {
   it('is saved with the times that its waits find, even if it is on no page', async () => {
     const figure = document.createElement('ds-raft-cluster');
     figure.setAttribute('fault', 'crash leader then recover');
-    const shown = await show('<ds-raft-cluster view="2d" fault="crash leader then recover" paused></ds-raft-cluster>');
+    const shown = await opened(
+      '<ds-raft-cluster view="2d" fault="crash leader then recover" paused></ds-raft-cluster>',
+    );
     assert.deepEqual(actionsOf(figure as Figure), actionsOf(shown));
   });
 
@@ -106,17 +118,22 @@ describe('a run that is not rehearsed yet', () => {
       <ds-at time="1ms" when="term>0" do="crash n1"></ds-at></ds-raft-cluster>`;
     const early = actionsOf(figureIn(put(markup)));
     assert.equal(early.length, 1);
-    assert.deepEqual(early, actionsOf(await show(markup)));
+    assert.deepEqual(early, actionsOf(await opened(markup)));
   });
 
   it('is exported as telemetry with its rehearsed fault', async () => {
     const markup = '<ds-observability view="2d" fault="crash collector" time="20s" paused></ds-observability>';
     const [format] = figureIn(put(markup)).engine.session.concept.exports!.keys();
-    assert.equal(figureIn(put(markup)).export(format), (await show(markup)).export(format));
+    assert.equal(figureIn(put(markup)).export(format), (await opened(markup)).export(format));
   });
 });
 
 describe('a saved run', () => {
+  let crashed: Awaited<ReturnType<typeof saveCrashedRing>>;
+  before(async () => {
+    crashed = await saveCrashedRing();
+    clear();
+  });
   afterEach(tidy);
 
   const ways: Record<string, (saved: Snapshot, link: string) => Promise<Figure>> = {
@@ -130,9 +147,7 @@ describe('a saved run', () => {
   };
   for (const [way, open] of Object.entries(ways))
     it(`from ${way} opens paused, and Replay plays it again, also after a healthy start`, async () => {
-      const source = await crashedRing();
-      const [saved, link, actions] = [source.snapshot(), source.permalink(), actionsOf(source)];
-      clear();
+      const { saved, link, actions } = crashed;
       const figure = await open(saved, link);
       const { session } = figure.engine;
       assert.deepEqual([figure.playing, runOf(figure.snapshot())], [false, runOf(saved)]);
@@ -152,7 +167,7 @@ describe('a saved run', () => {
     });
 
   it('plays on if it was playing, or if an earlier version saved it', async () => {
-    const { paused, ...playing } = (await crashedRing()).snapshot();
+    const { paused, ...playing } = crashed.saved;
     assert.equal(paused, true);
     for (const saved of [playing, { ...playing, formatVersion: 2 }]) {
       serve(saved);
@@ -161,7 +176,7 @@ describe('a saved run', () => {
   });
 
   it('plays on from a link that opens before its diagram has started', async () => {
-    const source = await show(ring());
+    const source = await opened(ring());
     assert.ok(await source.restore(source.snapshot()));
     history.replaceState(null, '', source.permalink());
     clear();
@@ -171,14 +186,12 @@ describe('a saved run', () => {
 
   for (const asked of ['time="0"', 'loop'])
     it(`plays in a tag with ${asked}, although it was saved while paused`, async () => {
-      serve((await crashedRing()).snapshot());
+      serve(crashed.saved);
       assert.equal((await show(`<ds-hash-ring view="2d" src="run.json" ${asked}></ds-hash-ring>`)).playing, true);
     });
 
   it('returns when its reader follows the same link again', async () => {
-    const source = await crashedRing();
-    const [saved, link] = [source.snapshot(), source.permalink()];
-    clear();
+    const { saved, link } = crashed;
     const figure = await ways['a link']!(saved, link);
     await figure.seek(0);
     Object.assign(document.createElement('a'), { href: link }).click();
@@ -187,9 +200,8 @@ describe('a saved run', () => {
   });
 
   it('returns when its reader moves the switch there and back', async () => {
-    const source = await crashedRing();
-    const actions = actionsOf(source);
-    const figure = await ways['a file']!(source.snapshot(), '');
+    const { saved, actions } = crashed;
+    const figure = await ways['a file']!(saved, '');
     const control = () => figure.engine.view.story.switch!;
     const { position } = control();
     await control().choose(1 - position);
@@ -199,7 +211,7 @@ describe('a saved run', () => {
   });
 
   it('tells its own fault, from a file of this version or of the one before', async () => {
-    const source = await show(
+    const source = await opened(
       '<ds-raft-cluster view="2d" paused><ds-at time="600ms" do="cut leader"></ds-at></ds-raft-cluster>',
     );
     await source.seek(650);
@@ -210,9 +222,9 @@ describe('a saved run', () => {
     const { tagActions: _, paused: __, ...earlier } = { ...saved, formatVersion: 2 };
     for (const file of [saved, earlier]) {
       serve(file);
-      const bare = await show('<ds-raft-cluster view="2d" paused></ds-raft-cluster>');
+      const bare = await opened('<ds-raft-cluster view="2d" paused></ds-raft-cluster>');
       assert.ok(await bare.restore(file));
-      const withSource = await show('<ds-raft-cluster view="2d" src="run.json" paused></ds-raft-cluster>');
+      const withSource = await opened('<ds-raft-cluster view="2d" src="run.json" paused></ds-raft-cluster>');
       assert.deepEqual([said(bare), said(withSource)], [said(source), said(source)]);
     }
   });
@@ -233,7 +245,7 @@ describe('a saved run', () => {
     let plain: Snapshot;
     let found: Snapshot;
     before(async () => {
-      const figure = await show(tag());
+      const figure = await opened(tag());
       assert.ok(figure.act('crash', 'r1').ok);
       await figure.seek(300);
       plain = figure.snapshot();
@@ -242,32 +254,32 @@ describe('a saved run', () => {
     });
 
     it('is the one of the later `restore()`, although the earlier one takes longer', async () => {
-      const figure = await show(tag());
+      const figure = await opened(tag());
       assert.deepEqual(await Promise.all([figure.restore(found), figure.restore(plain)]), [false, true]);
       assert.deepEqual(runOf(figure.snapshot()), runOf(plain));
     });
 
     it('returns when the found run is left', async () => {
       serve(plain);
-      const figure = await show(tag('src="run.json"'));
+      const figure = await opened(tag('src="run.json"'));
       assert.ok(await figure.restore(found));
       figure.reset();
       assert.deepEqual(figure.snapshot().actions, plain.actions);
     });
 
     it('stays if it is itself the found run of a link', async () => {
-      const source = await show(tag('id="found"'));
+      const source = await opened(tag('id="found"'));
       assert.ok(await source.restore(found));
       history.replaceState(null, '', source.permalink());
       clear();
-      const figure = await show(tag('id="found"'));
+      const figure = await opened(tag('id="found"'));
       figure.engine.view.reset();
       assert.deepEqual(figure.snapshot().actions, found.actions);
     });
 
     it('stays if it is itself the found run of a file', async () => {
       serve(found);
-      const figure = await show(tag('src="run.json"'));
+      const figure = await opened(tag('src="run.json"'));
       figure.reset();
       assert.deepEqual(figure.snapshot().actions, found.actions);
     });
