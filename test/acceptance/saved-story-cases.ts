@@ -121,6 +121,9 @@ const kinds: readonly ((random: Stream, slug: string) => Tag | Promise<Tag>)[] =
   }),
 ];
 
+/** The cases take the kinds of tag in turn. */
+export const kindCount = kinds.length;
+
 function randomMoves(random: Stream): Move[] {
   const possible = oneOf<readonly Deed[]>(random, [
     [],

@@ -32,7 +32,7 @@ async function problemsOf(files: Record<string, string>): Promise<string[]> {
 /** The run was paused when it was saved, so the tag that opens it need not ask for that. */
 const playing = (markup: string): string => markup.replace(' paused', '');
 
-const link: Form = {
+export const link: Form = {
   name: 'a link',
   save: (figure) => figure.permalink(),
   open(saved, markup) {
@@ -62,7 +62,7 @@ const file: Form = {
   problemsIn: (saved) => problemsOf({ 'copy.html': tagFor(saved), 'run.json': saved }),
 };
 
-const html: Form = {
+export const html: Form = {
   name: 'HTML',
   save: async (figure) => (await figure.toHtml()).replace(/^<script.*\s*/, ''),
   open: (saved) => saved,

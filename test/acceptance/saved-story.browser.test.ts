@@ -5,14 +5,20 @@ import { wholeOf } from '../../src/story/text/status.ts';
 import { isWritten } from '../../src/story/run/timing.ts';
 import { assert } from '../assert.ts';
 import { isDeep } from '../options.ts';
-import { makeMoves, randomCase } from './saved-story-cases.ts';
+import { pairs } from '../sample.ts';
+import { kindCount, makeMoves, randomCase } from './saved-story-cases.ts';
 import type { Case } from './saved-story-cases.ts';
-import { forms } from './saved-story-forms.ts';
+import { forms, html, link } from './saved-story-forms.ts';
 import type { Form } from './saved-story-forms.ts';
 import { clear, frames, messagesOf, put, until } from './support.ts';
 import type { Figure } from './support.ts';
 
 const cases = await Promise.all(Array.from({ length: isDeep ? 400 : 24 }, (_, number) => randomCase(number)));
+/** A second case of a kind only adds something if it has another element. */
+const distinct = [...cases.entries()].filter(
+  ([number, { slug }]) => isDeep || number < kindCount || cases.findIndex((each) => each.slug === slug) === number,
+);
+const savings = pairs(distinct, forms, 'saved story');
 
 /** A run without an ending is compared again after this many seconds of playback. */
 const laterSeconds = 8;
@@ -114,7 +120,8 @@ async function replay(figure: Figure): Promise<void> {
   await settled(figure);
 }
 
-async function assertComesBack(form: Form, given: Case): Promise<void> {
+/** @returns The excused texts that did change. */
+async function assertComesBack(form: Form, given: Case): Promise<string[]> {
   const figure = await played(given);
   const saved = await form.save(figure);
   await settled(figure);
@@ -128,10 +135,12 @@ async function assertComesBack(form: Form, given: Case): Promise<void> {
   errors.length = 0;
 
   const copy = await opened(form.open(saved, given.markup));
+  const changed = new Set<string>();
   async function assertShows(expected: typeof moment, when: string, atMs = expected.timeMs): Promise<void> {
     const excused = Object.fromEntries(reworded.map((name) => [name, expected[name]]));
-    const sight = { ...(await sightAt(copy, atMs)), ...excused };
-    assert.deepEqual({ ...sight, when, saved }, { ...expected, when, saved });
+    const sight = await sightAt(copy, atMs);
+    for (const name of reworded) if (sight[name] !== expected[name]) changed.add(name);
+    assert.deepEqual({ ...sight, ...excused, when, saved }, { ...expected, when, saved });
   }
   await assertShows(moment, 'on opening', copy.currentTime);
   await assertShows(ending, 'at the ending');
@@ -142,6 +151,7 @@ async function assertComesBack(form: Form, given: Case): Promise<void> {
   const problems = [...((await form.problemsIn?.(saved)) ?? []), ...errors, ...messagesOf(copy)];
   assert.deepEqual(problems, [], saved);
   assert.ok(!saved.includes('A private remark'), saved);
+  return [...changed].sort();
 }
 
 for (const form of forms)
@@ -151,7 +161,43 @@ for (const form of forms)
       form.close?.();
     });
 
-    for (const [number, given] of cases.entries())
-      it(`comes back with its state, sentence and ending in case ${number}, <ds-${given.slug} ${given.attributes}>`, () =>
-        assertComesBack(form, given));
+    for (const [[number, given]] of savings.filter(([, each]) => each === form))
+      it(`comes back with its state, sentence and ending in case ${number}, <ds-${given.slug} ${given.attributes}>`, async () => {
+        await assertComesBack(form, given);
+      });
   });
+
+/** The random cases need not meet an excuse. If one of these tests fails because a text stays, delete its excuse. */
+describe('a saved network-partition figure', () => {
+  afterEach(() => {
+    clear();
+    link.close?.();
+  });
+
+  const caseOf = (scenario: string, moves: Case['moves']): Case => ({
+    slug: 'network-partition',
+    attributes: `scenario="${scenario}"`,
+    children: '',
+    markup: `<ds-network-partition id="saved" view="2d" paused scenario="${scenario}"></ds-network-partition>`,
+    moves,
+    early: undefined,
+    isReopened: false,
+  });
+
+  it('needs the excuses of `rewordedIn()` as HTML, after a reader’s action', async () => {
+    const given = caseOf('failure-detection', [
+      { share: 0.3, deed: 'user', choice: 0.21 },
+      { share: -0.07, deed: undefined, choice: 0 },
+    ]);
+    assert.deepEqual(await assertComesBack(html, given), ['caption', 'status']);
+  });
+
+  it('needs the excuse of `isCutShort()` as a link, after a script has replaced a reader’s action', async () => {
+    const given = caseOf('split-brain', [
+      { share: 0.1, deed: 'user', choice: 0 },
+      { share: -0.05, deed: 'script', choice: 0 },
+      { share: 0.6, deed: undefined, choice: 0 },
+    ]);
+    assert.deepEqual(await assertComesBack(link, given), ['caption']);
+  });
+});
