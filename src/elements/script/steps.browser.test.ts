@@ -1,4 +1,5 @@
 import { assert } from '../../../test/assert.ts';
+import { pairs } from '../../../test/sample.ts';
 import { until } from '../../../test/until.ts';
 import { leave, visitAfter } from '../../../test/acceptance/visit.ts';
 import type { DsScript } from './ds-script.ts';
@@ -43,43 +44,50 @@ async function open(script: string, body = markup) {
   return { one, view, diagram, notice, said, rests };
 }
 
-for (const [motion, script] of [
+const behaviours: Record<string, (script: string) => Promise<void>> = {
+  'plays the step again to the end of that branch, is answered, and lasts until a reset': async (script) => {
+    const { one, diagram, notice, rests } = await open(script);
+    await rests(3600, 'hit', '');
+    one('#miss').click();
+    await rests(4600, 'miss', 'Two more messages.');
+    assert.equal(diagram.shadowRoot!.querySelector('.error')?.textContent.trim() ?? '', '');
+    one('#hit').click();
+    await rests(3600, 'hit', 'One message.');
+    one('#miss').click();
+    await rests(4600, 'miss', 'Two more messages.');
+    notice()!.querySelector('button')!.click();
+    await rests(3600, 'hit', '');
+  },
+
+  'goes back to an earlier choice, and ends when the reader moves on': async (script) => {
+    const { one, rests } = await open(script);
+    await rests(3600, 'hit', '');
+    one('#late').click();
+    await rests(5999, 'miss', 'You picked another branch.');
+    one('#answered a').click();
+    await rests(3600, 'hit', '');
+  },
+
+  'does not claim success if it is refused': async (script) => {
+    const { one, said, rests } = await open(script);
+    await rests(3600, 'hit', '');
+    one('#wrong').click();
+    await until(() => said() !== '', 'the note');
+    assert.equal(said(), 'The diagram rejected that action.');
+  },
+};
+
+const motions = [
   ['with motion', ''],
   ['with reduced motion', reducedMotion],
-] as const)
+] as const;
+const cases = pairs(Object.entries(behaviours), motions, 'choose buttons');
+
+for (const [motion, script] of motions)
   describe(`a choose button in a reading step, ${motion}`, () => {
     afterEach(leave);
 
-    it('plays the step again to the end of that branch, is answered, and lasts until a reset', async () => {
-      const { one, diagram, notice, rests } = await open(script);
-      await rests(3600, 'hit', '');
-      one('#miss').click();
-      await rests(4600, 'miss', 'Two more messages.');
-      assert.equal(diagram.shadowRoot!.querySelector('.error')?.textContent.trim() ?? '', '');
-      one('#hit').click();
-      await rests(3600, 'hit', 'One message.');
-      one('#miss').click();
-      await rests(4600, 'miss', 'Two more messages.');
-      notice()!.querySelector('button')!.click();
-      await rests(3600, 'hit', '');
-    });
-
-    it('goes back to an earlier choice, and ends when the reader moves on', async () => {
-      const { one, rests } = await open(script);
-      await rests(3600, 'hit', '');
-      one('#late').click();
-      await rests(5999, 'miss', 'You picked another branch.');
-      one('#answered a').click();
-      await rests(3600, 'hit', '');
-    });
-
-    it('does not claim success if it is refused', async () => {
-      const { one, said, rests } = await open(script);
-      await rests(3600, 'hit', '');
-      one('#wrong').click();
-      await until(() => said() !== '', 'the note');
-      assert.equal(said(), 'The diagram rejected that action.');
-    });
+    for (const [[title, check]] of cases.filter(([, [each]]) => each === motion)) it(title, () => check(script));
   });
 
 describe('the reading steps of a script', () => {

@@ -1,4 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
+import { pairs } from '../../../../test/sample.ts';
 import { until } from '../../../../test/until.ts';
 import { reusedPost } from '../../../../test/acceptance/reading/reused-post.ts';
 import { leave, visitAfter } from '../../../../test/acceptance/visit.ts';
@@ -52,126 +53,137 @@ async function readerOf({ one, all, page, view }: Visit) {
   return { one, all, view, diagram, notice, said, shown, shows, choose };
 }
 
-for (const [motion, script] of [
+type Open = (edit?: typeof asWritten) => ReturnType<typeof readerOf>;
+
+const behaviours: Record<string, (open: Open) => Promise<void>> = {
+  'appear at rest in place of the note, are announced, move nothing, and reset': async (open) => {
+    const { one, view, diagram, notice, said, shown, shows, choose } = await open();
+    const place = () => [one('#after').offsetTop, view.scrollY];
+    const before = place();
+    await shows('error');
+    assert.equal(said(), '');
+    const seen = new Set();
+    diagram.engine.context.changes.listen(() =>
+      setTimeout(() => seen.add(shown() && diagram.currentTime).add(/longer/.test(said()))),
+    );
+    choose(1);
+    await shows('value');
+    assert.match(said(), /^A value\./);
+    assert.deepEqual([one('#value').hidden, diagram.currentTime, place()], [false, 600, before]);
+    choose(0);
+    await shows('error');
+    assert.deepEqual([said(), one('#value').hidden, place()], ['An error.', true, before]);
+    assert.deepEqual(
+      [...seen].filter((each) => each && each !== 600),
+      [],
+    );
+    notice()!.querySelector('button')!.click();
+    await shows('error');
+    assert.deepEqual([said(), place()], ['', before]);
+  },
+
+  'follow the presses, give way to the note if none holds, and go with a replay': async (open) => {
+    const { one, diagram, said, shown, shows } = await open();
+    one('#wait').click();
+    await shows('waited');
+    for (const id of ['once', 'twice']) {
+      one('#ask').click();
+      await shows(id);
+    }
+    assert.equal(diagram.currentTime, 2000);
+    one('#ask').click();
+    await until(() => /further/.test(said()), 'the note');
+    assert.equal(shown('#press'), '');
+    one('#press a').click();
+    await until(() => diagram.currentTime === 800 && !diagram.playing && said() === '', 'the replay');
+    assert.equal(shown('#press'), '');
+  },
+
+  'start from the resting step for an alternative, and keep the slider’s value': async (open) => {
+    const slider = '<ds-slider id="policy" for="store" name="choose" values="cp ap"></ds-slider>';
+    const { one, diagram, shows } = await open((text) =>
+      text.replace(
+        '<button id="wait"',
+        `${slider}<button id="instead" data-ds-alternative commandfor="store" command="--read n3" data-ds-turn="400ms">Other</button>$&`,
+      ),
+    );
+    const press = async (ids: string[], answer: string, timeMs: number) => {
+      for (const id of ids) one(id).click();
+      await until(() => diagram.currentTime === timeMs && !diagram.playing, `the turn of ${ids}`);
+      await shows(answer);
+      return JSON.stringify(diagram.readouts);
+    };
+    const first = await press(['#instead'], 'once', 1200);
+    await press(['#ask'], 'twice', 1600);
+    assert.equal(await press(['#instead'], 'once', 1200), first);
+    assert.equal(await press(['#ask', '#instead', '#instead'], 'once', 1200), first);
+    await one<DsSlider>('#policy').handle!.choose('ap');
+    await press(['#ask', '#ask', '#instead'], 'twice', 1200);
+  },
+
+  'open with the numbers of the resting step, wherever the playhead is, and announce the reader’s': async (open) => {
+    const value = '<ds-value for="store" name="answered">some</ds-value>';
+    const { one, diagram, shown, shows, said, choose } = await open((text) =>
+      text
+        .replace('choose="cp"', 'choose="ap"')
+        .replace(' data-ds-expect="answered=0"', '')
+        .replace('A value.', value)
+        .replace('An error.', value),
+    );
+    const opening = () => [shown(), one<DsValue>('#value ds-value').said];
+    await until(() => opening().join() === 'value,1', 'the opening answer');
+    one('#slide a').click();
+    diagram.pause();
+    await diagram.updateComplete;
+    assert.deepEqual([...opening(), said()], ['value', '1', '']);
+    choose(0);
+    await shows('error');
+    assert.equal(said(), '0');
+    one('#ask').click();
+    await shows('twice');
+    assert.deepEqual(opening(), ['value', '1']);
+  },
+
+  'open with another answer once the page has changed the story, and with none after a reader’s action': async (
+    open,
+  ) => {
+    const { one, diagram, shows } = await open();
+    await shows('error');
+    diagram.engine.session.actions.obey([{ action: 'heal' }], 'user');
+    await shows('');
+    one('#slide a').click();
+    await shows('error');
+    one('ds-at').remove();
+    await shows('');
+    one('#press a').click();
+    await shows('value');
+  },
+
+  'go when the picture no longer shows them, and when the reader moves on': async (open) => {
+    const { one, view, diagram, shows, choose } = await open();
+    choose(1);
+    await shows('value');
+    diagram.seek(150);
+    await shows('');
+    one('#slide a').click();
+    await shows('value');
+    view.scrollBy(0, one('#press').getBoundingClientRect().top - 200);
+    await shows('error');
+  },
+};
+
+const motions = [
   ['with motion', ''],
   ['with reduced motion', reducedMotion],
-] as const)
+] as const;
+const cases = pairs(Object.entries(behaviours), motions, 'step answers');
+
+for (const [motion, script] of motions)
   describe(`the answers of a reading step, ${motion}`, () => {
     const post = reusedPost(script);
-    const open = async (edit = asWritten) => readerOf(await post(edit(markup)));
+    const open: Open = async (edit = asWritten) => readerOf(await post(edit(markup)));
 
-    it('appear at rest in place of the note, are announced, move nothing, and reset', async () => {
-      const { one, view, diagram, notice, said, shown, shows, choose } = await open();
-      const place = () => [one('#after').offsetTop, view.scrollY];
-      const before = place();
-      await shows('error');
-      assert.equal(said(), '');
-      const seen = new Set();
-      diagram.engine.context.changes.listen(() =>
-        setTimeout(() => seen.add(shown() && diagram.currentTime).add(/longer/.test(said()))),
-      );
-      choose(1);
-      await shows('value');
-      assert.match(said(), /^A value\./);
-      assert.deepEqual([one('#value').hidden, diagram.currentTime, place()], [false, 600, before]);
-      choose(0);
-      await shows('error');
-      assert.deepEqual([said(), one('#value').hidden, place()], ['An error.', true, before]);
-      assert.deepEqual(
-        [...seen].filter((each) => each && each !== 600),
-        [],
-      );
-      notice()!.querySelector('button')!.click();
-      await shows('error');
-      assert.deepEqual([said(), place()], ['', before]);
-    });
-
-    it('follow the presses, give way to the note if none holds, and go with a replay', async () => {
-      const { one, diagram, said, shown, shows } = await open();
-      one('#wait').click();
-      await shows('waited');
-      for (const id of ['once', 'twice']) {
-        one('#ask').click();
-        await shows(id);
-      }
-      assert.equal(diagram.currentTime, 2000);
-      one('#ask').click();
-      await until(() => /further/.test(said()), 'the note');
-      assert.equal(shown('#press'), '');
-      one('#press a').click();
-      await until(() => diagram.currentTime === 800 && !diagram.playing && said() === '', 'the replay');
-      assert.equal(shown('#press'), '');
-    });
-
-    it('start from the resting step for an alternative, and keep the slider’s value', async () => {
-      const slider = '<ds-slider id="policy" for="store" name="choose" values="cp ap"></ds-slider>';
-      const { one, diagram, shows } = await open((text) =>
-        text.replace(
-          '<button id="wait"',
-          `${slider}<button id="instead" data-ds-alternative commandfor="store" command="--read n3" data-ds-turn="400ms">Other</button>$&`,
-        ),
-      );
-      const press = async (ids: string[], answer: string, timeMs: number) => {
-        for (const id of ids) one(id).click();
-        await until(() => diagram.currentTime === timeMs && !diagram.playing, `the turn of ${ids}`);
-        await shows(answer);
-        return JSON.stringify(diagram.readouts);
-      };
-      const first = await press(['#instead'], 'once', 1200);
-      await press(['#ask'], 'twice', 1600);
-      assert.equal(await press(['#instead'], 'once', 1200), first);
-      assert.equal(await press(['#ask', '#instead', '#instead'], 'once', 1200), first);
-      await one<DsSlider>('#policy').handle!.choose('ap');
-      await press(['#ask', '#ask', '#instead'], 'twice', 1200);
-    });
-
-    it('open with the numbers of the resting step, wherever the playhead is, and announce the reader’s', async () => {
-      const value = '<ds-value for="store" name="answered">some</ds-value>';
-      const { one, diagram, shown, shows, said, choose } = await open((text) =>
-        text
-          .replace('choose="cp"', 'choose="ap"')
-          .replace(' data-ds-expect="answered=0"', '')
-          .replace('A value.', value)
-          .replace('An error.', value),
-      );
-      const opening = () => [shown(), one<DsValue>('#value ds-value').said];
-      await until(() => opening().join() === 'value,1', 'the opening answer');
-      one('#slide a').click();
-      diagram.pause();
-      await diagram.updateComplete;
-      assert.deepEqual([...opening(), said()], ['value', '1', '']);
-      choose(0);
-      await shows('error');
-      assert.equal(said(), '0');
-      one('#ask').click();
-      await shows('twice');
-      assert.deepEqual(opening(), ['value', '1']);
-    });
-
-    it('open with another answer once the page has changed the story, and with none after a reader’s action', async () => {
-      const { one, diagram, shows } = await open();
-      await shows('error');
-      diagram.engine.session.actions.obey([{ action: 'heal' }], 'user');
-      await shows('');
-      one('#slide a').click();
-      await shows('error');
-      one('ds-at').remove();
-      await shows('');
-      one('#press a').click();
-      await shows('value');
-    });
-
-    it('go when the picture no longer shows them, and when the reader moves on', async () => {
-      const { one, view, diagram, shows, choose } = await open();
-      choose(1);
-      await shows('value');
-      diagram.seek(150);
-      await shows('');
-      one('#slide a').click();
-      await shows('value');
-      view.scrollBy(0, one('#press').getBoundingClientRect().top - 200);
-      await shows('error');
-    });
+    for (const [[title, check]] of cases.filter(([, [each]]) => each === motion)) it(title, () => check(open));
   });
 
 describe('the answers of a reading step', () => {

@@ -1,6 +1,7 @@
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../../test/assert.ts';
 import { emulateMedia } from '../../../../test/driver.ts';
+import { pairs } from '../../../../test/sample.ts';
 import { frames, observersReported, until } from '../../../../test/until.ts';
 import { restAtStep } from '../../../editor/preview/frame/steps.ts';
 import type { Diagram } from '../../../preview/story-lines.ts';
@@ -45,18 +46,18 @@ describe('the first reading step', () => {
 
   after(() => setViewport({ width: 800, height: 600 }));
 
-  for (const [name, html] of Object.entries(layouts))
-    for (const [width, height] of [
-      [1440, 900],
-      [390, 664],
-    ] as const)
-      it(`holds its starting state until the reader arrives, with ${name} at ${width} px`, async () => {
-        await setViewport({ width, height });
-        await openBelow(html, '85vh');
-        await expectStartingState();
-        page.querySelector('ds-steps')!.scrollIntoView();
-        await played();
-      });
+  const sizes = [
+    [1440, 900],
+    [390, 664],
+  ] as const;
+  for (const [[name, html], [width, height]] of pairs(Object.entries(layouts), sizes, 'step arrival'))
+    it(`holds its starting state until the reader arrives, with ${name} at ${width} px`, async () => {
+      await setViewport({ width, height });
+      await openBelow(html, '85vh');
+      await expectStartingState();
+      page.querySelector('ds-steps')!.scrollIntoView();
+      await played();
+    });
 
   it('waits while its pane is below the window', async () => {
     await setViewport({ width: 1440, height: 900 });

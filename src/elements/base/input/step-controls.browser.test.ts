@@ -1,4 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
+import { pairs } from '../../../../test/sample.ts';
 import { until } from '../../../../test/until.ts';
 import { reusedPost } from '../../../../test/acceptance/reading/reused-post.ts';
 import type { Visit } from '../../../../test/acceptance/visit.ts';
@@ -49,65 +50,76 @@ async function readerOf({ one, page, view }: Visit) {
   return { one, diagram, slider, notice, said, restsAt, scrollTo, answer, drag };
 }
 
-for (const [motion, script] of [
+type Open = () => ReturnType<typeof readerOf>;
+
+async function assertRestores(open: Open, next: string): Promise<void> {
+  const { diagram, slider, said, restsAt, scrollTo, answer, drag } = await open();
+  const { actions } = diagram.engine.session.run.recipe;
+  scrollTo('cut');
+  await restsAt(800);
+  answer();
+  drag(700);
+  await until(() => slider('when').handle!.value === 700 && said() !== '', 'both changes');
+  scrollTo(next);
+  await until(() => slider('when').handle!.value === 100, 'the author’s time');
+  assert.deepEqual([diagram.readSetting('choose'), said()], ['cp', '']);
+  assert.deepEqual(diagram.engine.session.run.recipe.actions, actions);
+}
+
+const behaviours: Record<string, (open: Open) => Promise<void>> = {
+  'makes its step current, says when the text no longer applies without moving it, and resets': async (open) => {
+    const { one, diagram, notice, said, restsAt, answer, slider } = await open();
+    const top = one('#other').offsetTop;
+    answer();
+    await restsAt(800);
+    assert.equal(one('[aria-current=step]').id, 'cut');
+    assert.equal(diagram.readouts['answered'], 1);
+    await until(() => /no longer applies/.test(said()), 'the notice');
+    assert.equal(one('#other').offsetTop, top);
+    assert.equal(diagram.shadowRoot!.querySelector('.error li'), null);
+    notice()!.querySelector('button')!.click();
+    await restsAt(800);
+    assert.deepEqual([diagram.readouts['answered'], said(), slider('choose').handle!.value], [0, '', 'cp']);
+  },
+
+  "restores the author's values when the reader moves on to #start": (open) => assertRestores(open, 'start'),
+  "restores the author's values when the reader moves on to #other": (open) => assertRestores(open, 'other'),
+
+  "removes the notice and the reader's value when the diagram is removed": async (open) => {
+    const { diagram, notice, said, answer } = await open();
+    answer();
+    await until(() => said() !== '', 'the notice');
+    diagram.remove();
+    assert.deepEqual([notice(), diagram.readSetting('choose')], [undefined, 'cp']);
+  },
+
+  'runs for a turn after each press, however fast they come': async (open) => {
+    const { one, diagram, said, restsAt } = await open();
+    one('#wait').click();
+    one('#wait').click();
+    await restsAt(1600);
+    one('#heal').click();
+    await restsAt(1900);
+    assert.equal(diagram.readouts['partitionActive'], false);
+    await until(() => said() === 'You took the story further.', 'the notice');
+    one('a').click();
+    await restsAt(800);
+    await until(() => said() === '', 'no notice after a replay');
+  },
+};
+
+const motions = [
   ['with motion', ''],
   ['with reduced motion', reducedMotion],
-] as const)
+] as const;
+const cases = pairs(Object.entries(behaviours), motions, 'step controls');
+
+for (const [motion, script] of motions)
   describe(`a control in a reading step, ${motion}`, () => {
     const post = reusedPost(script);
-    const open = async () => readerOf(await post(markup));
+    const open: Open = async () => readerOf(await post(markup));
 
-    it('makes its step current, says when the text no longer applies without moving it, and resets', async () => {
-      const { one, diagram, notice, said, restsAt, answer, slider } = await open();
-      const top = one('#other').offsetTop;
-      answer();
-      await restsAt(800);
-      assert.equal(one('[aria-current=step]').id, 'cut');
-      assert.equal(diagram.readouts['answered'], 1);
-      await until(() => /no longer applies/.test(said()), 'the notice');
-      assert.equal(one('#other').offsetTop, top);
-      assert.equal(diagram.shadowRoot!.querySelector('.error li'), null);
-      notice()!.querySelector('button')!.click();
-      await restsAt(800);
-      assert.deepEqual([diagram.readouts['answered'], said(), slider('choose').handle!.value], [0, '', 'cp']);
-    });
-
-    for (const next of ['start', 'other'])
-      it(`restores the author's values when the reader moves on to #${next}`, async () => {
-        const { diagram, slider, said, restsAt, scrollTo, answer, drag } = await open();
-        const { actions } = diagram.engine.session.run.recipe;
-        scrollTo('cut');
-        await restsAt(800);
-        answer();
-        drag(700);
-        await until(() => slider('when').handle!.value === 700 && said() !== '', 'both changes');
-        scrollTo(next);
-        await until(() => slider('when').handle!.value === 100, 'the author’s time');
-        assert.deepEqual([diagram.readSetting('choose'), said()], ['cp', '']);
-        assert.deepEqual(diagram.engine.session.run.recipe.actions, actions);
-      });
-
-    it("removes the notice and the reader's value when the diagram is removed", async () => {
-      const { diagram, notice, said, answer } = await open();
-      answer();
-      await until(() => said() !== '', 'the notice');
-      diagram.remove();
-      assert.deepEqual([notice(), diagram.readSetting('choose')], [undefined, 'cp']);
-    });
-
-    it('runs for a turn after each press, however fast they come', async () => {
-      const { one, diagram, said, restsAt } = await open();
-      one('#wait').click();
-      one('#wait').click();
-      await restsAt(1600);
-      one('#heal').click();
-      await restsAt(1900);
-      assert.equal(diagram.readouts['partitionActive'], false);
-      await until(() => said() === 'You took the story further.', 'the notice');
-      one('a').click();
-      await restsAt(800);
-      await until(() => said() === '', 'no notice after a replay');
-    });
+    for (const [[title, check]] of cases.filter(([, [each]]) => each === motion)) it(title, () => check(open));
   });
 
 describe('a slider with a range in a reading step', () => {

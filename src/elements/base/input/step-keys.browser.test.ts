@@ -1,6 +1,7 @@
 /** Goes from a reading step to its diagram and back with real keys. */
 import { resetMouse, sendKeys, sendMouse, setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../../test/assert.ts';
+import { pairs } from '../../../../test/sample.ts';
 import { observersReported, until } from '../../../../test/until.ts';
 import '../../cap-theorem/ds-cap-theorem.ts';
 import '../../slider/ds-slider.ts';
@@ -87,66 +88,65 @@ describe('the keyboard in reading steps', () => {
     scrollTo(0, 0);
   });
 
-  for (const width of [480, 1200])
-    for (const [name, markup] of Object.entries(layouts))
-      describe(`with ${name}, at ${width} px,`, () => {
-        before(() => setViewport({ width, height: 700 }));
-        beforeEach(() => open(markup));
+  for (const [[name, markup], width] of pairs(Object.entries(layouts), [480, 1200], 'step keys'))
+    describe(`with ${name}, at ${width} px,`, () => {
+      before(() => setViewport({ width, height: 700 }));
+      beforeEach(() => open(markup));
 
-        it('goes from a link to the controls, pauses and scrubs, and returns with Tab', async () => {
-          await tabTo(2);
-          await press('Enter');
-          await reachesPlayButton(2);
-          await until(
-            () => diagramOf(2).playing && diagramOf(2).shadowRoot!.querySelector('.step-scrubber') !== null,
-            'the step',
-          );
-          await staysAt(2);
-          await press('Enter');
-          assert.equal(diagramOf(2).playing, false);
+      it('goes from a link to the controls, pauses and scrubs, and returns with Tab', async () => {
+        await tabTo(2);
+        await press('Enter');
+        await reachesPlayButton(2);
+        await until(
+          () => diagramOf(2).playing && diagramOf(2).shadowRoot!.querySelector('.step-scrubber') !== null,
+          'the step',
+        );
+        await staysAt(2);
+        await press('Enter');
+        assert.equal(diagramOf(2).playing, false);
 
-          await press('Tab');
-          await press('End');
-          await until(() => diagramOf(2).currentTime === 29_000, 'the end of the step');
-          await press('Tab');
-          assert.equal(focused().localName, 'summary');
-          await staysAt(2);
+        await press('Tab');
+        await press('End');
+        await until(() => diagramOf(2).currentTime === 29_000, 'the end of the step');
+        await press('Tab');
+        assert.equal(focused().localName, 'summary');
+        await staysAt(2);
 
-          await press('Tab');
-          assertFocusOn(linkOf(2));
-          await staysAt(2);
-          assert.equal(diagramOf(2).currentTime, 29_000);
-          await press('Tab');
-          assertFocusOn(steps()[2]!.querySelector('input'));
-        });
-
-        it('pauses with k from a slider, and returns with Escape once the inspector is closed', async () => {
-          await tabTo(2);
-          const { shadowRoot } = steps()[3]!.querySelector('ds-slider')!;
-          await until(() => !diagramOf(2).inert && diagramOf(2).playing, 'the third step');
-          await until(() => shadowRoot!.querySelector('input:enabled') !== null, 'the slider');
-          await press('Tab');
-          await press('Tab');
-          const slider = shadowRoot!.querySelector('input');
-          assertFocusOn(slider);
-          await until(() => diagramOf(3).playing && diagramOf(3).currentTime >= 30_000, 'the last step');
-          await press('k');
-          await reachesPlayButton(3);
-          assert.equal(diagramOf(3).playing, false);
-
-          await diagramOf(3).ready;
-          await pressShiftTab();
-          await press('Enter');
-          await until(() => focused().closest('.inspector') !== null, 'the inspector');
-          await press('Escape');
-          assert.ok(focused().matches('.node'));
-          await staysAt(3);
-
-          assert.equal(await escapeReachesPage(), false);
-          assertFocusOn(slider);
-          await staysAt(3);
-        });
+        await press('Tab');
+        assertFocusOn(linkOf(2));
+        await staysAt(2);
+        assert.equal(diagramOf(2).currentTime, 29_000);
+        await press('Tab');
+        assertFocusOn(steps()[2]!.querySelector('input'));
       });
+
+      it('pauses with k from a slider, and returns with Escape once the inspector is closed', async () => {
+        await tabTo(2);
+        const { shadowRoot } = steps()[3]!.querySelector('ds-slider')!;
+        await until(() => !diagramOf(2).inert && diagramOf(2).playing, 'the third step');
+        await until(() => shadowRoot!.querySelector('input:enabled') !== null, 'the slider');
+        await press('Tab');
+        await press('Tab');
+        const slider = shadowRoot!.querySelector('input');
+        assertFocusOn(slider);
+        await until(() => diagramOf(3).playing && diagramOf(3).currentTime >= 30_000, 'the last step');
+        await press('k');
+        await reachesPlayButton(3);
+        assert.equal(diagramOf(3).playing, false);
+
+        await diagramOf(3).ready;
+        await pressShiftTab();
+        await press('Enter');
+        await until(() => focused().closest('.inspector') !== null, 'the inspector');
+        await press('Escape');
+        assert.ok(focused().matches('.node'));
+        await staysAt(3);
+
+        assert.equal(await escapeReachesPage(), false);
+        assertFocusOn(slider);
+        await staysAt(3);
+      });
+    });
 
   describe('with several scenes', () => {
     beforeEach(() => open(layouts['several scenes']));
