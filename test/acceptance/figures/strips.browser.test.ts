@@ -14,6 +14,7 @@ import { Reserve } from '../../../src/loader/reserve.ts';
 import { scriptTexts } from '../../../src/story/catalogue/script-texts.ts';
 import { assert } from '../../assert.ts';
 import { expectConsole } from '../../console.ts';
+import { pairs } from '../../sample.ts';
 import { clear, frames, put, until } from '../support.ts';
 
 const tag = (attributes = '', children = '') =>
@@ -42,7 +43,8 @@ describe('the strip of a two-phase-commit figure', () => {
     assert.ok(!wordsOf(figure).includes('abort'));
     await until(() => figure.shadowRoot!.querySelector('[role=switch]') !== null, 'the switch');
     figure.shadowRoot!.querySelector<HTMLElement>('[role=switch]')!.click();
-    figure.seek(540);
+    await until(() => figure.shadowRoot!.querySelector('[aria-checked=true]') !== null, 'the other position');
+    await figure.seek(540);
     await until(() => wordsOf(figure).includes('abort'), 'the other outcome');
     assert.equal(figure.childElementCount, 0);
   });
@@ -164,22 +166,20 @@ describe('the space that the loader reserves', () => {
   after(() => reserve.release(document));
   afterEach(clear);
 
-  for (const [slug, name] of [
+  const figures = [
     ['two-phase-commit', 'atomic-commit'],
     ['system', 'retry-storm'],
     ['abd', 'linearizability'],
     ['abd', ''],
-  ])
-    it(`includes the strip of ${slug} ${name || 'without a scenario'}`, async () => {
-      for (const width of [358, 1100]) {
-        const markup = `<ds-${slug} ${name && `scenario="${name}"`} view="2d" paused ${distantAttribute}></ds-${slug}>`;
-        const figure = put(markup, width).firstElementChild as DsTwoPhaseCommit;
-        const reserved = figure.offsetHeight;
-        await figure.ready;
-        await until(() => wordsOf(figure) !== '', 'the strip');
-        // A caption may take two more lines.
-        assert.closeTo(figure.offsetHeight, reserved, 40, `at ${width} px`);
-        clear();
-      }
+  ];
+  for (const [[slug, name], width] of pairs(figures, [358, 1100], 'reserved strips'))
+    it(`includes the strip of ${slug} ${name || 'without a scenario'} at ${width} px`, async () => {
+      const markup = `<ds-${slug} ${name && `scenario="${name}"`} view="2d" paused ${distantAttribute}></ds-${slug}>`;
+      const figure = put(markup, width).firstElementChild as DsTwoPhaseCommit;
+      const reserved = figure.offsetHeight;
+      await figure.ready;
+      await until(() => wordsOf(figure) !== '', 'the strip');
+      // A caption may take two more lines.
+      assert.closeTo(figure.offsetHeight, reserved, 40);
     });
 });

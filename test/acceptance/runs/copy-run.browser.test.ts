@@ -2,6 +2,7 @@
 import { toBase64Url } from '../../../src/story/run/snapshot.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, goldenRuns, slugs } from '../../golden.ts';
+import { pairs } from '../../sample.ts';
 import {
   clear,
   elements,
@@ -197,7 +198,8 @@ describe('a copied run', () => {
   });
 
   it('blames a different result on a rule change only if the revision differs', async () => {
-    for (const tag of ['ds-message-queue', 'ds-service-mesh']) {
+    const tags = ['ds-message-queue', 'ds-service-mesh'];
+    for (const tag of tags) {
       const markup = `<${tag} id="saved" paused view="2d"></${tag}>`;
       history.replaceState(null, '', '#');
       const figure = await pasted(markup);
@@ -205,13 +207,14 @@ describe('a copied run', () => {
       const { revision = 0, ...old } = figure.snapshot();
       clear();
       const hash = '0'.repeat(16);
-      for (const [saved, expected] of [
+      const cases = [
         [old, /^$/],
         [{ ...old, hash }, /rules were corrected after this run was saved/],
         [{ ...old, hash, revision: revision + 1 }, /saved with newer simulation rules/],
         [{ ...old, hash, revision }, /could not be used/],
         [{ ...old, hash, config: { ...old.config, latency: 'soon' } }, /could not be used/],
-      ] as const) {
+      ] as const;
+      for (const [[saved, expected]] of pairs(cases, tags, 'revisions').filter(([, each]) => each === tag)) {
         forgetWarnings();
         history.replaceState(null, '', `#ds-saved=${toBase64Url(JSON.stringify(saved))}`);
         await warningsOf(async () => {

@@ -14,14 +14,14 @@ const scripts = {
 
 /**
  * golden-models checks the sources in every run and at every time. So for the sources, it is enough that each element
- * plays its run with actions to the end, and starts some of the others in the same way.
+ * plays its run with actions to the end, and starts one of the others in the same way.
  */
 async function runsToPlay(slug: string): Promise<readonly GoldenRun[]> {
   const runs = await goldenRuns(slug);
   if (isBuilt || isDeep) return runs;
   const withActions = runs.filter(({ acts }) => acts.length > 0);
   const others = runs.filter((run) => !withActions.includes(run));
-  const starts = sample(others, 3, slug).map((run) => ({ ...run, times: run.times.slice(0, 2) }));
+  const starts = sample(others, 1, slug).map((run) => ({ ...run, times: run.times.slice(0, 2) }));
   return [...withActions, ...starts];
 }
 

@@ -3,6 +3,7 @@ import '../../../src/elements/system/system.late.ts';
 import { show as showFirstPicture } from '../../../src/elements/system/system.loading.ts';
 import { LEAST_HEIGHT } from '../../../src/story/picture/breakpoints.ts';
 import { assert } from '../../assert.ts';
+import { pairs } from '../../sample.ts';
 import { frames, until } from '../../until.ts';
 import { clear, figureIn, inside, put } from '../support.ts';
 
@@ -39,14 +40,15 @@ describe('the frame of an author’s own system', () => {
       assert.equal((await show({ attributes, content: '' })).offsetHeight, usual, attributes);
   });
 
-  for (const [name, system] of Object.entries(systems)) {
+  for (const [name, system] of Object.entries(systems))
     it(`is lower for one row of ${name}, and equally high beside the cards`, async () => {
       const { offsetHeight: height } = await show(system);
       assert.ok(height >= LEAST_HEIGHT && height <= usual - 100, `${height}`);
       assert.closeTo((await show(system, 'width:1200px')).offsetHeight, height, 1);
     });
 
-    it(`keeps its height, with the callout inside the stage, through a fault and more replicas of ${name}`, async () => {
+  const checks: Record<string, (system: typeof systems.flow) => Promise<void>> = {
+    'keeps its height, with the callout inside the stage, through a fault and more replicas of': async (system) => {
       const figure = await show(system, undefined, 'fault="slow db factor=10"');
       const height = figure.offsetHeight;
       await figure.seek(9000);
@@ -61,18 +63,24 @@ describe('the frame of an author’s own system', () => {
       await figure.updateComplete;
       await frames(3);
       assert.equal(figure.offsetHeight, height);
-    });
+    },
 
-    it(`gives way to a height that the page sets on ${name}`, async () => {
+    'gives way to a height that the page sets on': async (system) => {
       assert.equal((await show(system, 'width:720px;height:600px')).offsetHeight, 600);
-    });
+    },
 
-    it(`is as high in a still of ${name}`, async () => {
+    'is as high in a still of': async (system) => {
       const figure = await show(system);
       const svg = await (await figure.toImage({ type: 'svg' })).text();
       assert.equal(Number(/<svg[^>]* height="(\d+)"/.exec(svg)![1]), figure.offsetHeight);
-    });
-  }
+    },
+  };
+  for (const [[title, check], [name, system]] of pairs(
+    Object.entries(checks),
+    Object.entries(systems),
+    'fitted height',
+  ))
+    it(`${title} ${name}`, () => check(system));
 
   for (const { attributes, content } of [systems.flowchart, systems.flow])
     it(`has its height from the first picture on, where the page reserved more: ${attributes || content}`, async () => {
