@@ -12,7 +12,8 @@ const named = (slug: string, scenario: string, attributes = ''): string =>
   `<ds-${slug} scenario="${scenario}" view="2d" paused ${attributes}></ds-${slug}>`;
 
 async function opened(markup: string): Promise<Figure> {
-  const figure = await show(markup);
+  const figure = figureIn(put(markup));
+  await figure.ready;
   await until(() => switchOf(figure) !== null, 'the switch');
   figure.pause();
   return figure;

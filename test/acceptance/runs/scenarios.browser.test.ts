@@ -91,7 +91,7 @@ describe('scenarios in markup', () => {
         `<${own} id="a" seed="11" view="2d" style="height: 300px"></${own}><${own} id="b" sync="a" seed="12" view="2d" style="height: 300px"></${own}>`,
       );
       const [a, b] = [figure('a'), figure('b')];
-      frames.pass(50, 20);
+      frames.pass(10, 100);
       assert.ok(a.currentTime > 0, 'it runs');
       assert.equal(b.currentTime, a.currentTime);
       assert.equal(b.snapshot().hash, a.snapshot().hash, 'equal attributes, equal runs');
@@ -127,12 +127,12 @@ describe('scenarios in markup', () => {
         figure.addEventListener(name, ({ detail }) => told.push(`${name} ${detail.time}`));
       const end = figure.pace;
       figure.until = end;
-      frames.pass(90, 20);
+      frames.pass(18, 100);
       assert.deepEqual(told, [`ds-end ${end}`, `ds-pause ${end}`]);
       const { hash } = figure.snapshot();
       figure.loop = true;
       figure.play();
-      frames.pass(190, 20);
+      frames.pass(38, 100);
       assert.ok(told.length >= 4 && told.slice(2).every((line) => line === `ds-end ${end}`), told.join());
       assert.equal(figure.playing, true);
       figure.pause();

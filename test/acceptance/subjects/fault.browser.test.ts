@@ -13,6 +13,13 @@ const captionOf = (figure: Figure): string => wordsOf(inside(figure).querySelect
 const faultsOf = (figure: Figure): string[] =>
   figure.events().flatMap(({ type, node, time }) => (type.startsWith('fault.') ? `${type} ${node} at ${time}` : []));
 
+/** For tests that need no controls. */
+async function started(markup: string): Promise<Figure> {
+  const figure = figureIn(put(markup));
+  await figure.ready;
+  return figure;
+}
+
 /** The last note is that of the ending. */
 async function toEnd(figure: Figure): Promise<Figure> {
   await figure.seek(figure.currentTime);
@@ -23,10 +30,7 @@ async function toEnd(figure: Figure): Promise<Figure> {
 const withoutScript = (html: string): string => html.slice(html.indexOf('<ds-'));
 
 describe('a tag with fault on a page', () => {
-  afterEach(async () => {
-    clear();
-    await emulateMedia({});
-  });
+  afterEach(clear);
 
   it('opens healthy, and ends on its note at the same height', async () => {
     const figure = await show(raft, 390);
@@ -63,19 +67,23 @@ describe('a tag with fault on a page', () => {
       assert.ok(early);
       assert.deepEqual([figure.currentTime, faultsOf(figure)], [early.ms, []]);
 
-      const waited = await show(markup('paused'));
+      const waited = await started(markup('paused'));
       assert.equal(waited.currentTime, early.openMs);
       await waited.seek(early.ms);
       assert.deepEqual(early.events, waited.events());
       assert.deepEqual((await toEnd(figure)).events(), (await toEnd(waited)).events());
     });
 
-  it('shows its ending with reduced motion', async () => {
-    await emulateMedia({ reducedMotion: 'reduce' });
-    const figure = await show(raft.replace(' paused', ''));
+  describe('with reduced motion', () => {
+    before(() => emulateMedia({ reducedMotion: 'reduce' }));
+    after(() => emulateMedia({}));
 
-    await until(() => captionOf(figure).includes('Orders go on.'), 'the note');
-    assert.equal(faultsOf(figure).length, 1);
+    it('shows its ending', async () => {
+      const figure = await show(raft.replace(' paused', ''));
+
+      await until(() => captionOf(figure).includes('Orders go on.'), 'the note');
+      assert.equal(faultsOf(figure).length, 1);
+    });
   });
 
   it('does not undo a crash with the second click of a double click', async () => {
@@ -111,7 +119,7 @@ describe('a tag with fault on a page', () => {
   });
 
   it('starts anew when the attribute changes', async () => {
-    const figure = await toEnd(await show(raft));
+    const figure = await toEnd(await started(raft));
     figure.setAttribute('fault', 'freeze n3');
     await figure.updateComplete;
 
@@ -119,29 +127,29 @@ describe('a tag with fault on a page', () => {
   });
 
   it('is kept by Copy HTML, with its note', async () => {
-    const figure = await toEnd(await show(raft));
+    const figure = await toEnd(await started(raft));
     const html = withoutScript(await figure.toHtml());
     assert.match(html, /fault="crash follower"/);
     assert.ok(html.includes(note) && !html.includes('<ds-at'), html);
 
-    const copy = await show(html);
+    const copy = await started(html);
     await until(() => faultsOf(copy).length > 0, 'the crash');
     assert.deepEqual(faultsOf(copy), faultsOf(figure));
   });
 
   it('is written out by Copy HTML once a reader has added a fault', async () => {
-    const figure = await toEnd(await show(raft));
+    const figure = await toEnd(await started(raft));
     figure.act('crash', 'leader');
     await figure.seek(figure.currentTime + 500);
 
-    const copy = await show(withoutScript(await figure.toHtml()));
+    const copy = await started(withoutScript(await figure.toHtml()));
     await until(() => faultsOf(copy).length === 2, 'both crashes');
     assert.deepEqual([faultsOf(copy), messagesOf(copy)], [faultsOf(figure), []]);
   });
 
   it('is written out once by Copy source', async () => {
-    const figure = await toEnd(await show(raft));
-    const copy = await show(withoutScript(await figure.toHtml({ source: true })));
+    const figure = await toEnd(await started(raft));
+    const copy = await started(withoutScript(await figure.toHtml({ source: true })));
     await copy.seek(figure.currentTime);
 
     assert.deepEqual([faultsOf(copy), messagesOf(copy)], [faultsOf(figure), []]);
@@ -149,9 +157,9 @@ describe('a tag with fault on a page', () => {
 
   for (const tag of ['<ds-system flow="users > api > db"', '<ds-load-balancer fault="none"'])
     it(`has a source and a copy in which nothing breaks: ${tag}>`, async () => {
-      const figure = await show(`${tag} view="2d" paused>`);
+      const figure = await started(`${tag} view="2d" paused>`);
       for (const source of [true, false]) {
-        const copy = await show(withoutScript(await figure.toHtml({ source })));
+        const copy = await started(withoutScript(await figure.toHtml({ source })));
         await copy.seek(copy.currentTime + 10_000);
         assert.deepEqual([faultsOf(copy), messagesOf(copy)], [[], []]);
       }
@@ -159,8 +167,8 @@ describe('a tag with fault on a page', () => {
 
   for (const other of [raft, '<ds-raft-cluster view="2d" paused></ds-raft-cluster>'])
     it(`saves a run that opens in a tag ${other === raft ? 'with' : 'without'} fault`, async () => {
-      const figure = await toEnd(await show(raft));
-      const opened = await show(other);
+      const figure = await toEnd(await started(raft));
+      const opened = await started(other);
 
       assert.ok(await opened.restore(figure.snapshot()));
       assert.deepEqual(opened.events(), figure.events());
@@ -180,9 +188,9 @@ describe('a tag with fault on a page', () => {
 
   it('opens a run of an own system that was saved with the crash of its introduction', async () => {
     const tag = (more: string) => `<ds-system flow="users > api > db" view="2d" paused ${more}></ds-system>`;
-    const earlier = await show(tag('scenario="intro"'));
+    const earlier = await started(tag('scenario="intro"'));
     await earlier.seek(9000);
-    const opened = await show(tag(''));
+    const opened = await started(tag(''));
 
     assert.ok(await opened.restore(earlier.snapshot()));
     assert.notDeepEqual(faultsOf(earlier), []);
@@ -199,7 +207,7 @@ describe('a tag with fault on a page', () => {
   ] as const)
     it(`reports the mistake in ${markup.slice(0, 50)}`, async () => {
       await warningsOf(async () => {
-        const figure = await show(markup.replace('>', ' view="2d" paused>'));
+        const figure = await started(markup.replace('>', ' view="2d" paused>'));
         await until(() => messagesOf(figure).length > 0, 'a message');
         assert.match(messagesOf(figure).join('\n'), said);
       });

@@ -64,7 +64,7 @@ describe('a diagram with `sync`', () => {
     const figure = await show(
       '<ds-paired id="a" view="2d" seed="42" beacons="4"></ds-paired><ds-paired id="b" sync="a" seed="7" beacons="7" view="2d"></ds-paired>',
     );
-    frames.pass(40, 20);
+    frames.pass(8, 100);
     assert.ok(figure('a').currentTime > 500);
     assert.equal(figure('b').currentTime, figure('a').currentTime);
     assert.equal(figure('b').playing, true);
@@ -263,7 +263,7 @@ describe('a diagram with an end', () => {
   it('fires ds-end and pauses at the end', async () => {
     const figure = (await show('<ds-paired id="a" view="2d" until="1250ms"></ds-paired>'))('a');
     const told = heard(figure, 'ds-end', 'ds-pause');
-    frames.pass(100, 20);
+    frames.pass(20, 100);
     assert.deepEqual(told, ['ds-end 1250', 'ds-pause 1250']);
     assert.equal(figure.duration, 1250);
     assert.equal(figure.hasAttribute('paused'), true);
@@ -285,7 +285,7 @@ describe('a diagram with an end', () => {
     const told = heard(figure, 'ds-end', 'ds-pause');
     const blinks: string[] = [];
     figure.addEventListener('ds-event', ({ detail }) => blinks.push(`${detail.time} ${String(detail.data['luck'])}`));
-    frames.pass(400, 20);
+    frames.pass(80, 100);
     assert.ok(told.length >= 10 && told.every((line) => line === 'ds-end 600'), told.join());
     assert.equal(figure.playing, true);
     assert.equal(new Set(blinks).size, 1, 'every round is the same');
@@ -298,11 +298,11 @@ describe('a diagram with an end', () => {
     const a = figure('a');
     for (const button of boxes.at(-1)!.querySelectorAll('button')) {
       a.play();
-      frames.pass(60, 20);
+      frames.pass(12, 100);
       assert.deepEqual([a.currentTime, a.playing], [600, false]);
       button.click();
       assert.deepEqual([a.playing, a.duration], [true, Infinity]);
-      frames.pass(60, 20);
+      frames.pass(12, 100);
       assert.ok(a.currentTime > 900 && figure('b').currentTime === a.currentTime, `${a.currentTime}`);
       a.reset();
       assert.equal(a.duration, 600);
@@ -327,7 +327,7 @@ describe('a diagram with an end', () => {
       '<ds-paired id="a" view="2d"></ds-paired><ds-paired id="b" sync="a" until="600ms" view="2d"></ds-paired>',
     );
     const told = heard(figure('b'), 'ds-end');
-    frames.pass(60, 20);
+    frames.pass(12, 100);
     assert.equal(figure('b').currentTime, 600);
     assert.deepEqual(told, ['ds-end 600']);
     assert.ok(figure('a').currentTime > 900);

@@ -22,7 +22,7 @@ describe('the controls', () => {
   const isSeen = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
   function button(figure: MountedDiagram, name: string): HTMLElement {
     const found = [...figure.root.querySelectorAll<HTMLElement>('button')].find(
-      (each) => isSeen(each) && (each.getAttribute('aria-label') ?? each.textContent).trim() === name,
+      (each) => (each.getAttribute('aria-label') ?? each.textContent).trim() === name && isSeen(each),
     );
     if (!found) throw new Error(`There is no button ${name}.`);
     return found;
