@@ -5,6 +5,7 @@ import { DsNetworkPartition } from '../../../src/elements/network-partition/ds-n
 import { assert } from '../../assert.ts';
 import { HandFrames } from '../../base/frames.ts';
 import { emulateMedia } from '../../driver.ts';
+import { withoutDelays } from '../../timers.ts';
 import { clear, frames as realFrames, put, until } from '../support.ts';
 
 const frames = new HandFrames();
@@ -19,6 +20,8 @@ define('ds-told', DsTold);
 
 const tag = (attributes = '', children = '') =>
   `<ds-told scenario="split-brain" view="2d" ${attributes}>${children}</ds-told>`;
+/** For tests that play a whole story, but not for its captions. Each frame on the way is drawn. */
+const fast = 'speed="8"';
 const part = (figure: DsTold, selector: string) => figure.shadowRoot?.querySelector<HTMLElement>(selector);
 const captionOf = (figure: DsTold) => part(figure, '.told')?.textContent;
 const spanOf = (figure: DsTold) => figure.engine.session.figure.span!;
@@ -42,9 +45,13 @@ const playToEnding = (figure: DsTold) =>
   playUntil(() => !figure.playing && part(figure, '.play')!.ariaLabel === 'Replay', 'the ending');
 
 /** For tests of what comes at the ending or after it. Each frame on the way there would be drawn. */
-async function skipToEnding(figure: DsTold): Promise<void> {
+async function skipAhead(figure: DsTold): Promise<void> {
   await playUntil(() => figure.currentTime > spanOf(figure).openMs, 'the start');
   await figure.seek(spanOf(figure).endMs - 1);
+}
+
+async function skipToEnding(figure: DsTold): Promise<void> {
+  await skipAhead(figure);
   await playToEnding(figure);
 }
 
@@ -103,7 +110,8 @@ describe('a network-partition figure', () => {
     const figure = await show(tag('loop'));
     let heldMs = 0;
     figure.addEventListener('ds-end', () => queueMicrotask(() => (heldMs = figure.currentTime)));
-    await playUntil(() => heldMs > 0, 'the ending');
+    await skipAhead(figure);
+    await withoutDelays(() => playUntil(() => heldMs > 0, 'the ending'));
     assert.deepEqual([heldMs, figure.playing], [spanOf(figure).endMs, true]);
     await playUntil(() => figure.currentTime < heldMs, 'the next round');
   });
@@ -138,7 +146,7 @@ describe('a network-partition figure', () => {
   });
 
   it('drops its script and captions when the reader acts, until Replay', async () => {
-    const figure = await show(tag());
+    const figure = await show(tag(fast));
     const { actions } = figure.snapshot();
     figure.engine.view.act('crash', 'n2');
     await playUntil(() => figure.currentTime > spanOf(figure).endMs, 'a later time');
@@ -158,7 +166,9 @@ describe('a network-partition figure', () => {
   });
 
   it('plays on to the last child of a figure that follows it', async () => {
-    const leader = await show(tag('id="a"') + tag('sync="a" loading="eager"', '<ds-note time="10s">Late</ds-note>'));
+    const leader = await show(
+      tag(`id="a" ${fast}`) + tag('sync="a" loading="eager"', '<ds-note time="10s">Late</ds-note>'),
+    );
     await playToEnding(leader);
     assert.ok(leader.currentTime > 10_000);
   });
@@ -219,7 +229,7 @@ describe('a network-partition figure', () => {
   });
 
   it('ends as an introduction too, which keeps its button', async () => {
-    const figure = await show('<ds-told view="2d"></ds-told>');
+    const figure = await show(`<ds-told view="2d" ${fast}></ds-told>`);
     await playToEnding(figure);
     assert.ok(captionOf(figure) && part(figure, '.main'));
   });
