@@ -5,7 +5,7 @@
  * Tests of base class behaviour run only on the toy element, unless `DS_DEEP=1` is set.
  */
 import { assert } from '../assert.ts';
-import { sample } from '../sample.ts';
+import { pairs } from '../sample.ts';
 import { isDeep } from '../options.ts';
 import { common } from '../../src/story/settings/common-settings.ts';
 import type { DsDiagram } from '../../src/elements/base/diagram.ts';
@@ -219,11 +219,15 @@ export function describeFigure<Config extends object, State>(
       const figure = await show();
       const errors: ErrorDetail[] = [];
       figure.addEventListener('ds-error', ({ detail }) => errors.push(detail));
+      const tested = specs.filter(
+        ([name, spec]) => spec.kind !== 'boolean' && name !== 'src' && (testsBase || reachesConcept(name)),
+      );
+      const spread = pairs(tested, nonsense, tag);
       const lines = await warningsOf(async () => {
-        for (const [name, spec] of specs) {
-          if (spec.kind === 'boolean' || name === 'src' || !(testsBase || reachesConcept(name))) continue;
+        for (const [name, spec] of tested) {
+          const others = spread.flatMap(([[each], text]) => (each === name ? text : []));
           // Settings of one kind share their parser. The three fixed values test this setting's own message and bounds.
-          const texts = testsBase ? nonsense : ['NaN', '-1', '999999999999', ...sample(nonsense, 2, `${tag} ${name}`)];
+          const texts = testsBase ? nonsense : ['NaN', '-1', '999999999999', ...others];
           for (const text of new Set(texts)) {
             figure.setAttribute(attributeOf(name, spec), text);
             await figure.updateComplete;
