@@ -50,6 +50,12 @@ const concepts = (await Promise.all(modelSlugs.map(conceptOf))).filter(({ subjec
 
 for (const { slug, subjects = [] } of concepts)
   describe(`the subjects of <ds-${slug}>`, () => {
+    // Opening a tag plays its story, to find when each awaited event comes.
+    const tags = new Map<string, Promise<Diagram>>();
+    const sharedTag = (attributes: string): Promise<Diagram> =>
+      tags.get(attributes) ?? tags.set(attributes, openedTag(slug, attributes)).get(attributes)!;
+    after(() => tags.clear());
+
     it('end on another picture if their attribute has another value', async () => {
       const untested = new Set(
         subjects.flatMap(({ about, scenario }) => about.map((name) => `${name} in ${scenario}`)),
@@ -57,7 +63,7 @@ for (const { slug, subjects = [] } of concepts)
       const found = [];
 
       for (const pair of (await casesOf(slug)).pairs) {
-        const [first, second] = [await openedTag(slug, pair[0]!), await openedTag(slug, pair[1]!)];
+        const [first, second] = [await sharedTag(pair[0]!), await sharedTag(pair[1]!)];
         const differing = [...first.settings.specs.keys()].filter(
           (name) => first.settings.textOf(name) !== second.settings.textOf(name),
         );
@@ -75,16 +81,16 @@ for (const { slug, subjects = [] } of concepts)
       const found = [];
 
       for (const attributes of new Set(['', ...pairs.flat(), ...sizes])) {
-        const tag = await openedTag(slug, attributes);
+        const tag = await sharedTag(attributes);
         const messages = [...tag.problems, ...(await checkEnding(tag))].map(({ text }) => text);
-        found.push(...[...messages, ...(await hiddenNames(tag))].map((each) => `${attributes}: ${each}`));
+        found.push(...[...messages, ...(await hiddenNames(tag, attributes))].map((each) => `${attributes}: ${each}`));
       }
       assertNone(found);
     });
 
     it('keep their runs when they get a time', async () => {
       for (const attributes of combinations(await casesOf(slug), slug)) {
-        const tag = await openedTag(slug, attributes);
+        const tag = await sharedTag(attributes);
         const { recipe } = await openedTag(slug, `${attributes} time="0"`);
         assert.deepEqual([recipe.settings, recipe.actions], [tag.recipe.settings, tag.recipe.actions], attributes);
       }
@@ -96,11 +102,11 @@ for (const { slug, subjects = [] } of concepts)
       const defeated = [];
 
       for (const attributes of all) {
-        const tag = await openedTag(slug, attributes);
+        const tag = await sharedTag(attributes);
         // The author is already told of settings that conflict.
         if (tag.problems.length > 0) continue;
 
-        found.push(...(await hiddenNames(tag)).map((each) => `${attributes}: ${each}`));
+        found.push(...(await hiddenNames(tag, attributes)).map((each) => `${attributes}: ${each}`));
         defeated.push(...(await checkEnding(tag)).map(({ text }) => `${attributes}: ${text}`));
       }
       assertNone([...found, ...defeated.filter((text) => !text.includes('Change or remove'))]);
