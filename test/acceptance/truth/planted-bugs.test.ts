@@ -64,7 +64,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'sides that need nothing of each other, though their quorums overlap': {
     slug: 'cap-theorem',
     of: 'cap-theorem.cp-both-rest',
-    from: 65,
+    from: 145,
     spoil: saying<CapState>(({ state, text }) => {
       const { readQuorum: read, writeQuorum: write, replicas, corner } = state;
       const needed = Math.max(read, write);
@@ -124,7 +124,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'a confirmed write that no replica had, though others had it than the one that was promoted': {
     slug: 'replication',
     of: 'replication.gone-rest',
-    from: 16,
+    from: 23,
     spoil: saying<ReplicationState>(({ state, text, name }) =>
       (state.stats.lastLost ?? 0) > 1
         ? { strong: '', rest: text('replication.gone-rest', { primary: name(state.primary) }) }
@@ -134,7 +134,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'writes at risk that are on the disk of a stopped replica': {
     slug: 'replication',
     of: 'replication.risk',
-    from: 39,
+    from: 59,
     spoil: saying<ReplicationState>(({ state: { servers, ledger, config }, text }) =>
       config.mode === 'sync' &&
       ledger.confirmed > 0 &&
