@@ -9,6 +9,7 @@ import { loadCaptions } from '../../../src/story/still/captions.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, slugs } from '../../golden.ts';
+import { pairs } from '../../sample.ts';
 import { documentedTags } from './documented-tags.ts';
 
 interface Addition {
@@ -59,8 +60,14 @@ async function seenAt(diagram: Diagram, ms: number) {
 
 type Seen = Awaited<ReturnType<typeof seenAt>>;
 
-/** Each addition, with the parts of what is seen that it names. */
-function additionsTo(slug: string, own: string, tag: Diagram, ms: number): [Addition, (keyof Seen)[]][] {
+/** The additions for one of the kinds of tag, each with the parts of what is seen that it names. */
+function additionsTo(
+  slug: string,
+  own: string,
+  kinds: readonly string[],
+  tag: Diagram,
+  ms: number,
+): [Addition, (keyof Seen)[]][] {
   const { concept } = tag;
   const { moment } = momentAt(tag, ms);
   const [node] = concept.nodes(moment.state);
@@ -81,10 +88,15 @@ function additionsTo(slug: string, own: string, tag: Diagram, ms: number): [Addi
       .concat(concept.expects?.[0] ? `expect="${concept.expects[0]}"` : [])
       .map((attributes) => ({ attributes })),
   ];
-  return [
+  const all: [Addition, (keyof Seen)[]][] = [
     ...quiet.map((each): [Addition, []] => [each, []]),
     [{ attributes: `hide="${node}"` }, ['drawn']],
     [{ attributes: 'follow' }, ['drawn']],
+  ];
+  // All diagrams share the code that reads their markup, so one of them gets every addition in every kind of tag.
+  const spread = pairs(slug === 'raft-cluster' ? [own] : kinds, all, slug);
+  return [
+    ...spread.filter(([kind]) => kind === own).map(([, each]) => each),
     ...renaming.map((attributes): [Addition, (keyof Seen)[]] => [{ attributes }, ['names', 'subtitle', 'drawn']]),
   ];
 }
@@ -109,11 +121,12 @@ describe('a tag with something added', () => {
   for (const slug of simulated)
     it(`keeps the run, the names and the picture of every kind of <ds-${slug}>`, async () => {
       const changed = [];
-      for (const own of await kindsOf(slug)) {
+      const kinds = await kindsOf(slug);
+      for (const own of kinds) {
         const tag = await open(slug, own);
         const ms = tag.stillMs;
         const before = await seenAt(tag, ms);
-        for (const [addition, named] of additionsTo(slug, own, tag, ms)) {
+        for (const [addition, named] of additionsTo(slug, own, kinds, tag, ms)) {
           const after = await seenAt(await open(slug, own, addition), ms);
           const parts = (Object.keys(before) as (keyof Seen)[]).filter(
             (part) => !named.includes(part) && JSON.stringify(before[part]) !== JSON.stringify(after[part]),
