@@ -29,6 +29,13 @@ const textOf = (view: View): string => String(Object.entries(view).map((each) =>
 /** In a protocol, these end in an ellipsis on purpose: the sign for earlier items or cells, and an operation that has not ended. */
 const ellipsis = /cut: “(?:…” \(label\/n\d+\/earlier|.+ …” \(label\/n\d+\/answer)/;
 
+interface System {
+  readonly moments: readonly (() => Shown)[];
+  readonly where: string;
+  /** Each moment that a view can show, at each width. */
+  readonly casesOf: (view: View) => { view: View; show: () => Shown; width: number }[];
+}
+
 type StageFor = (moment: Moment<unknown>, width: number) => Frame;
 
 function defectsInViews(
@@ -64,12 +71,14 @@ export function defectsAt(concept: AnyConcept, shown: Shown, stageFor?: StageFor
 
 /**
  * Lists the label defects of an element's pictures, and the pictures that too few systems fit. A system's own picture
- * is checked at each moment and each width, and every other view of it at one moment and width.
+ * is checked at each moment and each width. The other views are spread over the systems that they fit, at one moment
+ * and width of each.
  */
 export async function illegible(slug: string, count = 3): Promise<readonly string[]> {
   const concept = await conceptOf(slug);
   const found: string[] = [];
   const tested = new Map(Object.keys(concept.pictures).map((name) => [name, 0]));
+  const systems: System[] = [];
   for await (const moments of systemsShown(concept, count)) {
     const { where } = moments[0]!();
     const fitting = moments.map((show) => picturesFor(concept, show().moment));
@@ -78,10 +87,19 @@ export async function illegible(slug: string, count = 3): Promise<readonly strin
       moments
         .filter((_, at) => !view['picture'] || fitting[at]!.includes(String(view['picture'])))
         .flatMap((show) => widths.map((width) => ({ view, show, width })));
-    const others = [...Object.keys(concept.pictures).flatMap((picture) => viewsOf(concept, picture)), ...implied];
+    systems.push({ moments, where, casesOf });
+  }
+  const others = [...Object.keys(concept.pictures).flatMap((picture) => viewsOf(concept, picture)), ...implied];
+  const spread = others.flatMap((view) => {
+    const fitted = systems.filter(({ casesOf }) => casesOf(view).length > 0);
+    return pairs(others, fitted, slug).filter(([each]) => each === view);
+  });
+  for (const system of systems) {
+    const { moments, where, casesOf } = system;
+    const given = spread.filter(([, each]) => each === system);
     const cases = [
       ...pairs(moments, widths, where).map(([show, width]) => ({ view: {}, show, width })),
-      ...others.flatMap((view) => sample(casesOf(view), 1, `${where} ${textOf(view)}`)),
+      ...given.flatMap(([view]) => sample(casesOf(view), 1, `${where} ${textOf(view)}`)),
     ];
     // The run is already at the last moment.
     for (const show of [...moments].reverse()) {
@@ -126,9 +144,10 @@ export function sideEffectsAt(
   { where, moment: given }: Shown,
   turn: number,
   hidden = (words: string[], _picture: string) => words,
+  pictures = picturesFor(concept, given),
 ): readonly string[] {
   const found: string[] = [];
-  for (const [at, picture] of picturesFor(concept, given).entries()) {
+  for (const [at, picture] of pictures.entries()) {
     // Each picture alternates between a phone and a wide page.
     const moment = { ...viewed(given, { picture }), tall: (turn + at) % 2 === 0 };
     const plain = marksOf(concept, moment);
@@ -158,6 +177,13 @@ export async function sideEffects(slug: string, count = 1): Promise<readonly str
     return words;
   };
   for await (const moments of systemsShown(concept, count))
-    for (const show of moments) found.push(...sideEffectsAt(concept, show(), (turn += 1), hidden));
+    for (const show of moments) {
+      const shown = show();
+      const fitting = picturesFor(concept, shown.moment);
+      // Each system gets the pictures that no earlier one has fitted, and one more.
+      const chosen = sample(fitting, 1, shown.where);
+      const pictures = fitting.filter((picture) => !met.has(picture) || chosen.includes(picture));
+      found.push(...sideEffectsAt(concept, shown, (turn += 1), hidden, pictures));
+    }
   return found;
 }

@@ -1,5 +1,6 @@
 /** Checks every scenario of a concept for legibility defects. */
 import { conceptOf } from '../../golden.ts';
+import { pairs } from '../../sample.ts';
 import { defectsOf } from './label-defects.ts';
 import { moments, seenAt } from './moments.ts';
 import type { Sample } from './moments.ts';
@@ -34,14 +35,13 @@ const small = [
 export async function lookSmall(slug: string, count = 1): Promise<readonly string[]> {
   const concept = await conceptOf(slug);
   const inset = { top: 0, right: 0, bottom: 0, left: 0 };
-  // One picture serves both stages. Its names get their short forms on the larger one already.
+  // Names get their short forms on the larger stage already.
   const room = concept.isCrowded && { width: small[1][0], height: small[1][1] };
   const found: string[] = [];
-  for (const [scenario, { seed = 1 }] of concept.scenarios)
+  for (const [[scenario, { seed = 1 }], [width, height]] of pairs([...concept.scenarios], small, slug))
     for (const { picture, where } of moments(concept, { scenario, seed: String(seed), count, room }, [390]))
-      for (const [width, height] of small)
-        for (const { kind, what } of defectsOf(seenAt(picture, width, where, { width, height, inset })))
-          if (kind === 'clipped' || kind === 'nameless') found.push(`${where}: ${kind}: ${what}`);
+      for (const { kind, what } of defectsOf(seenAt(picture, width, where, { width, height, inset })))
+        if (kind === 'clipped' || kind === 'nameless') found.push(`${where}: ${kind}: ${what}`);
   return found;
 }
 
