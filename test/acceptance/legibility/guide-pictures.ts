@@ -30,6 +30,7 @@ const smallPhone: Frame = { ...shortPhone, width: 360, height: 202 };
 const desktop: Frame = { width: 992, height: 792, inset: { ...inset, top: 48 } };
 /** The same in a low window. */
 const low: Frame = { ...desktop, height: 568 };
+export const usualStages = [phone, shortPhone, low, desktop];
 /** The size of the steps' paragraphs in that window, in px. */
 const bodyText = 17;
 const trailListHeight = 46;
@@ -51,7 +52,7 @@ export async function picturesOf(
   at: number,
   id: string,
   run: StoryRun,
-  stages = [phone, shortPhone, low, desktop],
+  stages: readonly Frame[] = usualStages,
 ) {
   const step = steps[at]!;
   const rule = await loadRule(story);
@@ -74,6 +75,7 @@ export async function picturesOf(
       id,
       where: `step ${at + 1} at ${frame.width} × ${frame.height} px`,
       isDesktop: stage === desktop,
+      isSmallPhone: stage === smallPhone,
       picture,
       camera,
       layout: layoutLabels(picture, camera, { badgesOnly: tall }),
@@ -82,26 +84,25 @@ export async function picturesOf(
   });
 }
 
-async function drawRestingPictures(tag: Tag, stages?: Frame[]) {
+async function drawRestingPictures(tag: Tag) {
   const diagram = await readDiagram(tag);
   const steps = allSteps.filter((step) => attribute(step, 'data-ds-for') === attribute(tag, 'id'));
   const run = startWithIds(diagram.story);
   const pictures = [];
   for (const [at, step] of steps.entries()) {
     run.seek(diagram.plan.steps[at]!.restMs);
-    pictures.push(...(await picturesOf(diagram, at, attribute(step, 'id')!, run, stages)));
+    pictures.push(...(await picturesOf(diagram, at, attribute(step, 'id')!, run, [...usualStages, smallPhone])));
   }
   return pictures;
 }
 
 const drawn = new Map<Tag, ReturnType<typeof drawRestingPictures>>();
-export const restingPictures = (tag: Tag) => drawn.get(tag) ?? drawn.set(tag, drawRestingPictures(tag)).get(tag)!;
 
 /** A small phone has no room for every label, but it must show every value. */
-export const withSmallPhone = async (tag: Tag) => [
-  ...(await restingPictures(tag)),
-  ...(await drawRestingPictures(tag, [smallPhone])),
-];
+export const withSmallPhone = (tag: Tag) => drawn.get(tag) ?? drawn.set(tag, drawRestingPictures(tag)).get(tag)!;
+
+export const restingPictures = async (tag: Tag) =>
+  (await withSmallPhone(tag)).filter(({ isSmallPhone }) => !isSmallPhone);
 
 /** The share of the stage's free height that the ground, the marks and the text span. Cliffs fade out, and do not count. */
 export function filledShare({ picture, camera, layout }: Seen): number {

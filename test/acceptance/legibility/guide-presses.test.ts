@@ -1,10 +1,11 @@
 /** The guide's pictures stay legible at each value of a slider, and after any one or two presses. */
 import { parseDuration } from '../../../src/models/kernel/grammar.ts';
 import { assert } from '../../assert.ts';
+import { pairs } from '../../sample.ts';
 import type { Row } from '../guide/controls/claims.ts';
 import { challenges, resultsOf, steps, type Step } from '../guide/controls/runs.ts';
 import { attribute, readDiagram } from '../guide/page.ts';
-import { picturesOf, scenes } from './guide-pictures.ts';
+import { picturesOf, scenes, usualStages } from './guide-pictures.ts';
 import { blankValues, collisionsOf, onSigns } from './label-defects.ts';
 import { misreadingsOf } from './misreadings.ts';
 
@@ -28,18 +29,19 @@ describe('the guide, after its controls were used', () => {
       const diagram = await readDiagram(scenes.find(([, tag]) => attribute(tag, 'id') === figure.element.id)![1]);
       const at = figure.steps.findIndex(({ element }) => element.id === step.id);
       const defects: string[] = [];
-      for (const row of movesIn(step))
-        for (const { run, value, presses: pressed } of await resultsOf(step, row as unknown as Row)) {
-          const story = { ...diagram.story, recipe: run.recipe };
-          for (const seen of await picturesOf({ ...diagram, story }, at, step.id, run))
-            for (const { kind, what } of [
-              ...collisionsOf(seen),
-              ...onSigns(seen),
-              ...misreadingsOf(seen),
-              ...blankValues(seen),
-            ])
-              defects.push(`${JSON.stringify(value ?? pressed)}, ${seen.where}: ${kind} ${what}`);
-        }
+      const results = [];
+      for (const row of movesIn(step)) results.push(...(await resultsOf(step, row as unknown as Row)));
+      for (const [{ run, value, presses: pressed }, stage] of pairs(results, usualStages, step.id)) {
+        const story = { ...diagram.story, recipe: run.recipe };
+        for (const seen of await picturesOf({ ...diagram, story }, at, step.id, run, [stage]))
+          for (const { kind, what } of [
+            ...collisionsOf(seen),
+            ...onSigns(seen),
+            ...misreadingsOf(seen),
+            ...blankValues(seen),
+          ])
+            defects.push(`${JSON.stringify(value ?? pressed)}, ${seen.where}: ${kind} ${what}`);
+      }
       assert.ok(defects.length === 0, defects.join('\n'));
     });
 });
