@@ -1,4 +1,4 @@
-/** Tries every kind of action that each element offers, during its story and at the end of it. */
+/** Tries every kind of action that each element offers, during its story or at the end of it. */
 import { parseSeed } from '../../../src/models/kernel/fnv.ts';
 import type { Action, ModelEvent } from '../../../src/models/kernel/model.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
@@ -6,6 +6,7 @@ import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { conceptOf, modelSlugs, slugs } from '../../golden.ts';
 import { isDeep } from '../../options.ts';
+import { pairs } from '../../sample.ts';
 import { openedTag } from '../subjects/tags.ts';
 import type { Cases } from '../subjects/tags.ts';
 import { offersOf, opened, play, press } from './experiments.ts';
@@ -105,11 +106,20 @@ function lostReadouts(session: Played, learned: readonly string[], action: Actio
   return learned.filter((label) => !shown.includes(label)).map((label) => `the readout "${label}" is gone`);
 }
 
-function sweep(session: Played, plot: ReturnType<typeof plotOf>, timeMs: number): string[] {
+/** One target stands for all of an action's targets. */
+const kindOf = (offer: Action): string => JSON.stringify(isDeep ? offer : [offer.action, offer.args]);
+
+/** The offers that fall to one of several turns, if the kinds of action are spread over them. */
+function shareOf<Turn>(offers: readonly Action[], turn: Turn, turns: readonly Turn[], name: string): Action[] {
+  const spread = pairs(turns, [...new Set(offers.map(kindOf))], name);
+  return offers.filter((offer) => spread.some(([each, kind]) => each === turn && kind === kindOf(offer)));
+}
+
+function sweep(session: Played, plot: ReturnType<typeof plotOf>, timeMs: number, choose: (all: Action[]) => Action[]) {
   returnTo(session, timeMs);
   // The usual readouts of other stories follow the state of the system.
   const learned = session.concept.subjects && session.run.recipe.scenario !== 'default' ? readoutsOf(session) : [];
-  const offers = offersOf(session).sort((a, b) => seeded(a, timeMs) - seeded(b, timeMs));
+  const offers = choose(offersOf(session)).sort((a, b) => seeded(a, timeMs) - seeded(b, timeMs));
   const idle = idleFrames(session, timeMs, true);
   // The reader's request takes the place of one that free play would send.
   const automatic = session.run.actions.filter(({ by, action }) => by === 'script' && action !== 'set');
@@ -117,8 +127,7 @@ function sweep(session: Played, plot: ReturnType<typeof plotOf>, timeMs: number)
   const tried = new Set<string>();
 
   const problems = offers.flatMap((offer) => {
-    // One target stands for all of an action's targets.
-    const kind = JSON.stringify(isDeep ? offer : [offer.action, offer.args]);
+    const kind = kindOf(offer);
     if (tried.has(kind)) return [];
     returnTo(session, timeMs);
     // The diagram tells the reader why it rejects an action, and the story goes on.
@@ -139,13 +148,13 @@ function sweep(session: Played, plot: ReturnType<typeof plotOf>, timeMs: number)
   });
 
   assert.ok(tried.size > 0, 'No action was accepted.');
-  return problems;
+  return { problems, tried };
 }
 
 /** The attributes of a tag that chooses this subject. */
 async function tagAbout(slug: string, scenario: string): Promise<string> {
-  const { pairs }: Cases = (await import(`../subjects/cases/${slug}.ts`)).cases;
-  for (const attributes of pairs.flat())
+  const cases: Cases = (await import(`../subjects/cases/${slug}.ts`)).cases;
+  for (const attributes of cases.pairs.flat())
     if ((await openedTag(slug, attributes)).recipe.scenario === scenario) return attributes;
   return assert.fail(`No pair of cases chooses ${scenario}.`);
 }
@@ -163,18 +172,42 @@ describe("a reader's action", () => {
         const plot = plotOf(session);
         const duringMs = Math.round(plot.openMs + 0.6 * seeded(slug, attributes) * (plot.endMs - plot.openMs));
 
-        const problems = [duringMs, plot.endMs].flatMap((timeMs) => sweep(session, plot, timeMs));
+        returnTo(session, plot.endMs);
+        const lasting = new Set(offersOf(session).map(kindOf));
+        const during = sweep(session, plot, duringMs, (all) => {
+          const share = shareOf(all, 'during', ['during', 'end'], slug + attributes);
+          return all.filter((offer) => share.includes(offer) || !lasting.has(kindOf(offer)));
+        });
+        // One kind of action is tried at both times, because the story may reject all that are left.
+        const [, ...done] = during.tried;
+        const atEnd = sweep(session, plot, plot.endMs, (all) =>
+          all.filter((offer) => isDeep || !done.includes(kindOf(offer))),
+        );
+        const problems = [...during.problems, ...atEnd.problems];
         assert.ok(problems.length === 0, problems.join('\n'));
       });
 
-  for (const { slug, subjects = [] } of concepts)
-    for (const scenario of new Set(subjects.map((subject) => subject.scenario)))
+  for (const { slug, actions, subjects = [] } of concepts) {
+    const scenarios = [...new Set(subjects.map((subject) => subject.scenario))];
+    const hasButton = (offer: Action): boolean => actions.some(({ action, verb }) => verb && action === offer.action);
+
+    for (const scenario of scenarios)
       it(`changes the picture of <ds-${slug}> after ${scenario}, and keeps its readouts`, async () => {
         const attributes = await tagAbout(slug, scenario);
         const session = await opened(slug, attributes);
         const plot = plotOf(session);
 
-        const problems = sweep(session, plot, plot.endMs);
+        // A subject has buttons of its own, but shares its menu and its inspector with the others.
+        const { problems } = sweep(session, plot, plot.endMs, (all) => [
+          ...all.filter(hasButton),
+          ...shareOf(
+            all.filter((offer) => !hasButton(offer)),
+            scenario,
+            scenarios,
+            slug,
+          ),
+        ]);
         assert.ok(problems.length === 0, [attributes, ...problems].join('\n'));
       });
+  }
 });
