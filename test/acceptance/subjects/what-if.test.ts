@@ -11,6 +11,7 @@ import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { conceptOf, modelSlugs } from '../../golden.ts';
 import { elementIn } from '../../parsed-page.ts';
+import { pairs } from '../../sample.ts';
 import { copyOf, opened, play, press } from '../play/experiments.ts';
 import type { Played } from '../play/experiments.ts';
 import { checkCaptions } from '../truth/support/checked-notes.ts';
@@ -20,8 +21,8 @@ const concepts = (await Promise.all(modelSlugs.map(conceptOf))).filter(({ subjec
 
 /** The bare tag, and the first of each pair. */
 async function tagsOf(slug: string): Promise<string[]> {
-  const { pairs }: Cases = (await import(`./cases/${slug}.ts`)).cases;
-  return [...new Set(['', ...pairs.map(([first]) => first!)])];
+  const cases: Cases = (await import(`./cases/${slug}.ts`)).cases;
+  return [...new Set(['', ...cases.pairs.map(([first]) => first!)])];
 }
 
 async function endingOf(session: Played) {
@@ -122,6 +123,12 @@ for (const { slug, subjects, questions } of concepts)
   describe(`asking “what if?” of <ds-${slug}>`, () => {
     useIdleObservers();
 
+    /** The tags as their authors wrote them. No test acts on these. */
+    const tags = new Map<string, Promise<Played>>();
+    const sharedTag = (attributes: string): Promise<Played> =>
+      tags.get(attributes) ?? tags.set(attributes, opened(slug, attributes)).get(attributes)!;
+    after(() => tags.clear());
+
     // CAP has its own control, and its settings show their effect at once.
     if (slug !== 'cap-theorem') {
       it('has a question for each subject', () => {
@@ -133,7 +140,7 @@ for (const { slug, subjects, questions } of concepts)
 
       it('replays the same subject with the switch, truthfully, and keeps that in a link and a copy', async () => {
         for (const attributes of await tagsOf(slug)) {
-          const [tag, session] = [await opened(slug, attributes), await opened(slug, attributes)];
+          const [tag, session] = [await sharedTag(attributes), await opened(slug, attributes)];
           const before = session.whatIf.switch;
           if ((!before && attributes === '') || changesSubject(tag)) continue;
 
@@ -163,15 +170,26 @@ for (const { slug, subjects, questions } of concepts)
 
       it('replays the same subject with a choice in the menu, or else the subject of that choice', async () => {
         const tried = new Set<string>();
+        const offers = new Map<string, [attributes: string, name: string, value: SettingValue][]>();
         for (const attributes of await tagsOf(slug)) {
-          const tag = await opened(slug, attributes);
+          const tag = await sharedTag(attributes);
           const { scenario } = tag.run.recipe;
           if (tried.has(scenario)) continue;
           tried.add(scenario);
 
           for (const [name, value] of menuChoices(tag)) {
+            const choice = `${name}=${value}`;
+            offers.set(choice, [...(offers.get(choice) ?? []), [attributes, name, value]]);
+          }
+        }
+
+        // The choices are spread over the subjects that offer them.
+        for (const [choice, offered] of offers) {
+          for (const [each, [attributes, name, value]] of pairs([...offers.keys()], offered, slug)) {
+            if (each !== choice) continue;
+            const tag = await sharedTag(attributes);
             const session = await opened(slug, attributes);
-            const what = `${name}=${value} in [${attributes}]`;
+            const what = `${choice} in [${attributes}]`;
             assert.ok(choose(session, name, value), what);
             const ending = await endingOf(session);
             assert.ok(session.narration.caption, `${what} ends without a caption`);
