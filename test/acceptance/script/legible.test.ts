@@ -13,6 +13,7 @@ import { isCaption } from '../../../src/elements/script/drawing/links.ts';
 import { allSteps, messageBefore, rowAt } from '../../../src/elements/script/script.stops.ts';
 import { assert } from '../../assert.ts';
 import { isDeep } from '../../options.ts';
+import { pairs } from '../../sample.ts';
 import { play, script } from './play.ts';
 
 type Step = ReturnType<ReturnType<typeof play>>;
@@ -223,13 +224,13 @@ describe('the picture of a script', () => {
     const source = readFileSync(new URL(name, folder), 'utf8');
 
     it(`is legible and true in every step of ${name}, also on a low stage`, () => {
-      for (const branch of [1, 2])
-        for (const size of [{ width: 288 }, { width: 728 }, { width: 358, height: 340 }])
-          assert.deepEqual(
-            defectsOf(source, { branch, isFigure: true, ...size }),
-            [],
-            JSON.stringify({ branch, ...size }),
-          );
+      const sizes = [{ width: 288 }, { width: 728 }, { width: 358, height: 340 }];
+      for (const [branch, size] of pairs([1, 2], sizes, name))
+        assert.deepEqual(
+          defectsOf(source, { branch, isFigure: true, ...size }),
+          [],
+          JSON.stringify({ branch, ...size }),
+        );
     });
 
     it(`fits a phone, and shows each caption with the message that shares its stop, in ${name}`, () => {
