@@ -4,6 +4,7 @@ import { pick } from '../../../../src/models/kernel/testing.ts';
 import type { PeerState } from '../../../../src/models/replication/peers/state.ts';
 import type { ReplicationState } from '../../../../src/models/replication/state.ts';
 import { assert } from '../../../assert.ts';
+import { isDeep } from '../../../options.ts';
 import { at, faultsThenRepair, play, setAt } from '../support/scripts.ts';
 import type { Timed } from '../support/scripts.ts';
 
@@ -12,8 +13,13 @@ const modes = [
   ['leaderless', 'r'],
 ] as const;
 
-async function playPeers(settings: { readonly [name: string]: string }, actions: readonly Timed[], seed = 1) {
-  const script = { settings: { mode: 'multi-leader', writeRate: '0', ...settings }, actions, untilMs: 30_000 };
+async function playPeers(
+  settings: { readonly [name: string]: string },
+  actions: readonly Timed[],
+  seed = 1,
+  untilMs = 30_000,
+) {
+  const script = { settings: { mode: 'multi-leader', writeRate: '0', ...settings }, actions, untilMs };
   const end = await play<PeerState>('replication', script, seed);
   const values = [...end.state.peers.values()].map(({ store }) =>
     (store.get('x') ?? []).map(({ value }) => value).join('|'),
@@ -45,7 +51,7 @@ describe('replication after faults', () => {
         const random = Stream.named(seed, mode);
         const nodes = Array.from({ length: random.integer(2, 5) }, (_, n) => `${letter}${n + 1}`);
         const resolve = (): string => pick(random, ['lww', 'siblings']);
-        const { actions } = faultsThenRepair(random, nodes, (ms, node) => [
+        const { actions, repairedMs } = faultsThenRepair(random, nodes, (ms, node) => [
           at(ms, 'write', node),
           at(ms, 'write'),
           at(ms, 'read', node),
@@ -62,7 +68,9 @@ describe('replication after faults', () => {
           jitter: pick(random, ['0ms', '200ms']),
           loss: pick(random, ['0', '0.2']),
         };
-        const { values, sentence, readouts } = await playPeers(settings, actions, seed);
+        // Once the peers agree, the rest of the run only repeats their idle exchanges.
+        const untilMs = isDeep ? 30_000 : repairedMs + 6000;
+        const { values, sentence, readouts } = await playPeers(settings, actions, seed, untilMs);
         assert.equal(new Set(values).size, 1, `seed ${seed}: ${values.join()}`);
         assert.equal(readouts['hints'], 0, `seed ${seed}`);
         assert.ok(!sentence.includes('does not have'), `seed ${seed}: ${sentence}`);
