@@ -288,12 +288,16 @@ describe('the system audit', () => {
       }
       for (const key of audit.seen) seen.add(key);
     }
-    // Reaching the simulator's limits takes too many events to log. `outages.test.ts` covers them without a log.
+    // Reaching most of the simulator's limits takes too many events to log. `outages.test.ts` covers them without a log.
     // Two statements follow only a reader's action or a step of `fault`, so `fault.test.ts` reaches those.
-    assert.deepEqual(
-      claims.filter((key) => !seen.has(key) && !/^(?:mark\.)?limit(?:-|$)|^scaled$|^mark\.closed$/.test(key)),
-      [],
-    );
+    assert.deepEqual(claims.filter((key) => !seen.has(key)).sort(), [
+      'limit',
+      'limit-fan-out',
+      'limit-messages',
+      'limit-requests',
+      'mark.closed',
+      'scaled',
+    ]);
   });
 
   it("confirms that an outage's root cause is named, and that the system recovers after repair", () => {
