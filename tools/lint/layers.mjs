@@ -1,6 +1,6 @@
 /**
  * A lint rule that keeps imports pointing down the layers. It sees static, dynamic and type imports, but only one file
- * at a time, so `test/sources.test.ts` looks for cycles.
+ * at a time, so `test/quick/sources.test.ts` looks for cycles.
  */
 import { posix, relative } from 'node:path';
 import { protocolSlugs } from '../build/entries.mjs';

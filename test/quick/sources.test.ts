@@ -1,7 +1,7 @@
 /** Checks source files for length, import cycles and what they load. Runs in Node. */
-import { playedSlugs } from '../src/story/markup/tags.ts';
-import { assert } from './assert.ts';
-import { countLinesOfCode } from './lines-of-code.ts';
+import { playedSlugs } from '../../src/story/markup/tags.ts';
+import { assert } from '../assert.ts';
+import { countLinesOfCode } from '../lines-of-code.ts';
 
 /** Blank lines, comments and imports do not count, so that the limit is no reason to write densely. */
 const maxLinesOfCode = 350;
@@ -21,7 +21,7 @@ async function readSources(isLeftOut = isAside): Promise<ReadonlyMap<string, str
     readdirSync(path: URL, options: { readonly recursive: true }): string[];
     readFileSync(path: URL, encoding: 'utf8'): string;
   };
-  const src = new URL('../src/', import.meta.url);
+  const src = new URL('../../src/', import.meta.url);
   const paths = readdirSync(src, { recursive: true }).map((path) => path.replaceAll('\\', '/'));
   return new Map(
     paths
