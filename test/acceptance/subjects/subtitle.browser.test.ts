@@ -20,6 +20,8 @@ describe('the subtitle of a tag', () => {
 
         const box = subtitle.getBoundingClientRect();
         assert.ok(box.height > 0 && subtitle.scrollWidth <= subtitle.clientWidth, `it is whole at ${width} px`);
+        const header = subtitle.closest('.header')!.getBoundingClientRect();
+        assert.ok(box.right <= header.right + 1, `it stays within the header at ${width} px`);
         for (const other of inside(figure).querySelectorAll('.header > :is(.title, .legend)')) {
           const { top, bottom } = other.getBoundingClientRect();
           assert.ok(bottom <= box.top + 1 || top >= box.bottom - 1, `${other.className} at ${width} px`);
