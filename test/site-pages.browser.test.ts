@@ -3,7 +3,8 @@ import { encodeLink } from '../src/editor/links/link.ts';
 import { playedSlugs } from '../src/story/markup/tags.ts';
 import { leave, visit } from './acceptance/visit.ts';
 import { assert } from './assert.ts';
-import { pagesWithDiagram, redirects, specialPages } from './site-pages.ts';
+import { openEditor } from './editor/page.ts';
+import { pagesWithDiagram, redirects } from './site-pages.ts';
 import { until } from './until.ts';
 
 const protocols = ['logical-clocks', 'my-gossip', 'my-paxos'];
@@ -25,16 +26,22 @@ describe('a page of the site', () => {
       await until(() => hasDrawn(page), 'the picture');
     });
 
-  it(`draws the diagram in its link, if it is ${specialPages.view}`, async () => {
+  it('draws the diagram in its link, if it is view.html', async () => {
     const link = encodeLink('<ds-hash-ring view="2d" paused></ds-hash-ring>');
-    const { page } = await visit(`/demo/${specialPages.view}#${link}`, { isInspected: true });
+    const { page } = await visit(`/demo/view.html#${link}`, { isInspected: true });
     await until(() => hasDrawn(page.querySelector('iframe')?.contentDocument), 'the picture');
   });
 
-  it(`shows the markup of a chapter, if it is ${specialPages.source}`, async () => {
-    const { one } = await visit(`/demo/${specialPages.source}#02-consensus`);
+  it('shows the markup of a chapter, if it is source.html', async () => {
+    const { one } = await visit('/demo/source.html#02-consensus');
     await until(() => !one('#source').hidden, 'the source');
     assert.match(one('pre').textContent, /<ds-raft-cluster/);
+  });
+
+  it('draws its first example and finds no problem in it, if it is editor.html', async () => {
+    const { one } = await openEditor({ fragment: '' }, { isInspected: true });
+    await until(() => hasDrawn(one<HTMLIFrameElement>('iframe').contentDocument), 'the picture');
+    await until(() => one('#status').textContent.includes('No problems'), 'the check');
   });
 
   for (const address of redirects)

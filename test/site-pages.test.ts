@@ -11,7 +11,7 @@ const isPage = (path: string): boolean =>
 describe('the list of the site’s pages', () => {
   it('has every page in demo/, so that the gate opens it', () => {
     const paths = readdirSync(demo, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
-    const listed = [...mainPages, ...pagesWithDiagram, ...redirects, ...Object.values(specialPages)]
+    const listed = [...mainPages, ...pagesWithDiagram, ...redirects, ...specialPages]
       .map((address) => address.replace(/\?.*/, ''))
       .filter((path) => !path.startsWith('docs/'));
     assert.deepEqual(listed.sort(), paths.filter(isPage).sort());

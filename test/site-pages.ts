@@ -1,7 +1,7 @@
 /** The pages of the site, by their paths in `demo/`. The gate checks that each of them draws. */
 
-/** `test/quick/pages.browser.test.ts` opens these, and the editor shows `preview.html` in a frame. */
-export const mainPages: readonly string[] = ['index.html', 'elements.html', 'editor.html', 'preview.html'];
+/** `test/quick/pages.browser.test.ts` opens these. */
+export const mainPages: readonly string[] = ['index.html', 'elements.html'];
 
 /** Each has a diagram in its markup, or in its address. The docs share a template, so one of them stands for all. */
 export const pagesWithDiagram: readonly string[] = [
@@ -19,5 +19,5 @@ export const pagesWithDiagram: readonly string[] = [
 /** These only lead to the editor. */
 export const redirects: readonly string[] = ['playground.html', 'system.html'];
 
-/** Each needs a test of its own. */
-export const specialPages = { source: 'source.html', view: 'view.html' } as const;
+/** Each has a test of its own, except that the editor and `view.html` both show `preview.html` in a frame. */
+export const specialPages: readonly string[] = ['editor.html', 'preview.html', 'source.html', 'view.html'];

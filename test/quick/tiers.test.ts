@@ -33,7 +33,7 @@ describe('the tiers of the tests', () => {
     assert.deepEqual([...quick, ...slow, ...site].sort(), all.sort());
   });
 
-  it('keep the golden runs, the translations and a pass through every element and page in the quick one', () => {
+  it('keep the golden runs, the translations and a pass through every element and the main pages in the quick one', () => {
     for (const name of ['golden-models.browser', 'languages', 'elements.browser', 'pages.browser'])
       assert.ok(quick.includes(`test/quick/${name}.test.ts`), name);
   });

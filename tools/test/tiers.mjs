@@ -5,7 +5,7 @@ import { recordedSeconds } from './times.mjs';
 const seconds = recordedSeconds();
 
 /** A Node file is quick if it takes less than this. */
-const quickSeconds = 0.7;
+const quickSeconds = 0.5;
 
 /** The guide, the gallery, the docs and the editor. */
 const siteFolders = /^(?:test\/acceptance\/(?:guide|site|docs)|test\/editor|src\/editor)\//;
