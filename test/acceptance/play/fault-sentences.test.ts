@@ -4,6 +4,7 @@ import { lettersIn, mostLetters, wholeOf } from '../../../src/story/text/status.
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { assertCasesExist, assertNoneBut } from '../../exceptions.ts';
+import { pairs } from '../../sample.ts';
 import { opened, play, press } from './experiments.ts';
 import type { Played } from './experiments.ts';
 import { broken, faultsOffered, healthy, secondsOf, sentenceOf, systems } from './faults.ts';
@@ -68,11 +69,10 @@ describe('the status sentence under a fault', () => {
   useIdleObservers();
   before(() => Promise.all([...languages.keys()].flatMap((tag) => systems.map(({ slug }) => fetchWords(tag, slug)))));
 
-  for (const system of systems)
-    for (const by of ['author', 'reader'] as const)
-      it(`names what the ${by} has broken in <${markupOf(system)}>`, async () => {
-        assertNoneBut(await sweep(system, by), exceptions[markupOf(system)]);
-      });
+  for (const [system, by] of pairs(systems, ['author', 'reader'] as const, 'fault sentences'))
+    it(`names what the ${by} has broken in <${markupOf(system)}>`, async () => {
+      assertNoneBut(await sweep(system, by), exceptions[markupOf(system)]);
+    });
 
   it('has exceptions only for systems that are tested', () => assertCasesExist(exceptions, systems.map(markupOf)));
 

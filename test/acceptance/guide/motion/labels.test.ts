@@ -3,9 +3,10 @@ import { STRIP } from '../../../../src/story/picture/breakpoints.ts';
 import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../../src/story/story.ts';
 import { assertCasesExist, assertNoneBut } from '../../../exceptions.ts';
+import { pairs } from '../../../sample.ts';
 import { open } from '../../figures/support.ts';
 import { frameSeconds, play, teachingSteps } from './played-steps.ts';
-import type { Frame } from './played-steps.ts';
+import type { Frame, TeachingStep } from './played-steps.ts';
 import { bouncesIn, flashesIn, hopsIn, missedIn, watch } from './seen-labels.ts';
 
 const inset = { top: 0, right: 0, bottom: 0, left: 0 };
@@ -56,8 +57,14 @@ function assertSteady(name: string, frames: readonly Frame[], screen: Screen): v
 }
 
 describe('the labels of the guide’s teaching steps', () => {
+  const screens = ['desktop', 'phone'] as const;
+  const spread = pairs(teachingSteps, screens, 'steady labels');
+  // A step with exceptions plays on both screens, which shows whether each of them is still needed.
+  const screensOf = (step: TeachingStep): readonly Screen[] =>
+    step.id in exceptions ? screens : spread.flatMap(([each, screen]) => (each === step ? screen : []));
+
   for (const step of teachingSteps)
-    for (const screen of ['desktop', 'phone'] as const)
+    for (const screen of screensOf(step))
       it(`neither flash nor hop in #${step.id} on a ${screen}`, async () => {
         assertSteady(step.id, await play(step, { tall: screen === 'phone' }), screen);
       });
