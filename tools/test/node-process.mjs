@@ -42,7 +42,7 @@ function cpuMs() {
 export async function runFiles(load, files) {
   await load('test/setup.ts');
   for (const file of files) {
-    const startedMs = cpuMs();
+    const [startedMs, startedAt] = [cpuMs(), performance.now()];
     const calls = (collected = []);
     await load(file).catch((error) => calls.push(() => nodeTest.it('loads', () => Promise.reject(error))));
     collected = null;
@@ -52,7 +52,9 @@ export async function runFiles(load, files) {
     // Tests run in order, so this one waits for the suite. It is not counted.
     await new Promise((resolve) => {
       nodeTest.it('end of file', (context) => {
-        context.diagnostic(JSON.stringify({ name: file, ms: cpuMs() - startedMs }));
+        context.diagnostic(
+          JSON.stringify({ name: file, ms: cpuMs() - startedMs, elapsedMs: performance.now() - startedAt }),
+        );
         resolve();
       });
     });

@@ -117,7 +117,9 @@ for (const file of files.filter((file) => !timings.files.some(({ name }) => name
   counts.failed += 1;
   console.log(`✗ ${file} did not finish`);
 }
-if (values.record || process.env.DS_RECORD) recordSeconds(timings.files);
+// The CPU time leaves out waiting, and the work of a process that outlives the file, such as esbuild's.
+if (values.record || process.env.DS_RECORD)
+  recordSeconds(timings.files.map(({ name, ms, elapsedMs }) => ({ name, ms: Math.max(ms, elapsedMs) })));
 printSlowest('Slowest tests in Node', timings.tests);
 printSlowest('Slowest files in Node, in CPU time', timings.files);
 console.log(countsLine(counts));

@@ -8,7 +8,7 @@
  * - `npm run test:slow -- --shard 1/4`: the first of four parts that take about equal times
  * - `npm run test:slow -- --resume`: only the files and checks that failed in their last run, or did not get their turn
  * - `npm test -- --list`: prints the test files instead of running them
- * - `npm test -- --record`: also saves the times of the files that ran
+ * - `npm test -- --record`: saves the times of the files that ran, and leaves out the static checks, which would slow them
  * - `npm test -- --built test/hosts`: serves /cdn/ from the built files
  * - `npm run test:firefox`: every browser test in an installed Firefox; `-- src/scene` selects some
  * - `npm run test:webkit`: the same in WebKitGTK
@@ -147,7 +147,7 @@ function due(names) {
 
 const forNode = due(engine ? [] : files.filter((file) => testsForNode.includes(file)));
 const forBrowser = due(files.filter((file) => !testsForNode.includes(file)));
-const checks = due(tier === 'quick' ? Object.keys(staticChecks) : []);
+const checks = due(tier === 'quick' && !options.record ? Object.keys(staticChecks) : []);
 if (options.list) {
   const list = files.filter((file) => forNode.includes(file) || forBrowser.includes(file));
   await new Promise((resolve) => process.stdout.write(list.map((file) => `${file}\n`).join(''), resolve));

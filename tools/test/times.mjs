@@ -1,6 +1,6 @@
 /**
- * The times of the test files, which decide their tier, their order, their shard and their process. A Node file has CPU
- * seconds, and a browser file elapsed seconds. A run with `--record` measures its files again.
+ * The times of the test files, which decide their tier, their order, their shard and their process. A run with `--record`
+ * measures its files again.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
