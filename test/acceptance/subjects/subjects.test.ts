@@ -83,7 +83,7 @@ for (const { slug, subjects = [] } of concepts)
       for (const attributes of new Set(['', ...pairs.flat(), ...sizes])) {
         const tag = await sharedTag(attributes);
         const messages = [...tag.problems, ...(await checkEnding(tag))].map(({ text }) => text);
-        found.push(...[...messages, ...(await hiddenNames(tag, attributes))].map((each) => `${attributes}: ${each}`));
+        found.push(...[...messages, ...(await hiddenNames(tag))].map((each) => `${attributes}: ${each}`));
       }
       assertNone(found);
     });
@@ -106,7 +106,7 @@ for (const { slug, subjects = [] } of concepts)
         // The author is already told of settings that conflict.
         if (tag.problems.length > 0) continue;
 
-        found.push(...(await hiddenNames(tag, attributes)).map((each) => `${attributes}: ${each}`));
+        found.push(...(await hiddenNames(tag)).map((each) => `${attributes}: ${each}`));
         defeated.push(...(await checkEnding(tag)).map(({ text }) => `${attributes}: ${text}`));
       }
       assertNone([...found, ...defeated.filter((text) => !text.includes('Change or remove'))]);

@@ -8,7 +8,6 @@ import { layoutAt } from '../../../src/story/picture/breakpoints.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { conceptOf } from '../../golden.ts';
-import { pairs } from '../../sample.ts';
 import { defectsOf } from '../legibility/label-defects.ts';
 import { grownStage, seenAt, stageAt } from '../legibility/moments.ts';
 
@@ -44,21 +43,14 @@ const takenAt = new Map([
   [720, 20],
 ]);
 
-/**
- * Names that are hidden or cut off, and texts that overlap, at the start, in the middle and at the end.
- *
- * @param sampleName - Spreads the widths over these moments, for a test of many tags.
- */
-export async function hiddenNames(diagram: Diagram, sampleName?: string): Promise<string[]> {
+/** Names that are hidden or cut off, and texts that overlap, at the start, in the middle and at the end. */
+export async function hiddenNames(diagram: Diagram): Promise<string[]> {
   const found = new Set<string>();
   const run = startRun(diagram.story);
-  const shares = [0, 0.5, 1];
-  const sampled = sampleName === undefined ? null : pairs(shares, [...takenAt.keys()], sampleName);
-  for (const share of shares) {
+  for (const share of [0, 0.5, 1]) {
     const moment = await momentAfter(diagram, share, run);
 
     for (const [width, taken] of takenAt) {
-      if (sampled && !sampled.some((each) => each[0] === share && each[1] === width)) continue;
       const at = { ...moment, tall: layoutAt(width) === 'phone' };
       const stage = grownStage(diagram.concept, at, width) ?? {
         ...stageAt(width),
