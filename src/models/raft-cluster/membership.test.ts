@@ -3,6 +3,7 @@ import type { Simulation } from '../kernel/simulation.ts';
 import type { ClusterConfig, ClusterState } from './cluster.ts';
 import { leaderOf } from './cluster.ts';
 import type { ClusterSettings } from './config.ts';
+import { hearsLeader } from './election.ts';
 import { ms, simulate } from '../../../test/models/raft-cluster.ts';
 
 describe('Non-disruptive elections', () => {
@@ -24,6 +25,13 @@ describe('Non-disruptive elections', () => {
     assert.ok(termAfterReturn({}) > calm);
     // Without writes its log is up to date, so the others reject it only because they still hear from a leader.
     assert.equal(termAfterReturn({ preVote: true }), calm, 'pre-vote alone');
+  });
+
+  it('ignore a candidate only for the shortest election timeout after the leader’s last message (§4.2.3)', () => {
+    const follower = { volatile: { role: 'follower', heardUs: 0 } };
+    const hearsAt = (nowUs: number) =>
+      hearsLeader(follower as never, { settings: { electionTimeoutUs: [150 * ms, 300 * ms] }, nowUs } as never);
+    assert.deepEqual([hearsAt(149 * ms), hearsAt(150 * ms)], [true, false]);
   });
 
   it('transfer leadership without waiting for a timeout', () => {

@@ -1,6 +1,7 @@
 /** Captions that a random reader rarely defeats, because that takes several actions at the right times. */
 import { captions } from '../../../../src/elements/raft-cluster/stories/conditions.ts';
 import type { Id, RaftMoment } from '../../../../src/elements/raft-cluster/raft-cluster.types.ts';
+import { reachedBy } from '../../../../src/elements/raft-cluster/raft-cluster.words.ts';
 import { assert } from '../../../assert.ts';
 import { loadOracle } from '../support/oracles.ts';
 import { at } from '../support/scripts.ts';
@@ -25,5 +26,12 @@ describe('a Raft caption', () => {
     assert.equal(await holds('raft-cluster.note.steps-down', deposed, 500), true);
     const returns = [at(500, 'crash', 'n2'), at(510, 'timeout', 'n1')];
     assert.equal(await holds('raft-cluster.note.steps-down', [...deposed, ...returns], 650), false);
+  });
+
+  it('counts a follower as reached only if its replies reach the leader too', async () => {
+    const { concept, oracle } = await loadOracle('raft-cluster');
+    const actions = [at(1, 'timeout', 'n1'), at(100, 'cut', 'n2>n1')];
+    const { state } = playScript(concept, oracle, { settings: { nodes: '3' }, actions, untilMs: 110 }) as RaftMoment;
+    assert.deepEqual(reachedBy(state, state.members.get('n1')!), ['n1', 'n3']);
   });
 });
