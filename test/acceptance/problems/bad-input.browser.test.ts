@@ -8,6 +8,7 @@ import {
   clear,
   elements,
   figureIn,
+  firstLike,
   forgetWarnings,
   inside,
   isRepresentative,
@@ -168,7 +169,7 @@ for (const { tag, type, node } of elements) {
       });
       assert.deepEqual(again, [], 'the same on another figure is on the page, not on the console again');
       second.reset();
-      assert.equal(second.act('crash', node).ok, true, 'it works');
+      assert.equal(second.act('crash', firstLike(node)).ok, true, 'it works');
       assert.deepEqual(messagesOf(second), []);
     });
 
@@ -187,7 +188,7 @@ for (const { tag, type, node } of elements) {
         await figure.updateComplete;
       });
       figure.reset();
-      assert.equal(figure.act('crash', node).ok, true, 'it works');
+      assert.equal(figure.act('crash', firstLike(node)).ok, true, 'it works');
     });
 
     it('shows a visible error message', async () => {
