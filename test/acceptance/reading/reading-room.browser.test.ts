@@ -3,7 +3,7 @@ import { sendKeys } from '@web/test-runner-commands';
 import { assert } from '../../assert.ts';
 import { pairs } from '../../sample.ts';
 import { frames, observersReported, until } from '../../until.ts';
-import { leave, resize, visitAfter } from '../visit.ts';
+import { leave, visitAfter } from '../visit.ts';
 import type { Visit } from '../visit.ts';
 
 const components = `
@@ -44,7 +44,6 @@ const layouts = {
 const end = '<div style="height:100vh"></div>';
 
 function load(body: string, width: number, height: number): Promise<Visit> {
-  leave();
   const style = '<style>body{margin:0 16px;font:16px/1.5 sans-serif}html{scroll-padding-top:80px}</style>';
   return visitAfter('/demo/blog-post.html', components, {
     width,
@@ -54,32 +53,15 @@ function load(body: string, width: number, height: number): Promise<Visit> {
   });
 }
 
-let shared: Visit | undefined;
-
-/** Gives the previous test's page a new body, because loading the library costs more than most of these tests. */
-async function reuse(body: string, width: number, height: number): Promise<Visit> {
-  if (!shared?.frame.isConnected) return (shared = await load(body, width, height));
-  shared.page.body.replaceChildren();
-  await resize(shared, { width, height });
-  // The page must first see that the previous text is gone, or it would return to the reader's place in it.
-  await observersReported(shared.page);
-  shared.page.body.innerHTML = body;
-  await observersReported(shared.page);
-  return shared;
-}
-
 async function open(body: string, width: number, height: number): Promise<Visit> {
-  const visit = await reuse(body, width, height);
+  const visit = await load(body, width, height);
   // Nothing should load in the middle of a test.
   for (const each of visit.all('ds-raft-cluster,ds-slider,ds-challenge')) {
     await visit.view.customElements.whenDefined(each.localName);
     (each as { wake?(): void }).wake?.();
   }
-  // The steps may still be fitting themselves to their pane, which moves them.
-  await until(() => {
-    visit.one('#s0').scrollIntoView({ block: 'end' });
-    return current(visit) === 's0';
-  }, 'the first step');
+  visit.one('#s0').scrollIntoView({ block: 'end' });
+  await until(() => current(visit) === 's0', 'the first step');
   await until(() => !!visit.one('ds-slider').shadowRoot?.querySelector('input'), 'the slider');
   return visit;
 }
@@ -91,16 +73,19 @@ function focusedIn(root: DocumentOrShadowRoot): Element {
   return active.shadowRoot?.activeElement ? focusedIn(active.shadowRoot) : active;
 }
 
-/** Presses Tab until the focus is at `goal`. Each control on the way must be in sight, and its step current. */
-async function tabTo(visit: Visit, goal: string): Promise<void> {
+/** Presses a key until the focus is at `goal`. Each control on the way must be in sight, and its step current. */
+async function tabTo(visit: Visit, press: 'Tab' | 'Shift+Tab', goal: string): Promise<void> {
   const { page, one } = visit;
   for (let presses = 0; page.activeElement !== one(goal); presses += 1) {
-    assert.ok(presses < 20, `Tab reaches ${goal}`);
+    assert.ok(presses < 20, `${press} reaches ${goal}`);
+    if (press !== 'Tab') await sendKeys({ down: 'Shift' });
     await sendKeys({ press: 'Tab' });
+    if (press !== 'Tab') await sendKeys({ up: 'Shift' });
     await frames(3);
+    await observersReported(page);
     const [outer, focused] = [page.activeElement!, focusedIn(page)];
     const { top, bottom, left, width } = focused.getBoundingClientRect();
-    const name = `${focused.localName} in ${outer.closest('[id]')?.id} on the way to ${goal}, at ${top}`;
+    const name = `${focused.localName} in ${outer.closest('[id]')?.id} after ${press}, at ${top}`;
     for (const y of [top + 2, bottom - 2])
       assert.ok(outer.contains(page.elementFromPoint(left + width / 2, y)), `${name} is in sight`);
     const step = outer.closest('[data-ds-for]');
@@ -110,13 +95,12 @@ async function tabTo(visit: Visit, goal: string): Promise<void> {
 
 async function tabThrough(visit: Visit): Promise<void> {
   visit.one('#first').focus();
-  await tabTo(visit, '#last');
-  await sendKeys({ down: 'Shift' });
-  await tabTo(visit, '#first').finally(() => sendKeys({ up: 'Shift' }));
+  await tabTo(visit, 'Tab', '#last');
+  await tabTo(visit, 'Shift+Tab', '#first');
 }
 
 describe('reading steps in little room', () => {
-  after(leave);
+  afterEach(leave);
 
   const sizes = [
     [320, 256],
@@ -152,12 +136,12 @@ describe('reading steps in little room', () => {
     [1200, 700],
   ] as const)
     it(`leaves room for the answer to a focused control, and keeps refusals off the text, at ${width} × ${height}`, async () => {
-      const visit = await reuse(answered, width, height);
+      const visit = await load(answered, width, height);
       const box = (selector: string): DOMRect => visit.one(selector).getBoundingClientRect();
       const status = () => visit.one('#a').shadowRoot?.querySelector('.status');
       await until(() => current(visit) !== undefined && !!status(), 'the diagram');
       visit.one('#first').focus();
-      await tabTo(visit, '#last');
+      await tabTo(visit, 'Tab', '#last');
       assert.ok(box('#answer').bottom <= height, 'the answer is in view');
       if (height === 844) assert.ok(box('#s1').top >= box('#stage').bottom, 'so is the start of a step that fits');
       await sendKeys({ press: 'Enter' });
@@ -196,7 +180,7 @@ describe('reading steps in little room', () => {
 });
 
 describe('reading steps in a scrolling pane', () => {
-  after(leave);
+  afterEach(leave);
 
   const pane = (content: string): string =>
     `<main id="pane" style="height:400px;margin-top:150px;overflow:auto">${content}${end}</main>`;
