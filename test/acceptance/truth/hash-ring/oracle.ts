@@ -420,7 +420,8 @@ const leadsTo: Says = ({ key, owner }, { state }) =>
   lookedUp(state).some(([each, turn]) => each === key && `s${ownerAt(state, turn)}` === owner);
 
 const pictureWords: { readonly [key: string]: Says } = {
-  percent: someShare(circled),
+  // Modulo has no ring, so a server's share is that of the keys.
+  percent: someShare((state) => (state.config.algorithm === 'modulo' ? held : circled)(state)),
   'spoken-circle': someShare(circled),
   'spoken-keys': someShare(held),
   'spoken-down': (_, { state }) => state.servers.some(({ up, number }) => !up && !held(state).has(number)),
