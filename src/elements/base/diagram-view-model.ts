@@ -17,7 +17,6 @@ import { menuView } from './menu-view-model.ts';
 import { scrubberEnd, ScrubberTicks } from './playback/scrubber.ts';
 import { StoryControls } from './playback/figure/story-controls.ts';
 import { Lesson } from './playback/lesson.ts';
-import { SteadySentence } from './playback/steady-sentence.ts';
 import type { Expectations } from './playback/expectations.ts';
 import type { Session } from './playback/session.ts';
 import type { RunExport } from './sharing/run-export.ts';
@@ -53,14 +52,12 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   readonly #lastInspection = new LastInspection();
   readonly #timeAxes = new TimeAxes();
   readonly #ticks: ScrubberTicks<Config, State>;
-  readonly #steady: SteadySentence;
 
   constructor(context: DiagramContext, session: Session<Config, State>, parts: ViewModelParts<Config, State>) {
     this.#context = context;
     this.#session = session;
     this.#parts = parts;
     this.#ticks = new ScrubberTicks(session);
-    this.#steady = new SteadySentence(context.changes, () => context.ticker.now());
     this.lesson = new Lesson(context, session);
     this.story = new StoryControls(context, session);
     this.menu = menuView(context, session, this.#say.bind(this), parts.runExport);
@@ -297,10 +294,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#say((moment) => this.#session.concept.cards?.(moment) ?? [], []);
   }
   get sentence(): Sentence {
-    const { concept, clock } = this.#session;
-    const exact = this.#say((moment) => concept.sentence(moment), { strong: '', rest: '' });
-    // A script's sentence is the caption of its step.
-    return concept.scripted ? exact : this.#steady.of(exact, clock.running, this.text);
+    return this.#say((moment) => this.#session.concept.sentence(moment), { strong: '', rest: '' });
   }
   get table(): Table {
     const empty = { caption: '', columns: [], rows: [] };
