@@ -89,7 +89,7 @@ export interface Sentence {
   readonly rest: string;
   /** Stays visible under a caption that began at or before `untilMs`, although captions replace the sentence. */
   readonly kept?: { readonly text: string; readonly untilMs: number };
-  /** Stands for the faults and takeovers in it. When it changes, a playing diagram shows the new sentence at once. */
+  /** Stands for the faults and takeovers in it. When it changes, a story with `fault` announces the new sentence. */
   readonly news?: string;
 }
 

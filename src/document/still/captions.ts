@@ -1,5 +1,5 @@
 /** The captions of a diagram, with each `<ds-value>` filled in for the moment shown. */
-import { childrenOf } from '../source/diagram.ts';
+import { childrenOf, sharedEndOf } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { Page } from '../source/page.ts';
 import { readValue } from '../source/values.ts';
@@ -35,6 +35,7 @@ export async function captionsOf(diagram: Diagram, page: Page, hasScenario = tru
     notes,
     textOf: (note, moment) => texts.get(note)!(moment),
     rehearsal: diagram.rehearsal,
+    sharedEndMs: sharedEndOf(diagram, page.prepared, page.diagrams.values()),
   });
 }
 

@@ -44,7 +44,8 @@ export interface Rehearsal<State = unknown> {
   stopsIn(span: Span): number[];
   /** The marks of the captions that have appeared by the end of this span, in order of time. */
   marksIn(span: Span): StripMark[];
-  captionAt(moment: Moment<State>): Caption | null;
+  /** @param sharedEndMs - As in `CaptionTests`. */
+  captionAt(moment: Moment<State>, sharedEndMs?: number): Caption | null;
   /** The texts of the captions from `openMs` up to this moment, in order. */
   captionsUntil(moment: Moment<State>, openMs: number): string[];
 }
@@ -197,10 +198,10 @@ export async function rehearse<Config extends object, State>(
       fromMs <= ownMs && ownMs <= lastMs ? ownMs : at === seen.length - 1 ? lastMs : stillAmong(sightings);
     beats[at] = { ...beats[at]!, stillMs };
   }
-  function captionAt(moment: Moment<State>): Caption | null {
+  function captionAt(moment: Moment<State>, sharedEndMs?: number): Caption | null {
     const current = captionsOf(placed(given, timing));
     const beat = beats.filter(({ fromMs }) => fromMs <= moment.nowUs / 1000).at(-1);
-    return told(current[captionIndex(current, conditions, moment, beat?.first)], moment);
+    return told(current[captionIndex(current, { ...conditions, sharedEndMs }, moment, beat?.first)], moment);
   }
   return {
     beats,

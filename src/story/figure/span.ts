@@ -5,7 +5,7 @@ import type { Scripted } from '../scripted.ts';
 import { hasAutoPace, scenarioOf } from '../settings/resolved-settings.ts';
 import type { ResolvedSettings } from '../settings/resolved-settings.ts';
 import { hasWaits, placedChildren } from '../markup/placed-children.ts';
-import { startOf, storyCaptions } from '../text/story-captions.ts';
+import { endAfter, startOf, storyCaptions } from '../text/story-captions.ts';
 import { onClock } from '../run/timing.ts';
 import type { Timing } from '../run/timing.ts';
 
@@ -25,9 +25,6 @@ export interface Span {
   readonly openMs: number;
   readonly endMs: number;
 }
-
-/** The share of a story that follows an author's late child, to show its effect. */
-const aftermath = 0.25;
 
 /** The built-in figure that `scenario` names, unless reading steps or a challenge tell its run. */
 export const namedFigure = (tag: Tag) => scenarioOf(tag)?.figure;
@@ -55,10 +52,6 @@ export function writtenTime(markup: FigureMarkup, name: 'time' | 'until'): numbe
   if (settings.textOf(name) === null) return undefined;
   return onClock(Number(settings.get(name)), hasAutoPace(markup) ? children.timing?.own : []);
 }
-
-/** The end of a built-in story, or a later one that shows the effect of the author's last child. */
-const endAfter = (endMs: number, lastChildMs: number, lengthMs: number): number =>
-  lastChildMs > endMs ? Math.ceil(lastChildMs + aftermath * lengthMs) : endMs;
 
 /** A story without an end of its own, which its author's captions pace. */
 function pacedSpan(markup: FigureMarkup, lastMs: number): Span {

@@ -33,6 +33,7 @@ import { scenarioOf } from '../settings/resolved-settings.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
 import { keyName, nodeNames, parseNames } from '../text/node-names.ts';
+import { untilOf } from '../text/story-captions.ts';
 import { titlesOf } from '../text/titles.ts';
 import { withoutAbsentNodes } from './absent-nodes.ts';
 import { writtenNotes } from './captions.ts';
@@ -199,7 +200,7 @@ export async function writeSource(
       // With `auto-pace`, a note highlights nothing by default.
       ...((look || (look === '' && !autoPace)) && { look }),
       fromMs: asWritten(note.fromMs),
-      untilMs: asWritten(Math.min(note.untilMs, leftMs)),
+      untilMs: asWritten(Math.min(endMs > (note.lastMs ?? Infinity) ? untilOf(note) : note.untilMs, leftMs)),
       stillMs: note.stillMs && asWritten(note.stillMs),
       beforeEnding: undefined,
     }))

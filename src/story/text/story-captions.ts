@@ -1,9 +1,16 @@
 /** The captions of any story: its own, with the author's notes between them. */
 import type { Scenario, ScenarioNote } from '../../models/kernel/scenario.ts';
 import type { Caption, TimedChildren } from '../markup/timed-children.ts';
-import { movedNote } from '../run/timing.ts';
+import { movedNote, onClock } from '../run/timing.ts';
 
-type Told = Pick<Scenario, 'notes' | 'endMs'>;
+type Told = Pick<Scenario, 'notes' | 'openMs' | 'endMs'>;
+
+/** The share of a story that follows an author's late child, to show its effect. */
+const aftermath = 0.25;
+
+/** The end of a built-in story, or a later one that shows the effect of the author's last child. */
+export const endAfter = (endMs: number, lastChildMs: number, lengthMs: number): number =>
+  lastChildMs > endMs ? Math.ceil(lastChildMs + aftermath * lengthMs) : endMs;
 
 /** When an author's note starts. `0s` means the first caption, and a time that is copied from the clock is rounded. */
 export function startOf({ fromMs }: Caption, builtIn: readonly ScenarioNote[], endMs = Infinity): number {
@@ -16,29 +23,43 @@ export function startOf({ fromMs }: Caption, builtIn: readonly ScenarioNote[], e
   return meant?.fromMs ?? fromMs;
 }
 
-/** In order of time. The text of a built-in one is its string id. */
+/**
+ * In order of time. The text of a built-in one is its string id. A caption ends with its story, because the run may go
+ * on to undo what it says. Only an author's own time or condition keeps a note for longer.
+ */
 export function storyCaptions(
-  { notes = [], endMs: toldUntilMs }: Told = {},
+  { notes = [], openMs = 0, endMs: toldUntilMs }: Told = {},
   { notes: own, timing }: Pick<TimedChildren, 'notes' | 'timing'>,
 ): Caption[] {
   const endMs = toldUntilMs ?? Infinity;
   // In a scenario that only runs, the author's notes tell the story, and the built-in ones fill their gaps.
   const explainsItself = toldUntilMs !== undefined;
-  // The ending stays for as long as it is true, because a late action or a synchronized diagram may keep a story playing.
+  const lastMs = onClock(endMs, timing?.builtIn);
   const builtIn = notes.map((note): Caption => {
     const untilMs = note.untilMs > endMs ? Infinity : note.untilMs;
-    return movedNote({ ...note, untilMs, builtIn: true }, timing?.builtIn);
+    return movedNote({ ...note, untilMs, lastMs, builtIn: true }, timing?.builtIn);
   });
-  const placed = own.map((note): Caption => ({
-    ...(endMs < Infinity && { look: '' }),
-    ...note,
-    fromMs: explainsItself ? startOf(note, builtIn, endMs) : note.fromMs,
-    outlasts: note.untilMs < Infinity || !explainsItself,
-    written: note,
-  }));
+  const placed = own.map((note): Caption => {
+    const fromMs = explainsItself ? startOf(note, builtIn, endMs) : note.fromMs;
+    const outlasts = note.untilMs < Infinity || !explainsItself;
+    const hasLaterTime = note.beforeEnding === undefined && fromMs > lastMs;
+    const hasLastCondition = note.when !== undefined && builtIn.every((each) => each.fromMs <= fromMs);
+    const goesOn = outlasts || hasLaterTime || hasLastCondition;
+    return {
+      ...(endMs < Infinity && { look: '' }),
+      ...note,
+      fromMs,
+      outlasts,
+      lastMs: goesOn ? Infinity : endAfter(lastMs, fromMs, endMs - openMs),
+      written: note,
+    };
+  });
 
   return [...builtIn, ...placed].sort((a, b) => a.fromMs - b.fromMs);
 }
+
+/** The `until` that a caption needs in markup without its story. */
+export const untilOf = ({ untilMs, lastMs = Infinity }: Caption): number => Math.min(untilMs, lastMs + 0.001);
 
 /** The built-in captions of the beat in which a note starts. They are alternatives, and the note replaces them all. */
 function replacedBy({ fromMs }: Caption, captions: readonly Caption[]): Caption[] {

@@ -20,6 +20,12 @@ export interface Cases {
   readonly sizes: readonly string[];
 }
 
+/** The attributes of a tag for each of an element's built-in stories. */
+export async function subjectsOf(slug: string): Promise<string[]> {
+  const cases: Cases | undefined = (await conceptOf(slug)).subjects && (await import(`./cases/${slug}.ts`)).cases;
+  return [...new Set(['', ...(cases?.pairs.map(([first]) => first!) ?? [])])];
+}
+
 export async function openedTag(slug: string, attributes: string): Promise<Diagram> {
   const concept = await conceptOf(slug);
   await concept.loadDependencies?.();

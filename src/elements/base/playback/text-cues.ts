@@ -1,4 +1,5 @@
 /** Finds the frames in which the text must change with the picture. In all others, it is updated a few times a second. */
+import { wholeOf } from '../../../story/text/status.ts';
 import type { Change } from '../changes.ts';
 import type { Session } from './session.ts';
 
@@ -6,7 +7,7 @@ export class TextCues<Config extends object, State> {
   readonly #session: Session<Config, State>;
   /** The simulated time that has been searched for cues. */
   #seenMs = 0;
-  #caption: string | undefined;
+  #line = '';
   /** The type of the last milestone that was a cue. */
   #milestone = '';
 
@@ -14,16 +15,22 @@ export class TextCues<Config extends object, State> {
     this.#session = session;
   }
 
-  /** Whether this change of a playing diagram begins or ends a caption, or has an event that the text may report. */
+  /** Whether this change of a playing diagram brings another caption or status sentence, or has an event that the text may report. */
   isCue(change: Change): boolean {
-    const { nowMs, narration } = this.#session;
+    const { nowMs } = this.#session;
     const fromMs = this.#seenMs;
-    const before = this.#caption;
+    const before = this.#line;
     this.#seenMs = nowMs;
-    this.#caption = narration.caption?.text;
+    this.#line = this.#lineNow;
 
     const hasNews = change === 'events' && this.#hasNews(fromMs, nowMs);
-    return hasNews || this.#caption !== before;
+    return hasNews || this.#line !== before;
+  }
+
+  get #lineNow(): string {
+    const { narration } = this.#session;
+    if (narration.narrated) return '';
+    return narration.caption?.text ?? wholeOf(narration.status ?? { strong: '', rest: '' });
   }
 
   /** A milestone that repeats, as under overload, is no news, and would render the text in every frame. */

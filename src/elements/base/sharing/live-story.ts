@@ -31,6 +31,7 @@ export async function withNarration<Config extends object, State>(
     // A `<ds-value>` in a note shows the value of each frame, not the one that is on screen.
     textOf: (note, moment) => childrenAt(concept.readouts(moment)).notes[notes.indexOf(note)]?.text ?? '',
     rehearsal,
+    sharedEndMs: figure.sharedEndMs,
   });
   return {
     ...source,

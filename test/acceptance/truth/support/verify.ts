@@ -85,6 +85,9 @@ export interface FigurePlay {
   readonly button: number;
 }
 
+/** The id of a string and the values of its placeholders, with ids in place of names. */
+export type Statement = readonly [key: string, values: PhraseValues];
+
 type Networked = { readonly network?: NetworkState<Message> };
 
 const specsOf = ({ settings, scenarios }: AnyConcept): ReadonlyMap<string, SettingSpec> =>
@@ -296,13 +299,24 @@ class Verifier {
 
   /** Plays to an exact time, which need not be that of an event, and checks everything that a reader sees there. */
   lookAt(ms: number): void {
+    this.#playTo(ms);
+    this.#checkMoment();
+    this.#checkPicture();
+  }
+
+  /** Plays to an exact time, and checks the statements of a text that is on screen then, whenever it was written. */
+  readAt(ms: number, statements: readonly Statement[]): void {
+    this.#playTo(ms);
+    const say = this.#listener(null);
+    for (const [key, values] of statements) say(key as never, values);
+  }
+
+  #playTo(ms: number): void {
     const simulation = this.#simulation;
     const untilUs = Math.max(simulation.nowUs, Math.round(ms * 1000));
     while (Math.min(simulation.nextDueUs, (this.#plan[0]?.timeMs ?? Infinity) * 1000) <= untilUs)
       for (const event of this.#step() ?? []) this.#checkEvent(event);
     simulation.runTo(untilUs);
-    this.#checkMoment();
-    this.#checkPicture();
   }
 
   /** Checks that the model accepts every button on offer. Then presses one, which ends a figure's script. */
@@ -547,6 +561,18 @@ export function verifyFigure(concept: AnyConcept, oracle: AnyOracle, play: Figur
     for (const share of [0, 0.02, 0.05, 0.1, 0.2, 0.4]) verifier.lookAt(timeAt(presses.at(-1)! + share));
   });
 }
+
+/** Verifies what was on screen in each frame of a run. Returns the first false statement, or null. */
+export const verifyFrames = (
+  concept: AnyConcept,
+  oracle: AnyOracle,
+  recipe: StagedRecipe,
+  frames: readonly { readonly ms: number; readonly statements: readonly Statement[] }[],
+): Untruth | null =>
+  untruthOf(() => {
+    const verifier = new Verifier(concept, oracle, Number(recipe.seed), { alone: recipe.scenario, recipe });
+    for (const { ms, statements } of frames) verifier.readAt(ms, statements);
+  });
 
 /**
  * Plays a script up to its first event at or after `untilMs`, and returns that moment. Throws on the first false

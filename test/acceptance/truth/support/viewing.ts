@@ -1,7 +1,8 @@
 /** Plays a tag frame by frame, as a reader sees it, and records the line of text under its picture. */
 import { DiagramViewModel } from '../../../../src/elements/base/diagram-view-model.ts';
+import { TextCues } from '../../../../src/elements/base/playback/text-cues.ts';
 import { verbsOf } from '../../../../src/elements/base/ui/controls/action-buttons.ts';
-import { wholeOf } from '../../../../src/story/text/status.ts';
+import { lineOf } from '../../../../src/elements/base/ui/legend-and-facts.ts';
 import { BareDiagram } from '../../../base/bare-diagram.ts';
 import { conceptOf } from '../../../golden.ts';
 
@@ -23,11 +24,13 @@ export class Viewing {
   readonly view;
   /** Called in each frame, with the line that is on screen. */
   onFrame = (_line: Line): void => undefined;
+  readonly #cues;
   #frames = 0;
 
   constructor({ context, session }: BareDiagram<object, unknown>) {
     this.session = session;
     this.view = new DiagramViewModel(context, session, {} as never);
+    this.#cues = new TextCues(session);
   }
 
   /** Opens a tag at the start of its story. */
@@ -37,16 +40,16 @@ export class Viewing {
     return new Viewing(diagram);
   }
 
-  #look(): void {
+  /** During playback, only a cue is sure to render the text, so any other frame keeps the line that is on screen. */
+  #look(isPlaying = false): void {
     const { view, session, lines } = this;
     view.refresh();
-    const { caption, sentence, lesson } = view;
-    const status = lesson.hidesSentence ? '' : lesson.shortensSentence ? sentence.strong : wholeOf(sentence);
-    const text = caption?.text ?? status;
+    const isRendered = this.#cues.isCue('frame') || !isPlaying;
+    const text = isRendered ? lineOf(view) : (lines.at(-1)?.text ?? '');
     const now = this.#frames++ / framesPerSecond;
     if (text !== lines.at(-1)?.text) {
       const actions = session.run.timeline.commands.filter(({ timeUs }) => timeUs <= session.nowMs * 1000).length;
-      lines.push({ text, isCaption: caption !== null, actions, from: now, until: now });
+      lines.push({ text, isCaption: view.caption !== null, actions, from: now, until: now });
     }
     lines.at(-1)!.until = now + 1 / framesPerSecond;
     this.onFrame(lines.at(-1)!);
@@ -55,7 +58,7 @@ export class Viewing {
   #playFrame(lastMs = Infinity): void {
     const { playhead, nowMs, pace } = this.session;
     playhead.advance(Math.min(lastMs, nowMs + Math.max(0.001, pace / framesPerSecond)));
-    this.#look();
+    this.#look(true);
   }
 
   /** Plays to the ending, and rests on it for long enough to read it. */

@@ -15,6 +15,8 @@ export interface FigureState {
   readonly isCaptioned: boolean;
   /** The time that a leader must reach for this diagram's story to be told. */
   readonly lastMs: number;
+  /** Where playback stops in a synchronized group, if it does. */
+  readonly sharedEndMs: number | undefined;
   /** The pace that its captions need at a time. Infinity outside its story. */
   paceAt(ms: number): number;
   /** In a synced group whose stories wait for different times, the slowest pace that one of them needs now. */
