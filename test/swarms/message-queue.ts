@@ -34,7 +34,7 @@ function draw(random: RandomStream): QueueConfig {
       replicaLag: pick(random, [1_500, 5_000]),
       loss: pick(random, [0, 0, 0.02, 0.1]),
     }),
-    groups: parseGroups(pick(random, ['A:1', 'A:3@earliest', 'A:2@earliest,B:1', 'A:3,B:1,C:1@earliest'])),
+    groups: parseGroups(pick(random, ['A:1@latest', 'A:3', 'A:2,B:1@latest', 'A:3@latest,B:1@latest,C:1'])),
     latencyUs,
     jitterUs: pick(random, [0, 0, 5_000, 60_000]),
   };

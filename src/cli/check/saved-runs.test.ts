@@ -35,7 +35,7 @@ describe('a saved run', () => {
     'of 9 MB': [changed({}) + ' '.repeat(9 << 20), /larger than 8 MB/],
     'with 2,001 actions': [JSON.stringify(saved(2001)), /has 2001 actions.*at most 2000/],
     'that is nested too deeply': [changed({ more: JSON.parse('['.repeat(17) + ']'.repeat(17)) }), /16 levels/],
-    'of a newer format': [changed({ formatVersion: 4 }), /format is newer/],
+    'of a newer format': [changed({ formatVersion: 5 }), /format is newer/],
     'with its time in quotes': [changed({ time: '2250' }), /time is "2250", but must be a number/],
     'with an action at a negative time': [changed({ actions: [{ ...action, time: -1 }] }), /actions\[0\]\.time is -1/],
   };

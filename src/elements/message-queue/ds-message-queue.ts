@@ -52,9 +52,10 @@ export class DsMessageQueue
   /** Number of producers. */
   @setting(own) producers!: number;
   /**
-   * Up to 8 consumer groups of up to 16 members, each written as `name:members`. Append `@earliest` or `@latest` (the
-   * default) to set where a group without committed offsets starts. With several groups, a member is named after its
-   * group, as in “billing 2” or “Consumer B2”. Rename it by id, as in `names="g1-1=east, g1-2=west"`.
+   * Up to 8 consumer groups of up to 16 members, each written as `name:members`. A group without committed offsets
+   * starts at the oldest record (`@earliest`). Append `@latest`, which is Kafka's default, to start it at the end of the
+   * log. With several groups, a member is named after its group, as in “billing 2” or “Consumer B2”. Rename it by id,
+   * as in `names="g1-1=east, g1-2=west"`.
    */
   @setting(own) groups!: string;
   /** How a group assigns partitions: in contiguous ranges, in rotation, or by moving as few as possible. */

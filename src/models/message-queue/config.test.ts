@@ -3,13 +3,13 @@ import { parseGroups, queueConfig } from './config.ts';
 
 describe('Message queue settings', () => {
   it('parse group names, sizes and reset policies, skipping malformed items', () => {
-    assert.deepEqual(parseGroups('A:3,B:1 C:0@earliest'), [
-      { name: 'A', members: 3, reset: 'latest' },
+    assert.deepEqual(parseGroups('A:3,B:1@latest C:0@earliest'), [
+      { name: 'A', members: 3, reset: 'earliest' },
       { name: 'B', members: 1, reset: 'latest' },
       { name: 'C', members: 0, reset: 'earliest' },
     ]);
     assert.deepEqual(parseGroups('A, B:, :2, C:x, D:99, E:2@noon, <b>:1, F:2'), [
-      { name: 'F', members: 2, reset: 'latest' },
+      { name: 'F', members: 2, reset: 'earliest' },
     ]);
     assert.deepEqual(
       parseGroups('A:1,A:2').map(({ members }) => members),

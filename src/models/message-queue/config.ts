@@ -15,12 +15,14 @@ export type QueueSettings = GivenSettings;
 const oneOf = <T extends string>(value: unknown, choices: readonly T[]): T =>
   choices.find((choice) => choice === value) ?? choices[0]!;
 
-/** Parses `A:3,B:1,C:1@earliest` as name, member count (0–16) and offset reset policy. Skips malformed items. */
+/**
+ * Parses `A:3,B:1@latest` as name, member count (0–16) and offset reset policy. Skips malformed items. Kafka's default
+ * policy is `latest`, but with it, a crash before the first commit loses records under every delivery guarantee.
+ */
 export function parseGroups(text: string): readonly GroupConfig[] {
   const groups: GroupConfig[] = [];
   for (const item of pieces(text)) {
-    const [, name, members, reset = 'latest'] =
-      /^([\p{L}\p{N}_.-]{1,64}):(\d{1,2})(?:@(earliest|latest))?$/u.exec(item) ?? [];
+    const [, name, members, reset] = /^([\p{L}\p{N}_.-]{1,64}):(\d{1,2})(?:@(earliest|latest))?$/u.exec(item) ?? [];
     if (
       name === undefined ||
       members === undefined ||
@@ -28,7 +30,7 @@ export function parseGroups(text: string): readonly GroupConfig[] {
       groups.some((group) => group.name === name)
     )
       continue;
-    groups.push({ name, members: Number(members), reset: reset === 'earliest' ? 'earliest' : 'latest' });
+    groups.push({ name, members: Number(members), reset: reset === 'latest' ? 'latest' : 'earliest' });
   }
   return groups.slice(0, 8);
 }

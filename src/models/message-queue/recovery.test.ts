@@ -88,7 +88,7 @@ describe('A group without a committed offset', () => {
     new Simulation({ model: messageQueue(), config: queueConfig(settings), seed: 1 });
 
   it('gets no latest offset from a new leader whose high watermark lags (KIP-207)', () => {
-    const run = withDefaults({ delivery: 'exactly-once' });
+    const run = withDefaults({ delivery: 'exactly-once', groups: 'A:3@latest,B:1@latest,C:1' });
     const position = (member: string) => run.state.members.get(member)!.claims.get(1)!.position;
     act(run, 0, drop('g1-2>b1', 'join-group'));
     act(run, 100, { action: 'produce' });
@@ -101,6 +101,16 @@ describe('A group without a committed offset', () => {
     run.runTo(25_000 * ms);
     assert.ok(run.state.groups.get('A')!.committed.get(1)! > 1, 'the group goes on');
     assert.equal(run.state.ledger.duplicates, 0);
+  });
+
+  it('loses nothing by default if it crashes before the first commit, with exactly-once delivery', () => {
+    for (const crashMs of [2500, 3500, 9000]) {
+      const run = withDefaults({ groups: 'billing:2', delivery: 'exactly-once' });
+      act(run, crashMs, { action: 'crash', target: 'g1-1' });
+      run.runTo(40_000 * ms);
+      const { losses, duplicates, processed } = run.state.ledger;
+      assert.deepEqual([losses, duplicates, processed > 20], [0, 0, true], `a crash at ${crashMs} ms`);
+    }
   });
 
   it('skips records when it rejoins at the latest offset, but not at the earliest', () => {

@@ -20,8 +20,8 @@ export const settings = {
   producers: { kind: 'integer', fallback: 2, min: 0, max: 6, change: 'restart' },
   groups: {
     kind: 'string',
-    fallback: 'A:3,B:1,C:1@earliest',
-    length: 256,
+    fallback: 'A:3,B:1,C:1',
+    length: 320,
     change: 'restart',
     alias: 'consumers',
     aliasPrefix: 'A:',

@@ -15,7 +15,7 @@ const on = (action: string, target: string, args = {}): Action => ({ action, tar
 
 /** `b1` coordinates the only member, and `b2` leads its output. */
 function play(actions: readonly Timed[], rules: Rules = queueRules): QueueState {
-  const settings = { delivery: 'exactly-once', groups: 'A:1@earliest', partitions: 1, produceRate: 1, producers: 1 };
+  const settings = { delivery: 'exactly-once', groups: 'A:1', partitions: 1, produceRate: 1, producers: 1 };
   const run = new Simulation({ model: messageQueue(rules), config: queueConfig(settings), seed: 1 });
   for (const [timeMs, action] of actions) {
     run.runTo(timeMs * 1000);

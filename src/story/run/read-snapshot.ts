@@ -1,4 +1,5 @@
 /** Reads a saved run, and only its known keys. Few pages open one, so a diagram loads this on demand. */
+import { pieces } from '../../models/kernel/grammar.ts';
 import type { Plain } from '../../models/kernel/model.ts';
 import { coerceSetting, fallbackOf, wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs, SettingValue } from '../../models/kernel/settings.ts';
@@ -43,10 +44,11 @@ export function readSnapshot(
   base: SettingValues,
   concept: Acting & { readonly model: object },
 ): SavedRun {
-  const value = typeof given === 'string' ? parseJson(given) : given;
-  if (!isRecord(value) || own(value, 'format') !== 'ds-snapshot') throw savedRunError('saved-run.invalid-format');
-  const savedFormat = Number(textOf(own(value, 'formatVersion')));
+  const file = typeof given === 'string' ? parseJson(given) : given;
+  if (!isRecord(file) || own(file, 'format') !== 'ds-snapshot') throw savedRunError('saved-run.invalid-format');
+  const savedFormat = Number(textOf(own(file, 'formatVersion')));
   if (savedFormat > formatVersion) throw savedRunError('saved-run.newer-format');
+  const value = savedFormat < 4 && tag === 'ds-message-queue' ? withGroupsAtLatest(file) : file;
   if (own(value, 'tag') !== tag)
     throw savedRunError('saved-run.wrong-element', {
       other: `<${String(own(value, 'tag')).slice(0, 40)}>`,
@@ -117,6 +119,16 @@ export function readSnapshot(
     revision: Number(textOf(own(value, 'revision'))) || 1,
     skipped,
   };
+}
+
+/** Before version 4, a consumer group started at the latest offset unless it named another. */
+function withGroupsAtLatest(file: { readonly [key: string]: unknown }): typeof file {
+  const spelledOut = (settings: unknown): unknown => {
+    if (!isRecord(settings) || typeof settings['groups'] !== 'string') return settings;
+    const groups = pieces(settings['groups']).map((group) => (group.includes('@') ? group : `${group}@latest`));
+    return { ...settings, groups: groups.join(',') };
+  };
+  return { ...file, config: spelledOut(own(file, 'config')), tagSettings: spelledOut(own(file, 'tagSettings')) };
 }
 
 function differOnlyInComments({ uncommented }: Acting, name: string, one: SettingValue, other?: SettingValue): boolean {

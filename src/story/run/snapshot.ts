@@ -14,7 +14,7 @@ import { base64Url, bytesOfBase64Url } from './base64.ts';
 export interface Snapshot {
   /** Identifies the file format. */
   readonly format: 'ds-snapshot';
-  /** The version of the file format, which is 3. Version 2 lacks `tagActions` and `paused`. A run without one has version 1, which also lacks `tagSettings`. */
+  /** The version of the file format, which is 4. Before that, a consumer group started at `@latest` by default. Version 2 lacks `tagActions` and `paused`. A run without one has version 1, which also lacks `tagSettings`. */
   readonly formatVersion?: number;
   /** The library version that saved the run. */
   readonly version: string;
@@ -46,7 +46,7 @@ export interface Snapshot {
   readonly violation?: { readonly guarantee: string; readonly time: number };
 }
 
-export const formatVersion = 3;
+export const formatVersion = 4;
 
 /** The most characters of JSON in a permalink, and in a file. */
 const longestLink = 65_536;

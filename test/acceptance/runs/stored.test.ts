@@ -13,13 +13,17 @@ import { useIdleObservers } from '../../base/bare-diagram.ts';
 import { sourceOf } from '../guide/page.ts';
 import { opened } from '../play/experiments.ts';
 
-type Link = Record<'build' | 'slug' | 'attributes' | 'opensAs' | 'permalink', string>;
+type Link = Record<'build' | 'slug' | 'attributes' | 'opensAs' | 'permalink', string> & { migrated?: object };
 
 const links = JSON.parse(await sourceOf('../test/fixtures/stored-runs.json')) as Link[];
 const oldPost = await sourceOf('../tools/hosts/wordpress-old-post.txt');
 
-/** Opens a saved run on a tag, and checks that it has all its settings and actions. */
-async function restored(slug: string, attributes: string, text: string) {
+/**
+ * Opens a saved run on a tag, and checks that it has all its settings and actions.
+ *
+ * @param migrated - The settings that are now spelled differently.
+ */
+async function restored(slug: string, attributes: string, text: string, migrated = {}) {
   const stored = JSON.parse(text) as Snapshot;
   const session = await opened(slug, attributes);
   const { specs, values, mode } = session.settings;
@@ -28,12 +32,13 @@ async function restored(slug: string, attributes: string, text: string) {
   await session.playhead.seeking.arrived();
 
   const { run, concept } = session;
-  assert.deepEqual([saved.skipped, saved.savedTag?.settings, run.nowMs], [[], stored.tagSettings, stored.time]);
+  const tagSettings = stored.tagSettings && { ...stored.tagSettings, ...migrated };
+  assert.deepEqual([saved.skipped, saved.savedTag?.settings, run.nowMs], [[], tagSettings, stored.time]);
   assert.deepEqual(
     run.actions.map(({ action, timeMs }) => [action, timeMs]),
     stored.actions.map(({ action, time }) => [action, time]),
   );
-  for (const [name, value] of Object.entries(stored.config))
+  for (const [name, value] of Object.entries({ ...stored.config, ...migrated }))
     assert.equal(String(run.recipe.settings[name]), value === 'never' ? 'Infinity' : String(value), name);
   // A run from earlier rules may end differently, and then gets a note that says so.
   const isSame = run.timeline.hash() === stored.hash;
@@ -62,9 +67,19 @@ describe('a stored run', () => {
     assert.equal(session.scenario?.notes?.[0]?.untilMs, 600);
   });
 
-  for (const { build, slug, attributes, opensAs, permalink } of links)
+  it('opens from a file of ecc3b174, with its consumer group at the latest offset', async () => {
+    const session = await restored(
+      'message-queue',
+      '',
+      '{"format":"ds-snapshot","formatVersion":3,"version":"0.1.0","revision":6,"tag":"ds-message-queue","tagSettings":{"delivery":"exactly-once","groups":"billing:2, audit:1@earliest","scenario":"none"},"config":{"fault":"","mode":"stream","topic":"orders","brokers":3,"partitions":3,"replicationFactor":3,"minInsyncReplicas":2,"acks":"all","delivery":"exactly-once","producers":2,"groups":"billing:2, audit:1@earliest","assignor":"range","partitioner":"round-robin","produceRate":4,"processTime":300,"commit":"","autoCommitInterval":5000,"retention":60000,"compaction":false,"sessionTimeout":10000,"brokerSession":3000,"replicaLag":5000,"uncleanElection":false,"visibilityTimeout":-1,"maxDeliveries":5,"prefetch":1,"receive":"push","latency":250,"jitter":0,"loss":0},"seed":"1","scenario":"none","actions":[{"time":3500,"action":"crash","target":"g1-1","by":"user"}],"time":20000,"branch":"b0","hash":"b0232b896b476c0e"}',
+      { groups: 'billing:2@latest,audit:1@earliest' },
+    );
+    assert.equal(session.run.timeline.hash(), 'b0232b896b476c0e');
+  });
+
+  for (const { build, slug, attributes, opensAs, permalink, migrated } of links)
     it(`opens from a permalink of ${build} as ${opensAs} on <ds-${slug} ${attributes}>`, async () => {
-      const session = await restored(slug, attributes, recipeInAddress(permalink, 'a')!);
+      const session = await restored(slug, attributes, recipeInAddress(permalink, 'a')!, migrated);
       assert.equal(session.run.recipe.scenario, opensAs);
       if (opensAs === 'default') return;
 

@@ -184,7 +184,7 @@ describe('a diagram that travels', () => {
     const saved = (
       await opened('<ds-raft-cluster paused theme="dark" names="A, B, C" label="Saved"></ds-raft-cluster>')
     ).snapshot();
-    assert.deepEqual([saved.formatVersion, saved.tagSettings], [3, { names: 'A,B,C', label: 'Saved' }]);
+    assert.deepEqual([saved.formatVersion, saved.tagSettings], [4, { names: 'A,B,C', label: 'Saved' }]);
     serve(JSON.stringify({ ...saved, tagSettings: { ...saved.tagSettings, sync: 'other', speed: 'fast', hide: {} } }));
 
     const figure = await opened('<ds-raft-cluster paused view="2d" src="run.json" label="Own"></ds-raft-cluster>');

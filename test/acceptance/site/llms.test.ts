@@ -40,7 +40,7 @@ describe('llms.txt', () => {
 
   it('gives defaults and ranges, and warns of what is there unasked', () => {
     const queue = sectionOf('ds-message-queue');
-    assert.match(queue, /^- There unless you change it: .*groups="A:3,B:1,C:1@earliest"/m);
+    assert.match(queue, /^- There unless you change it: .*groups="A:3,B:1,C:1"/m);
     assert.ok(queue.includes('- broker-session="3s" (500ms..1h): '));
     assert.match(sectionOf('ds-node'), /^- replicas \(0\.\.64\): .* Default: service 2, /m);
     assert.ok(sectionOf('ds-network-partition').includes('- partition-at="never" '));

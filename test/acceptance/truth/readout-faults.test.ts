@@ -225,7 +225,7 @@ describe('a partitioned network', () => {
 
 describe('a stream that leaves exactly-once', () => {
   it('counts no duplicate when a transaction shows the first effects of expired records', async () => {
-    const slow = { groups: 'A:1', partitions: '1', retention: '1000', processTime: '1000', produceRate: '4' };
+    const slow = { groups: 'A:1@latest', partitions: '1', retention: '1000', processTime: '1000', produceRate: '4' };
     const { readouts } = await play('message-queue', {
       settings: { ...slow, delivery: 'exactly-once', latency: '250', jitter: '0' },
       actions: [at(8500, 'set-delivery', 'at-least-once')],

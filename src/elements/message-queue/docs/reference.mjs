@@ -49,11 +49,11 @@ export const pictures = {
   },
   offsets: {
     description: 'A log keeps its records, and a consumer’s offset says how far it has read and how far it lags.',
-    markup: `<ds-message-queue picture="offsets" scenario="none" ${log} producers="1" groups="A:1@earliest" process-time="600ms" time="12s"></ds-message-queue>`,
+    markup: `<ds-message-queue picture="offsets" scenario="none" ${log} producers="1" groups="A:1" process-time="600ms" time="12s"></ds-message-queue>`,
   },
   replay: {
     description: 'Each group has its own offset, so one can read the log again without affecting the other.',
-    markup: `<ds-message-queue picture="replay" scenario="none" ${log} groups="A:1@earliest,B:1@earliest" produce-rate="0" time="6200ms">
+    markup: `<ds-message-queue picture="replay" scenario="none" ${log} groups="A:1,B:1" produce-rate="0" time="6200ms">
   <ds-at time="1s" do="produce; produce; produce"></ds-at>
   <ds-at time="6s" do="seek-offset group=B offset=0"></ds-at>
 </ds-message-queue>`,
@@ -69,7 +69,7 @@ export const pictures = {
   },
   delivery: {
     description: 'A crash loses or repeats a record, depending on when its offset is committed.',
-    markup: `<ds-message-queue picture="delivery" scenario="none" ${log} groups="A:1@earliest" delivery="at-most-once" produce-rate="0" process-time="1s" time="5s">
+    markup: `<ds-message-queue picture="delivery" scenario="none" ${log} groups="A:1" delivery="at-most-once" produce-rate="0" process-time="1s" time="5s">
   <ds-at time="2s" do="produce; produce"></ds-at>
   <ds-at time="4600ms" do="crash g1-1"></ds-at>
 </ds-message-queue>`,
@@ -77,7 +77,7 @@ export const pictures = {
   transaction: {
     description:
       'A consumer commits its results and its offset in one transaction, so `read_committed` consumers see each result exactly once.',
-    markup: `<ds-message-queue picture="transaction" scenario="none" ${log} groups="A:1@earliest" delivery="exactly-once" produce-rate="0" time="8s">
+    markup: `<ds-message-queue picture="transaction" scenario="none" ${log} groups="A:1" delivery="exactly-once" produce-rate="0" time="8s">
   <ds-at time="100ms" do="produce; produce"></ds-at>
 </ds-message-queue>`,
   },

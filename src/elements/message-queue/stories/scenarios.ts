@@ -101,11 +101,11 @@ export const queueScenarios = scenariosByName({
       processTime: 400,
     },
     actions: [
-      { timeMs: 8600, action: 'crash', target: 'g1-1' },
-      { timeMs: 9600, action: 'recover', target: 'g1-1' },
+      { timeMs: 8400, action: 'crash', target: 'g1-1' },
+      { timeMs: 9400, action: 'recover', target: 'g1-1' },
     ],
     stillMs: 15_200,
-    notes: [note(3000, 8600, 'transaction'), note(8600, 14_500, 'open'), note(14_900, 21_000, 'once')],
+    notes: [note(3000, 8400, 'transaction'), note(8400, 14_500, 'open'), note(14_900, 21_000, 'once')],
   },
   // A leader fails, and an in-sync follower takes over with every committed record.
   'broker-failure': {

@@ -552,7 +552,7 @@ export const oracle: Oracle<QueueState, Ledger> = {
     { settings: { retention: '1s', partitions: '1', groups: 'A:1' }, actions: [], untilMs: 6000, everyMs: 500 },
   ],
   settings: {
-    groups: ['A:1', 'A:2,B:1', 'A:3,B:1,C:1@earliest'],
+    groups: ['A:1', 'A:2@latest,B:1', 'A:3,B:1@latest,C:1'],
     topic: ['orders'],
     commit: ['before', 'after', 'auto'],
   },
