@@ -62,7 +62,8 @@ export async function runCommand(given: readonly string[], machine: Machine): Pr
     }
     const { importProtocols } = await import('./imports.ts');
     await importProtocols(args.all('import'), machine);
-    return (await execute(args, machine)) ? 0 : 1;
+    const { withUrlRoots } = await import('./assets/site.ts');
+    return (await execute(args, withUrlRoots(args.operands, machine))) ? 0 : 1;
   } catch (error) {
     machine.progress('');
     machine.complain(error instanceof UsageError ? `ds-elements: ${error.message}\n\n${usage}` : reasonOf(error));

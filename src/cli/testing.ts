@@ -52,6 +52,9 @@ export class FakeMachine implements Machine {
     this.files = new Map(
       Object.entries(files).map(([name, content]) => [name, typeof content === 'string' ? bytes(content) : content]),
     );
+    // The commands copy a machine to add to it, which keeps only its own properties.
+    for (const name of Object.getOwnPropertyNames(FakeMachine.prototype) as 'read'[])
+      this[name] = this[name].bind(this);
   }
 
   read(path: string): Promise<Uint8Array> {

@@ -50,8 +50,11 @@ describe('ds-elements build', () => {
       }
     ).imports;
 
+  const build = (source: string, out: string, ...options: string[]): Promise<string> =>
+    run('build', source, '--out', `${space.root}/${out}`, ...options);
+
   /** Runs in the workspace, as the current folder. Returns the exit code and the output. */
-  async function build(source: string, out: string, ...options: string[]): Promise<string> {
+  async function run(command: string, source: string, ...options: string[]): Promise<string> {
     const real = await space.machine.host();
     const readPackage = async (path: string) => {
       if (!path.startsWith('cdn/')) return real.readPackage(path.replace('dist/', 'src/'));
@@ -63,7 +66,7 @@ describe('ds-elements build', () => {
       packageStamp: async () => stamp,
       inspect: (path: string) => real.inspect(path === '.' ? space.root : path),
     };
-    const code = await runCommand(['build', `${space.root}/${source}`, '--out', `${space.root}/${out}`, ...options], {
+    const code = await runCommand([command, `${space.root}/${source}`, ...options], {
       ...space.machine,
       host: () => Promise.resolve(host),
       progress: (line) => void drawn.push(...(/^Building .*\/(.+)/.exec(line)?.slice(1) ?? [])),
@@ -234,6 +237,25 @@ describe('ds-elements build', () => {
         }
       });
 
+    it('checks and draws the same file in every command, if its URL starts with a slash', async () => {
+      write({ 'posts/a.md': diagram('/trace.json') });
+      assert.match(await run('check', 'posts'), /^1.*src="\/trace.json"/s);
+      assert.match(await build('posts', 'site'), /^1.*src="\/trace.json".* root is taken to be/s);
+
+      // Each of these files comes before the previous one.
+      for (const [folder, serviceName] of Object.entries({ 'static/': 'third', './': 'second', 'posts/': 'first' })) {
+        write({
+          [`${folder}trace.json`]: JSON.stringify([{ ...JSON.parse(trace)[0], localEndpoint: { serviceName } }]),
+        });
+        assert.match(await run('check', 'posts'), /^0/);
+        assert.match(await run('image', 'posts/a.md', '--out', `${space.root}/a.svg`), /^0/);
+        assert.match(await build('posts', 'site'), /^0/);
+        const copy = /<ds-observability src="([^"]+)"/.exec(read('site/index.html'))![1]!;
+        for (const path of ['a.svg', 'site/index.still-1.svg', `site/${copy}`])
+          assert.ok(read(path).includes(serviceName), path);
+      }
+    });
+
     it('reduces it for the links and frames of other posts, but not a file that is only a download', async () => {
       write({
         'posts/a.md': '[Trace](trace.json) [Copy](copy.json)\n\n<iframe src="trace.json"></iframe>',
@@ -260,7 +282,7 @@ describe('ds-elements build', () => {
 
     it('writes nothing if it cannot be reduced', async () => {
       write({ 'a.md': diagram('/trace.json'), 'trace.json': '{"secret":1}' });
-      assert.match(await build('a.md', 'site'), /^1 [^]*trace\.json: not OTLP[^]*not written/);
+      assert.match(await build('a.md', 'site'), /^1 [^]*trace\.json": not OTLP[^]*not written/);
     });
 
     it('builds the same page again from the file that it published', async () => {

@@ -101,18 +101,9 @@ export class Linker {
     this.problems.push({ name, line: lineOf(url, source), text, ...(isNote && { isNote }) });
   }
 
-  /** A URL that starts with a slash refers to the posts' folder, or else to the current one. */
-  async #pathOf(url: string, from: Referrer): Promise<string> {
-    const { sources } = this.#build;
-    const path = pathOf(url, from.path);
-    if (!url.startsWith('/')) return path;
-    const beside = pathOf(`./${path}`, sources.base);
-    return sources.postAt(beside) || (await sources.folder.find(beside)) ? beside : path;
-  }
-
   async #follow(url: string, use: Use, from: Referrer): Promise<string> {
     const { sources, target, remoteImages } = this.#build;
-    const path = await this.#pathOf(url, from);
+    const path = await sources.pathOf(url, from.path);
     if (use === 'module' && (isLocal(url) || libraryPathOf(url))) return this.#addModule(url, path, from);
     const isKept = use === 'link' || (use === 'image' && remoteImages === 'keep');
     if (isRemote(url) && !isKept && target.isOneFile) {

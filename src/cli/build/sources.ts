@@ -2,7 +2,10 @@
 import { UsageError } from '../arguments.ts';
 import { documentOf, sourceOf } from '../../document/article/document.ts';
 import type { PostDocument } from '../../document/article/document.ts';
-import { Folder, isPublic } from '../assets/folder.ts';
+import { Folder } from '../assets/folder.ts';
+import { pathOf } from '../assets/references.ts';
+import { siteOf, urlRootsOf, withSlash } from '../assets/site.ts';
+import type { SiteFolders } from '../assets/site.ts';
 import { expandPatterns, isSkipped, mermaidOptIn } from '../find-pages.ts';
 import type { Host } from '../host.ts';
 import { inContext } from '../../document/errors.ts';
@@ -29,9 +32,6 @@ interface Found {
   readonly isListed: boolean;
 }
 
-const withSlash = (folder: string): string => folder.replace(/\/?$/, '/');
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
-
 export class Sources {
   /** The files that posts may use: the current folder if the posts are in it, and otherwise theirs. */
   readonly folder: Folder;
@@ -42,12 +42,27 @@ export class Sources {
   readonly used = new Set<string>();
   /** The absolute path of every file that a diagram reads a trace from. */
   readonly traces = new Set<string>();
+  readonly #urlRoots: readonly string[];
   readonly #withheld: Withheld;
 
-  constructor(folder: Folder, base: string, withheld: Withheld) {
-    this.folder = folder;
-    this.base = base;
-    this.#withheld = withheld;
+  constructor(site: SiteFolders, machine: Machine, host: Host) {
+    const { current, common, root } = site;
+    this.folder = new Folder(root.replace(/(?<=.)\/$/, ''), machine, host);
+    this.base = this.pathTo(common);
+    this.#urlRoots = urlRootsOf(site).map((each) => this.pathTo(each));
+    this.#withheld = new Withheld(machine, current, common, Date.now());
+  }
+
+  /** The path of the file or post that a local URL in the file `from` names, whether or not it exists. */
+  async pathOf(url: string, from: string): Promise<string> {
+    const path = pathOf(url, from);
+    if (!url.startsWith('/')) return path;
+
+    for (const root of this.#urlRoots) {
+      const inside = pathOf(`./${path}`, root);
+      if (this.postAt(inside) || (await this.folder.find(inside))) return inside;
+    }
+    return path;
   }
 
   /** Undefined if the page may be published. A symbolic link is judged in its own place, and in that of its target. */
@@ -125,9 +140,8 @@ function placesOf(paths: readonly string[]): string[] {
   });
 }
 
-async function locate(operands: readonly string[], host: Host): Promise<{ found: Found[]; common: string }> {
+async function locate(operands: readonly string[], host: Host): Promise<Found[]> {
   const found: Found[] = [];
-  let common: string | undefined;
   for (const name of operands) {
     const entry = await host.inspect(name);
     if (!entry) throw new Error(`${name}: cannot be read: ${(await host.whyUnreadable(name)) ?? 'it is not a file'}`);
@@ -135,10 +149,8 @@ async function locate(operands: readonly string[], host: Host): Promise<{ found:
       throw new UsageError(`${name}: only Markdown, HTML and Mermaid (.mmd) files can be built`);
     if (entry.isFolder) found.push(...(await listPages(name, entry.path, host, new Set([entry.path]))));
     else found.push({ name, absolute: entry.path, isListed: false });
-    const own = entry.isFolder ? withSlash(entry.path) : folderOf(entry.path);
-    for (common ??= own; !own.startsWith(common);) common = folderOf(common.slice(0, -1));
   }
-  return { found: [...new Map(found.map((each) => [each.absolute, each])).values()], common: common! };
+  return [...new Map(found.map((each) => [each.absolute, each])).values()];
 }
 
 /** Also finds the traces, even those of drafts. A Markdown file that holds another post's trace is not a post. */
@@ -148,7 +160,7 @@ async function readPosts(found: readonly Found[], sources: Sources, machine: Mac
     const path = sources.pathTo(absolute);
     const source = await inContext(`${name}: cannot be read`, async () => sourceOf(await sources.folder.read(path)));
     const post = { name, path, source, ...documentOf(path, source) };
-    const traces = await tracesOf(post, sources.folder, sources.base);
+    const traces = await tracesOf(post, sources);
     for (const trace of traces) sources.traces.add(trace);
     read.push({ post, isListed, traces, file: (await sources.folder.find(path))!.path });
   }
@@ -157,14 +169,6 @@ async function readPosts(found: readonly Found[], sources: Sources, machine: Mac
     if (isTrace) machine.complain(`${post.name}: note: skipped, because it is the trace of a diagram`);
     return !isTrace;
   });
-}
-
-async function openSources(common: string, machine: Machine): Promise<Sources> {
-  const host = await machine.host();
-  const current = withSlash((await host.inspect('.'))?.path ?? common);
-  const root = common.startsWith(current) && isPublic(common.slice(current.length)) ? current : common;
-  const folder = new Folder(root.replace(/(?<=.)\/$/, ''), machine, host);
-  return new Sources(folder, common.slice(root.length), new Withheld(machine, current, common, Date.now()));
 }
 
 /**
@@ -176,8 +180,9 @@ async function openSources(common: string, machine: Machine): Promise<Sources> {
  */
 export async function findSources(typed: readonly string[], isOneFile: boolean, machine: Machine): Promise<Sources> {
   const operands = await expandPatterns(typed, machine);
-  const { found, common } = await locate(operands, await machine.host());
-  const sources = await openSources(common, machine);
+  const host = await machine.host();
+  const found = await locate(operands, host);
+  const sources = new Sources(await siteOf(operands, machine), machine, host);
   const posts: Omit<Post, 'place'>[] = [];
   for (const { post, isListed } of await readPosts(found, sources, machine)) {
     const { name, path, source } = post;

@@ -16,6 +16,7 @@ import type { Background } from '../host.ts';
 import { importProtocols } from '../imports.ts';
 import { importedConcepts } from '../../document/source/imported-concepts.ts';
 import { inContext, reasonOf } from '../../document/errors.ts';
+import { withUrlRoots } from '../assets/site.ts';
 import type { Machine } from '../machine.ts';
 import { oneLine, readPage } from '../../document/source/page.ts';
 import { chooseFigure, preflight } from '../pages.ts';
@@ -40,7 +41,7 @@ let workerPlan: Promise<Plan> | undefined;
 export async function searchBatch({ path, id, imports, options, index }: Job, machine: Machine): Promise<Reply> {
   const prepare = async (): Promise<Plan> => {
     await importProtocols(imports, machine);
-    const page = await readPage(path, machine, { only: id });
+    const page = await readPage(path, withUrlRoots([path], machine), { only: id });
     return prepareSearch(page.diagrams.get(chooseFigure(page, page.figures, id))!.story, options);
   };
   try {

@@ -103,7 +103,7 @@ describe('ds-elements poster', () => {
       ],
       ['<ds-hash-ring scenario="nope"></ds-hash-ring>', /<ds-hash-ring> scenario="nope" is not one of /],
       ['<ds-hash-ring src="gone.json"></ds-hash-ring>', /<ds-hash-ring> src="gone\.json": no such file or directory/],
-      ['<ds-hash-ring src="https://example.org/run.json"></ds-hash-ring>', /only paths relative to the page/],
+      ['<ds-hash-ring src="https://example.org/run.json"></ds-hash-ring>', /only files of this site/],
       [
         '<ds-hash-ring>\n<ds-raft-cluster></ds-raft-cluster></ds-hash-ring>',
         /^p\.html:2: <ds-raft-cluster> is not shown inside a diagram/,

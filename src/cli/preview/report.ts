@@ -51,6 +51,7 @@ export async function reportOn({ root, page: path, imports = [] }: Job, machine:
     // Paths in a folder use `/` on Windows too.
     beside: (file, path) => machine.beside(file, path).replaceAll('\\', '/'),
     read: (file) => folder.read(file),
+    urlRoots: async () => [''],
   };
   try {
     await importProtocols(imports, machine);

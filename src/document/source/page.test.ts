@@ -46,15 +46,13 @@ describe('reading a page', () => {
   it('looks for a recording beside the page, and leaves one on a server to the browser', async () => {
     const paths: string[] = [];
     const machine = new FakeMachine({
-      'posts/a.html': [ring('src="caf%C3%A9 100%.json?v=2"'), ring('src="/run.json"')].join('\n'),
+      'posts/a.html': [ring('src="caf%C3%A9 100%.json?v=2"'), ring('src="//cdn/run.json"')].join('\n'),
     });
     const files = { beside: machine.beside, read: (path: string) => (paths.push(path), machine.read(path)) };
     const { diagrams, problems, remote } = await readPage('posts/a.html', files);
     assert.deepEqual([paths, diagrams.size], [['posts/a.html', 'posts/café 100%.json'], 0]);
     assert.match(linesOf(problems).join('\n'), /^1: <ds-hash-ring> src="caf.*no such file or directory$/);
-    assert.deepEqual(linesOf(remote), [
-      '2: <ds-hash-ring> src="/run.json": only paths relative to the page can be read',
-    ]);
+    assert.deepEqual(linesOf(remote), ['2: <ds-hash-ring> src="//cdn/run.json": only files of this site can be read']);
   });
 
   it('plays a recording in place of the markup’s story, and opens it at its time', async () => {

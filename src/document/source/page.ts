@@ -13,7 +13,7 @@ import { decode } from './encoding.ts';
 import { importedConcepts } from './imported-concepts.ts';
 import { linkedFigures } from './linked-figures.ts';
 import { ownTags } from './custom-diagrams.ts';
-import { inContext } from '../errors.ts';
+import { inContext, reasonOf } from '../errors.ts';
 import { directionOf, readFrontMatter } from '../article/front-matter.ts';
 import { frontMatter, readMarkdown } from './markdown.ts';
 import type { Markup } from './markdown.ts';
@@ -27,6 +27,8 @@ export interface Files {
   read(path: string): Promise<Uint8Array>;
   /** Resolves a path against the folder of a file. */
   beside(file: string, path: string): string;
+  /** The folders in which a URL that starts with a slash is looked up, in order. Without them, only a browser can. */
+  urlRoots?(): Promise<readonly string[]>;
 }
 
 export interface Page extends Found, Markup {
@@ -80,6 +82,22 @@ const pathOf = (url: string): string =>
       new TextDecoder().decode(Uint8Array.from(escapes.split('%').slice(1), (hex) => parseInt(hex, 16))),
     );
 
+/** Reads the file that a URL in a page names. */
+async function readUrl(url: string, page: string, files: Files): Promise<Uint8Array> {
+  if (!url.startsWith('/')) return files.read(files.beside(page, pathOf(url)));
+
+  const roots = await files.urlRoots!();
+  let reason = '';
+  for (const root of roots)
+    try {
+      return await files.read(root + pathOf(url).slice(1));
+    } catch (error) {
+      reason ||= reasonOf(error);
+    }
+  const advice = `. The site's root is taken to be ${roots.join(' or ')}. If it is another folder, run the command there`;
+  throw new Error(reason + (roots.length > 1 ? advice : ''));
+}
+
 export interface Reading {
   readonly around?: Around | undefined;
   /** The id or position of the only diagram that is needed. Those that have no link to it are not opened. */
@@ -113,12 +131,11 @@ export async function readPage(path: string, files: Files, reading: Reading = {}
   for (const each of prepared) {
     const url = String(each.settings.get('src'));
     const src = `src="${excerpt(url)}"`;
-    if (/^([a-z][a-z0-9+.-]*:|\/)/i.test(url)) {
-      remote.push(problemOn(each.figure, `${src}: only paths relative to the page can be read`));
+    if (/^([a-z][a-z0-9+.-]*:|\/\/)/i.test(url) || (url.startsWith('/') && !files.urlRoots)) {
+      remote.push(problemOn(each.figure, `${src}: only files of this site can be read`));
       continue;
     }
-    const openFile = async () =>
-      openStory(each, prepared, decode(await files.read(files.beside(path, pathOf(url)))), plays);
+    const openFile = async () => openStory(each, prepared, decode(await readUrl(url, path, files)), plays);
     try {
       diagrams.set(each.figure, await (url === '' ? openStory(each, prepared, null, plays) : inContext(src, openFile)));
     } catch (error) {

@@ -10,7 +10,7 @@ const rewordings: readonly (readonly [RegExp, string])[] = [
   [/^No effect: .* has no action (\S+)\. Did you mean do="([^"]+)"\?$/, 'Unknown action “$1”. Did you mean “$2”?'],
   [/\. List them with ds-elements attempts/, ''],
   [/To run its code, add --import .*/, 'The editor runs no scripts, so check it with the command-line tool'],
-  [/only paths relative to the page can be read$/, noFiles],
+  [/only files of this site can be read$/, noFiles],
   [/To edit the story, run: ds-elements new \S+$/, 'To edit the story, choose “Write out the story” in Words.'],
   [/ds-elements run lists its captions/, 'the Words panel lists its captions'],
   [/unless ds-elements poster or build labels/, 'unless the command-line tool labels'],
