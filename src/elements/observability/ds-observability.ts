@@ -23,6 +23,8 @@ import type { readouts } from './observability.words.ts';
  *
  * Real traces are read by these rules:
  *
+ * - An arrow leads from one service to another if a span of the first is the parent of a span of the second. A service
+ *   can have several callers or none, and calls can form a cycle.
  * - The root span decides whether a request failed, and how long it took. Successful retries and background work are
  *   not blamed. Background work is a span with a `FOLLOWS_FROM` reference, the consumer of a producer's message, or a
  *   span that ends well after a caller that succeeded.

@@ -2,7 +2,7 @@
 import type { Action, Command } from '../../models/kernel/model.ts';
 import { windowUs } from '../../models/observability/alerts.ts';
 import { collectorId } from '../../models/observability/state.ts';
-import { queuedBatches } from '../../models/observability/views.ts';
+import { callsOf, queuedBatches } from '../../models/observability/views.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { isRepair } from '../../story/own-write.ts';
 import { fullerPicture } from '../../story/picture/fuller-picture.ts';
@@ -14,7 +14,6 @@ import type { ObservingMoment } from './observability.types.ts';
 import { countedWords, faultSentence, keptLately, sentence, showsTraces, slowestSpan } from './observability.words.ts';
 import { pictures } from './pictures/index.ts';
 import { isSevered } from '../../models/kernel/network-state.ts';
-import { callerOf } from '../../models/observability/topology.ts';
 import { idsOf, namesOf } from '../../story/text/faults-in-force.ts';
 
 export function freePlay(moment: ObservingMoment): readonly Action[] {
@@ -65,8 +64,7 @@ function slowdownWords(moment: ObservingMoment): string | undefined {
 function blockedWords(moment: ObservingMoment): string | undefined {
   const { state, text } = moment;
   const blocked = [...state.services.values()].filter(
-    ({ id, number, up, frozen }) =>
-      !up || frozen || (number > 1 && isSevered(state, `s${callerOf(number, state.callers)}`, id)),
+    ({ id, up, frozen }) => !up || frozen || callsOf(state).some((call) => call[1] === id && isSevered(state, ...call)),
   );
   return blocked[0] && text('observability.now.blocked', namesOf(moment, idsOf(blocked)));
 }

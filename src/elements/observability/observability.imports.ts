@@ -3,27 +3,36 @@ import { hasArrows } from '../../models/kernel/call-tree.ts';
 import type { Plain } from '../../models/kernel/model.ts';
 import type { ReadSpan, Recording } from '../../models/observability/reader.ts';
 import { readLimits, readTraces, UnreadableTrace } from '../../models/observability/reader.ts';
+import { callsIn } from '../../models/observability/span-tree.ts';
+import { depthOf } from '../../models/observability/topology.ts';
 import { nestingDepth } from '../../story/run/recorded-run.ts';
 import { firstPicture } from './observability.first-picture.ts';
 
 /** In `services`, a comma or an arrow would split a recorded name. */
 const listable = (name: string): string => name.replace(hasArrows(name) ? /[^\p{L}\d._/-]+/gu : /,/g, ' ');
 
-/** Infers each service's caller from its first cross-service parent span, defaulting to the entry service. */
+/** Puts each service after all of its callers, except in a cycle. The first stays first, because the metrics are its own. */
+function inCallOrder({ services, spans }: Recording): Recording {
+  const ordered = services.slice(0, 1);
+  const waitsFor = (service: string) =>
+    callsIn(spans).filter(([from, to]) => to === service && !ordered.includes(from));
+  while (ordered.length < services.length) {
+    const rest = services.filter((service) => !ordered.includes(service));
+    ordered.push(rest.find((service) => waitsFor(service).length === 0) ?? rest[0]!);
+  }
+  return { services: ordered, spans };
+}
+
+/** Places each service behind the deepest of its earlier callers, so that most calls run from left to right. */
 function callersIn({ services, spans }: Recording): readonly number[] {
-  const byId = new Map(spans.map((span) => [`${span.traceId} ${span.spanId}`, span]));
-  return services.map((service, at) => {
-    if (at === 0) return 0;
-    for (const span of spans) {
-      const parent =
-        span.service === service && span.parentSpanId !== null
-          ? byId.get(`${span.traceId} ${span.parentSpanId}`)
-          : undefined;
-      const caller = parent === undefined ? -1 : services.indexOf(parent.service);
-      if (caller >= 0 && caller < at) return caller + 1;
-    }
-    return 1;
-  });
+  const callers: number[] = [];
+  for (const service of services) {
+    const earlier = callsIn(spans)
+      .flatMap(([from, to]) => (to === service ? services.indexOf(from) + 1 : []))
+      .filter((number) => number <= callers.length);
+    callers.push(earlier.sort((a, b) => depthOf(b, callers) - depthOf(a, callers))[0] ?? 0);
+  }
+  return callers;
 }
 
 const rowOf = (
@@ -63,11 +72,8 @@ function pacesOf({ spans }: Recording, usual: number): readonly Plain[] {
 export function snapshotOf(text: string): unknown {
   if (nestingDepth(text) > readLimits.depth)
     throw new UnreadableTrace(`the data is nested more than ${readLimits.depth} levels deep`);
-  const recording = readTraces(text);
-  // The model needs at least two services.
-  const alone = recording.services.length === 1;
-  const names = [...recording.services.map((name) => listable(name).slice(0, 64)), ...(alone ? ['–'] : [])];
-  const callers = [...callersIn(recording), ...(alone ? [1] : [])];
+  const recording = inCallOrder(readTraces(text));
+  const names = recording.services.map((name) => listable(name).slice(0, 64));
   return {
     format: 'ds-snapshot',
     tag: 'ds-observability',
@@ -81,7 +87,7 @@ export function snapshotOf(text: string): unknown {
         time: 0,
         action: 'replay',
         by: 'scenario',
-        args: { callers, spans: recording.spans.map((span) => rowOf(recording, span)) },
+        args: { callers: callersIn(recording), spans: recording.spans.map((span) => rowOf(recording, span)) },
       },
       ...pacesOf(recording, firstPicture.pace),
     ],

@@ -14,7 +14,7 @@ import {
 import type { Column } from '../../models/observability/readouts.ts';
 import { collectorId } from '../../models/observability/state.ts';
 import type { Message, Service, Span } from '../../models/observability/state.ts';
-import { callerOf } from '../../models/observability/topology.ts';
+import { callsOf } from '../../models/observability/views.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { labelledFields } from '../../story/text/format.ts';
 import { followedIn } from './drawing/columns.ts';
@@ -248,6 +248,7 @@ function inspectService(moment: ObservingMoment, service: Service): Inspection<O
   const mean = sdk.histogram.count === 0 ? null : sdk.histogram.sumUs / sdk.histogram.count / 1000;
   const strip: Actions = number === 1 || strips ? [] : ['strip-context'];
   const fail: Actions = failShare === null ? ['fail'] : [];
+  const callers = callsOf(moment.state).flatMap(([from, to]) => (to === id ? name(from) : []));
   const ails = strips || failShare !== null || slow.factor !== 1;
   return {
     title: `${name(id)} · ${stateOf(moment, service)}`,
@@ -262,7 +263,7 @@ function inspectService(moment: ObservingMoment, service: Service): Inspection<O
         series: seriesOf({ ...sdk, service: id, atUs: 0, active: 0 }),
         unsent: sdk.spans.length + sdk.logs.length,
       }),
-      ...(number === 1 ? {} : { caller: name(`s${callerOf(number, moment.state.callers)}`) }),
+      ...(callers.length > 0 && { caller: callers.join(text.comma) }),
     }),
     actions: actionsFor(service, ['crash', ...fail, ...slowing(slow.factor), ...strip, 'freeze'], ails),
   };

@@ -34,9 +34,7 @@ export function subtitle(moment: ObservingMoment): string {
   const trace = isOfSignals(moment) ? null : followedIn(state, null)?.trace;
   const diagnosis = trace && diagnose(trace.spans);
   const outcome = !diagnosis?.culprit ? '' : diagnosis.failed ? '-failed' : '-slow';
-  // A recording of a single service is padded with an unnamed one.
-  const services = state.config.services.filter((name) => name !== '–').length;
-  const count = text(`observability.subtitle${outcome}`, { services });
+  const count = text(`observability.subtitle${outcome}`, { services: state.services.size });
   if (state.recording.length > 0 || !mentionsAny(moment)) return count;
 
   // Calm traffic is as ordinary as the default one, so neither counts as a change.

@@ -20,8 +20,8 @@ export const actionTable = {
   /** Drops the trace context from calls to the target, which cannot be the first service. */
   'strip-context': fault,
   /**
-   * Replays up to 2,000 recorded `spans` on the service tree in `callers`. Loading a trace file with `src` generates
-   * this action.
+   * Replays up to 2,000 recorded `spans`, and shows their calls. `callers` arranges the services: it has the number of an
+   * earlier service that calls each one, or 0. Loading a trace file with `src` generates this action.
    */
   replay: { callers: { kind: 'list' }, spans: { kind: 'list' } },
   ...networkTable,

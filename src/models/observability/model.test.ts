@@ -15,7 +15,7 @@ import {
 } from './series.ts';
 import type { ObservabilityState, Span, StoredTrace } from './state.ts';
 import { play, systemOf } from '../../../test/models/observability.ts';
-import { calleesOf, callerOf, callersOf } from './topology.ts';
+import { calleesOf, callersOf } from './topology.ts';
 
 const tracesOf = ({ stores }: ObservabilityState): readonly StoredTrace[] => [...stores.traces.values()];
 const whole = (state: ObservabilityState): readonly StoredTrace[] =>
@@ -296,10 +296,7 @@ describe('An observed system', () => {
     const system = systemOf({ requestRate: 0, services: 'a,b,c' });
     assert.equal(system.act({ action: 'replay', args: { callers: [0, 1, 2], spans } }, 'user').ok, true);
     const state = play(system, 1000);
-    assert.deepEqual(
-      [2, 3].map((number) => callerOf(number, state.callers)),
-      [1, 2],
-    );
+    assert.deepEqual(state.callers, [0, 1, 2]);
     const [trace] = tracesOf(state);
     assert.deepEqual(trace!.spans.map(({ service, endUs, error }) => [service, endUs, error]).sort(), [
       ['s1', 400_000, false],

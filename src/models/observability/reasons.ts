@@ -5,7 +5,7 @@ export const reasons = {
   'observability.error.already-replaying': 'a recording is already being replayed',
   'observability.error.invalid-span': 'a span is invalid',
   'observability.error.unknown-action': 'an observed system has no action {action}',
-  'observability.error.invalid-callers': 'callers must give each service the index of an earlier service',
+  'observability.error.invalid-callers': 'callers must give each service the number of an earlier service, or 0',
   'observability.error.service-required': 'specify a service',
   'observability.error.invalid-share': 'share must be a number from 0 to 1',
   'observability.error.invalid-spans': 'spans must be a list of 1 to {most} spans',

@@ -5,9 +5,8 @@
 import type { ActionArguments, ActionResult } from '../kernel/model.ts';
 import { refused } from './reasons.ts';
 import type { Context } from './context.ts';
-import type { ObservabilityState, Span } from './state.ts';
+import type { Span } from './state.ts';
 import { requestsIn } from './span-tree.ts';
-import { callersOf } from './topology.ts';
 import { measureRecorded } from './telemetry.ts';
 
 /** Maximum spans in a recording. */
@@ -22,14 +21,14 @@ const isTime = (value: unknown): value is number =>
  * Parses a span tuple: trace id, span id, parent id or null, service number, name, start and end in µs, 1 for an
  * error, and an optional 1 for background work.
  */
-function spanOf(given: unknown, { services }: ObservabilityState, nowUs: number): Span | null {
+function spanOf(given: unknown, services: number, nowUs: number): Span | null {
   if (!Array.isArray(given)) return null;
   const [traceId, spanId, parent, number, name, startUs, endUs, error, background] = given as readonly unknown[];
   if (
     !isId(traceId, 32) ||
     !isId(spanId, 16) ||
     !(parent === null || isId(parent, 16)) ||
-    !services.has(`s${String(number)}`)
+    !(/^[1-9]\d*$/.test(String(number)) && Number(number) <= services)
   )
     return null;
   if (typeof name !== 'string' || !isTime(startUs) || !isTime(endUs) || endUs < startUs) return null;
@@ -47,26 +46,26 @@ function spanOf(given: unknown, { services }: ObservabilityState, nowUs: number)
   };
 }
 
-/** Whether the callers form a tree in which each service has a higher number than its caller. */
-const isTree = (callers: readonly unknown[], services: number): callers is readonly number[] =>
-  callers.length === services &&
-  callers[0] === 0 &&
-  callers.every(
-    (caller, at) => at === 0 || (typeof caller === 'number' && Number.isInteger(caller) && caller >= 1 && caller <= at),
-  );
+/** Whether each service has a higher number than its caller, if it has one. */
+const isForest = (callers: unknown): callers is readonly number[] =>
+  Array.isArray(callers) && callers.every((caller, at) => Number.isInteger(caller) && caller >= 0 && caller <= at);
 
-/** Starts replaying `spans` from the current time. `callers` is the call tree, by service number. */
-export function replay({ state, world }: Context, { callers, spans }: ActionArguments): ActionResult {
+/**
+ * Starts replaying `spans` from the current time. `callers` arranges the services, by number. At the start of a run, it
+ * may leave out the last ones, which are then removed: the settings give at least two, but a recording may have one.
+ */
+export function replay({ state, world }: Context, { callers = state.callers, spans }: ActionArguments): ActionResult {
   if (state.recording.length > 0) return refused('observability.error.already-replaying');
   if (!Array.isArray(spans) || spans.length === 0 || spans.length > recordedLimit)
     return refused('observability.error.invalid-spans', { most: recordedLimit });
-  const read = spans.map((each) => spanOf(each, state, world.nowUs));
-  if (read.includes(null)) return refused('observability.error.invalid-span');
-  if (callers !== undefined && (!Array.isArray(callers) || !isTree(callers, state.services.size)))
+  const { size } = state.services;
+  const least = world.nowUs === 0 && state.nextRequest === 1 ? 1 : size;
+  if (!isForest(callers) || callers.length < least || callers.length > size)
     return refused('observability.error.invalid-callers');
-  state.callers = Array.isArray(callers)
-    ? (callers as readonly number[])
-    : (state.config.callers ?? callersOf(state.services.size));
+  const read = spans.map((each) => spanOf(each, callers.length, world.nowUs));
+  if (read.includes(null)) return refused('observability.error.invalid-span');
+  state.callers = callers;
+  for (const { id, number } of state.services.values()) if (number > callers.length) state.services.delete(id);
   const traces = [...new Set(read.map((span) => span!.traceId))];
   state.recording = read.map((span) => ({ ...span!, request: state.nextRequest + traces.indexOf(span!.traceId) }));
   state.nextRequest += traces.length;

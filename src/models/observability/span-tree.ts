@@ -43,6 +43,19 @@ export const requestsIn = memoized((recording: readonly Span[]) => {
   return { roots, entries };
 });
 
+/** A service that calls another. */
+export type Call = readonly [caller: string, callee: string];
+
+/** Every pair of services of which the first has the parent of a span of the second. */
+export const callsIn = memoized((spans: readonly (Linked & Pick<Span, 'service'>)[]): readonly Call[] => {
+  const services = new Map(spans.map(({ traceId, spanId, service }) => [traceId + spanId, service]));
+  const calls = spans.map(({ traceId, parentSpanId, service }): Call => [
+    services.get(traceId + parentSpanId) ?? service,
+    service,
+  ]);
+  return [...new Map(calls.map((call) => [call.join('\n'), call])).values()].filter(([from, to]) => from !== to);
+});
+
 /**
  * A recording folds its least important services into one. Their span names start with the real service and this
  * separator.

@@ -2,12 +2,17 @@
  * Derives what the diagram shows of an observed system: active requests, stored telemetry and the trace to highlight.
  */
 import { diagnose } from './diagnosis.ts';
-import { requestsIn } from './span-tree.ts';
+import { callsIn, requestsIn } from './span-tree.ts';
+import type { Call } from './span-tree.ts';
 import { calleesOf } from './topology.ts';
 import type { Finished, LogRecord, ObservabilityState, Point, Service, Span, StoredTrace } from './state.ts';
 
 export { ownTimeOf } from './diagnosis.ts';
 export { nestedSpans } from './span-tree.ts';
+
+/** Who calls whom. The calls of a recording are those of its spans, which need not form a tree. */
+export const callsOf = ({ recording, callers }: ObservabilityState): readonly Call[] =>
+  recording.length > 0 ? callsIn(recording) : callers.slice(1).map((caller, at) => [`s${caller}`, `s${at + 2}`]);
 
 /**
  * A process's series count: labelled counters, buckets including +Inf, sum, count, errors and the active requests

@@ -142,6 +142,9 @@ const hasLongLanes = (moment: ObservingMoment, views: readonly LaneView[]): bool
   includes(moment, 'columns') &&
   views.filter(({ drawColumns }) => drawColumns).length > 1;
 
+/** A simulated trace has a span for each service, but a recorded one can have any number. */
+const spansOf = ({ state }: ObservingMoment): number => Math.max(state.services.size, state.recording.length);
+
 /** The sizes that follow from the number of services and lanes. */
 function measure(moment: ObservingMoment, views: readonly LaneView[], collects: boolean, hasInset: boolean) {
   const { state, tall } = moment;
@@ -164,7 +167,7 @@ function measure(moment: ObservingMoment, views: readonly LaneView[], collects: 
     hasClient: hasClient(moment),
   });
   const hasWaterfall = includes(moment, 'waterfall');
-  const spans = hasWaterfall ? Math.min(state.services.size, !tall ? 5 : lastRow > 2 ? 3 : 4) : 0;
+  const spans = hasWaterfall ? Math.min(spansOf(moment), !tall ? 5 : lastRow > 2 ? 3 : 4) : 0;
   const inset = hasInset && hasWaterfall && !collects && !tall ? 1.9 - 0.25 * lanes : 0;
   return { line, spans, inset, isLong, width, tree, hasDurations };
 }
@@ -185,7 +188,7 @@ function measureFitted(moment: ObservingMoment, { views, isFitted }: Plan) {
   // A few spans leave room for rows that stay apart on the narrowest phones.
   const measures = {
     line: moment.tall && size <= 4 ? 0.42 : 0.36,
-    spans: Math.min(size, 8),
+    spans: Math.min(spansOf(moment), 8),
     inset: 0,
     isLong: hasLongLanes(moment, views),
   };

@@ -13,7 +13,6 @@ import type { Lane, Layout } from './layout.ts';
 import { page } from './logs.ts';
 import { wireFrom } from './wires.ts';
 import { isSevered } from '../../../models/kernel/network-state.ts';
-import { callerOf } from '../../../models/observability/topology.ts';
 
 const signals: { readonly [lane in Lane]: Pick<PacketMark, 'role' | 'shape' | 'body' | 'scale'> } = {
   logs: { role: 'log', shape: 'card', body: page, scale: 0.7 },
@@ -41,7 +40,7 @@ function drawFlows(
 
   const reached = new Set<string>();
   for (const { id, number, up, frozen } of state.services.values()) {
-    const caller = `s${callerOf(number, state.callers)}`;
+    const caller = `s${state.callers[number - 1]}`;
     if (!up || frozen || (number > 1 && (!reached.has(caller) || isSevered(state, caller, id)))) continue;
     reached.add(id);
     if (number === 1) continue;

@@ -2,14 +2,14 @@
 import { isSevered } from '../../../models/kernel/network-state.ts';
 import { collectorId } from '../../../models/observability/state.ts';
 import type { Service, Span } from '../../../models/observability/state.ts';
-import { callerOf } from '../../../models/observability/topology.ts';
-import { activeAt, isOverloaded, queuedBatches } from '../../../models/observability/views.ts';
+import { activeAt, callsOf, isOverloaded, queuedBatches } from '../../../models/observability/views.ts';
 import { causeway, pillar } from '../../../scene/ground/outlines.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { scaleAs } from '../../../scene/roles.ts';
 import { bodyOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
+import { routeOf } from './routes.ts';
 import { clientId } from './layout.ts';
 import type { Layout } from './layout.ts';
 
@@ -131,9 +131,8 @@ export function drawCollector(moment: ObservingMoment, { collector }: Layout, pi
 
 /** Draws calls as arrows from caller to callee, or as blocked links if cut. */
 export function drawCalls({ state }: ObservingMoment, { places, serviceScale }: Layout, picture: PictureBuilder): void {
-  for (const { id: callee, number, up } of state.services.values()) {
-    if (number === 1) continue;
-    const caller = `s${callerOf(number, state.callers)}`;
+  const calls = callsOf(state);
+  for (const [caller, callee] of calls) {
     const id = `${caller}-${callee}`;
     const from = places.get(caller)!;
     const to = places.get(callee)!;
@@ -141,10 +140,11 @@ export function drawCalls({ state }: ObservingMoment, { places, serviceScale }: 
       picture.link({ id, from, to, state: 'blocked', role: 'fail', trim: 0.72 * serviceScale });
       continue;
     }
-    picture.island({ id: `${id}/road`, outline: causeway([from, to], 0.6 * serviceScale), drop: 0.12 });
-    const trim = Math.min(0.4, (0.72 * serviceScale) / Math.hypot(to.x - from.x, to.z - from.z));
-    const points = [trim, 1 - trim].map((s) => ({ x: from.x + (to.x - from.x) * s, z: from.z + (to.z - from.z) * s }));
-    const look = up ? { tone: 'client' } : ({ tone: 'link', dash: 'dash' } as const);
+    const isMutual = calls.some((call) => call[0] === callee && call[1] === caller);
+    const others = [...places.values()].filter((place) => place !== from && place !== to && state.recording.length > 0);
+    const { road, points } = routeOf(from, to, others, serviceScale, isMutual);
+    picture.island({ id: `${id}/road`, outline: causeway(road, 0.6 * serviceScale), drop: 0.12 });
+    const look = state.services.get(callee)!.up ? { tone: 'client' } : ({ tone: 'link', dash: 'dash' } as const);
     picture.paint({ form: 'line', id: `${id}/call`, ...look, width: 0.05, arrow: true, points });
   }
 }

@@ -12,7 +12,7 @@ export function rowsOf(callers: Callers): ReadonlyMap<number, number> {
     rows.set(number, row);
     return row;
   };
-  place(1);
+  for (const first of calleesOf(0, callers)) place(first);
   return rows;
 }
 

@@ -1,4 +1,5 @@
 /** Tests trace files from import to status sentence. The cases are modelled on Zipkin's and Jaeger's sample traces. */
+import { pictureOf } from '../../../../src/story/picture/picture-of.ts';
 import { Run } from '../../../../src/story/run/run.ts';
 import { specsOf } from '../../../../src/story/settings/specs.ts';
 import { readSnapshot } from '../../../../src/story/run/read-snapshot.ts';
@@ -47,6 +48,8 @@ async function replay(file: unknown, timeMs = 2500) {
   const { strong, rest } = concept.sentence(moment);
   return {
     run,
+    picture: () => pictureOf(concept, moment),
+    name,
     text: `${strong} ${rest} ${concept.subtitle(moment)}`,
     facts: concept.facts(moment),
     readouts: concept.readouts(moment),
@@ -292,6 +295,52 @@ describe('a replayed trace', () => {
       attributes: [{ key: 'db.system', value: { stringValue: 'redis' } }],
     };
     assert.deepEqual(read({ resourceSpans: [{ scopeSpans: [{ spans: [otlp] }] }] }).services, ['unknown', 'redis']);
+  });
+
+  it('draws exactly the services and calls of random traces, with shared callees, several roots and cycles', async () => {
+    for (let seed = 1; seed <= 60; seed += 1) {
+      const random = Stream.named(seed, 'calls');
+      const pool = [...'abcdefghijkl'].slice(0, pick(random, [1, 3, 6, 12]));
+      const count = random.integer(1, 25);
+      // A parent can be absent, missing from the file, in another trace, or a span's own descendant.
+      const drafts = Array.from({ length: count }, (_, at) => ({
+        id: at + 1,
+        parent: random.integer(0, random.chance(0.8) ? at : count + 2),
+        service: pick(random, pool),
+        traceId: random.chance(0.9) ? 'a1' : 'b2',
+      }));
+      const file = drafts.map(({ id, parent, service, traceId }) =>
+        span(id, parent, service, random.integer(0, 40), 50, { traceId }),
+      );
+      const calls = drafts.flatMap(({ parent, service, traceId }) => {
+        const caller = drafts[parent - 1];
+        return caller?.traceId === traceId && caller.service !== service ? `${caller.service} > ${service}` : [];
+      });
+
+      const { picture, name } = await replay(file, 1);
+      const { nodes, paints } = picture();
+      const services = nodes.filter(({ role }) => role === 'service');
+      const arrows = paints.flatMap(({ id }) => (id.endsWith('/call') ? [id.slice(0, -5).split('-')] : []));
+      assert.deepEqual(
+        [services.map(({ id }) => name(id)).sort(), arrows.map((ids) => ids.map((id) => name(id)).join(' > ')).sort()],
+        [[...new Set(drafts.map(({ service }) => service))].sort(), [...new Set(calls)].sort()],
+        `seed ${seed}`,
+      );
+      assert.equal(new Set(services.map(({ x, z }) => `${x} ${z}`)).size, services.length, `seed ${seed}`);
+    }
+  });
+
+  it('leads a call around a service that it skips', async () => {
+    const { picture } = await replay([
+      span(1, 0, 'a', 0, 9),
+      span(2, 1, 'b', 1, 5),
+      span(3, 2, 'c', 2, 3),
+      span(4, 1, 'c', 6, 7),
+    ]);
+    const { nodes, paints } = picture();
+    const skipped = nodes.find(({ id }) => id === 's2')!;
+    const arrow = paints.find(({ id }) => id === 's1-s3/call');
+    assert.ok(arrow?.form === 'line' && arrow.points.every(({ z }) => z > skipped.z));
   });
 
   it("parses random traces identically whole or in shuffled fragments, and reports the root's outcome", async function () {
