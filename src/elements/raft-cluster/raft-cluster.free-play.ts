@@ -7,6 +7,7 @@ import type { SettingValues } from '../../story/concept.ts';
 import { topicsOf } from '../../story/reader-actions.ts';
 import { pictures } from './pictures/index.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
+import { hasRequests } from './raft-cluster.words.ts';
 
 /** The layer that shows the result of an action. Every picture shows the results of the others. */
 const layerFor = new Map([
@@ -26,7 +27,7 @@ export function recipient(state: ClusterState, selected?: string): ActionArgumen
 }
 
 export function freePlay(moment: RaftMoment): readonly Action[] {
-  const { state, last, mode } = moment;
+  const { state, mode } = moment;
   const topics = topicsOf(moment);
   // The reply to this first write tells the client who leads.
   if (state.config.clientRate > 0)
@@ -35,8 +36,7 @@ export function freePlay(moment: RaftMoment): readonly Action[] {
   // Other writes would overwrite the reader's value before they could read it back.
   const isReadersClient = mode === 'figure' ? topics.includes('clientRate') : topics.some(needsClient);
   // A picture of elections has no use for writes, and its story sends none.
-  const hasWrites = state.client.outstanding.size > 0 || last?.('raft.client');
-  return hasWrites && !isReadersClient ? [{ action: 'set', args: { name: 'clientRate', value: 5 } }] : [];
+  return hasRequests(moment) && !isReadersClient ? [{ action: 'set', args: { name: 'clientRate', value: 5 } }] : [];
 }
 
 /** An election starts within about four seconds, and no message takes more than one. */

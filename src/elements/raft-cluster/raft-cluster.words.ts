@@ -7,17 +7,17 @@ import { termAt } from '../../models/raft-cluster/log.ts';
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
 import { jointVote } from '../../models/raft-cluster/quorum.ts';
 import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import { latest } from '../../story/picture/answers.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { includes } from '../../story/picture/layers.ts';
 import { storyFacts } from '../../story/story-facts.ts';
-import { allOf } from '../../story/text/lists.ts';
-import { isCommitted } from './drawing/lanes.ts';
-import { isDeposed, nextToTimeOut } from './drawing/roles.ts';
+import { isDeposed } from './drawing/roles.ts';
 import { experimentSentence, explained, networkSentence, successionSentence } from './experiment-sentence.ts';
 import { firstPicture } from './raft-cluster.first-picture.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 import { latestChange } from '../../story/reader-actions.ts';
 import { naming } from '../../story/text/status.ts';
+import type { PhraseValues } from '../../story/text/strings.ts';
 import type { Effect } from '../../story/text/status.ts';
 
 export const members = (state: ClusterState): readonly Member[] => [...state.members.values()];
@@ -47,6 +47,10 @@ export function committedOf(state: ClusterState): { readonly commit: number; rea
   const commit = state.witness.committed.lastIndex;
   return { commit, last: Math.max(commit, progress(state).last) };
 }
+
+/** Whether the client has sent any request. */
+export const hasRequests = ({ state, last }: RaftMoment): boolean =>
+  state.client.outstanding.size > 0 || Boolean(last?.('raft.client'));
 
 export const hasRandomTimeouts = ({ config }: ClusterState): boolean => new Set(config.electionTimeoutUs).size > 1;
 
@@ -80,17 +84,13 @@ export function facts(moment: RaftMoment): readonly Fact[] {
   return [...(told ?? [leaderFact(moment), termFact(moment)]), ...(hasLogs ? [commitFact(moment)] : [])];
 }
 
-/** `S1`, `S1 and S5`, `S1, S4 and S5`. */
-function listed(ids: readonly string[], { text, name }: RaftMoment): string {
-  return allOf(ids.map(name), text);
-}
-
 /** Whether these servers form a quorum in the member's own configuration. */
 const areEnough = ({ node: { membership } }: Member, ids: readonly string[]): boolean =>
   jointVote(membership.voters, membership.outgoing, (id) => ids.includes(id)) === 'won';
 
+/** One sentence lasts for the whole election, because its steps pass too fast to read. The picture shows them. */
 function electionSentence(moment: RaftMoment): Effect {
-  const { state, text, name, nowUs } = moment;
+  const { state, text } = moment;
   const { voters, quorum } = quorumNow(state);
   const up = members(state).filter((member) => member.up && voters.includes(member.node.id));
   if (up.length === 0) return naming('crash', voters, explained(moment, 'all-down', {}));
@@ -106,46 +106,19 @@ function electionSentence(moment: RaftMoment): Effect {
   if (!running.some((member) => canCommit(state, member)))
     return { strong: text('raft-cluster.no-reach'), rest: text('raft-cluster.no-majority-rest', { quorum }) };
 
-  const hindered = networkSentence(moment);
-  if (hindered) return hindered;
+  // The election that a transfer starts is still part of it, and did not begin with a timeout.
+  const transfer = latest(moment, ['raft.transfer', 'raft.leader', 'raft.timeout']);
+  const heir = transfer?.type === 'raft.transfer' && state.members.get(transfer.peer!);
+  if (heir && heir.up && heir.node.volatile.role === 'candidate')
+    return explained(moment, 'hands-over', { name: moment.name(transfer.node!), heir: moment.name(heir.node.id) });
 
-  const candidates = up.filter(({ node, frozen }) => node.volatile.role === 'candidate' && !frozen);
-  const term = Math.max(0, ...candidates.map(({ node }) => node.durable.currentTerm));
-  const newest = candidates.filter(({ node }) => node.durable.currentTerm === term);
-  const [first] = newest;
-  if (first !== undefined && newest.length > 1) {
-    return {
-      strong: text('raft-cluster.several-stand', {
-        names: listed(
-          newest.map(({ node }) => node.id),
-          moment,
-        ),
-      }),
-      rest: text(`raft-cluster.several-stand-${hasRandomTimeouts(state) ? 'rest' : 'equal'}`, { quorum }),
-    };
-  }
-  if (first !== undefined) {
-    const votes = [...first.node.volatile.votes.values()].filter(Boolean).length;
-    return {
-      strong: text('raft-cluster.stands', { name: name(first.node.id), term }),
-      rest: text('raft-cluster.stands-rest', { votes, quorum }),
-    };
-  }
-  const asking = up.find(({ node, frozen }) => node.volatile.role === 'pre-candidate' && !frozen);
-  if (asking !== undefined)
-    return {
-      strong: text('raft-cluster.asks', { name: name(asking.node.id) }),
-      rest: text('raft-cluster.asks-rest', { quorum }),
-    };
-  const next = nextToTimeOut(state);
-  const hadLeader = state.witness.terms.size > 0;
-  const strong = text(!hadLeader ? 'raft-cluster.no-leader' : 'raft-cluster.no-leader-now');
-  return {
-    strong,
-    rest: next
-      ? text('raft-cluster.next-timeout', { name: name(next.node.id), ms: inMs(next.electionDeadlineUs - nowUs) })
-      : '',
-  };
+  const how = !hasRandomTimeouts(state) ? '-equal' : state.config.preVote ? '-pre-vote' : '';
+  return (
+    networkSentence(moment) ?? {
+      strong: text(state.witness.terms.size > 0 ? 'raft-cluster.no-leader-now' : 'raft-cluster.no-leader'),
+      rest: text(`raft-cluster.electing${how}`, { quorum }),
+    }
+  );
 }
 
 /** The running voters that a leader can reach in both directions, including itself. */
@@ -162,33 +135,6 @@ export function reachedBy(state: ClusterState, { node: { id } }: Member): readon
 export const canCommit = (state: ClusterState, leader: Member): boolean =>
   !leader.frozen && areEnough(leader, reachedBy(state, leader));
 
-/** The sentence for the first uncommitted entry: which servers have it and what it still needs. */
-function entrySentence(moment: RaftMoment, leader: Member): Sentence {
-  const { state, text } = moment;
-  const { durable, volatile } = leader.node;
-  const index = volatile.commitIndex + 1;
-  const term = termAt(durable.log, index);
-  const { voters, quorum } = quorumNow(state);
-  const holders = members(state)
-    .filter(({ node }) => node.durable.voter && voters.includes(node.id) && termAt(node.durable.log, index) === term)
-    .map(({ node }) => node.id);
-  const missing = quorum - holders.length;
-  const strong = text('raft-cluster.entry-on', {
-    index,
-    names: listed([leader.node.id, ...holders.filter((id) => id !== leader.node.id)], moment),
-  });
-  if (isCommitted(state, { index, term }))
-    return { strong, rest: text('raft-cluster.already-committed', { name: moment.name(leader.node.id) }) };
-  if (term < durable.currentTerm)
-    return { strong, rest: text('raft-cluster.older-term', { term: durable.currentTerm }) };
-  if (missing <= 0) return { strong, rest: text('raft-cluster.majority-has') };
-  return {
-    strong,
-    rest: missing === 1 ? text('raft-cluster.one-more') : text('raft-cluster.more', { count: missing }),
-  };
-}
-
-/** The sentence for a leadership transfer or membership change. */
 /** The result of `add` or `remove`, until the next change. */
 function membersSentence(moment: RaftMoment): Sentence | null {
   const change = latestChange(moment);
@@ -200,22 +146,15 @@ function membersSentence(moment: RaftMoment): Sentence | null {
   return { strong: moment.text('raft-cluster.members-now', { servers: voters.length, quorum }), rest: '' };
 }
 
-function changeSentence(moment: RaftMoment, { node: { id, volatile, configIndex } }: Member): Sentence | null {
-  const { state, text, name } = moment;
-  if (volatile.transfer !== null) {
-    const values = { name: name(id), heir: name(volatile.transfer.to) };
-    return { strong: text('raft-cluster.hands-over', values), rest: text('raft-cluster.hands-over-rest', values) };
-  }
+/** The sentence for a leadership transfer, or for all phases of a membership change. */
+function changeSentence(moment: RaftMoment, { node: { id, volatile } }: Member): Sentence | null {
+  const { state, name } = moment;
+  if (volatile.transfer !== null)
+    return explained(moment, 'hands-over', { name: name(id), heir: name(volatile.transfer.to) });
+
   const { outgoing, next, voters } = membershipNow(state);
-  if (outgoing.length > 0)
-    return { strong: text('raft-cluster.joint'), rest: text('raft-cluster.joint-rest', { index: configIndex }) };
-  const newcomers = next.filter((each) => !voters.includes(each));
-  return newcomers.length === 0
-    ? null
-    : {
-        strong: text('raft-cluster.catching-up', { names: listed(newcomers, moment) }),
-        rest: text('raft-cluster.catching-up-rest'),
-      };
+  const isChanging = outgoing.length > 0 || [id, ...next].some((each) => !voters.includes(each));
+  return isChanging ? explained(moment, 'changing', {}) : null;
 }
 
 /** What the faults mean for writes, while the leader reaches a majority. */
@@ -230,21 +169,27 @@ function faultEffect(moment: RaftMoment, leader: Member, faults: readonly string
   const isDelayed = !isFast(leader.node.id) || !areEnough(leader, counted.filter(isFast));
   if (voters.length > 1 && isDelayed) return { strong: text('raft-cluster.slow-commits'), rest: '' };
 
-  const reasons = { slow: 'reaches-rest', skew: 'skewed-rest' } as const;
-  const reason = faults[0] === 'slow' || faults[0] === 'skew' ? text(`raft-cluster.${reasons[faults[0]]}`) : '';
-  return { strong: text('raft-cluster.carries-on', values), rest: reason };
+  const hasLostLeader = faults[0] === 'crash' && state.config.clientRate > 0 && state.witness.terms.size > 1;
+  const reason =
+    faults[0] === 'slow' ? 'reaches-rest' : faults[0] === 'skew' ? 'skewed-rest' : hasLostLeader && 'misdirected';
+  return { strong: text('raft-cluster.carries-on', values), rest: reason ? text(`raft-cluster.${reason}`) : '' };
 }
 
-/** What the reader's actions and the faults have done, while the leader reaches a majority. */
-function aftermath(moment: RaftMoment, leader: Member, faults: readonly string[]): Sentence | null {
-  const { state, name } = moment;
-  const { client, config } = state;
-  const tried = experimentSentence(moment);
-  if (tried) return tried;
-
-  if (config.clientRate > 0 && state.members.get(client.leader)?.up === false)
-    return explained(moment, 'misdirected', { name: name(client.leader) });
-  return faults.length > 0 ? faultEffect(moment, leader, faults) : null;
+/** An entry commits too fast for a sentence of its own, so a cluster that gets requests states the rule. */
+function steadySentence(moment: RaftMoment, leader: Member, values: PhraseValues): Sentence {
+  const { state, text } = moment;
+  const { durable, volatile } = leader.node;
+  const isAlone = values['servers'] === 1;
+  const isPending = volatile.commitIndex < durable.log.lastIndex;
+  if (isPending && durable.log.lastTerm < durable.currentTerm)
+    return { strong: text('raft-cluster.leads', values), rest: text('raft-cluster.older-term', values) };
+  if (isPending || (!isAlone && (state.config.clientRate > 0 || hasRequests(moment))))
+    return explained(moment, 'leads', values);
+  return {
+    // Authors' translations may have the count.
+    strong: text('raft-cluster.quiet', { count: volatile.commitIndex }),
+    rest: text(isAlone ? 'raft-cluster.alone' : 'raft-cluster.quiet-rest', values),
+  };
 }
 
 /** Describes the current state and its cause. */
@@ -252,7 +197,7 @@ export function effect(moment: RaftMoment, faults: readonly string[]): Effect {
   const { state, text, name } = moment;
   const leader = leaderOf(state);
   if (leader === null) return electionSentence(moment);
-  const { durable, volatile } = leader.node;
+  const { durable } = leader.node;
   const { voters, quorum } = quorumNow(state);
   const servers = voters.length;
   const reach = reachedBy(state, leader).length;
@@ -276,18 +221,13 @@ export function effect(moment: RaftMoment, faults: readonly string[]): Effect {
       rest: text('raft-cluster.deposed-rest', { ...values, old: name(old.node.id) }),
     };
   const change =
-    changeSentence(moment, leader) ?? membersSentence(moment) ?? (works ? aftermath(moment, leader, faults) : null);
+    changeSentence(moment, leader) ?? membersSentence(moment) ?? (works ? experimentSentence(moment) : null);
   if (change !== null) return change;
-  if (volatile.commitIndex < durable.log.lastIndex) return entrySentence(moment, leader);
+  if (works && faults.length > 0) return faultEffect(moment, leader, faults);
 
   // The first election is not the result of the requests that a story with `fault` opens with.
   const elected = Boolean(moment.readerActions?.at(-1)?.timeUs) && works && successionSentence(moment);
-  if (elected) return elected;
-  return {
-    // Authors' translations may have the count.
-    strong: text('raft-cluster.quiet', { count: volatile.commitIndex }),
-    rest: text(servers === 1 ? 'raft-cluster.alone' : 'raft-cluster.quiet-rest', values),
-  };
+  return elected || steadySentence(moment, leader, values);
 }
 
 export function readouts({ state }: RaftMoment) {

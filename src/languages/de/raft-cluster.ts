@@ -55,22 +55,16 @@ export const strings: RaftClusterWords = {
   'raft-cluster.no-leader': 'Noch gibt es keinen Leader.',
   'raft-cluster.no-leader-now': 'Es gibt keinen Leader, also wird nichts committet.',
   'raft-cluster.times-out-first': 'Timeout endet zuerst',
-  'raft-cluster.next-timeout': 'Zuerst läuft {name} die Zeit ab, in {ms}\u00a0ms; dann beginnt er eine Wahl.',
-  'raft-cluster.stands': '{name} stellt sich in Term {term} zur Wahl.',
-  'raft-cluster.stands-rest': 'Er hat {votes} der {quorum} Stimmen, die er braucht.',
-  'raft-cluster.several-stand': '{names} stehen gegeneinander zur Wahl.',
-  'raft-cluster.several-stand-rest':
-    'Keiner kann mit {quorum} Stimmen rechnen; zufällige Timeouts lassen einen den Ersten sein.',
-  'raft-cluster.several-stand-equal':
-    'Keiner kann mit {quorum} Stimmen rechnen. Ihre Timeouts sind gleich, ein Split Vote kann sich also wiederholen.',
-  'raft-cluster.asks': '{name} fragt, ob er gewählt würde.',
-  'raft-cluster.asks-rest': 'Nur nach {quorum}-mal Ja erhöht er den Term und stellt sich zur Wahl.',
-  'raft-cluster.catching-up': 'Neue Server holen auf: {names}.',
+  'raft-cluster.electing':
+    'Ein Server, dessen Timeout abläuft, beginnt eine Wahl und braucht {quorum} {quorum|Stimme|Stimmen}.',
+  'raft-cluster.electing-equal': 'Die Timeouts sind gleich, ein Split Vote kann sich also wiederholen.',
+  'raft-cluster.electing-pre-vote':
+    'Nach seinem Timeout beginnt ein Server nur eine Wahl, wenn {quorum} für ihn stimmen würden.',
   'raft-cluster.members-now':
     'Der Cluster hat jetzt {servers} {servers|stimmberechtigten|stimmberechtigte} Server, die Mehrheit ist also {quorum}.',
-  'raft-cluster.catching-up-rest': 'Sie erhalten das Log und haben keine Stimme, bis sie alles Committete haben.',
-  'raft-cluster.joint': 'Zwei Mehrheiten entscheiden, die alte und die neue.',
-  'raft-cluster.joint-rest': 'Eintrag {index} nennt beide. Haben ihn beide, entscheidet die neue allein.',
+  'raft-cluster.changing': 'Die Menge der stimmberechtigten Server ändert sich.',
+  'raft-cluster.changing-rest':
+    'Neue Server holen zuerst auf. Dann entscheiden die alte und die neue Mehrheit, bis die Änderung committet ist.',
   'raft-cluster.hands-over': '{name} übergibt an {heir}.',
   'raft-cluster.hands-over-rest':
     'Er nimmt keine Schreibvorgänge mehr an und lässt {heir} zur Wahl antreten, sobald der das ganze Log hat.',
@@ -80,13 +74,11 @@ export const strings: RaftClusterWords = {
   'raft-cluster.leader-frozen-rest': 'Er sendet keine Heartbeats. Wer zu lange keinen hört, beginnt eine Wahl.',
   'raft-cluster.isolated': '{name} ist Leader, kann aber mit nur {reach} von {servers} Servern nichts committen.',
   'raft-cluster.isolated-rest': 'Ein neuer Eintrag braucht {quorum} Replikate.',
-  'raft-cluster.entry-on': 'Eintrag {index} liegt auf {names}.',
-  'raft-cluster.one-more': 'Mit einem weiteren Replikat ist er committet.',
-  'raft-cluster.more': 'Mit {count} weiteren Replikaten ist er committet.',
-  'raft-cluster.majority-has': 'Eine Mehrheit hat ihn; der Leader committet ihn, sobald er davon hört.',
-  'raft-cluster.already-committed': 'Er ist schon committet, aber {name} weiß das noch nicht.',
+  'raft-cluster.leads': '{name} führt Term {term}.',
+  'raft-cluster.leads-rest':
+    'Er committet einen neuen Eintrag, sobald {quorum} der {servers} Server ihn gespeichert {quorum|hat|haben}.',
   'raft-cluster.older-term':
-    'Eine Mehrheit mag ihn haben, aber er stammt aus einem älteren Term: Erst ein Eintrag aus Term {term} darüber committet ihn.',
+    'Einen Eintrag aus einem älteren Term committet er erst mit einem späteren Eintrag aus Term {term}.',
   'raft-cluster.quiet': 'Das ganze Log ist committet.',
   'raft-cluster.quiet-rest':
     '{name} führt Term {term}; seine Heartbeats alle {ms}\u00a0ms halten die anderen davon ab, sich zur Wahl zu stellen.',
@@ -114,8 +106,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.skewed-rest': 'Wahl-Timeouts messen Zeitspannen und ändern sich daher nicht.',
   'raft-cluster.timers-reset': 'Jeder Heartbeat von {name} setzt die Timer wieder zurück.',
   'raft-cluster.timers-reset-rest': 'Ihre Wirkung zeigt sich erst nach einem Absturz des Leaders.',
-  'raft-cluster.misdirected': 'Der Client schreibt noch an {name}, der ausgefallen ist.',
-  'raft-cluster.misdirected-rest': 'Nach einem Timeout versucht er einen anderen Server.',
+  'raft-cluster.misdirected': 'Nach einem Timeout versucht der Client einen anderen Server.',
   'raft-cluster.alone': '{name} ist allein und damit die Mehrheit.',
   'raft-cluster.message.request-vote': 'RequestVote',
   'raft-cluster.message.vote-reply': 'Stimme',

@@ -55,22 +55,16 @@ export const strings: RaftClusterWords = {
   'raft-cluster.no-leader': 'Todavía no hay líder.',
   'raft-cluster.no-leader-now': 'No hay líder, así que no se confirma ninguna escritura.',
   'raft-cluster.times-out-first': 'Expira primero',
-  'raft-cluster.next-timeout': '{name} será el primero en agotar su plazo, en {ms}\u00a0ms, y empezará una elección.',
-  'raft-cluster.stands': '{name} se presenta a la elección del mandato {term}.',
-  'raft-cluster.stands-rest': 'Tiene {votes} de los {quorum} votos que necesita.',
-  'raft-cluster.several-stand': '{names} compiten por los votos.',
-  'raft-cluster.several-stand-rest':
-    'Ninguno puede contar con {quorum} votos; los plazos aleatorios permiten que uno sea el primero.',
-  'raft-cluster.several-stand-equal':
-    'Ninguno puede contar con {quorum} votos. Sus plazos son iguales, así que el voto dividido puede repetirse.',
-  'raft-cluster.asks': '{name} pregunta si sería elegido.',
-  'raft-cluster.asks-rest': 'Solo tras {quorum} respuestas afirmativas aumenta el mandato y se presenta.',
-  'raft-cluster.catching-up': 'Los servidores nuevos se ponen al día: {names}.',
+  'raft-cluster.electing':
+    'Un servidor que agota su plazo inicia una elección y necesita {quorum} {quorum|voto|votos}.',
+  'raft-cluster.electing-equal': 'Los plazos son iguales, así que el voto dividido puede repetirse.',
+  'raft-cluster.electing-pre-vote':
+    'Un servidor que agota su plazo solo inicia una elección si {quorum} votarían por él.',
   'raft-cluster.members-now':
     'El clúster tiene ahora {servers} {servers|servidor|servidores} con voto, así que la mayoría es {quorum}.',
-  'raft-cluster.catching-up-rest': 'Reciben el registro y no tienen voto hasta tener todo lo confirmado.',
-  'raft-cluster.joint': 'Deciden dos mayorías, la antigua y la nueva.',
-  'raft-cluster.joint-rest': 'La entrada {index} nombra ambas. Cuando las dos la tengan, decidirá la nueva sola.',
+  'raft-cluster.changing': 'El conjunto de servidores con voto está cambiando.',
+  'raft-cluster.changing-rest':
+    'Primero se ponen al día los nuevos. Luego deciden la mayoría antigua y la nueva, hasta confirmar el cambio.',
   'raft-cluster.hands-over': '{name} cede el liderazgo a {heir}.',
   'raft-cluster.hands-over-rest':
     'Ya no acepta escrituras y hace que {heir} se presente en cuanto tenga todo el registro.',
@@ -81,13 +75,11 @@ export const strings: RaftClusterWords = {
     'No envía heartbeats. El servidor que no oye ninguno durante demasiado tiempo empieza una elección.',
   'raft-cluster.isolated': '{name} es el líder, pero no puede confirmar con solo {reach} de {servers} servidores.',
   'raft-cluster.isolated-rest': 'Una entrada nueva necesita {quorum} réplicas.',
-  'raft-cluster.entry-on': 'La entrada {index} está en {names}.',
-  'raft-cluster.one-more': 'Con una réplica más queda confirmada.',
-  'raft-cluster.more': 'Con {count} réplicas más queda confirmada.',
-  'raft-cluster.majority-has': 'Una mayoría la tiene; el líder la confirma en cuanto lo sepa.',
-  'raft-cluster.already-committed': 'Ya está confirmada, pero {name} aún no lo sabe.',
+  'raft-cluster.leads': '{name} dirige el mandato {term}.',
+  'raft-cluster.leads-rest':
+    'Confirma una entrada nueva cuando {quorum} de los {servers} servidores la {quorum|ha|han} guardado.',
   'raft-cluster.older-term':
-    'Puede que la tenga una mayoría, pero es de un mandato anterior: solo una entrada del mandato {term} por encima la confirma.',
+    'Solo confirma una entrada de un mandato anterior junto con una posterior del mandato {term}.',
   'raft-cluster.quiet': 'Todo el registro está confirmado.',
   'raft-cluster.quiet-rest':
     '{name} dirige el mandato {term}; sus latidos cada {ms}\u00a0ms impiden que los demás se presenten.',
@@ -115,8 +107,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.skewed-rest': 'Los plazos de elección miden intervalos, así que no cambian.',
   'raft-cluster.timers-reset': 'Cada latido de {name} vuelve a reiniciar los plazos.',
   'raft-cluster.timers-reset-rest': 'Su efecto solo se ve si antes se cae el líder.',
-  'raft-cluster.misdirected': 'El cliente aún escribe en {name}, que está caído.',
-  'raft-cluster.misdirected-rest': 'Probará otro servidor cuando venza una escritura.',
+  'raft-cluster.misdirected': 'El cliente prueba otro servidor cuando vence una escritura.',
   'raft-cluster.alone': '{name} está solo y es, por tanto, la mayoría.',
   'raft-cluster.message.request-vote': 'RequestVote',
   'raft-cluster.message.vote-reply': 'voto',

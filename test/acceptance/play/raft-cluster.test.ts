@@ -1,5 +1,6 @@
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
+import { flickersIn, Viewing } from '../truth/support/viewing.ts';
 import { readerOf } from './reader.ts';
 
 describe('a reader of the Raft cluster', () => {
@@ -120,6 +121,20 @@ describe('a reader of the Raft cluster', () => {
 
     reader.act('read');
     assert.equal(reader.label('c1/answer'), 'x=7');
+  });
+
+  it('reads one sentence for a whole election, and one while writes commit', async () => {
+    const viewing = await Viewing.of('raft-cluster', 'nodes="3" client-rate="5"');
+    viewing.playStory();
+    for (let press = 0; press < 3; press++) {
+      viewing.pressMainAction();
+      viewing.play(8);
+    }
+
+    const texts = viewing.lines.map(({ text }) => text);
+    assert.equal(texts.filter((text) => text.includes('There is no leader')).length, 1);
+    assert.match(texts.at(-1)!, /It commits a new entry once 2 of the 3 servers have stored it\.$/);
+    assert.deepEqual(flickersIn(viewing.lines), []);
   });
 
   it('sees no countdown at a frozen server', async () => {

@@ -54,7 +54,7 @@ export function cellAt(state: ClusterState, member: Member, leader: Member | nul
 }
 
 /** Whether any leader has committed an entry. */
-export const isCommitted = ({ witness }: ClusterState, { index, term }: Pick<LogEntry, 'index' | 'term'>): boolean =>
+const isCommitted = ({ witness }: ClusterState, { index, term }: Pick<LogEntry, 'index' | 'term'>): boolean =>
   termAt(witness.committed, index) === term || index <= witness.committed.snapshotIndex;
 
 /** Whether a server knows that an entry is committed. A crashed server has no commit index, so use the true one. */

@@ -94,23 +94,8 @@ const both =
   (values, seen, event) =>
     claims.every((claim) => claim(values, seen, event) === true);
 const noLeader: Checked = (_, seen) => chief(seen) === undefined;
-const role =
-  (...roles: readonly string[]): Checked =>
-  ({ name, names }, seen) =>
-    idsIn(name ?? names).every((id) => runs(of(seen, id)) && roles.includes(of(seen, id).node.volatile.role));
 const isWhole = ({ state: { network } }: Sight): boolean => network.groups === null && network.cutLinks.size === 0;
 const down = (seen: Sight, id: string): boolean => !seen.state.members.get(id)?.up;
-
-/** How many more voters must store the leader's first uncommitted entry. */
-function lacks(seen: Sight): number {
-  const leader = chief(seen)!;
-  const index = commits(leader) + 1;
-  const holders = holdersOf(seen, index, entryOf(leader, index)!.term).filter((id) => of(seen, id).node.durable.voter);
-  const { voters, outgoing } = leader.node.membership;
-  const missing = (ids: readonly string[]): number =>
-    ids.length === 0 ? 0 : Math.floor(ids.length / 2) + 1 - ids.filter((id) => holders.includes(id)).length;
-  return Math.max(missing(voters), missing(outgoing));
-}
 
 const tied: Checked = (_, seen) => all(seen).every(({ node }) => node.durable.votedFor === node.id) && !chief(seen);
 
@@ -121,14 +106,6 @@ const hasSteppedDown: Checked = (_, seen) => {
   const old = seen.state.members.get(seen.ledger.lastDeposed);
   return isWhole(seen) && old?.up === true && old.node.volatile.role !== 'leader';
 };
-
-/** Whether some server has applied the first entry that the leader has not. */
-function isAppliedElsewhere(seen: Sight): boolean {
-  const index = commits(chief(seen)!) + 1;
-  const { committed, committedTerms } = seen.ledger.totals;
-  const { term } = entryOf(chief(seen)!, index)!;
-  return index <= committed && (committedTerms.get(index) ?? term) === term;
-}
 
 const tooFew = both(noLeader, (_, seen) => {
   const up = all(seen).flatMap((member) => (member.up ? member.node.id : []));
@@ -292,34 +269,20 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       ) || 'enough are up',
     'raft-cluster.no-leader': (_, { ledger }) => ledger.leaders.size === 0,
     'raft-cluster.no-leader-now': both(noLeader, (_, { ledger }) => ledger.leaders.size > 0),
-    'raft-cluster.next-timeout': ({ name }, seen) => {
-      const next = of(seen, name);
+    'raft-cluster.electing': both(noLeader, (_, seen) => hasRandomTimeouts(seen) && !seen.state.config.preVote),
+    'raft-cluster.electing-equal': both(noLeader, (_, seen) => !hasRandomTimeouts(seen)),
+    'raft-cluster.electing-pre-vote': both(noLeader, (_, { state }) => state.config.preVote),
+    'raft-cluster.changing': (_, seen) => {
+      const { id, membership } = chief(seen)!.node;
       return (
-        runs(next) &&
-        all(seen).every(
-          (other) =>
-            !runs(other) ||
-            !other.node.durable.voter ||
-            other.node.membership.learners.includes(other.node.id) ||
-            other.node.membership.voters.length === 0 ||
-            other.electionDeadlineUs < 0 ||
-            other.electionDeadlineUs >= next.electionDeadlineUs,
-        )
+        membership.outgoing.length > 0 || ![id, ...membership.next].every((each) => membership.voters.includes(each))
       );
     },
-    'raft-cluster.stands': both(role('candidate'), ({ name, term }, seen) => termOf(of(seen, name)) === term),
-    'raft-cluster.stands-rest': part,
-    'raft-cluster.several-stand': role('candidate'),
-    'raft-cluster.several-stand-rest': (_, seen) => hasRandomTimeouts(seen),
-    'raft-cluster.several-stand-equal': (_, seen) => !hasRandomTimeouts(seen),
-    'raft-cluster.asks': role('pre-candidate'),
-    'raft-cluster.asks-rest': part,
-    'raft-cluster.catching-up': ({ names }, seen) =>
-      idsIn(names).every((id) => !chief(seen)!.node.membership.voters.includes(id)),
-    'raft-cluster.catching-up-rest': part,
-    'raft-cluster.joint': (_, seen) => chief(seen)!.node.membership.outgoing.length > 0,
-    'raft-cluster.joint-rest': ({ index }, seen) => entryOf(chief(seen)!, Number(index))?.membership !== undefined,
-    'raft-cluster.hands-over': ({ name, heir }, seen) => of(seen, name).node.volatile.transfer?.to === heir,
+    'raft-cluster.changing-rest': part,
+    'raft-cluster.hands-over': ({ name, heir }, seen) =>
+      chief(seen)
+        ? of(seen, name).node.volatile.transfer?.to === heir
+        : of(seen, heir).node.volatile.role === 'candidate',
     'raft-cluster.hands-over-rest': part,
     'raft-cluster.deposed-strong': ({ old }, seen) =>
       of(seen, old).up && of(seen, old).node.volatile.role === 'leader' && chief(seen) !== of(seen, old),
@@ -328,21 +291,11 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.leader-frozen-rest': (_, seen) => !runs(chief(seen)!),
     'raft-cluster.isolated': both(leading, ({ reach }, seen) => partners(seen, chief(seen)!).length >= Number(reach)),
     'raft-cluster.isolated-rest': (_, seen) => !canCommit(seen, chief(seen)),
-    'raft-cluster.entry-on': ({ index, names }, seen) => {
-      const leader = chief(seen)!;
-      return (
-        commits(leader) === Number(index) - 1 &&
-        idsIn(names).every((id) => holdersOf(seen, Number(index), entryOf(leader, Number(index))!.term).includes(id))
-      );
-    },
-    'raft-cluster.one-more': (_, seen) => lacks(seen) === 1,
-    'raft-cluster.more': ({ count }, seen) => lacks(seen) === count,
-    'raft-cluster.majority-has': (_, seen) => lacks(seen) <= 0,
-    'raft-cluster.already-committed': both(leading, (_, seen) => isAppliedElsewhere(seen)),
+    'raft-cluster.leads': both(leading, ({ term }, seen) => termOf(chief(seen)!) === term),
+    'raft-cluster.leads-rest': ({ servers, quorum }, seen) =>
+      chief(seen)!.node.membership.voters.length === servers && Math.ceil((Number(servers) + 1) / 2) === quorum,
     'raft-cluster.older-term': ({ term }, seen) =>
-      !isAppliedElsewhere(seen) &&
-      entryOf(chief(seen)!, commits(chief(seen)!) + 1)!.term < Number(term) &&
-      termOf(chief(seen)!) === term,
+      entryOf(chief(seen)!, commits(chief(seen)!) + 1)!.term < Number(term) && termOf(chief(seen)!) === term,
     'raft-cluster.quiet': (_, seen) => commits(chief(seen)!) === chief(seen)!.node.durable.log.lastIndex,
     'raft-cluster.quiet-rest': both(leading, (_, seen) => canCommit(seen, chief(seen))),
     'raft-cluster.carries-on': both(
@@ -382,8 +335,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.skewed-rest': part,
     'raft-cluster.timers-reset': ({ name }, seen) => chief(seen)?.node.id === name && runs(chief(seen)!),
     'raft-cluster.timers-reset-rest': part,
-    'raft-cluster.misdirected': ({ name }, seen) => seen.state.client.leader === name && down(seen, String(name)),
-    'raft-cluster.misdirected-rest': (_, { state }) => state.config.clientRate > 0,
+    'raft-cluster.misdirected': (_, { state }) => state.config.clientRate > 0,
     'raft-cluster.alone': (_, seen) => chief(seen)!.node.membership.voters.length === 1,
     'raft-cluster.verdict.leaders': part,
     'raft-cluster.verdict.stale': part,
