@@ -22,7 +22,6 @@ import { dataBreaches, latencyFact, newLatency, totalFact, troubleFact, withoutE
 import { valueWords } from './values.ts';
 import { eventsSinceChange, isEarlier, wasAskedEarlier } from '../../story/reader-actions.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { hasCuts } from '../../models/kernel/network-state.ts';
 import { ownConfirmation } from '../../story/own-write.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
@@ -60,8 +59,10 @@ export function subtitle(moment: PeersMoment): string {
     .join(' · ');
 }
 
+const lossEvents = ['replication.discarded', 'fault.wipe'];
+
 const isLossEarlier = (moment: PeersMoment): boolean =>
-  !moment.readerActions?.at(-1)?.isFault && isEarlier(moment, latest(moment, ['replication.discarded', 'fault.wipe']));
+  !moment.readerActions?.at(-1)?.isFault && isEarlier(moment, latest(moment, lossEvents));
 
 /** Counts from the reader's last change, so that other quorums are not blamed for earlier reads. */
 function readsOf(moment: PeersMoment): { readonly reads: number; readonly staleReads: number } {
@@ -154,35 +155,49 @@ function behindSentence({ state, text, name }: PeersMoment, running: readonly Pe
   };
 }
 
-/** Explains the reader's settings while writes flow. A sentence about each write would change too fast to read. */
-function steadySentence({ state, text, name, readerActions, mode: telling }: PeersMoment): Sentence | null {
+/** Explains the settings and faults while writes flow. A sentence about each write would change too fast to read. */
+function steadySentence(moment: PeersMoment, running: readonly Peer[]): Sentence | null {
+  const { state, text, name, readerActions } = moment;
   const { mode, readQuorum: read, writeQuorum: write, servers, writeRate, resolve } = state.config;
-  if (!readerActions || telling === 'figure' || writeRate === 0 || servers === 1 || hasCuts(state)) return null;
+  if (writeRate === 0 || servers === 1) return null;
 
   const values = { read, write, servers };
   const strong = text(`replication.peers.level-${mode === 'leaderless' ? 'quorums' : 'leaders'}`, values);
+  if (mode === 'multi-leader' && running.some((peer) => reachOfPeer(state, peer) < running.length))
+    return { strong: text('replication.peers.parted'), rest: strong };
+  if (state.stats.lost > 0 && !isLossEarlier(moment)) {
+    const isWiped = latest(moment, lossEvents)?.type === 'fault.wipe';
+    return {
+      strong: text('replication.peers.losing'),
+      rest: isWiped || resolve !== 'lww' ? strong : text('replication.peers.rule-lww'),
+    };
+  }
   const stopped = [...state.peers.values()].filter((peer) => !runs(peer)).map(({ id }) => name(id));
   if (stopped.length > 0) return { strong: text('replication.without', { names: allOf(stopped, text) }), rest: strong };
 
-  const isAboutConflicts = mode === 'multi-leader' || readerActions.at(-1)!.args?.['name'] === 'resolve';
+  const isAboutConflicts = mode === 'multi-leader' || readerActions?.at(-1)?.args?.['name'] === 'resolve';
   const rule = isAboutConflicts ? (`rule-${resolve}` as const) : overlaps(state) ? 'behind-overlap' : 'behind-apart';
   return { strong, rest: text(`replication.peers.${rule}`, values) };
 }
 
-/** The answer to the read with which a step of `fault` proves its result. */
+/** What the reads have returned with which a step of `fault` proves its result. */
 function readSentence(moment: PeersMoment): Sentence | null {
   const { state, text, name, readerActions } = moment;
   const { mode, readQuorum: read, writeQuorum: write, servers } = state.config;
-  const answer = latest(moment, ['replication.answer', 'replication.taken', 'replication.refused']);
-  if (mode !== 'leaderless' || !readerActions?.at(-1)?.isFault || answer?.type !== 'replication.answer') return null;
-  if (isEarlier(moment, answer)) return null;
+  const answers = eventsSinceChange(moment, 'replication.answer');
+  if (mode !== 'leaderless' || !readerActions?.at(-1)?.isFault || answers.length === 0) return null;
 
-  const { key, value, stale } = answer.data;
-  const values = { node: name(answer.node!), key: keyName(name, String(key)), value: valueWords(moment, value ?? '–') };
-  const rest = stale
-    ? text('replication.peers.behind-apart', { read, write, servers })
-    : text('replication.peers.level-quorums', { read, write, servers });
-  return { strong: text('replication.say.read-value', values), rest: stale && overlaps(state) ? '' : rest };
+  const quorums = { read, write, servers };
+  const stale = answers.find(({ data }) => data['stale']);
+  if (!stale)
+    return { strong: text('replication.peers.fresh'), rest: text('replication.peers.level-quorums', quorums) };
+
+  const { key, value } = stale.data;
+  const values = { node: name(stale.node!), key: keyName(name, String(key)), value: valueWords(moment, value ?? '–') };
+  return {
+    strong: text('replication.say.read-value', values),
+    rest: overlaps(state) ? '' : text('replication.peers.behind-apart', quorums),
+  };
 }
 
 /** Says that the server which confirmed the reader's write holds another value now. */
@@ -232,7 +247,7 @@ function systemSentence(moment: PeersMoment): Sentence {
   const running = [...state.peers.values()].filter(runs);
   if (running.length === 0)
     return { strong: text('replication.peers.none-runs'), rest: text('replication.peers.down-rest') };
-  const special = cutSentence(moment, running) ?? lostSentence(moment);
+  const special = cutSentence(moment, running) ?? steadySentence(moment, running) ?? lostSentence(moment);
   if (special !== null) return special;
   const [key] = siblingsIn(state);
   const holder = running.find((peer) => copyOf(peer, key ?? '').length > 1);
@@ -247,7 +262,7 @@ function systemSentence(moment: PeersMoment): Sentence {
       }),
       rest: text('replication.peers.siblings-rest'),
     };
-  const behind = steadySentence(moment) ?? readSentence(moment) ?? behindSentence(moment, running);
+  const behind = readSentence(moment) ?? behindSentence(moment, running);
   if (behind !== null) return behind;
   const { lost: count } = state.stats;
   if (count > 0 && !isLossEarlier(moment))

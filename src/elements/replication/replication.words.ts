@@ -3,7 +3,7 @@ import { replicationScenarios } from './stories/scenarios.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { atRisk, destroyed, failsOverAtUs, lagOf, lostInAll } from '../../models/replication/lag.ts';
-import { degradesAtUs, ruleFor } from '../../models/replication/mode.ts';
+import { ruleFor } from '../../models/replication/mode.ts';
 import { lastWriteLatency, nextPrimary, readoutsOf } from '../../models/replication/readouts.ts';
 import { endOf, recordsAfter } from '../../models/replication/log.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
@@ -12,7 +12,7 @@ import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { hasExampleTimes } from './example-times.ts';
 import { atRiskRange, isDeposed, isOver } from './lanes.ts';
-import { slownessOf, travelUs } from './slowness.ts';
+import { slownessOf } from './slowness.ts';
 import type { AnyMoment, Key, ReplicationMoment } from './replication.types.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { isRead, latestRequest, recordWords, valueWords } from './values.ts';
@@ -56,10 +56,13 @@ export function ruleWords({ state, text }: ReplicationMoment): string {
   return text(`replication.rule.${key}`, { count, level, members });
 }
 
-/** Without a running replica, a lag of 0 would seem to contradict the writes at risk. */
+/**
+ * A replica that is down counts, as it does in the picture. Without a running replica, a lag of 0 would seem to
+ * contradict the writes at risk.
+ */
 function lagFact(moment: ReplicationMoment): Fact {
   const { state, text } = moment;
-  const lag = furthestBehind(moment, ({ up }) => up) ?? furthestBehind(moment, () => true);
+  const lag = furthestBehind(moment, () => true);
   const hasReplica = [...state.servers.values()].some(({ role, up }) => up && role === 'standby');
   if (lag === null || !hasReplica) return { label: text('replication.worst'), value: text('replication.lag-none') };
   return {
@@ -90,14 +93,19 @@ export const latencyFact = (text: ReplicationMoment['text'], ms: number | null):
 /** The latency of the latest write. A median would describe the previous mode long after a change. */
 function currentLatency(moment: ReplicationMoment): Fact {
   const { state, text, nowUs, readerActions } = moment;
-  const [oldest] = primaryOf(state).waiting;
+  const {
+    waiting: [oldest],
+    up,
+    frozen,
+  } = primaryOf(state);
+  if (!up || frozen) return latencyFact(text, null);
   if (readerActions && oldest?.blocked) {
     const ms = Math.floor((nowUs - oldest.atUs) / 10_000) * 10;
     return { label: text('replication.p50'), value: text('replication.over-ms', { ms }), effect: 'main' };
   }
   return latencyFact(
     text,
-    wasAskedEarlier(moment, moment.last?.('replication.confirm')) ? null : lastWriteLatency(state),
+    oldest?.blocked || wasAskedEarlier(moment, moment.last?.('replication.confirm')) ? null : lastWriteLatency(state),
   );
 }
 
@@ -157,10 +165,10 @@ function range(moment: ReplicationMoment, from: number, to: number): string {
   return from === to ? `${from}` : `${from}–${to}`;
 }
 
-/** Whether records or keepalives from the primary are on their way to a replica. */
-const isStillHeard = ({ network, primary }: ReplicationState): boolean =>
+/** Whether records from the primary are on their way to a replica. */
+const isStillShipping = ({ network, primary }: ReplicationState): boolean =>
   [...network.inFlight.values()].some(
-    ({ message: { from, kind }, lostUs }) => from === primary && kind !== 'reset' && lostUs === null,
+    ({ message: { from, kind }, lostUs }) => from === primary && kind === 'ship' && lostUs === null,
   );
 
 /** Whether the absence of lost writes is down to the instant of the fault, and is not a promise of the mode. */
@@ -170,20 +178,19 @@ const isLucky = (state: ReplicationState): boolean =>
 const stops = { crash: 'down', freeze: 'frozen-strong', wipe: 'empty' } as const;
 
 /** The sentence for an unavailable primary: which replica could take over, and when. */
-function downSentence({ state, text, name, nowUs }: ReplicationMoment, stop: keyof typeof stops): Sentence {
+function downSentence({ state, text, name }: ReplicationMoment, stop: keyof typeof stops): Sentence {
   const strong = text(`replication.${stops[stop]}`, { name: name(state.primary) });
   const next = nextPrimary(state);
   if (next === null) return { strong, rest: text('replication.down-nobody') };
   const heir = state.servers.get(next)!;
   const missing = confirmedAfter(state.ledger, sharedUpTo(state, heir, endOf(heir.log)));
-  const due = failsOverAtUs(state);
-  // Each message that still arrives restarts the countdown, and can change which replica is ahead.
-  const isOpen = (due !== null || missing > 0) && isStillHeard(state);
-  const who = isOpen
-    ? text('replication.down-arriving', { name: name(next) })
-    : due === null
-      ? text('replication.down-manual', { name: name(next) })
-      : text('replication.down-auto', { name: name(next), ms: inMs(due - nowUs) });
+  // Each record that still arrives changes the count, and can change which replica is ahead.
+  if (missing > 0 && isStillShipping(state)) return { strong, rest: text('replication.down-arriving') };
+
+  const who = text(failsOverAtUs(state) === null ? 'replication.down-manual' : 'replication.down-auto', {
+    name: name(next),
+    ms: inMs(state.config.failoverAfterUs),
+  });
   const safe = isLucky(state) ? 'lucky' : qualified(state, 'safe');
   const what = missing === 0 ? safe : missing === 1 ? 'risk-one' : 'risk';
   return { strong, rest: `${who} ${text(`replication.down-${what}`, { count: missing, old: name(state.primary) })}` };
@@ -227,7 +234,7 @@ function losslessSentence(moment: ReplicationMoment): Sentence | null {
   const failover = last?.('replication.failover');
   const old = failover && state.servers.get(String(failover.data['from']));
   if (!old || (old.up && !old.frozen) || isEarlier(moment, failover) || lostInAll(state) > 0) return null;
-  if (primaryOf(state).waiting.some(({ blocked }) => blocked)) return null;
+  if (isBlocked(moment, primaryOf(state))) return null;
 
   return isLucky(state)
     ? { strong: text('replication.lucky', { old: name(old.id) }), rest: text('replication.lucky-rest') }
@@ -248,22 +255,23 @@ function fencedSentence({ state, text, name, last, nowUs }: ReplicationMoment): 
   return null;
 }
 
+/** The sentence for writes that too few replicas acknowledge. */
+function blockedSentence(moment: ReplicationMoment, primary: Server): Sentence {
+  const { state, text } = moment;
+  const { degradeAfterUs } = state.config;
+  const rule = ruleWords(moment);
+  const strong = text('replication.blocked');
+  if (degradeAfterUs !== null)
+    return { strong, rest: text('replication.blocked-due', { rule, ms: inMs(degradeAfterUs) }) };
+
+  const isAlone = moment.readerActions && standbysOf(state, primary).length === 0;
+  return { strong, rest: text(isAlone ? 'replication.blocked-alone' : 'replication.blocked-rest', { rule }) };
+}
+
 /** The sentence for writes that are waiting for standbys. */
 function waitingSentence(moment: ReplicationMoment, primary: Server): Sentence {
-  const { state, text, nowUs } = moment;
-  const due = degradesAtUs(state);
+  const { state, text } = moment;
   const rule = ruleWords(moment);
-  if (primary.waiting.some(({ blocked }) => blocked)) {
-    const rest =
-      moment.readerActions && due === null && standbysOf(state, primary).length === 0
-        ? text('replication.blocked-alone')
-        : text(due === null ? 'replication.blocked-rest' : 'replication.blocked-due', {
-            rule,
-            ms: due === null ? 0 : inMs(due - nowUs),
-          });
-    const count = primary.waiting.length;
-    return { strong: text(count === 1 ? 'replication.blocked-one' : 'replication.blocked', { count }), rest };
-  }
   const writes = range(moment, primary.waiting[0]!.lsn, primary.waiting.at(-1)!.lsn);
   return {
     strong: text(primary.waiting.length === 1 ? 'replication.waits-one' : 'replication.waits', { writes }),
@@ -275,12 +283,8 @@ function waitingSentence(moment: ReplicationMoment, primary: Server): Sentence {
 function replicasSentence(moment: ReplicationMoment): string {
   const { state, text, name } = moment;
   const lag = furthestBehind(moment, ({ up, frozen }) => up && !frozen);
-  if (lag && lag.entries > 0)
-    return text(hasExampleTimes(moment) ? 'replication.behind' : 'replication.safe-lag', {
-      name: name(lag.id),
-      count: lag.entries,
-      ms: Math.round(lag.ms),
-    });
+  if (lag && lag.entries > 0) return text('replication.behind', { name: name(lag.id) });
+
   const stopped = [...state.servers.values()].filter(({ up, frozen }) => !up || frozen).map(({ id }) => name(id));
   return stopped.length > 0
     ? text('replication.without', { names: allOf(stopped, text) })
@@ -310,40 +314,52 @@ export function effect(moment: ReplicationMoment, faults: readonly string[]): Ef
 const isAway = (state: ReplicationState, { id, up, frozen }: Server): boolean =>
   !up || frozen || isSevered(state, id, state.primary);
 
-/** Of the replicas whose link is slowed, names the one that lags most. */
-function slowWords(moment: ReplicationMoment, replicas: readonly Server[]): string | undefined {
-  const { state, nowUs, text, name } = moment;
-  const [worst] = replicas
-    .filter((replica) => !isAway(state, replica) && slownessOf(state, state.primary, replica.id) > 1)
-    .map((replica) => ({
-      name: name(replica.id),
-      ms: inMs(travelUs(state, state.primary, replica.id)),
-      count: lagOf(state, replica, nowUs).entries,
-    }))
-    .sort((a, b) => b.count - a.count);
-  return worst && text(hasExampleTimes(moment) ? 'replication.behind' : 'replication.slow-lag', worst);
+/**
+ * Whether writes are blocked in a way that lasts. While they flow, that is when too few replicas can acknowledge them,
+ * or one still waits from before the last change. A slow replica only holds up each write for a moment.
+ */
+function isBlocked(moment: ReplicationMoment, primary: Server): boolean {
+  const { state } = moment;
+  const oldest = primary.waiting.find(({ blocked }) => blocked);
+  if (state.config.writeRate === 0) return oldest !== undefined;
+
+  const reached = standbysOf(state, primary).filter((replica) => !isAway(state, replica));
+  return (
+    reached.length < ruleFor(state, primary).count || Boolean(oldest && isEarlier(moment, { timeUs: oldest.atUs }))
+  );
 }
 
-/**
- * Explains the reader's settings while writes flow through enough replicas. A sentence about each write would change
- * too fast to read.
- */
-function steadySentence(moment: ReplicationMoment): Sentence | null {
-  const { state, text, name, readerActions, mode } = moment;
-  const replicas = standbysOf(state, primaryOf(state));
+/** Explains the settings and faults while writes flow. A sentence about each write would change too fast to read. */
+function steadySentence(moment: ReplicationMoment, primary: Server): Sentence {
+  const { state, text, name } = moment;
+  const replicas = standbysOf(state, primary);
   const away = replicas.filter((replica) => isAway(state, replica));
-  const { count } = ruleFor(state, primaryOf(state));
-  const hasEnough = replicas.length - away.length >= Math.max(1, count);
-  if (!readerActions || mode === 'figure' || state.config.writeRate === 0 || !hasEnough) return null;
+  if (away.length === replicas.length)
+    return { strong: text('replication.exposed'), rest: text('replication.exposed-rest') };
 
-  const names = allOf(
-    away.map(({ id }) => name(id)),
-    text,
-  );
-  const faults = [slowWords(moment, replicas), names && text('replication.without', { names })].filter(Boolean);
+  const slow = replicas.filter((each) => !away.includes(each) && slownessOf(state, primary.id, each.id) > 1);
+  const about = (key: 'slow-lag' | 'without', servers: readonly Server[]): string | false =>
+    servers.length > 0 &&
+    text(`replication.${key}`, {
+      names: allOf(
+        servers.map(({ id }) => name(id)),
+        text,
+      ),
+      count: servers.length,
+    });
+  const troubles = [lossWords(moment), about('slow-lag', slow), about('without', away)].filter(Boolean);
   const rule = text('replication.waits-rest-remaining', { rule: ruleWords(moment) });
-  if (faults.length > 0) return { strong: faults.join(' '), rest: rule };
-  return { strong: rule, rest: text(`replication.${count > 0 ? 'round-trip' : 'copies-later'}`) };
+  if (troubles.length > 0) return { strong: troubles.join(' '), rest: rule };
+  return {
+    strong: rule,
+    rest: text(`replication.${ruleFor(state, primary).count > 0 ? 'round-trip' : 'copies-later'}`),
+  };
+}
+
+/** Counts the lost writes, unless the reader has changed the system since. */
+function lossWords(moment: ReplicationMoment): string | undefined {
+  const count = isLossEarlier(moment) ? 0 : lostInAll(moment.state);
+  return count > 0 ? moment.text('replication.lost-so-far', { count }) : undefined;
 }
 
 /** Whether the network's latency delays the client, only the replicas, or nothing at all. */
@@ -398,12 +414,11 @@ function systemSentence(moment: ReplicationMoment, faults: readonly string[]): E
       strong: text('replication.degraded-strong', { name: name(primary.id) }),
       rest: text('replication.degraded-rest'),
     };
-  if (primary.waiting.some(({ blocked }) => blocked)) return waitingSentence(moment, primary);
+  if (isBlocked(moment, primary)) return blockedSentence(moment, primary);
   if (state.servers.size === 1) return { strong: text('replication.alone'), rest: text('replication.alone-rest') };
   if ([...state.servers.values()].every(({ role }) => role === 'primary'))
     return { strong: text('replication.no-heir', { name: name(primary.id) }), rest: text('replication.no-heir-rest') };
-  const steady = steadySentence(moment);
-  if (steady) return steady;
+  if (state.config.writeRate > 0) return steadySentence(moment, primary);
   const risk = atRiskRange(state);
   if (risk !== null && atRisk(state) > 0)
     return {
@@ -411,9 +426,8 @@ function systemSentence(moment: ReplicationMoment, faults: readonly string[]): E
       rest: text('replication.risk-rest', { writes: range(moment, risk.from, risk.to) }),
     };
   if (primary.waiting.length > 0 && ruleFor(state, primary).count > 0) return waitingSentence(moment, primary);
-  const lost = isLossEarlier(moment) ? 0 : lostInAll(state);
   return {
-    strong: lost > 0 ? text('replication.lost-so-far', { count: lost }) : text(qualified(state, 'replication.safe')),
+    strong: lossWords(moment) ?? text(qualified(state, 'replication.safe')),
     rest: replicasSentence(moment),
   };
 }

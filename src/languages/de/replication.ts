@@ -97,9 +97,8 @@ export const strings: ReplicationWords = {
   'replication.fails-over.manual': 'Fällt der Primary aus, muss ein Replikat von Hand befördert werden.',
   'replication.copies-later': 'Die Replikate erhalten ihn später, also kann er bei einem Failover verloren gehen.',
   'replication.round-trip': 'Das kostet den Client einen Roundtrip zu einem Replikat.',
-  'replication.slow-lag':
-    'Nachrichten an {name} brauchen {ms}\u00a0ms, und der Rückstand beträgt {count} {count|Schreibvorgang|Schreibvorgänge}.',
-  'replication.behind': '{name} liegt {count} {count|Schreibvorgang|Schreibvorgänge} zurück.',
+  'replication.slow-lag': '{names} {count|erhält|erhalten} jeden Schreibvorgang verspätet.',
+  'replication.behind': '{name} liegt zurück, Lesen kann dort also veraltet sein.',
   'replication.without': 'Es wird ohne {names} weitergeschrieben.',
   'replication.slow-way': 'Nachrichten von {from} an {to} brauchen {factor}-mal so lange.',
   'replication.blocked-alone':
@@ -127,8 +126,8 @@ export const strings: ReplicationWords = {
   'replication.empty': '{name} hat seine Platte verloren.',
   'replication.down-nobody': 'Jetzt kann kein Replikat übernehmen.',
   'replication.down-manual': 'Ein Replikat muss befördert werden; {name} hat am meisten.',
-  'replication.down-auto': 'Hält das Schweigen an, übernimmt in {ms} ms {name}, das am meisten hat.',
-  'replication.down-arriving': 'Seine letzten Nachrichten sind noch unterwegs. Bisher ist {name} am aktuellsten.',
+  'replication.down-auto': 'Nach {ms}\u00a0ms Schweigen übernimmt {name}, das am meisten hat.',
+  'replication.down-arriving': 'Seine letzten Schreibvorgänge sind noch unterwegs.',
   'replication.down-safe': 'Es hat jeden bestätigten Schreibvorgang.',
   'replication.down-lucky': 'Es hat alles Bestätigte, aber nur, weil {old} alles gesendet hatte.',
   'replication.down-safe-remaining': 'Es hat die bestätigten Schreibvorgänge des aktuellen Logs.',
@@ -151,11 +150,10 @@ export const strings: ReplicationWords = {
   'replication.lossless': 'Nichts Bestätigtes ist verloren.',
   'replication.lucky': 'Nichts ist verloren, aber nur, weil {old} alles gesendet hatte.',
   'replication.lucky-rest': 'Ungesendetes wäre verloren.',
-  'replication.blocked-one': 'Ein Schreibvorgang wartet.',
-  'replication.blocked': '{count} Schreibvorgänge warten.',
+  'replication.blocked': 'Schreibvorgänge sind blockiert.',
   'replication.blocked-rest': 'Ein Schreibvorgang gilt als bestätigt, wenn {rule}; zu wenige quittieren ihn.',
   'replication.blocked-due':
-    'Ein Schreibvorgang gilt als bestätigt, wenn {rule}; zu wenige quittieren ihn. In {ms}\u00a0ms hört der Primary auf zu warten.',
+    'Ein Schreibvorgang gilt als bestätigt, wenn {rule}; der Primary wartet aber höchstens {ms}\u00a0ms.',
   'replication.waits-one': 'Schreibvorgang {writes} wartet.',
   'replication.waits': 'Schreibvorgänge {writes} warten.',
   'replication.waits-rest':
@@ -167,11 +165,12 @@ export const strings: ReplicationWords = {
   'replication.risk': '{count} {count|bestätigter Schreibvorgang ist|bestätigte Schreibvorgänge sind} gefährdet.',
   'replication.risk-rest':
     'Der Client hat sein Ok für {writes}, aber kein Replikat, das übernehmen könnte, hat das schon.',
+  'replication.exposed': 'Neue Schreibvorgänge sind gefährdet.',
+  'replication.exposed-rest': 'Der Primary bestätigt sie, erreicht aber kein Replikat; ein Failover verlöre sie.',
   'replication.safe': 'Jeder bestätigte Schreibvorgang liegt auf einem Replikat.',
   'replication.safe-remaining': 'Ein Replikat hat die bestätigten Schreibvorgänge des aktuellen Logs.',
   'replication.lost-so-far':
     '{count} {count|bestätigter Schreibvorgang ist|bestätigte Schreibvorgänge sind} verloren gegangen.',
-  'replication.safe-lag': '{name} liegt um {count} zurück ({ms}\u00a0ms): Lesen kann dort veraltet sein.',
   'replication.safe-level': 'Alle Replikate zeigen dasselbe.',
   'replication.alone': 'Es gibt kein Replikat.',
   'replication.alone-rest': 'Jeder Schreibvorgang liegt nur auf einer Platte.',
@@ -227,6 +226,7 @@ export const strings: ReplicationWords = {
   'replication.peers.cut-write': 'Schreiben braucht {write}, also kann er nur lesen.',
   'replication.peers.cut-read': 'Lesen braucht {read}, also kann er nur schreiben.',
   'replication.peers.lost': '{key}={value} ist verloren, obwohl es bestätigt war.',
+  'replication.peers.losing': 'Bestätigte Schreibvorgänge sind verloren gegangen.',
   'replication.peers.lost-rest': 'Es war nebenläufig zu {key}={kept}, das den späteren Zeitstempel hat.',
   'replication.peers.lost-rest-tie': 'Es hat denselben Zeitstempel wie {key}={kept}, und der Servername entscheidet.',
   'replication.peers.siblings': '{key} hat nebenläufige Versionen: {values}.',
@@ -242,6 +242,8 @@ export const strings: ReplicationWords = {
   'replication.peers.level-remaining': 'Kein laufender Server liegt bei den verbliebenen Schreibvorgängen zurück.',
   'replication.peers.level-leaders':
     'Jeder Leader bestätigt einen Schreibvorgang allein und sendet ihn dann an die anderen.',
+  'replication.peers.parted': 'Schreibvorgänge erreichen nicht jeden Leader, Lesen kann also veraltet sein.',
+  'replication.peers.fresh': 'Lesen liefert weiter den neuesten Wert.',
   'replication.peers.level-quorums':
     '{write} von {servers} Servern bestätigen einen Schreibvorgang, und Lesen fragt {read}.',
   'replication.peers.rule-lww': 'Von zwei nebenläufigen Schreibvorgängen bleibt nur der spätere Zeitstempel.',

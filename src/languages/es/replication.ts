@@ -96,9 +96,8 @@ export const strings: ReplicationWords = {
   'replication.fails-over.manual': 'Si el primario falla, hay que promover una réplica a mano.',
   'replication.copies-later': 'Las réplicas la reciben después, así que una conmutación puede perderla.',
   'replication.round-trip': 'Eso le cuesta al cliente una ida y vuelta a una réplica.',
-  'replication.slow-lag':
-    'Los mensajes a {name} tardan {ms}\u00a0ms, y lleva {count} {count|escritura|escrituras} de retraso.',
-  'replication.behind': '{name} lleva {count} {count|escritura|escrituras} de retraso.',
+  'replication.slow-lag': '{names} {count|recibe|reciben} cada escritura con retraso.',
+  'replication.behind': '{name} va con retraso, así que leer allí puede dar datos obsoletos.',
   'replication.without': 'Las escrituras siguen sin {names}.',
   'replication.slow-way': 'Los mensajes de {from} a {to} tardan {factor} veces más.',
   'replication.blocked-alone':
@@ -126,8 +125,8 @@ export const strings: ReplicationWords = {
   'replication.empty': '{name} ha perdido su disco.',
   'replication.down-nobody': 'Ahora ninguna réplica puede relevarlo.',
   'replication.down-manual': 'Hay que promover una réplica; {name} es la que más tiene.',
-  'replication.down-auto': 'Si sigue el silencio, en {ms} ms toma el relevo {name}, que es la que más tiene.',
-  'replication.down-arriving': 'Sus últimos mensajes siguen en tránsito. Por ahora, {name} es la más actualizada.',
+  'replication.down-auto': 'Tras {ms}\u00a0ms de silencio toma el relevo {name}, que es la que más tiene.',
+  'replication.down-arriving': 'Sus últimas escrituras siguen en tránsito.',
   'replication.down-safe': 'Tiene todas las escrituras confirmadas.',
   'replication.down-lucky': 'Tiene todo lo confirmado, pero solo porque {old} lo había enviado.',
   'replication.down-safe-remaining': 'Tiene las escrituras confirmadas del registro actual.',
@@ -150,11 +149,10 @@ export const strings: ReplicationWords = {
   'replication.lossless': 'No se perdió ninguna escritura confirmada.',
   'replication.lucky': 'No se perdió nada, pero solo porque {old} lo había enviado todo.',
   'replication.lucky-rest': 'Lo no enviado se habría perdido.',
-  'replication.blocked-one': 'Una escritura espera.',
-  'replication.blocked': '{count} escrituras esperan.',
+  'replication.blocked': 'Las escrituras están bloqueadas.',
   'replication.blocked-rest': 'Una escritura se confirma cuando {rule}; muy pocas acusan recibo.',
   'replication.blocked-due':
-    'Una escritura se confirma cuando {rule}; muy pocas acusan recibo. En {ms}\u00a0ms el primario deja de esperar.',
+    'Una escritura se confirma cuando {rule}, pero el primario deja de esperar tras {ms}\u00a0ms.',
   'replication.waits-one': 'La escritura {writes} espera.',
   'replication.waits': 'Las escrituras {writes} esperan.',
   'replication.waits-rest':
@@ -166,10 +164,11 @@ export const strings: ReplicationWords = {
   'replication.risk': '{count} {count|escritura confirmada está|escrituras confirmadas están} en riesgo.',
   'replication.risk-rest':
     'El cliente tiene su ok de {writes}, pero ninguna réplica que pudiera tomar el relevo lo tiene aún.',
+  'replication.exposed': 'Las escrituras nuevas están en riesgo.',
+  'replication.exposed-rest': 'El primario las confirma sin alcanzar ninguna réplica: una conmutación las perdería.',
   'replication.safe': 'Todas las escrituras confirmadas están en una réplica.',
   'replication.safe-remaining': 'Una réplica tiene las escrituras confirmadas del registro actual.',
   'replication.lost-so-far': 'Se {count|ha|han} perdido {count} {count|escritura confirmada|escrituras confirmadas}.',
-  'replication.safe-lag': '{name} lleva {count} de retraso ({ms}\u00a0ms): leer allí puede dar datos obsoletos.',
   'replication.safe-level': 'Todas las réplicas muestran lo mismo.',
   'replication.alone': 'No hay ninguna réplica.',
   'replication.alone-rest': 'Cada escritura está en un solo disco.',
@@ -225,6 +224,7 @@ export const strings: ReplicationWords = {
   'replication.peers.cut-write': 'Una escritura necesita {write}, así que solo puede leer.',
   'replication.peers.cut-read': 'Una lectura necesita {read}, así que solo puede escribir.',
   'replication.peers.lost': '{key}={value} se ha perdido, aunque estaba confirmada.',
+  'replication.peers.losing': 'Se han perdido escrituras confirmadas.',
   'replication.peers.lost-rest': 'Era concurrente con {key}={kept}, que tiene la marca de tiempo posterior.',
   'replication.peers.lost-rest-tie':
     'Tiene la misma marca de tiempo que {key}={kept}, y el nombre del servidor desempata.',
@@ -240,6 +240,8 @@ export const strings: ReplicationWords = {
   'replication.peers.level': 'Cada servidor en marcha tiene todas las escrituras confirmadas.',
   'replication.peers.level-remaining': 'Ningún servidor en marcha va atrasado en las escrituras que quedan.',
   'replication.peers.level-leaders': 'Cada líder confirma una escritura por sí mismo y luego la envía a los demás.',
+  'replication.peers.parted': 'Las escrituras no llegan a todos los líderes, así que una lectura puede ser obsoleta.',
+  'replication.peers.fresh': 'Las lecturas siguen dando el último valor.',
   'replication.peers.level-quorums':
     'Una escritura la confirman {write} de {servers} servidores, y una lectura pregunta a {read}.',
   'replication.peers.rule-lww': 'De dos escrituras concurrentes, solo queda la de marca de tiempo posterior.',

@@ -179,7 +179,7 @@ describe('The replication picture', () => {
     }
     assert.ok(bracketed > 10);
     assert.equal(labelOf(pictureOf(run), 'p1/row'), `${atRisk(run.state)} at risk`);
-    assert.ok(/\d+ confirmed writes? (is|are) at risk/.test(said(run)));
+    assert.match(said(run), /New writes are at risk/);
   });
 
   it('puts the current primary at the back, and a cascading replica directly in front of its upstream', () => {
@@ -293,7 +293,7 @@ describe('The replication picture', () => {
     assert.equal(confirmed(scenario('sync-replica-down', 2500)), 'any 2 of 3 replicas have flushed it');
     assert.equal(confirmed(scenario('semi-sync-degrade', 420)), '1 replica has flushed it');
     assert.ok(
-      /is down\. \d+ writes are blocked\. .*too few acknowledge it\.$/.test(said(scenario('sync-replica-down', 1500))),
+      /is down\. Writes are blocked\. .*too few acknowledge it\.$/.test(said(scenario('sync-replica-down', 1500))),
     );
     assert.ok(said(scenario('semi-sync-degrade', 2400)).includes('. P1 has stopped waiting.'));
   });

@@ -52,6 +52,18 @@ describe('replication in a reader’s hands', () => {
     assert.match(session.outcome.text, /though its client has written/);
   });
 
+  it('counts a crashed replica in the worst lag, and gives no latency while no write succeeds', async () => {
+    const sync = await readerOf('replication', 'mode="sync" replicas="2" fault="crash r1"');
+    sync.says('Server 2 is down. Writes are blocked.');
+    assert.equal(sync.fact('Worst lag'), '5');
+
+    const { act, wait, fact } = await readerOf('replication', 'scenario="default"', 300);
+    wait(0.1);
+    assert.match(fact('Write latency'), /ms$/);
+    act('crash', 'primary');
+    assert.equal(fact('Write latency'), '–');
+  });
+
   it('gives a slow replica’s link and lag in the picture, the sentence and the readouts', async () => {
     const { session, act, wait, says, fact, labels } = await readerOf('replication', '', 100);
     act('slow', 'r1', {}, 10);
@@ -61,7 +73,7 @@ describe('replication in a reader’s hands', () => {
     assert.deepEqual([...new Set(delays)], [600]);
     assert.ok(labels().includes('600 ms'));
     assert.ok(Number(fact('Worst lag')) > 1);
-    says(`Messages to Server 2 take 600 ms, and it is ${fact('Worst lag')} writes behind.`);
+    says('Server 2 gets each write late.');
 
     act('recover', 'r1', { slow: true });
     wait(5);

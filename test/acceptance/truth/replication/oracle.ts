@@ -96,9 +96,9 @@ const noneLost: Checked = (_, seen) => seen.ledger.confirmed.every((record) => h
 /** A sentence about the replicas' copies must not hide that clients are stuck. */
 const unblocked: Checked = (_, { ledger: { totals } }) =>
   [...totals.open.get(totals.primary)!.values()].every(({ isBlocked }) => !isBlocked);
-const isStillHeard = ({ state }: Sight): boolean =>
+const isStillShipping = ({ state }: Sight): boolean =>
   [...state.network.inFlight.values()].some(
-    ({ message, lostUs }) => message.from === state.primary && message.kind !== 'reset' && lostUs === null,
+    ({ message, lostUs }) => message.from === state.primary && message.kind === 'ship' && lostUs === null,
   );
 
 /** A lost message stays in the picture while it falls. */
@@ -216,8 +216,8 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.down-nobody': (_, seen) =>
       couldLead(seen).every((server) => endOf(server) === 0) || couldLead(seen).length === 0,
     'replication.down-manual': most,
-    'replication.down-auto': both(most, (_, seen) => seen.state.config.failover === 'auto' && !isStillHeard(seen)),
-    'replication.down-arriving': both(most, (_, seen) => isStillHeard(seen)),
+    'replication.down-auto': both(most, ({ ms }, seen) => failsOverAfter({ seconds: Number(ms) / 1000 }, seen, null)),
+    'replication.down-arriving': (_, seen) => isStillShipping(seen),
     'replication.down-safe': allSafe,
     'replication.down-safe-remaining': (_, seen) => risk(seen) === 0,
     'replication.down-risk-one': (_, seen) => risk(seen) === 1,
@@ -245,14 +245,19 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
       ledger.heir === primary &&
       Math.max(...ledger.spared.values()) === held &&
       [...ledger.spared].every(([id, count]) => count > 0 === String(names).includes(id)),
-    'replication.blocked-one': (_, seen) => chief(seen).waiting.length === 1,
-    'replication.blocked': ({ count }, seen) => chief(seen).waiting.length === count,
+    'replication.blocked': (_, seen) =>
+      unblocked({}, seen, null) !== true || answering(seen) < needed(seen, followers(seen).length),
     'replication.blocked-rest': leading,
-    'replication.blocked-due': leading,
+    'replication.blocked-alone': (_, seen) => followers(seen).length === 0,
+    'replication.blocked-due': both(leading, ({ ms }, { state }) => state.config.degradeAfterUs === 1000 * Number(ms)),
     'replication.waits-one': (_, seen) => chief(seen).waiting.length === 1,
     'replication.waits': (_, seen) => chief(seen).waiting.length > 1,
     'replication.waits-rest': allSafe,
-    'replication.waits-rest-remaining': (_, seen) => risk(seen) === 0,
+    'replication.waits-rest-remaining': leading,
+    'replication.round-trip': (_, seen) => leads(seen) && needed(seen, followers(seen).length) > 0,
+    'replication.copies-later': alone,
+    'replication.exposed': alone,
+    'replication.exposed-rest': (_, seen) => answering(seen) === 0,
     'replication.rule.none': part,
     'replication.rule.one': part,
     'replication.rule.any': ({ members }, seen) => followers(seen).length === members,
@@ -261,8 +266,10 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.rule.too-many': ({ count, members }, seen) =>
       followers(seen).length === members && Number(count) > Number(members),
     'replication.rule.nobody': (_, seen) => followers(seen).length === 0,
-    'replication.behind': ({ name, count }, seen) =>
-      chief(seen).log.records.length >= Number(count) && seen.state.servers.get(String(name))!.up,
+    'replication.slow-lag': ({ names }, { state: { network, primary, slowLinks } }) =>
+      String(names)
+        .match(/[pr]\d+/g)!
+        .every((id) => network.slow.has(id) || network.slow.has(primary) || slowLinks.get(`${primary}>${id}`)! > 1),
     'replication.degraded-strong': (_, seen) => chief(seen).degraded,
     'replication.degraded-rest': (_, seen) => chief(seen).degraded,
     'replication.risk': both(unblocked, ({ count }, seen) => risk(seen) > 0 && risk(seen) === count),
@@ -273,7 +280,7 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.safe': both(unblocked, allSafe),
     'replication.safe-remaining': both(unblocked, (_, seen) => risk(seen) === 0),
     'replication.lost-so-far': ({ count }, seen) => isLossCount(count, seen),
-    'replication.safe-lag': ({ name }, seen) => {
+    'replication.behind': ({ name }, seen) => {
       const server = seen.state.servers.get(String(name))!;
       return (
         runs(server) && chief(seen).log.records.some((record) => record.lsn > server.applied || !has(server, record))
@@ -282,7 +289,12 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.safe-level': (_, seen) =>
       servers(seen).every((server) => server === chief(seen) || (runs(server) && server.applied >= endOf(chief(seen)))),
     'replication.without': ({ names }, seen) =>
-      leads(seen) && servers(seen).every((server) => runs(server) !== String(names).includes(server.id)),
+      leads(seen) &&
+      servers(seen).every((server) =>
+        String(names).includes(server.id)
+          ? !runs(server) || !reached(seen, server)
+          : runs(server) || !followers(seen).includes(server),
+      ),
     'replication.lossless': noneLost,
     'replication.lucky': both(noneLost, isAsync),
     'replication.lucky-rest': isAsync,
@@ -571,7 +583,8 @@ export const oracle: Oracle<Any, Ledgers> = {
   facts: {
     'Write latency': ({ value }, seen) => {
       if (isPeers(seen.state)) return true;
-      const us = asLog(seen).ledger.totals.latenciesUs.at(-1);
+      const isStuck = !runs(chief(asLog(seen))) || unblocked({}, asLog(seen), null) !== true;
+      const us = isStuck ? undefined : asLog(seen).ledger.totals.latenciesUs.at(-1);
       return value.replace(/\s/, ' ') === (us === undefined ? '–' : `${Math.round(us / 1000)} ms`);
     },
     'Stale reads': ({ value }, seen) => isPeers(seen.state) || asLog(seen).ledger.totals.staleReads === Number(value),

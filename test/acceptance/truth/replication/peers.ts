@@ -173,6 +173,14 @@ export const peersOracle: Oracle<PeerState, PeersLedger> = {
         .filter(runs)
         .every((peer) => isUpToDate(seen, peer)),
     'replication.lost-so-far': ({ count }, seen) => isLossCount(count, seen),
+    'replication.peers.losing': (_, seen) => !isLossCount(0, seen) || seen.ledger.erased.size > 0,
+    'replication.peers.parted': (_, seen) =>
+      all(seen).some((peer) => runs(peer) && partners(seen, peer) < all(seen).filter(runs).length),
+    'replication.peers.fresh': (_, { ledger }) => ledger.totals.lastRead?.stale === false,
+    'replication.peers.rule-lww': (_, { state }) => state.config.resolve === 'lww',
+    'replication.peers.rule-siblings': (_, { state }) => state.config.resolve === 'siblings',
+    'replication.without': ({ names }, seen) =>
+      all(seen).every((peer) => runs(peer) !== listed(names).includes(peer.id)),
     'replication.peers.level-leaders': mode('multi-leader'),
     'replication.peers.level-quorums': mode('leaderless'),
     'replication.peers.alone': (_, seen) => all(seen).length === 1,

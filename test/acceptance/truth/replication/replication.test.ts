@@ -120,7 +120,7 @@ describe('replication after faults', () => {
     const idle = await play('replication', { settings, actions: actions.slice(0, 2), untilMs: 1500 });
     assert.match(idle.sentence, /^r1 is down. Every confirmed write is on a replica./i);
     const { sentence, readouts } = await play('replication', { settings, actions, untilMs: 3500 });
-    assert.match(sentence, /^r1 is down\. One write is blocked/);
+    assert.match(sentence, /^r1 is down\. Writes are blocked/);
     assert.deepEqual([readouts['atRisk'], readouts['blockedWrites']], [0, 1]);
   });
 
