@@ -38,18 +38,13 @@ function reason({ state, text, nowUs, readerActions }: PartitionMoment): string 
   if (setting === 'latency') return text('network-partition.latency-rest', { ms: config.latencyUs / 1000 });
   if (flapping && !wall) return text('network-partition.note.down');
 
-  if (config.policy === 'fencing-token') {
-    const holder = nodes.get(lock.holder ?? '');
-    const matters = setting === 'lease' || action === 'acquire' || !holder?.up || holder.frozen;
-    return matters && lock.leaseEndsUs > nowUs
-      ? text('network-partition.lease-rest', { ms: config.leaseUs / 1000 })
-      : undefined;
-  }
+  if (config.policy !== 'fencing-token') return undefined;
 
-  const isElecting = [...nodes.values()].some(
-    ({ up, frozen, volatile }) => up && !frozen && volatile.role === 'candidate',
-  );
-  return isElecting && !wall && primariesOf(state).length === 0 ? text('network-partition.electing') : undefined;
+  const holder = nodes.get(lock.holder ?? '');
+  const matters = setting === 'lease' || action === 'acquire' || !holder?.up || holder.frozen;
+  return matters && lock.leaseEndsUs > nowUs
+    ? text('network-partition.lease-rest', { ms: config.leaseUs / 1000 })
+    : undefined;
 }
 
 /** Says that the node which confirmed the reader's write holds the value of another write now. */

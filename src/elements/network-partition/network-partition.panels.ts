@@ -17,11 +17,12 @@ import type { PartitionMoment } from './network-partition.types.ts';
 export { captions } from './stories/conditions.ts';
 export { mainSettings } from './network-partition.main-settings.ts';
 
-/** The distinct versions of a key across all nodes. */
+/** The distinct versions of a key on the nodes that are up. The picture shows no others. */
 function versionsAnywhere(state: PartitionState, key: string): readonly VersionTile[] {
   const all = new Map<string, VersionTile>();
   for (const node of state.nodes.values())
-    for (const tile of tilesOf(node)) if (tile.key === key && tile.timestamp !== null) all.set(tile.id, tile);
+    for (const tile of node.up ? tilesOf(node) : [])
+      if (tile.key === key && tile.timestamp !== null) all.set(tile.id, tile);
   return [...all.values()];
 }
 

@@ -1,7 +1,7 @@
 /** The network's main text: facts, status sentence, readouts and verdicts. */
 import type { ModelEvent } from '../../models/kernel/model.ts';
-import { isCut, isSevered } from '../../models/kernel/network-state.ts';
-import { clockText } from '../../models/network-partition/clock.ts';
+import { hasCuts, isCut, isSevered } from '../../models/kernel/network-state.ts';
+import { descends } from '../../models/network-partition/clock.ts';
 import { versionsOf } from '../../models/network-partition/stored.ts';
 import { canAccept, readouts as readoutsOf, sidesServed } from '../../models/network-partition/readouts.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
@@ -25,6 +25,11 @@ import type { Effect } from '../../story/text/status.ts';
 import { idsOf } from '../../story/text/faults-in-force.ts';
 
 const nodesOf = ({ nodes }: PartitionState): readonly PartitionNode[] => [...nodes.values()];
+
+const explained = ({ text }: PartitionMoment, key: Key<''> & Key<'', '-rest'>): Sentence => ({
+  strong: text(`network-partition.${key}`),
+  rest: text(`network-partition.${key}-rest`),
+});
 
 /** A count for the whole run, of which `event` is the latest. */
 const totalFact = (moment: PartitionMoment, key: Key<''>, count: number, role: Role, event?: ModelEvent | null): Fact =>
@@ -135,31 +140,48 @@ function partedSentence(
   const { state, text, name } = moment;
   const away = running.filter(({ id }) => isSevered(state, one.id, id));
   const isStillHeard = away.length > 0 && away.every(({ id }) => !isCut(state.network, one.id, id));
-  if (moment.readerActions && policy === 'dual-primary' && isStillHeard)
+  if (policy === 'dual-primary' && isStillHeard)
     return {
       strong: text('network-partition.one-side', { name: name(one.id) }),
       rest: text('network-partition.still-heard'),
     };
 
-  const isRule =
-    away.length === 0 || (policy === 'dual-primary' && away.some(({ volatile }) => volatile.primary !== one.id));
+  const ms = Math.round(state.config.detectTimeoutUs / 1000);
   return {
     strong: text(`network-partition.${away.length > 0 ? 'one-side' : 'goes-on'}`, { name: name(one.id) }),
-    rest: text(`network-partition.${isRule ? 'whole-rest' : 'one-side-rest'}.${policy}`),
+    rest: text(`network-partition.${away.length > 0 ? 'one-side-rest' : 'whole-rest'}.${policy}`, { ms }),
   };
 }
 
-/** Counts accepted writes that no node holds. A discarded write may survive on a node that has not caught up. */
-function countGone(state: PartitionState): number {
-  const held = nodesOf(state)
+/**
+ * Whether a split brain is ending: from the heal until one primary is left, it has seen every node's writes, and no
+ * node holds one that it has discarded. Each of those steps is too short for a sentence of its own.
+ */
+export function isReconciling(moment: PartitionMoment): boolean {
+  const { state } = moment;
+  const running = nodesOf(state).filter(({ up, frozen }) => up && !frozen);
+  const [one, rival] = running.filter((node) => canAccept(state, node));
+  if (state.config.policy !== 'dual-primary' || !one || hasCuts(state)) return false;
+
+  if (rival) return latest(moment, ['fault.heal', 'partition.promote'])?.type === 'fault.heal';
+  const isUnseen = ({ durable }: PartitionNode): boolean => !descends(one.durable.store.context, durable.store.context);
+  return running.some(isUnseen) || discardedOn(state, running).length > 0;
+}
+
+/** The discarded writes that these nodes still hold, because they have not caught up. */
+const discardedOn = ({ stats }: PartitionState, nodes: readonly PartitionNode[]): readonly string[] =>
+  nodes
     .flatMap(({ durable }) => [...durable.store.keys.values()])
     .flatMap((each) =>
       each.item.type === 'lww-register'
         ? [`${each.item.stamp.actor}:${each.item.stamp.counter}`]
         : versionsOf(each).map(({ id }) => id),
-    );
-  return state.stats.lostUpdates - new Set(held.filter((id) => state.stats.lost.has(id))).size;
-}
+    )
+    .filter((id) => stats.lost.has(id));
+
+/** Counts accepted writes that no node holds. */
+const countGone = (state: PartitionState): number =>
+  state.stats.lostUpdates - new Set(discardedOn(state, nodesOf(state))).size;
 
 /** The number of writes that a wipe or a merge lost. */
 const lostIn = ({ data: { lost } }: ModelEvent): number => (Array.isArray(lost) ? lost.length : Number(lost));
@@ -187,19 +209,20 @@ function healedSentence(moment: PartitionMoment, running: readonly PartitionNode
   const siblings = Math.max(
     ...running.map((node) => tilesOf(node).filter((tile) => tile.key === key && tile.siblings.length > 0).length),
   );
-  if (siblings > 1)
+  // Steady writes replace siblings before a sentence about them can be read.
+  const isFlowing = state.config.writeRate > 0;
+  if (siblings > 1 && !isFlowing)
     return {
       strong: text(`network-partition.${isAllThere ? 'undecided' : 'undecided-now'}`),
       rest: text('network-partition.undecided-rest', { count: siblings, key: keyName(moment.name, key ?? '') }),
     };
   const gone = countGone(state);
   if (gone > 0 && !isEarlier(moment, latestLoss(moment))) return lostSentence(moment, gone);
-  const isJoined =
-    state.config.resolve === 'crdt' &&
-    (last?.('partition.merge') ?? null) !== null &&
-    !isEarlier(moment, last?.('partition.merge')) &&
-    new Set(running.map(({ durable }) => clockText(durable.store.context))).size === 1;
-  return isJoined ? { strong: text('network-partition.joined'), rest: text('network-partition.joined-rest') } : null;
+
+  const isRecent = (type: string): boolean => Boolean(last?.(type)) && !isEarlier(moment, last?.(type));
+  if (isFlowing && state.config.resolve === 'siblings' && isRecent('partition.conflict'))
+    return explained(moment, 'conflicted');
+  return state.config.resolve === 'crdt' && isRecent('partition.merge') ? explained(moment, 'joined') : null;
 }
 
 /** Describes the current state and its cause. */
@@ -220,6 +243,7 @@ function systemSentence(moment: PartitionMoment): Effect {
   if (nodes.every(({ up }) => !up)) return naming('crash', idsOf(nodes), nobodyWrites('all-down'));
   if (running.length === 0) return nobodyWrites('none-runs');
   if (policy === 'fencing-token') return tokenSentence(moment);
+  if (isReconciling(moment)) return explained(moment, 'reconciling');
   const able = nodes.filter((node) => canAccept(state, node));
   if (able.length > 1) return splitSentence(moment, able);
   const fenced = nodes.filter(({ fencedBy }) => fencedBy !== null);
@@ -234,7 +258,8 @@ function systemSentence(moment: PartitionMoment): Effect {
       rest: text('network-partition.fenced-rest', { count: fenced.length }),
     });
   const isCutNow = running.some((a) => running.some((b) => isCut(state.network, a.id, b.id)));
-  if (isCutNow && running.every(({ volatile }) => volatile.suspects.size === 0))
+  // Under the other policies, a takeover follows the first suspicion too soon for a sentence between them.
+  if (policy === 'quorum' && isCutNow && running.every(({ volatile }) => volatile.suspects.size === 0))
     return {
       strong: text('network-partition.unnoticed'),
       rest: text('network-partition.unnoticed-rest', { ms: Math.round(detectTimeoutUs / 1000) }),

@@ -120,7 +120,6 @@ export const strings: NetworkPartitionWords = {
   'network-partition.timeout-rest': 'Nach {ms} ms Schweigen gilt ein Knoten als tot.',
   'network-partition.still-heard': 'Seine Heartbeats erreichen die andere Seite noch, also übernimmt dort kein Knoten.',
   'network-partition.lease-rest': 'Andere Knoten müssen warten, bis das Lease abläuft. Jede Verlängerung gilt {ms} ms.',
-  'network-partition.electing': 'Eine Wahl läuft.',
   'network-partition.timed-out': 'Der Schreibvorgang blieb bis zum Timeout ohne Antwort.',
   'network-partition.tokens-refused': 'Abgelehnte alte Token',
   'network-partition.legend.a': 'Geschrieben auf A',
@@ -137,6 +136,8 @@ export const strings: NetworkPartitionWords = {
   'network-partition.split-rest':
     'Schweigen sieht wie ein Absturz aus, also wurde {young} befördert, während {old} lebt.',
   'network-partition.split-rest-told': 'Jeder sagt seinem Client, es sei geschrieben.',
+  'network-partition.reconciling': 'Die Knoten gleichen ihre Schreibvorgänge ab.',
+  'network-partition.reconciling-rest': 'Nur ein Primary bleibt, und er übernimmt, was er verpasst hat.',
   'network-partition.fenced-one': '{names} wurde abgeschaltet.',
   'network-partition.fenced-several': '{names} wurden abgeschaltet.',
   'network-partition.fenced-rest':
@@ -145,7 +146,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.nobody-rest.quorum': 'Ein Primary wird nur gewählt, wo eine Mehrheit aller Knoten zu hören ist.',
   'network-partition.one-side': 'Nur {name} nimmt Schreibvorgänge an.',
   'network-partition.goes-on': '{name} ist Primary und nimmt Schreibzugriffe an.',
-  'network-partition.one-side-rest.dual-primary': 'Die andere Seite hat ihn noch nicht aufgegeben.',
+  'network-partition.one-side-rest.dual-primary': 'Nach {ms}\u00a0ms Stille hält die andere Seite ihn für abgestürzt.',
   'network-partition.one-side-rest.quorum':
     'Er erreicht eine Mehrheit. Die Minderheit lehnt Schreibvorgänge ab: dort kein Dienst, aber später nichts aufzulösen.',
   'network-partition.one-side-rest.stonith':
@@ -154,12 +155,15 @@ export const strings: NetworkPartitionWords = {
   'network-partition.undecided-now': 'Noch ist nichts entschieden.',
   'network-partition.undecided-rest':
     '{count} Versionen von {key} stehen als Siblings nebeneinander, bis ein Schreibvorgang, der alle gesehen hat, sie ersetzt.',
+  'network-partition.conflicted': 'Nebenläufige Schreibvorgänge sind in Konflikt geraten.',
+  'network-partition.conflicted-rest':
+    'Solche Versionen bleiben als Siblings, bis ein Schreibvorgang, der alle kennt, sie ersetzt.',
   'network-partition.lost-one': 'Ein angenommener Schreibvorgang ist weg.',
   'network-partition.lost-several': '{count} angenommene Schreibvorgänge sind weg.',
   'network-partition.lost-rest.lww':
     'Es bleibt die Version mit dem höheren Zeitstempel, ob die Uhr richtig ging oder nicht. Der andere Schreibvorgang war bestätigt worden.',
   'network-partition.lost-rest.wiped': 'Die Platte, auf der {count|er|sie} lag{count||en}, ist verloren.',
-  'network-partition.joined': 'Die Operationen beider Seiten sind vereint.',
+  'network-partition.joined': 'Der Primary hat die nebenläufigen Operationen vereint.',
   'network-partition.joined-rest':
     'Jedes Replikat konvergiert zum selben Wert, egal in welcher Reihenfolge die Updates ankommen. Der Datentyp legt den Merge fest.',
   'network-partition.whole': '{name} ist der Primary, und alle hören ihn.',

@@ -122,7 +122,6 @@ export const liveWords = {
   'network-partition.timeout-rest': 'After {ms} ms of silence, a node is assumed dead.',
   'network-partition.still-heard': 'Its heartbeats still reach the other side, so no node there takes over.',
   'network-partition.lease-rest': 'Other nodes must wait until the lease expires. Each renewal lasts {ms} ms.',
-  'network-partition.electing': 'An election is in progress.',
   'network-partition.timed-out': 'The write timed out without an answer.',
   'network-partition.tokens-refused': 'Tokens rejected',
   'network-partition.legend.a': 'Written at A',
@@ -137,6 +136,8 @@ export const liveWords = {
   'network-partition.split': 'Split brain: {count} primaries accept writes.',
   'network-partition.split-rest': 'Silence looks like a crash, so {young} was promoted while {old} is alive.',
   'network-partition.split-rest-told': 'Each confirms its writes to its client.',
+  'network-partition.reconciling': 'The nodes are reconciling their writes.',
+  'network-partition.reconciling-rest': 'Only one primary stays, and it merges any writes that it missed.',
   'network-partition.fenced-one': '{names} was powered off.',
   'network-partition.fenced-several': '{names} were powered off.',
   'network-partition.fenced-rest': 'Whether crashed or only cut off, {count|it|they} can no longer write.',
@@ -144,7 +145,8 @@ export const liveWords = {
   'network-partition.nobody-rest.quorum': 'Electing a primary requires a majority of all nodes.',
   'network-partition.one-side': 'Only {name} accepts writes.',
   'network-partition.goes-on': '{name} is the primary, and accepts writes.',
-  'network-partition.one-side-rest.dual-primary': 'The other side has not yet assumed that it is dead.',
+  'network-partition.one-side-rest.dual-primary':
+    'After {ms} ms of silence, the other side assumes that it has crashed.',
   'network-partition.one-side-rest.quorum':
     'It reaches a majority. The minority rejects writes, so it is unavailable but creates no conflicts.',
   'network-partition.one-side-rest.stonith': 'The other side must fence this one before it may take over.',
@@ -152,12 +154,15 @@ export const liveWords = {
   'network-partition.undecided-now': 'The conflict is not resolved yet.',
   'network-partition.undecided-rest':
     '{count} versions of {key} are kept as siblings until a write that has seen them all replaces them.',
+  'network-partition.conflicted': 'Concurrent writes have conflicted.',
+  'network-partition.conflicted-rest':
+    'Such versions are kept as siblings until a write that has seen them all replaces them.',
   'network-partition.lost-one': 'One accepted write is lost.',
   'network-partition.lost-several': '{count} accepted writes are lost.',
   'network-partition.lost-rest.lww':
     'The version with the higher timestamp wins, even if its clock was wrong. The other write had been confirmed.',
   'network-partition.lost-rest.wiped': 'The disk that held {count|it|them} is lost.',
-  'network-partition.joined': 'Operations from both sides are merged.',
+  'network-partition.joined': 'The primary has merged the concurrent operations.',
   'network-partition.joined-rest':
     'Every replica converges on the same value, in any order of arrival. The data type defines the merge.',
   'network-partition.whole': '{name} is the primary and reaches every node.',

@@ -121,7 +121,6 @@ export const strings: NetworkPartitionWords = {
   'network-partition.timeout-rest': 'Tras {ms} ms de silencio, se da a un nodo por muerto.',
   'network-partition.still-heard': 'Sus latidos aún llegan al otro lado, así que allí ningún nodo toma el relevo.',
   'network-partition.lease-rest': 'Los demás nodos deben esperar a que venza el lease. Cada renovación dura {ms} ms.',
-  'network-partition.electing': 'Hay una elección en curso.',
   'network-partition.timed-out': 'La escritura agotó su plazo sin respuesta.',
   'network-partition.tokens-refused': 'Tokens antiguos rechazados',
   'network-partition.legend.a': 'Escrito en A',
@@ -137,6 +136,8 @@ export const strings: NetworkPartitionWords = {
   'network-partition.split': 'Split brain: {count} primarios aceptan escrituras.',
   'network-partition.split-rest': 'El silencio parece una caída, así que se promovió a {young} con {old} vivo.',
   'network-partition.split-rest-told': 'Cada uno le dice a su cliente que la escritura está hecha.',
+  'network-partition.reconciling': 'Los nodos están conciliando sus escrituras.',
+  'network-partition.reconciling-rest': 'Solo queda un primario, que incorpora las escrituras que le faltan.',
   'network-partition.fenced-one': '{names} ha sido apagado.',
   'network-partition.fenced-several': '{names} han sido apagados.',
   'network-partition.fenced-rest': 'Averiados o solo aislados: ahora es seguro que no {count|escribe|escriben}.',
@@ -144,7 +145,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.nobody-rest.quorum': 'Solo se elige un primario donde se oye a una mayoría de todos los nodos.',
   'network-partition.one-side': 'Solo {name} acepta escrituras.',
   'network-partition.goes-on': '{name} es el primario y acepta escrituras.',
-  'network-partition.one-side-rest.dual-primary': 'El otro lado aún no lo ha dado por perdido.',
+  'network-partition.one-side-rest.dual-primary': 'Tras {ms}\u00a0ms de silencio, el otro lado lo da por caído.',
   'network-partition.one-side-rest.quorum':
     'Alcanza a una mayoría. La minoría rechaza escrituras: allí no hay servicio, pero después nada que resolver.',
   'network-partition.one-side-rest.stonith': 'El otro lado solo puede tomar el relevo cuando haya hecho apagar a este.',
@@ -152,12 +153,15 @@ export const strings: NetworkPartitionWords = {
   'network-partition.undecided-now': 'Todavía no hay nada decidido.',
   'network-partition.undecided-rest':
     '{count} versiones de {key} conviven como hermanas, hasta que una escritura que las vio todas las sustituya.',
+  'network-partition.conflicted': 'Hubo un conflicto entre escrituras concurrentes.',
+  'network-partition.conflicted-rest':
+    'Esas versiones quedan como hermanas hasta que las sustituya una escritura que las haya visto todas.',
   'network-partition.lost-one': 'Se ha perdido una escritura aceptada.',
   'network-partition.lost-several': 'Se han perdido {count} escrituras aceptadas.',
   'network-partition.lost-rest.lww':
     'Queda la versión con la marca de tiempo mayor, fuera bien o mal el reloj. La otra escritura ya estaba confirmada.',
   'network-partition.lost-rest.wiped': 'Se ha perdido el disco que {count|la|las} guardaba.',
-  'network-partition.joined': 'Las operaciones de ambos lados están unidas.',
+  'network-partition.joined': 'El primario ha unido las operaciones concurrentes.',
   'network-partition.joined-rest':
     'Cada réplica converge al mismo valor, sea cual sea el orden de llegada. El tipo de datos define la fusión.',
   'network-partition.whole': '{name} es el primario, y todos lo oyen.',

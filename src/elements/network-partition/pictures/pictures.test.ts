@@ -143,7 +143,7 @@ describe('The network partition picture', () => {
   });
 
   it('describes split brain, quorum, fencing, a stale lock and the results of healing', () => {
-    assert.match(said(run(2_400)), /^n1 and n2 are cut off from n3 and n4\. No node has noticed/);
+    assert.match(said(run(2_400)), /^n1 and n2 are cut off from n3 and n4\. Only n1 accepts writes\. After 1,000.ms/);
     assert.match(said(run(5_000)), /Split brain.*n3 was promoted while n1 is alive/);
     assert.match(said(run(9_000)), /Nothing is lost, but the conflict is unresolved/);
     assert.match(said(run(5_500, 'quorum-minority')), /Only n3 accepts writes.*majority/);

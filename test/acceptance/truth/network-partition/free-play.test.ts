@@ -49,13 +49,23 @@ describe('a partition in a reader’s hands', () => {
     assert.ok(seen('partition.suspect', 'by').length > 0);
   });
 
-  it('says that an election is in progress until it has a winner', async () => {
+  it('says that a primary needs a majority until an election has a winner', async () => {
     const { act, wait, says, fact } = await readerOf('network-partition', 'scenario="intro-custom" policy="quorum"');
     act('cut');
     act('heal', undefined, {}, 1.5);
-    says('An election is in progress');
+    says('No node accepts writes now. Electing a primary requires a majority');
     wait(20);
     assert.equal(fact('Primaries now'), '1');
+  });
+
+  it('compares only the clocks of versions that the picture shows', async () => {
+    const { session, act } = await readerOf('network-partition');
+    const card = () =>
+      session.concept.cards!(session.moment).find((each) => 'title' in each && each.title === 'Clocks of x');
+    assert.ok(card());
+
+    act('crash', 'n2');
+    assert.equal(card(), undefined);
   });
 
   it('still fences without the device', async () => {

@@ -295,6 +295,14 @@ const storyClaims: { readonly [id: string]: Checked } = {
 /** Message kinds are names. `answers.ts` and `labels.ts` check the others, for each node and each message. */
 const labels = Object.keys({ ...firstWords, ...liveWords }).filter((id) => /\.(message|follow)\./.test(id));
 
+/** Whether the primary has seen every write that a running node has. */
+function hasSeenAll(seen: Sight): boolean {
+  const own = new Map(seen.state.nodes.get(takers(seen)[0]!)!.durable.store.context);
+  return running(seen).every(({ durable }) =>
+    durable.store.context.every(([actor, count]) => count <= (own.get(actor) ?? 0)),
+  );
+}
+
 export const oracle: Oracle<PartitionState, Ledger> = {
   begin: (state) => ({
     accepted: [],
@@ -373,13 +381,21 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.goes-on': ({ name }, seen) => takers(seen).join() === name,
     'fault.now.took-over': ({ names, old }, seen) =>
       old !== names &&
-      seen.state.nodes.get(String(names))!.volatile.epoch !== 1 &&
-      (seen.state.config.policy === 'fencing-token' ? seen.state.lock.holder === names : takers(seen).join() === names),
-    'network-partition.one-side-rest.dual-primary': (_, seen) =>
-      isParted(seen) &&
-      running(seen).some(
-        ({ id, volatile }) => apart(seen, id, takers(seen)[0]!) && volatile.primary === takers(seen)[0],
-      ),
+      (seen.state.config.policy === 'fencing-token'
+        ? seen.state.lock.holder === names && seen.state.lock.token > 1
+        : takers(seen).join() === names && seen.state.nodes.get(String(names))!.volatile.epoch !== 1),
+    'network-partition.one-side-rest.dual-primary': ({ ms }, seen) =>
+      Math.abs(seen.state.config.detectTimeoutUs / 1000 - Number(ms)) <= 0.5 &&
+      running(seen).some(({ id }) => isCut(seen.state.network, takers(seen)[0]!, id)),
+    'network-partition.still-heard': (_, seen) =>
+      isParted(seen) && running(seen).every(({ id }) => !isCut(seen.state.network, takers(seen)[0]!, id)),
+    'network-partition.reconciling': (_, seen) =>
+      !isParted(seen) &&
+      (takers(seen).length > 1 ||
+        new Set(running(seen).map(({ durable }) => JSON.stringify(durable.store.context))).size > 1),
+    'network-partition.reconciling-rest': policy('dual-primary'),
+    'network-partition.conflicted': (_, { ledger }) => ledger.hadSiblings,
+    'network-partition.conflicted-rest': (_, { state }) => state.config.resolve === 'siblings',
     'network-partition.one-side-rest.quorum': both(policy('quorum'), (_, seen) => isParted(seen), one),
     'network-partition.one-side-rest.stonith': both(policy('stonith'), (_, seen) => isParted(seen), one),
     'network-partition.undecided': (_, seen) => !isGone(seen, 1),
@@ -396,12 +412,7 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.lost-rest.lww': (_, { state: { config } }) =>
       config.resolve === 'lww' || (config.resolve === 'crdt' && config.crdt === 'lww-register'),
     'network-partition.lost-rest.wiped': (_, seen) => nodes(seen).some(({ durable }) => durable.incarnation > 0),
-    'network-partition.joined': both(
-      (_, { ledger }) => ledger.wasCut,
-      (_, seen) =>
-        new Set(running(seen).flatMap((node) => ['x', 'y', 'z', 'cart'].map((key) => key + valuesOf(node, key))))
-          .size <= 4,
-    ),
+    'network-partition.joined': (_, seen) => hasSeenAll(seen),
     'network-partition.joined-rest': (_, { state }) => state.config.resolve === 'crdt',
     'network-partition.whole': ({ name }, seen) =>
       takers(seen).join() === name &&
