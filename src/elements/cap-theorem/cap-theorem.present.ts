@@ -14,9 +14,6 @@ import { valueOf } from './drawing/stock.ts';
 import { hasSeen } from '../../models/cap-theorem/version.ts';
 import { isRepair, ownConfirmation } from '../../story/own-write.ts';
 
-/** A failure describes the present until this many more requests have been sent. */
-const RECENT = 6;
-
 /** The latest failed request to a running node, if it was sent since the reader took over or last changed the system. */
 export function newFailure(moment: CapMoment): ModelEvent | null | undefined {
   const { state, last, readerActions, changedUs } = moment;
@@ -25,11 +22,6 @@ export function newFailure(moment: CapMoment): ModelEvent | null | undefined {
   const sinceUs = changedUs ?? readerActions?.[0]?.timeUs ?? 0;
   const sent = request > 0 && last?.('cap.request', isIts);
   return sent && sent.timeUs >= sinceUs ? last?.('cap.refused', isIts) : null;
-}
-
-export function recentFailure(moment: CapMoment): ModelEvent | null {
-  const failure = newFailure(moment);
-  return failure && moment.state.nextRequest - Number(failure.data['request']) <= RECENT ? failure : null;
 }
 
 /** How many of its requests each replica has answered since the partition began, or since the reader's last change. */
@@ -89,7 +81,10 @@ function replacedSentence(moment: CapMoment, usual: Sentence): Sentence | null {
 /** After a reader's repair, says which value the replicas have settled on, and why. */
 export function settledSentence(moment: CapMoment, usual: Sentence): Sentence {
   const { state, text, name, last, readerActions } = moment;
-  const copy = readerActions && state.replicas.size > 1 && agreedCopy(state);
+  const running = [...state.replicas.values()].filter(isRunning);
+  // Nothing has settled while a running node is still assumed dead.
+  const isDoubted = state.corner === 'ca' && running.some(({ suspects }) => running.some(({ id }) => suspects.has(id)));
+  const copy = readerActions && state.replicas.size > 1 && !isDoubted && agreedCopy(state);
   const replaced = replacedSentence(moment, usual);
   if (!copy) return replaced ?? usual;
 

@@ -13,7 +13,7 @@ import { quantileOf } from '../../models/kernel/quantile.ts';
 import { eventsSinceChange, isEarlier, wasAskedEarlier } from '../../story/reader-actions.ts';
 import { harmFact } from '../../story/text/harm-fact.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { agreedCopy, newFailure, readsStale, recentFailure, settledSentence } from './cap-theorem.present.ts';
+import { agreedCopy, newFailure, readsStale, settledSentence } from './cap-theorem.present.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 
@@ -105,7 +105,10 @@ export function staleFact(moment: CapMoment): Fact {
 export function latencyFact(moment: CapMoment): Fact {
   const { state, text } = moment;
   const { staleReads } = state.history;
-  const latency = latenciesOf(moment).latencyP50;
+  const { read, write } = neededFor(state);
+  const answers = (each: Replica): boolean =>
+    isRunning(each) && (state.corner !== 'cp' || reachOf(state, each.id) >= Math.min(read, write));
+  const latency = [...state.replicas.values()].some(answers) ? latenciesOf(moment).latencyP50 : null;
   return {
     label: text('cap-theorem.latency'),
     value: latency === null ? '–' : text('cap-theorem.ms', { ms: Math.round(latency) }),
@@ -241,7 +244,7 @@ function caSentence(moment: CapMoment, running: readonly Replica[]): Sentence {
 
 /** Describes the current state and its cause. */
 export function effect(moment: CapMoment): Effect {
-  const { state, text, name, readerActions } = moment;
+  const { state, text, readerActions } = moment;
   if ([...state.replicas.values()].every(({ up }) => !up))
     return naming('crash', [...state.replicas.keys()], quorumSentence(moment, 'all-down', 'all-down-rest'));
   if (
@@ -254,10 +257,8 @@ export function effect(moment: CapMoment): Effect {
     return { strong: text('cap-theorem.missed'), rest: text('cap-theorem.missed-rest') };
 
   // Without a quorum, the usual sentence explains the failures.
-  const failure =
-    readerActions && (state.corner !== 'cp' || shortOfQuorum(state).length === 0) && recentFailure(moment);
-  if (failure)
-    return { strong: text('cap-theorem.failed', { name: name(failure.node!) }), rest: text('cap-theorem.too-slow') };
+  if (readerActions && (state.corner !== 'cp' || shortOfQuorum(state).length === 0) && newFailure(moment))
+    return { strong: text('cap-theorem.failed'), rest: text('cap-theorem.too-slow') };
 
   const usual = settledSentence(moment, cornerSentence(moment));
   if (readerActions?.at(-1)?.args?.['name'] !== 'latency') return usual;

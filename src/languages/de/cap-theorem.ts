@@ -67,7 +67,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.agree': 'Jedes laufende Replikat hält jetzt {entry}.',
   'cap-theorem.won': '{entry} gewinnt, und {lost} wird verworfen.',
   'cap-theorem.all-kept': 'Die Schreibvorgänge waren nebenläufig, also bleiben ihre Werte, bis ein neuer sie ersetzt.',
-  'cap-theorem.failed': 'Eine Anfrage an {name} ist gescheitert.',
+  'cap-theorem.failed': 'Mindestens eine Anfrage ist fehlgeschlagen.',
   'cap-theorem.missed': 'Ein Lesevorgang hat einen bestätigten Schreibvorgang verpasst.',
   'cap-theorem.missed-rest':
     'Die Quoren überlappen jetzt, aber das schützt nicht, was mit früheren Einstellungen oder auf eine verlorene Platte geschrieben wurde.',
@@ -87,7 +87,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.one-rest': 'Konsistent und verfügbar, bis er selbst ausfällt.',
   'cap-theorem.one-clients': 'Aber nicht jeder Client bekam die richtige Antwort.',
   'cap-theorem.whole.cp': 'Keine Partition, also muss nichts aufgegeben werden.',
-  'cap-theorem.whole-now.cp': 'Jetzt keine Partition.',
+  'cap-theorem.whole-now.cp': 'Jedes Replikat erreicht ein Quorum.',
   'cap-theorem.whole-rest.cp':
     'Lesen wartet auf {read} von {copies} Replikaten und Schreiben auf {write}: Das kostet Umläufe.',
   'cap-theorem.whole.ap': 'Das nächste Replikat antwortet sofort.',

@@ -72,7 +72,7 @@ export const liveWords = {
   'cap-theorem.agree': 'Every running replica now holds {entry}.',
   'cap-theorem.won': '{entry} wins, and {lost} is discarded.',
   'cap-theorem.all-kept': 'The writes were concurrent, so their values stay until a new write replaces them.',
-  'cap-theorem.failed': 'A request to {name} failed.',
+  'cap-theorem.failed': 'At least one request has failed.',
   'cap-theorem.missed': 'A read missed a confirmed write.',
   'cap-theorem.missed-rest':
     'The quorums overlap now, but that does not protect writes from earlier settings or on a lost disk.',
@@ -91,7 +91,7 @@ export const liveWords = {
   'cap-theorem.one-rest': 'It is consistent and available until it fails.',
   'cap-theorem.one-clients': 'But not every client got the right answer.',
   'cap-theorem.whole.cp': 'No partition, so nothing has to be given up.',
-  'cap-theorem.whole-now.cp': 'No partition now.',
+  'cap-theorem.whole-now.cp': 'Every replica reaches a quorum.',
   'cap-theorem.whole-rest.cp':
     'A read waits for {read} of {copies} replicas and a write for {write}: that costs round trips.',
   'cap-theorem.whole.ap': 'The nearest replica answers at once.',

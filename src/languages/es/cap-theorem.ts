@@ -65,7 +65,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.agree': 'Todas las réplicas activas tienen ahora {entry}.',
   'cap-theorem.won': 'Gana {entry} y se descarta {lost}.',
   'cap-theorem.all-kept': 'Las escrituras eran concurrentes, así que sus valores quedan hasta que otra los reemplace.',
-  'cap-theorem.failed': 'Falló una solicitud a {name}.',
+  'cap-theorem.failed': 'Al menos una petición ha fallado.',
   'cap-theorem.missed': 'Una lectura no vio una escritura confirmada.',
   'cap-theorem.missed-rest':
     'Los quórums se solapan ahora, pero eso no protege lo escrito con ajustes anteriores o en un disco perdido.',
@@ -84,7 +84,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.one-rest': 'Consistente y disponible, hasta que falle él mismo.',
   'cap-theorem.one-clients': 'Pero no todos los clientes recibieron la respuesta correcta.',
   'cap-theorem.whole.cp': 'Sin partición no hay que renunciar a nada.',
-  'cap-theorem.whole-now.cp': 'Ahora no hay partición.',
+  'cap-theorem.whole-now.cp': 'Cada réplica alcanza un cuórum.',
   'cap-theorem.whole-rest.cp':
     'Una lectura espera a {read} de {copies} réplicas y una escritura a {write}: eso cuesta viajes de ida y vuelta.',
   'cap-theorem.whole.ap': 'La réplica más cercana responde al momento.',
