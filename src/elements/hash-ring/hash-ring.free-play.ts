@@ -46,7 +46,7 @@ export const isRehashed = ({ state, last }: RingMoment): boolean =>
 function askedKey(moment: RingMoment): string | undefined {
   const { target, args } = moment.readerActions?.at(-1) ?? {};
   const topic = topicsOf(moment).at(-1);
-  if (topic === 'replicas') return moment.state.lastLookup?.key;
+  if (topic === 'replicas') return moment.state.config.lookupRate === 0 ? moment.state.lastLookup?.key : undefined;
   return topic === 'lookup' || topic === 'add-key' ? (target ?? args?.['key'])?.toString().slice(0, 64) : undefined;
 }
 

@@ -14,6 +14,7 @@ import { liveServers, serverId, turnOf, schemeOf } from '../../models/hash-ring/
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import type { Field } from '../../story/text/format.ts';
+import { isEmpty } from './drawing/flights.ts';
 import { ownerRole } from './drawing/racks.ts';
 import { changeShownUs, facts, movedBy, percentOf, position } from './hash-ring.words.ts';
 import type { HashRingAction } from '../../models/hash-ring/model.ts';
@@ -113,6 +114,7 @@ export function cards(moment: RingMoment): readonly Card[] {
   if (
     lastMove &&
     lastChange &&
+    !isEmpty(state) &&
     (lastChange.kind !== 'rebuild' || lastMove.count > 0) &&
     (lastLookup === null || moment.nowUs - lastChange.atUs <= changeShownUs)
   ) {
@@ -127,7 +129,11 @@ export function cards(moment: RingMoment): readonly Card[] {
         owner: owner ? text('hash-ring.server', { name: name(owner) }) : text('hash-ring.nobody'),
       }),
       ...(owner ? { role: ownerRole(Number(owner.slice(1))) } : {}),
-      rest: isRenamed(name, lastLookup.key) ? text('hash-ring.example-hash') : lookupRest(moment, lastLookup),
+      rest: isRenamed(name, lastLookup.key)
+        ? text('hash-ring.example-hash')
+        : owner
+          ? lookupRest(moment, lastLookup)
+          : text('hash-ring.empty'),
     });
   }
   return made;

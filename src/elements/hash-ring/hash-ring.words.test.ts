@@ -45,6 +45,7 @@ function moment(run: Run): RingMoment {
   return {
     state: run.state,
     nowUs: run.nowUs,
+    commands: run.commands,
     tall: false,
     usPerViewingMs: 1000,
     name: onlyNodes(letter),
@@ -80,7 +81,7 @@ describe("The ring's text", () => {
     const run = ring();
     for (const [action, target, pattern] of [
       ['crash', 's2', /^Server B crashed: (\d+) of 48 keys moved\. Only its own/],
-      ['recover', 's2', /^Server B is back: (\d+) of 48 keys moved\. All of them moved to the new server/],
+      ['recover', 's2', /^Server B is back: (\d+) of 48 keys moved\. All of them moved to that server/],
       ['add', undefined, /^Server E joined: (\d+) of 48 keys moved\. All of them/],
       ['remove', 's1', /^Server A left: (\d+) of 48 keys moved\. Only its own/],
     ] as const) {

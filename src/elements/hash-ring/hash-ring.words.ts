@@ -11,6 +11,7 @@ import type { HashRingState, Walk } from '../../models/hash-ring/state.ts';
 import { liveServers, serverId, turnOf } from '../../models/hash-ring/state.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
+import { isEmpty } from './drawing/flights.ts';
 import { ownerRole } from './drawing/racks.ts';
 import { isReadersChange, isRehashed, readersWalk, walksAt } from './hash-ring.free-play.ts';
 import type { RingMoment } from './hash-ring.types.ts';
@@ -80,6 +81,8 @@ export const readoutFacts = {
   'lastMove.share'({ state, text }: RingMoment): Fact {
     const { algorithm, compare } = state.config;
     const label = text('hash-ring.moved-fact');
+    if (isEmpty(state)) return { label, value: '–' };
+
     const [own, other] = [state.lastMove, state.lastCompared].map((move) =>
       text('hash-ring.percent', { percent: Math.round(100 * (move?.share ?? 0)) }),
     );
@@ -139,7 +142,8 @@ function changeRest(state: HashRingState, ledger: MoveReport, text: RingMoment['
   );
   if (others > 0 && algorithm === 'jump') return text('hash-ring.jump-rest', { others });
   if (others > 0) return text('hash-ring.others-rest', { ...values, others });
-  return text(`hash-ring.${came ? 'joined-rest' : algorithm === 'ring' ? 'left-rest' : 'left-own-rest'}`, values);
+  if (came) return text(lastChange!.kind === 'join' ? 'hash-ring.joined-rest' : 'hash-ring.back-rest', values);
+  return text(algorithm === 'ring' ? 'hash-ring.left-rest' : 'hash-ring.left-own-rest', values);
 }
 
 /** A sentence has room for this many moves of named keys. The table has them all. */
@@ -217,7 +221,10 @@ function reason({ state, text, name }: RingMoment, walk: Walk, arrived: boolean)
 
 function walkSentence(moment: RingMoment): Sentence | null {
   const { state, nowUs, text, name } = moment;
-  const walk = walksAt(moment).at(-1);
+  // The steady lookups follow each other too fast for a sentence about each.
+  const wasAsked = ({ startUs }: Walk): boolean =>
+    state.config.lookupRate === 0 || Boolean(moment.commands?.some(({ timeUs }) => timeUs === startUs));
+  const walk = readersWalk(moment) ?? walksAt(moment).filter(wasAsked).at(-1);
   if (!walk || walk.owner === 0) return null;
   const arrived = nowUs >= walk.endUs;
   // The key's owner may have changed since it arrived.
@@ -291,8 +298,7 @@ function quietSentence(moment: RingMoment): Sentence {
 
 export function effect(moment: RingMoment): Effect {
   const { state, text } = moment;
-  if (liveServers(state.servers).length === 0)
-    return { strong: text('hash-ring.empty'), rest: text('hash-ring.empty-rest') };
+  if (isEmpty(state)) return { strong: text('hash-ring.empty'), rest: text('hash-ring.empty-rest') };
   return changeSentence(moment) ?? walkSentence(moment) ?? quietSentence(moment);
 }
 

@@ -55,6 +55,19 @@ describe('a reader of the hash ring', () => {
     assert.match(reader.sentence(), /^Server A is down\. 0 of \d+ keys moved\.\s*$/);
   });
 
+  it('is not told that keys have moved once every server has crashed', async () => {
+    const reader = await readerOf('hash-ring');
+    for (const id of ['s2', 's3', 's4']) reader.act('crash', id);
+    assert.match(reader.sentence(), /No key has an owner/);
+    assert.equal(reader.label('crash'), 'D crashed: no server is left');
+    assert.equal(reader.label('moved'), '');
+    assert.equal(reader.fact('Moved'), '–');
+
+    reader.act('recover', 's2');
+    assert.match(reader.sentence(), /Server B is back: 12 of 12 keys moved\./);
+    assert.ok(!reader.sentence().includes('new server'));
+  });
+
   it('sees every replica of a key, also without a ring', async () => {
     const reader = await readerOf('hash-ring', 'algorithm="modulo"');
     reader.set('replicas', 2);

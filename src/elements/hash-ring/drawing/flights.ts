@@ -5,6 +5,9 @@ import { RunMemo } from './racks.ts';
 
 const made = new RunMemo<readonly HandOver[]>();
 
+/** Whether no server is running. The keys then have no owner, so the last change has not moved them anywhere. */
+export const isEmpty = ({ placement }: HashRingState): boolean => placement.members.length === 0;
+
 /** The placement before the last membership change. A change of settings has none. */
 export const placementReplaced = ({ lastMove, lastChange }: HashRingState): ReturnType<typeof placementBefore> =>
   lastMove && lastChange?.kind !== 'rebuild' ? placementBefore(lastMove) : undefined;

@@ -6,7 +6,7 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { isReadersChange, isRehashed, readersWalk } from '../hash-ring.free-play.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
-import { flightsOf } from './flights.ts';
+import { flightsOf, isEmpty } from './flights.ts';
 import { ownerRole } from './racks.ts';
 import { radii } from './ring.ts';
 
@@ -14,7 +14,7 @@ import { radii } from './ring.ts';
 function moveOf(moment: RingMoment) {
   const { lastChange, lastMove } = moment.state;
   // Beside the answer to a lookup, the count would seem to be its result.
-  if (!lastChange || !shows(moment, 'keys') || readersWalk(moment)) return null;
+  if (!lastChange || isEmpty(moment.state) || !shows(moment, 'keys') || readersWalk(moment)) return null;
   return lastChange.kind !== 'rebuild' || (isReadersChange(moment) && !isRehashed(moment)) ? lastMove : null;
 }
 

@@ -11,7 +11,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import { formatNumber } from '../../../story/text/format.ts';
 import { walksAt } from '../hash-ring.free-play.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
-import { shareOf } from './flights.ts';
+import { isEmpty, shareOf } from './flights.ts';
 import { drawRacks, ownerRole } from './racks.ts';
 import type { RackRows, Racks } from './racks.ts';
 import { at, radii } from './ring.ts';
@@ -124,7 +124,9 @@ export function drawCompared(moment: RingMoment, { first, second }: RackRows, pi
       ...rows.nodes.map((node) => (node.z === left.z ? nodeHeight(node) : 0)),
     );
     const moved =
-      ledger && lastChange?.kind !== 'rebuild' ? { badge: text('hash-ring.moved-short', { count: ledger.count }) } : {};
+      ledger && lastChange?.kind !== 'rebuild' && !isEmpty(state)
+        ? { badge: text('hash-ring.moved-short', { count: ledger.count }) }
+        : {};
     if (first.flanks) drawMovedBar(row, ledger && 'badge' in moved ? ledger.share : 0, picture);
     picture.label({
       id: `row ${row}`,
@@ -179,18 +181,15 @@ export function drawHandOvers(
 }
 
 /** Points at the server whose crash was the last change. In several rows, the callout would cover other racks. */
-export function nameCrash(
-  { state: { lastChange, lastMove }, name, text }: RingMoment,
-  racks: Racks,
-  picture: PictureBuilder,
-): void {
+export function nameCrash({ state, name, text }: RingMoment, racks: Racks, picture: PictureBuilder): void {
+  const { lastChange, lastMove } = state;
   if (lastChange?.kind !== 'crash' || racks.rows > 1) return;
   const node = serverId(lastChange.server);
   picture.label({
     id: 'crash',
     node,
     at: topOf(racks, lastChange.server),
-    text: text('hash-ring.has-crashed', { name: name(node), count: lastMove!.count }),
+    text: text(`hash-ring.${isEmpty(state) ? 'last' : 'has'}-crashed`, { name: name(node), count: lastMove!.count }),
     role: 'fail',
     ...causeLook,
   });

@@ -166,6 +166,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   crashed: moves,
   'modulo-changed': moves,
   'joined-rest': alone(true),
+  'back-rest': alone(true),
   'left-rest': alone(false),
   'left-own-rest': alone(false),
   'others-rest': ({ others, modulo }, { ledger }) =>
@@ -427,7 +428,9 @@ const pictureWords: { readonly [key: string]: Says } = {
   'spoken-down': (_, { state }) => state.servers.some(({ up, number }) => !up && !held(state).has(number)),
   moved: moves,
   arriving: ({ count, moving }, { ledger }) => moving === ledger.moved.length && Number(count) < moving,
-  'has-crashed': ({ name, count }, seen) => server(seen, name)?.up === false && count === seen.ledger.moved.length,
+  'has-crashed': ({ name, count }, seen) =>
+    server(seen, name)?.up === false && count === seen.ledger.moved.length && alive(seen.state).length > 0,
+  'last-crashed': ({ name }, seen) => server(seen, name)?.up === false && alive(seen.state).length === 0,
   'moves-spoken': ({ key }, { ledger }) => ledger.movedKeys.includes(String(key)),
   was: ({ name }, seen) =>
     (circled(seen.state).get(server(seen, name)!.number) ?? 0) <
@@ -545,7 +548,9 @@ export const oracle: Oracle<HashRingState, Ledger> = {
   },
   ...checks,
   facts: {
-    Moved({ value }, { ledger: { moves: made }, state: { config } }) {
+    Moved({ value }, { ledger: { moves: made }, state }) {
+      if (alive(state).length === 0) return value === '–';
+      const { config } = state;
       const [own, other] = [made.lastMove, made['compared.lastMove']].map(
         (move) => `${Math.round(100 * (move?.share ?? 0))}%`,
       );
