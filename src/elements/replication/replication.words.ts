@@ -29,19 +29,11 @@ export const inMs = (us: number): number => Math.max(0, Math.round(us / 1000));
 export const primaryOf = (state: ReplicationState): Server => state.servers.get(state.primary)!;
 
 /** Of the replicas that count, the one with the most lag. */
-function furthestBehind(
-  { state, nowUs }: ReplicationMoment,
-  counts: (server: Server) => boolean,
-): { readonly id: string; readonly entries: number; readonly ms: number } | null {
-  let found: { id: string; entries: number; ms: number } | null = null;
-  for (const server of state.servers.values()) {
-    if (!counts(server)) continue;
-    const { entries, ms } = lagOf(state, server, nowUs);
-    if (server.id !== state.primary && (found === null || entries > found.entries))
-      found = { id: server.id, entries, ms };
-  }
-  return found;
-}
+const furthestBehind = ({ state, nowUs }: ReplicationMoment, counts = (_: Server) => true) =>
+  [...state.servers.values()]
+    .filter((server) => server.id !== state.primary && counts(server))
+    .map((server) => ({ id: server.id, ...lagOf(state, server, nowUs) }))
+    .sort((a, b) => b.entries - a.entries)[0];
 
 /** Describes the confirmation rule, such as `1 replica has flushed it`. */
 export function ruleWords({ state, text }: ReplicationMoment): string {
@@ -62,9 +54,9 @@ export function ruleWords({ state, text }: ReplicationMoment): string {
  */
 function lagFact(moment: ReplicationMoment): Fact {
   const { state, text } = moment;
-  const lag = furthestBehind(moment, () => true);
+  const lag = furthestBehind(moment);
   const hasReplica = [...state.servers.values()].some(({ role, up }) => up && role === 'standby');
-  if (lag === null || !hasReplica) return { label: text('replication.worst'), value: text('replication.lag-none') };
+  if (!lag || !hasReplica) return { label: text('replication.worst'), value: text('replication.lag-none') };
   return {
     label: text('replication.worst'),
     value: text('{entries}', { entries: lag.entries }),

@@ -38,7 +38,7 @@ function sentencesOf(session: Played): string {
 /** For each element, the seconds that the reader watches first, and each button with its promised result. */
 const promises: Record<string, [seconds: number, results: Record<string, RegExp>]> = {
   'cap-theorem': [25, { 'Cut the network': /Replica 1 returns errors/, AP: /stale/ }],
-  'raft-cluster': [1, { 'Crash the leader': /candidate in term 2/ }],
+  'raft-cluster': [1, { 'Crash the leader': /starts an election[^]*has taken over/ }],
   replication: [1, { 'Crash primary': /must be promoted/, 'Promote a replica': /has taken over from/ }],
   'network-partition': [30, { 'Cut the network': /Split brain/, 'Fence new primary': /fenced|powered off/ }],
   observability: [1, { 'slow s2': /cart takes the most time/ }],
