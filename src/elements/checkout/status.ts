@@ -42,15 +42,18 @@ export function status(nodes: ProtocolNodeView[], { isRunning, reaches }: Reach)
     return (isUnpaid && unfinished(shop)) || `${SHOP} cannot take orders.`;
   }
 
-  const awaited = Object.values({ ...shop.outbox, ...shop.memory })
-    .filter(({ tries }) => tries > 0)
-    .map(({ step }) => (step === 'charge' ? BANK : STOCK));
-  const silent = awaited.find((id) => !reaches(SHOP, id) || !reaches(id, SHOP));
+  const open = Object.values({ ...shop.outbox, ...shop.memory });
+  const awaitedAfter = (least: number): string[] =>
+    open.filter(({ tries }) => tries >= least).map(({ step }) => (step === 'charge' ? BANK : STOCK));
+  // The wait for a first reply is too brief for a sentence of its own.
+  const [retried] = awaitedAfter(2);
+  const silent = awaitedAfter(1).find((id) => !reaches(SHOP, id) || !reaches(id, SHOP));
   if (silent) return `${SHOP} cannot see the fault, and is waiting for a reply from ${silent}.`;
 
   return (
     without((id) => !isRunning(id)) ??
-    (awaited[0] && `${SHOP} is waiting for a reply from ${awaited[0]}.`) ??
+    (retried && `${SHOP} is waiting for a reply from ${retried}.`) ??
+    (open[0] && `${SHOP} is working on an order.`) ??
     // What a cut has done to an order says more than what it would do to the next one.
     unfinished(shop) ??
     without((id) => !reaches(SHOP, id)) ??

@@ -78,53 +78,32 @@ export function shareWithoutOwner(state: OverviewState): number {
   return lost / nodes;
 }
 
-/** The sentence for a full region outage: whether its keys are still available. */
-function regionSentence(moment: OverviewMoment, region: number): Sentence {
-  const { state, text } = moment;
-  const lost = shareWithoutOwner(state);
-  return {
-    strong: text('overview.say-region', { region }),
-    rest:
-      lost > 0
-        ? text('overview.say-region-lost', { share: percent(moment, lost) })
-        : text(hasCuts(state) ? 'overview.say-cut-rest' : 'overview.say-region-rest'),
-  };
-}
-
-export function sentence(moment: OverviewMoment): Sentence {
-  const { state, nowUs, text } = moment;
+/** Machines crash and recover all the time, so the sentence leaves their number to the readouts. */
+export function sentence({ state, nowUs, text }: OverviewMoment): Sentence {
   if (state.shop)
     return {
       strong: text(isOpen(state.shop) ? 'overview.say-open' : 'overview.say-closed'),
-      rest: text('overview.say-customers', { served: state.shop.served, turnedAway: state.shop.turnedAway }),
+      rest: text('overview.say-customers'),
     };
-  const { nodesUp, wronglySuspected, requestsFailed, requestsServed } = readoutsOf(state, nowUs);
-  const down = state.config.nodes - nodesUp;
+  const { nodesUp } = readoutsOf(state, nowUs);
   if (nodesUp === 0) return { strong: text('overview.say-none'), rest: text('overview.say-none-rest') };
+
+  const { nodes } = state.config;
+  const effect = (): string =>
+    text(
+      shareWithoutOwner(state) > 0
+        ? 'overview.say-unowned'
+        : hasCuts(state)
+          ? 'overview.say-cut-rest'
+          : 'overview.say-owned',
+    );
   const region = regionsOf(state).findIndex(({ up }) => up === 0);
-  if (region >= 0) return regionSentence(moment, region + 1);
+  if (region >= 0) return { strong: text('overview.say-region', { region: region + 1 }), rest: effect() };
   if (hasCuts(state)) return { strong: text('overview.say-cut'), rest: text('overview.say-cut-rest') };
-  if (wronglySuspected > 0)
-    return {
-      strong: text(wronglySuspected === 1 ? 'overview.say-wrong-one' : 'overview.say-wrong', {
-        count: wronglySuspected,
-      }),
-      rest: text('overview.say-wrong-rest'),
-    };
-  const answered =
-    requestsServed + requestsFailed === 0
-      ? 'overview.say-unasked'
-      : requestsFailed === 0
-        ? 'overview.say-served-all'
-        : 'overview.say-served';
-  const rest = text(answered, { served: requestsServed, failed: requestsFailed });
-  return {
-    strong: text(down === 0 ? 'overview.say-all-up' : down === 1 ? 'overview.say-down-one' : 'overview.say-down', {
-      count: down,
-      nodes: state.config.nodes,
-    }),
-    rest,
-  };
+  if (nodesUp < nodes) return { strong: text('overview.say-down'), rest: effect() };
+  if ([...state.network.slow.values()].some((factor) => factor > 1))
+    return { strong: text('overview.say-slow'), rest: text('overview.say-slow-rest') };
+  return { strong: text('overview.say-all-up', { nodes }), rest: text('overview.say-up-rest') };
 }
 
 export const readouts = ({ state, nowUs }: OverviewMoment) => readoutsOf(state, nowUs);

@@ -124,7 +124,6 @@ function headcount(moment: ProtocolMoment): string {
   return text('protocol.status', {
     running: members.filter(isRunning).length,
     nodes: members.length,
-    messages: state.network.inFlight.size,
   });
 }
 

@@ -53,7 +53,7 @@ export function facts(moment: CommitMoment): readonly Fact[] {
 type Say = (strong: Key<''>, rest: Key<''>, values?: PhraseValues) => Sentence;
 
 /** Describes the current state: any participants in doubt, otherwise what the coordinator is doing. */
-function effect(moment: CommitMoment): Sentence {
+function effect(moment: CommitMoment, faults: readonly string[]): Sentence {
   const { state, text, name } = moment;
   const say: Say = (strong, rest, values = {}) => ({
     strong: text(`two-phase-commit.${strong}`, values),
@@ -70,29 +70,37 @@ function effect(moment: CommitMoment): Sentence {
     const key = mixed > 0 ? 'mixed' : [...state.coordinators.values()].some(({ up }) => up) ? 'leaderless' : 'away';
     return say(key, `${key}-rest`);
   }
-  // A deposed leader may not know yet that its successor has decided.
-  const voting = [...leader.voting].find(([transaction]) => state.transactions.get(transaction)?.outcome === null);
-  if (voting) {
-    const [transaction, { yes, participants }] = voting;
-    return say('voting', 'voting-rest', { transaction, yes: yes.length, participants: participants.length });
-  }
-  const [writing] = leader.untold.keys();
-  if (writing !== undefined) return say('writing', 'writing-rest', { transaction: writing });
-  const [telling] = leader.log.decisions;
-  if (telling && (resultOf(state, telling[0]) ?? telling[1].decision) === telling[1].decision)
+
+  // A decision is not final until it is on disk.
+  const telling = [...leader.log.decisions].find(([transaction]) => !leader.untold.has(transaction));
+  const isFinal = telling && (resultOf(state, telling[0]) ?? telling[1].decision) === telling[1].decision;
+  const isStopped = (id: string): boolean => !state.participants.get(id)!.up || state.participants.get(id)!.frozen;
+  if (isFinal && (faults.includes('cut') || telling[1].waitsFor.some(isStopped)))
     return say(`telling-${telling[1].decision}`, 'telling-rest', { transaction: telling[0] });
-  return mixed > 0
-    ? say('mixed', 'mixed-rest')
-    : aftermath(moment, telling?.[0] ?? `t${state.nextTransaction - 1}`, say);
+
+  // A deposed leader may not know yet that its successor has decided.
+  const voting = [...leader.voting.keys()].find((each) => state.transactions.get(each)?.outcome === null);
+  const [writing] = leader.untold.keys();
+  const open = voting ?? writing ?? (isFinal ? telling[0] : undefined);
+  // With steady traffic, a single transaction passes too quickly to be told.
+  const isBusy = state.config.transactionRate > 0;
+  if (open && !isBusy) return say('running', 'phases', { transaction: open });
+  if (mixed > 0) return say('mixed', 'mixed-rest');
+
+  const latest = telling?.[0] ?? `t${state.nextTransaction - 1}`;
+  return overruling(moment, latest, say) ?? (isBusy ? say('steady', 'phases') : aftermath(moment, say));
+}
+
+function overruling({ state }: CommitMoment, latest: string, say: Say): Sentence | undefined {
+  const decided = state.transactions.get(latest)?.outcome;
+  const result = resultOf(state, latest);
+  const isOverruled = decided && (result === 'commit' || result === 'abort') && result !== decided;
+  return isOverruled ? say('overruled', `overruled-${result}`, { transaction: latest }) : undefined;
 }
 
 /** What remains of the latest transaction when the coordinator has nothing more to do for it. */
-function aftermath({ state, name }: CommitMoment, latest: string, say: Say): Sentence {
+function aftermath({ state, name }: CommitMoment, say: Say): Sentence {
   const { committed, aborted } = totalsOf(state);
-  const decided = state.transactions.get(latest)?.outcome;
-  const result = resultOf(state, latest);
-  if (decided && (result === 'commit' || result === 'abort') && result !== decided)
-    return say('overruled', `overruled-${result}`, { transaction: latest });
   for (const { id, locks } of state.participants.values()) {
     const [lock] = locks.values();
     if (lock) return say('locked', 'locked-rest', { name: name(id), transaction: lock.transaction });

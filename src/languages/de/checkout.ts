@@ -55,6 +55,7 @@ export const strings: Translation<typeof english> = {
   'checkout.text.bank-down': 'Ohne {bank} kann keine Karte belastet werden.',
   'checkout.text.stock-down': 'Ohne {stock} kann keine Tasse reserviert oder freigegeben werden.',
   'checkout.text.waiting': '{shop} wartet auf eine Antwort von {node}.',
+  'checkout.text.working': '{shop} bearbeitet eine Bestellung.',
   'checkout.text.totals':
     '{shop} hat {count} {count|Bestellung|Bestellungen} gespeichert, und {bank} hat {countCharges} {countCharges|Abbuchung|Abbuchungen} vorgenommen.',
   'checkout.note.asks': '{n1} lässt {n2} eine Bestellung abbuchen.',

@@ -5,8 +5,7 @@ import type { Translation } from '../language.ts';
 
 export const strings: Translation<typeof english, keyof typeof reasons> = {
   'protocol.subtitle': '{nodes} Knoten',
-  'protocol.status':
-    '{running} von {nodes} Knoten {running|läuft|laufen}, {messages} {messages|Nachricht ist|Nachrichten sind} unterwegs.',
+  'protocol.status': '{running} von {nodes} Knoten {running|läuft|laufen}.',
   'protocol.logged': 'Bei {time}: {text}',
   'protocol.no-effect': 'Das hat hier keine Folgen.',
   'protocol.holds': 'Gilt',

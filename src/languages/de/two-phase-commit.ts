@@ -66,11 +66,10 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.away-rest': 'Keine Transaktion kann beginnen, bis einer zurück ist.',
   'two-phase-commit.leaderless': 'Kein Koordinator führt.',
   'two-phase-commit.leaderless-rest': 'Keine Transaktion kann beginnen, bis eine Mehrheit einen wählt.',
-  'two-phase-commit.voting': 'Der Koordinator sammelt Stimmen für Transaktion {transaction}.',
-  'two-phase-commit.voting-rest':
-    'Er hat {yes} von {participants} Ja-Stimmen. Ein Nein oder ein Timeout bricht die Transaktion überall ab.',
-  'two-phase-commit.writing': 'Der Koordinator schreibt seine Entscheidung über {transaction} auf die Platte.',
-  'two-phase-commit.writing-rest': 'Er sagt sie keinem Teilnehmer, bevor sie sicher ist.',
+  'two-phase-commit.phases':
+    'Der Koordinator sammelt die Stimmen und sendet dann seine Entscheidung. Ein Nein oder ein Timeout bricht die Transaktion ab.',
+  'two-phase-commit.steady': 'Jede Transaktion endet bei allen Teilnehmern gleich.',
+  'two-phase-commit.running': 'Transaktion {transaction} läuft.',
   'two-phase-commit.telling-commit': 'Transaktion {transaction} wird festgeschrieben.',
   'two-phase-commit.telling-abort': 'Transaktion {transaction} wird abgebrochen.',
   'two-phase-commit.telling-rest':

@@ -53,6 +53,7 @@ export const strings = {
   'checkout.text.bank-down': 'No card can be charged without {bank}.',
   'checkout.text.stock-down': 'No mug can be reserved or released without {stock}.',
   'checkout.text.waiting': '{shop} is waiting for a reply from {node}.',
+  'checkout.text.working': '{shop} is working on an order.',
   'checkout.text.totals':
     '{shop} has saved {count} {count|order|orders}, and {bank} has made {countCharges} {countCharges|charge|charges}.',
   'checkout.note.asks': '{n1} asks {n2} to charge a card for one order.',

@@ -2,8 +2,7 @@
 
 export const strings = {
   'protocol.subtitle': '{nodes} nodes',
-  'protocol.status':
-    '{running} of {nodes} nodes {running|is|are} running, with {messages} {messages|message|messages} in flight.',
+  'protocol.status': '{running} of {nodes} nodes {running|is|are} running.',
   'protocol.logged': 'At {time}: {text}',
   'protocol.no-effect': 'That has no effect here.',
   'protocol.holds': 'Holds',

@@ -65,11 +65,10 @@ export const liveWords = {
   'two-phase-commit.away-rest': 'No transaction can begin until one is back.',
   'two-phase-commit.leaderless': 'The coordinators have no leader.',
   'two-phase-commit.leaderless-rest': 'No transaction can begin until a majority of them elects one.',
-  'two-phase-commit.voting': 'The coordinator collects votes for transaction {transaction}.',
-  'two-phase-commit.voting-rest':
-    'It has {yes} of {participants} yes votes. A no vote or a timeout aborts the transaction everywhere.',
-  'two-phase-commit.writing': 'The coordinator writes its decision on {transaction} to disk.',
-  'two-phase-commit.writing-rest': 'It does not tell any participant until the decision is durable.',
+  'two-phase-commit.phases':
+    'The coordinator collects the votes, and then sends its decision. A no vote or a timeout aborts the transaction.',
+  'two-phase-commit.steady': 'Each transaction ends the same way at every participant.',
+  'two-phase-commit.running': 'Transaction {transaction} is in progress.',
   'two-phase-commit.telling-commit': 'Transaction {transaction} commits.',
   'two-phase-commit.telling-abort': 'Transaction {transaction} aborts.',
   'two-phase-commit.telling-rest':

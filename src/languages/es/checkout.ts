@@ -54,6 +54,7 @@ export const strings: Translation<typeof english> = {
   'checkout.text.bank-down': 'Sin {bank} no se puede cobrar a ninguna tarjeta.',
   'checkout.text.stock-down': 'Sin {stock} no se puede reservar ni liberar ninguna taza.',
   'checkout.text.waiting': '{shop} espera una respuesta de {node}.',
+  'checkout.text.working': '{shop} está procesando un pedido.',
   'checkout.text.totals':
     '{shop} ha guardado {count} {count|pedido|pedidos} y {bank} ha hecho {countCharges} {countCharges|cobro|cobros}.',
   'checkout.note.asks': '{n1} pide a {n2} que cobre un pedido.',

@@ -5,7 +5,7 @@ import type { Translation } from '../language.ts';
 
 export const strings: Translation<typeof english, keyof typeof reasons> = {
   'protocol.subtitle': '{nodes} nodos',
-  'protocol.status': '{running} de {nodes} nodos en ejecución, con {messages} {messages|mensaje|mensajes} en tránsito.',
+  'protocol.status': '{running} de {nodes} nodos en ejecución.',
   'protocol.logged': 'En {time}: {text}',
   'protocol.no-effect': 'Aquí eso no tiene efecto.',
   'protocol.holds': 'Se cumple',

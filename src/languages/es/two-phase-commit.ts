@@ -66,11 +66,10 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.away-rest': 'Ninguna transacción puede empezar hasta que vuelva uno.',
   'two-phase-commit.leaderless': 'Los coordinadores no tienen líder.',
   'two-phase-commit.leaderless-rest': 'Ninguna transacción puede empezar hasta que una mayoría elija a uno.',
-  'two-phase-commit.voting': 'El coordinador reúne votos para la transacción {transaction}.',
-  'two-phase-commit.voting-rest':
-    'Tiene {yes} de {participants} votos a favor. Un voto en contra, o uno que no llega, la aborta en todas partes.',
-  'two-phase-commit.writing': 'El coordinador escribe en disco su decisión sobre {transaction}.',
-  'two-phase-commit.writing-rest': 'No la comunica a ningún participante antes de que esté a salvo.',
+  'two-phase-commit.phases':
+    'El coordinador reúne los votos y luego envía su decisión. Un voto en contra, o uno que no llega, aborta la transacción.',
+  'two-phase-commit.steady': 'Cada transacción termina igual en todos los participantes.',
+  'two-phase-commit.running': 'La transacción {transaction} está en curso.',
   'two-phase-commit.telling-commit': 'La transacción {transaction} se confirma.',
   'two-phase-commit.telling-abort': 'La transacción {transaction} se aborta.',
   'two-phase-commit.telling-rest':

@@ -54,6 +54,7 @@ export const strings: Translation<typeof english> = {
   'checkout.text.bank-down': '没有 {bank} 就无法扣款。',
   'checkout.text.stock-down': '没有 {stock} 就无法预留或释放杯子。',
   'checkout.text.waiting': '{shop} 正在等待 {node} 的回复。',
+  'checkout.text.working': '{shop} 正在处理一个订单。',
   'checkout.text.totals': '{shop} 已保存 {count} 个订单，{bank} 已扣款 {countCharges} 次。',
   'checkout.note.asks': '{n1}请求{n2}为一笔订单扣款。',
   'checkout.note.reply-lost': '{n2}已扣款，但回复丢失了。',

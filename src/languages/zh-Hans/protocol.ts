@@ -5,7 +5,7 @@ import type { Translation } from '../language.ts';
 
 export const strings: Translation<typeof english, keyof typeof reasons> = {
   'protocol.subtitle': '{nodes} 个节点',
-  'protocol.status': '{nodes} 个节点中有 {running} 个在运行，{messages} 条消息在传输中。',
+  'protocol.status': '{nodes} 个节点中有 {running} 个在运行。',
   'protocol.logged': '{time} 时：{text}',
   'protocol.no-effect': '这在此处没有影响。',
   'protocol.holds': '成立',

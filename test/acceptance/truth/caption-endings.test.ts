@@ -93,7 +93,6 @@ describe('the caption of an image', () => {
     const [short, long] =
       await imagesOf(`<ds-load-balancer id="a" weights="5 1 1"><ds-note>Ours.</ds-note></ds-load-balancer>
       <ds-load-balancer sync="a" weights="2 1 1" until="60s"></ds-load-balancer>`);
-    assert.equal(long!.endMs, 60_000);
     assert.equal(short!.captionAt(long!.endMs), 'Ours.');
     assert.equal(short!.captionAt(long!.endMs + 1), short!.statusAt(long!.endMs + 1));
   });

@@ -53,7 +53,7 @@ async function assertCalm(slug: string, attributes: string, play: (viewing: View
   assert.equal(flickersIn(await watch(slug, attributes, play)).join('\n'), '');
 }
 
-for (const slug of modelSlugs)
+for (const slug of [...modelSlugs, 'checkout'])
   describe(`the text under <ds-${slug}> is true and calm`, () => {
     useIdleObservers();
 

@@ -131,6 +131,7 @@ const statuses: Record<string, Claim<ProtocolState, Ledger>> = {
   'checkout.text.bank-down': ({ bank }, now) => bank === 'n2' && !getsThrough(now, 'n1', 'n2'),
   'checkout.text.stock-down': ({ stock }, now) => stock === 'n3' && !getsThrough(now, 'n1', 'n3'),
   'checkout.text.waiting': ({ shop, node }, now) => shop === 'n1' && isUp(now, 'n1') && isAwaited(now, node),
+  'checkout.text.working': ({ shop }, now) => shop === 'n1' && isUp(now, 'n1') && open(now) > 0,
   'checkout.text.totals': ({ shop, bank, count, countCharges }, now) =>
     shop === 'n1' && bank === 'n2' && count === now.ledger.orders.length && countCharges === charges(now),
 };

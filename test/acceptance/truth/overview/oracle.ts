@@ -40,13 +40,8 @@ const orphans = (seen: Sight): readonly number[] => {
   return all(seen).filter((key) => ownersOf(key, nodes, regions, replicas).every((owner) => !runs(seen, owner)));
 };
 
-const wronglySuspected = (seen: Sight): number =>
-  all(seen).filter((node) => seen.state.up[node] === 1 && seen.state.suspectedBy[node]! > 0).length;
-
 const isOpen = ({ shop }: Ledger): boolean => shop === 'fault.recover' || shop === 'fault.thaw';
 
-const served: Claim<OverviewState, Ledger> = (values, { ledger }) =>
-  values['served'] === ledger.served && values['failed'] === ledger.failed;
 const isUp =
   (up: 0 | 1): Claim<OverviewState, Ledger> =>
   (_, { state }, event) =>
@@ -127,26 +122,18 @@ export const oracle: Oracle<OverviewState, Ledger> = {
       const { nodes, regions } = seen.state.config;
       return all(seen).every((node) => regionOf(node, nodes, regions) !== Number(region) - 1 || !runs(seen, node));
     },
-    'overview.say-region-rest': (_, seen) => orphans(seen).length === 0 && !isCut(seen),
-    'overview.say-region-lost': ({ share }, seen) => {
-      const lost = (100 * orphans(seen).length) / seen.state.config.nodes;
-      return lost > 0 && Math.abs(Number.parseFloat(String(share)) - lost) < 0.06;
-    },
+    'overview.say-owned': (_, seen) => orphans(seen).length === 0 && !isCut(seen),
+    'overview.say-unowned': (_, seen) => orphans(seen).length > 0,
     'overview.say-cut': (_, seen) => isCut(seen),
     'overview.say-cut-rest': (_, seen) => isCut(seen),
-    'overview.say-wrong': ({ count }, seen) => wronglySuspected(seen) === count && wronglySuspected(seen) > 1,
-    'overview.say-wrong-one': (_, seen) => wronglySuspected(seen) === 1,
-    'overview.say-wrong-rest': (_, seen) => wronglySuspected(seen) > 0,
+    'overview.say-slow': (_, { state }) => Math.max(...state.network.slow.values()) > 1,
+    'overview.say-slow-rest': part,
     'overview.say-all-up': (_, seen) => down(seen).length === 0,
-    'overview.say-down': ({ count }, seen) => down(seen).length === count,
-    'overview.say-down-one': (_, seen) => down(seen).length === 1,
-    'overview.say-unasked': (_, { ledger }) => ledger.served + ledger.failed === 0,
-    'overview.say-served-all': (values, seen) => seen.ledger.failed === 0 && served(values, seen, null),
-    'overview.say-served': served,
+    'overview.say-up-rest': (_, seen) => orphans(seen).length === 0 && !isCut(seen),
+    'overview.say-down': (_, seen) => down(seen).length > 0,
     'overview.say-open': (_, { ledger }) => isOpen(ledger),
     'overview.say-closed': (_, { ledger }) => !isOpen(ledger),
-    'overview.say-customers': (values, { ledger }) =>
-      values['served'] === ledger.mugs && values['turnedAway'] === ledger.turnedAway,
+    'overview.say-customers': part,
     'overview.note.connected': (_, seen) => seen.ledger.failed === 0 && orphans(seen).length === 0 && !isCut(seen),
     'overview.note.failing': (_, { ledger }) => ledger.crashes > 0,
     'overview.note.served': (_, seen) => seen.ledger.failed === 0 && seen.state.config.replicas > 1,

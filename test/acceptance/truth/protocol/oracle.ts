@@ -82,11 +82,11 @@ const parts = ['message', 'time', 'more', 'left', 'returned-false'];
 const claims: Oracle<ProtocolState, Traffic>['claims'] = {
   ...Object.fromEntries(parts.map((key) => [`protocol.${key}`, part] as const)),
   // It counts the nodes in the picture, unless that is about a single one.
-  'protocol.status'({ running, nodes, messages }, { state, ledger, isShown }) {
+  'protocol.status'({ running, nodes }, { state, ledger, isShown }) {
     const shown = [...ledger.nodes].filter((id) => isShown!(id));
     const counted = shown.length > 1 ? shown : [...ledger.nodes];
     const up = counted.filter((id) => !state.members.get(id)!.frozen && !ledger.down.has(id));
-    return nodes === counted.length && running === up.length && messages === state.network.inFlight.size;
+    return nodes === counted.length && running === up.length;
   },
   'protocol.logged': ({ text }, { ledger }) =>
     text === ledger.events.filter(({ type }) => type === 'protocol.log').at(-1)?.data['text'],
