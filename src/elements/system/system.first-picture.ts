@@ -75,6 +75,13 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
     sizing,
     zones: ({ config }) => [...new Set(config.nodes.flatMap(({ zones }) => zones))],
     writtenName: (id, { config }) => config.nodes.find((node) => node.id === id)?.name,
+    replicaOf(id, { nodes, config }) {
+      const [, part, number] = /^(\w+)-(\d+)$/.exec(id) ?? [];
+      const at = config.nodes.findIndex((node) => node.id === part);
+      if (at < 0) return undefined;
+      const { length } = nodes[at]!.replicas;
+      return Number(number) > length ? undefined : length > 1 ? [part!, Number(number)] : [part!];
+    },
     wordIds: (values) => [...systemOf(values).source.nodes.keys()],
   },
   strings: firstWords,
