@@ -20,20 +20,13 @@ const saySurge = aboutClients(({ node, data }, text, name) =>
   text('system.say.surge', { node: name(node!), factor: Number(data['factor']) }),
 );
 
-/** The author's fault, if the system takes it so well that the diagnosis finds nothing. */
+/** The author's surge, if the system takes it so well that the diagnosis finds nothing. */
 function harmlessWords({ text, name, last, settings, readerActions }: SystemMoment): string | undefined {
   const latest = readerActions?.at(-1);
   if (!latest?.isFault) return undefined;
 
-  const isCaused = ({ timeUs }: { readonly timeUs: number }): boolean => timeUs === latest.timeUs;
-  const slow = last?.('fault.slow', isCaused);
-  if (slow && slow.data['factor'] !== 1) {
-    const node = name(latest.target?.match(/^(?:random|busiest)$/) ? slow.node! : latest.target!);
-    return text('fault.say.slow', { node, factor: Number(slow.data['factor']) });
-  }
-
   const surge = last?.('system.surge');
-  if (!surge || !isCaused(surge) || surge.data['factor'] === 1) return undefined;
+  if (surge?.timeUs !== latest.timeUs || surge.data['factor'] === 1) return undefined;
   return saySurge(surge, text, name, settings);
 }
 
@@ -63,7 +56,7 @@ function partsAmong({ nodes, config }: SystemState, ids: readonly string[]): str
 }
 
 export function causeWords(moment: SystemMoment, found: readonly { readonly key: string }[]): string | undefined {
-  const isSteady = found.every(({ key }) => /^steady(?:-cache|-busy)?$/.test(key));
+  const isSteady = found.every(({ key }) => key === 'steady');
   const repair = repairWords(moment, (ids) => partsAmong(moment.state, ids));
   return (
     repair ??

@@ -3,6 +3,7 @@ import { isEmpty } from '../../models/system/config.ts';
 import { diagnose } from '../../models/system/diagnosis/diagnosis.ts';
 import type { Finding, FindingKey } from '../../models/system/diagnosis/finding.ts';
 import type { Sentence } from '../../story/concept.ts';
+import { isChange } from '../../story/moment.ts';
 import { liveWords } from '../../languages/en/system.ts';
 import { isOwnSystem } from './description.ts';
 import { isWhatIf } from './stories/intro.ts';
@@ -17,13 +18,8 @@ const hasPlainWording = (key: FindingKey): key is FindingKey & Key<'plain.'> => 
 /** Findings that report a fault, and nothing about its effect. */
 const faultKeys = /^(?:(?:down|frozen|cut)(?:-part)?|unready|more-faults)$/;
 
-function hasFoundedMetric(moment: SystemMoment, { key, parts }: Finding, headline: Finding): boolean {
-  if (parts?.['cache'] !== undefined) return isFounded(moment, 'calls', parts['cache']);
-  // The busiest part is the result of comparing all of them.
-  if (key === 'steady-busy') return isFounded(moment, 'outcome') && isFounded(moment, 'load', parts!['name']);
-  const isLoad = /^(?:over-many|fleet\.(?:cpu|scaled))/.test(key);
-  return isFounded(moment, isLoad ? 'load' : 'outcome', (parts ?? headline.parts)?.['name']);
-}
+const hasFoundedMetric = (moment: SystemMoment, { key, parts }: Finding): boolean =>
+  isFounded(moment, /^fleet\.(?:cpu|scaled)/.test(key) ? 'load' : 'outcome', parts?.['name']);
 
 /** What a part's crash does to the clients that the author named, if it affects them in every reading. */
 function certainEffect(moment: SystemMoment, at: number): string | undefined {
@@ -37,7 +33,7 @@ function certainEffect(moment: SystemMoment, at: number): string | undefined {
   return names[0] && text(`system.effect-${effect}`, { name: nameOf(at), clients: names.join(text.comma) });
 }
 
-function wordsOf(moment: SystemMoment, finding: Finding, headline: Finding): string | [] {
+function wordsOf(moment: SystemMoment, finding: Finding): string | [] {
   const { state, settings, name, text } = moment;
   const { key, parts = {} } = finding;
   const effect = key === 'down-rest' && isOwnSystem(settings) && certainEffect(moment, parts['name']!);
@@ -51,18 +47,27 @@ function wordsOf(moment: SystemMoment, finding: Finding, headline: Finding): str
   if (key === 'down' && isEmpty(state.config.nodes[parts['name']!]!)) return text('system.empty', values);
   if (key === 'down' && isWhatIf(moment, parts['name']))
     return text('system.what-if-down', { ...values, status: text('system.down', values) });
-  if (hasFoundedMetric(moment, finding, headline)) return text(`system.${key}`, values);
-  if (key === 'steady-cache' || key === 'steady-busy' || key === 'fleet.cpu') return [];
-  return text(hasPlainWording(key) ? `system.plain.${key}` : `system.${key}`, values);
+  if (key === 'fleet.cpu' && !hasFoundedMetric(moment, finding)) return [];
+  const isPlain = hasPlainWording(key) && !hasFoundedMetric(moment, finding);
+  return text(isPlain ? `system.plain.${key}` : `system.${key}`, values);
+}
+
+const recoveries = ['fault.recover', 'system.ready', 'system.closed', 'system.relief'];
+
+/** When anyone last changed the system, or a part of it recovered by itself. */
+function lastChangeUs({ commands, last, nowUs }: SystemMoment): number {
+  if (!commands) return nowUs;
+  const changes = commands.filter((command) => command.timeUs <= nowUs && isChange(command));
+  return Math.max(changes.at(-1)?.timeUs ?? 0, ...recoveries.map((type) => last?.(type)?.timeUs ?? 0));
 }
 
 /** Describes the current state and its cause. */
 export function sentence(moment: SystemMoment): Sentence {
   const { state, nowUs, name, text } = moment;
-  const found = diagnose(state, nowUs);
+  const found = diagnose(state, nowUs, lastChangeUs(moment));
   const doubtful = found[0]!.key === 'limit' ? undefined : doubtfulPart(moment);
   const kept = doubtful === undefined ? found : found.filter(({ key }) => faultKeys.test(key));
-  const sentences = kept.flatMap((finding) => wordsOf(moment, finding, found[0]!));
+  const sentences = kept.flatMap((finding) => wordsOf(moment, finding));
   if (doubtful !== undefined)
     sentences.push(text('system.effect-unknown', { name: name(state.config.nodes[doubtful]!.id) }));
   const [strong = '', ...rest] = [causeWords(moment, found) ?? [], ...sentences].flat();

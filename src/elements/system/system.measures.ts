@@ -19,7 +19,7 @@ export const measures = unitsOf<typeof readouts>()({
   'success.<clients>': 'share',
   /** Requests in progress that should have been answered by now. */
   overdue: 'count',
-  /** Median latency of client requests over the same period, including retries, failures and overdue requests. */
+  /** Median latency of client requests over the same period, including retries, failures and overdue requests; null if none succeeded. */
   p50: 'ms',
   /** 99th percentile latency of the same requests. */
   p99: 'ms',
@@ -54,7 +54,7 @@ export const measures = unitsOf<typeof readouts>()({
    * crashed.
    */
   'undelivered.<link>': 'count',
-  /** Median of a part's response times over the last 2 s, or 10 s if there are few. */
+  /** Median of a part's response times over the last 2 s, or 10 s if there are few; null if none was a success. */
   'partP50.<part>': 'ms',
   /** 99th percentile of the same response times. */
   'partP99.<part>': 'ms',

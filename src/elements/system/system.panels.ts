@@ -1,5 +1,6 @@
 /** The system's cards and table, and a loader for the inspector. */
 import { awaitedParts, demandOf } from '../../models/system/measures/demand.ts';
+import { clientsOf } from '../../models/system/measures/headline.ts';
 import { cutShare } from '../../models/system/requests/reach.ts';
 import { partReadouts, systemReadouts } from '../../models/system/measures/readouts.ts';
 import type { Trace } from '../../models/system/measures/traces.ts';
@@ -47,12 +48,19 @@ function timeSpent({ state, nowUs }: SystemMoment): readonly Spent[] {
     .filter(({ ms }) => ms >= 0.05);
 }
 
+/** If every request fails without waiting, the time that the parts have taken is not what any request takes. */
+function failsAtOnce({ state, nowUs }: SystemMoment): boolean {
+  const { success, overdue } = systemReadouts(state, nowUs);
+  const recent = new TimeWindow(state, nowUs);
+  return success === 0 && overdue === 0 && clientsOf(state).every((at) => recent.part(at, 'timedOut') === 0);
+}
+
 const mostRows = 6;
 
 function timeCard(moment: SystemMoment): readonly Card[] {
   const { state, name, text } = moment;
   const spent = timeSpent(moment);
-  if (spent.length === 0) return [];
+  if (spent.length === 0 || failsAtOnce(moment)) return [];
   const least = [...spent].sort((a, b) => b.ms - a.ms)[mostRows - 1]?.ms ?? 0;
   const shown = spent.filter(({ ms }) => ms >= least).slice(0, mostRows);
   const whole = shown.reduce((sum, { ms }) => sum + ms, 0);

@@ -43,7 +43,7 @@ export const rateOf = (rate: number | null, { text }: Text): string =>
 /** Every client request can succeed while messages are still lost. */
 function messageFacts({ state, nowUs, text }: SystemMoment): readonly Fact[] {
   const recent = new TimeWindow(state, nowUs);
-  const lost = undelivered(recent)?.values?.['count'];
+  const lost = undelivered(state, recent)?.values?.['count'];
   if (lost) return [{ label: text('system.fact.undelivered'), value: text('{value}', { value: lost }), role: 'fail' }];
   const worst = worstBacklog(recent);
   if (worst === undefined) return [];

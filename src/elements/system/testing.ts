@@ -57,6 +57,7 @@ export function momentAt(seconds: number, setup: Setup): SystemMoment {
     state,
     nowUs,
     settings,
+    commands: timeline.commands,
     tall: false,
     usPerViewingMs: 1000,
     name: onlyNodes(),

@@ -77,7 +77,7 @@ export const retellings: Readonly<Record<string, Retelling>> = {
     children: overloadedApi,
     cure: 'api.order=lifo',
     readout: 'goodput',
-    broken: outcome(0, 0, /queue up at api/),
+    broken: outcome(0, 0, /^api has rejected requests/),
     cured: outcome(85, 115, /newest requests first/),
   },
   'Queueing, priorities': {
@@ -85,7 +85,7 @@ export const retellings: Readonly<Record<string, Retelling>> = {
     children: overloadedApi,
     cure: 'checkout>api.priority=high',
     readout: 'success.checkout',
-    broken: outcome(0, 0.05, /queue up at api/),
+    broken: outcome(0, 0.05, /^api has rejected requests/),
     cured: outcome(1, 1, /higher priority/),
   },
   'Load shedding': {
@@ -93,7 +93,7 @@ export const retellings: Readonly<Record<string, Retelling>> = {
     children: overloadedApi,
     cure: 'api.shed=codel',
     readout: 'goodput',
-    broken: outcome(0, 0, /queue up at api/),
+    broken: outcome(0, 0, /^api has rejected requests/),
     cured: outcome(85, 115, /api sheds/),
   },
   'Backoff and jitter, a hundred writers and one lock': {
@@ -105,7 +105,7 @@ export const retellings: Readonly<Record<string, Retelling>> = {
       <ds-at time="0" do="request" count="100"></ds-at>`,
     cure: 'writers>row.backoff-jitter=full',
     readout: 'answered',
-    broken: outcome(0, 50, /row rejects/),
+    broken: outcome(0, 50, /^row has rejected requests/),
     cured: outcome(100, 100, /^Every request is answered/),
   },
   'Sharding by range': {

@@ -35,20 +35,20 @@ export const lessons: Readonly<Record<string, Lesson & { readonly cure: string }
     cure: 'both',
     readout: 'success',
     broken: outcome(0, 0.3, /CPU, the autoscaler resized web/),
-    cured: outcome(0.95, 1, /^Every request is answered/),
+    cured: outcome(0.95, 1, /of workers busy, the autoscaler resized web/),
   },
   herd: { cure: '10s', readout: 'success', broken: outcome(0, 0.6, /until a call to spanner/), cured: healthy },
   contention: { cure: '16', readout: 'success', broken: outcome(0, 0.85, /Contention/), cured: healthy },
   tail: {
     cure: '20ms',
     readout: 'p50',
-    broken: outcome(700, 1200, /3% of the calls to index are slow/),
+    broken: outcome(700, 1200, /3% of the calls to index are slow\. search makes 40/),
     cured: outcome(0, 100, /search hedges/),
   },
   neighbour: {
     cure: '30',
     readout: 'success.customers',
-    broken: outcome(0, 0.6, /queue up at api/),
+    broken: outcome(0, 0.6, /^api has rejected requests/),
     cured: outcome(0.99, 1, /from script.*rate limit of 30/),
   },
   charges: {

@@ -107,7 +107,7 @@ const expected: {
     '',
     {
       'crash redis': /^redis is down/,
-      'slow postgres factor=10': /^postgres takes 10 times as long\. Every request is answered/,
+      'slow postgres factor=10': /^Every request is answered\. postgres takes up to 10 times as long/,
       'crash postgres then recover': /^postgres is back\./,
     },
   ],

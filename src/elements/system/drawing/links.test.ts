@@ -52,12 +52,10 @@ describe('the flowchart picture', () => {
 });
 
 describe('default numbers', () => {
-  it('are labelled as an example, and suppress the busiest-part hint', () => {
+  it('are labelled as an example', () => {
     const parts = { users: 'rate=100', api: 'time=20ms workers=4', postgres: 'time=10ms' };
     const [assumed, given] = [momentAt(3, {}), momentAt(3, { parts })];
     assert.equal(concept.subtitle(assumed), 'Example traffic');
-    assert.ok(!concept.sentence(assumed).rest.includes('busiest'));
     assert.match(concept.subtitle(given), /requests\/s$/);
-    assert.match(concept.sentence(given).rest, /busiest/);
   });
 });

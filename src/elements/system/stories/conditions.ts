@@ -211,7 +211,9 @@ const notes: { readonly [name in Key<'note.'>]?: Holds } = {
     isConsumerSlow,
     part('consumer', ({ node }) => node.waiting > 5),
   ),
-  'all-up': ({ state, nowUs }) => ['steady', 'begins', 'quiet'].includes(diagnose(state, nowUs)[0]!.key),
+  // After the first failure or overload, and beside any other finding, the status sentence speaks instead.
+  'all-up': ({ state, nowUs }) =>
+    state.breaches.size === 0 && diagnose(state, nowUs).every(({ key }) => ['steady', 'begins', 'quiet'].includes(key)),
   'crash-all': isCrashed('all'),
   'crash-some': isCrashed('some', 'all'),
   'crash-none': isCrashed('none'),

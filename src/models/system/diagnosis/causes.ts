@@ -1,6 +1,4 @@
 /** The causes that a diagnosis can report, each with its detection logic. */
-import { partCapacity } from '../measures/capacity.ts';
-import { demandOf } from '../measures/demand.ts';
 import { lengthOf } from '../requests/fifo.ts';
 import { isSharded } from '../fleet/shards.ts';
 import { attemptsOn } from '../measures/headline.ts';
@@ -13,9 +11,11 @@ import type { DetailedKey, Finding } from './finding.ts';
 /** A cause of failures, with the number of recent calls that it affected. */
 export interface Failure {
   readonly count: number;
+  /** The same, as a share of all calls there. */
+  readonly share: number;
   /** The part that made or failed the calls. */
   readonly at: number;
-  readonly finding: Finding<DetailedKey> | Finding<'errors'>;
+  readonly finding: Finding<DetailedKey> | Finding<'errors' | 'rejects'>;
 }
 
 type Outage = Finding<DetailedKey> | Finding<'unready'>;
@@ -85,13 +85,13 @@ export function failuresIn(window: TimeWindow): readonly Failure[] {
   const { nodes, links } = window.state.config;
   const throttled = links.map(({ from, to, limit = 0 }, link): Failure => {
     const count = limit > 0 ? window.link(link, 'throttled') : 0;
-    const values = { percent: percent(count / window.traffic(link, 'calls')), limit };
-    return { count, at: to, finding: { key: 'throttled', parts: { from, name: to }, values } };
+    const finding = { key: 'throttled', parts: { from, name: to }, values: { limit } } as const;
+    return { count, share: count / window.traffic(link, 'calls'), at: to, finding };
   });
   const atParts = nodes.flatMap(({ limit }, at) => {
     const failure = (key: Failure['finding']['key'], count: number): Failure => {
-      const values = { percent: percent(count / window.part(at, 'responses')), limit };
-      return { count, at, finding: { key, parts: { name: at }, values } };
+      const finding = { key, parts: { name: at }, values: { limit } };
+      return { count, share: count / window.part(at, 'responses'), at, finding };
     };
     const byLinks = sumOf(throttled, (each) => (each.at === at ? each.count : 0));
     return [
@@ -103,11 +103,8 @@ export function failuresIn(window: TimeWindow): readonly Failure[] {
   });
   const onLinks = links.map(({ from, to, inFlight }, link): Failure => {
     const count = inFlight > 0 ? window.link(link, 'capped') : 0;
-    const values = {
-      percent: percent(count / (window.traffic(link, 'calls') + window.traffic(link, 'held'))),
-      limit: inFlight,
-    };
-    return { count, at: from, finding: { key: 'capped', parts: { from, name: to }, values } };
+    const finding = { key: 'capped', parts: { from, name: to }, values: { limit: inFlight } } as const;
+    return { count, share: count / (window.traffic(link, 'calls') + window.traffic(link, 'held')), at: from, finding };
   });
   return [...atParts, ...onLinks, ...throttled].filter(({ count }) => count > 0);
 }
@@ -136,7 +133,6 @@ const unevenLoad: OverloadCause = ({ state, nowUs }, at) => {
       writes > 0 && hot === replicasOf(state, at).find(isInRotation) && !isSharded(state.config.nodes[at]!)
         ? 'over-primary'
         : 'over-replica',
-    values: { count: lengthOf(hot.waiting), replica: hot.at + 1 },
   };
 };
 
@@ -158,9 +154,7 @@ const cacheMisses: OverloadCause = (window, at) => {
   if (outage) return outage;
   const hitShare = (cache: number): number => partLoad(state, cache, nowUs).hitShare ?? 1;
   const cache = highest([...lookups.map(({ to }) => to), ...callers], (each) => 0.5 - hitShare(each));
-  return cache === undefined
-    ? undefined
-    : { key: 'over-missed', parts: { cache, name: at }, values: { percent: percent(hitShare(cache)) } };
+  return cache === undefined ? undefined : { key: 'over-missed', parts: { cache, name: at } };
 };
 
 const retries: OverloadCause = (window, at) => {
@@ -176,15 +170,7 @@ const retries: OverloadCause = (window, at) => {
   return {
     key: nodes[from]!.kind === 'clients' ? 'over-retries' : 'over-retried',
     parts: { from, name: to },
-    values: { attempts: rounded(attemptsOn(window, link)!) },
   };
-};
-
-const tooMuchLoad: OverloadCause = (window, at) => {
-  const rate = window.perSecond(window.meter(at, 'arrived') - window.part(at, 'limited')) ?? 0;
-  return rate > partCapacity(window, demandOf(window).callsUs[at]!, at)
-    ? { key: 'over-many', values: { rate: rounded(rate), workers: window.state.nodes[at]!.able } }
-    : undefined;
 };
 
 /** Ordered from most to least specific. */
@@ -193,7 +179,3 @@ const overloadCauses = [frozenReplicas, slowReplicas, unevenLoad, crashedReplica
 /** Finds what reduces a part's capacity or adds to its load, other than waiting for callees. */
 export const overloadCause: OverloadCause = (window, at) =>
   overloadCauses.map((cause) => cause(window, at)).find(Boolean);
-
-/** Explains an overload that no fault has caused. */
-export const plainOverload = (window: TimeWindow, at: number): Finding =>
-  tooMuchLoad(window, at) ?? { key: 'over-backlog' };

@@ -1,38 +1,27 @@
 /** What is happening to a system and why, as a list of findings: the headline first, then its explanation. */
 import { blockingChain, blockingLink } from './blocking.ts';
-import {
-  calleeOutage,
-  delayOn,
-  failuresIn,
-  frozenReplicas,
-  outageOn,
-  overloadCause,
-  percent,
-  plainOverload,
-  stragglers,
-} from './causes.ts';
-import { backlogFinding, starvedStore, undelivered, worstBacklog } from './messages.ts';
+import { calleeOutage, delayOn, failuresIn, frozenReplicas, outageOn, overloadCause, stragglers } from './causes.ts';
+import type { Failure } from './causes.ts';
+import { backlogFinding, staleReads, starvedStore, undelivered, worstBacklog } from './messages.ts';
 import { holdsWorker } from '../config.ts';
 import type { Step } from '../config.ts';
 import { awaitedParts, linksOf } from '../measures/demand.ts';
 import { isReplaced } from '../requests/failover.ts';
 import { withFleetCauses } from '../fleet/findings.ts';
-import { cpuOf } from '../fleet/readouts.ts';
-import { isSharded } from '../fleet/shards.ts';
-import { clientReadouts, clientsOf, isMostlyRetrying, retryingCalls } from '../measures/headline.ts';
+import { clientReadouts, clientsOf, isMostlyRetrying } from '../measures/headline.ts';
 import type { Limit } from '../limits.ts';
 import { limits } from '../limits.ts';
 import { overdueAges, sampleWindow } from '../measures/overdue.ts';
-import { isOverloaded, partLoad } from '../measures/rates.ts';
-import { isReady, replicasOf } from '../requests/reach.ts';
-import type { Replica, SystemState } from '../state.ts';
+import { isOverloaded } from '../measures/rates.ts';
+import type { SystemState } from '../state.ts';
 import { withTrafficCauses } from '../traffic/findings.ts';
 import { highest, sumOf, TimeWindow } from '../measures/window.ts';
 import { withFaults } from './faults.ts';
 import type { DetailedKey, Finding, FindingKey } from './finding.ts';
 
 type Diagnosis = readonly Finding[];
-type Check = (recent: TimeWindow) => Diagnosis | undefined;
+/** `lately` is at least as long as `recent`. Failures count over it, so that rare ones are one lasting situation. */
+type Check = (recent: TimeWindow, lately: TimeWindow) => Diagnosis | undefined;
 
 const withDetail = (finding: Finding<DetailedKey>): Diagnosis => [finding, { ...finding, key: `${finding.key}-rest` }];
 const present = (...findings: readonly (Finding | undefined)[]): Diagnosis =>
@@ -59,17 +48,22 @@ const simulatorLimit: Check = (recent) => {
   return found && [{ key: 'limit' }, found];
 };
 
+/** The links that a part's workers wait on. */
+const chainFrom = (recent: TimeWindow, at: number): readonly number[] =>
+  holdsWorker(recent.state.config.nodes[at]!.kind) ? blockingChain(recent, blockingLink(recent, at)) : [];
+
 /**
- * Follows blocking from the largest backlog to the deepest overloaded part. Returns it and the links that it waits on.
+ * Follows blocking from the largest backlog, preferably one that clients wait for, to the deepest overloaded part.
+ * Returns it and the links that it waits on.
  */
 function rootPile(recent: TimeWindow): { readonly at: number; readonly chain: readonly number[] } | undefined {
   const { state, nowUs } = recent;
   const isPile = (at: number): boolean => isOverloaded(state, at, nowUs);
-  let at = highest(state.nodes.keys(), (part) => (isPile(part) ? state.nodes[part]!.waiting : 0));
+  const largestOf = (parts: Iterable<number>): number | undefined =>
+    highest(parts, (part) => (isPile(part) ? state.nodes[part]!.waiting : 0));
+  let at = largestOf(awaitedParts(state.config)) ?? largestOf(state.nodes.keys());
   while (at !== undefined) {
-    const chain: readonly number[] = holdsWorker(state.config.nodes[at]!.kind)
-      ? blockingChain(recent, blockingLink(recent, at))
-      : [];
+    const chain = chainFrom(recent, at);
     const deeper = chain.map((link) => state.config.links[link]!.to).find(isPile);
     if (deeper === undefined) return { at, chain };
     at = deeper;
@@ -97,15 +91,21 @@ function blockerOf(window: TimeWindow, at: number): Finding | undefined {
   return fault ?? { key: 'waits-for', parts: { name: at, callee } };
 }
 
-const overload: Check = (recent) => {
+/** What reduces a part's capacity or adds to its load. The chain has the links that it waits on. */
+function loadCauses(recent: TimeWindow, at: number, chain = chainFrom(recent, at)): Diagnosis {
+  const own = overloadCause(recent, at);
+  if (chain.length === 0) return [own ?? { key: 'over-many' }];
+  const { callee, fault } = endOf(recent, chain);
+  return present(fault ? undefined : own, { key: 'over-held', parts: { name: at, callee } }, fault);
+}
+
+const overload: Check = (recent, lately) => {
   const pile = rootPile(recent);
   if (pile === undefined) return undefined;
   const { at, chain } = pile;
-  const headline: Finding = { key: 'over', parts: { name: at } };
-  const own = overloadCause(recent, at);
-  if (chain.length === 0) return [headline, own ?? plainOverload(recent, at)];
-  const { callee, fault } = endOf(recent, chain);
-  return present(headline, fault ? undefined : own, { key: 'over-held', parts: { name: at, callee } }, fault);
+  // A short queue fills and empties all the time, but it keeps rejecting requests.
+  const key = lately.meter(at, 'full') > 0 ? 'rejects' : 'over';
+  return [{ key, parts: { name: at } }, ...loadCauses(recent, at, chain)];
 };
 
 /** The part that takes over from a cache-aside cache that is gone, if it can be reached and is getting the calls. */
@@ -185,18 +185,21 @@ const failedFast = (recent: TimeWindow): number =>
     (at) => recent.meter(at, 'failed') + recent.meter(at, 'refused') - recent.part(at, 'timedOut'),
   );
 
-const rejections: Check = (recent) => {
-  const worst = highest(failuresIn(recent), ({ count, finding }) => (finding.values!['percent']! >= 2 ? count : 0));
-  if (worst === undefined || worst.finding.key === 'errors') return undefined;
+function rejection(recent: TimeWindow, { at, finding, count }: Failure, lately: TimeWindow): Diagnosis | undefined {
+  const { key } = finding;
   // A few rejections must not displace the headline of an outage that has another cause.
-  if (failedFast(recent) > 4 * worst.count) return undefined;
-  // A short queue or a bulkhead overflows instead of building a backlog, often because of a downstream fault.
+  if (key === 'errors' || failedFast(lately) > 4 * count) return undefined;
+  if (key === 'rejects') return [finding, ...loadCauses(recent, at)];
+  // A bulkhead overflows instead of building a backlog, often because of a downstream fault.
   return present(
-    ...(worst.finding.key === 'shed' && recent.part(worst.at, 'shed') === 0
-      ? [worst.finding]
-      : withDetail(worst.finding)),
-    ['limited', 'throttled'].includes(worst.finding.key) ? undefined : blockerOf(recent, worst.at),
+    ...(key === 'shed' && lately.part(at, 'shed') === 0 ? [finding] : withDetail({ ...finding, key })),
+    ['limited', 'throttled'].includes(key) ? undefined : blockerOf(recent, at),
   );
+}
+
+const rejections: Check = (recent, lately) => {
+  const worst = highest(failuresIn(lately), ({ count, share }) => (share >= 0.015 ? count : 0));
+  return worst && rejection(recent, worst, lately);
 };
 
 const overdue: Check = (recent) => {
@@ -206,7 +209,7 @@ const overdue: Check = (recent) => {
   if (worst === undefined) return undefined;
   const { overdue: count } = clientReadouts(recent, groups);
   if (failedFast(recent) > 4 * count) return undefined;
-  const headline: Finding = { key: 'overdue', values: { count } };
+  const headline: Finding = { key: 'overdue' };
   // The oldest request shows where they are stuck, even if most of the traffic goes elsewhere.
   let id = [...state.monitor.open].find((each) => state.jobs.get(each)!.node === worst);
   const chain: number[] = [];
@@ -224,8 +227,8 @@ const overdue: Check = (recent) => {
   return present(headline, { key: 'overdue-rest', parts: { callee } }, fault);
 };
 
-/** The most frequent origin of the failures that clients see. */
-function failureCause(window: TimeWindow): Diagnosis {
+/** The failures that clients have seen in a window, with their most frequent origin. */
+function failureCause(recent: TimeWindow, window: TimeWindow): Diagnosis {
   const { config } = window.state;
   const awaited = awaitedParts(config);
   const failure = highest(failuresIn(window), ({ at, count }) => (awaited.has(at) ? count : 0));
@@ -234,29 +237,27 @@ function failureCause(window: TimeWindow): Diagnosis {
     const reachesClients = awaited.has(from) && !kind && !isBeside && config.nodes[from]!.kind !== 'queue';
     return reachesClients ? window.link(each, 'expired') - (failure?.count ?? 0) : 0;
   });
-  if (link === undefined) return [failure?.finding ?? { key: 'failing-rest' }];
+  if (link === undefined)
+    return failure
+      ? (rejection(recent, failure, window) ?? [{ key: 'failing' }, failure.finding])
+      : withDetail({ key: 'failing' });
   const { from, to } = config.links[link]!;
   const { callee, fault } = endOf(window, blockingChain(window, link));
   const held: Finding | undefined = callee === to ? undefined : { key: 'waits-for', parts: { name: to, callee } };
-  return present({ key: 'timeouts', parts: { from, name: to } }, fault ?? held);
+  return present({ key: 'failing' }, { key: 'timeouts', parts: { from, name: to } }, fault ?? held);
 }
 
-const failures: Check = (recent) => {
+const failures: Check = (recent, lately) => {
   const groups = clientsOf(recent.state);
-  const { success } = clientReadouts(recent, groups);
-  if (success === null || success === 1) return undefined;
-  return [
-    { key: 'failing', values: { percent: percent(1 - success) } },
-    ...failureCause(sampleWindow(recent, groups, 0)),
-  ];
+  const hasFailed = groups.some((at) => lately.meter(at, 'failed') + lately.meter(at, 'refused') > 0);
+  if (!hasFailed && (clientReadouts(recent, groups).success ?? 1) === 1) return undefined;
+  const sampled = sampleWindow(recent, groups, 0);
+  return failureCause(recent, sampled.lengthUs > lately.lengthUs ? sampled : lately);
 };
 
 const retrying: Check = (recent) =>
   isMostlyRetrying(recent)
-    ? present(
-        { key: 'retrying-calls', values: { count: retryingCalls(recent.state) } },
-        highest(failuresIn(recent), ({ count }) => count)?.finding,
-      )
+    ? present({ key: 'retrying-calls' }, highest(failuresIn(recent), ({ count }) => count)?.finding)
     : undefined;
 
 const silence: Check = (recent) => {
@@ -264,7 +265,7 @@ const silence: Check = (recent) => {
   if (clientReadouts(recent, clientsOf(recent.state)).success !== null) return undefined;
   const isSending = config.nodes.some(({ rate, users }, at) => (rate + users) * nodes[at]!.surge > 0);
   if (open === 0) return [{ key: isSending ? 'quiet' : 'idle' }];
-  return [{ key: open === outcomes.asked ? 'begins' : 'hanging', values: { count: open } }];
+  return [{ key: open === outcomes.asked ? 'begins' : 'hanging' }];
 };
 
 const backlog: Check = (recent) => {
@@ -272,64 +273,49 @@ const backlog: Check = (recent) => {
   if (worst === undefined) return undefined;
   const { at, link } = worst;
   return present(
-    backlogFinding(recent, at),
+    backlogFinding(at),
     delayOn(recent, link) ?? blockerOf(recent, recent.state.config.links[link]!.to),
     starvedStore(recent, link),
   );
 };
 
 const lostMessages: Check = (recent) => {
-  const lost = undelivered(recent);
+  const lost = undelivered(recent.state, recent);
   return lost && present(lost, highest(failuresIn(recent), ({ count }) => count)?.finding);
 };
 
-/** Appends findings about backlogs and lost messages, so that the headline does not hide them. */
+/** Appends findings about backlogs, lost messages and stale reads, so that the headline does not hide them. */
 function withMessages(recent: TimeWindow, found: Diagnosis): Diagnosis {
   if (found[0]!.key === 'limit') return found;
   const worst = worstBacklog(recent);
   const added = present(
-    worst && backlogFinding(recent, worst.at),
-    undelivered(recent) ?? (worst && starvedStore(recent, worst.link)),
+    worst && backlogFinding(worst.at),
+    undelivered(recent.state) ?? (worst && starvedStore(recent, worst.link)),
+    staleReads(recent.state),
   );
   return [...found, ...added.filter(({ key }) => !found.some((each) => each.key === key))];
 }
 
-/** Whether a part's mean load is representative of each of its replicas. */
-function isEvenlyLoaded(state: SystemState, at: number): boolean {
-  const part = state.config.nodes[at]!;
-  const [first, ...others] = replicasOf(state, at).filter(({ up }) => up);
-  const isAlike = (replica: Replica): boolean => replica.slow === first!.slow && isReady(replica) === isReady(first!);
-  return others.length === 0 || (!isSharded(part) && part.writes === 0 && others.every(isAlike));
+/** A few slow calls delay most requests if each request makes many of them. */
+function slowTail(recent: TimeWindow): Diagnosis | undefined {
+  const { nodes, links } = recent.state.config;
+  const slow = nodes.map((_, at) => stragglers(recent.long, at)).find(Boolean);
+  const link = links.find(({ to, fanOut, kind }) => to === slow?.parts!['name'] && fanOut > 1 && !kind);
+  const fanOut: Finding | undefined = link && {
+    key: 'steady-fan-out',
+    parts: { from: link.from, name: link.to },
+    values: { count: link.fanOut },
+  };
+  return slow && present(slow, fanOut);
 }
 
-function steady(recent: TimeWindow): Diagnosis {
-  const { state, nowUs } = recent;
-  const parts = state.nodes.map((_, at) => ({ at, ...partLoad(state, at, nowUs) }));
-  const cache = parts.find(({ hitShare }) => (hitShare ?? 0) > 0);
-  // A part can run out of cores or hit its rate limit long before it runs out of workers.
-  const loadOf = ({ at, utilisation, arrivedPerSecond }: (typeof parts)[number]): number => {
-    const { cores, limit } = state.config.nodes[at]!;
-    const admitted = limit > 0 ? Math.min(1, (arrivedPerSecond ?? 0) / limit) : 0;
-    return Math.max(utilisation ?? 0, (cores && cpuOf(recent, at)) || 0, admitted);
-  };
-  const busiest = parts.every(({ at }) => isEvenlyLoaded(state, at)) ? highest(parts, loadOf) : undefined;
-  // Retries and queues hide these from clients.
-  const hidden = highest(failuresIn(recent), ({ count }) => count)?.finding;
-  return present(
-    { key: 'steady' },
-    hidden ??
-      parts.map(({ at }) => stragglers(recent, at)).find(Boolean) ??
-      (cache && {
-        key: 'steady-cache',
-        parts: { cache: cache.at },
-        values: { percent: percent(cache.hitShare!) },
-      }),
-    busiest && {
-      key: 'steady-busy',
-      parts: { name: busiest.at },
-      values: { percent: percent(loadOf(busiest)) },
-    },
-  );
+/** Clients get their answers, but retries, queues and spare workers can hide a fault from them. */
+function steady(recent: TimeWindow, lately: TimeWindow): Diagnosis {
+  const delays = recent.state.config.links.map((_, link) => delayOn(recent, link));
+  const hidden =
+    delays.find((delay) => delay?.key === 'slowed' || delay?.key === 'lossy') ??
+    highest(failuresIn(lately), ({ count }) => count)?.finding;
+  return [{ key: 'steady' }, ...(hidden ? [hidden] : (slowTail(recent) ?? []))];
 }
 
 /** The first check that finds something wins. */
@@ -347,9 +333,14 @@ const checks = [
   retrying,
 ];
 
-export function diagnose(state: SystemState, nowUs: number): Diagnosis {
+/** The time that requests in progress get to finish after a change. */
+const settlingUs = 2_000_000;
+
+/** @param changedUs - When the system last changed or recovered. Earlier failures say nothing about the present. */
+export function diagnose(state: SystemState, nowUs: number, changedUs = nowUs): Diagnosis {
   const recent = new TimeWindow(state, nowUs);
-  const found = checks.reduce<Diagnosis | undefined>((first, check) => first ?? check(recent), undefined);
-  const explained = withFaults(recent, withFleetCauses(recent, found ?? steady(recent)));
+  const lately = new TimeWindow(state, nowUs, Math.max(recent.lengthUs, nowUs - changedUs - settlingUs));
+  const found = checks.reduce<Diagnosis | undefined>((first, check) => first ?? check(recent, lately), undefined);
+  const explained = withFaults(recent, withFleetCauses(recent, found ?? steady(recent, lately)));
   return present(...withMessages(recent, withTrafficCauses(recent, explained)), reached(recent, 'paceLimit'));
 }

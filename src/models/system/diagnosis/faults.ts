@@ -28,7 +28,7 @@ function cutReplicas({ state }: TimeWindow, at: number): Finding | undefined {
 
 /** Each fault of a part, and the findings that already tell of it. */
 const faults = [
-  [downReplicas, /^(?:down|unready|over-down|fleet\.(?:restart|overflowed))/],
+  [downReplicas, /^(?:down|unready|over-down|fleet\.(?:restart|overflowed|needs))/],
   [frozenReplicas, /^frozen/],
   [cutReplicas, /^cut/],
 ] as const;

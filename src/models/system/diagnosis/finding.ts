@@ -1,6 +1,9 @@
 /** The statements that a diagnosis can make. The element's English table must have a string for each key. */
 
-/** One true statement about a system. Its text is the string `system.<key>`. */
+/**
+ * One true statement about a system. Its text is the string `system.<key>`, which shows only values that stand still,
+ * such as settings. Measurements change too fast to be read in a sentence.
+ */
 export interface Finding<Key extends FindingKey = FindingKey> {
   readonly key: Key;
   /** The parts that it mentions, by placeholder name. */
@@ -19,7 +22,6 @@ export type DetailedKey =
   | 'limited'
   | 'open'
   | 'overdue'
-  | 'rejects'
   | 'shed'
   | 'throttled';
 
@@ -55,8 +57,8 @@ export type FindingKey =
   | `${DetailedKey}-rest`
   | `fleet.${FleetKey}`
   | `traffic.${TrafficKey}`
-  | `over-${'slow' | 'slow-part' | 'down' | 'missed' | 'retries' | 'retried' | 'held' | 'many' | 'backlog' | 'primary' | 'replica'}`
-  | `steady-${'stragglers' | 'cache' | 'busy'}`
+  | `over-${'slow' | 'slow-part' | 'down' | 'missed' | 'retries' | 'retried' | 'held' | 'many' | 'primary' | 'replica'}`
+  | `steady-${'stragglers' | 'fan-out'}`
   | `limit-${'requests' | 'messages' | 'fan-out' | 'pace'}`
   | 'absorbs'
   | 'begins'
@@ -72,9 +74,11 @@ export type FindingKey =
   | 'not-awaited'
   | 'not-required'
   | 'quiet'
+  | 'rejects'
   | 'replaced'
   | 'retrying-calls'
   | 'slowed'
+  | 'stale'
   | 'starved'
   | 'steady'
   | 'timeouts'

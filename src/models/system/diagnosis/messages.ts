@@ -1,9 +1,9 @@
 /** Findings about messages that no client waits for: queue backlogs, and messages that their sender gave up on. */
-import { backlogOf, laggingConsumer, oldestOf, queuesOf } from '../measures/backlog.ts';
+import { backlogOf, laggingConsumer, queuesOf } from '../measures/backlog.ts';
 import { linksOf } from '../measures/demand.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { highest } from '../measures/window.ts';
-import { rounded } from './causes.ts';
+import type { SystemState } from '../state.ts';
 import type { Finding } from './finding.ts';
 
 /** The lagging queue with the largest backlog, and the link to the consumer that it is waiting for. */
@@ -14,11 +14,7 @@ export function worstBacklog({ state }: TimeWindow): { readonly at: number; read
   return at === undefined ? undefined : { at, link: laggingConsumer(state, at)! };
 }
 
-export const backlogFinding = ({ state, nowUs }: TimeWindow, at: number): Finding => ({
-  key: 'absorbs',
-  parts: { name: at },
-  values: { count: backlogOf(state, at), seconds: rounded(oldestOf(state, at, nowUs) / 1000) },
-});
+export const backlogFinding = (at: number): Finding => ({ key: 'absorbs', parts: { name: at } });
 
 /** Finds a database downstream of a consumer that has stopped receiving requests. */
 export function starvedStore(recent: TimeWindow, link: number): Finding | undefined {
@@ -36,11 +32,17 @@ export function starvedStore(recent: TimeWindow, link: number): Finding | undefi
   return at === undefined ? undefined : { key: 'starved', parts: { name: at } };
 }
 
-/** The link with the most recently undelivered messages, with its total. Lost telemetry is ignored. */
-export function undelivered(recent: TimeWindow): Finding | undefined {
-  const { config, monitor } = recent.state;
+export function staleReads({ nodes }: SystemState): Finding | undefined {
+  const at = nodes.findIndex(({ meter }) => meter.outdated > 0);
+  return at < 0 ? undefined : { key: 'stale', parts: { name: at } };
+}
+
+/** The link that has lost the most messages, in a window or else in the whole run. Lost telemetry is ignored. */
+export function undelivered({ config, monitor }: SystemState, window?: TimeWindow): Finding | undefined {
   const link = highest(config.links.keys(), (each) =>
-    config.links[each]!.kind === 'telemetry' ? 0 : recent.link(each, 'undelivered'),
+    config.links[each]!.kind === 'telemetry'
+      ? 0
+      : (window?.link(each, 'undelivered') ?? monitor.links[each]!.undelivered),
   );
   if (link === undefined) return undefined;
   const { from, to } = config.links[link]!;

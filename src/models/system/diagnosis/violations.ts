@@ -1,6 +1,7 @@
 /** Checks `expect` against requests in progress and single replicas. `expectations.ts` covers finished requests and whole parts. */
 import { lengthOf } from '../requests/fifo.ts';
 import { clientReadouts } from '../measures/headline.ts';
+import { overdueAges, sampleWindow, timeTaken } from '../measures/overdue.ts';
 import { hotReplica } from '../measures/rates.ts';
 import type { SystemState } from '../state.ts';
 import type { Breach, Verdict } from './verdicts.ts';
@@ -35,7 +36,9 @@ export function findViolations(state: SystemState, nowUs: number): void {
     const hot = hotReplica(state, at, nowUs, 1_000_000);
     if (hot) report({ verdict: 'no-overload', count: lengthOf(hot.waiting) });
     if (kind !== 'clients' || !(holds('available') || holds('p99<500ms'))) return;
-    const { success, overdue, p99 } = clientReadouts(recent, [at]);
+    const { success, overdue } = clientReadouts(recent, [at]);
+    // The readout has no value while nothing succeeds, but requests that hang still violate the claim.
+    const p99 = timeTaken(sampleWindow(recent, [at], overdue), [at], overdueAges(recent, at), 0.99);
     if (success === 0 && overdue > 0) report({ verdict: 'available', count: overdue, isStalled: true });
     if (p99 !== null && p99 >= 500) report({ verdict: 'p99<500ms', count: Math.round(p99) });
   });

@@ -92,7 +92,7 @@ export const hotShard: Explanation = (window, at) => {
 
 const cpuBound: Explanation = (window, at) => {
   const cpu = window.state.config.nodes[at]!.cores ? (cpuOf(window, at) ?? 0) : 0;
-  return cpu >= 0.95 ? about(at, 'cpu', { percent: percent(cpu) }) : undefined;
+  return cpu >= 0.95 ? about(at, 'cpu') : undefined;
 };
 
 const lostShards: Explanation = ({ state }, at) => {
@@ -104,7 +104,7 @@ const lostShards: Explanation = ({ state }, at) => {
 };
 
 /** Generic details, which are dropped if a more specific one is found. */
-const generic = /^(?:(?:down|failing|rejects)-rest|over-(?:down|backlog|many|replica)|steady-)/;
+const generic = /^(?:(?:down|failing)-rest|over-(?:down|many|replica)|steady-)/;
 
 export function withFleetCauses(window: TimeWindow, found: readonly Finding[]): readonly Finding[] {
   const { key } = found[0]!;

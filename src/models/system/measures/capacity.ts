@@ -30,7 +30,7 @@ function sharesOf(window: TimeWindow, at: number, serving: readonly Replica[]): 
 }
 
 /** A part's throughput per second at saturation, if each request waits `callsUs` for its callees. */
-export function partCapacity(window: TimeWindow, callsUs: number, at: number): number {
+function partCapacity(window: TimeWindow, callsUs: number, at: number): number {
   const { state } = window;
   const part = state.config.nodes[at]!;
   const serving = replicasOf(state, at).filter(isServing);

@@ -12,6 +12,8 @@ import type { Breach } from '../diagnosis/verdicts.ts';
 const partCounters = {
   /** Samples added to the latency histogram. */
   timed: 0,
+  /** Those of them that were successful responses. */
+  succeeded: 0,
   /** Responses of any status that the part has sent. */
   responses: 0,
   /** Lookups that a cache could not serve from its entries or from a fetch in progress. */

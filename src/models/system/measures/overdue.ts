@@ -94,7 +94,7 @@ export function sampleWindow(recent: TimeWindow, parts: readonly number[], overd
 }
 
 /** A quantile of the response times in a window and the ages of overdue requests, ms; null if there are neither. */
-export function latencyOf(
+export function timeTaken(
   window: TimeWindow,
   parts: readonly number[],
   ages: readonly number[],
@@ -106,3 +106,7 @@ export function latencyOf(
   const us = withOverdue((histograms) => quantileOf(quantile, histograms), finished, ages.length > 0 ? [waiting] : []);
   return us === null ? null : us / 1000;
 }
+
+/** The same, but null if no request has succeeded, because errors that come fast would pass for a fast system. */
+export const latencyOf: typeof timeTaken = (window, parts, ages, quantile) =>
+  parts.some((at) => window.part(at, 'succeeded') > 0) ? timeTaken(window, parts, ages, quantile) : null;

@@ -243,6 +243,7 @@ function recordLatency({ state, world }: Context, { node, arrivedUs }: Job, stat
   const tookUs = world.nowUs - arrivedUs;
   record(latencies[node]!, tookUs);
   parts[node]!.timed += 1;
+  if (status === 200) parts[node]!.succeeded += 1;
   if (status === 200 && tookUs > slowestUs[node]!) slowestUs[node] = tookUs;
 }
 

@@ -111,6 +111,10 @@ const probed = 'replicas=2 health-interval=200ms health-timeout=100ms';
 
 /** Scripted setups for statements that random systems rarely produce, so that every condition is exercised. */
 const rare: readonly (Setup & { readonly hide?: string; readonly picture?: string; readonly scenario?: string })[] = [
+  {
+    flow: 'users > api',
+    parts: { users: 'rate=3', api: 'workers=50 slow-share=10% slow-time=200ms', 'users > api': 'fan-out=3' },
+  },
   { flow: short, scenario: 'intro', actions: [at(1, 'crash', 'api')] },
   ...['time=20ms queue=10', 'time=1ms errors=80%', 'errors=80%'].map((db) => ({
     flow: 'users > db',

@@ -78,6 +78,7 @@ export class Audit {
       usPerViewingMs: 1000,
       selected: null,
       settings: this.#settings,
+      commands: [{ action: 'set', timeUs: Math.max(0, this.#log.changedUs), by: 'scenario' as const }],
     };
     const readouts = this.#subject.readouts(moment);
     this.#checkReadouts(readouts, evidence);
@@ -177,7 +178,7 @@ export class Audit {
   /** The status line must name every part with a fault, or count those that it has no room for. */
   #checkFaults(said: readonly Said[], evidence: Evidence): void {
     if (said[0]![0] === 'limit') return;
-    const telling = /^(?:down|what-if-down|unready|frozen|cut|over-down|fleet\.(?:restart|overflowed|unnoticed))/;
+    const telling = /^(?:down|what-if-down|unready|frozen|cut|over-down|fleet\.(?:restart|overflowed|unnoticed|needs))/;
     const named = said.flatMap(([key, { name = said[0]![1]['name'] }]) => (telling.test(key) ? [name] : []));
     // Replicas that were added and are still starting are down without a fault.
     const isGrowing = (id: string): boolean =>

@@ -15,13 +15,11 @@ const inSomeWindow =
   (values, evidence) =>
     evidence.windows.some((fromUs) => claim(values, evidence, fromUs));
 
-/** The part returned this status, for one of these reasons, in the stated share of its responses. */
-const responded = (status: number, origins: string): Claim =>
-  inSomeWindow(({ name, percent }, e, fromUs) =>
-    isPercent(percent, e.responded(name, fromUs, status, origins), e.responses(name, fromUs).length),
-  );
-const didRespond = (status: number, origins: string): Claim =>
-  inSomeWindow(({ name, from }, e, fromUs) => e.responded(name, fromUs, status, origins, from) > 0);
+/** The part returned this status, for one of these reasons. */
+const didRespond =
+  (status: number, origins: string): Claim =>
+  ({ name, from }, e) =>
+    e.responded(name, e.longUs, status, origins, from) > 0;
 
 /** Exactly `count` of the part's `replicas` match the predicate, or at least that many with `orMore`. */
 const counts =
@@ -75,8 +73,8 @@ const waitsFor: Claim = ({ name, callee }, e) => {
   return reached.has(e.at(callee));
 };
 
-/** Attempts that fail before they are sent leave no packet, so the log gives a lower bound and the settings an upper one. */
-const retries: Claim = ({ from, name, attempts }, e) => {
+/** Attempts that fail before they are sent leave no packet, so the log may show only that the settings allow retries. */
+const retries: Claim = ({ from, name }, e) => {
   const link = e.state.config.links.indexOf(e.link(from, name));
   const allowed = e.log.configs.map(({ links, nodes }) => {
     const caller = nodes[e.at(from)]!;
@@ -86,11 +84,13 @@ const retries: Claim = ({ from, name, attempts }, e) => {
   const hasRetried = calls.some(({ attempt }) => attempt > 1) || calls.some(({ result }) => result !== 200);
   const isBlocked = e.log.refusedUs[e.at(name)]! >= 0 || e.log.configs.some(({ links }) => links[link]!.inFlight > 0);
   const isUnbounded = e.part(from).needs?.includes(link) === true;
-  return Number(attempts) > 1 && (isUnbounded || Number(attempts) <= Math.max(...allowed)) && (hasRetried || isBlocked);
+  return (isUnbounded || Math.max(...allowed) > 1) && (hasRetried || isBlocked);
 };
 
-const hits: Claim = ({ cache, percent }, e) =>
-  e.ever(cache, ({ idempotent }) => idempotent) || isPercent(percent, ...e.lookups(cache, e.recentUs));
+const missesMost: Claim = ({ cache }, e) => {
+  const [hits, all] = e.lookups(cache, e.recentUs);
+  return e.ever(cache, ({ idempotent }) => idempotent) || 2 * hits < all;
+};
 
 /** The link's concurrent calls reached its in-flight limit. */
 const isCapped: Claim = ({ from, name }, e) => {
@@ -106,23 +106,13 @@ const hasCap: Claim = (values, e) =>
 const isThrottling: Claim = (values, e) =>
   e.link(values['from'], values['name']).limit === values['limit'] && didRespond(429, 'door')(values, e);
 
-const failing = inSomeWindow(({ percent }, e, fromUs) => {
-  const ended = e.requests().filter((request) => isSince(request.ended, fromUs));
-  const failed = ended.filter(({ isAnswered }) => !isAnswered).length;
-  const late = e.openAges().filter((age) => age > second).length;
-  return Array.from({ length: late + 1 }).some((_, more) => isPercent(percent, failed + more, ended.length + more));
-});
-
-/** A part's recent utilization of its workers, cores or rate limit, whichever is highest. */
-function loadOf(name: string, e: Evidence): number {
-  const { cores, limit } = e.part(name);
-  const arrived = e.callsTo(name).filter((call) => isSince(call.arrived, e.recentUs)).length;
-  return Math.max(
-    e.mean(name, 'busy', e.recentUs) ?? 0,
-    (cores && e.mean(name, 'cpu', e.recentUs)) || 0,
-    limit > 0 ? Math.min(1, (arrived * second) / (e.nowUs - e.recentUs) / limit) : 0,
-  );
-}
+/** A request has failed within ten seconds, or is late. */
+const failing: Claim = (_, e) =>
+  e
+    .requests()
+    .some(({ ended, isAnswered, asked }) =>
+      ended ? isSince(ended, e.longUs) && !isAnswered : e.nowUs - asked.atUs > second,
+    );
 
 const isStep =
   (metric: string): Claim =>
@@ -296,73 +286,44 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'not-required': ({ from, name }, e) => e.link(from, name).kind === 'optional',
 
   over: ({ name }, e) => e.waiting(name) > 0,
-  'over-backlog': ({ name }, e) => e.waiting(name) > 0,
   'over-slow': ({ name, factor }, e) => e.replicas(name).every(({ slow }) => slow > 1 && isAbout(factor, slow)),
   'over-slow-part': (values, e) => counts(({ up, slow }) => up && isAbout(values['factor'], slow, 0.1))(values, e),
   'over-down': (values, e) =>
     e.replicas(values['name']).filter(({ up }) => up).length === values['up'] &&
     e.replicas(values['name']).length === values['replicas'],
-  'over-missed': hits,
+  'over-missed': missesMost,
   'over-retries': retries,
   'over-retried': retries,
   'over-held': waitsFor,
-  'over-many'({ name, rate, workers }, e) {
-    const admitted = e
-      .callsTo(name)
-      .filter(
-        ({ arrived, response }) =>
-          isSince(arrived, e.recentUs) && !(response?.status === 429 && response.origin === 'door'),
-      );
-    return (
-      isAbout(rate, (admitted.length * second) / (e.nowUs - e.recentUs)) &&
-      workers === e.part(name).workers * e.replicas(name).filter(({ up }) => up).length
-    );
-  },
-  'over-primary': ({ name, count }, e) =>
-    e.part(name).writes > 0 && e.waiting(name, e.replicas(name).find(isInRotation)!.at) === count,
-  'over-replica': ({ name, count, replica }, e) =>
-    e.waiting(name, Number(replica) - 1) === count &&
-    e.replicas(name).some(({ at }) => e.waiting(name, at) < Number(count)),
+  'over-many': (values, e) => e.waiting(values['name']) > 0 || didRespond(503, 'door')(values, e),
+  'over-primary': ({ name }, e) =>
+    e.part(name).writes > 0 && e.waiting(name, e.replicas(name).find(isInRotation)!.at) > 0,
+  'over-replica': ({ name }, e) => new Set(e.replicas(name).map(({ at }) => e.waiting(name, at))).size > 1,
 
-  limited: inSomeWindow(({ name, percent }, e, fromUs) => {
-    const share = (100 * e.responded(name, fromUs, 429, 'door')) / e.responses(name, fromUs).length;
-    // Per-link rate limits return the same status.
-    const hasOthers = e.log.configs.some(({ links }) => links.some(({ to, limit }) => to === e.at(name) && limit));
-    return hasOthers ? Number(percent) <= share + 0.5 : isAbout(percent, share);
-  }),
+  limited: didRespond(429, 'door'),
   'limited-rest': ({ name, limit }, e) => e.part(name).limit === limit && didRespond(429, 'door')({ name: name! }, e),
-  throttled: inSomeWindow(({ from, name, percent }, e, fromUs) => {
-    const sent = e.callsTo(name, from).filter((call) => isSince(call.sent, fromUs)).length;
-    const share = Math.min(100, (100 * e.responded(name, fromUs, 429, 'door', from)) / sent);
-    return e.ever(name, ({ limit }) => limit) ? share > 0 : isAbout(percent, share);
-  }),
+  throttled: didRespond(429, 'door'),
   'throttled-rest': isThrottling,
-  rejects: responded(503, 'door'),
-  'rejects-rest': didRespond(503, 'door'),
-  shed: responded(503, 'queue displaced'),
+  rejects: didRespond(503, 'door'),
+  shed: didRespond(503, 'queue displaced'),
   'shed-rest': didRespond(503, 'queue'),
   // A repeated idempotency key gets the stored error too.
   errors: (values, e) =>
     e.ever(values['name'], ({ idempotent }) => idempotent)
       ? e.ever(values['name'], ({ errors }) => errors)
-      : responded(500, 'work')(values, e),
+      : didRespond(500, 'work')(values, e),
   capped: isCapped,
   'capped-rest': hasCap,
   timeouts: ({ from, name }, e) =>
     e.callsTo(name, from).some(({ result, ended }) => result === 'expired' && isSince(ended, e.longUs)),
   failing,
-  'failing-rest': (_, e) =>
-    e
-      .requests()
-      .some(({ ended, isAnswered, asked }) =>
-        ended ? isSince(ended, e.longUs) && !isAnswered : e.nowUs - asked.atUs > second,
-      ),
-  overdue: ({ count }, e) => Number(count) > 0 && e.openAges().filter((age) => age > second).length >= Number(count),
+  'failing-rest': failing,
+  overdue: (_, e) => e.openAges().some((age) => age > second),
   'overdue-rest': ({ callee }, e) => waitsFor({ callee: callee! }, e),
   'waits-for': waitsFor,
 
-  absorbs: ({ name, count, seconds }, e) =>
-    e.jobs(name, ({ internal }) => !internal).length === count && isAbout(seconds, oldestIn(name, e) / second),
+  absorbs: ({ name }, e) => e.jobs(name, ({ internal }) => !internal).length > 0,
+  stale: ({ name }, e) => e.ever(name, ({ lagUs, writes }) => lagUs > 0 && writes > 0),
   starved: ({ name }, e) => !e.callsTo(name).some(({ arrived }) => isSince(arrived, e.recentUs)),
   undelivered: isUndelivered,
 
@@ -376,10 +337,11 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
         const own = links.filter(({ from }) => e.clients.includes(from));
         return own.length === 1 && own[0]!.fanOut === 1 && (own[0]!.hedgeUs ?? Infinity) === Infinity;
       });
+    // The readout has the count, and the sentence does not.
+    if (count === undefined) return e.retrying() > 0 || (!isExact && open.length > 0);
     return isExact ? count === e.retrying() : Number(count) >= Math.max(1, e.retrying());
   },
-  hanging: ({ count }, e) =>
-    e.openAges().length === count && !e.requests().some(({ ended }) => isSince(ended, e.recentUs)),
+  hanging: (_, e) => e.openAges().length > 0 && !e.requests().some(({ ended }) => isSince(ended, e.recentUs)),
   quiet: (_, e) => e.openAges().length === 0,
   idle: (_, e) => e.openAges().length === 0 && !isSending(e),
   steady: inSomeWindow((_, e, fromUs) => {
@@ -387,13 +349,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
     return ended.length > 0 && ended.every(({ isAnswered }) => isAnswered);
   }),
   'steady-stragglers': hasStragglers,
-  'steady-cache': hits,
-  'steady-busy'({ name, percent }, e) {
-    // CPU use is only tracked from when `cores` is set.
-    if (e.log.changedUs >= e.recentUs && e.state.config.nodes.some(({ cores }) => cores)) return Number(percent) > 0;
-    const loads = e.state.config.nodes.map(({ id }) => loadOf(id, e));
-    return isAbout(percent, 100 * loadOf(String(name), e)) && loads[e.at(name)]! >= Math.max(...loads) - 1e-6;
-  },
+  'steady-fan-out': ({ from, name, count }, e) => Number(count) > 1 && e.link(from, name).fanOut === count,
 
   limit: isAtLimit,
   'limit-requests': isAtLimit,
@@ -418,9 +374,8 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'fleet.at-maximum': ({ name, replicas }, e) =>
     e.replicas(name).length === replicas && (e.part(name).maxReplicas ?? 64) === replicas,
   'fleet.contention': isContended,
-  'fleet.cpu': ({ name, percent }, e) =>
-    Boolean(e.part(name).cores) &&
-    (e.log.changedUs >= e.recentUs || isAbout(percent, 100 * e.mean(name, 'cpu', e.recentUs)!)),
+  'fleet.cpu': ({ name }, e) =>
+    Boolean(e.part(name).cores) && (e.log.changedUs >= e.recentUs || e.mean(name, 'cpu', e.recentUs)! >= 0.95 - 1e-6),
   'fleet.hot-shard': isHotShard,
   'fleet.lost-shards': ({ name, percent }, e) =>
     Number(percent) > 0 &&
@@ -500,7 +455,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
 export function claimsInTurn(): (key: string, values: PhraseValues, evidence: Evidence) => boolean {
   let pile: PhraseValues = {};
   return (key, values, evidence) => {
-    if (key === 'over') pile = { name: values['name']! };
+    if (key === 'over' || key === 'rejects') pile = { name: values['name']! };
     return sentenceClaims[key]!(key.startsWith('over-') ? { ...pile, ...values } : values, evidence);
   };
 }

@@ -70,11 +70,11 @@ describe('the status sentence', () => {
     ],
     'a dead replica that is still in rotation': [
       { parts: { api: 'health-interval=10s' }, actions: [crash('api-1')] },
-      /^Requests are failing\. api keeps 1 dead replica in rotation until health checks notice\.$/,
+      /^Requests have failed recently\. api keeps 1 dead replica in rotation until health checks notice\.$/,
     ],
     'a dead consumer and its backlog': [
       { ...consumers, actions: [crash('worker-1')] },
-      /^sqs has a backlog of 1?\d messages; [^.]*(?:\.\d)? s old\. worker has 1 of 2 replicas down\.$/,
+      /^sqs has a backlog of messages\. worker has 1 of 2 replicas down\.$/,
     ],
     'a dead replica, without counting those that were just added': [
       { parts: { api: 'startup=20s' }, actions: [at(0, 'scale', 'api', { replicas: 5 }), crash('api-1')] },

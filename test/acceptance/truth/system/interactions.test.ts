@@ -22,7 +22,7 @@ function look(seconds: number, flow: string, parts: Setup['parts'] = {}, ...acti
   const events = [];
   while (timeline.nowUs < seconds * 1_000_000) events.push(...timeline.advance(seconds * 1_000_000));
   const { state, nowUs } = timeline;
-  const moment = { ...momentAt(0, { flow, parts }), state, nowUs };
+  const moment = { ...momentAt(0, { flow, parts }), state, nowUs, commands: timeline.commands };
   const readouts: Readouts = concept.readouts(moment);
   const { strong, rest } = concept.sentence(moment);
   return {
@@ -236,14 +236,10 @@ describe('a queue', () => {
   });
 
   const deaths = {
-    'has crashed': [
-      at(1, 'crash', 'worker'),
-      /^worker is down\. sqs has a backlog of \d+.*Nothing reaches db/,
-      'Backlog',
-    ],
+    'has crashed': [at(1, 'crash', 'worker'), /^worker is down\. sqs has a backlog.*Nothing reaches db/, 'Backlog'],
     'is frozen': [at(1, 'freeze', 'worker'), /^worker has stopped.*backlog/, 'Backlog'],
     'is cut off': [at(1, 'cut', 'worker'), /is cut.*backlog/, 'Backlog'],
-    'has lost its database': [at(1, 'crash', 'db'), /^db is down.*\d+ messages from .* were lost/, 'Undelivered'],
+    'has lost its database': [at(1, 'crash', 'db'), /^db is down.*Messages from .* were lost/, 'Undelivered'],
   } as const;
   for (const [death, [action, sentence, fact]] of Object.entries(deaths))
     it(`does not look healthy when its consumer ${death}`, () => {
@@ -379,38 +375,20 @@ describe('a sentence', () => {
     assert.ok(look(6, 'users > db', overloaded, set(3, 'db', 'workers', '9')).events.includes('system.relief db'));
   });
 
-  it('does not round a rare failure up to 1%', () => {
-    const { says } = look(3, short, { users: 'rate=5000', api: 'workers=100 time=20ms errors=0.05%' });
-    assert.match(says, /^0\.0\d% of the requests fail\. api answers 0\.0\d%/);
+  it('does not round a rare failure away', () => {
+    const { says, moment } = look(3, short, { users: 'rate=5000', api: 'workers=100 time=20ms errors=0.05%' });
+    assert.match(says, /^Requests have failed recently\. api answers calls with errors/);
+    assert.match(concept.facts(moment)[0]!.value, /^99\.9\d%/);
   });
 
-  it('names the CPU-bound part as the busiest', () => {
-    const { says, read } = look(6, deep, { users: 'rate=80', api: 'workers=100 time=20ms cores=1', db: 'time=10ms' });
-    assert.match(says, new RegExp(`api is the busiest part, at ${Math.round(100 * read('cpu.api'))}%`));
-  });
-
-  it('names no busiest part when a mean hides a hot shard', () => {
-    assert.ok(
-      !/busiest/.test(
-        look(4, deep, {
-          users: 'rate=80',
-          api: 'time=20ms workers=4',
-          db: 'replicas=8 workers=1 time=10ms keys=5000 balance=range',
-        }).says,
-      ),
-    );
-  });
-
-  it('reports a shed share within two points of the readout', () => {
+  it('names load shedding beside priorities', () => {
     const parts = {
       users: 'rate=300',
       admins: 'rate=200',
       api: 'workers=4 time=20ms queue=12 shed=codel shed-target=8ms',
       'admins > api': 'priority=high',
     };
-    const { says, read } = look(6, 'users > api; admins > api', parts);
-    const share = (100 * read('shed.api')) / read('requestsPerSecond');
-    between(Number(/sheds ([\d.]+)%/.exec(says)?.[1]), share - 2, share + 2);
+    assert.match(look(6, 'users > api; admins > api', parts).says, /api sheds requests/);
   });
 });
 

@@ -28,9 +28,7 @@ describe('the readouts of a system', () => {
   for (const users of ['rate=100', 'rate=2', 'users=5 think=100ms timeout=never'])
     it(`count overdue requests when nothing completes (${users})`, () => {
       const { read, violated } = look(12, { flow: short, parts: { users }, actions: [at(3, 'freeze', 'api')] });
-      assert.deepEqual([read('success'), read('goodput')], [0, 0]);
-      between(read('p99'), 7500, 9500);
-      between(read('partP99', 'api'), 7500, 9500);
+      assert.deepEqual([read('success'), read('goodput'), read('p99'), read('partP99', 'api')], [0, 0, null, null]);
       assert.ok(violated.includes('available') && violated.includes('p99<500ms'));
     });
 
@@ -40,9 +38,17 @@ describe('the readouts of a system', () => {
   });
 
   it('do not report a lower median because requests are still waiting', () => {
-    // Each request times out after 4 s, and is overdue for the last three of them.
-    const { read } = look(12, { flow: short, parts: { users: 'timeout=4s' }, actions: [at(3, 'freeze', 'api')] });
-    between(read('p50'), 3900, 4200);
+    // Three in four requests time out after 4 s, and are overdue for the last three of them.
+    const parts = { users: 'timeout=4s', api: 'replicas=4' };
+    const actions = [1, 2, 3].map((replica) => at(3, 'freeze', `api-${replica}`));
+    between(look(12, { flow: short, parts, actions }).read('p50'), 3900, 4200);
+  });
+
+  it('show no latency while every request fails', () => {
+    const parts = { users: 'rate=50', api: 'time=10ms', postgres: 'time=5ms' };
+    const { read, moment } = look(8, { parts, actions: [at(5, 'crash', 'postgres')] });
+    assert.deepEqual([read('success'), read('p50'), read('p99'), read('partP50', 'api')], [0, null, null, null]);
+    assert.ok(!/\d\sms/.test(JSON.stringify([concept.cards!(moment), concept.table!(moment)])));
   });
 
   it('do not keep stale values after traffic stops', () => {
@@ -127,7 +133,7 @@ describe('the status sentence of a system', () => {
     'requests that hang after a cut heals': [
       9,
       { actions: [at(3, 'cut', 'users > api'), at(5, 'heal')] },
-      /^\d+ requests are overdue/,
+      /^Requests are overdue/,
     ],
     'a frozen cache': [9, { flow: cached, actions: [at(5, 'freeze', 'redis')] }, /^redis has stopped.*wait for redis/],
     'a slow cache': [9, { flow: cached, actions: [at(5, 'slow', 'redis', { factor: 1000 })] }, /redis.*1,000 times/],
@@ -145,7 +151,7 @@ describe('the status sentence of a system', () => {
     'a full queue below the rate limit': [
       8,
       { flow: 'users > stripe', parts: { users: 'rate=50', stripe: 'limit=1000 workers=1 queue=0' } },
-      /^stripe rejects.*queue was full/,
+      /^stripe has rejected.*queue was full/,
     ],
     'the database that takes over from a cache': [
       5,
@@ -160,13 +166,13 @@ describe('the status sentence of a system', () => {
     'the origin of errors': [
       5,
       { flow: deep, parts: { users: 'rate=50', postgres: 'time=10ms errors=30%' } },
-      /postgres answers \d+% of its calls with an error/,
+      /postgres answers calls with errors/,
     ],
     'an in-flight limit': [5, { parts: { 'api > postgres': 'in-flight=1' } }, /api to postgres.*in-flight limit of 1/],
     'the callee behind a full queue': [
       5,
       { parts: { users: 'rate=100', api: 'queue=0', postgres: 'time=200ms' } },
-      /^api rejects.*waits for postgres/,
+      /^api has rejected.*wait for postgres/,
     ],
     'the cause of a backlog': [
       5,
@@ -183,7 +189,7 @@ describe('the status sentence of a system', () => {
           'api > postgres': 'loss=1%',
         },
       },
-      /^100% of the requests fail.*postgres answers/,
+      /^Requests have failed.*postgres answers/,
     ],
     'the failures that outnumber a few rejections': [
       5,
@@ -195,7 +201,34 @@ describe('the status sentence of a system', () => {
         },
         actions: [at(1, 'crash', 'postgres-1')],
       },
-      /^9\d% of the requests fail.*shard that is unavailable/,
+      /^Requests have failed.*shard that is unavailable/,
+    ],
+    'a slow tail, and the fan-out that makes it common': [
+      3,
+      {
+        flow: short,
+        parts: { users: 'rate=5', api: 'workers=99 slow-share=3% slow-time=1s', 'users > api': 'fan-out=20' },
+      },
+      /3% of the calls to api are slow\. users makes 20 of them at once/,
+    ],
+    'a slowdown that fails no request': [
+      3,
+      { parts: { users: 'rate=5' }, actions: [at(1, 'slow', 'postgres', { factor: 2 })] },
+      /^Every request is answered\. postgres takes up to 2 times/,
+    ],
+    'stale reads': [
+      3,
+      { parts: { users: 'rate=50', postgres: 'replicas=2 lag=1s writes=50% keys=5' } },
+      /^Every request is answered\. postgres has answered reads with stale data/,
+    ],
+    'messages that were lost long ago': [
+      9,
+      {
+        flow: short + ' > mail',
+        parts: { 'api > mail': 'kind=async' },
+        actions: [at(1, 'crash', 'mail'), at(2, 'recover', 'mail')],
+      },
+      /^Every request is answered\. Messages from api to mail were lost/,
     ],
     'packet loss': [5, { parts: { 'api > postgres': 'loss=5% timeout=100ms' } }, /time out.*loses 5%/],
   };

@@ -146,6 +146,8 @@ const timesOf = (fromUs: number, e: Evidence, groups = e.clients): number[] =>
 const latency =
   (share: number) =>
   ({ value, fromUs, all }: Shown, e: Evidence): boolean => {
+    if (!endedSince(fromUs, e).some(({ isAnswered }) => isAnswered)) return value === null;
+
     const late = lateAges(e).sort((a, b) => b - a);
     const overdue = Number(all['overdue']);
     // With two groups, each has its own threshold, so the overdue requests need not be the oldest.
@@ -162,6 +164,11 @@ const partLatency =
       ? lateAges(e, [e.at(id)])
       : calls.flatMap(({ ended, sentUs }) => (!ended && e.nowUs - sentUs > second ? e.nowUs - sentUs : []));
     return e.windows.some((fromUs) => {
+      const hasSuccess = isClients
+        ? endedSince(fromUs, e, [e.at(id)]).some(({ isAnswered }) => isAnswered)
+        : e.responses(id, fromUs).some(({ response }) => response.status === 200);
+      if (!hasSuccess) return value === null;
+
       const times = isClients
         ? timesOf(fromUs, e, [e.at(id)])
         : calls.flatMap(({ arrived, response }) =>
