@@ -7,6 +7,7 @@ export interface Grammar {
   readonly min?: number;
   readonly max?: number;
   readonly never?: boolean;
+  readonly end?: boolean;
   readonly words?: readonly string[];
   /** Usual values of an attribute that also accepts others. */
   readonly examples?: readonly string[];

@@ -17,6 +17,8 @@ interface Playhead {
   readonly opening: Opening;
   readonly timeMs: number;
   readonly isPlaying: boolean;
+  /** It has opened on its key moment, which an edit may move. */
+  readonly isResting: boolean;
   readonly height: number;
 }
 
@@ -45,6 +47,9 @@ export async function whenLoaded(candidate: Element): Promise<Element> {
   return elementOf(candidate) ?? candidate;
 }
 
+const mayPlay = ({ currentTime, duration, engine }: Diagram): boolean =>
+  currentTime < duration && !engine.session.rest.isOn;
+
 export class Playheads {
   readonly #openings = new WeakMap<Element, Opening>();
   /** Playheads that their elements have not reached yet. */
@@ -68,20 +73,20 @@ export class Playheads {
     if (choice) session.restart();
     diagram.pause();
     const opening = { ...before.opening, time: diagram.getAttribute('time') };
-    const keepsTime = opening.time === before.opening.time;
+    const keepsTime = opening.time === before.opening.time && !before.isResting;
     const timeMs = keepsTime ? before.timeMs : session.playhead.destinationMs;
     const saved = { ...before, opening, timeMs };
     this.#openings.set(diagram, opening);
     this.#pending.set(diagram, saved);
     // `diagram.seek()` would finish the rehearsal at once, and so hold up the author's next keystroke.
-    await session.clock.seek(timeMs);
+    if (keepsTime || !session.rest.isOn) await session.clock.seek(timeMs);
     await session.pending;
     // A later edit has taken over.
     if (this.#pending.get(diagram) !== saved) return;
     this.#pending.delete(diagram);
     // Settling moves a playhead that is at the story's opening or end.
     if (keepsTime && diagram.currentTime !== timeMs) await diagram.seek(timeMs);
-    if (saved.isPlaying && diagram.currentTime < diagram.duration) diagram.play();
+    if (saved.isPlaying && mayPlay(diagram)) diagram.play();
   }
 
   /** Discards unclaimed playheads, so that a new diagram does not inherit one. */
@@ -115,8 +120,9 @@ export class Playheads {
     if (!opening || !isDiagram(diagram) || !diagram.shadowRoot) return null;
     const { height } = candidate.getBoundingClientRect();
     // Unlike `currentTime`, this is the target of a seek that is still in progress.
-    const timeMs = diagram.engine.session.playhead.destinationMs;
-    return { tag: tagOf(candidate), id: candidate.id, opening, timeMs, isPlaying: diagram.playing, height };
+    const { playhead, rest } = diagram.engine.session;
+    const place = { timeMs: playhead.destinationMs, isPlaying: diagram.playing, isResting: rest.isOn };
+    return { tag: tagOf(candidate), id: candidate.id, opening, ...place, height };
   }
 
   /** Prepares the element before it starts. Returns a function that finishes the restore. */
@@ -141,12 +147,13 @@ export class Playheads {
     return async () => {
       const diagram = await whenLoaded(candidate);
       if (isDiagram(diagram)) {
-        const seek = () => (opening.time === saved.opening.time ? diagram.seek(saved.timeMs) : undefined);
+        const keepsTime = opening.time === saved.opening.time && !saved.isResting;
+        const seek = () => (keepsTime ? diagram.seek(saved.timeMs) : undefined);
         await seek();
         await diagram.ready;
         // A diagram restarts if it first had to load more code or a saved run.
         if (diagram.currentTime < saved.timeMs) await seek();
-        if (keepsPause && saved.isPlaying && diagram.currentTime < diagram.duration) diagram.play();
+        if (keepsPause && saved.isPlaying && mayPlay(diagram)) diagram.play();
       }
       this.#pending.delete(candidate);
       held.cancel();

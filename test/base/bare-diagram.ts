@@ -47,11 +47,11 @@ export class BareDiagram<Config extends object, State> {
   readonly #problems = new Set<string>();
 
   /** @param html - Contains the element of this concept. */
-  constructor(concept: Concept<Config, State>, html: string) {
+  constructor(concept: Concept<Config, State>, html: string, preferences = { reduced: false }) {
     addDefaults('en', { ...commonWords, ...concept.strings });
     this.#element = parseTree(html, []).querySelector(`ds-${concept.slug}`)!;
     this.#written = readSettings(specsOf(concept), (name) => this.#element.getAttribute(name));
-    const context = (this.context = this.#contextFor(concept));
+    const context = (this.context = this.#contextFor(concept, preferences));
     this.session = new Session(concept, context, this.#written);
     this.#children = new ChildrenReader(context, this.session, this.#written);
     this.#controllers.push(this.#children, this.session.markup, this.session.figure);
@@ -59,7 +59,7 @@ export class BareDiagram<Config extends object, State> {
   }
 
   /** Has only what a session uses. */
-  #contextFor(concept: Concept<Config, State>): DiagramContext {
+  #contextFor(concept: Concept<Config, State>, preferences: object): DiagramContext {
     const settings = () => this.session.settings;
     const wording = liveWording(concept, () => settings().values, ignore);
     let text: Translate = translator('en');
@@ -79,7 +79,7 @@ export class BareDiagram<Config extends object, State> {
         return settings();
       },
       ticker: new Ticker(this.frames),
-      preferences: { reduced: false },
+      preferences,
       language: {
         get text() {
           if (text.wording !== wording()) text = translator('en', wording());
@@ -116,13 +116,13 @@ export class BareDiagram<Config extends object, State> {
 
   /** Resolves once the run has its code, its final times, its captions and its switch. */
   async settled(): Promise<void> {
-    const { concept, settings, figure, playhead } = this.session;
+    const { concept, settings, figure, playhead, rest } = this.session;
     await concept.loadDependencies?.(settings.values);
     await loadWording(settings.values, (load) => load());
     do {
       await nextTask();
       for (const controller of this.#controllers) controller.hostUpdate?.();
-    } while (figure.isPreparing || playhead.seeking.underway);
+    } while (figure.isPreparing || rest.search || playhead.seeking.underway);
   }
 
   /** Moves the switch to its next position, if there is one. */

@@ -113,6 +113,7 @@ export class FakeViewModel implements ViewModel {
   figureCaption = '';
   noControls = false;
   busy = false;
+  isAwaited = false;
   flatBecause: string | null = null;
   offeredView: ViewModel['offeredView'] = null;
   badge: string | null = null;

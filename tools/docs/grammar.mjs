@@ -9,12 +9,13 @@ export function otherFormsOf({ alias, aliasPrefix, whenEmpty }) {
 }
 
 /** The values that a setting accepts and the effect of changing it, as `x-grammar` in the manifest. */
-export function grammarOf({ kind, min, max, never, words, length, items, number, duration, change, alias }) {
+export function grammarOf({ kind, min, max, never, end, words, length, items, number, duration, change, alias }) {
   return {
     kind,
     ...(min !== undefined && { min }),
     ...(max !== undefined && { max }),
     ...(never && { never }),
+    ...(end && { end }),
     ...(Array.isArray(words) && words.length > 0 && { words }),
     ...(kind === 'string' && { length: length ?? 64 }),
     ...(items !== undefined && { items }),

@@ -25,12 +25,12 @@ const gistOf = (text) =>
     )
     .join(' ');
 
-function rangeOf({ kind, words, never, item, itemDuration, ...own }) {
+function rangeOf({ kind, words, never, end, item, itemDuration, ...own }) {
   if (kind === 'boolean') return 'flag';
   if (words) return words.join('|');
   const { min = 0, max = kind === 'share' ? 1 : undefined } = item ?? itemDuration ?? own;
   const text = ['duration', 'pair'].includes(kind) || itemDuration ? duration : String;
-  if (max === undefined) return kind === 'duration' ? `duration${never ? '|never' : ''}` : '';
+  if (max === undefined) return kind === 'duration' ? `duration${never ? '|never' : end ? '|end' : ''}` : '';
   return `${{ list: 'list of ', pair: 'two of ' }[kind] ?? ''}${text(min)}..${text(max)}${never ? '|never' : ''}`;
 }
 

@@ -183,12 +183,12 @@ export function controlsOf(declaration) {
   const fault = declaration.attributes?.filter(({ name, inheritedFrom }) => name === 'fault' && inheritedFrom) ?? [];
 
   return [...fault, ...mainAttributes(declaration), ...common].map((attribute) => {
-    const { kind, min, max, never, words, examples } = grammarOf(attribute);
+    const { kind, min, max, never, end, words, examples } = grammarOf(attribute);
     return {
       name: attribute.name,
       property: isDiagram ? attribute.fieldName : undefined,
       description: controlDescription(declaration, attribute),
-      grammar: { kind, min, max, never, words, examples },
+      grammar: { kind, min, max, never, end, words, examples },
       fallback: attribute.defaults?.replaceAll('`', '') ?? bareDefault(declaration, attribute),
     };
   });

@@ -35,14 +35,14 @@ function bounded(noun, { min, max }, format = number) {
 
 /** The values that a setting accepts, from its `x-grammar` in the manifest. */
 export function allowedValues(grammar) {
-  const { kind, words, never, length, items, item, itemDuration } = grammar;
+  const { kind, words, never, end, length, items, item, itemDuration } = grammar;
   switch (kind) {
     case 'enum':
       return words ? codeList(words) : 'keyword';
     case 'share':
       return bounded('fraction', { max: 1, ...grammar });
     case 'duration':
-      return bounded('duration', grammar, duration) + (never ? ', or `never`' : '');
+      return bounded('duration', grammar, duration) + (never ? ', or `never`' : end ? ', or `end`' : '');
     case 'pair':
       return bounded('two durations', grammar, duration);
     case 'string':

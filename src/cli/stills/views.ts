@@ -14,6 +14,7 @@ import { attachedProblem, attachedIds } from '../../story/checks/attached-for.ts
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { diagramOf, diagramWithId, isUndefined } from '../../story/markup/find-diagram.ts';
 import { withoutIsolates } from '../../story/text/without-isolates.ts';
+import { askedTime } from '../../story/settings/time.ts';
 
 /** The diagrams listed in `for`, or else the enclosing one. Throws a message for the author. */
 export function diagramsOf({ element }: FoundView, figures: readonly FoundFigure[]): FoundFigure[] {
@@ -50,7 +51,7 @@ export async function drawView(
     figure: diagrams.length === 1 && diagrams[0]!.figure === view.parent ? enclosingOf(diagrams[0]!) : undefined,
     width: width - 2 * margin,
     nowMs: options.timeMs ?? keyMoment(diagrams[0]!, drawn.values()),
-    isTimeless: options.timeMs === null && diagrams[0]!.settings.textOf('time') === null,
+    isTimeless: options.timeMs === null && askedTime(diagrams[0]!.settings) === undefined,
     text: translator(language, stories[0]!.text.wording),
   };
   const { drawing, ...poster } = await drawPoster(request);

@@ -29,6 +29,7 @@ import { drawStrip, enclosingOf } from '../source/figure-strip.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { viewCommands } from '../../story/markup/commands.ts';
 import { hasWaits, placedChildren } from '../../story/markup/placed-children.ts';
+import { askedTime } from '../../story/settings/time.ts';
 
 interface Position extends Diagram {
   /** Starts a sentence about it. Empty for the only one. */
@@ -37,7 +38,7 @@ interface Position extends Diagram {
 
 /** Whether the author has picked one moment to show, rather than a story. */
 const showsMoment = (settings: Diagram['settings']): boolean =>
-  settings.get('paused') === true && settings.textOf('time') !== null;
+  settings.get('paused') === true && askedTime(settings) !== undefined;
 
 const asWritten = ({ story, recipe }: Diagram): Story => ({
   ...story,

@@ -4,6 +4,7 @@ import type { StepRequest } from '../../story/markup/reading-plan.ts';
 import { sceneSteps } from '../../story/markup/scenes.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { FoundFigure } from '../source/figures.ts';
+import { stepIndexAt } from '../../story/still/key-moment.ts';
 
 const sceneStepsOf = ({ element, steps }: FoundFigure) => (steps.length > 0 ? sceneSteps(element) : []);
 
@@ -13,20 +14,9 @@ const chosenStep = ({ steps }: FoundFigure): number => steps.findIndex((step) =>
 export const wantsStill = (figure: FoundFigure): boolean =>
   chosenStep(figure) >= 0 || !sceneStepsOf(figure).some((step) => step.hasAttribute('data-ds-still'));
 
-/** The time at which the chosen step pauses, or else the scene's last step. */
-export function stepMoment({ figure, plan }: Diagram): number | undefined {
-  const chosen = chosenStep(figure);
-  return chosen >= 0 || sceneStepsOf(figure).length > 0 ? plan.steps.at(chosen)?.restMs : undefined;
-}
+/** Whether it takes turns with other diagrams in a `<ds-steps>`. */
+export const isScene = (figure: FoundFigure): boolean => sceneStepsOf(figure).length > 0;
 
 /** The step whose `picture`, `hide` and `follow` apply at a time. */
-export function stepAt({ figure, plan }: Diagram, timeMs: number): StepRequest | undefined {
-  const steps = figure.steps.map(parseStep);
-  const begun = steps.filter((_, at) => plan.steps[at]!.atMs <= timeMs);
-  const playing = steps.filter((_, at) => plan.steps[at]!.atMs <= timeMs && timeMs <= plan.steps[at]!.untilMs);
-  // Of steps that start together, the one that stops first is read first.
-  const stopOf = (step: StepRequest): number => plan.steps[steps.indexOf(step)]!.untilMs;
-  const current = playing.filter((step) => playing.every((other) => stopOf(step) <= stopOf(other))).at(-1);
-  const chosen = steps.find(({ isStill }, at) => isStill && plan.steps[at]!.restMs === timeMs);
-  return chosen ?? current ?? begun.at(-1) ?? steps[0];
-}
+export const stepAt = (diagram: Diagram, timeMs: number): StepRequest | undefined =>
+  diagram.steps[stepIndexAt(diagram, timeMs)];

@@ -26,7 +26,7 @@ export function nearestStep(steps: readonly number[], text: string): number {
 }
 
 /** How to write a value. Empty if the control or the description already shows that. */
-export function hintOf({ kind, min = 0, max, never, words }: Grammar, description: string): string {
+export function hintOf({ kind, min = 0, max, never, end, words }: Grammar, description: string): string {
   const hasRange = max !== undefined && !/\d ?[a-z]*–\d/.test(description);
   const times = hasRange ? ` (${durationText(min)}–${durationText(max)})` : '';
   const numbers = hasRange ? `From ${min} to ${max}.` : '';
@@ -34,7 +34,7 @@ export function hintOf({ kind, min = 0, max, never, words }: Grammar, descriptio
     integer: numbers,
     number: numbers,
     share: 'A percentage also works.',
-    duration: `A time such as 150ms or 2s${times}${never ? ', or never' : ''}.`,
+    duration: `A time such as 150ms or 2s${times}${never ? ', or never' : end ? ', or end' : ''}.`,
     pair: `Two times, such as 150ms 300ms${times}.`,
     groups: 'Nodes with | between the sides, such as n1 n2 | n3.',
     list: words ? `Any of: ${words.join(', ')}.` : 'Separate items with commas.',

@@ -40,7 +40,7 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) speed!: number;
   /** Whether playback is paused. Reflected, including when the reader pauses. */
   @setting(common) paused!: boolean;
-  /** The simulated time at which the diagram opens. Setting it later seeks. */
+  /** The simulated time at which the diagram opens. With `end`, which the property reads as `Infinity`, it opens [at rest on its ending](../faults.md#open-on-the-ending). Setting it later seeks. */
   @setting(common) time!: number;
   /** The simulated time at which the story ends. The run continues past it if the reader acts. With `never`, a figure plays on. */
   @setting(common) until!: number;

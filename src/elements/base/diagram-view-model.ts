@@ -120,6 +120,9 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get busy(): boolean {
     return this.#parts.savedRuns.loading || this.progress !== null;
   }
+  get isAwaited(): boolean {
+    return this.#session.rest.isAwaited && !this.printing;
+  }
   get flatBecause(): string | null {
     return this.#context.settings.get('view') === '2d' ? null : this.#parts.stage.loading.fallbackReason;
   }

@@ -174,6 +174,8 @@ export interface ViewModel {
   showsPanel(name: string): boolean;
   /** Whether a saved run is loading or a slow seek is in progress. */
   readonly busy: boolean;
+  /** Whether it is still on its way to the key moment on which it opens. Its words are about another moment then. */
+  readonly isAwaited: boolean;
   /** Why the diagram fell back to 2D (`slow`, `context-lost` or an error message), or null if it did not. */
   readonly flatBecause: string | null;
   /** The view that the reader can switch the page to, or null if there is no choice. */

@@ -28,6 +28,7 @@ import { conditionList } from './conditions.ts';
 import { authoredStory, Game } from './game.ts';
 import { reportReasons } from './report-reasons.ts';
 import { showEnd } from './show-end.ts';
+import { askedTime } from '../../story/settings/time.ts';
 
 type Verdict = 'your-turn' | 'running' | 'next-move' | 'missed' | 'dead-end' | 'out-of-moves' | 'solved' | 'shown';
 
@@ -204,7 +205,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
       ? this.checked(() => {
           const { session } = source.parts;
           if (!this.#game) {
-            const span = { openMs: Number(session.settings.get('time')), endMs: session.storyMs };
+            const span = { openMs: askedTime(session.settings) ?? 0, endMs: session.storyMs };
             this.#game = new Game(source, rulesOf(this, span, authoredStory(source)));
             this.#checkChildren(this.#game);
           }

@@ -1,10 +1,12 @@
 /** Converts real OTLP, Tempo, Jaeger and Zipkin JSON traces from `src` into runs. Lazy-loaded on first use. */
 import { hasArrows } from '../../models/kernel/call-tree.ts';
 import type { Plain } from '../../models/kernel/model.ts';
+import { decisionWaitUs, itemUs } from '../../models/observability/collector.ts';
 import type { ReadSpan, Recording } from '../../models/observability/reader.ts';
 import { readLimits, readTraces, UnreadableTrace } from '../../models/observability/reader.ts';
 import { callsIn } from '../../models/observability/span-tree.ts';
 import { depthOf } from '../../models/observability/topology.ts';
+import { exportUs } from '../../models/observability/start.ts';
 import { nestingDepth } from '../../story/run/recorded-run.ts';
 import { firstPicture } from './observability.first-picture.ts';
 
@@ -65,6 +67,12 @@ function pacesOf({ spans }: Recording, usual: number): readonly Plain[] {
       ];
 }
 
+/** When the collector has all spans, even if they come in one batch and wait for a sampling decision. */
+const arrivalMs = ({ spans }: Recording): number =>
+  Math.ceil(
+    (Math.max(...spans.map(({ endUs }) => endUs)) + 2 * exportUs + spans.length * itemUs + decisionWaitUs) / 1000,
+  );
+
 /**
  * A snapshot that replays a file's traces without generating any requests.
  * @throws {UnreadableTrace}
@@ -81,6 +89,7 @@ export function snapshotOf(text: string): unknown {
     seed: '1',
     scenario: '',
     time: 0,
+    still: arrivalMs(recording),
     hash: '',
     actions: [
       {

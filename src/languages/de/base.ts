@@ -277,6 +277,7 @@ export const strings: BaseWords = {
   'allowed.number': 'eine Zahl{range}',
   'allowed.share': 'ein Anteil{range} oder eine Prozentzahl',
   'allowed.duration': 'eine Dauer wie 150ms oder 2s{range}',
+  'allowed.duration-or-end': 'eine Dauer wie 150ms oder 2s{range}, oder end',
   'allowed.duration-or-never': 'eine Dauer wie 150ms oder 2s{range}, oder never',
   'allowed.duration-range': 'zwei Dauern, erst die kürzere{range}',
   'allowed.keywords': 'eine Liste aus {words}',

@@ -12,6 +12,7 @@ export const messages = {
   'allowed.number': 'a number{range}',
   'allowed.share': 'a fraction{range} or a percentage',
   'allowed.duration': 'a duration such as 150ms or 2s{range}',
+  'allowed.duration-or-end': 'a duration such as 150ms or 2s{range}, or end',
   'allowed.duration-or-never': 'a duration such as 150ms or 2s{range}, or never',
   'allowed.duration-range': 'two durations, low then high{range}',
   'allowed.keywords': 'a list of {words}',

@@ -280,6 +280,7 @@ export const strings: BaseWords = {
   'allowed.number': 'un número{range}',
   'allowed.share': 'una fracción{range} o un porcentaje',
   'allowed.duration': 'una duración como 150ms o 2s{range}',
+  'allowed.duration-or-end': 'una duración como 150ms o 2s{range}, o end',
   'allowed.duration-or-never': 'una duración como 150ms o 2s{range}, o never',
   'allowed.duration-range': 'dos duraciones, primero la menor{range}',
   'allowed.keywords': 'una lista de {words}',

@@ -276,6 +276,7 @@ export const strings: BaseWords = {
   'allowed.number': '数{range}',
   'allowed.share': '比例{range}或百分数',
   'allowed.duration': '时长，如 150ms 或 2s{range}',
+  'allowed.duration-or-end': '时长，如 150ms 或 2s{range}，或 end',
   'allowed.duration-or-never': '时长，如 150ms 或 2s{range}，或 never',
   'allowed.duration-range': '两个时长，先短后长{range}',
   'allowed.keywords': '由 {words} 组成的列表',

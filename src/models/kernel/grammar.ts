@@ -123,10 +123,13 @@ const factors = [0.001, 1, 60_000, 3_600_000, 86_400_000];
  * Parses a duration with a unit such as `ms`, `s`, `sec`, `minutes` or `h`, defaulting to ms. The result is in ms,
  * rounded to the microsecond. If allowed, `never` is Infinity.
  */
-export function parseDuration(text: string, bounds: Bounds & { readonly never?: boolean } = {}): Parsed<number> {
+export function parseDuration(
+  text: string,
+  bounds: Bounds & { readonly never?: boolean; readonly end?: boolean } = {},
+): Parsed<number> {
   return read(text, (meant) => {
     const [, digits = '', unit = ''] = /^([^a-zµμ]*?) ?([a-zµμ]+\.?)?$/.exec(meant.toLowerCase()) ?? [];
-    if (bounds.never && unit === 'never' && !digits) return { value: Infinity };
+    if ((unit === 'never' || unit === 'end') && bounds[unit] && !digits) return { value: Infinity };
     const known = units.exec(unit);
     const amount = amountOf(digits);
     if (typeof amount !== 'number') return amount;

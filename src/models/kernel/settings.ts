@@ -58,6 +58,7 @@ export type SettingSpec = Common &
         readonly min?: number;
         readonly max?: number;
         /** Accepts `never`, which means Infinity. */ readonly never?: boolean;
+        /** Accepts `end`, which means Infinity. */ readonly end?: boolean;
       }
     | {
         readonly kind: 'pair';
@@ -233,7 +234,7 @@ function coerceNumber(value: number, spec: SettingSpec): Parsed<SettingValue> {
         ? clamp(value, { min: Math.max(0, spec.min ?? 0), max: Math.min(1, spec.max ?? 1) })
         : syntax;
     case 'duration':
-      if (value === Infinity && (spec.never || spec.fallback === Infinity)) return { value };
+      if (value === Infinity && (spec.never || spec.end || spec.fallback === Infinity)) return { value };
       return Number.isFinite(value) ? clamp(exactMs(value), { min: spec.min ?? 0, max: spec.max }) : syntax;
     default:
       return parseSetting(String(value), spec);

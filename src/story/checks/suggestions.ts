@@ -20,6 +20,7 @@ import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
 import type { DisplayNames } from '../text/names.ts';
 import { nodesOfKind } from '../text/node-ids.ts';
+import { askedTime } from '../settings/time.ts';
 
 /** An action that has no effect, has unused arguments, or undoes an earlier cut. */
 export interface IdleAction {
@@ -233,7 +234,7 @@ export function shortStoryMessages(
   const time = settings.textOf('time');
   const until = settings.textOf('until');
   const late = [
-    ...(time !== null && Number(settings.get('time')) > endMs ? [attribute('time', time)] : []),
+    ...(time !== null && (askedTime(settings) ?? 0) > endMs ? [attribute('time', time)] : []),
     ...notes.filter(({ fromMs }) => fromMs > endMs).map(writtenNote),
   ];
   const found = late.map((child) => afterEnd(child, endMs));

@@ -8,6 +8,7 @@ import { hasWaits, placedChildren } from '../markup/placed-children.ts';
 import { endAfter, startOf, storyCaptions } from '../text/story-captions.ts';
 import { onClock } from '../run/timing.ts';
 import type { Timing } from '../run/timing.ts';
+import { askedTime, opensAtEnd } from '../settings/time.ts';
 
 export interface FigureMarkup {
   readonly concept: Told & {
@@ -49,7 +50,7 @@ export const placed = ({ concept, settings, children }: FigureMarkup, timing?: T
 /** `time` or `until` on the clock. With `auto-pace` they follow the story's waits. */
 export function writtenTime(markup: FigureMarkup, name: 'time' | 'until'): number | undefined {
   const { settings, children } = markup;
-  if (settings.textOf(name) === null) return undefined;
+  if (settings.textOf(name) === null || (name === 'time' && opensAtEnd(settings))) return undefined;
   return onClock(Number(settings.get(name)), hasAutoPace(markup) ? children.timing?.own : []);
 }
 
@@ -59,7 +60,7 @@ function pacedSpan(markup: FigureMarkup, lastMs: number): Span {
   const captioned = children.notes.map(({ fromMs }) => fromMs);
   const scriptMs = concept.scripted?.endMs(settings.values, children.actions);
   return {
-    openMs: Math.min(onClock(Number(settings.get('time')), children.timing?.own), ...captioned),
+    openMs: Math.min(onClock(askedTime(settings) ?? 0, children.timing?.own), ...captioned),
     endMs: writtenTime(markup, 'until') ?? scriptMs ?? (hasWaits(children) ? Math.max(0, lastMs) : Infinity),
   };
 }
@@ -97,6 +98,10 @@ export function playedSpan(markup: FigureMarkup): Span | null {
   const endMs = writtenTime(markup, 'until') ?? span.endMs;
   return { openMs: [writtenTime(markup, 'time') ?? endMs, span.openMs].find((ms) => ms < endMs) ?? 0, endMs };
 }
+
+/** How long the diagram that this one follows has to play for it. 0 if it has no story of its own to finish. */
+export const lastMsOf = (span: Span | null, { actions, notes }: TimedChildren, endMs: number): number =>
+  span?.endMs ?? (actions.length + notes.length > 0 ? endMs : 0);
 
 /** What a figure's chart or sequence diagram covers. A later `time` keeps the causes before it. Undefined without an end. */
 export function stripSpan(markup: FigureMarkup, played: Span | null): Span | undefined {

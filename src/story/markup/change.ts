@@ -3,6 +3,7 @@ import type { SettingValue } from '../../models/kernel/settings.ts';
 import type { SettingValues } from '../concept.ts';
 import type { Markup } from './script.ts';
 import type { Outline } from './outline.ts';
+import { askedTime } from '../settings/time.ts';
 
 export type RunChange =
   | { readonly kind: 'redraw' }
@@ -13,7 +14,7 @@ export type RunChange =
 /** All that a diagram has to do, in the order of the fields. */
 export interface MarkupChange {
   readonly run: RunChange;
-  /** The time to seek to, if any. */
+  /** The time to seek to, if any. Infinity stands for the ending. */
   readonly seekMs: number | undefined;
   readonly clock: 'play' | 'pause' | undefined;
   /** The names of the settings that have another value. */
@@ -70,7 +71,7 @@ function runChange(before: Version, now: Version, circumstances: Circumstances, 
   const isRetold = mode !== before.settings.mode && now.concept.scenarios.get(now.recipe.scenario)?.figure;
   const isRewritten = before.children !== now.children || before.steps !== now.steps;
   // A fault that arrives late changes the story's settings, but must not cost the tag the time that it names.
-  const keepsTime = isRewritten && written === undefined && now.settings.textOf('time') !== null;
+  const keepsTime = isRewritten && written === undefined && askedTime(now.settings) !== undefined;
   if (isRetold || needsNewRun || (live.length > 0 && !run.begun)) return keepsTime ? replay : reopen;
 
   if (isRewritten && !run.isSaved && timelineOf(before) !== timelineOf(now)) return replay;

@@ -20,6 +20,7 @@ import { schedulingSettings } from '../settings/scheduling.ts';
 import { camelCase } from './commands.ts';
 import { faultCommands } from '../fault/commands.ts';
 import type { FaultTimes } from '../../models/kernel/fault-story.ts';
+import { askedTime } from '../settings/time.ts';
 
 /** The parsed markup of one diagram. */
 export interface Markup {
@@ -53,7 +54,7 @@ function planFor(markup: Markup, steps: readonly StepRequest[]): ReadingPlan {
   const scenario = scenarioOf(markup);
   const timed = timedActions(markup);
   const pace = (ms: number): number => paceAt(ms, concept.pace, scenario, timed);
-  return planReading(steps, pace, Number(settings.get('time')), storyEnd(settings.values, scenario));
+  return planReading(steps, pace, askedTime(settings) ?? 0, storyEnd(settings.values, scenario));
 }
 
 /** The steps, with times for those that name a message. */

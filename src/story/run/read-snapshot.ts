@@ -14,7 +14,6 @@ import { firstFaultMs, roleOf } from '../../models/kernel/action-table.ts';
 import type { Wait } from '../../models/kernel/timed.ts';
 import type { SavedTag } from '../settings/saved-tag.ts';
 import { isWritten } from './timing.ts';
-import type { Settings } from '../settings/settings.ts';
 
 /** A snapshot that has been parsed and validated. */
 export interface SavedRun {
@@ -22,6 +21,8 @@ export interface SavedRun {
   /** Undefined in a link, in an imported recording and in version 1 of the format. */
   readonly savedTag: SavedTag | undefined;
   readonly timeMs: number;
+  /** The key moment. It is the saved one, except in an imported recording, which opens before anything has happened. */
+  readonly stillMs: number;
   readonly isPaused: boolean;
   readonly hash: string;
   /** Before version 3, a script was saved with its comments, and its hash covered that text. */
@@ -31,10 +32,6 @@ export interface SavedRun {
   /** The fields that had an invalid value and were skipped, such as `config.latency`. */
   readonly skipped: readonly string[];
 }
-
-/** The moment at which a tag opens its `src` file. Undefined for the one that was saved. */
-export const askedTime = (tag: Pick<Settings, 'get' | 'textOf'>): number | undefined =>
-  tag.textOf('time') === null ? undefined : Number(tag.get('time'));
 
 /** Parses a snapshot. Throws `TypeError` if it has the wrong tag or format. */
 export function readSnapshot(
@@ -112,6 +109,7 @@ export function readSnapshot(
     recipe,
     savedTag,
     timeMs: time,
+    stillMs: Math.min(latest, Math.max(time, Number(textOf(own(value, 'still'))) || 0)),
     isPaused: own(value, 'paused') === true,
     hash,
     hashedScript: scriptWithComments(concept, config),

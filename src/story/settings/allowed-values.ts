@@ -15,9 +15,12 @@ export function allowedOf(spec: SettingSpec): Phrase {
     case 'share':
       return message('allowed.share', { range: rangeOf(spec.min ?? 0, spec.max ?? 1) });
     case 'duration':
-      return message(spec.never ? 'allowed.duration-or-never' : 'allowed.duration', {
-        range: rangeOf(spec.min ?? 0, spec.max, 'ms'),
-      });
+      return message(
+        spec.never ? 'allowed.duration-or-never' : spec.end ? 'allowed.duration-or-end' : 'allowed.duration',
+        {
+          range: rangeOf(spec.min ?? 0, spec.max, 'ms'),
+        },
+      );
     case 'pair':
       return message('allowed.duration-range', { range: rangeOf(spec.min, spec.max, 'ms') });
     case 'list':

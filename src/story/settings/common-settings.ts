@@ -5,7 +5,7 @@ export const common = {
   seed: { kind: 'string', fallback: '1', length: 256, change: 'restart' },
   speed: { kind: 'number', fallback: 1, min: 0.1, max: 16, change: 'view' },
   paused: { kind: 'boolean', change: 'view' },
-  time: { kind: 'duration', fallback: 0, change: 'view' },
+  time: { kind: 'duration', fallback: 0, end: true, change: 'view' },
   until: { kind: 'duration', fallback: Infinity, never: true, change: 'view' },
   loop: { kind: 'boolean', change: 'view' },
   autoPace: { kind: 'boolean', change: 'view' },

@@ -30,6 +30,7 @@ export interface MarkupSource {
   readonly lines?: readonly string[];
   /** Serializes the concept-specific children. */
   readonly ownChildren?: OwnChildren | undefined;
+  /** Infinity opens the copy at rest on its ending. */
   readonly timeMs: number;
   /** Without `time`, even 0, the copy could open later. */
   readonly needsTime?: boolean;
@@ -57,8 +58,8 @@ function attributes(source: MarkupSource): string[] {
   for (const [name, spec] of defaults ? [] : listed)
     if (settings[name] === false) written.push(`${attributeOf(name, spec)}="false"`);
   if (needsScenario && settings['scenario'] === 'default') written.unshift('scenario="default"');
-  if (timeMs > 0 || needsTime) written.push(`time=${quoted(duration(timeMs))}`);
-  if (!playing) written.push('paused');
+  if (timeMs > 0 || needsTime) written.push(`time=${quoted(timeMs === Infinity ? 'end' : duration(timeMs))}`);
+  if (!playing && timeMs < Infinity) written.push('paused');
   return written;
 }
 

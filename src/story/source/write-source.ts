@@ -44,6 +44,7 @@ import { isWritten, offClock, onClock, unsettled } from '../run/timing.ts';
 import { waitsOf } from '../markup/script.ts';
 import { hasWaits } from '../markup/placed-children.ts';
 import { withoutIsolates } from '../text/without-isolates.ts';
+import { opensAtEnd } from '../settings/time.ts';
 
 export interface SourceOptions {
   readonly tag: string;
@@ -243,7 +244,7 @@ export async function writeSource(
     ).map((each) =>
       /^(?:names|bodies|cargo|hide|show|mention)=/.test(each) ? each.replace(/,(?=[^ ,"])/g, ', ') : each,
     ),
-    `time=${quoted(duration(asWritten(playhead?.timeMs ?? played.openMs)))}`,
+    `time=${quoted(!playhead && opensAtEnd(markup.settings) ? 'end' : duration(asWritten(playhead?.timeMs ?? played.openMs)))}`,
     // A script ends by itself, and its other branches may be longer.
     ...(concept.scripted && markup.settings.textOf('until') === null ? [] : [`until=${quoted(duration(endMs))}`]),
     ...(autoPace ? ['auto-pace'] : []),

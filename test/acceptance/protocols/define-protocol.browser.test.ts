@@ -127,15 +127,15 @@ describe('defineProtocol', () => {
     await shows('legend-ring', /Rules\s+Pass it on/);
   });
 
-  it('rests at the end of its story with reduced motion, also after a setting changes, unless it has a time', async () => {
+  it('rests on its key moment with reduced motion, also after a setting changes, unless it has a time', async () => {
     await emulateMedia({ reducedMotion: 'reduce' });
     try {
       box.innerHTML = ring('ds-paxos', 'id="a" limit="9"') + ring('ds-paxos', 'id="b" time="150ms"');
       const [story, timed] = [find('#a'), find('#b')];
       await Promise.all([story.ready, timed.ready]);
-      await until(() => story.currentTime === 1000 && timed.currentTime === 150, 'the opening times');
+      await until(() => story.currentTime === 400 && timed.currentTime === 150, 'the opening times');
       story.setAttribute('limit', '2');
-      await until(() => story.currentTime === 1000 && story.readouts['fewHops'] === false, 'the new outcome');
+      await until(() => story.currentTime === 400 && story.readouts['fewHops'] === false, 'the new outcome');
     } finally {
       await emulateMedia({ reducedMotion: 'no-preference' });
     }

@@ -16,6 +16,7 @@ import { startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
 import type { Diagram } from '../../source/diagram.ts';
 import type { SourceElement } from '../../source/elements.ts';
+import { askedTime } from '../../../story/settings/time.ts';
 
 export interface Challenge extends ReturnType<typeof readReasons> {
   readonly story: Story;
@@ -32,7 +33,7 @@ export async function readChallenge(element: SourceElement, diagram: Diagram): P
   const settings = readSettings(new Map(Object.entries(own)), (name) => element.getAttribute(name) ?? undefined);
   const { story, endMs } = diagram;
   const times = { time: Number(settings.get('time')), turn: Number(settings.get('turn')) };
-  const rules = rulesOf(times, { openMs: Number(diagram.settings.get('time')), endMs }, story);
+  const rules = rulesOf(times, { openMs: askedTime(diagram.settings) ?? 0, endMs }, story);
   const controls = controlsOf(element);
   if (controls.sliders.length + controls.buttons.length === 0)
     throw new BadAttribute('for', advice('challenge.error.no-controls'));

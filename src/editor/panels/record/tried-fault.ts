@@ -5,6 +5,7 @@ import type { Diagram } from '../../../preview/story-lines.ts';
 import { diagramAt, figureOf } from '../../preview/frame/figures.ts';
 import { emit } from '../../preview/frame/port.ts';
 import { shortForm } from './short-form.ts';
+import { askedTime } from '../../../story/settings/time.ts';
 
 declare module '../../preview/messages.ts' {
   interface PreviewEvents {
@@ -20,7 +21,7 @@ function hasRoomForFault({ concept, settings, children, isSynced }: Session): bo
   const hasTimes =
     children.actions.length > 0 ||
     children.notes.some(({ beforeEnding }) => beforeEnding === undefined) ||
-    settings.textOf('time') !== null ||
+    askedTime(settings) !== undefined ||
     settings.textOf('until') !== null;
   const hasFault = !/^(?:none)?$/i.test(settings.textOf('fault')?.trim() ?? '');
 

@@ -69,7 +69,7 @@ export async function searchSeeds(order: SeedOrder, send: (progress: SeedProgres
     const written = await diagramOf(applyEdits(text, edits), figure);
     const timeMs = whenMet(written.story, wish);
     if (timeMs === null || timeMs > endOf(written)) return undefined;
-    return { seed, timeMs, isEarly: timeMs < (written.plan.steps[0]?.atMs ?? openingTime(written, false)) };
+    return { seed, timeMs, isEarly: timeMs < (written.plan.steps[0]?.atMs ?? openingTime(written)) };
   }
 
   let matches = 0;

@@ -17,6 +17,7 @@ import { startRun } from '../../../story/story.ts';
 import { isFigure } from '../../../story/figure/span.ts';
 import { briefNotes } from '../../../story/markup/brief-notes.ts';
 import { faultActions } from '../../../story/markup/script.ts';
+import { askedTime } from '../../../story/settings/time.ts';
 
 const paceOf = <Config extends object, State>(authored: Authored<Config, State>, ms: number): number =>
   paceAt(ms, authored.concept.pace, scenarioOf(authored), authored.recipe.actions);
@@ -65,7 +66,7 @@ export class LookAhead<Config extends object, State> {
     else void this.#reportLooks().catch(() => undefined);
     void this.#reportBriefNotes().catch(() => undefined);
     // Detect a story that ends too soon, or before its opening time or one of its notes.
-    const least = [paceOf(authored, 0), Number(settings.get('time')), ...children.notes.map(({ fromMs }) => fromMs)];
+    const least = [paceOf(authored, 0), askedTime(settings) ?? 0, ...children.notes.map(({ fromMs }) => fromMs)];
     const isShort = authored.endMs < Math.max(...least);
     if ((from === to && !isShort) || this.#session.leader || authored.isSaved)
       for (const key of ['idle', 'reconnected']) problems.clear(key);

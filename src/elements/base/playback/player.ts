@@ -11,6 +11,7 @@ import type { Playable } from './pacer.ts';
 import type { Playhead } from './playhead.ts';
 import type { AnySessionState } from './session.contract.ts';
 import type { StepDriver } from './step-driver.ts';
+import { askedTime } from '../../../story/settings/time.ts';
 
 /** How long a looping figure holds its ending, in ms. */
 const endingMs = 4000;
@@ -41,6 +42,7 @@ export class Player implements Clock, Playable {
     this.#steps = steps;
     this.pacer = new Pacer(context.ticker, this, () => context.changes.emit('words'));
     context.changes.listen((change) => {
+      if (change === 'act') session.rest.leave();
       if (this.#hasEnded && (change === 'restart' || change === 'act'))
         queueMicrotask(() => this.#hasEnded && !this.isAtEnding && this.play('author'));
     });
@@ -67,7 +69,8 @@ export class Player implements Clock, Playable {
 
   /** The end of a figure stops only its own playback, so it does not apply once the run has gone past it. */
   get #endingMs(): number {
-    const endMs = this.#session.figure.span?.endMs ?? Infinity;
+    const { figure, rest } = this.#session;
+    const endMs = Math.min(figure.span?.endMs ?? Infinity, rest.endingMs);
     const { destinationMs } = this.#playhead;
     return this.goesOn || destinationMs > endMs || (destinationMs === endMs && this.#passesEnding) ? Infinity : endMs;
   }
@@ -87,6 +90,7 @@ export class Player implements Clock, Playable {
     const playhead = this.#playhead;
     this.#session.figure.insist();
     if (this.playing || this.halted) return;
+    this.#session.rest.leave();
     this.#hasEnded = false;
     if (playhead.destinationMs >= playhead.durationMs) void this.seek(this.#startMs);
     this.#passesEnding = this.isAtEnding;
@@ -113,6 +117,7 @@ export class Player implements Clock, Playable {
   }
 
   goOn(now: boolean): void {
+    this.#session.rest.leave();
     this.#steps.leave();
     this.#playhead.isExtended = true;
     this.#endHold();
@@ -125,6 +130,7 @@ export class Player implements Clock, Playable {
     const deferredMs = this.#playhead.deferStep(n, by, toMs);
     if (deferredMs !== null) return deferredMs;
     this.pause(by);
+    this.#session.rest.leave();
     if (this.#steps.isInStep) this.#steps.leave();
     const from = this.nowMs;
     this.#playhead.stepBy(n, toMs);
@@ -145,6 +151,7 @@ export class Player implements Clock, Playable {
       return seeking.arrived();
     this.#passesEnding = this.#hasEnded = false;
     this.#endHold();
+    session.rest.leave();
     const from = this.underway ? this.#leftMs : run.nowMs;
     this.#steps.leave();
     if (branch !== undefined && branch !== run.branch) {
@@ -159,6 +166,7 @@ export class Player implements Clock, Playable {
 
   reset(): void {
     const from = this.nowMs;
+    this.#session.rest.leave();
     this.#session.rewind();
     this.#playhead.emitSeek(from);
   }
@@ -168,9 +176,8 @@ export class Player implements Clock, Playable {
     const { reduced } = this.#context.preferences;
     this.reset();
     const { span, stops } = session.figure;
-    const stillMs = still === 'opening' ? stops[0] : (span?.endMs ?? session.storyMs);
-    const openMs =
-      span || session.settings.textOf('time') === null ? this.#startMs : Number(session.settings.get('time'));
+    const stillMs = still === 'opening' ? stops[0] : Math.min(span?.endMs ?? session.storyMs, session.rest.endingMs);
+    const openMs = (span ? undefined : askedTime(session.settings)) ?? this.#startMs;
     void this.seek(reduced && Number.isFinite(stillMs) ? stillMs! : openMs, undefined, true);
     this.#stillSteps = 0;
     if (reduced && still === 'outcome') this.pause('user');

@@ -1,62 +1,71 @@
-/** Chooses the moment that a diagram prints if the reader is not looking at it. It is the moment of its still. */
-import { ownKeyMoment } from '../../../story/still/key-moment.ts';
-import type { Story } from '../../../story/story.ts';
+/** A diagram prints its key moment, unless someone has acted on it or stopped it at another. */
+import { isWritten } from '../../../story/run/timing.ts';
+import type { StagedRecipe } from '../../../story/run/recipe.ts';
+import { keyMomentOf, stepIndexAt } from '../../../story/still/key-moment.ts';
 import { openingTime } from '../../../story/times.ts';
 import type { Session } from './session.ts';
 
 /** How long the search for the key moment may hold up printing, in ms. */
 const searchBudgetMs = 2000;
 
-/** A figure, or a script with state, prints its ending even while it is in view, unless someone has paused it on another moment. */
-export const printsEnding = <Config extends object, State>({
-  figure,
-  concept,
-  settings,
-  steps,
-}: Session<Config, State>): boolean =>
-  figure.isFigure || (steps.length === 0 && concept.scripted?.hasState(settings.values) === true);
+const countAdded = ({ actions }: Pick<StagedRecipe, 'actions'>): number =>
+  actions.filter((action) => !isWritten(action)).length;
 
-function keyMoment<Config extends object, State>(session: Session<Config, State>): number {
-  if (session.figure.isFigure) return openingTime(session, true);
-  const deadline = performance.now() + searchBudgetMs;
-  const own = session.guard(() => ownKeyMoment(session, session.story as Story, () => performance.now() < deadline));
-  return own ?? openingTime(session, true);
+/** A saved run that the page has opened is the author's story. Any other, such as that of a link, is the reader's. */
+function isActedOn<Config extends object, State>(session: Session<Config, State>): boolean {
+  const { run, restored, rest, touched, varied, steps } = session;
+  if (restored ? rest.savedMs === undefined : touched || (varied && steps.length > 0)) return true;
+  return countAdded(run) > countAdded(run.recipe);
 }
 
-/** The step with `data-ds-still`, or else a scene's last step, or else the step that tells of the key moment. */
-function keyStep<Config extends object, State>(session: Session<Config, State>, isScene: boolean): number {
-  const chosen = session.steps.findIndex(({ isStill }) => isStill);
-  if (chosen >= 0) return chosen;
-  const timeMs = isScene ? Infinity : keyMoment(session);
-  return Math.max(0, session.plan.steps.filter(({ atMs }) => atMs <= timeMs).length - 1);
+/** Whether it stands where it would not have stopped by itself, or the reader has pressed Pause. */
+function isStopped<Config extends object, State>(session: Session<Config, State>): boolean {
+  const { clock, playhead, stepDriver, plan, rest } = session;
+  if (clock.playing || playhead.waitingAt > 0 || rest.isOn || stepDriver.awaitsStep) return false;
+  if (stepDriver.isPausedByReader) return true;
+
+  const stops = plan.steps.flatMap(({ atMs, restMs, untilMs }) => [atMs, restMs, untilMs]);
+  return (
+    !clock.isAtEnding && ![0, openingTime(session), playhead.durationMs, ...stops].includes(playhead.destinationMs)
+  );
 }
 
 /**
- * Goes to the key moment, unless the reader, a script or a saved run has chosen a moment. Returns a function that goes
- * back.
+ * Goes to the key moment if the diagram should print it. Returns a function that goes back.
  *
- * @param scene - A hidden scene starts over when it is shown again, so it has no moment to keep.
+ * @param isHiddenScene - Such a scene starts over when it is shown again, so it has no moment to keep.
  */
 export function goToKeyMoment<Config extends object, State>(
   session: Session<Config, State>,
-  scene: 'hidden' | 'shown' | null,
+  isHiddenScene: boolean,
 ): (() => void) | undefined {
-  const { stepDriver, playhead, clock } = session;
-  if (session.leader || session.restored) return undefined;
+  const { stepDriver, playhead, clock, rest } = session;
+  if (session.leader) return undefined;
   session.figure.finishRehearsal();
-  if (session.steps.length > 0) {
-    const { index } = stepDriver;
-    if (scene !== 'hidden' && (index > 0 || session.touched || session.varied)) return undefined;
-    stepDriver.goTo(keyStep(session, scene !== null), false, true);
-    return () => stepDriver.goTo(index, false);
-  }
+  if (!isHiddenScene && (isActedOn(session) || isStopped(session))) return undefined;
+
+  const deadline = performance.now() + searchBudgetMs;
+  const keyMs = session.guard(() => keyMomentOf(rest.diagram, () => performance.now() < deadline));
+  if (keyMs === undefined) return undefined;
+
+  // Unlike the clock's seek, this changes nothing about how playback goes on.
+  const go = (ms: number): void => {
+    const leftMs = playhead.destinationMs;
+    if (ms === leftMs) return;
+    void playhead.go(ms);
+    playhead.emitSeek(leftMs);
+  };
   const { destinationMs: fromMs, waitingAt } = playhead;
-  const isUnderWay = clock.playing || waitingAt > 0;
-  const isChosen = fromMs > (session.figure.span?.openMs ?? 0) && !(printsEnding(session) && isUnderWay);
-  if (isChosen || session.touched) return undefined;
-  void clock.seek(keyMoment(session));
+  const { index, isAhead } = stepDriver;
+  const hasSteps = session.steps.length > 0;
+  const playsStep = hasSteps && (clock.playing || isAhead || isHiddenScene);
+  if (hasSteps) stepDriver.goTo(stepIndexAt(session, keyMs), false, true);
+  go(keyMs);
+
   return () => {
-    void clock.seek(fromMs);
+    if (playsStep) return stepDriver.goTo(index, false);
+    if (hasSteps) stepDriver.goTo(index, false, true);
+    go(fromMs);
     playhead.waitingAt = waitingAt;
   };
 }

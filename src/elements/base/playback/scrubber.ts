@@ -9,9 +9,14 @@ const most = 500;
 const leastSeconds = 60;
 
 /** The time at the end of the scrubber, in ms. */
-export function scrubberEnd({ run, playhead, figure }: AnySessionState & { readonly playhead: Playhead }): number {
+export function scrubberEnd({
+  run,
+  playhead,
+  figure,
+  rest,
+}: AnySessionState & { readonly playhead: Playhead }): number {
   const { durationMs, destinationMs } = playhead;
-  const endMs = figure.span?.endMs ?? Infinity;
+  const endMs = Math.min(figure.span?.endMs ?? Infinity, rest.endingMs);
   if (endMs < Infinity) return Math.min(durationMs, Math.max(endMs, destinationMs, run.endMs));
   // The final pace, so that the thumb does not jump whenever the story slows down.
   const pace = run.paceAt(Infinity);

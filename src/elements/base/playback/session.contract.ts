@@ -44,12 +44,29 @@ export interface MarkupState<Config extends object = object, State = unknown> {
   writeForReader(name: string, value: unknown): void;
 }
 
+/** Holds a diagram on its key moment. */
+export interface RestState {
+  /** Whether the diagram opens on its key moment, and does not play by itself. */
+  readonly isWanted: boolean;
+  /** Whether it has been put there, or its leader has, and nothing has moved it since. */
+  readonly isOn: boolean;
+  /** Set while a hidden run looks for that moment. */
+  readonly search: Promise<void> | undefined;
+  /** With `time="end"`, where playback stops. Otherwise Infinity. */
+  readonly endingMs: number;
+  begin(): void;
+  /** Call when the key moment may have changed. */
+  update(): void;
+  leave(): void;
+}
+
 export interface SessionState<Config extends object, State> extends Markup, ViewControls {
   readonly concept: Concept<Config, State>;
   readonly descriptions: Descriptions<Config, State>;
   readonly selection: Selection;
   readonly outcome: Outcome;
   readonly figure: FigureState;
+  readonly rest: RestState;
   readonly narration: {
     readonly narrated: boolean;
     readonly status: Sentence | undefined;
@@ -62,6 +79,7 @@ export interface SessionState<Config extends object, State> extends Markup, View
     readonly restored: boolean;
     readonly scenario: Pick<Scenario, 'fault'> | undefined;
     readonly figure: FigureState;
+    readonly rest: RestState;
     readonly playhead: { readonly destinationMs: number };
     readonly markup: { readonly authored: Pick<Outline, 'recipe' | 'plan' | 'settings'> };
     readonly concept: { readonly slug: string };
@@ -78,6 +96,8 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly restored: boolean;
   /** The saved run that is the diagram's story. It outlasts a reader's search or choice, but not a change of markup. */
   savedStory: { readonly recipe: StagedRecipe; readonly isAuthors: boolean } | undefined;
+  /** Set while a saved run is loading that is about to replace this one. */
+  readonly incoming: Promise<unknown> | undefined;
   /** A reader has changed the story with a slider, a switch or a choice in the menu. */
   readonly varied: boolean;
   /** Set if the run is one that a search found. */

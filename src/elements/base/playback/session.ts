@@ -37,15 +37,17 @@ import type { Pacer } from './pacer.ts';
 import { Player } from './player.ts';
 import { Playhead } from './playhead.ts';
 import { ReaderChanges } from './reader-changes.ts';
+import { Rest } from './rest.ts';
 import { Selection } from './selection.ts';
 import { SpokenCaptions } from './spoken-captions.ts';
 import { StepDriver } from './step-driver.ts';
 import { WhatIf } from './what-if.ts';
-import type { HandlerStepping, SessionState } from './session.contract.ts';
+import type { HandlerStepping, RestState, SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
 import type { StringId } from '../../../languages/words.ts';
 import { scenarioFor } from '../../../models/kernel/scenario.ts';
 import { placedChildren } from '../../../story/markup/placed-children.ts';
+import { opensAtEnd } from '../../../story/settings/time.ts';
 
 /** A model-independent view of a session, for syncing diagrams. */
 export type AnySession = Pick<
@@ -54,6 +56,7 @@ export type AnySession = Pick<
 > & {
   readonly markup: { readonly authored: Pick<Outline, 'recipe' | 'plan' | 'settings'> };
   readonly figure: FigureState;
+  readonly rest: RestState;
   readonly actions: AnyActions;
   readonly run: Pick<Run<object, unknown>, 'branch' | 'actions'>;
   readonly concept: Pick<Concept<object, unknown>, 'actions' | 'slug'>;
@@ -70,6 +73,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   readonly narration: Narration<Config, State>;
   readonly spokenCaptions: SpokenCaptions;
   readonly playhead: Playhead;
+  readonly rest: Rest<Config, State>;
   readonly stepDriver: StepDriver;
   readonly pacer: Pacer;
   readonly actions: Actions<Config, State>;
@@ -82,7 +86,6 @@ export class Session<Config extends object, State> implements SessionState<Confi
   /** What the run was when it was restored, because a reader can start over without its actions. */
   #restoredRecipe: StagedRecipe | undefined;
   savedStory: SessionState<Config, State>['savedStory'];
-  /** Set while a saved run is loading that is about to replace this one. */
   incoming: Promise<unknown> | undefined;
   /** Called for every state that the run passes through. */
   onInstant: (() => void) | undefined;
@@ -108,6 +111,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     const looks = (this.looks = new CameraLooks(context, this));
     this.narration = new Narration(context, this, looks);
     const playhead = (this.playhead = new Playhead(context, this, events));
+    this.rest = new Rest(context, this, playhead);
     this.stepDriver = new StepDriver(context, this, playhead, looks);
     this.#player = new Player(context, this, playhead, this.stepDriver);
     this.pacer = this.#player.pacer;
@@ -399,8 +403,10 @@ export class Session<Config extends object, State> implements SessionState<Confi
   // ---- Saved runs
 
   /** Replaces the current run with a saved one. */
-  restore(recipe: StagedRecipe, timeMs: number, isAuthors = false): void {
+  restore(recipe: StagedRecipe, timeMs: number, isAuthors = false, stillMs = timeMs): void {
     const from = this.hasRun ? this.nowMs : 0;
+    this.rest.leave();
+    this.rest.savedMs = isAuthors ? stillMs : undefined;
     this.#adopt(recipe, isAuthors);
     this.playhead.enter(timeMs, from);
   }
@@ -414,10 +420,11 @@ export class Session<Config extends object, State> implements SessionState<Confi
 
   /** Set until the run is loaded, rehearsed and at its time. Whatever can wait for that does so before it reads the run. */
   get pending(): Promise<void> | undefined {
-    const { figure, playhead } = this;
+    const { figure, playhead, rest } = this;
     // A setting that was just written would start its rehearsal only with the next render.
     figure.hostUpdate();
-    const work = this.incoming ?? figure.settling ?? (playhead.seeking.underway && playhead.seeking.arrived());
+    const work =
+      this.incoming ?? figure.settling ?? rest.search ?? (playhead.seeking.underway && playhead.seeking.arrived());
     if (work) return work.then(() => this.pending);
     // A diagram that is not on a page has no rehearsal in the background.
     figure.finishRehearsal();
@@ -430,7 +437,8 @@ export class Session<Config extends object, State> implements SessionState<Confi
     if (!this.restored) return;
     const from = this.nowMs;
     this.restart();
-    void this.playhead.go(Number(this.#context.settings.get('time')));
+    if (opensAtEnd(this.settings)) this.rest.begin();
+    else void this.playhead.go(Number(this.settings.get('time')));
     this.playhead.emitSeek(from);
   }
 
@@ -442,16 +450,17 @@ export class Session<Config extends object, State> implements SessionState<Confi
    */
   follow(leader: AnySession | null, done: readonly TimedAction[]): void {
     if (leader === this.leader) return;
-    const { settings, preferences } = this.#context;
     const from = this.playhead.destinationMs;
+    this.rest.leave();
     this.#following = leader && { leader, clock: new FollowerClock(leader, this.playhead, this.stepDriver) };
     this.actions.leader = leader?.actions ?? null;
     if (leader) this.pacer.pause();
-    else if (settings.get('paused') !== true && !preferences.reduced) this.pacer.play();
+    else if (this.settings.get('paused') !== true && !this.rest.isWanted) this.pacer.play();
     this.repeat(done);
     const to = Math.min(leader?.playhead.destinationMs ?? from, this.playhead.durationMs);
     void this.playhead.go(to);
     if (to !== from) this.playhead.emitSeek(from);
+    this.rest.update();
   }
 
   /** Restarts the run at 0 with these actions from the leader. */

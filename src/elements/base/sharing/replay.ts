@@ -1,6 +1,6 @@
 /** Puts a saved run in the place of a diagram's own, and reports if it ends differently. */
 import { excerpt } from '../../../models/kernel/grammar.ts';
-import { askedTime, readSnapshot, type SavedRun } from '../../../story/run/read-snapshot.ts';
+import { readSnapshot, type SavedRun } from '../../../story/run/read-snapshot.ts';
 import type { StagedRecipe } from '../../../story/run/recipe.ts';
 import { Run } from '../../../story/run/run.ts';
 import { savedRunMessage } from '../../../story/run/saved-run-message.ts';
@@ -8,6 +8,7 @@ import { version } from '../../../story/version.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';
 import type { Session } from '../playback/session.ts';
+import { askedTime } from '../../../story/settings/time.ts';
 
 export type Origin = 'link' | 'src' | 'script';
 
@@ -48,7 +49,13 @@ export class Replay<Config extends object, State> {
     // A reader's search opens its result as a script does.
     const isAuthors = from === 'src' || (from === 'script' && !recipe.violation);
     if (isAuthors || from === 'link') session.savedStory = { recipe, isAuthors };
-    session.restore(recipe, (from === 'src' ? askedTime(session.settings) : undefined) ?? saved.timeMs, isAuthors);
+    session.restore(
+      recipe,
+      (from === 'src' ? askedTime(session.settings) : undefined) ?? saved.timeMs,
+      isAuthors,
+      saved.stillMs,
+    );
+    if (from === 'src' && session.rest.isWanted) session.rest.begin();
     this.#noteVersion(saved.version);
     problems.clear('replay');
     return saved;

@@ -196,6 +196,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     const session = this.#session;
     const incoming = Promise.allSettled([session.incoming, work]).then(() => {
       if (session.incoming === incoming) session.incoming = undefined;
+      if (session.rest.isOn) this.#context.changes.emit('jump');
     });
     session.incoming = incoming;
     return work;

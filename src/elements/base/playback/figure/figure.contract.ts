@@ -24,6 +24,8 @@ export interface FigureState {
   readonly hasWaited: boolean;
   /** Whether its captions, pace or switch are still being worked out. */
   readonly isPreparing: boolean;
+  /** Set until the run has its final times. */
+  readonly settling: Promise<void> | undefined;
   /** While its results are being rehearsed, the time up to which it may play. Otherwise Infinity. */
   readonly knownMs: number;
   /** Whether `caption` applies. If the figure's code fails to load, the author's plain captions do. */

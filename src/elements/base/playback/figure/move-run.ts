@@ -20,16 +20,9 @@ export function moveRun(
   // A reader who was quicker has ended the script.
   if (!recipe.timing || (!restored && session.yielded === 'all')) return false;
 
-  const landmarks = () => [openingTime(session, context.preferences.reduced), figure.span?.openMs, figure.span?.endMs];
+  const landmarks = () => [openingTime(session), figure.span?.openMs, figure.span?.endMs];
   const fromMs = playhead.destinationMs;
   const landmark = restored ? -1 : landmarks().indexOf(fromMs);
-  // With reduced motion, a pair opens on the later of its endings.
-  const showsEnding =
-    context.preferences.reduced &&
-    !restored &&
-    leader &&
-    !leader.restored &&
-    leader.playhead.destinationMs === leader.figure.span?.endMs;
   const others = run.actions.filter((action) => !isWritten(action));
   const hasMore = others.length > recipe.actions.filter((action) => !isWritten(action)).length;
   run.restart(hasMore ? { ...recipe, actions: [...recipe.actions.filter(isWritten), ...others] } : recipe);
@@ -38,6 +31,6 @@ export function moveRun(
   playhead.enter(leader?.playhead.destinationMs ?? landmarks()[landmark] ?? fromMs, fromMs);
   // A frame in the middle of the seek would show an earlier moment.
   if (figure.knownMs < Infinity) session.clock.deferIfFar(() => undefined);
-  if (showsEnding) void session.clock.seek(leader.figure.span!.endMs);
+  session.rest.update();
   return true;
 }

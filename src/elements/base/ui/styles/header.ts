@@ -160,6 +160,9 @@ export const headerStyles = css`
       pointer-events: auto;
     }
   }
+  .awaited :is(.line, .cards, slot[name='strip']) {
+    visibility: hidden;
+  }
   .loading-badge {
     font-size: calc(12 * var(--u));
     color: var(--_muted);
