@@ -10,7 +10,7 @@ import { unitsOf } from '../src/story/text/measures.ts';
 type Own = typeof concept;
 
 export function strings({ text }: BalancingMoment, shared: Moment<unknown>): void {
-  text('load-balancer.steady');
+  text('load-balancer.idle');
   // @ts-expect-error An id without an English string.
   text('load-balancer.stedy');
   // @ts-expect-error The id of another diagram, whose strings may not have loaded.

@@ -1,6 +1,7 @@
 /** The load balancer's main text: facts, status sentence and readouts. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import { isHealthy } from '../../models/load-balancer/counter.ts';
-import { capacityOf, itemFor, pinsConnections } from '../../models/load-balancer/state.ts';
+import { itemFor, pinsConnections } from '../../models/load-balancer/state.ts';
 import type { Backend, Balancer, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import {
   isInRotation,
@@ -16,10 +17,11 @@ import { asDelay, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { movedClients } from './picks.ts';
 import { statusOf } from './drawing/backends.ts';
 import { hasAffinity } from './drawing/layout.ts';
-import { experimentSentence, how, overloadSentence } from './experiment-sentence.ts';
-import { errorShare, failedShare, presentReadouts } from './present-readouts.ts';
+import { experimentSentence, how, outpaced, overloadSentence, poolSentence } from './experiment-sentence.ts';
+import { errorShare, presentReadouts } from './present-readouts.ts';
 import { percentOf } from './backend-fields.ts';
 import type { BalancingMoment, Key } from './load-balancer.types.ts';
+import { namesOf } from '../../story/text/faults-in-force.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 
@@ -121,42 +123,38 @@ function unseenCrash(moment: BalancingMoment, crashed: Backend, used: readonly B
   return say('unseen', crashed, {}, retries > 0 && used.length > 1 ? 'unseen-retried' : undefined);
 }
 
-/** The sentence for a faulty backend that still receives requests. */
+/** The sentence for a faulty backend that still receives requests. It lasts until the probes take that backend out. */
 function faultyBackendSentence(moment: BalancingMoment, all: readonly Backend[], say: Say): Effect | null {
-  const { state, nowUs } = moment;
+  const { state, nowUs, text } = moment;
   const used = all.filter((backend) => getsRequests(state, backend));
-  const failing = used.find((backend) => statusOf(state, backend, nowUs).word === 'failing');
-  if (failing !== undefined) {
-    const { ring } = statusOf(state, failing, nowUs);
-    const left = ring.of - ring.done;
-    return say('failing', failing, { left }, left === 1 ? 'failing-last' : undefined);
-  }
   const crashed =
     used.find(({ up }) => !up) ?? all.find((each) => !each.up && each.draining === null && isTrusted(state, each));
   if (crashed !== undefined) return naming('crash', [crashed.id], unseenCrash(moment, crashed, used, say));
 
   const frozen = used.find(({ frozenSinceUs }) => frozenSinceUs !== null);
-  return frozen === undefined ? null : naming('freeze', [frozen.id], say('still', frozen));
-}
+  if (frozen !== undefined) return naming('freeze', [frozen.id], say('still', frozen));
 
-function waits({ state }: BalancingMoment, all: readonly Backend[], say: Say): Sentence | null {
-  const [worst] = all.filter((backend) => waitingAt(backend) > 0).sort((a, b) => waitingAt(b) - waitingAt(a));
-  if (worst === undefined) return null;
-  const values = { queued: waitingAt(worst), slots: capacityOf(state, worst), factor: worst.slow };
-  if (waitingAt(worst) >= state.config.queue) return say('full', worst, values);
-  return say('queues', worst, values, worst.slow > 1 ? 'slow-queues' : undefined);
+  const count = state.config.unhealthyAfter;
+  const erring = used.find(({ failingProbes }) => failingProbes !== 0);
+  if (erring !== undefined)
+    return naming('fail-probe', [erring.id], {
+      strong: text('load-balancer.fails-probes', namesOf(moment, [erring.id])),
+      rest: text('load-balancer.failing-rest', { name: moment.name(erring.id), count }),
+    });
+
+  // Under overload, one backend after another fails a probe and passes the next.
+  const failing = used.find((backend) => statusOf(state, backend, nowUs).word === 'failing');
+  return failing && !hasOverflowed(moment) && !outpaced(moment) ? say('failing', failing, { count }) : null;
 }
 
 /** The sentence for a backend that is out of rotation but not draining. */
-function outOfRotationSentence({ state, nowUs }: BalancingMoment, all: readonly Backend[], say: Say): Sentence | null {
+function outOfRotationSentence({ state }: BalancingMoment, all: readonly Backend[], say: Say): Sentence | null {
   const gone = all.find((backend) => !isInRotation(state, backend) && backend.draining === null);
   if (gone === undefined) {
-    const disputed = all.find((backend) => !isTrusted(state, backend));
+    const disputed = all.find((backend) => backend.draining === null && !isTrusted(state, backend));
     return disputed ? say('disputed', disputed) : null;
   }
-  const { word, ring } = statusOf(state, gone, nowUs);
   const need = state.config.healthyAfter;
-  if (word === 'rising') return say('rising', gone, { left: ring.of - ring.done });
   const rest = all.filter((backend) => getsRequests(state, backend)).length;
   return say(viewOf(state, gone)?.downBy === 'passive' ? 'out-passive' : 'out', gone, { rest, need });
 }
@@ -173,15 +171,14 @@ function troubled(moment: BalancingMoment): Effect | null {
   const all = [...state.backends.values()];
   const say = sayAt(moment);
   const draining = all.find((backend) => backend.draining !== null);
-  const open = draining ? draining.serving.length + waitingAt(draining) : 0;
-  const drains = () => draining && naming('drain', [draining.id], say('drains', draining, { open }));
+  const isBusy = draining && draining.serving.length + waitingAt(draining) > 0;
+  const drains = () =>
+    draining && naming('drain', [draining.id], say('drains', draining, {}, isBusy ? 'drains' : 'drained'));
   return (
     faultyBackendSentence(moment, all, say) ??
-    (open > 0 ? drains() : null) ??
-    // A short queue must not hide what a fault has led to.
-    (all.some((backend) => waitingAt(backend) >= Math.max(1, state.config.queue)) ? waits(moment, all, say) : null) ??
+    (isBusy ? drains() : null) ??
     outOfRotationSentence(moment, all, say) ??
-    waits(moment, all, say) ??
+    outpaced(moment) ??
     // A backend that has finished draining must not hide a later fault.
     drains() ??
     overdue(moment) ??
@@ -189,18 +186,23 @@ function troubled(moment: BalancingMoment): Effect | null {
   );
 }
 
+/** Whether an event that comes and goes has happened in the last two seconds. */
+const isRecent = ({ nowUs }: BalancingMoment, event: ModelEvent | null | undefined): boolean =>
+  (event?.timeUs ?? -Infinity) >= nowUs - 2_000_000;
+
+const hasOverflowed = (moment: BalancingMoment): boolean => isRecent(moment, moment.last?.('lb.queue-full'));
+
 /**
  * The sentence for requests that hang although no backend looks faulty: the balancer is frozen, or messages are lost.
  */
-function overdue({ state, nowUs, text }: BalancingMoment): Sentence | null {
-  const waitsUs = overdueWaits(state, nowUs);
-  if (waitsUs.length === 0) return null;
-  // With long timeouts, there can be more waits than `Math.max` takes as arguments.
-  const longestUs = waitsUs.reduce((a, b) => Math.max(a, b));
-  return {
-    strong: text('load-balancer.overdue', { count: waitsUs.length }),
-    rest: text('load-balancer.overdue-rest', { seconds: Math.floor(longestUs / 100_000) / 10 }),
-  };
+function overdue(moment: BalancingMoment): Sentence | null {
+  const { state, nowUs, last, text } = moment;
+  const timeout = last?.('lb.drop', ({ data }) => data['reason'] === 'timeout');
+  // A slowed backend makes a request overdue now and then, and has a sentence of its own.
+  const isExplained = [...state.backends.values()].some(({ slow }) => slow > 1);
+  return (!isExplained && overdueWaits(state, nowUs).length > 0) || isRecent(moment, timeout)
+    ? { strong: text('load-balancer.overdue'), rest: '' }
+    : null;
 }
 
 function starts(state: LoadBalancerState, nowUs: number, all: readonly Backend[], say: Say): Sentence | null {
@@ -210,22 +212,11 @@ function starts(state: LoadBalancerState, nowUs: number, all: readonly Backend[]
     pinsConnections(state.config) ||
     !getsRequests(state, starting)
     ? null
-    : say('starts', starting, { percent: Math.round(statusOf(state, starting, nowUs).ring.done * 100) });
+    : say('starts', starting);
 }
 
-/** Describes the current state and its cause. A tag has no readout to spare for the cost of a full queue. */
+/** Describes the current state and its cause. Queues come and go, so it leaves their lengths to the picture. */
 export function effect(moment: BalancingMoment): Effect {
-  const { nowUs, last, text } = moment;
-  const fromUs = nowUs - 2_000_000;
-  const usual = stateSentence(moment);
-  const isFull = (last?.('lb.queue-full')?.timeUs ?? -1) > fromUs;
-  // With no backend left, the sentence has to say why they were taken out.
-  const isServing = [...moment.state.backends.values()].some((each) => isInRotation(moment.state, each));
-  const share = isFull && isServing && !usual.names && failedShare(moment, fromUs);
-  return share ? { ...usual, rest: text('load-balancer.share-fails', { percent: Math.round(100 * share) }) } : usual;
-}
-
-function stateSentence(moment: BalancingMoment): Effect {
   const { state, text } = moment;
   const backends = [...state.backends.values()];
   if (balancersUp(state).length === 0)
@@ -233,24 +224,21 @@ function stateSentence(moment: BalancingMoment): Effect {
       strong: text('load-balancer.no-balancer'),
       rest: text('load-balancer.no-balancer-rest'),
     });
+  // Under overload, backends keep leaving and rejoining the rotation, and at times none is left.
   if (!backends.some((backend) => getsRequests(state, backend)) && backends.every((each) => !isInRotation(state, each)))
-    return {
-      strong: text(backends.length === 0 ? 'load-balancer.none' : 'load-balancer.nobody'),
-      rest: overloadSentence(moment)?.strong ?? text('load-balancer.nobody-rest'),
-    };
-
-  if (moment.readerActions)
-    return experimentSentence(
-      moment,
-      () => troubled(moment),
-      () => waits(moment, backends, sayAt(moment)),
+    return (
+      overloadSentence(moment) ?? {
+        strong: text(backends.length === 0 ? 'load-balancer.none' : 'load-balancer.nobody'),
+        rest: text('load-balancer.nobody-rest'),
+      }
     );
-  return (
-    troubled(moment) ?? {
-      strong: text('load-balancer.steady', { backends: state.backends.size }),
-      rest: how(moment),
-    }
-  );
+
+  const usual: Effect = moment.readerActions
+    ? experimentSentence(moment, () => troubled(moment))
+    : (overloadSentence(moment) ?? troubled(moment) ?? poolSentence(moment));
+  // A tag has no readout to spare for the cost of a full queue.
+  const hasRejected = !usual.names && usual.strong !== overloadSentence(moment)?.strong && hasOverflowed(moment);
+  return hasRejected ? { ...usual, rest: text('load-balancer.rejected') } : usual;
 }
 
 export const readouts = (moment: BalancingMoment) => ({

@@ -1,7 +1,7 @@
 /** The balancer's numbers as a reader sees them. The usual minute of history would hide what they have changed. */
 import { isInRotation, loadBalancerReadouts } from '../../models/load-balancer/readouts.ts';
 import type { Backend } from '../../models/load-balancer/state.ts';
-import { shareOf } from '../../models/load-balancer/stats.ts';
+import { recentLatencies, shareOf } from '../../models/load-balancer/stats.ts';
 import { sampledShare } from '../../story/story-facts.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 import { picksOf } from './picks.ts';
@@ -47,16 +47,12 @@ export function errorShare(moment: BalancingMoment): number | null {
   const { last, changedUs = 0 } = moment;
   const judgedUs = judgedUsOf(moment);
   const earlier = judgedUs > 0 && last!('lb.request', ({ timeUs }) => timeUs < judgedUs);
-  return failedShare(moment, changedUs, earlier ? numberOf(earlier.data['id']) : 0);
-}
-
-/** The share of failures among the requests that have ended since `fromUs`, without those up to number `lastEarlier`. */
-export function failedShare({ last }: BalancingMoment, fromUs: number, lastEarlier = 0): number | null {
+  const lastEarlier = earlier ? numberOf(earlier.data['id']) : 0;
   const ended = new Set<unknown>();
   const failed = new Set<unknown>();
   for (const type of endings)
     last?.(type, ({ timeUs, data: { id, status = 500 } }) => {
-      if (timeUs < fromUs) return true;
+      if (timeUs < changedUs) return true;
       if (numberOf(id) <= lastEarlier) return false;
       ended.add(id);
       if (Number(status) >= 500) failed.add(id);
@@ -84,6 +80,8 @@ function rateSince({ last, nowUs }: BalancingMoment, changedUs: number): number 
 export function presentReadouts(moment: BalancingMoment): ReturnType<typeof loadBalancerReadouts> {
   const { state, nowUs, changedUs } = moment;
   const read = loadBalancerReadouts(state, nowUs, changedUs);
-  if (changedUs === undefined) return read;
+  // The waits of requests that hang are not a latency while none succeeds.
+  if (changedUs === undefined)
+    return recentLatencies(state.stats, nowUs).length > 0 ? read : { ...read, latencyP50: null, latencyP99: null };
   return { ...read, share: presentShares(moment), requestsPerSecond: rateSince(moment, changedUs) };
 }

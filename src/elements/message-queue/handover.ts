@@ -14,21 +14,23 @@ export const crashOf = ({ last }: QueueMoment, { id, up }: Node) =>
 export const hasJustCrashed = (moment: QueueMoment, node: Node): boolean =>
   !node.up && !isEarlier(moment, crashOf(moment, node));
 
+/** The partitions that a rebalance gave to a member. */
+export const partitionsIn = ({ data }: ModelEvent, { id }: Member): number[] =>
+  (data['assigned'] as readonly string[]).flatMap((pair) =>
+    pair.startsWith(`${id}:`) ? Number(pair.split(':')[1]) : [],
+  );
+
 /** A partition that it was given, and the member of its group that reads it now, if any. */
 export function partitionOf(moment: QueueMoment, member: Member) {
   const crash = crashOf(moment, member);
   if (!crash || moment.state.config.mode !== 'stream') return undefined;
-  const partitionsIn = ({ data }: ModelEvent): number[] =>
-    (data['assigned'] as readonly string[]).flatMap((pair) =>
-      pair.startsWith(`${member.id}:`) ? Number(pair.split(':')[1]) : [],
-    );
-  const given = moment.last!('mq.rebalance', (event) => partitionsIn(event).length > 0);
+  const given = moment.last!('mq.rebalance', (event) => partitionsIn(event, member).length > 0);
   if (!given) return undefined;
-  const partition = partitionsIn(given)[0]!;
+  const partition = partitionsIn(given, member)[0]!;
   const heir = [...moment.state.members.values()].find(
     ({ group, claims }) => group === member.group && claims.has(partition),
   );
-  const inherited = partitionsIn(given).filter((each) => heir?.claims.has(each)).length;
+  const inherited = partitionsIn(given, member).filter((each) => heir?.claims.has(each)).length;
   return { partition, heir: heir?.id, inherited };
 }
 

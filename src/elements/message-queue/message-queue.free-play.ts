@@ -1,13 +1,14 @@
 /** The records, picture and sentence that show a reader what their action has done to a stream or queue. */
 import type { Action } from '../../models/kernel/model.ts';
 import { memberState } from '../../models/message-queue/lanes.ts';
+import type { Member } from '../../models/message-queue/cluster.ts';
 import { POISON } from '../../models/message-queue/queue-rules.ts';
 import { adds } from '../../story/picture/layers.ts';
 import { hasTried, topicOf } from '../../story/reader-actions.ts';
 import { leadWith } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 import type { QueueMoment } from './message-queue.types.ts';
-import { guaranteeKey, justNow, membersOf, ownedWords, sentence } from './message-queue.words.ts';
+import { guaranteeKey, howItRebalances, membersOf, ownedWords, sentence } from './message-queue.words.ts';
 import { hasCuts } from '../../models/kernel/network-state.ts';
 import { queueHost } from '../../models/message-queue/queue.ts';
 import { openDeliveries } from '../../models/message-queue/queue-ledger.ts';
@@ -56,14 +57,29 @@ export function freePicture(moment: QueueMoment): string | undefined {
   return lacking.get(moment.settings.picture)?.some((part) => needs.includes(part)) ? 'whole' : undefined;
 }
 
-/** What a consumer that was added or restarted does now. */
-function newcomer(moment: QueueMoment, id = ''): string | undefined {
+/** The consumer that the latest action has added or restarted, if it runs. */
+export function newcomerOf({ state, last, readerActions }: QueueMoment): Member | undefined {
+  const latest = readerActions?.at(-1);
+  const type = latest?.action === 'add-member' ? 'mq.member-added' : latest?.action === 'recover' && 'fault.recover';
+  const member = type && state.members.get(last?.(type, ({ timeUs }) => timeUs === latest!.timeUs)?.node ?? '');
+  return member && member.up && !member.frozen ? member : undefined;
+}
+
+/** A cooperative rebalance has two rounds, and a newcomer gets its partitions only in the second. */
+const isJoining = ({ state }: QueueMoment, member: Member): boolean =>
+  state.config.mode === 'stream' &&
+  (memberState(state, member) === 'joining' ||
+    (member.claims.size === 0 && membersOf(state, member.group).length <= state.config.partitions));
+
+/** What that consumer does now. */
+function newcomer(moment: QueueMoment): string | undefined {
   const { state, text, name } = moment;
-  const member = state.members.get(id);
-  if (!member?.up || member.frozen) return undefined;
+  const member = newcomerOf(moment);
+  if (!member) return undefined;
+  const { id } = member;
   if (state.config.mode === 'queue') return text('message-queue.now.competes', { name: name(id) });
 
-  if (memberState(state, member) === 'joining') return text('message-queue.now.joining', { name: name(id) });
+  if (isJoining(moment, member)) return text('message-queue.now.joining', { name: name(id) });
   if (member.claims.size === 0) return text('message-queue.idles', { name: name(id) });
   return text('message-queue.now.reads', { name: name(id), owned: ownedWords(moment, [...member.claims.keys()]) });
 }
@@ -75,8 +91,8 @@ function guarantee({ state: { config }, text }: QueueMoment): string {
 
 /** A poison message does nothing until it is delivered. */
 function poisonResult({ state: { queue }, text, last }: QueueMoment, sinceUs: number): string | undefined {
-  const count = queue.ready.findIndex((id) => queue.messages.get(id)?.payload.value === POISON);
-  if (count > 0) return text('message-queue.now.poison', { count });
+  const isWaiting = [...queue.messages.values()].some(({ payload, attempts }) => payload.value === POISON && !attempts);
+  if (isWaiting) return text('message-queue.now.poison');
 
   const dead = last?.('mq.dead-letter');
   return dead && dead.timeUs >= sinceUs
@@ -85,10 +101,9 @@ function poisonResult({ state: { queue }, text, last }: QueueMoment, sinceUs: nu
 }
 
 function latestResult(moment: QueueMoment): string | undefined {
-  const { state, text, last, readerActions } = moment;
+  const { state, text, readerActions } = moment;
   const { config } = state;
   const latest = readerActions!.at(-1)!;
-  const caused = (type: string) => last?.(type, ({ timeUs }) => timeUs === latest.timeUs);
 
   switch (topicOf(latest)) {
     case 'produceRate':
@@ -103,9 +118,8 @@ function latestResult(moment: QueueMoment): string | undefined {
     case 'acks':
       return config.mode === 'stream' ? text(`message-queue.note.acks-${effectiveAcks(config)}`) : undefined;
     case 'add-member':
-      return newcomer(moment, caused('mq.member-added')?.node);
     case 'recover':
-      return newcomer(moment, caused('fault.recover')?.node);
+      return newcomer(moment);
     case 'remove-member':
       // While a consumer is down, the status counts those that are up.
       return [...state.members.values()].every(({ up }) => up)
@@ -132,6 +146,10 @@ function blockedConsumer({ state, text, name }: QueueMoment): string | undefined
   return lost && text('message-queue.now.unacked', { name: name(lost.member!) });
 }
 
+/** Whether a fault may hold up a group, other than the crash of one of its members. */
+const isHindered = ({ state }: QueueMoment, faults: readonly string[]): boolean =>
+  faults.some((fault) => fault !== 'crash') || [...state.brokers.values()].some(({ up }) => !up);
+
 /** How far a group has got since the reader reset its offsets, unless a fault may be holding it up. */
 function resetSentence(moment: QueueMoment, resetUs: number, faults: readonly string[]): Effect {
   const { state, text, last } = moment;
@@ -141,23 +159,26 @@ function resetSentence(moment: QueueMoment, resetUs: number, faults: readonly st
   const { name, index, committed } = state.groups.get(String(reset['group']))!;
   const offset = Number(reset['offset']);
   const strong = text('message-queue.now.reset', { group: name, offset });
-  const isHindered = faults.some((fault) => fault !== 'crash') || [...state.brokers.values()].some(({ up }) => !up);
-  const canRead = membersOf(state, name).some(({ up }) => up) && !isHindered;
+  const canRead = membersOf(state, name).some(({ up }) => up) && !isHindered(moment, faults);
   if (offset > 0 || !canRead) return leadWith(strong, sentence(moment));
 
   const count = state.ledger.effects[index]!.reduce(
     (sum, { resetBelow }, partition) => sum + Math.max(0, resetBelow - (committed.get(partition) ?? 0)),
     0,
   );
-  const progress = text(`message-queue.now.${count > 0 ? 'replaying' : 'replayed'}`, { count });
+  const progress = text(`message-queue.now.${count > 0 ? 'replaying' : 'replayed'}`);
   return { strong, rest: `${progress} ${text('message-queue.now.deliberate')}` };
 }
 
-/** @param cost - What the latest crash has cost. It waits while a loss or a duplicate is being described. */
-export function effect(moment: QueueMoment, faults: readonly string[], cost?: string): Effect {
+/** @param luck - Says that the latest crash has cost nothing. */
+export function effect(moment: QueueMoment, faults: readonly string[], luck?: string): Effect {
   const latest = moment.readerActions?.at(-1);
   if (latest?.action === 'seek-offset') return resetSentence(moment, latest.timeUs, faults);
 
-  const result = (!justNow(moment) && cost) || (latest && (blockedConsumer(moment) ?? latestResult(moment)));
+  const result = luck ?? (latest && (blockedConsumer(moment) ?? latestResult(moment)));
+  // The coordinator's rebalance is only the middle part of a join, so this tells all of it in one sentence.
+  const member = newcomerOf(moment);
+  if (member && isJoining(moment, member) && !isHindered(moment, faults))
+    return { strong: result!, rest: howItRebalances(moment) };
   return leadWith(result, sentence(moment, faults.length > 0));
 }

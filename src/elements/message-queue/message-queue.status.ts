@@ -4,10 +4,11 @@ import type { Member } from '../../models/message-queue/cluster.ts';
 import { commonFaults } from '../../story/text/faults-in-force.ts';
 import { statusSentence } from '../../story/text/status.ts';
 import type { Takeover } from '../../story/text/status.ts';
-import { effect } from './message-queue.free-play.ts';
+import { effect, newcomerOf } from './message-queue.free-play.ts';
 import type { QueueMoment } from './message-queue.types.ts';
 import { queueHost } from '../../models/message-queue/queue.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
+import { isRedelivery } from './message-queue.words.ts';
 
 function faults(moment: QueueMoment) {
   const { brokers, producers, members } = moment.state;
@@ -50,14 +51,15 @@ function heirsOf({ state, last }: QueueMoment, old: Member): Takeover | undefine
   return heirs.size > 0 ? { heirs: [...heirs].sort(), old: old.id, timeUs } : undefined;
 }
 
-export const isRedelivery = ({ data }: ModelEvent): boolean => Number(data['attempt']) > 1;
-
 /** The consumer that has got the message of a stopped one, or else the broker to which the queue has moved. */
 function queueTakeover({ state, last }: QueueMoment): Takeover {
-  const again = last?.('mq.delivered', isRedelivery);
-  const before = again && last!('mq.delivered', ({ seq, data }) => seq < again.seq && data['id'] === again.data['id']);
-  const old = state.members.get(before?.node ?? '');
-  if (again && old && (!old.up || old.frozen)) return { heirs: [again.node!], old: old.id, timeUs: again.timeUs };
+  const stopped = [...state.members.values()].flatMap(({ id, up, frozen }) => (!up || frozen ? id : []));
+  const holderBefore = (again: ModelEvent): string =>
+    last!('mq.delivered', ({ seq, data }) => seq < again.seq && data['id'] === again.data['id'])?.node ?? '';
+  const isHandedOn = (event: ModelEvent): boolean => isRedelivery(event) && stopped.includes(holderBefore(event));
+  const again = stopped.length > 0 && last?.('mq.delivered', isHandedOn);
+  if (again && state.members.has(again.node!))
+    return { heirs: [again.node!], old: holderBefore(again), timeUs: again.timeUs };
 
   // The first broker that runs has the queue, so of those before it, the one that stopped last had it.
   const host = queueHost(state);
@@ -72,22 +74,22 @@ function takeover(moment: QueueMoment): Takeover | undefined {
   const { members, groups, config } = moment.state;
   if (config.mode === 'queue') return queueTakeover(moment);
 
-  const dropped = [...members.values()].filter(({ id, group }) => groups.get(group)?.members.has(id) === false);
+  const dropped = [...members.values()].filter(
+    (member) => groups.get(member.group)?.members.has(member.id) === false && member !== newcomerOf(moment),
+  );
   const all = [brokerTakeover(moment), ...dropped.map((member) => heirsOf(moment, member))];
   return all.flatMap((each) => each ?? []).sort((a, b) => b.timeUs - a.timeUs)[0];
 }
 
-/** What the latest crash has cost, once another node has taken over. Without it, a lucky crash would look safe. */
-function costOfCrash(moment: QueueMoment): string | undefined {
+/** Says that the latest crash has cost nothing, once another node has taken over. A lucky crash would look safe. */
+function luckOfCrash(moment: QueueMoment): string | undefined {
   const { state, text, readerActions } = moment;
   const { ledger, config, members } = state;
   const crash = readerActions?.at(-1);
   const taken = crash?.action === 'crash' ? takeover(moment) : undefined;
   const old = members.get(taken?.old ?? '') ?? state.brokers.get(taken?.old ?? '');
   if (!taken || old?.up !== false || taken.timeUs < crash!.timeUs) return undefined;
-
-  if (ledger.losses > 0) return text('message-queue.now.cost-lost', { count: ledger.losses });
-  if (ledger.duplicates > 0) return text('message-queue.now.cost-twice', { count: ledger.duplicates });
+  if (ledger.losses + ledger.duplicates > 0) return undefined;
 
   const isSafe = members.has(old.id) ? config.delivery === 'exactly-once' : effectiveAcks(config) === 'all';
   return isSafe || config.mode === 'queue' ? undefined : text('message-queue.now.lucky');
@@ -96,5 +98,5 @@ function costOfCrash(moment: QueueMoment): string | undefined {
 export const sentence = statusSentence({
   faults,
   takeover,
-  effect: (moment, inForce) => effect(moment, inForce, costOfCrash(moment)),
+  effect: (moment, inForce) => effect(moment, inForce, luckOfCrash(moment)),
 });

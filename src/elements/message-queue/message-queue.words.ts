@@ -1,4 +1,5 @@
 /** The message queue's main text: facts, status sentence and readouts. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import { isCooperative } from '../../models/message-queue/assignors/index.ts';
 import type { Member, QueueConfig, QueueState } from '../../models/message-queue/cluster.ts';
 import { controllerId, effectiveAcks, isInput } from '../../models/message-queue/cluster.ts';
@@ -11,7 +12,7 @@ import { showsNode } from '../../story/picture/layers.ts';
 import { isRebalancing, isStuck } from './drawing/groups.ts';
 import { laneName, laneValues } from './lane-names.ts';
 import type { Key, QueueMoment, SentenceKey } from './message-queue.types.ts';
-import { doubleHold } from './handover.ts';
+import { doubleHold, partitionsIn } from './handover.ts';
 import { quantileOf } from '../../models/kernel/quantile.ts';
 import { eventsSinceChange, isEarlier } from '../../story/reader-actions.ts';
 import { asEffect, withDamage } from '../../story/story-facts.ts';
@@ -20,9 +21,6 @@ import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 import { isSevered } from '../../models/kernel/network-state.ts';
 import { queueHost } from '../../models/message-queue/queue.ts';
-
-/** How long a loss or duplicate counts as recent, in µs. */
-export const FRESH_US = 1_500_000;
 
 export const membersOf = (state: QueueState, name: string): readonly Member[] =>
   [...state.members.values()].filter(({ group }) => group === name);
@@ -53,12 +51,15 @@ export function isOutpaced(state: QueueState, name: string): boolean {
 
 /** A small lag is not enough: a group that has stopped has one too, while few records arrive. */
 export function keepsUp({ state, nowUs }: QueueMoment, name: string): boolean {
-  const { commit, autoCommitUs, partitions } = state.config;
+  const { commit, autoCommitUs, partitions, produceRate } = state.config;
+  const intervalUs = commit === 'auto' ? autoCommitUs : 0;
+  // At a high rate, or between commits, many records are in progress even if none has to wait.
+  const usualLag = Math.max(12, produceRate * (2 + intervalUs / 1e6));
   const lag = lagInAll(state, name);
   const members = membersOf(state, name);
-  if (lag > 12 || members.some(isStuck)) return false;
+  if (lag > usualLag || members.some(isStuck)) return false;
   if (lag > 0 && (isOutpaced(state, name) || members.some(({ frozen }) => frozen))) return false;
-  const dueUs = nowUs - PROMPT_US - (commit === 'auto' ? autoCommitUs : 0);
+  const dueUs = nowUs - PROMPT_US - intervalUs;
   return Array.from({ length: partitions }).every((_, partition) => {
     const behind = lagOf(state, name, partition);
     if (behind === 0) return true;
@@ -89,8 +90,13 @@ export const lossesFact = (moment: QueueMoment): Fact =>
 export const duplicatesFact = (moment: QueueMoment): Fact =>
   mishapFact(moment, 'twice', moment.state.ledger.duplicates, 'mq.duplicate');
 
-/** The median time in ms from producing a record to its effect, for the effects since the reader's last change. */
+/**
+ * The median time in ms from producing a record to its effect, for the effects since the reader's last change. Null once
+ * records have stopped getting through.
+ */
 export function medianLatency(moment: QueueMoment): number | null {
+  const { state, nowUs, last } = moment;
+  if (nowUs - (last?.('mq.processed')?.timeUs ?? nowUs) > PROMPT_US + state.config.processTimeUs) return null;
   if (moment.changedUs === undefined) return readoutsOf(moment.state).latencyP50;
 
   const { latencies, latencyAt } = moment.state.ledger;
@@ -148,25 +154,24 @@ const missing: ReadonlySet<string> = new Set(['skipped', 'expired', 'committed-b
 export const lossOf = (reason: string): 'lost' | 'misses' | 'gives-up' =>
   reason === 'gave-up' ? 'gives-up' : missing.has(reason) ? 'misses' : 'lost';
 
-/** The sentence for a recent loss or duplicate. */
-export function justNow(moment: QueueMoment): Sentence | null {
-  const { nowUs, text } = moment;
-  const { ledger, config } = moment.state;
-  const { latestLoss, latestDuplicate } = ledger;
-  if (latestLoss && nowUs - latestLoss.timeUs < FRESH_US) {
-    const { id, reason } = latestLoss;
-    const loss = config.mode === 'queue' && missing.has(reason) ? 'lost' : lossOf(reason);
-    return {
-      strong: text(`message-queue.${loss}-now`, { id }),
-      rest: text(`message-queue.loses.${reason as Key<'loses.'>}`),
-    };
-  }
-  if (latestDuplicate && nowUs - latestDuplicate.timeUs < FRESH_US)
-    return {
-      strong: text('message-queue.repeats', { id: latestDuplicate.id }),
-      rest: text(`message-queue.repeated.${latestDuplicate.reason}`),
-    };
-  return null;
+/** The sentence for a loss since the last change. It lasts, so that no healthy sentence hides it. */
+function loss(moment: QueueMoment): Sentence | null {
+  const { state, text } = moment;
+  const { latestLoss } = state.ledger;
+  if (!latestLoss || isEarlier(moment, latestLoss)) return null;
+
+  const { reason } = latestLoss;
+  const kind = state.config.mode === 'queue' && missing.has(reason) ? 'lost' : lossOf(reason);
+  return { strong: text(`message-queue.${kind}-now`), rest: text(`message-queue.loses.${reason as Key<'loses.'>}`) };
+}
+
+/** The same for a duplicate, which must not hide anything that stops the work. */
+function duplicate(moment: QueueMoment): Sentence | null {
+  const { state, text } = moment;
+  const { latestDuplicate } = state.ledger;
+  return latestDuplicate && !isEarlier(moment, latestDuplicate)
+    ? { strong: text('message-queue.repeats'), rest: text(`message-queue.repeated.${latestDuplicate.reason}`) }
+    : null;
 }
 
 /** The leader's view of the in-sync replicas, which is what its decisions are based on. */
@@ -206,32 +211,35 @@ function brokerTrouble(moment: QueueMoment): Sentence | null {
     least: state.config.minInsyncReplicas,
     leader: name(thin.leader ?? ''),
   };
-  if (values.count >= values.least) return say(moment, 'thin', values);
+  if (values.count >= values.least) return loss(moment) ?? duplicate(moment) ?? say(moment, 'thin', values);
   return say(moment, effectiveAcks(state.config) === 'all' ? 'too-few' : 'stalled', values);
 }
 
-/** How many of a queue's consumers are working, and how many messages wait for them. */
+/** How many of a queue's consumers are working. */
 function workforce({ state, text }: QueueMoment): Sentence {
+  const { config } = state;
   const all = [...state.members.values()];
-  const values = {
-    up: all.filter((each) => !isAway(state, each)).length,
-    of: all.length,
-    count: state.queue.ready.length,
+  const up = all.filter((each) => !isAway(state, each)).length;
+  const requeues = config.receive === 'push' && effectiveAcks(config) !== '0' && all.some((each) => !each.up);
+  return {
+    strong: text('message-queue.down-queue-rest', { up, of: all.length }),
+    rest: text(requeues ? 'message-queue.requeues' : 'message-queue.backlog-rest'),
   };
-  return { strong: text('message-queue.down-queue-rest', values), rest: '' };
 }
 
 /** The sentence for consumers that stay away after their work has gone to the others. */
 function shortHanded(moment: QueueMoment): Sentence | null {
   const { state, text } = moment;
   const away = [...state.members.values()].filter((each) => isAway(state, each));
-  const [worst] = away.map(({ group }) => ({ group, lag: lagInAll(state, group) })).sort((a, b) => b.lag - a.lag);
-  if (!worst) return null;
+  if (!away[0]) return null;
   if (state.config.mode === 'queue') return workforce(moment);
 
-  const members = membersOf(state, worst.group);
-  const up = members.filter((each) => !away.includes(each)).length;
-  return { strong: text('message-queue.down-group-rest', { up, of: members.length, ...worst }), rest: '' };
+  const counts = away.map(({ group }) => {
+    const members = membersOf(state, group);
+    return { group, up: members.filter((each) => !away.includes(each)).length, of: members.length };
+  });
+  const [worst] = counts.sort((a, b) => a.up - b.up);
+  return { strong: text('message-queue.down-group-rest', worst), rest: '' };
 }
 
 /** Without this, a group that has nothing more to read would seem to keep up. */
@@ -247,24 +255,28 @@ export const ownedWords = ({ text, name }: QueueMoment, partitions: readonly num
     ? text('message-queue.owned', { count: partitions.length })
     : partitions.map((partition) => laneName(name, partition)).join(text.comma);
 
+export const howItRebalances = ({ state, text }: QueueMoment): string =>
+  text(isCooperative(state.config.assignor) ? 'message-queue.rebalances-sticky' : 'message-queue.rebalances-rest');
+
+/** The partitions that still wait for a successor to a member, also during the rebalance that follows its session. */
+function leftBy({ state, last }: QueueMoment, member: Member): readonly number[] {
+  const given =
+    isRebalancing(state, member.group) && last?.('mq.rebalance', ({ data }) => data['group'] === member.group);
+  return given ? partitionsIn(given, member) : assignedTo(state, member);
+}
+
 function groupTrouble(moment: QueueMoment): Sentence | null {
   const { state, name, text } = moment;
   for (const group of state.groups.values()) {
     const members = membersOf(state, group.name);
-    const gone = members.find((member) => isAway(state, member) && assignedTo(state, member).length > 0);
+    const gone = members.find((member) => isAway(state, member) && leftBy(moment, member).length > 0);
     if (gone) {
-      const owned = ownedWords(moment, assignedTo(state, gone));
+      const owned = ownedWords(moment, leftBy(moment, gone));
       const values = { name: name(gone.id), owned, seconds: seconds(state.config.sessionTimeoutUs) };
       return say(moment, 'unowned', values);
     }
-    if (isRebalancing(state, group.name) && group.generation > 0) {
-      return {
-        strong: text('message-queue.rebalances', { group: group.name }),
-        rest: text(
-          isCooperative(state.config.assignor) ? 'message-queue.rebalances-sticky' : 'message-queue.rebalances-rest',
-        ),
-      };
-    }
+    if (isRebalancing(state, group.name) && group.generation > 0)
+      return { strong: text('message-queue.rebalances', { group: group.name }), rest: howItRebalances(moment) };
     const stuck = members.find(isStuck);
     if (stuck?.working) {
       const { partition, record } = stuck.working;
@@ -274,6 +286,7 @@ function groupTrouble(moment: QueueMoment): Sentence | null {
     const idle = members.find((member) => memberState(state, member) === 'idle');
     if (idle && group.state === 'Stable' && members.length > state.config.partitions)
       return (
+        duplicate(moment) ??
         shortHanded(moment) ??
         say(moment, 'idles', {
           name: name(idle.id),
@@ -285,28 +298,36 @@ function groupTrouble(moment: QueueMoment): Sentence | null {
   return null;
 }
 
-/** The lag of the slow consumer that is furthest behind. Its group's total would hide it from a reader. */
+/** A consumer that the reader has slowed down. Its group's total lag would hide it. */
 function slowConsumer(moment: QueueMoment): Sentence | null {
   const { state, name, readerActions } = moment;
-  if (!readerActions) return null;
-
-  const [worst] = [...state.members.values()]
-    .filter(({ id, frozen, claims }) => state.network.slow.has(id) && !frozen && claims.size > 0)
-    .map((member) => ({ name: name(member.id), lag: lagIn(state, member.group, assignedTo(state, member)) }))
-    .sort((a, b) => b.lag - a.lag);
-  return worst ? say(moment, 'now.delayed', worst) : null;
+  const slow = [...state.members.values()].find(({ id, frozen }) => state.network.slow.has(id) && !frozen);
+  return slow && readerActions ? say(moment, 'now.delayed', { name: name(slow.id) }) : null;
 }
 
+/** A queue's length goes up and down with every message, so this asks whether one has lately waited for a second. */
+function hasBacklog({ state: { queue }, nowUs, last }: QueueMoment): boolean {
+  const waitUs = (id: unknown, untilUs: number): number =>
+    untilUs - (last?.('mq.produced', ({ data }) => data['id'] === id)?.timeUs ?? untilUs);
+  const first = queue.messages.get(queue.ready[0] ?? '');
+  if (first && waitUs(first.payload.id, nowUs) > 1e6) return true;
+
+  const fromUs = nowUs - PROMPT_US;
+  const late = last?.('mq.delivered', ({ timeUs, data }) => timeUs < fromUs || waitUs(data['id'], timeUs) > 1e6);
+  return Boolean(late && late.timeUs >= fromUs);
+}
+
+export const isRedelivery = ({ data }: ModelEvent): boolean => Number(data['attempt']) > 1;
+
 function queueSentence(moment: QueueMoment, hasFaults: boolean): Effect {
-  const { state, name, nowUs, text } = moment;
+  const { state, name, last, text } = moment;
   const { queue, config, ledger } = state;
   const held = [...queue.messages.values()].filter(({ member }) => member !== null);
   const orphan = held.find(({ member }) => state.members.get(member!)?.up === false);
-  if (orphan) {
-    const values = { name: name(orphan.member!), id: orphan.payload.id, seconds: seconds(orphan.untilUs - nowUs) };
-    // A broker checks timeouts only periodically, and not at all while it is frozen or down.
-    const wait = config.receive === 'poll' && orphan.untilUs <= nowUs ? 'due' : config.receive;
-    const fate = orphan.attempts >= config.maxDeliveries ? 'last' : wait;
+  // A broker that pushes notices a crash too soon for a sentence about the wait.
+  if (orphan && config.receive === 'poll') {
+    const values = { name: name(orphan.member!), id: orphan.payload.id };
+    const fate = orphan.attempts >= config.maxDeliveries ? 'last' : 'poll';
     const rest = text(`message-queue.orphan-${fate}-rest`, values);
     return naming('crash', [orphan.member!], { strong: text('message-queue.orphan', values), rest });
   }
@@ -314,26 +335,21 @@ function queueSentence(moment: QueueMoment, hasFaults: boolean): Effect {
     return naming('crash', [...state.brokers.keys()], say(moment, 'no-broker'));
   if (!runs(state.brokers.get(queueHost(state))!))
     return { strong: text('message-queue.unhosted', { name: name(queueHost(state)) }), rest: '' };
+  const lasting = loss(moment) ?? noProducer(moment) ?? duplicate(moment);
+  if (lasting) return lasting;
   const both = doubleHold(moment);
   if (both) return say(moment, 'both-hold', both);
-  const again = held.find(({ attempts }) => attempts > 1 && attempts <= config.maxDeliveries);
-  if (again) {
-    const { member, payload, attempts: attempt } = again;
-    const values = { name: name(member!), id: payload.id, attempt, most: config.maxDeliveries };
-    return say(moment, 'again', values);
-  }
-  const down = shortHanded(moment) ?? noProducer(moment);
+  const down = shortHanded(moment);
   if (down) return down;
   // A reader who goes on to something else needs to see the backlog, and not an old dead letter.
-  if (ledger.deadLetters > 0 && !isEarlier(moment, moment.last?.('mq.dead-letter')))
-    return say(moment, 'set-aside', { count: ledger.deadLetters });
-  if (queue.ready.length > 3) return say(moment, 'backlog', { count: queue.ready.length });
+  if (ledger.deadLetters > 0 && !isEarlier(moment, last?.('mq.dead-letter'))) return say(moment, 'set-aside');
+  const again = last?.('mq.delivered', isRedelivery);
+  if (again && !isEarlier(moment, again)) return say(moment, 'again', { most: config.maxDeliveries });
   if (hasFaults) return workforce(moment);
+  if (hasBacklog(moment)) return say(moment, 'backlog');
   return {
     strong: text('message-queue.takes'),
-    rest: text(effectiveAcks(config) === '0' ? 'message-queue.takes-once-rest' : 'message-queue.takes-rest', {
-      count: queue.settled,
-    }),
+    rest: text(effectiveAcks(config) === '0' ? 'message-queue.takes-once-rest' : 'message-queue.takes-rest'),
   };
 }
 
@@ -346,28 +362,26 @@ export function guaranteeKey({ delivery, commit }: QueueConfig): Key<'how.'> {
 /** Describes the current state and its cause. */
 export function sentence(moment: QueueMoment, hasFaults = false): Effect {
   const { state, text } = moment;
-  const now = justNow(moment);
-  if (now) return now;
   if (state.config.mode === 'queue') return queueSentence(moment, hasFaults);
   const trouble =
-    brokerTrouble(moment) ?? groupTrouble(moment) ?? slowConsumer(moment) ?? shortHanded(moment) ?? noProducer(moment);
+    brokerTrouble(moment) ??
+    loss(moment) ??
+    groupTrouble(moment) ??
+    noProducer(moment) ??
+    duplicate(moment) ??
+    slowConsumer(moment) ??
+    shortHanded(moment);
   if (trouble) return trouble;
   const groups = readingGroups(state);
   if (groups.length === 0) return say(moment, 'unread');
   if ([...state.groups.values()].some(({ name, generation }) => generation === 0 && groups.includes(name)))
     return say(moment, 'joins');
-  const lags = groups.map((name) => ({ name, lag: lagInAll(state, name) })).sort((a, b) => b.lag - a.lag);
-  const worst = lags[0]!;
-  const best = lags.at(-1)!;
-  if (worst.lag > best.lag + 3 && best.lag <= 3 && keepsUp(moment, best.name))
-    return {
-      strong: text('message-queue.behind-most', { best: best.name, worst: worst.name, lag: worst.lag }),
-      rest: text('message-queue.behind-most-rest'),
-    };
-  const slow = lags.find(({ name }) => !keepsUp(moment, name));
-  if (slow) return say(moment, 'lags', { group: slow.name, lag: slow.lag });
+  const best = groups.find((name) => keepsUp(moment, name));
+  const worst = groups.find((name) => !keepsUp(moment, name));
+  if (worst !== undefined)
+    return best === undefined ? say(moment, 'lags', { group: worst }) : say(moment, 'behind-most', { best, worst });
   return {
-    strong: text(groups.length > 1 ? 'message-queue.steady' : 'message-queue.steady-one', { group: worst.name }),
+    strong: text(groups.length > 1 ? 'message-queue.steady' : 'message-queue.steady-one', { group: best! }),
     rest: text(`message-queue.how.${guaranteeKey(state.config)}`),
   };
 }

@@ -41,7 +41,8 @@ function requestReadouts(moment: MeshMoment) {
   const ended = latestRequests(moment);
   const served = ended.filter(({ ok }) => ok).map(({ ms }) => ms);
   const overdue = overdueWaits(state, nowUs, state.outside.open).map((us) => us / 1000);
-  const latency = (quantile: number) => withOverdue((ms) => quantileOf(ms, quantile), served, overdue);
+  const latency = (quantile: number) =>
+    served.length === 0 ? null : withOverdue((ms) => quantileOf(ms, quantile), served, overdue);
 
   return {
     insideSuccessShare: sampledShare(served.length, ended.length + overdue.length),

@@ -2,7 +2,6 @@
 import type { Action } from '../../models/kernel/model.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
-import { ejectionOf } from '../../models/service-mesh/views.ts';
 import type { Moment } from '../../story/concept.ts';
 import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { includesNode } from '../../story/picture/layers.ts';
@@ -13,7 +12,7 @@ import type { Effect } from '../../story/text/status.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 import { pictures } from './pictures/index.ts';
 import { firstPicture } from './service-mesh.first-picture.ts';
-import { secondsLeft, sentence, splitSentence } from './service-mesh.words.ts';
+import { sentence, splitSentence } from './service-mesh.words.ts';
 import { statusOf } from './drawing/hosts.ts';
 
 const latestTopic = ({ readerActions }: MeshMoment): string => (readerActions ? topicOf(readerActions.at(-1)!) : '');
@@ -56,17 +55,15 @@ function heldOff({ state, nowUs, text, name }: MeshMoment): string | undefined {
   const [host, another] = [...state.hosts.values()].filter((each) => statusOf(state, each, nowUs) !== 'ok');
   if (!host?.failing || another || statusOf(state, host, nowUs) !== 'ejected') return undefined;
 
-  const seconds = secondsLeft(ejectionOf(state, host.id)!.untilUs, nowUs);
-  return seconds > 0 ? text('service-mesh.now.held-off', { name: name(host.id), seconds }) : undefined;
+  return text('service-mesh.now.held-off', { name: name(host.id) });
 }
 
-/** What the reader's change of the configuration does, or which proxy is still waiting for it. */
+/** What the reader's change of the configuration does, or that a proxy is still waiting for it. */
 function configResult(moment: MeshMoment, topic: string): string | undefined {
-  const { state, text, name } = moment;
+  const { state, text } = moment;
   const { version, policy } = state.plane;
   const running = [...state.proxies.values()].filter((proxy) => proxy.version !== null);
-  const behind = running.find((proxy) => proxy.version !== version);
-  if (behind) return text('service-mesh.stale', { name: name(behind.id), old: behind.version!, version });
+  if (running.some((proxy) => proxy.version !== version)) return text('service-mesh.stale', { version });
 
   if (topic === 'split') return splitSentence(moment, 'now.split');
   if (topic === 'mtls') return text(`service-mesh.now.${policy.mtls === 'strict' ? 'strict' : 'permissive'}`);

@@ -1,9 +1,9 @@
 /** The mesh's main text: its status sentence and readouts. */
 import {
   ejectionOf,
-  failingAt,
   insideTotals,
   isUnrouted,
+  overdueAfterUs,
   overdueWaits,
   serviceMeshReadouts,
 } from '../../models/service-mesh/readouts.ts';
@@ -12,12 +12,16 @@ import type { Host, ServiceMeshState } from '../../models/service-mesh/state.ts'
 import type { Policy } from '../../models/service-mesh/config.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
 import { recentTotals } from '../../models/service-mesh/stats.ts';
+import { certificateOf } from '../../models/service-mesh/views.ts';
 import type { Breach, Sentence } from '../../story/concept.ts';
 import { statusOf } from './drawing/hosts.ts';
 import type { Key, MeshMoment } from './service-mesh.types.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { latestRequests, presentReadouts } from './present-readouts.ts';
+import { latestRequests } from './present-readouts.ts';
+import { hasCuts } from '../../models/kernel/network-state.ts';
+import { eventsSinceChange } from '../../story/reader-actions.ts';
+import { idsOf, namesOf } from '../../story/text/faults-in-force.ts';
 import { naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 
@@ -29,10 +33,6 @@ export const percentOf = (share: number | null | undefined, { text }: Pick<MeshM
 
 export const decimal = (value: number | null, text: MeshMoment['text']): string =>
   value === null ? '–' : text('{value}', { value: Math.round(value * 100) / 100 });
-
-/** Seconds remaining, rounded up to a tenth and never negative. */
-export const secondsLeft = (untilUs: number, nowUs: number): number =>
-  Math.max(0, Math.ceil((untilUs - nowUs) / 100_000) / 10);
 
 /** Builds a sentence and its reason. The reason has the sentence's key with `-rest`, unless `rest` names another. */
 interface Say {
@@ -52,8 +52,13 @@ export const othersOf = (state: ServiceMeshState, { id, service, version }: Host
     .filter((host) => host.id !== id && host.version === version && host.up && ejectionOf(state, host.id) === null);
 
 /** The sentence for a failure in the mesh's own infrastructure. */
-function broken({ state, name }: MeshMoment, say: Say): Effect | null {
-  if (!state.plane.up) return naming('crash', ['p1'], say('plane-down'));
+function broken(moment: MeshMoment, say: Say): Effect | null {
+  const { state, name } = moment;
+  if (!state.plane.up) {
+    // That the proxies carry on would sound as if no request had failed.
+    const { strong, rest } = say('plane-down');
+    return naming('crash', ['p1'], { strong, rest: [rest, failures(moment)].filter(Boolean).join(' ') });
+  }
 
   const gone = state.config.mode === 'ambient' && [...state.proxies.values()].find(({ up }) => !up);
   if (!gone) return null;
@@ -64,51 +69,45 @@ function broken({ state, name }: MeshMoment, say: Say): Effect | null {
   );
 }
 
-/** The sentence for a classic circuit breaker that is open or half-open. */
-function circuitTrouble({ state, nowUs, name }: MeshMoment, say: Say): Sentence | null {
+/** The sentence for a classic circuit breaker. A trial call is brief, so it is the same whether open or half-open. */
+function circuitTrouble({ state, name }: MeshMoment, say: Say): Sentence | null {
   const open = [...state.proxies.values()]
     .flatMap(({ id, clusters }) => [...clusters].map(([key, { circuit }]) => ({ id, key, circuit })))
-    .filter(({ circuit }) => circuit.state !== 'closed')
-    .sort((a, b) => Number(b.circuit.state === 'open') - Number(a.circuit.state === 'open'))[0];
+    .find(({ circuit }) => circuit.state !== 'closed');
   if (open === undefined) return null;
   const [service = '', version = ''] = open.key.split('/');
-  const { circuit } = open;
-  const seconds = secondsLeft(circuit.untilUs, nowUs);
-  const values = {
+  return say('circuit-open', {
     from: name(open.id),
     to: `${keyName(name, state.services.get(service)!.name)} ${keyName(name, version)}`.trim(),
-    seconds,
-  };
-  const isTrialNext = circuit.state === 'open' ? seconds === 0 : circuit.trial === null;
-  return say(
-    circuit.state === 'open' ? 'circuit-open' : 'circuit-half-open',
-    values,
-    isTrialNext ? 'circuit-due' : undefined,
-  );
+  });
+}
+
+/** Whether a host has returned from an ejection with its fault, so that it now keeps leaving and returning. */
+function keepsFailing(moment: MeshMoment, host: Host): boolean {
+  if (statusOf(moment.state, host, moment.nowUs) === 'ok') return false;
+
+  const since = (type: string) => eventsSinceChange(moment, type).some(({ peer }) => peer === host.id);
+  return since('mesh.return') && (host.failing !== null || since('mesh.eject'));
 }
 
 function ejected(moment: MeshMoment, say: Say): Sentence | null {
-  const { state, nowUs, name, text, readerActions } = moment;
-  const host = [...state.hosts.values()].find(({ id }) => ejectionOf(state, id) !== null);
+  const { state, name } = moment;
+  const hosts = [...state.hosts.values()];
+  const relapsing = hosts.find((each) => keepsFailing(moment, each) && !isUnrouted(state, each));
+  const host = relapsing ?? hosts.find(({ id }) => ejectionOf(state, id) !== null);
   if (host === undefined) return null;
-  const seconds = secondsLeft(ejectionOf(state, host.id)!.untilUs, nowUs);
-  const said = say(
-    'out',
-    { name: name(host.id), seconds },
-    seconds === 0 ? 'out-due' : othersOf(state, host).length === 0 ? 'out-alone' : undefined,
-  );
-  if (!readerActions) return said;
 
-  // Without its cause, an ejection would seem to follow from whatever the reader did last.
-  const strong = sparedBeside(moment, host) ?? text('service-mesh.now.out', { name: name(host.id) });
+  const values = { name: name(host.id) };
+  const { strong, rest } = relapsing
+    ? say('tried-again', values)
+    : say('out', values, othersOf(state, host).length === 0 ? 'out-alone' : undefined);
   // That other hosts take its share would sound as if no request had failed.
-  const hasFailures = latestRequests(moment).some(({ ok }) => !ok);
-  return { strong, rest: hasFailures ? (blockedRetries(moment) ?? served(moment, say).strong) : said.rest };
+  return { strong: (!relapsing && sparedBeside(moment, host)) || strong, rest: failures(moment) ?? rest };
 }
 
 /** Why a host whose calls fail stays in use, although another one is ejected. */
 function sparedBeside({ state, name, text }: MeshMoment, host: Host): string | undefined {
-  const other = othersOf(state, host).find(({ id }) => state.results.get(id)?.at(-1)?.ok === false);
+  const other = othersOf(state, host).find((each) => each.failing);
   if (!other) return undefined;
 
   for (const { policy, clusters } of state.proxies.values()) {
@@ -123,38 +122,39 @@ function sparedBeside({ state, name, text }: MeshMoment, host: Host): string | u
 }
 
 /** Why the calls of the last second have had fewer attempts than the number of retries allows. */
-function blockedRetries({ last, nowUs, text }: MeshMoment): string | undefined {
-  const denial = last?.('mesh.retry-denied');
+function blockedRetries(moment: MeshMoment): string | undefined {
+  const { nowUs, text } = moment;
+  const [denial] = eventsSinceChange(moment, 'mesh.retry-denied', 1);
   return denial && nowUs - denial.timeUs < 1_000_000 ? text('service-mesh.now.budget') : undefined;
 }
 
-/** The sentence for a host whose last response was an error, and its consequences. */
-function failing(moment: MeshMoment, say: Say): Sentence | null {
-  const { state, name, readerActions } = moment;
-  const all = [...state.hosts.values()].filter(({ id }) => failingAt(state, id));
+/** Says that requests have failed since the last change, or that the retry budget has let them fail. */
+function failures(moment: MeshMoment): string | undefined {
+  if (latestRequests(moment).every(({ ok }) => ok)) return undefined;
+  return blockedRetries(moment) ?? moment.text('service-mesh.now.failed');
+}
+
+/** The sentence for hosts that return errors, and what their callers' proxies do about it. */
+function failing(moment: MeshMoment, say: Say): Effect | null {
+  const { state, name, text } = moment;
+  const erring = [...state.hosts.values()].filter((each) => each.up && each.failing);
+  const all = erring.filter((each) => !isUnrouted(state, each));
   const [host] = all;
-  if (host === undefined || all.length > 1) return null;
-  // The last call to a withdrawn version stays its last for ever.
-  if (isUnrouted(state, host)) return null;
-  const { policy, clusters } = [...state.proxies.values()].find((proxy) =>
-    [...proxy.clusters.values()].some(({ views }) => (views.get(host.id)?.errors ?? 0) > 0),
-  )!;
-  const { views } = [...clusters.values()].find((cluster) => cluster.views.has(host.id))!;
-  if (policy === null) return null;
-  const isEjectable = policy.breaker === 'envoy' && 1 / views.size <= policy.maxEjection;
-  const said = say(
-    'fails',
-    { name: name(host.id), errors: policy.outlierErrors },
-    policy.retries === 0
-      ? 'fails-passed'
-      : othersOf(state, host).length === 0
-        ? 'fails-alone'
-        : isEjectable
-          ? undefined
-          : 'fails-retried',
-  );
-  // One call says little about what the users get.
-  return readerActions && latestRequests(moment).length > 0 ? { ...said, strong: served(moment, say).strong } : said;
+  if (host === undefined) return null;
+  const key = `${host.service}/${host.version}`;
+  const { policy, clusters } = [...state.proxies.values()].find((proxy) => proxy.clusters.has(key)) ?? {};
+  if (!policy) return null;
+  if (all.length > 1)
+    return policy.retries > 0 && policiesOf(state).every(({ budget }) => budget === null) ? say('storm') : null;
+
+  const isEjectable = policy.breaker === 'envoy' && 1 / clusters!.get(key)!.views.size <= policy.maxEjection;
+  const retried = othersOf(state, host).length === 0 ? 'fails-alone' : isEjectable ? 'fails' : 'fails-retried';
+  const how = policy.retries === 0 ? 'fails-passed' : retried;
+  const rest = text(`service-mesh.${how}-rest`, { name: name(host.id), errors: policy.outlierErrors });
+  return naming('fail', idsOf(erring), {
+    strong: text('service-mesh.now.failing', namesOf(moment, idsOf(erring))),
+    rest: [rest, failures(moment)].filter(Boolean).join(' '),
+  });
 }
 
 /** The sentence for a fault in a service. */
@@ -162,9 +162,8 @@ function serviceFaultSentence(moment: MeshMoment, say: Say): Effect | null {
   const { state, nowUs, name } = moment;
   // Of several hosts with the same fault, it is about the one that the reader has just acted on.
   const own = state.hosts.get(moment.readerActions?.at(-1)?.target ?? '');
-  const first = (wanted: string): Host | undefined =>
-    [...(own ? [own] : []), ...state.hosts.values()].find((host) => statusOf(state, host, nowUs) === wanted);
-  const crashed = first('crashed');
+  const hosts = [...(own ? [own] : []), ...state.hosts.values()];
+  const crashed = hosts.find(({ up }) => !up);
   if (crashed !== undefined) {
     const others = othersOf(state, crashed);
     const isHelped = others.some(({ failing }) => failing === null);
@@ -173,52 +172,39 @@ function serviceFaultSentence(moment: MeshMoment, say: Say): Effect | null {
     const outcome = isHelped && moment.readerActions ? ` ${served(moment, say).strong}` : '';
     return naming('crash', [crashed.id], { strong, rest: rest + outcome });
   }
-  const expired = policiesOf(state).every(({ mtls }) => mtls !== 'off') ? first('expired') : undefined;
+  // The certificate is the lasting cause, while ejections come and go.
+  const hasExpired = (host: Host): boolean =>
+    /expired|ejected/.test(statusOf(state, host, nowUs)) && (certificateOf(state, host.id, nowUs)?.leftUs ?? 0) <= 0;
+  const expired = policiesOf(state).every(({ mtls }) => mtls !== 'off') ? hosts.find(hasExpired) : undefined;
   if (expired !== undefined) {
     const has = state.identities.get(expired.id)?.certificate ?? null;
     const said = say(has === null ? 'uncertified' : 'expired-sentence', { name: name(expired.id) }, 'expired-sentence');
     return naming('expire-cert', [expired.id], said);
   }
-  return (
-    circuitTrouble(moment, say) ??
-    ejected(moment, say) ??
-    storm(moment, say) ??
-    failing(moment, say) ??
-    denied(moment, say)
-  );
+  return circuitTrouble(moment, say) ?? ejected(moment, say) ?? failing(moment, say) ?? denied(moment);
 }
 
-function storm(moment: MeshMoment, say: Say): Sentence | null {
+/** The sentence for a retry budget that has been used up lately. */
+function denied(moment: MeshMoment): Sentence | null {
   const { state, text } = moment;
-  const { attemptsPerRequest } = presentReadouts(moment);
-  const busy = [...state.calls.values()].filter(({ retrying }) => retrying).length;
-  return policiesOf(state).every(({ budget }) => budget === null) &&
-    attemptsPerRequest !== null &&
-    attemptsPerRequest > 1.3 &&
-    busy > 2
-    ? say('storm', { attempts: decimal(attemptsPerRequest, text) })
+  const strong = blockedRetries(moment);
+  const budget = policiesOf(state).find((policy) => policy.budget !== null)?.budget;
+  return strong && budget !== undefined
+    ? { strong, rest: text('service-mesh.denied-rest', { budget: percentOf(budget, { text }) }) }
     : null;
 }
 
-/** The sentence for a proxy that has exhausted its retry budget. */
-function denied({ state, text }: MeshMoment, say: Say): Sentence | null {
-  const full = [...state.proxies.values()].find(
-    ({ policy, clusters }) =>
-      policy !== null &&
-      policy.budget !== null &&
-      [...clusters.values()].some(
-        ({ retries, active, pending }) => retries >= meshRules.allowedRetries(policy.budget, active + pending),
-      ),
-  );
-  return full ? say('denied', { budget: percentOf(full.policy!.budget, { text }) }) : null;
-}
-
-function overdue({ state, nowUs }: MeshMoment, say: Say): Sentence | null {
-  const waitsUs = overdueWaits(state, nowUs);
-  const [longestUs] = waitsUs;
-  return longestUs === undefined
-    ? null
-    : say('overdue', { count: waitsUs.length, seconds: Math.floor(longestUs / 100_000) / 10 });
+/** The sentence for requests that are overdue, or were before they ended. */
+function overdue(moment: MeshMoment, followsResult: boolean): Sentence | null {
+  const { state, nowUs, text } = moment;
+  const limitMs = overdueAfterUs(state) / 1000;
+  // A fault also holds up the requests that began before it.
+  const waitsMs = followsResult
+    ? eventsSinceChange(moment, 'mesh.request', 100).map(({ peer, data }) => (peer ? 0 : Number(data['latency'])))
+    : latestRequests(moment).map(({ ms }) => ms);
+  return overdueWaits(state, nowUs).length > 0 || waitsMs.some((ms) => ms > limitMs)
+    ? { strong: text('service-mesh.overdue', { seconds: limitMs / 1000 }), rest: failures(moment) ?? '' }
+    : null;
 }
 
 /** The success rate covers the last minute, so it falls only slowly even when every request fails. */
@@ -230,12 +216,12 @@ function outage({ state, nowUs }: MeshMoment, say: Say): Sentence | null {
 }
 
 /** The sentence for proxies with a stale configuration. */
-function stale({ state, name }: MeshMoment, say: Say): Sentence | null {
+function stale({ state }: MeshMoment, say: Say): Sentence | null {
   const { version } = state.plane;
   const behind = [...state.proxies.values()].filter((proxy) => proxy.version !== null && proxy.version < version);
   const rejecting = behind.find(({ rejected }) => rejected === version);
   if (rejecting) return say('rejected', { version });
-  return behind[0] ? say('stale', { name: name(behind[0].id), old: behind[0].version!, version }) : null;
+  return behind[0] ? say('stale', { version }) : null;
 }
 
 /** The sentence for the configured policy, once every proxy uses it. */
@@ -256,20 +242,22 @@ function policySentence({ name: nameOf, state, text }: MeshMoment, say: Say): Se
   return null;
 }
 
-/** How the latest requests have ended. */
+/** How the latest requests have ended. The readouts have the numbers. */
 function served(moment: MeshMoment, say: Say): Sentence {
+  const { state, text } = moment;
   const ended = latestRequests(moment);
-  if (ended.length === 0) return { strong: moment.text('service-mesh.now.unfinished'), rest: '' };
-  const ms = Math.round(Math.max(...ended.map((each) => each.ms)));
-  const ok = ended.filter((each) => each.ok).length;
+  if (ended.some(({ ok }) => !ok))
+    return { strong: text('service-mesh.now.failed'), rest: blockedRetries(moment) ?? '' };
+  // That none has failed would be a poor account of requests that hang.
+  if (ended.length === 0 && (state.frozen.size > 0 || hasCuts(state)))
+    return { strong: text('service-mesh.now.unfinished'), rest: '' };
 
-  const { state } = moment;
   const timeout = state.plane.policy.timeoutUs / 1000;
   const callsSlowHost = [...state.hosts.values()].some(({ service, slow }) => service !== 's1' && slow > 1);
-  if (callsSlowHost && ok === ended.length && ms < timeout) return say('now.in-time', { ms, timeout });
-
-  const { strong, rest } = say('now.served', { ok, count: ended.length, ms });
-  return { strong, rest: (ok < ended.length && blockedRetries(moment)) || rest };
+  const isInTime = ended.every(({ ms }) => ms <= timeout) && overdueWaits(state, moment.nowUs).length === 0;
+  return callsSlowHost && isInTime
+    ? say('now.in-time', { timeout })
+    : { strong: text('service-mesh.now.served'), rest: '' };
 }
 
 /**
@@ -286,7 +274,7 @@ export function sentence(moment: MeshMoment, followsResult = false): Effect {
   const special =
     broken(moment, say) ??
     serviceFaultSentence(moment, say) ??
-    overdue(moment, say) ??
+    overdue(moment, followsResult) ??
     stale(moment, say) ??
     (followsResult ? null : policySentence(moment, say)) ??
     outage(moment, say) ??
@@ -294,9 +282,10 @@ export function sentence(moment: MeshMoment, followsResult = false): Effect {
   if (special !== null) return special;
   if (state.config.mode === 'ambient') return say('ambient-steady');
   const connections = [...state.connections.values()];
-  // Connections are renewed all the time, and a reader would take each handshake for a result of their action.
-  const isOpening = connections.some(({ open, plain }) => plain || (!open && !moment.readerActions));
-  if (connections.length === 0 || isOpening) return say('opening');
+  // Connections are renewed all the time, so only the first handshakes are worth a sentence.
+  const isOpening =
+    connections.every(({ open }) => !open) && !moment.last?.('mesh.handshake', ({ data }) => data['ok'] === true);
+  if (isOpening || connections.some(({ plain }) => plain)) return say('opening');
   return { strong: text('service-mesh.steady'), rest: splitSentence(moment, 'steady-rest') };
 }
 
@@ -324,6 +313,6 @@ export function verdicts({ state, nowUs, text }: MeshMoment): readonly Breach[] 
   if (failed > 0) return [{ verdict: 'available', message: text('service-mesh.verdict.failed', { count: failed }) }];
   const waitsUs = overdueWaits(state, nowUs);
   return waitsUs.some((us) => us > hungUs)
-    ? [{ verdict: 'available', message: text('service-mesh.overdue', { count: waitsUs.length }) }]
+    ? [{ verdict: 'available', message: text('service-mesh.verdict.overdue', { count: waitsUs.length }) }]
     : [];
 }

@@ -121,8 +121,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.no-balancer-rest':
     'Clients werden abgewiesen, auch wenn es jedem Backend gut geht: Ein einzelner Balancer ist ein Single Point of Failure.',
   'load-balancer.failing': '{name} hat die letzte Probe nicht bestanden.',
-  'load-balancer.failing-rest': 'Es bekommt weiter Anfragen; {left} weitere Fehlschläge in Folge nehmen es heraus.',
-  'load-balancer.failing-last-rest': 'Es bekommt weiter Anfragen; ein weiterer Fehlschlag nimmt es heraus.',
+  'load-balancer.failing-rest':
+    'Es bekommt Anfragen, bis {count} {count|Probe fehlgeschlagen ist|Proben in Folge fehlgeschlagen sind}.',
   'load-balancer.unseen': '{name} ist abgestürzt, aber noch in Rotation.',
   'load-balancer.unseen-rest': 'Es bekommt weiter seinen Anteil der Anfragen, und sie scheitern.',
   'load-balancer.unseen-idle-rest': 'Es bekommt keine Anfragen, also scheitern dort keine.',
@@ -134,36 +134,30 @@ export const strings: LoadBalancerWords = {
   'load-balancer.still-rest': 'Es antwortet nicht, bis es weiterläuft; Anfragen dort warten oder laufen ab.',
   'load-balancer.drains': '{name} wird geleert.',
   'load-balancer.draining': '{names} {count|wird|werden} geleert.',
-  'load-balancer.drains-rest': 'Es bekommt keine neuen Anfragen. {open} {open|ist|sind} dort noch in Arbeit.',
-  'load-balancer.full': 'Die Warteschlange von {name} ist voll.',
-  'load-balancer.full-rest': 'Bis ein Platz frei wird, weist es Anfragen mit 503 ab.',
-  'load-balancer.share-fails': 'In den letzten 2 s sind {percent} % der Anfragen fehlgeschlagen.',
-  'load-balancer.queues': '{queued} {queued|Anfrage wartet|Anfragen warten} bei {name}.',
-  'load-balancer.queues-rest': 'Alle {slots} Plätze sind belegt.',
-  'load-balancer.slow-queues-rest':
-    'Für jede braucht es {factor}-mal so lange wie sonst, und alle {slots} Plätze sind belegt.',
-  'load-balancer.rising': '{name} hat die letzte Probe bestanden.',
-  'load-balancer.rising-rest':
-    'Nach {left} {left|weiteren Erfolg|weiteren Erfolgen in Folge} ist es wieder in Rotation.',
-  'load-balancer.out': '{name} ist aus der Rotation.',
+  'load-balancer.drains-rest': 'Es bekommt keine neuen Anfragen, hat aber noch welche in Arbeit.',
+  'load-balancer.drained-rest': 'Es bekommt keine neuen Anfragen und hat keine mehr in Arbeit.',
+  'load-balancer.rejected': 'Eine volle Warteschlange hat Anfragen mit 503 abgewiesen.',
+  'load-balancer.outpaced': '{name} bekommt mehr Anfragen, als es bedienen kann.',
+  'load-balancer.outpaced-rest':
+    'Sobald {slots} {slots|Platz belegt ist|Plätze belegt sind}, müssen Anfragen warten oder scheitern.',
+  'load-balancer.out': 'Der Balancer hält {name} aus der Rotation.',
   'load-balancer.out-rest':
     '{rest} {rest|Backend trägt|Backends tragen} den Verkehr. {need} gute {need|Probe bringt|Proben in Folge bringen} es zurück.',
   'load-balancer.disputed': 'Die Balancer sind sich über {name} nicht einig.',
   'load-balancer.disputed-rest': 'Jeder prüft selbst, und nicht alle haben es in Rotation.',
-  'load-balancer.out-passive': '{name} ist aus der Rotation: Zu viele Anfragen sind dort gescheitert.',
+  'load-balancer.out-passive':
+    'Der Balancer hält {name} aus der Rotation, weil dort zu viele Anfragen gescheitert sind.',
   'load-balancer.out-passive-rest':
     'Echter Verkehr zeigte es vor den Proben. {rest} {rest|Backend macht|Backends machen} weiter; {need} gute {need|Probe bringt|Proben in Folge bringen} es zurück.',
   'load-balancer.starts': '{name} läuft langsam an.',
-  'load-balancer.starts-rest':
-    'Es bekommt {percent}\u00a0% seines Anteils und von Sekunde zu Sekunde mehr, bis es warm ist.',
+  'load-balancer.starts-rest': 'Sein Anteil an den Anfragen steigt, bis es warm ist.',
   'load-balancer.verdict.failed': '{count} {count|Anfrage ist|Anfragen sind} gescheitert',
-  'load-balancer.overdue': '{count} {count|Anfrage ist|Anfragen sind} überfällig.',
-  'load-balancer.overdue-rest': 'Die längste Wartezeit beträgt bisher {seconds}\u00a0s.',
-  'load-balancer.lags': '{name} ist langsam und bekam {count} der letzten {total} Anfragen an die Backends.',
+  'load-balancer.overdue': 'Einige Anfragen haben zu lange auf eine Antwort gewartet.',
+  'load-balancer.lags': '{name} ist langsam, aber noch eines von {count} Backends in Rotation.',
   'load-balancer.traffic': 'Pro Sekunde kommen etwa {rate} Anfragen an.',
   'load-balancer.traffic-rest': 'Die Backends schaffen etwa {most}. Weitere warten oder scheitern.',
-  'load-balancer.overloaded': '{name} war überlastet und hat seine Health-Checks nicht bestanden.',
-  'load-balancer.overloaded-rest': 'Es bekommt erst wieder Anfragen, wenn es sie besteht.',
+  'load-balancer.overloaded': 'Ein laufendes Backend hat wegen Überlast seine Health Checks nicht bestanden.',
+  'load-balancer.overloaded-rest': 'Ein solches Backend bekommt keine Anfragen, bis es sie wieder besteht.',
   'load-balancer.idle': 'Der Verkehr ist abgeschaltet.',
   'load-balancer.pool': '{count} {count|Backend ist|Backends sind} in Rotation.',
   'load-balancer.removed': '{name} wurde entfernt.',
@@ -172,8 +166,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.none-served': 'Kein Client wird bedient.',
   'load-balancer.stranded-rest': 'Hier behält ein Client die Adresse seines Balancers und versucht keine andere.',
   'load-balancer.unreached': '{names} {count|ist|sind} noch in Rotation, also bleiben Anfragen dorthin ohne Antwort.',
-  'load-balancer.unnoticed-faults':
-    'Der Balancer hat noch {count} {count|gestörtes Backend|gestörte Backends} in Rotation.',
+  'load-balancer.unnoticed-faults': 'Mindestens ein fehlerhaftes Backend ist noch in Rotation.',
   'load-balancer.taken-out':
     'Die gestörten Backends sind aus der Rotation, und {count} {count|anderes trägt|andere tragen} den Verkehr.',
   'load-balancer.delayed': 'Anfragen, an denen {name} beteiligt ist, dauern länger.',
@@ -181,7 +174,6 @@ export const strings: LoadBalancerWords = {
   'load-balancer.probing-rest': 'Je länger er wartet, desto später zeigen sie einen Absturz.',
   'load-balancer.follow.waiting': 'wartet',
   'load-balancer.follow.own': 'Eigene Anfrage: {answer}',
-  'load-balancer.steady': 'Alle Backends kommen mit.',
   'load-balancer.how.round-robin': 'Sie wechseln sich ab, gleich wie beschäftigt jedes ist.',
   'load-balancer.how.weighted-round-robin': 'Sie sind nach Gewicht reihum dran, gleichmäßig gemischt.',
 

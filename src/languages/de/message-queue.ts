@@ -97,9 +97,6 @@ export const strings: MessageQueueWords = {
   'message-queue.now.joining': '{name} tritt seiner Gruppe bei.',
   'message-queue.now.reads': '{name} liest jetzt {owned}.',
   'message-queue.now.running': 'Jetzt {count|läuft|laufen} {count} Consumer.',
-  'message-queue.now.cost-lost': 'Bisher {count|ist|sind} {count} {count|Record|Records} verloren.',
-  'message-queue.now.cost-twice':
-    'Bisher {count|wurde|wurden} {count} {count|Record|Records} doppelt geschrieben oder verarbeitet.',
   'message-queue.now.lucky':
     'Bisher ist kein Record verloren oder doppelt, aber das hängt vom Zeitpunkt des Absturzes ab.',
   'message-queue.now.load-stream': 'Die Last beträgt {rate} {rate|Record|Records} pro Sekunde mit je {ms} ms Arbeit.',
@@ -113,16 +110,16 @@ export const strings: MessageQueueWords = {
   'message-queue.now.competes': '{name} konkurriert jetzt um die Nachrichten.',
   'message-queue.now.key': 'Records mit demselben Schlüssel landen in derselben Partition.',
   'message-queue.now.unacked': 'Der Broker wartet bis zum Timeout auf eine Bestätigung von {name}, die nicht kommt.',
-  'message-queue.now.poison': 'Die Poison Message wartet hinter {count} anderen.',
+  'message-queue.now.poison': 'Die Poison Message wartet, bis sie an der Reihe ist.',
   'message-queue.now.reset': 'Gruppe {group} wurde auf Offset {offset} zurückgesetzt.',
-  'message-queue.now.replaying': 'Sie liest das Log erneut, noch {count} {count|Record|Records}.',
+  'message-queue.now.replaying': 'Sie liest das Log erneut.',
   'message-queue.now.replayed': 'Sie hat das Log erneut gelesen.',
   'message-queue.now.deliberate': 'Diese Records zählen nicht als Duplikate.',
-  'message-queue.now.delayed': '{name} liegt {lag} {lag|Record|Records} zurück.',
-  'message-queue.now.delayed-rest': 'Seine Abrufe und Commits kommen spät an.',
-  'message-queue.lost-now': 'Record {id} ist verloren.',
-  'message-queue.misses-now': 'Eine Gruppe verpasst Record {id}.',
-  'message-queue.gives-up-now': 'Der Producer von Record {id} gibt auf.',
+  'message-queue.now.delayed': 'Die Fetches und Commits von {name} kommen verspätet an.',
+  'message-queue.now.delayed-rest': 'Ein Record zählt als Lag, bis sein Offset committet ist.',
+  'message-queue.lost-now': 'Mindestens ein Record ist verloren.',
+  'message-queue.misses-now': 'Eine Gruppe hat mindestens einen Record verpasst.',
+  'message-queue.gives-up-now': 'Ein Producer hat mindestens einen Record aufgegeben.',
   'message-queue.loses.send-and-forget':
     'Er wurde einmal gesendet, ohne auf eine Bestätigung zu warten, und wird nie erneut gesendet.',
   'message-queue.loses.committed-before-processing':
@@ -141,7 +138,7 @@ export const strings: MessageQueueWords = {
   'message-queue.loses.buffer-full': 'Der Puffer seines Producers ist voll.',
   'message-queue.loses.queue-full': 'Die Queue ist voll.',
   'message-queue.loses.gave-up': 'Zwei Minuten sind ohne Bestätigung vergangen. Im Log kann er trotzdem stehen.',
-  'message-queue.repeats': 'Record {id} wird noch einmal geschrieben oder verarbeitet.',
+  'message-queue.repeats': 'Mindestens ein Record wurde doppelt geschrieben oder verarbeitet.',
   'message-queue.repeated.resent': 'Sein Producer hatte noch keine Bestätigung und hat ihn erneut gesendet.',
   'message-queue.repeated.ack-lost':
     'Die Bestätigung seines Consumers hat die Queue nie erreicht, also wurde er erneut zugestellt.',
@@ -158,8 +155,8 @@ export const strings: MessageQueueWords = {
   'message-queue.unled': '{lane} ist weder lesbar noch schreibbar, denn {name} ist noch Leader.',
   'message-queue.unheard': '{name} ist noch Leader von {lane}, aber für den Controller unerreichbar.',
   'message-queue.unled-rest': 'Nach {seconds}\u00a0s Schweigen sucht der Controller einen anderen Leader.',
-  'message-queue.unowned': 'Kein Consumer liest {owned}, denn {name} ist noch zuständig.',
-  'message-queue.unowned-rest': 'Nach {seconds}\u00a0s ohne Heartbeat teilt die Gruppe die Partitionen neu auf.',
+  'message-queue.unowned': 'Noch hat kein Consumer {owned} von {name} übernommen.',
+  'message-queue.unowned-rest': 'Nach {seconds}\u00a0s ohne Heartbeat verteilt seine Gruppe neu.',
   'message-queue.no-producer': 'Kein Producer kann schreiben, also bekommen die Consumer nichts Neues.',
   'message-queue.unhosted': 'Die Queue liegt auf {name}, also nimmt sie nichts an und stellt nichts zu.',
   'message-queue.too-few': '{lane} nimmt keine Schreibvorgänge an.',
@@ -171,10 +168,8 @@ export const strings: MessageQueueWords = {
   'message-queue.thin': '{count} von {of} Replikaten von {lane} {count|ist|sind} in Sync.',
   'message-queue.thin-rest': '{leader} ist Leader. Ein Record ist committet, sobald ihn alle haben, die in Sync sind.',
   'message-queue.owned': '{count} {count|Partition|Partitionen}',
-  'message-queue.down-queue-rest':
-    '{up} von {of} {of|Consumer|Consumern} {up|arbeitet|arbeiten}, und {count} {count|Nachricht wartet|Nachrichten warten}.',
-  'message-queue.down-group-rest':
-    'In Gruppe {group} {up|läuft|laufen} {up} von {of} {of|Consumer|Consumern}, und sie liegt {lag} {lag|Record|Records} zurück.',
+  'message-queue.down-queue-rest': '{up} von {of} {of|Consumer|Consumern} {up|arbeitet|arbeiten}.',
+  'message-queue.down-group-rest': 'In Gruppe {group} {up|läuft|laufen} {up} von {of} {of|Consumer|Consumern}.',
   'message-queue.rebalances': 'Gruppe {group} verteilt neu (Rebalancing).',
   'message-queue.rebalances-rest':
     'Mitglieder geben ihre Partitionen ab und treten neu bei; dann bekommt jedes seinen Teil.',
@@ -189,12 +184,11 @@ export const strings: MessageQueueWords = {
   'message-queue.joins': 'Die Gruppen bilden sich.',
   'message-queue.joins-rest':
     'Mitglieder treten bei, eines teilt die Partitionen zu, der Koordinator gibt die Teile aus.',
-  'message-queue.behind-most': 'Gruppe {best} kommt mit; Gruppe {worst} liegt {lag} zurück.',
+  'message-queue.behind-most': 'Gruppe {best} kommt mit, aber Gruppe {worst} liegt zurück.',
   'message-queue.behind-most-rest':
     'Alle lesen dasselbe Log. Jede Gruppe führt je Partition ihren eigenen committeten Offset.',
-  'message-queue.lags': 'Gruppe {group} liegt {lag} {lag|Record|Records} zurück.',
-  'message-queue.lags-rest':
-    'Das Log bewahrt diese Records auf, bis die Gruppe sie gelesen hat oder die Retention sie löscht.',
+  'message-queue.lags': 'Gruppe {group} liegt zurück.',
+  'message-queue.lags-rest': 'Das Log bewahrt seine Records auf, bis die Retention sie löscht, ob gelesen oder nicht.',
   'message-queue.stuck': '{name} hängt an Record {offset} von {lane} fest.',
   'message-queue.stuck-rest': 'Er scheitert jedes Mal, also müssen alle folgenden Records warten.',
   'message-queue.steady': 'Alle Gruppen kommen mit.',
@@ -208,28 +202,24 @@ export const strings: MessageQueueWords = {
     'Offsets werden in Abständen committet: Nach einem Absturz wird noch einmal getan, was seither getan war.',
   'message-queue.how.exactly-once':
     'Ergebnis und Offsets werden in einer Transaktion committet: Beides gilt, oder keines.',
-  'message-queue.orphan': '{name} ist ausgefallen und hat Nachricht {id} nicht bestätigt.',
-  'message-queue.orphan-push-rest':
-    'Sobald der Broker merkt, dass die Verbindung geschlossen ist, ist die Nachricht wieder bereit.',
+  'message-queue.orphan': '{name} ist ausgefallen und hat eine Nachricht nicht bestätigt.',
+  'message-queue.requeues': 'Endet eine Verbindung, stellt der Broker ihre unbestätigten Nachrichten zurück.',
   'message-queue.orphan-poll-rest':
-    'In {seconds}\u00a0s endet ihr Visibility Timeout, und die Nachricht ist wieder bereit.',
-  'message-queue.orphan-due-rest':
-    'Ihr Visibility Timeout ist abgelaufen. Sobald der Broker das merkt, ist die Nachricht wieder bereit.',
+    'Sobald der Broker merkt, dass ihr Visibility Timeout abgelaufen ist, ist die Nachricht wieder bereit.',
   'message-queue.orphan-last-rest': 'Das war ihre letzte erlaubte Zustellung, also wird die Nachricht beiseitegelegt.',
   'message-queue.both-hold': '{name} und {other} haben beide {id}.',
   'message-queue.both-hold-rest': 'Die Queue hat nicht länger auf eine Bestätigung gewartet und erneut zugestellt.',
-  'message-queue.again': 'Nachricht {id} wird noch einmal zugestellt.',
-  'message-queue.again-rest': 'Zustellung {attempt} von höchstens {most}, jetzt an {name}.',
-  'message-queue.set-aside': 'Beiseitegelegte Nachrichten: {count}.',
+  'message-queue.again': 'Die Queue hat eine Nachricht noch einmal zugestellt.',
+  'message-queue.again-rest': 'Bis eine Nachricht bestätigt ist, wird sie bis zu {most}-mal zugestellt.',
+  'message-queue.set-aside': 'Mindestens eine Nachricht wurde beiseitegelegt.',
   'message-queue.set-aside-rest':
     'Nach der letzten erlaubten Zustellung wird eine Nachricht beiseitegelegt und hält die anderen nicht mehr auf.',
   'message-queue.no-broker': 'Kein Broker läuft.',
   'message-queue.no-broker-rest': 'Die Warteschlange nimmt nichts an und stellt nichts zu, bis einer zurück ist.',
-  'message-queue.backlog': '{count} {count|Nachricht wartet|Nachrichten warten}.',
-  'message-queue.backlog-rest': 'Sie gehen hinaus, sobald ein Consumer Platz hat.',
+  'message-queue.backlog': 'Nachrichten mussten in der Queue warten.',
+  'message-queue.backlog-rest': 'Die Queue behält jede Nachricht, bis ein Consumer Kapazität hat.',
   'message-queue.takes': 'Jede Nachricht geht an einen Consumer.',
-  'message-queue.takes-rest':
-    'Sie bleibt, für die anderen verborgen, bis sie bestätigt ist; dann ist sie weg: bisher {count}.',
+  'message-queue.takes-rest': 'Sie bleibt, für die anderen verborgen, bis sie bestätigt ist; dann ist sie weg.',
   'message-queue.takes-once-rest': 'Sie ist weg, sobald sie gesendet ist: Auf eine Bestätigung wird nicht gewartet.',
   'message-queue.verdict.lost': '{count} {count|Record ging|Records gingen} verloren',
   'message-queue.verdict.latest': '{lost}. Zuletzt Record {id}. {why}',
@@ -552,7 +542,7 @@ export const strings: MessageQueueWords = {
   'message-queue.note.dead-lettered':
     'Nach {count} {count|Fehlversuch|Fehlversuchen} kommt sie in die Dead-Letter-Queue. Die anderen Nachrichten laufen weiter.',
   'message-queue.note.reading': 'In einer Gruppe liest je ein Consumer eine Partition des Logs.',
-  'message-queue.note.consumer-down': '{consumer} ist abgestürzt. Ungelesene Records bleiben im Log.',
+  'message-queue.note.consumer-down': '{consumer} ist abgestürzt. Das Log behält seine Records, ob gelesen oder nicht.',
   'message-queue.note.taken-over': 'Ein anderer Consumer übernimmt ab dem committeten Offset der Gruppe.',
   'message-queue.note.no-reader': 'Kein anderer Consumer der Gruppe kann übernehmen, also wächst ihr Lag.',
   'message-queue.note.worker-down': '{consumer} ist abgestürzt und kann keine Nachricht abschließen.',
@@ -600,7 +590,7 @@ export const strings: MessageQueueWords = {
   'message-queue.figure.consumer-failover.question': 'Timeout verlängern',
   'message-queue.figure.consumer-failover.readout-1': 'Rückstand',
   'message-queue.figure.consumer-failover.mark-rebalanced': 'Neu verteilt',
-  'message-queue.note.unread': '{g1-1} ist abgestürzt. Ungelesene Records bleiben im Log.',
+  'message-queue.note.unread': '{g1-1} ist abgestürzt. Das Log behält seine Records, ob gelesen oder nicht.',
   'message-queue.note.rebalanced':
     'Die Gruppe gab die Partition des abgestürzten Consumers einem anderen. Er macht am committeten Offset weiter.',
   'message-queue.note.unnoticed':

@@ -97,9 +97,6 @@ export const strings: MessageQueueWords = {
   'message-queue.now.joining': '{name} se está uniendo a su grupo.',
   'message-queue.now.reads': '{name} lee ahora {owned}.',
   'message-queue.now.running': 'Ahora {count|funciona|funcionan} {count} {count|consumidor|consumidores}.',
-  'message-queue.now.cost-lost': 'Hasta ahora, {count|se ha|se han} perdido {count} {count|registro|registros}.',
-  'message-queue.now.cost-twice':
-    'Hasta ahora, {count} {count|registro se escribió o procesó|registros se escribieron o procesaron} dos veces.',
   'message-queue.now.lucky':
     'Aún no se ha perdido ni repetido ningún registro, pero eso depende del instante de la caída.',
   'message-queue.now.load-stream':
@@ -113,16 +110,16 @@ export const strings: MessageQueueWords = {
   'message-queue.now.competes': '{name} compite ahora por los mensajes.',
   'message-queue.now.key': 'Los registros con la misma clave van a la misma partición.',
   'message-queue.now.unacked': 'El broker espera una confirmación de {name} que no llegará, hasta agotar el plazo.',
-  'message-queue.now.poison': 'El mensaje envenenado espera detrás de {count} más.',
+  'message-queue.now.poison': 'El mensaje envenenado espera su turno.',
   'message-queue.now.reset': 'El grupo {group} se restableció al offset {offset}.',
-  'message-queue.now.replaying': 'Vuelve a leer el log, y {count|falta|faltan} {count} {count|registro|registros}.',
+  'message-queue.now.replaying': 'Está volviendo a leer el log.',
   'message-queue.now.replayed': 'Ha vuelto a leer el log.',
   'message-queue.now.deliberate': 'Esos registros no cuentan como duplicados.',
-  'message-queue.now.delayed': '{name} lleva {lag} {lag|registro|registros} de retraso.',
-  'message-queue.now.delayed-rest': 'Sus lecturas y confirmaciones llegan tarde.',
-  'message-queue.lost-now': 'El registro {id} se ha perdido.',
-  'message-queue.misses-now': 'Un grupo se pierde el registro {id}.',
-  'message-queue.gives-up-now': 'El productor del registro {id} desiste.',
+  'message-queue.now.delayed': 'Las lecturas y los commits de {name} llegan tarde.',
+  'message-queue.now.delayed-rest': 'Un registro cuenta como retraso hasta que se confirma su offset.',
+  'message-queue.lost-now': 'Se ha perdido al menos un registro.',
+  'message-queue.misses-now': 'Un grupo se ha perdido al menos un registro.',
+  'message-queue.gives-up-now': 'Un productor ha desistido de al menos un registro.',
   'message-queue.loses.send-and-forget': 'Se envió una vez, sin esperar confirmación, y nunca se reintenta.',
   'message-queue.loses.committed-before-processing':
     'Contaba como hecho antes de procesarse, y su consumidor ya no lo tiene.',
@@ -138,7 +135,7 @@ export const strings: MessageQueueWords = {
   'message-queue.loses.buffer-full': 'El búfer de su productor está lleno.',
   'message-queue.loses.queue-full': 'La cola está llena.',
   'message-queue.loses.gave-up': 'Han pasado dos minutos sin confirmación. Aun así puede estar en el log.',
-  'message-queue.repeats': 'El registro {id} se escribe o procesa otra vez.',
+  'message-queue.repeats': 'Al menos un registro se escribió o procesó dos veces.',
   'message-queue.repeated.resent': 'Su productor aún no tenía confirmación, así que lo envió otra vez.',
   'message-queue.repeated.ack-lost':
     'La confirmación de su consumidor nunca llegó a la cola, así que se entregó otra vez.',
@@ -155,8 +152,8 @@ export const strings: MessageQueueWords = {
   'message-queue.unled': '{lane} no admite lecturas ni escrituras, porque {name} sigue siendo su líder.',
   'message-queue.unheard': '{name} sigue siendo líder de {lane}, pero el controlador no lo alcanza.',
   'message-queue.unled-rest': 'Tras {seconds}\u00a0s de silencio, el controlador busca otro líder.',
-  'message-queue.unowned': 'Ningún consumidor lee {owned}, que sigue a cargo de {name}.',
-  'message-queue.unowned-rest': 'Tras {seconds}\u00a0s sin latido, el grupo reparte de nuevo las particiones.',
+  'message-queue.unowned': 'Ningún consumidor ha relevado aún a {name} en {owned}.',
+  'message-queue.unowned-rest': 'Tras {seconds}\u00a0s sin latidos, su grupo se reparte de nuevo.',
   'message-queue.no-producer': 'Ningún productor puede escribir, así que los consumidores no reciben nada nuevo.',
   'message-queue.unhosted': 'La cola está en {name}, así que ahora no acepta ni entrega nada.',
   'message-queue.too-few': '{lane} no acepta escrituras.',
@@ -169,10 +166,9 @@ export const strings: MessageQueueWords = {
   'message-queue.thin-rest':
     '{leader} es líder. Un registro se confirma en cuanto lo tienen las que están en sincronía.',
   'message-queue.owned': '{count} {count|partición|particiones}',
-  'message-queue.down-queue-rest':
-    '{up|Trabaja|Trabajan} {up} de {of} {of|consumidor|consumidores}, y {count} {count|mensaje espera|mensajes esperan}.',
+  'message-queue.down-queue-rest': '{up|Trabaja|Trabajan} {up} de {of} {of|consumidor|consumidores}.',
   'message-queue.down-group-rest':
-    'En el grupo {group} {up|funciona|funcionan} {up} de {of} {of|consumidor|consumidores}, y lleva {lag} {lag|registro|registros} de retraso.',
+    'En el grupo {group} {up|funciona|funcionan} {up} de {of} {of|consumidor|consumidores}.',
   'message-queue.rebalances': 'El grupo {group} se reparte de nuevo (rebalanceo).',
   'message-queue.rebalances-rest':
     'Los miembros ceden sus particiones y se incorporan de nuevo; luego cada uno recibe su parte.',
@@ -187,12 +183,11 @@ export const strings: MessageQueueWords = {
   'message-queue.joins': 'Los grupos se forman.',
   'message-queue.joins-rest':
     'Los miembros se incorporan, uno asigna las particiones y el coordinador reparte las partes.',
-  'message-queue.behind-most': 'El grupo {best} da abasto; el grupo {worst} lleva {lag} de retraso.',
+  'message-queue.behind-most': 'El grupo {best} da abasto, pero el grupo {worst} va con retraso.',
   'message-queue.behind-most-rest':
     'Todos leen el mismo log. Cada grupo lleva su propio offset confirmado por partición.',
-  'message-queue.lags': 'El grupo {group} lleva {lag} {lag|registro|registros} de retraso.',
-  'message-queue.lags-rest':
-    'El log conserva estos registros hasta que el grupo los lea, o hasta que la retención los borre.',
+  'message-queue.lags': 'El grupo {group} va con retraso.',
+  'message-queue.lags-rest': 'El log conserva sus registros hasta que la retención los borra, se hayan leído o no.',
   'message-queue.stuck': '{name} está atascado en el registro {offset} de {lane}.',
   'message-queue.stuck-rest': 'Falla siempre, así que los registros que le sigan deben esperar.',
   'message-queue.steady': 'Todos los grupos dan abasto.',
@@ -205,27 +200,23 @@ export const strings: MessageQueueWords = {
   'message-queue.how.auto':
     'Los offsets se confirman a intervalos: tras una caída, lo hecho desde entonces se hace otra vez.',
   'message-queue.how.exactly-once': 'Resultado y offsets se confirman en una transacción: valen ambos o ninguno.',
-  'message-queue.orphan': '{name} ha caído y no ha confirmado el mensaje {id}.',
-  'message-queue.orphan-push-rest':
-    'En cuanto el broker nota que la conexión está cerrada, el mensaje vuelve a estar listo.',
+  'message-queue.orphan': '{name} ha caído y ha dejado un mensaje sin confirmar.',
+  'message-queue.requeues': 'Al cerrarse una conexión, el broker devuelve a la cola sus mensajes sin confirmar.',
   'message-queue.orphan-poll-rest':
-    'En {seconds}\u00a0s termina su tiempo de invisibilidad, y el mensaje vuelve a estar listo.',
-  'message-queue.orphan-due-rest':
-    'Su tiempo de invisibilidad ha terminado. En cuanto el broker lo nota, el mensaje vuelve a estar listo.',
+    'Cuando el broker vea que su tiempo de invisibilidad ha terminado, el mensaje volverá a estar listo.',
   'message-queue.orphan-last-rest': 'Era su última entrega permitida, así que el mensaje se apartará.',
   'message-queue.both-hold': '{name} y {other} tienen {id} a la vez.',
   'message-queue.both-hold-rest': 'La cola dejó de esperar la confirmación y lo entregó de nuevo.',
-  'message-queue.again': 'El mensaje {id} se entrega otra vez.',
-  'message-queue.again-rest': 'Entrega {attempt} de {most} como máximo, ahora a {name}.',
-  'message-queue.set-aside': 'Mensajes apartados: {count}.',
+  'message-queue.again': 'La cola ha vuelto a entregar un mensaje.',
+  'message-queue.again-rest': 'Hasta que se confirma, un mensaje se entrega como máximo {most} {most|vez|veces}.',
+  'message-queue.set-aside': 'Se ha apartado al menos un mensaje.',
   'message-queue.set-aside-rest': 'Tras la última entrega permitida, un mensaje se aparta y ya no retiene a los demás.',
   'message-queue.no-broker': 'No hay ningún broker activo.',
   'message-queue.no-broker-rest': 'La cola no acepta ni entrega mensajes hasta que vuelva uno.',
-  'message-queue.backlog': '{count} {count|mensaje espera|mensajes esperan}.',
-  'message-queue.backlog-rest': 'Salen en cuanto un consumidor tiene sitio.',
+  'message-queue.backlog': 'Los mensajes han tenido que esperar en la cola.',
+  'message-queue.backlog-rest': 'La cola guarda cada mensaje hasta que un consumidor tiene capacidad.',
   'message-queue.takes': 'Cada mensaje va a un consumidor.',
-  'message-queue.takes-rest':
-    'Se queda, oculto para los demás, hasta que se confirma; entonces desaparece: hasta ahora {count}.',
+  'message-queue.takes-rest': 'Se queda, oculto para los demás, hasta que se confirma; entonces desaparece.',
   'message-queue.takes-once-rest': 'Desaparece en cuanto se envía: no se espera confirmación.',
   'message-queue.verdict.lost': '{count|se perdió|se perdieron} {count} {count|registro|registros}',
   'message-queue.verdict.latest': '{lost}. El último es el registro {id}. {why}',
@@ -546,7 +537,7 @@ export const strings: MessageQueueWords = {
   'message-queue.note.dead-lettered':
     'Tras {count} {count|entrega fallida|entregas fallidas}, pasa a la cola de mensajes muertos. Los demás siguen.',
   'message-queue.note.reading': 'En un grupo, cada partición del log la lee un solo consumidor.',
-  'message-queue.note.consumer-down': '{consumer} ha caído. Los registros sin leer siguen en el log.',
+  'message-queue.note.consumer-down': '{consumer} ha caído. El log conserva sus registros, leídos o no.',
   'message-queue.note.taken-over': 'Otro consumidor toma el relevo desde el offset confirmado del grupo.',
   'message-queue.note.no-reader': 'Ningún consumidor del grupo puede relevarlo, así que su retraso crece.',
   'message-queue.note.worker-down': '{consumer} ha caído y no puede terminar ningún mensaje.',
@@ -594,7 +585,7 @@ export const strings: MessageQueueWords = {
   'message-queue.figure.consumer-failover.question': 'Alargar el plazo',
   'message-queue.figure.consumer-failover.readout-1': 'Retraso',
   'message-queue.figure.consumer-failover.mark-rebalanced': 'Reequilibrado',
-  'message-queue.note.unread': '{g1-1} ha caído. Los registros sin leer siguen en el log.',
+  'message-queue.note.unread': '{g1-1} ha caído. El log conserva sus registros, leídos o no.',
   'message-queue.note.rebalanced':
     'El grupo dio la partición del consumidor caído a otro, que sigue desde el offset confirmado.',
   'message-queue.note.unnoticed':

@@ -14,7 +14,7 @@ import { isInRotation, rampOf, shownBalancer, viewOf, waitingAt } from './views.
 
 export * from './views.ts';
 
-function expectedShares(state: LoadBalancerState, nowUs: number): Map<string, number> | null {
+export function expectedShares(state: LoadBalancerState, nowUs: number): Map<string, number> | null {
   if (state.config.routes.length > 0) return null;
   const all = [...state.backends.values()];
   const weights = all.map(({ number }) =>
@@ -79,11 +79,9 @@ function longWaits(
   finished: readonly number[],
 ): readonly number[] {
   const medianUs = quantileOf(finished, 0.5);
-  const waits =
-    medianUs === null
-      ? overdueWaits(state, nowUs)
-      : [...state.pending.values()].map(({ startUs }) => nowUs - startUs).filter((us) => us > medianUs);
-  return waits.filter((us) => nowUs - us >= sinceUs);
+  if (medianUs === null) return [];
+  const waits = [...state.pending.values()].map(({ startUs }) => nowUs - startUs);
+  return waits.filter((us) => us > medianUs && nowUs - us >= sinceUs);
 }
 
 /** @param sinceUs - If given, the latencies are those of requests sent since then, and answered lately or still open. */

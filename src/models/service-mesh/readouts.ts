@@ -8,14 +8,12 @@ import { certificateOf, ejectionOf } from './views.ts';
 export * from './retrying.ts';
 export * from './views.ts';
 
+export const overdueAfterUs = ({ plane }: ServiceMeshState): number => Math.min(plane.policy.timeoutUs, 5_000_000);
+
 /** How long each overdue request has waited, in µs: more than the mesh's timeout, or 5 s. A frozen proxy enforces no timeout. */
-export function overdueWaits(
-  { requests, plane }: ServiceMeshState,
-  nowUs: number,
-  except?: ReadonlySet<string>,
-): readonly number[] {
-  const limitUs = Math.min(plane.policy.timeoutUs, 5_000_000);
-  return [...requests.values()]
+export function overdueWaits(state: ServiceMeshState, nowUs: number, except?: ReadonlySet<string>): readonly number[] {
+  const limitUs = overdueAfterUs(state);
+  return [...state.requests.values()]
     .filter(({ id, startUs }) => nowUs - startUs > limitUs && !except?.has(id))
     .map(({ startUs }) => nowUs - startUs);
 }

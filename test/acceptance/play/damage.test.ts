@@ -90,7 +90,7 @@ describe('the damage to a load balancer', () => {
     for (let halves = 0; halves < 40; halves += 1) {
       reader.wait(0.5);
       if (!reader.picture().nodes.some(({ role }) => role === 'down')) continue;
-      assert.match(reader.sentence(), /Backend [12] was overloaded, and failed its health checks/);
+      assert.match(reader.sentence(), /Overload has made a running backend fail its health checks/);
       explained += 1;
     }
     assert.ok(explained > 0);
@@ -109,7 +109,7 @@ describe('the damage to a load balancer', () => {
     assert.ok(eventsSince(reader, 'lb.down').some(({ peer }) => peer === 'b1'));
 
     press(reader.session, { action: 'thaw', target: 'b1' });
-    assert.ok(!/Backend 1 was overloaded/.test(reader.sentence()));
+    assert.ok(!/Overload/.test(reader.sentence()));
   });
 });
 
@@ -179,7 +179,7 @@ describe('the damage to a mesh', () => {
   it('says why turning the retries off shows nothing during an ejection', async () => {
     const reader = await readerOf('service-mesh');
     reader.set('retries', 0);
-    assert.match(reader.sentence(), /do not retry a failed call. stock A is ejected for at least [\d.]+ s more/);
+    assert.match(reader.sentence(), /do not retry a failed call. stock A is ejected, so the effect shows only/);
     assert.equal(reader.label('proxy'), 'Proxy: 0 retries');
   });
 

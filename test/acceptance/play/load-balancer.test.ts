@@ -18,12 +18,14 @@ describe('a reader of the load balancer', () => {
     const reader = await readerOfHealthyPool();
     reader.act('slow', 'b2');
     reader.wait(15);
-    assert.match(reader.label('b2/share'), /%/);
-    assert.match(reader.sentence(), /got 10 of the last 30/);
+    const share = () => Number.parseFloat(reader.field('b2', 'Share of requests')!);
+    assert.ok(share() > 30, `${share()}%`);
+    assert.match(reader.sentence(), /Backend 2 is slow, .* take turns/);
 
     reader.set('algorithm', 'least-connections');
     reader.wait(15);
-    assert.match(reader.sentence(), /got [0-5] of the last 30/);
+    assert.ok(share() < 20, `${share()}%`);
+    assert.match(reader.sentence(), /Backend 2 is slow, .* fewest open requests/);
   });
 
   it('can undo the bar’s algorithm in the settings', async () => {
@@ -75,6 +77,14 @@ describe('a reader of the load balancer', () => {
     assert.ok(Number.parseFloat(reader.fact('Latency p99')) > 1.2, reader.fact('Latency p99'));
   });
 
+  it('sees no latency while every request hangs', async () => {
+    const reader = await readerOfHealthyPool();
+    reader.act('freeze', 'm1');
+    reader.wait(10);
+    assert.ok(Number(reader.session.readouts['overdue']) > 0);
+    assert.equal(reader.fact('Latency p99'), '–');
+  });
+
   it('can tell a backend’s condition from the balancer’s view of it', async () => {
     const reader = await readerOfHealthyPool();
     reader.set('healthInterval', 30_000);
@@ -97,7 +107,7 @@ describe('a reader of the load balancer', () => {
     reader.act('freeze', 'b3');
     assert.equal(
       reader.sentence(),
-      'Backend 3 is frozen. Backend 1 and Backend 2 are down. The balancer still has 3 faulty backends in rotation.',
+      'Backend 3 is frozen. Backend 1 and Backend 2 are down. At least one faulty backend is still in rotation.',
     );
   });
 

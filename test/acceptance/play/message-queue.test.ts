@@ -50,7 +50,7 @@ describe('a reader of the message queue', () => {
     }
   });
 
-  it('sees the latency of the records since their last change', async () => {
+  it('sees the latency of the records since their last change, while any get through', async () => {
     const reader = await readerOf('message-queue', 'partitioner="key"');
     const latency = (): string => {
       const { concept, moment } = reader.session;
@@ -61,5 +61,9 @@ describe('a reader of the message queue', () => {
     reader.set('processTime', 4000);
     reader.wait(5);
     assert.ok(parseFloat(latency()) > Math.max(4, before), latency());
+
+    for (const id of ['b1', 'b2', 'b3']) reader.act('crash', id);
+    reader.wait(40);
+    assert.equal(latency(), '–');
   });
 });

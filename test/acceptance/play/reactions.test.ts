@@ -73,6 +73,11 @@ describe('after a reader has acted', () => {
     assert.equal(await rate(on('fail', 'h1'), on('recover', 'h1')), '100%');
   });
 
+  it('service-mesh does not let a crashed control plane hide failing requests', async () => {
+    const { sentence } = await tried('service-mesh', [on('crash', 'h1'), on('crash', 'p1')]);
+    assert.match(sentence, /control plane is down\..* requests have failed\.$/);
+  });
+
   it('service-mesh explains the ejection limit and the retry budget when both hosts fail', async () => {
     const { session } = await tried('service-mesh', [on('fail', 'h3'), on('fail', 'h2')]);
     for (const { sentence, field } of watched(session, 2)) {
@@ -83,7 +88,7 @@ describe('after a reader has acted', () => {
 
   it('service-mesh goes on calling both hosts when one is slow, and says why', async () => {
     const { session, sentence } = await tried('service-mesh', [on('slow', 'h2')]);
-    assert.match(sentence, /within the 1,?000\sms timeout. Here, proxies avoid a host only after errors/);
+    assert.match(sentence, /has exceeded the 1,?000\sms timeout. Here, proxies avoid a host only after errors/);
 
     let piles = 0;
     for (const { picture, field } of watched(session, 20)) {
@@ -98,7 +103,7 @@ describe('after a reader has acted', () => {
 
   it('service-mesh does not blame a push for an ejection', async () => {
     const { sentence } = await tried('service-mesh', [on('fail', 'h2'), { action: 'push-config' }]);
-    assert.match(sentence, /configuration 2. stock A is ejected because calls to it failed/);
+    assert.match(sentence, /configuration 2. A proxy has ejected stock A, because calls to it failed/);
   });
 
   it('service-mesh shows the attempts of the last two seconds at most', async () => {
@@ -139,7 +144,7 @@ describe('after a reader has acted', () => {
 
   it('service-mesh pushes nothing while its control plane is frozen', async () => {
     const actions = [on('freeze', 'p1'), set('retries', 0)];
-    assert.match((await tried('service-mesh', actions)).sentence, /uses configuration 1, but the latest is 2/);
+    assert.match((await tried('service-mesh', actions)).sentence, /Not every proxy has configuration 2/);
     const { session } = await tried('service-mesh', [...actions, on('thaw', 'p1')]);
     assert.deepEqual(session.readouts['proxyVersions'], { h1: 2, h2: 2, h3: 2 });
   });
@@ -192,8 +197,7 @@ describe('after a reader has acted', () => {
   it('message-queue follows a replay to its end, without the callouts of the story', async () => {
     const { session } = await tried('message-queue', []);
     press(session, { action: 'seek-offset' });
-    const { sentence, fact } = shownBy(session);
-    assert.match(sentence, new RegExp(`reads the log again, with ${fact('Consumer lag')} records left`));
+    assert.match(shownBy(session).sentence, /is reading the log again/);
 
     for (const { labels } of watched(session, 15)) assert.ok(!/crashed|now reads|duplicate/.test(labels), labels);
     assert.match(shownBy(session).sentence, /has read the log again. Replayed records do not count as duplicates/);
@@ -215,7 +219,7 @@ describe('after a reader has acted', () => {
     assert.match(shownBy(session).labels, /Consumer 3 crashed/);
   });
 
-  it('message-queue gives a slow consumer the same lag in the picture, the sentence and the inspector', async () => {
+  it('message-queue gives a slow consumer the same lag in the picture and the inspector', async () => {
     const session = await opened('message-queue');
     play(session, 1);
     press(
@@ -227,7 +231,7 @@ describe('after a reader has acted', () => {
     for (const { sentence, labels, field } of watched(session, 5)) {
       const lag = Number(field('g1-1', 'Records behind'));
       assert.ok(lag > 3 && labels.includes(`${lag} behind`), labels);
-      assert.match(sentence, new RegExp(`Consumer 1 is ${lag} records behind`));
+      assert.match(sentence, /commits of Consumer 1 arrive late/);
       assert.match(field('g1-1', 'State')!, /working|waiting for a broker/);
       assert.match(field('g1-1', 'Committed')!, /^\d+ in Partition 0$/);
     }

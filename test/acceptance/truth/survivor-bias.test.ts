@@ -16,7 +16,7 @@ describe('during an outage', () => {
     it(`${slug} includes hanging requests in its latency`, async () => {
       const { readouts, sentence } = await after(slug, at(3000, 'freeze', entry));
       assert.ok(Number(readouts['latencyP99']) > 8000 && Number(readouts['latencyP50']) > 4000);
-      assert.match(sentence, /requests are overdue/);
+      assert.match(sentence, /Some requests have waited/);
     });
 
     it(`${slug} shows no latency when nothing succeeds`, async () => {

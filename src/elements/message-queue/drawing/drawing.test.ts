@@ -353,18 +353,15 @@ describe('The message queue picture', () => {
       assert.ok(Math.hypot(letter.x - holder.x, letter.z - holder.z) < 1.2, id);
       assert.equal(solid(picture, `${member}/lease`)?.body, 'stopwatch');
     }
-    // The broker notices the closed connection 250 ms later.
-    const soon = said(scenario('queue-vs-stream', 8100));
-    assert.ok(/^A1 is down and has not acknowledged message r\d+\./.test(soon), soon);
-    assert.ok(/^A1 is down\. Message r\d+ is delivered again\./.test(said(run)), said(run));
+    assert.match(said(run), /^A1 is down\. .*requeues its unacknowledged messages/);
     const dead = scenario('poison-message', 9200);
     assert.ok(pictureOf(dead).solids.some(({ id, role }) => /^dead\/r\d+$/.test(id) && role === 'fail'));
-    assert.ok(said(dead).startsWith('Dead-lettered messages: 1.'));
+    assert.ok(said(dead).startsWith('At least one message has been dead-lettered.'));
   });
 
   it('describes crashes, rejected writes, a missing leader, an idle member and a lost record', () => {
     assert.ok(
-      said(scenario('worker-crash', 6500)).startsWith('A2 is down. No consumer is fetching from P1'),
+      said(scenario('worker-crash', 6500)).startsWith('A2 is down. No consumer has taken over P1'),
       said(scenario('worker-crash', 6500)),
     );
     assert.ok(said(scenario('broker-failure', 7000)).startsWith('br1 is down. P0 cannot be read or written'));
@@ -375,7 +372,7 @@ describe('The message queue picture', () => {
     assert.ok(said(scenario('unclean-election', 18_000)).includes('. P0 has no leader.'));
     assert.ok(/^A\d has nothing to read\..* 3 partitions and 4 members\.$/.test(said(scenario('idle-member', 5000))));
     assert.ok(
-      /A group misses record r\d+\. It counted as done/.test(said(scenario('at-most-once-loss', 6300))),
+      /A group has missed at least one record\. It counted as done/.test(said(scenario('at-most-once-loss', 6300))),
       said(scenario('at-most-once-loss', 6300)),
     );
   });

@@ -2,8 +2,10 @@
 import type { LabelMark, SolidMark } from '../../../scene/picture.ts';
 import { isEarlier } from '../../../story/reader-actions.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
-import { FRESH_US } from '../message-queue.words.ts';
 import type { Layout, Scene } from './layout.ts';
+
+/** How long a loss or duplicate counts as recent, in µs. */
+const FRESH_US = 1_500_000;
 
 type Evidence = readonly Pick<SolidMark, 'x' | 'role' | 'text'>[];
 

@@ -57,7 +57,7 @@ export const captions = {
   'message-queue.figure.consumer-failover.question': 'Use a longer timeout',
   'message-queue.figure.consumer-failover.readout-1': 'Lag',
   'message-queue.figure.consumer-failover.mark-rebalanced': 'Rebalanced',
-  'message-queue.note.unread': '{g1-1} has crashed. Unread records stay in the log.',
+  'message-queue.note.unread': '{g1-1} has crashed. The log keeps its records, read or not.',
   'message-queue.note.rebalanced':
     'The group gave the crashed consumer’s partition to another member, which resumes at the committed offset.',
   'message-queue.note.unnoticed':

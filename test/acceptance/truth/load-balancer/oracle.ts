@@ -55,8 +55,10 @@ interface Ledger {
   visitsBeforeCrash?: number;
   /** The backends that lost a request when their drain limit ran out. */
   readonly cutShort: Set<string>;
-  /** The backends whose full queue has rejected a request. */
-  readonly overflowed: Set<string>;
+  /** When a backend's full queue last rejected a request. */
+  readonly overflowed: Map<string, number>;
+  /** The backends that their probes have ever taken out. */
+  readonly failedChecks: Set<string>;
   /** Every request that a balancer forwarded, except for those repeats. */
   readonly forwarded: { readonly backend: string; readonly second: number }[];
 }
@@ -81,7 +83,8 @@ const begin = ({ config, backends }: LoadBalancerState): Ledger => ({
   attempts: new Map(),
   repeats: new Map(),
   cutShort: new Set(),
-  overflowed: new Set(),
+  overflowed: new Map(),
+  failedChecks: new Set(),
   visits: [],
   forwarded: [],
 });
@@ -107,7 +110,8 @@ function noteHealth(ledger: Ledger, { state, nowUs, events, action }: Step<LoadB
       const { good, failed } = ledger.probes.get(key) ?? { good: 0, failed: 0 };
       ledger.probes.set(key, data['ok'] === true ? { good: good + 1, failed: 0 } : { good: 0, failed: failed + 1 });
     }
-    if (type === 'lb.queue-full') ledger.overflowed.add(node!);
+    if (type === 'lb.queue-full') ledger.overflowed.set(node!, nowUs);
+    if (type === 'lb.down' && data['by'] === 'active') ledger.failedChecks.add(peer!);
     if (type === 'lb.down') ledger.out.set(key, data['by'] === 'passive');
     if (type === 'lb.down' && data['by'] === 'passive') ledger.probes.set(key, { good: 0, failed: 0 });
     if (type === 'lb.up') {
@@ -227,6 +231,11 @@ const isUsed = (seen: Sight, id: string): boolean => {
 };
 const used = (seen: Sight): readonly string[] => [...seen.state.backends.keys()].filter((id) => isUsed(seen, id));
 const waiting = ({ queue }: Backend): number => queue.filter(({ probe }) => !probe).length;
+const inProgress = (each: Backend): number => each.serving.length + waiting(each);
+const itemOf = (values: readonly number[], { number }: Backend): number => values[number - 1] ?? values.at(-1)!;
+/** The requests per second that a backend can serve. */
+const throughput = ({ state: { config } }: Sight, each: Backend): number =>
+  (1e6 * itemOf(config.capacity, each)) / itemOf(config.serviceTimeUs, each) / each.slow / (1 + 19 * config.longLived);
 const row = (seen: Sight, id: unknown): Row =>
   seen.ledger.probes.get(`${balancers(seen)[0]} ${String(id)}`) ?? { good: 0, failed: 0 };
 const isPinned = ({ state: { config } }: Sight): boolean => config.layer === 4 && config.keepAlive === true;
@@ -252,10 +261,6 @@ function faultRank(seen: Sight, { id, up, frozenSinceUs, failingProbes }: Backen
   const isCutOff = isCut(seen.state.network, id, first) || isCut(seen.state.network, first, id);
   return [!up, frozenSinceUs !== null, isCutOff, failingProbes !== 0].indexOf(true);
 }
-
-/** The backend that each request went to last, among those that clients sent since the change, oldest first. */
-const picksSinceChange = ({ ledger, changedUs = 0 }: Sight): readonly string[] =>
-  [...ledger.requests.startedUs].flatMap(([id, us]) => (us >= changedUs && ledger.attempts.get(id)?.backend) || []);
 
 const isApart = ({ state: { network } }: Sight, a: string, b: string): boolean =>
   isCut(network, a, b) || isCut(network, b, a);
@@ -287,10 +292,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'no-balancer': (_, seen) => balancers(seen).length === 0,
   'no-balancer-rest': (_, seen) => balancers(seen).length === 0,
   failing: ({ name }, seen) => row(seen, name).failed > 0,
-  'failing-rest': ({ name, left }, seen) =>
-    isUsed(seen, String(name)) && row(seen, name).failed + Number(left) >= seen.state.config.unhealthyAfter,
-  'failing-last-rest': ({ name }, seen) =>
-    isUsed(seen, String(name)) && row(seen, name).failed + 1 >= seen.state.config.unhealthyAfter,
+  'failing-rest': ({ name, count }, seen) => isUsed(seen, String(name)) && count === seen.state.config.unhealthyAfter,
   unseen: ({ name }, seen) => !backend(seen, name).up && !isOut(seen, name),
   'unseen-rest': ({ name }, seen) => isUsed(seen, String(name)),
   'unseen-idle-rest': ({ name }, seen) => !isUsed(seen, String(name)),
@@ -305,16 +307,17 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     seen.state.balancers.get(String(name))?.frozen ?? backend(seen, name).frozenSinceUs !== null,
   'still-rest': ({ name }, seen) => (seen.state.balancers.get(String(name)) ?? backend(seen, name)).up,
   drains: ({ name }, seen) => backend(seen, name).draining !== null,
-  'drains-rest': ({ name, open }, seen) =>
-    open === backend(seen, name).serving.length + waiting(backend(seen, name)) && !isUsed(seen, String(name)),
-  full: ({ name }, seen) => backend(seen, name).queue.length >= seen.state.config.queue,
-  'full-rest': ({ name }, seen) => backend(seen, name).up && backend(seen, name).frozenSinceUs === null,
-  queues: ({ name, queued }, seen) => waiting(backend(seen, name)) === queued && Number(queued) > 0,
-  'queues-rest': ({ name, slots }, seen) => backend(seen, name).serving.length >= Number(slots),
-  'slow-queues-rest': ({ name, slots, factor }, seen) =>
-    backend(seen, name).serving.length >= Number(slots) && backend(seen, name).slow === factor && Number(factor) > 1,
-  rising: ({ name }, seen) => row(seen, name).good > 0 && isOut(seen, name),
-  'rising-rest': ({ name, left }, seen) => row(seen, name).good + Number(left) >= seen.state.config.healthyAfter,
+  'drains-rest': ({ name }, seen) => inProgress(backend(seen, name)) > 0 && !isUsed(seen, String(name)),
+  'drained-rest': ({ name }, seen) => inProgress(backend(seen, name)) === 0 && !isUsed(seen, String(name)),
+  outpaced({ name }, seen) {
+    const weights = new Map(inRotation(seen).map((each) => [each.id, effectiveWeight(seen, each)]));
+    const portion = weights.get(String(name))![1] / sum(weights.values(), ([low]) => low);
+    return (
+      /round-robin|random/.test(seen.ledger.algorithm) &&
+      portion * seen.state.config.requestRate > throughput(seen, backend(seen, name)) - 1e-6
+    );
+  },
+  'outpaced-rest': ({ name, slots }, seen) => slots === itemOf(seen.state.config.capacity, backend(seen, name)),
   out: ({ name }, seen) => isOut(seen, name),
   'out-rest': carriers,
   disputed: ({ name }, seen) =>
@@ -323,42 +326,30 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'out-passive': ({ name }, seen) => seen.ledger.out.get(`${balancers(seen)[0]} ${String(name)}`) === true,
   'out-passive-rest': carriers,
   starts: ({ name }, seen) => isUsed(seen, String(name)) && seen.state.config.slowStartUs > 0,
-  'starts-rest': ({ name, percent }, { state, nowUs }) => {
-    const since = [...state.balancers.values()].find(({ up }) => up)!.views.get(String(name))!.upSinceUs!;
-    return Math.abs(Number(percent) - Math.min(100, (100 * (nowUs - since)) / state.config.slowStartUs)) <= 1.01;
-  },
-  steady: (_, seen) =>
-    [...seen.state.backends.values()].every(
-      (each) => each.up && each.frozenSinceUs === null && waiting(each) === 0 && each.draining === null,
+  'starts-rest': ({ name }, { state, nowUs }) =>
+    nowUs - [...state.balancers.values()].find(({ up }) => up)!.views.get(String(name))!.upSinceUs! <
+    state.config.slowStartUs,
+  lags: ({ name, count }, seen) =>
+    backend(seen, name).slow > 1 && inRotation(seen).includes(backend(seen, name)) && count === inRotation(seen).length,
+  overloaded: (_, seen) =>
+    pool(seen).some(
+      (each) =>
+        faultRank(seen, each) < 0 &&
+        seen.ledger.failedChecks.has(each.id) &&
+        (seen.ledger.overflowed.has(each.id) || waiting(each) > 0),
     ),
-  lags: ({ name, count, total }, seen) =>
-    backend(seen, name).slow > 1 &&
-    picksSinceChange(seen).slice(-30).length === total &&
-    picksSinceChange(seen)
-      .slice(-30)
-      .filter((id) => id === name).length === count,
-  overloaded: ({ name }, seen) =>
-    faultRank(seen, backend(seen, name)) < 0 &&
-    isOut(seen, name) &&
-    (seen.ledger.overflowed.has(String(name)) || waiting(backend(seen, name)) > 0),
-  'overloaded-rest': ({ name }, seen) => isOut(seen, name),
+  'overloaded-rest': part,
   traffic: ({ rate }, { state }) => rate === state.config.requestRate,
   'traffic-rest'({ most }, seen) {
-    const { capacity, serviceTimeUs, longLived } = seen.state.config;
-    const own = (values: readonly number[], { number }: Backend): number => values[number - 1] ?? values.at(-1)!;
     const serving = pool(seen).filter((each) => each.up && each.frozenSinceUs === null && each.draining === null);
-    const short = sum(serving, (each) => (1e6 * own(capacity, each)) / own(serviceTimeUs, each) / each.slow);
-    return Math.abs(short / (1 - longLived + 20 * longLived) - Number(most)) <= 0.51;
+    return Math.abs(sum(serving, (each) => throughput(seen, each)) - Number(most)) <= 0.51;
   },
   idle: (_, { state }) => state.config.requestRate === 0,
   pool: ({ count }, seen) => count === inRotation(seen).length,
   removed: ({ name }, { state }) => !state.backends.has(String(name)),
   'fails-probes': ({ names }, seen) => idsIn(names).every((id) => backend(seen, id).failingProbes !== 0),
   draining: ({ names }, seen) => idsIn(names).every((id) => backend(seen, id).draining !== null),
-  'share-fails': ({ percent }, { ledger, nowUs }) => {
-    const ended = ledger.requests.ended.filter(({ endUs }) => endUs >= nowUs - 2e6);
-    return Math.abs((100 * ended.filter(({ ok }) => !ok).length) / ended.length - Number(percent)) <= 1;
-  },
+  rejected: (_, { ledger, nowUs }) => [...ledger.overflowed.values()].some((us) => nowUs - us <= 2e6),
   stranded: ({ count, clients }, seen) => unserved(seen).length === count && seen.state.clients.size === clients,
   'none-served': (_, seen) => unserved(seen).length === seen.state.clients.size,
   'stranded-rest': (_, seen) => balancers(seen).length > 0 && seen.state.balancers.size > 1,
@@ -366,8 +357,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     idsIn(names).every((id) =>
       balancers(seen).some((by) => isApart(seen, by, id) && !seen.ledger.out.has(`${by} ${id}`)),
     ),
-  'unnoticed-faults': ({ count }, seen) =>
-    count === inRotation(seen).filter((each) => faultRank(seen, each) >= 0).length,
+  'unnoticed-faults': (_, seen) => inRotation(seen).some((each) => faultRank(seen, each) >= 0),
   'taken-out': ({ count }, seen) =>
     count === inRotation(seen).length && inRotation(seen).every((each) => faultRank(seen, each) < 0),
   delayed: ({ name }, { state }) =>
@@ -790,8 +780,11 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
     ),
     ...keyed('', sentences),
     ...keyed('', {
-      overdue: ({ count }, seen) => count === overdue(seen).length,
-      'overdue-rest': ({ seconds }, seen) => Math.abs(Number(seconds) - Math.max(...overdue(seen)) / 1e6) < 0.1,
+      overdue: (_, seen) =>
+        overdue(seen).length > 0 ||
+        seen.ledger.requests.ended.some(
+          ({ ok, endUs, latencyUs }) => !ok && seen.nowUs - endUs <= 2e6 && latencyUs >= clientTimeoutUs(seen.state),
+        ),
     }),
     ...keyed('', pictureWords),
     ...keyed('note.', captions),
@@ -864,7 +857,7 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
       const served = requests.ended.filter(({ ok, endUs }) => ok && nowUs - endUs <= 5e6);
       const latencies = served.flatMap(({ endUs, latencyUs }) => (endUs - latencyUs >= changedUs! ? latencyUs : []));
       const waits = requests.waits(nowUs, -1).filter((us) => nowUs - us >= changedUs!);
-      if (value === '–') return latencies.length === 0;
+      if (value === '–' || latencies.length === 0) return value === '–' && latencies.length === 0;
 
       const saidUs = Number.parseFloat(value) * 1e6;
       const isNear = (us: number): boolean => Math.abs(us - saidUs) <= (us < 9e6 ? 5001 : 50_001);

@@ -43,6 +43,8 @@ export interface Ledger {
   awaited: ReadonlySet<string>;
   /** When each record was created, by id. */
   readonly createdUs: Map<string, number>;
+  /** When a record was last delivered more than a second after it was created. */
+  waitedUs: number;
   readonly stored: Set<string>;
   /** When a record was last appended, by partition and offset. */
   readonly appendedUs: Map<string, number>;
@@ -67,6 +69,7 @@ export const begin = ({ config, controller }: QueueState): Ledger => ({
   deadlinesUs: new Map(),
   awaited: new Set(),
   createdUs: new Map(),
+  waitedUs: -Infinity,
   stored: new Set(),
   appendedUs: new Map(),
   deliveries: new Map(),
@@ -115,6 +118,7 @@ function noteRecords(ledger: Ledger, { state, nowUs, events, action }: Step<Queu
     if (type === 'mq.produced' && stored.has(id)) counts.add('possibleRepeats');
     if (type === 'mq.produced') stored.add(id);
     if (type === 'mq.produced') ledger.appendedUs.set(placeOf(event), nowUs);
+    if (type === 'mq.delivered' && nowUs - createdUs.get(id)! > 1e6) ledger.waitedUs = nowUs;
     if (type === 'mq.delivered') ledger.deliveries.set(node, data);
     if (type === 'mq.delivered' && Number(data['attempt']) > 1) counts.add('redeliveries');
     if (type === 'mq.delivered') groupOf(ledger, data['group']).delivered.set(placeOf(event), id);

@@ -96,7 +96,7 @@ describe('the losses of a message queue', () => {
       assert.equal((await run(settings, [produce], 30_000)).readouts['losses'], 0);
       const { readouts, sentence } = await run(settings, [produce, at(12_000, 'crash', 'g1-1')], 12_500);
       assert.deepEqual([readouts['losses'], readouts['processed']], [1, 0]);
-      assert.match(sentence, /misses record r0\. Retention deleted it/);
+      assert.match(sentence, /missed at least one record\. Retention deleted it/);
     });
 
   it('include an expired record whose response is never used', async () => {
@@ -123,7 +123,7 @@ describe('the losses of a message queue', () => {
       [produce, at(3300, 'crash', 'b1'), drop(3000, 'b1>b2', 'fetch-reply')],
       7000,
     );
-    assert.match(sentence, /r0 is lost\. Its producer did not wait/);
+    assert.match(sentence, /record is lost\. Its producer did not wait/);
   });
 
   it('leave out an unreplicated record whose producer missed the acknowledgement and will retry', async () => {
@@ -157,11 +157,11 @@ describe('the status of a message queue', () => {
 
   it('names a consumer that stays down', async () => {
     const queued = await run({ mode: 'queue', groups: 'A:2' }, [crash('g1-1')], 10_000);
-    assert.match(queued.sentence, /^g1-1 is down\. 1 of 2 consumers is working, and \d+ messages are waiting\.$/);
+    assert.match(queued.sentence, /^g1-1 is down\. 1 of 2 consumers is working\. When a connection closes/);
     const streamed = await run({ groups: 'A:3', sessionTimeout: '2s' }, [crash('g1-1'), crash('g1-2')], 12_000);
     assert.match(
       streamed.sentence,
-      /^g1-1 and g1-2 are down\. g1-3 has taken over from g1-1\. Group A has 1 of 3 consumers working, and is \d+ records behind/,
+      /^g1-1 and g1-2 are down\. g1-3 has taken over from g1-1\. Group A has 1 of 3 consumers working\./,
     );
   });
 
@@ -179,7 +179,7 @@ describe('the status of a message queue', () => {
     it(`does not say that a group keeps up while its consumer is ${cause}`, async () => {
       assert.match(
         (await run(settings, actions, untilMs)).sentence,
-        /Group A is \d records? behind\.|No consumer is fetching from P0/,
+        /Group A is behind\.|No consumer has taken over P0/,
       );
     });
 

@@ -37,7 +37,7 @@ const isLastDelivery = (values: Parameters<Says>[0], seen: Sight): boolean =>
   orphan(values, seen).attempts >= seen.state.config.maxDeliveries;
 const isDown = ({ state }: Sight, id: unknown): boolean =>
   (state.members.get(String(id)) ?? state.brokers.get(String(id)) ?? state.producers.get(String(id)))?.up === false;
-const lastLoss: Says = ({ id }, { ledger }) => ledger.lost.has(String(id));
+const lastLoss: Says = (_, { ledger }) => ledger.lost.size > 0;
 const because =
   (reason: string): Says =>
   (_, { ledger }) =>
@@ -103,7 +103,9 @@ function keepsUp(seen: Sight, group: unknown): true | string {
     const waitedUs = seen.nowUs - seen.ledger.appendedUs.get(`${each.partition}:${replica!.highWatermark - behind}`)!;
     if (waitedUs > 5e6 + (config.commit === 'auto' ? config.autoCommitUs : 0)) return `a record waited ${waitedUs} µs`;
   }
-  return lag(seen, group) <= 12 || 'it is far behind';
+  // It may have the records of two seconds in progress, and those since its last automatic commit.
+  const seconds = 2 + (config.commit === 'auto' ? config.autoCommitUs / 1e6 : 0);
+  return lag(seen, group) <= Math.max(12, config.produceRate * seconds) || 'it is far behind';
 }
 
 const sentences: { readonly [key: string]: Says | typeof part } = {
@@ -114,7 +116,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'lost-now': lastLoss,
   'misses-now': lastLoss,
   'gives-up-now': lastLoss,
-  repeats: ({ id }, { ledger }) => ledger.repeated.has(String(id)),
+  repeats: (_, { ledger }) => ledger.repeated.size > 0,
   ...Object.fromEntries(
     ['resent', 'ack-lost', 'timeout', 'disconnected', 'uncommitted', 'reread'].map((reason) => [
       `repeated.${reason}`,
@@ -140,17 +142,15 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'thin-rest': ({ partition: number, leader: name }, seen) => partition(seen, number).leader === name,
   unowned: ({ name }, seen) => {
     const { id, group } = seen.state.members.get(String(name))!;
-    return isAbsent(seen, id) && seen.state.groups.get(group)!.members.get(id)!.assigned.length > 0;
+    const { state, members } = seen.state.groups.get(group)!;
+    return isAbsent(seen, id) && (state !== 'Stable' || members.get(id)!.assigned.length > 0);
   },
   'unowned-rest': ({ seconds }, { state }) => Number(seconds) * 1e6 === state.config.sessionTimeoutUs,
   'no-producer': (_, seen) => [...seen.state.producers.keys()].every((id) => isAbsent(seen, id)),
   unhosted: ({ name }, seen) =>
     isStopped(seen, name) && seen.tryOut([{ action: 'produce' }], 1).every(({ type }) => type !== 'mq.delivered'),
-  'down-queue-rest': (values, seen) =>
-    upOf(seen, [...seen.state.members.values()], values) &&
-    [...seen.state.queue.messages.values()].filter(({ member }) => member === null).length === values['count'],
-  'down-group-rest': (values, seen) =>
-    upOf(seen, of(seen, values['group']), values) && lag(seen, values['group']) === values['lag'],
+  'down-queue-rest': (values, seen) => upOf(seen, [...seen.state.members.values()], values),
+  'down-group-rest': (values, seen) => upOf(seen, of(seen, values['group']), values),
   rebalances: ({ group }, { state }) => state.groups.get(String(group))!.state !== 'Stable',
   'rebalances-rest': (_, { state }) => ['range', 'round-robin'].includes(state.config.assignor),
   'rebalances-sticky': (_, { state }) => ['cooperative-sticky', 'uniform'].includes(state.config.assignor),
@@ -162,10 +162,9 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'unread-rest': rule,
   joins: (_, { state }) => [...state.groups.values()].some(({ assignedIn }) => assignedIn <= 0),
   'joins-rest': rule,
-  'behind-most': ({ best, worst, lag: said }, seen) =>
-    lag(seen, worst) === said && lag(seen, best) <= 3 && keepsUp(seen, best),
+  'behind-most': ({ best, worst }, seen) => lag(seen, worst) > 0 && keepsUp(seen, best),
   'behind-most-rest': (_, { state }) => state.groups.size > 1,
-  lags: ({ group, lag: said }, seen) => lag(seen, group) === said && Number(said) > 0,
+  lags: ({ group }, seen) => lag(seen, group) > 0,
   'lags-rest': allUp,
   steady: (values, seen) =>
     allUp(values, seen, null) === true &&
@@ -188,30 +187,23 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   orphan: ({ name, id }, seen) =>
     isDown(seen, name) &&
     [...seen.state.queue.messages.values()].some(({ member, payload }) => member === name && payload.id === id),
-  'orphan-push-rest': (values, seen) => seen.state.config.receive === 'push' && !isLastDelivery(values, seen),
-  'orphan-poll-rest': (values, seen) =>
-    !isLastDelivery(values, seen) &&
-    Math.abs((orphan(values, seen).untilUs - seen.nowUs) / 1e6 - Number(values['seconds'])) < 0.11,
-  'orphan-due-rest': (values, seen) => !isLastDelivery(values, seen) && orphan(values, seen).untilUs <= seen.nowUs,
+  requeues: (_, seen) => seen.state.config.receive === 'push' && acks(seen) !== '0',
+  'orphan-poll-rest': (values, seen) => seen.state.config.receive === 'poll' && !isLastDelivery(values, seen),
   'orphan-last-rest': isLastDelivery,
   'both-hold': ({ name, other, id }, seen) =>
     holdersOf(seen, ({ payload }) => payload.id === id).filter((each) => each === name || each === other).length === 2,
   'both-hold-rest': (_, { ledger }) => ledger.counts.of('redeliveries') > 0,
-  again: ({ id }, { state }) =>
-    [...state.queue.messages.values()].some(({ payload, attempts }) => payload.id === id && attempts > 1),
+  again: (_, { ledger }) => ledger.counts.of('redeliveries') > 0,
   try: ({ count }, { ledger }) => [...ledger.awaited].some((delivery) => delivery.endsWith(` ${count}`)),
-  'again-rest': ({ id, name, attempt, most }, { state }) =>
-    Number(attempt) <= Number(most) &&
-    [...state.queue.messages.values()].some(
-      ({ payload, attempts, member }) => payload.id === id && attempts === attempt && member === name,
-    ),
-  'set-aside': ({ count }, { ledger }) => count === ledger.events.of('mq.dead-letter'),
+  'again-rest': ({ most }, { state }) => most === state.config.maxDeliveries,
+  'set-aside': (_, { ledger }) => ledger.events.of('mq.dead-letter') > 0,
   'set-aside-rest': allUp,
   'no-broker': (_, seen) => [...seen.state.brokers.keys()].every((id) => isStopped(seen, id)),
   'no-broker-rest': (_, { state }) => state.config.mode === 'queue',
-  backlog: ({ count }, { state }) =>
-    [...state.queue.messages.values()].filter(({ member }) => member === null).length === count,
-  'backlog-rest': allUp,
+  backlog: (_, { state, nowUs, ledger }) =>
+    nowUs - ledger.waitedUs <= 5e6 ||
+    state.queue.ready.some((id) => nowUs - state.queue.messages.get(id)!.payload.createdUs > 1e6),
+  'backlog-rest': (_, { state }) => state.config.mode === 'queue',
   takes: (values, seen) => seen.state.config.mode === 'queue' && allUp(values, seen, null),
   'takes-rest': (_, seen) => acks(seen) !== '0',
   'takes-once-rest': (_, seen) => acks(seen) === '0',
@@ -237,24 +229,24 @@ const isLoad: Says = ({ rate, ms }, { state: { config } }) =>
   config.produceRate === rate && config.processTimeUs / 1000 === ms;
 const isAcknowledged: Says = (_, seen) => seen.state.config.mode === 'queue' && acks(seen) !== '0';
 
-/** Whether a group has this many records left to commit, of those that were in the log at its latest reset. */
-const hasLeft: Says = ({ count }, { state: { groups, ledger } }) =>
-  [...groups.values()].some(({ index, committed }) => {
-    const left = ledger.effects[index]!.map(({ resetBelow }, at) => resetBelow - (committed.get(at) ?? 0));
-    return sum(left, (each) => Math.max(0, each)) === count;
-  });
+/** For each group, how many records it has left to commit, of those that were in the log at its latest reset. */
+const leftToReplay = ({ state: { groups, ledger } }: Sight): number[] =>
+  [...groups.values()].map(({ index, committed }) =>
+    sum(ledger.effects[index]!.entries(), ([at, { resetBelow }]) => Math.max(0, resetBelow - (committed.get(at) ?? 0))),
+  );
 
 /** The results of a reader's actions. */
 const reactions: { readonly [key: string]: Says } = {
-  joining: ({ name }, seen) => !isDown(seen, name) && seen.state.members.get(String(name))!.phase !== 'stable',
+  joining({ name }, seen) {
+    const { up, phase, claims, group } = seen.state.members.get(String(name))!;
+    return up && (phase !== 'stable' || (claims.size === 0 && of(seen, group).length <= seen.state.config.partitions));
+  },
   reads({ name, owned }, { state }) {
     const claims = [...state.members.get(String(name))!.claims.keys()];
     return owned === (claims.length > 4 ? `${claims.length} partitions` : claims.map((each) => `P${each}`).join(', '));
   },
   competes: ({ name }, seen) => seen.state.config.mode === 'queue' && !isDown(seen, name),
   running: ({ count }, { state }) => [...state.members.values()].filter(({ up }) => up).length === count,
-  'cost-lost': ({ count }, { ledger }) => ledger.lost.size === count,
-  'cost-twice': ({ count }, { ledger }) => ledger.repeated.size > 0 && ledger.repeated.size <= Number(count),
   lucky: (_, { ledger, state }) =>
     ledger.lost.size + ledger.repeated.size === 0 && state.config.delivery !== 'exactly-once',
   'load-stream': isLoad,
@@ -263,18 +255,13 @@ const reactions: { readonly [key: string]: Says } = {
   'at-least-once': isAcknowledged,
   'exactly-once': isAcknowledged,
   key: (_, { state }) => state.config.mode === 'stream',
-  poison: ({ count }, { state: { queue } }) =>
-    queue.messages.get(queue.ready[Number(count)]!)!.payload.value === 'poison',
+  poison: (_, { state: { queue } }) => queue.ready.some((id) => queue.messages.get(id)!.payload.value === 'poison'),
   reset: ({ group }, { state }) => state.groups.has(String(group)) && !state.ledger.pure,
-  replaying: hasLeft,
-  replayed: hasLeft,
+  replaying: (_, seen) => leftToReplay(seen).some((left) => left > 0),
+  replayed: (_, seen) => leftToReplay(seen).includes(0),
   deliberate: rule,
-  delayed({ name, lag: said }, seen) {
-    const { group } = seen.state.members.get(String(name))!;
-    const owned = seen.state.groups.get(group)!.members.get(String(name))?.assigned ?? [];
-    return said === sum(owned, (number) => lagAt(seen, group, leader(seen, partition(seen, number))));
-  },
-  'delayed-rest': ({ name }, { state }) => state.network.slow.has(String(name)),
+  delayed: ({ name }, { state }) => state.network.slow.has(String(name)),
+  'delayed-rest': rule,
   unacked: ({ name }, { state }) =>
     [...state.queue.messages.values()].some(
       ({ id, member }) =>

@@ -22,8 +22,6 @@ const named = ({ state }: Sight, name: string): readonly Host[] =>
 const known = (seen: Sight, id: unknown): readonly HostView[] =>
   proxies(seen).flatMap(({ clusters }) => [...clusters.values()].flatMap(({ views }) => views.get(String(id)) ?? []));
 const isOut = (seen: Sight, id: string): boolean => known(seen, id).some(({ ejected }) => ejected !== null);
-const outUntil = (seen: Sight, id: unknown): number =>
-  Math.max(...known(seen, id).map(({ ejected }) => ejected?.untilUs ?? -Infinity));
 /** The other hosts of the same service and version that are up and not ejected. */
 const helpers = (seen: Sight, id: unknown): readonly Host[] =>
   [...seen.state.hosts.values()].filter(
@@ -38,7 +36,6 @@ const failing = ({ state }: Sight): readonly Host[] =>
   [...state.hosts.values()].filter((each) => each.failing && each.up);
 const wires = ({ state }: Sight): readonly { readonly plain: boolean }[] => [...state.connections.values()];
 const isSecret = (seen: Sight): boolean => wires(seen).every(({ plain }) => !plain);
-const close = (said: unknown, real: number): boolean => Math.abs(Number(said) - real) <= 0.1001;
 const certificate = ({ state }: Sight, id: unknown) => state.identities.get(String(id))?.certificate ?? null;
 const isCertified = (seen: Sight, id: unknown): boolean => (certificate(seen, id)?.notAfterUs ?? 0) > seen.nowUs;
 const share = ({ split }: Policy, version: unknown): number =>
@@ -86,23 +83,14 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     !isCertified(seen, name) && everywhere(seen, ({ mtls }) => mtls !== 'off'),
   'circuit.closed-again': (_, seen) =>
     proxies(seen).some(({ clusters }) => [...clusters.values()].some(({ circuit }) => circuit.state === 'closed')),
-  'circuit-open': ({ from, to }, seen) => circuits(seen, from, to).some(({ state }) => state === 'open'),
-  'circuit-open-rest': ({ from, to, seconds }, seen) =>
-    circuits(seen, from, to).some(
-      ({ untilUs }) => untilUs > seen.nowUs && close(seconds, (untilUs - seen.nowUs) / 1e6),
-    ),
-  'circuit-half-open': ({ from, to }, seen) => circuits(seen, from, to).some(({ state }) => state === 'half-open'),
-  'circuit-half-open-rest': ({ from, to }, seen) =>
-    circuits(seen, from, to).some(({ trial }) => trial !== null && seen.state.calls.has(trial)),
-  'circuit-due-rest': ({ from, to }, seen) =>
-    circuits(seen, from, to).some(({ trial, untilUs }) => trial === null && untilUs <= seen.nowUs),
+  'circuit-open': ({ from, to }, seen) => circuits(seen, from, to).some(({ state }) => state !== 'closed'),
+  'circuit-open-rest': (_, seen) => policies(seen).some(({ breaker }) => breaker !== 'envoy'),
   out: ({ name }, seen) => isOut(seen, String(name)),
-  'out-rest': ({ name, seconds }, seen) =>
-    helpers(seen, name).length > 0 && close(seconds, (outUntil(seen, name) - seen.nowUs) / 1e6),
-  'out-alone-rest': ({ name, seconds }, seen) =>
-    helpers(seen, name).length === 0 && close(seconds, (outUntil(seen, name) - seen.nowUs) / 1e6),
-  'out-due-rest': ({ name }, seen) => outUntil(seen, name) <= seen.nowUs,
-  fails: ({ name }, seen) => known(seen, name).some(({ errors }) => errors > 0),
+  'out-rest': ({ name }, seen) => helpers(seen, name).length > 0,
+  'out-alone-rest': ({ name }, seen) => helpers(seen, name).length === 0,
+  'tried-again': ({ name }, { ledger, nowUs }) =>
+    ledger.ejections.some((each) => each.host === name && each.untilUs <= nowUs),
+  'tried-again-rest': rule,
   'fails-rest': ({ name, errors }, seen) =>
     helpers(seen, name).length > 0 &&
     policies(seen).some(
@@ -117,18 +105,11 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'fails-alone-rest': ({ name }, seen) =>
     helpers(seen, name).length === 0 && policies(seen).some(({ retries }) => retries > 0),
   'fails-passed-rest': (_, seen) => policies(seen).some(({ retries }) => retries === 0),
-  storm: ({ attempts }) => Number(attempts) > 1,
+  storm: (_, seen) => failing(seen).length > 1 && policies(seen).some(({ retries }) => retries > 0),
   'storm-rest': (_, seen) => everywhere(seen, ({ budget }) => budget === null),
-  denied: (_, seen) =>
-    proxies(seen).some(({ id, policy }) => {
-      const calls = [...seen.state.calls.values()].filter(({ proxy }) => proxy === id);
-      return policy !== null && policy.budget !== null && calls.filter(({ retrying }) => retrying).length >= 3;
-    }),
   'denied-rest': ({ budget }, seen) => policies(seen).some((each) => isPercent(budget, 100 * (each.budget ?? -1))),
-  stale: ({ name, old, version }, { state }) =>
-    state.proxies.get(String(name))!.version === old &&
-    state.plane.version === version &&
-    Number(old) < Number(version),
+  stale: ({ version }, seen) =>
+    seen.state.plane.version === version && proxies(seen).some((each) => (each.version ?? 0) < Number(version)),
   'stale-rest': rule,
   rejected: ({ version }, seen) =>
     !seen.state.plane.valid && proxies(seen).some(({ rejected }) => rejected === version),
@@ -149,7 +130,10 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'ambient-steady-rest': (_, { state }) => state.proxies.get('w1')!.up,
   opening: rule,
   'opening-rest': (_, seen) => policies(seen).some(({ mtls }) => mtls !== 'off'),
-  steady: (_, seen) => seen.state.config.mode === 'sidecar' && wires(seen).length > 0 && isSecret(seen),
+  steady: (_, seen) =>
+    seen.state.config.mode === 'sidecar' &&
+    wires(seen).length + seen.ledger.events.of('mesh.handshake') > 0 &&
+    isSecret(seen),
   'steady-rest': ({ name, percent, version }, seen) =>
     name === splits(seen) && everywhere(seen, (policy) => isPercent(percent, share(policy, version))),
 };
@@ -172,11 +156,10 @@ const reactions: { readonly [key: string]: Says | typeof part } = {
     failing(seen).length === count && idsIn(names).every((id) => failing(seen).includes(host(seen, id))),
   expired: ({ names }, seen) => idsIn(names).every((id) => certificate(seen, id) !== null && !isCertified(seen, id)),
   unfinished: (_, seen) => sinceChange(seen).length === 0,
-  out: ({ name }, seen) => isOut(seen, String(name)),
-  'held-off': ({ name, seconds }, seen) =>
+  'held-off': ({ name }, seen) =>
     failing(seen)
       .map(({ id }) => id)
-      .join() === name && close(seconds, (outUntil(seen, name) - seen.nowUs) / 1e6),
+      .join() === name && isOut(seen, String(name)),
   spared({ name, other, limit }, seen) {
     const { service, version } = host(seen, name);
     const peers = [...seen.state.hosts.values()].filter((each) => each.service === service && each.version === version);
@@ -185,15 +168,12 @@ const reactions: { readonly [key: string]: Says | typeof part } = {
     return isOut(seen, String(name)) && !isOut(seen, String(other)) && policies(seen).some(forbids);
   },
   budget: (_, { ledger, nowUs }) => nowUs - ledger.deniedUs < 1e6,
-  'in-time': ({ ms, timeout }, seen) =>
+  'in-time': ({ timeout }, seen) =>
     timeout === seen.state.config.policy.timeoutUs / 1000 &&
-    Number(ms) < timeout &&
-    sinceChange(seen).every(({ ok, latencyUs }) => ok && Math.round(latencyUs / 1000) <= Number(ms)),
+    sinceChange(seen).every(({ ok, latencyUs }) => ok && latencyUs <= 1000 * timeout),
   'in-time-rest': rule,
-  served: ({ ok, count }, seen) =>
-    sinceChange(seen).length === count && sinceChange(seen).filter((each) => each.ok).length === ok,
-  'served-rest': ({ ms }, seen) =>
-    Math.round(Math.max(...sinceChange(seen).map(({ latencyUs }) => latencyUs)) / 1000) === ms,
+  served: (_, seen) => sinceChange(seen).every(({ ok }) => ok),
+  failed: (_, { ledger }) => ledger.inside.ended.slice(-100).some(({ ok }) => !ok),
 };
 
 const isRetried: Says = (_, seen) =>
@@ -334,7 +314,7 @@ const captions: { readonly [key: string]: Says } = {
   'left-behind': isAnyBehind,
   contained: (_, seen) =>
     failing(seen).some(({ version }) => version === 'v2') &&
-    everywhere(seen, (policy) => close(10, share(policy, 'v2'))),
+    everywhere(seen, (policy) => Math.abs(share(policy, 'v2') - 10) <= 0.1),
 };
 
 const events: { readonly [key: string]: Says } = {
@@ -395,8 +375,10 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
     ...keyed('', sentences),
     ...keyed('', drawn),
     ...keyed('', {
-      overdue: ({ count }, seen) => count === overdue(seen).length,
-      'overdue-rest': ({ seconds }, seen) => Math.abs(Number(seconds) - Math.max(...overdue(seen)) / 1e6) < 0.1,
+      overdue: ({ seconds }, seen) =>
+        [...overdue(seen), ...seen.ledger.inside.ended.slice(-100).map(({ latencyUs }) => latencyUs)].some(
+          (us) => us > Number(seconds) * 1e6,
+        ),
       outage: (_, { ledger }) => ledger.inside.ended.at(-1)?.ok === false,
       'outage-rest': ({ seconds }, { ledger, nowUs }) =>
         !ledger.requests.ended.some(({ ok, endUs }) => ok && nowUs - endUs < Number(seconds) * 1e6),
@@ -426,7 +408,7 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
     'Latency p99'({ value }, seen) {
       const served = sinceChange(seen).flatMap(({ ok, latencyUs }) => (ok ? latencyUs : []));
       const slowest = [...served, ...overdue(seen, seen.ledger.inside)].sort((a, b) => b - a);
-      if (slowest.length === 0) return value === '–';
+      if (served.length === 0) return value === '–';
       const rank = Math.floor(slowest.length / 100);
       return [slowest[rank]!, Math.max(...served)].some((us) => Math.abs(us / 1000 - Number.parseFloat(value)) <= 0.51);
     },
