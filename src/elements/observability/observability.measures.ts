@@ -19,11 +19,11 @@ export const measures = unitsOf<typeof readouts>()({
   activeSeries: 'count',
   /** Possible label combinations for one service's counter. */
   labelProduct: 'count',
-  /** Median request latency over the last second, estimated from histogram buckets. */
+  /** Median request latency over the last second, estimated from buckets. Null if none succeeded. */
   latencyP50: 'ms',
-  /** 95th percentile request latency over the last second, estimated from histogram buckets. */
+  /** 95th percentile request latency over the last second, estimated from buckets. Null if none succeeded. */
   latencyP95: 'ms',
-  /** 99th percentile request latency over the last second, estimated from histogram buckets. */
+  /** 99th percentile request latency over the last second, estimated from buckets. Null if none succeeded. */
   latencyP99: 'ms',
   /** Fraction of requests that failed over the last second. */
   errorShare: 'share',

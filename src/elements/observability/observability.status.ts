@@ -3,7 +3,7 @@ import type { Service } from '../../models/observability/state.ts';
 import { commonFaults } from '../../story/text/faults-in-force.ts';
 import type { FaultInForce } from '../../story/text/faults-in-force.ts';
 import { statusSentence } from '../../story/text/status.ts';
-import { effect } from './observability.free-play.ts';
+import { effect } from './observability.effect.ts';
 import type { ObservingMoment } from './observability.types.ts';
 
 /** The faults of a running service that have numbers of their own, and so get a sentence each. */

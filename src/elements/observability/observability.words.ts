@@ -1,26 +1,18 @@
-/** The observability diagram's main text: facts, status sentence and readouts. */
-import { observabilityReadouts, overdueRequests } from '../../models/observability/readouts.ts';
-import { fewest, recentMetrics, windowUs } from '../../models/observability/alerts.ts';
-import { diagnose } from '../../models/observability/diagnosis.ts';
-import type { Diagnosis } from '../../models/observability/diagnosis.ts';
-import { durationOf, slowTraceUs } from '../../models/observability/durations.ts';
-import type { Span } from '../../models/observability/state.ts';
-import { activeSeries, culpritOf, isOverloaded, queuedBatches } from '../../models/observability/views.ts';
-import type { Column } from '../../models/observability/views.ts';
-import { foldedServiceOf, requestsIn } from '../../models/observability/span-tree.ts';
-import type { Fact, Sentence } from '../../story/concept.ts';
+/** The observability diagram's facts and readouts. */
+import { observabilityReadouts } from '../../models/observability/readouts.ts';
+import { fewest, recentMetrics } from '../../models/observability/alerts.ts';
+import { durationOf } from '../../models/observability/durations.ts';
+import { activeSeries } from '../../models/observability/views.ts';
+import type { Fact } from '../../story/concept.ts';
 import { followedIn } from './drawing/columns.ts';
 import { blamedIn, shownIn } from './drawing/open-trace.ts';
 import { isOfSignals } from './drawing/layers.ts';
 import { shortId } from './short-id.ts';
-import type { ObservingMoment, SentenceKey } from './observability.types.ts';
+import type { ObservingMoment } from './observability.types.ts';
 import { observabilityScenarios } from './stories/scenarios.ts';
 import { hasTried } from '../../story/reader-actions.ts';
 import { asDelay, sampledShare, storyFacts, withDamage } from '../../story/story-facts.ts';
 import { keptSinceChange } from './present-verdicts.ts';
-import { naming } from '../../story/text/status.ts';
-import type { Effect } from '../../story/text/status.ts';
-import { isSevered } from '../../models/kernel/network-state.ts';
 import { boundsUs } from '../../models/observability/histogram.ts';
 
 /** Formats ms, such as `62 ms`, or a dash if unknown. */
@@ -30,32 +22,10 @@ export const inMs = (ms: number | null, { text }: Pick<ObservingMoment, 'text'>)
 export const percent = (share: number | null, { text }: Pick<ObservingMoment, 'text'>): string =>
   share === null ? '–' : text('observability.percent', { percent: Math.round(share * 100) });
 
-/** Says how many traces were kept since the reader's change. Empty until there are any, and undefined before a change. */
-export function keptLately(moment: ObservingMoment): string | undefined {
-  const counts = keptSinceChange(moment);
-  return counts && (counts.all > 0 ? moment.text('observability.now.kept', counts) : '');
-}
-
 export function keptShare(moment: ObservingMoment): string {
   const counts = keptSinceChange(moment);
   if (counts) return percent(sampledShare(counts.kept, counts.all), moment);
   return percent(observabilityReadouts(moment.state, moment.nowUs).tracesKeptShare, moment);
-}
-
-/** Names the busiest service of the trace shown, if that is complete, succeeded, and lasted longer than `leastUs`. */
-export function slowestSpan(moment: ObservingMoment, leastUs = 0): string | undefined {
-  const { state, selected, text } = moment;
-  const followed = followedIn(state, selected);
-  if (!followed?.trace || !showsTraces(moment)) return undefined;
-
-  const { failed, slowest, ownUs, durationUs } = diagnose(followed.trace.spans);
-  if (failed || durationUs <= leastUs || !culpritOf(state, followed, () => slowest)) return undefined;
-  const values = {
-    name: serviceName(slowest, moment),
-    own: Math.round(ownUs / 1000),
-    ms: Math.round(durationUs / 1000),
-  };
-  return text('observability.now.slowest', values);
 }
 
 export const showsTraces = ({ settings: { signals } }: ObservingMoment): boolean =>
@@ -81,11 +51,11 @@ function bucketWords(moment: ObservingMoment, counts: readonly number[], ms: num
 function percentile(moment: ObservingMoment, rank: 'p50' | 'p95' | 'p99'): Fact {
   const { counts, count, isExact, [rank]: ms } = recentMetrics(moment.state);
   const label = moment.text(`observability.${rank}`);
-  if (isExact) return { label, value: inMs(ms, moment) };
+  if (isExact || ms === null) return { label, value: inMs(ms, moment) };
 
   // Buckets would give one request of 338 ms a median of 375 ms.
   if (count < fewest) return { label, value: '–' };
-  return { label, value: bucketWords(moment, counts, ms!) ?? `≈${inMs(ms, moment)}` };
+  return { label, value: bucketWords(moment, counts, ms) ?? `≈${inMs(ms, moment)}` };
 }
 
 export const readoutFacts = {
@@ -156,172 +126,6 @@ export const withSignalDamage = (moment: ObservingMoment, told: readonly Fact[])
 
 export const facts = (moment: ObservingMoment): readonly Fact[] =>
   withSignalDamage(moment, storyFacts(observabilityScenarios, moment, readoutFacts) ?? usualFacts(moment));
-
-/** The sentence for a fault in the services or the collector. */
-export function faultSentence({ state, nowUs, name, text }: ObservingMoment): Effect | null {
-  const { collector, stats, services } = state;
-  const say = (key: SentenceKey, values: { readonly [name: string]: string | number } = {}): Sentence => ({
-    strong: text(`observability.${key}`, values),
-    rest: text(`observability.${key}-rest`, values),
-  });
-  if (!collector.up) return naming('crash', [collector.id], say('collector-down'));
-  const wayIn = services.get('s1');
-  if (wayIn?.up === false) return naming('crash', ['s1'], say('way-in-down', { name: name('s1') }));
-  const overdue = overdueRequests(state, nowUs);
-  if (overdue > 0) return say('overdue', { count: overdue });
-  const torn = [...services.values()].find(({ strips }) => strips);
-  if (torn !== undefined) return naming('strip-context', [torn.id], say('torn', { name: name(torn.id) }));
-  if (isOverloaded(state)) return say('overloaded', { count: queuedBatches(state), dropped: stats.dropped });
-  const ageUs = nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
-  if (ageUs > windowUs) return say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) });
-
-  const isHeldUp = collector.frozen || [...services.keys()].every((id) => isSevered(state, id, collector.id));
-  return isHeldUp ? { strong: text('observability.now.held-up'), rest: '' } : null;
-}
-
-/** The sentence for a request that was slow or failed. */
-function causeSentence(moment: ObservingMoment, followed: Column, diagnosis: Diagnosis): Sentence {
-  const { state, text } = moment;
-  const { ownUs, durationUs } = diagnosis;
-  const culprit = culpritOf(state, followed);
-  if (!culprit)
-    return {
-      strong: text(`observability.${diagnosis.failed ? 'failed-one' : 'slow-found'}`),
-      rest: text('observability.incomplete-rest'),
-    };
-  if (diagnosis.failed) return failed(moment, followed, culprit);
-  const values = {
-    name: serviceName(culprit, moment),
-    own: Math.round(ownUs / 1000),
-    ms: Math.round(durationUs / 1000),
-  };
-  // An exemplar leads from the histogram to the trace.
-  const leads = state.config.exemplars && (recentMetrics(state).p99 ?? 0) * 1000 > slowTraceUs;
-  return {
-    strong: text(`observability.${leads ? 'slow-one' : 'slow-found'}`),
-    rest: [
-      text('observability.slow-one-rest', values),
-      state.recording.length > 0 && errorsIn(followed.trace!.spans, moment),
-    ]
-      .filter(Boolean)
-      .join(' '),
-  };
-}
-
-/** The sentence for what the signals reveal. */
-function signalSentence(moment: ObservingMoment): Sentence | null {
-  const { state, nowUs, text } = moment;
-  const read = observabilityReadouts(state, nowUs);
-  const say = (key: SentenceKey, values: { readonly [name: string]: string | number }): Sentence => ({
-    strong: text(`observability.${key}`, values),
-    rest: text(`observability.${key}-rest`, values),
-  });
-  if (read.alerts.includes('TooManySeries'))
-    return say('many-series', { series: read.activeSeries, product: read.labelProduct });
-  const followed = followedIn(state, moment.selected);
-  const diagnosis = followed?.trace && diagnose(followed.trace.spans);
-  if (diagnosis?.culprit) return causeSentence(moment, followed!, diagnosis);
-  // The alert estimates its p95 from buckets, so it also fires for requests that are not quite slow.
-  const span = read.alerts.includes('HighLatency') && slowestSpan(moment, slowTraceUs / 2);
-  if (span) return { strong: text('observability.alert'), rest: span };
-  const { sampling, tailSampling } = state.config;
-  if (read.alerts.includes('HighLatency') && sampling > 0 && sampling < 1 && tailSampling === 'none')
-    return say('unseen', { times: Math.round(1 / sampling) });
-  const kept = keptLately(moment);
-  if (read.alerts.length > 0 && kept !== undefined)
-    return { strong: text('observability.alert'), rest: text('observability.now.window') };
-  if (read.alerts.length > 0) return say('alert', { kept: read.tracesKept, all: read.tracesStarted });
-  if (followed?.trace && state.recording.length > 0) return succeeded(moment, followed.trace.spans);
-  if (tailSampling === 'none') return null;
-  return {
-    strong: text('observability.tail'),
-    rest: kept ?? text(`observability.tail-${tailSampling}-rest`, { kept: read.tracesKept, all: read.tracesStarted }),
-  };
-}
-
-const serviceName = (span: Span, { name }: ObservingMoment): string => foldedServiceOf(span) ?? name(span.service);
-
-/** The errors in the trace of a request that succeeded. */
-function errorsIn(spans: readonly Span[], moment: ObservingMoment): string | undefined {
-  const errors = spans.filter(({ error }) => error);
-  return (
-    errors[0] &&
-    moment.text('observability.succeeded-errors-rest', { count: errors.length, name: serviceName(errors[0], moment) })
-  );
-}
-
-/** A recorded request that was neither slow nor failed. Its trace can still contain errors and background work. */
-function succeeded(moment: ObservingMoment, spans: readonly Span[]): Sentence {
-  const { state, nowUs, text } = moment;
-  const ms = (us: number): number => (us < 10_000 ? Math.round(us / 10) / 100 : Math.round(us / 1000));
-  return {
-    strong: text('observability.succeeded', { ms: ms(diagnose(spans).durationUs) }),
-    rest:
-      errorsIn(spans, moment) ??
-      (state.recording.some(({ endUs }) => endUs > nowUs)
-        ? progress(moment)
-        : text('observability.succeeded-rest', { ms: ms(durationOf({ spans })) })),
-  };
-}
-
-const progress = ({ state: { recording }, nowUs, text }: ObservingMoment): string =>
-  text('observability.replaying-rest', {
-    ended: recording.filter(({ endUs }) => endUs <= nowUs).length,
-    count: recording.length,
-  });
-
-/** A file contains only a selection of traces, so report its failures as a count, not an error rate. */
-function recordedFailures({ state, nowUs, text }: ObservingMoment): string {
-  const ended = [...requestsIn(state.recording).roots.values()].filter(({ endUs }) => endUs <= nowUs);
-  const count = ended.filter(({ error }) => error).length;
-  return text(count > 1 ? 'observability.failed-recorded' : 'observability.failed-one', { count, all: ended.length });
-}
-
-/** The sentence for a failed trace: the error rate from the metrics, and the details from its log line. */
-function failed(moment: ObservingMoment, { logs }: Column, culprit: Span): Sentence {
-  const { state, nowUs, text } = moment;
-  const percent = Math.round((observabilityReadouts(state, nowUs).errorShare ?? 0) * 100);
-  const body = logs.find(({ spanId }) => spanId === culprit.spanId)?.body.replace(/^failed: /, '');
-  const values = { percent, name: serviceName(culprit, moment), body: body ?? '' };
-  return {
-    strong:
-      state.recording.length > 0
-        ? recordedFailures(moment)
-        : text(`observability.${percent > 0 ? 'failed' : 'failed-one'}`, values),
-    rest: text(`observability.${body === undefined ? 'failed-bare-rest' : 'failed-rest'}`, values),
-  };
-}
-
-/** What the metrics count, while nothing else shows a fault. */
-export function countedWords({ state, text }: ObservingMoment): string {
-  const { count, errorShare } = recentMetrics(state);
-  return text('observability.now.counted', { count, errors: Math.round(count * (errorShare ?? 0)) });
-}
-
-/** Describes the current state and its cause. */
-export function sentence(moment: ObservingMoment, hasFaults = false): Effect {
-  const told = faultSentence(moment) ?? signalSentence(moment);
-  return told ?? (hasFaults ? { strong: countedWords(moment), rest: '' } : plain(moment));
-}
-
-/** The default sentence when there is no trace to follow. */
-function plain(moment: ObservingMoment): Sentence {
-  const { state, text } = moment;
-  const { finished, services, stats, config } = state;
-  if (finished.length === 0) {
-    if (state.recording.length > 0) return { strong: text('observability.replaying'), rest: progress(moment) };
-    const isBusy = [...services.values()].some(({ handling }) => handling.size > 0);
-    return { strong: text('observability.quiet'), rest: text(`observability.quiet-${isBusy ? '' : 'idle-'}rest`) };
-  }
-  const tied = config.sampling === 1 && config.logFormat === 'json' && state.recording.length === 0;
-  return tied
-    ? { strong: text('observability.steady'), rest: text('observability.steady-rest') }
-    : {
-        strong: text('observability.calm'),
-        rest:
-          keptLately(moment) ?? text('observability.calm-rest', { kept: state.counters.tracesKept, all: stats.traces }),
-      };
-}
 
 /** All readouts. See `observabilityReadouts`. */
 export function readouts(moment: ObservingMoment) {

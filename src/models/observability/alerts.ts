@@ -24,7 +24,7 @@ export function onEvaluate(context: Context): void {
   const { state, world } = context;
   world.schedule(evaluateUs, 'evaluate', null);
   remember(state, world.nowUs);
-  const { errorShare, p95, count } = recentMetrics(state);
+  const { errorShare, p95, count } = measuredMetrics(state);
   const holds: Readonly<Record<AlertName, boolean>> = {
     HighErrorRate: count >= fewest && errorShare !== null && errorShare > limits.errorShare,
     HighLatency: count >= fewest && p95 !== null && p95 > limits.latencyMs,
@@ -76,7 +76,9 @@ function recordedDurations(recording: readonly Span[], skipped: number, counts: 
   return isSame && durations.length > 0 ? durations.sort((a, b) => a - b) : null;
 }
 
-export function recentMetrics({ stores, recording }: Pick<ObservabilityState, 'stores' | 'recording'>): RecentMetrics {
+type Measured = Pick<ObservabilityState, 'stores' | 'recording'>;
+
+function measuredMetrics({ stores, recording }: Measured): RecentMetrics {
   const last = stores.history.at(-1);
   const first = stores.history.length > 1 ? stores.history[0]! : null;
   if (last === undefined) return { counts: [], count: 0, errorShare: null, p50: null, p95: null, p99: null };
@@ -100,4 +102,10 @@ export function recentMetrics({ stores, recording }: Pick<ObservabilityState, 's
     p95: quantile(0.95),
     p99: quantile(0.99),
   };
+}
+
+/** The metrics as they are shown. If every request failed, a latency would only say how soon they did. */
+export function recentMetrics(state: Measured): RecentMetrics {
+  const metrics = measuredMetrics(state);
+  return metrics.errorShare === 1 ? { ...metrics, p50: null, p95: null, p99: null } : metrics;
 }

@@ -325,6 +325,18 @@ describe('An observed system', () => {
     assert.equal(system.act({ action: 'replay', args: { spans } }, 'user').ok, false, 'one at a time');
   });
 
+  it('warns of slow work only in a service that has been slowed down', () => {
+    const system = systemOf({ requestRate: 100, errorRate: 0 });
+    const severities = new Set<string>();
+    for (let ms = 200; ms <= 5000; ms += 200)
+      for (const { severity } of play(system, ms).stores.logs) severities.add(severity);
+    assert.deepEqual([...severities], ['INFO']);
+
+    system.act({ action: 'slow', target: 's5', args: { factor: 5 } }, 'user');
+    const warnings = play(system, 5500).stores.logs.filter(({ severity }) => severity === 'WARN');
+    assert.deepEqual([...new Set(warnings.map(({ service }) => service))], ['s5']);
+  });
+
   it('keeps its state bounded over a long run', () => {
     const system = systemOf({
       requestRate: 100,

@@ -33,7 +33,7 @@ export function observability(rules: Rules = observingRules): Model<Observabilit
   return withCounters({
     slug: 'observability',
     actionTable,
-    revision: 4,
+    revision: 5,
     create: startObserving,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act({ state, world, rules }, action),

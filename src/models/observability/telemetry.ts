@@ -27,8 +27,11 @@ const patienceUs = 300_000;
 const firstPauseUs = 50_000;
 const triesLimit = 6;
 
-/** Work that takes this many times longer than usual is logged as a warning. */
-const slowFactor = 4;
+/**
+ * Work that takes this many times longer than usual is logged as a warning. A healthy service would pass the lower
+ * limit by chance, in one request of 1,000.
+ */
+const slowFactor = ({ slow }: Service): number => (slow.factor > 1 ? 4 : 8);
 
 /** Records the telemetry for a finished request. */
 export function emitTelemetry(
@@ -116,7 +119,7 @@ function log(
   trouble: string | null,
   durationUs: number,
 ): void {
-  const slow = handling.workUs > slowFactor * workUs(service.number, state.callers);
+  const slow = handling.workUs > slowFactor(service) * workUs(service.number, state.callers);
   const severity: Severity = trouble !== null ? 'ERROR' : slow ? 'WARN' : 'INFO';
   const { traceId, spanId } = state.config.logFormat === 'json' ? handling.context : { traceId: null, spanId: null };
   const line: LogRecord = {

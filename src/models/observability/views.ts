@@ -64,10 +64,11 @@ export function isWorthFollowing(columns: readonly Column[]): Column | null {
 export const rootCauseOf = ({ spans }: Pick<StoredTrace, 'spans'>): Span | null =>
   spans.length === 0 ? null : diagnose(spans).culprit;
 
-/** Whether spans of a request are still on their way to the store. Each service sends its own, so the root may be first. */
-export function isArriving({ services, collector }: ObservabilityState, { trace, atUs }: Column): boolean {
-  const isMissing = ({ traceId, spanId, endUs }: Span): boolean =>
-    traceId === trace?.traceId && endUs <= atUs && !trace.spans.some((span) => span.spanId === spanId);
+/** Whether a service or the collector's queue holds one of these spans, and the store does not have it yet. */
+export function isOnItsWay(state: ObservabilityState, isWanted: (span: Span) => boolean): boolean {
+  const { services, collector, stores } = state;
+  const isMissing = (span: Span): boolean =>
+    isWanted(span) && !stores.traces.get(span.traceId)?.spans.some(({ spanId }) => spanId === span.spanId);
   return [
     ...[...services.values()].flatMap(({ up, sdk }) => (up ? [sdk, sdk.sending] : [])),
     ...collector.queue.map(({ batch }) => batch),
@@ -75,8 +76,14 @@ export function isArriving({ services, collector }: ObservabilityState, { trace,
   ].some((held) => held?.spans.some(isMissing));
 }
 
+type Traced = Pick<Column, 'trace' | 'atUs'>;
+
+/** Whether spans of a request are still on their way to the store. Each service sends its own, so the root may be first. */
+export const isArriving = (state: ObservabilityState, { trace, atUs }: Traced): boolean =>
+  isOnItsWay(state, ({ traceId, endUs }) => traceId === trace?.traceId && endUs <= atUs);
+
 /** A request's root cause, unless missing spans could shift the blame: the wait for a call would look like the caller's work. */
-export function culpritOf(state: ObservabilityState, column: Column | null, suspectIn = rootCauseOf): Span | null {
+export function culpritOf(state: ObservabilityState, column: Traced | null, suspectIn = rootCauseOf): Span | null {
   if (!column?.trace) return null;
   const span = suspectIn(column.trace);
   if (!span || isArriving(state, column)) return null;

@@ -204,7 +204,7 @@ describe('the damage to observed services', () => {
     const [kept, all] = [0, 1].map((column) => rows.reduce((sum, row) => sum + row[column]!, 0));
     assert.ok(rows[2]![1]! > all! / 4);
     assert.equal(reader.fact('Traces kept'), `${Math.round((100 * kept!) / all!)}%`);
-    assert.match(reader.sentence(), new RegExp(`^payment fails 50% of its requests.* ${kept} of ${all} recent`));
+    assert.match(reader.sentence(), /^payment fails 50% of its requests.* Head sampling records 10%/);
     assert.ok(numberIn(reader.fact('Errors')) > 20);
     assert.deepEqual(labelsOf(reader), ['Traces kept', 'Errors', 'p95']);
   });

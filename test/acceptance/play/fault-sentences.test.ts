@@ -133,10 +133,10 @@ describe('the readouts after a fault', () => {
   });
 
   it('give the bucket of a median that no trace bears out', async () => {
-    const session = await opened('observability', 'scenario="none"', '<ds-at time="0" do="cut s2"></ds-at>');
+    const session = await opened('observability', 'scenario="none" latency="90" jitter="0"');
     session.playhead.advance(4000);
 
     const [median] = session.concept.facts(session.moment);
-    assert.equal(median!.value, '1–2.5 s');
+    assert.match(median!.value, /^500–750\sms$/);
   });
 });

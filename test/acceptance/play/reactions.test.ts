@@ -158,9 +158,14 @@ describe('after a reader has acted', () => {
   it('observability does not explain a slowdown with an older trace', async () => {
     const { session } = await tried('observability', [on('recover', 's3')]);
     press(session, on('slow', 's3'));
-    assert.match(shownBy(session).sentence, /began before this change/);
+    assert.match(shownBy(session).sentence, /^database takes 10 times as long\. The metrics can show a delay/);
     play(session, 5);
     assert.match(shownBy(session).sentence, /database takes the most time/);
+  });
+
+  it('observability shows no latency while every request fails', async () => {
+    const { fact, labels } = await tried('observability', [on('crash', 's2')]);
+    assert.deepEqual([fact('Errors'), fact('p95'), labels.includes('p95')], ['100%', '–', false]);
   });
 
   it('observability forgets slow requests once they have left its window', async () => {

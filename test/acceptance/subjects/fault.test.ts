@@ -96,9 +96,9 @@ const expected: {
     '',
     '',
     {
-      'slow s2': /^(\w+) takes 10 times as long\. In the trace shown, \1 takes the most time/,
+      'slow s2': /^(\w+) takes 10 times as long\. In a recent trace, \1 takes the most time/,
       'fail s2': /^\w+ fails 50% of its requests\. /,
-      'crash s2': /^\w+ is down\. \d+% of requests fail/,
+      'crash s2': /^(\w+) is down\. Calls to \1 cannot succeed, so requests fail/,
       'crash collector': /^The collector is down\./,
     },
   ],

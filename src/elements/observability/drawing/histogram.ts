@@ -14,18 +14,21 @@ const beside = (x: number, line: number): number => (x < line ? Math.min(x, line
 
 /** Draws the bars or piles with their counts, and the p95 as a line. */
 function drawCounts(moment: ObservingMoment, plot: Plot, isFull: boolean, picture: PictureBuilder): void {
-  const { counts, p50, p95 } = recentMetrics(moment.state);
-  if (p50 === null || p95 === null) return;
+  const { counts, count: all, p50, p95 } = recentMetrics(moment.state);
+  if (all === 0) return;
   const piles = isFull ? drawPiles(moment, plot, counts.slice(BUCKETS.first, BUCKETS.last), picture) : null;
   if (!piles) drawBars(plot, counts, -1, picture);
-  const top = { x: xOf(plot, p95), y: plot.top, z: plot.z + 0.03 };
+  const lines = (isFull ? [p50, p95] : [p95]).flatMap((ms) => (ms === null ? [] : xOf(plot, ms)));
   const pitch = plot.width / (BUCKETS.last - BUCKETS.first);
   const look = { ...written, small: moment.tall, sure: true };
   counts.slice(BUCKETS.first, BUCKETS.last).forEach((count, bar) => {
-    const x = (isFull ? [xOf(plot, p50), top.x] : [top.x]).reduce(beside, plot.x + (bar + 0.5) * pitch);
+    const x = lines.reduce(beside, plot.x + (bar + 0.5) * pitch);
     const at = { x, y: (piles?.[bar] ?? (plot.height * count) / Math.max(...counts)) + 0.3, z: plot.z };
     if (count > 0) picture.label({ ...look, id: `metrics/count-${bar}`, at, text: String(count), priority: 'note' });
   });
+  if (p95 === null) return;
+
+  const top = { x: xOf(plot, p95), y: plot.top, z: plot.z + 0.03 };
   const points = [{ ...top, y: 0 }, top];
   picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.03, over: true, points });
   picture.label({

@@ -78,8 +78,8 @@ const drawLatency: Part = (
   picture,
 ) => {
   const { state, text } = moment;
-  const { counts, p95 } = recentMetrics(state);
-  if (p95 === null) return;
+  const { counts, count, p95 } = recentMetrics(state);
+  if (count === 0) return;
   const heading = headingOf('metrics');
   const at = { ...heading, y: 0, z: isLong ? heading.z + 1.1 * line * deep : metrics.z + note };
   const look = { ...written, small: true };
@@ -87,8 +87,8 @@ const drawLatency: Part = (
   const words =
     followed && moment.selected === `trace:${followed.traceId}`
       ? { text: durationWords(moment, followed) }
-      : p95Words(moment, p95);
-  picture.label({ ...inColumn, id: 'metrics/p95', at, ...words, small: true });
+      : p95 !== null && p95Words(moment, p95);
+  if (words) picture.label({ ...inColumn, id: 'metrics/p95', at, ...words, small: true });
   if (!histogram || !shows(moment, 'histogram')) return;
   drawBars(histogram, counts, exemplarBucket(state, followed), picture);
   const middle = { x: histogram.x + histogram.width / 2, z: histogram.z };

@@ -16,7 +16,10 @@ export interface Answered {
 }
 
 export interface Ledger {
-  readonly counts: Tally<'answered' | 'errors' | 'contextsLost' | 'batchesRefused' | 'droppedByCollector'>;
+  readonly counts: Tally<
+    'answered' | 'errors' | 'contextsLost' | 'batchesRefused' | 'droppedByCollector' | 'latencyAlerts' | 'timeouts'
+  >;
+  repairedUs: number;
   /** When each request arrived, by number minus one. */
   readonly arrivedUs: number[];
   /** The requests in progress in the previous step, by service and call. */
@@ -48,6 +51,7 @@ export type Sight = Seen<ObservabilityState, Ledger>;
 
 export const begin = (): Ledger => ({
   counts: new Tally(),
+  repairedUs: -Infinity,
   arrivedUs: [],
   handling: new Map(),
   answered: { durationsUs: [], errors: 0, sinceUs: 0 },
@@ -141,8 +145,12 @@ export function note(ledger: Ledger, step: Step<ObservabilityState>): void {
   const atUs = step.state.stores.history.at(-1)?.atUs;
   if (atUs !== undefined && atUs !== ledger.evaluations.at(-1)?.atUs)
     ledger.evaluations.push({ atUs, answered: ledger.exported.get(ledger.latestExportUs)! });
-  for (const { type, data } of step.events)
+  if (/^(recover|thaw|heal)$/.test(step.action?.action ?? '')) ledger.repairedUs = step.nowUs;
+  for (const { type, data } of step.events) {
     if (type === 'obs.alert') ledger.alerts[data['firing'] === true ? 'add' : 'delete'](String(data['name']));
+    if (type === 'obs.alert' && data['name'] === 'HighLatency') ledger.counts.add('latencyAlerts');
+    if (type === 'obs.log' && String(data['body']).includes('timed out')) ledger.counts.add('timeouts');
+  }
 }
 
 /** The age of each open request, from when the first service began it or, if that is frozen, from when it arrived. */

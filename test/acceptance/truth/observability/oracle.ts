@@ -2,7 +2,7 @@
 import { decisionWaitUs } from '../../../../src/models/observability/collector.ts';
 import type { ObservabilityState, Service, Span, StoredTrace } from '../../../../src/models/observability/state.ts';
 import { fatesOf, keepsEvery, tallies } from './fates.ts';
-import { begin, note } from './ledger.ts';
+import { begin, note, openAges } from './ledger.ts';
 import type { Ledger, Sight } from './ledger.ts';
 import { facts, readouts, scrapedSeries, shareUnder } from './readouts.ts';
 import { settings } from './settings.ts';
@@ -69,12 +69,13 @@ const origins = (seen: Sight): readonly Span[] =>
 const linesOf = ({ state }: Sight, { spanId }: Span): readonly string[] =>
   state.stores.logs.filter((line) => line.spanId === spanId).map(({ body }) => body);
 
-const some: Says = ({ kept = 0, all = 0 }) => Number(kept) <= Number(all);
 const decides =
   (...kinds: readonly string[]): Says =>
-  (values, seen, event) =>
-    kinds.includes(seen.state.config.tailSampling) && some(values, seen, event);
-const works = ({ state }: Sight): boolean => [...state.services.values()].some(({ handling }) => handling.size > 0);
+  (_, { state }) =>
+    kinds.includes(state.config.tailSampling);
+const all = ({ state }: Sight): readonly Service[] => [...state.services.values()];
+const isSlowed = (seen: Sight): boolean => all(seen).some(({ slow }) => slow.factor > 1 && slow.share > 0);
+const isPercent = (percent: unknown, share: number): boolean => Math.abs(Number(percent) - 100 * share) < 0.001;
 
 const metricsAgeUs = ({ state, nowUs }: Sight): number => nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
 
@@ -88,16 +89,15 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'way-in-down-rest': ({ name }, seen) => name === 's1' && !service(seen, 's1').up,
   torn: ({ name }, seen) => service(seen, name).strips,
   'torn-rest': (_, { state }) => [...state.services.values()].some(({ strips }) => strips),
-  overdue: ({ count }, { state: { stats } }) => Number(count) <= stats.requests - stats.answered - stats.refused,
+  overdue: (_, seen) => openAges(seen).some((us) => us > 1.5e6),
   'overdue-rest': (_, { state }) => (state.stores.points.get('s1')?.histogram.count ?? 0) <= state.stats.answered,
   outdated: (_, seen) => metricsAgeUs(seen) > 1e6,
-  'outdated-rest': ({ seconds }, seen) => metricsAgeUs(seen) >= Number(seconds) * 1e6,
+  'outdated-rest': ({ name }, seen) => name === 's1' && metricsAgeUs(seen) > 1e6,
   overloaded: (_, { state }) => state.collector.queue.length > 0,
-  'overloaded-rest': ({ count }, { ledger }) => count === ledger.accepted.length,
-  'many-series': ({ series }, { state }) => series === scrapedSeries(state),
+  'overloaded-rest': (_, { ledger }) => ledger.counts.of('batchesRefused') > 0,
+  'many-series': ({ limit }, { state }) => scrapedSeries(state) > Number(limit),
   'many-series-rest': ({ product }, { state }) =>
     product === state.config.labels.reduce((all, { values }) => all * values, 1),
-  failed: ({ percent }, seen) => Number(percent) > 0 && percent === errorPercent(seen),
   'failed-one': (_, seen) => origins(seen).length > 0,
   'failed-rest': ({ name, body }, seen) =>
     origins(seen).some(
@@ -105,7 +105,6 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     ),
   'failed-bare-rest': ({ name }, seen) =>
     origins(seen).some((span) => span.service === name && linesOf(seen, span).length === 0),
-  'slow-one': (_, seen) => seen.state.config.exemplars && traces(seen).some(isSlow),
   'slow-found': (_, seen) => traces(seen).some(isSlow),
   'slow-one-rest': ({ name, own, ms }, seen) =>
     traces(seen).some(
@@ -122,39 +121,30 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
           ({ spanId }) => spans.filter((call) => call.parentSpanId === spanId).length < seen.ledger.calls.of(spanId),
         ),
     ),
-  unseen: (_, seen) => fires(seen, 'HighLatency'),
-  'unseen-rest': ({ times }, { state }) => times === Math.round(1 / state.config.sampling),
-  alert: (_, seen) => fires(seen),
-  'alert-rest': some,
-  calm: (_, seen) => !fires(seen),
-  'calm-rest': some,
+  alert: (_, { ledger }) => ledger.counts.of('latencyAlerts') > 0,
+  'alert-rest': (_, seen) => !isSlowed(seen),
   steady: (_, seen) => seen.state.config.sampling === 1 && metricsAgeUs(seen) <= 1e6,
   'steady-rest': (_, { state }) => state.config.logFormat === 'json',
+  'steady-text-rest': (_, { state }) => state.config.logFormat === 'text',
   quiet: (_, { state }) => state.finished.length === 0,
-  'quiet-rest': (_, seen) => works(seen),
-  'quiet-idle-rest': (_, seen) => !works(seen),
-  tail: decides('errors', 'slow', 'errors-and-slow'),
-  'tail-errors-rest': decides('errors'),
-  'tail-slow-rest': decides('slow'),
-  'tail-errors-and-slow-rest': decides('errors-and-slow'),
+  'quiet-rest': part,
 };
 
 /** The results of a reader's actions. */
-const reactions: { readonly [key: string]: Says } = {
-  counted: ({ count, errors }, seen) =>
-    Number(count) <= seen.state.stats.answered &&
-    Math.round((100 * Number(errors)) / (Number(count) || 1)) === errorPercent(seen),
+const reactions: { readonly [key: string]: Says | typeof part } = {
+  rate: ({ count }, { state }) => count === state.config.requestRate,
+  errors: ({ percent }, { state }) => isPercent(percent, state.config.errorRate),
+  'errors-rest': part,
+  loss: ({ percent }, { state }) => isPercent(percent, state.config.loss),
+  'loss-rest': (_, { state }) => state.config.loss > 0,
+  'head-rest': (_, { state }) => state.config.sampling < 1,
+  'tail-rest': decides('errors', 'slow', 'errors-and-slow'),
   head: ({ percent }, { state }) => Math.abs(Number(percent) - 100 * state.config.sampling) <= 0.05,
   'tail-errors': decides('errors'),
   'tail-slow': decides('slow'),
   'tail-errors-and-slow': decides('errors-and-slow'),
-  kept({ kept, all }, seen) {
-    // The diagram leaves out the first requests after a change, of which it cannot be sure.
-    const fates = fatesOf(seen, 'normal', 'slow', 'failed').slice(-Number(all));
-    return fates.length === all && fates.filter((fate) => fate === 'kept').length === kept;
-  },
-  queued: ({ count }, { state: { collector }, ledger }) =>
-    collector.up && !collector.frozen && count === ledger.accepted.length,
+  queued: (_, { state: { collector } }) => collector.up && !collector.frozen && collector.slow > 1,
+  'queued-rest': part,
   'partly-slow': ({ node, share, factor }, seen) =>
     service(seen, node).slow.factor === factor && Math.round(100 * service(seen, node).slow.share) === share,
   'held-up': (_, { state }) =>
@@ -164,11 +154,16 @@ const reactions: { readonly [key: string]: Says } = {
       const { up, frozen } = service(seen, id);
       return !up || frozen || [...seen.state.services.keys()].some((other) => isSevered(seen.state, id, other));
     }),
-  slowest: sentences['slow-one-rest'] as Says,
-  older: (_, seen) => traces(seen).some(({ spans }) => spans.some(({ startUs }) => startUs < seen.actedUs!)),
+  'blocked-rest': (_, seen) => service(seen, 's1').up && !service(seen, 's1').frozen,
+  unheard: ({ names }, { state }) => idsIn(names).every((id) => isSevered(state, id, 'o1')),
+  fails: (_, seen) => all(seen).some(({ failShare }) => failShare !== null),
+  leads: ({ name }, seen) => origins(seen).some(({ service }) => service === name),
+  slow: (_, seen) => isSlowed(seen),
+  slowest: ({ name }, seen) => traces(seen).some((trace) => tookLongest(name, trace, seen)),
+  'timed-out': (_, { ledger }) => ledger.counts.of('timeouts') > 0,
   'error-alert': (_, seen) => fires(seen, 'HighErrorRate'),
-  window: (_, seen) => fires(seen),
-  lags: (_, seen) => fires(seen) && seen.nowUs - seen.actedUs! < 1.5e6,
+  lags: (_, seen) => seen.nowUs - seen.ledger.repairedUs < (fires(seen) ? 3e6 : 1.5e6),
+  'lags-rest': part,
 };
 
 const ails = (id: string, how: (service: Service) => boolean): Says => {
@@ -250,7 +245,7 @@ const captions: { readonly [key: string]: Says } = {
   'warning-no-id': warns(false),
   'callers-wait': (_, seen) => traces(seen).some((trace) => isSlow(trace) && spentBy('s1', trace) < lasts(trace)),
   'failed-span': (_, seen) => origins(seen).length > 0,
-  'head-decides': reactions['head']!,
+  'head-decides': reactions['head'] as Says,
   'tail-waits': decides('errors', 'slow', 'errors-and-slow'),
   'some-bad': ({ service: id }, seen) => service(seen, id).slow.factor > 1 && seen.state.stats.errors > 0,
   'head-loses': (_, seen) => fatesOf(seen, 'slow', 'failed').includes('head'),

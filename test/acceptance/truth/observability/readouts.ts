@@ -59,8 +59,8 @@ export function shareUnder(ms: number, seen: Sight): number {
 const quantile =
   (share: number): Check =>
   (value, seen) => {
-    const { count } = increase(seen);
-    if (typeof value !== 'number' || count === 0) return value === null && count === 0;
+    const { count, errors } = increase(seen);
+    if (typeof value !== 'number' || count === errors) return value === null && count === errors;
     const under = shareUnder(value, seen);
     return isClose(under, share) || (value === 10_000 && under < share);
   };
@@ -72,7 +72,8 @@ const quantile =
 const estimate =
   (share: number) =>
   ({ value }: { readonly value: string }, seen: Sight): boolean => {
-    if (increase(seen).count < 3) return value === '–';
+    const { count, errors } = increase(seen);
+    if (count < 3 || count === errors) return value === '–';
 
     const [, from, to, unit] = /^([\d.]+)–([\d.]+) (m?s)$/.exec(value) ?? [];
     const under = (bound?: string): number => shareUnder(Number(bound) * (unit === 's' ? 1000 : 1), seen);

@@ -236,9 +236,9 @@ describe('a replayed trace', () => {
     });
   });
 
-  it('plays a long trace in 20 s and reports its progress', async () => {
+  it('plays a long trace in 20 s and gives no verdict before its end', async () => {
     const { run, text } = await replay([span(1, 0, 'desk', 0, 15_000), span(2, 1, 'db', 1, 2)]);
-    assert.match(text, /Spans finished so far: 1 of 2/);
+    assert.match(text, /^The recording is being replayed\. It has 2 spans\./);
     assert.deepEqual([run.paceAt(0), run.paceAt(15_000)], [750, 50]);
   });
 
