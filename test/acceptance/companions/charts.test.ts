@@ -230,8 +230,8 @@ describe('a sweep', () => {
 
   it('reports the value that overflows the scale', async () => {
     const story = await storyOf('system', { scenario: 'retry-storm', until: '6s' });
-    const view = await plot({ vary: 'rate', values: '10 20 400', seeds: '1' }, story);
-    assert.match(textsIn(drawn(view, 696)).map(textOf).join('|'), /\d\u202fs at 400/);
+    const view = await plot({ vary: 'rate', values: '10 20 270', seeds: '1' }, story);
+    assert.match(textsIn(drawn(view, 696)).map(textOf).join('|'), /\d\u202fs at 270/);
   });
 
   for (const [attributes, message] of [

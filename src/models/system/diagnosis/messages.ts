@@ -1,4 +1,4 @@
-/** Findings about messages that no client waits for: queue backlogs, and messages that their sender gave up on. */
+/** Findings about harm that fails no request: queue backlogs, messages that their sender gave up on, and stale reads. */
 import { backlogOf, laggingConsumer, queuesOf } from '../measures/backlog.ts';
 import { linksOf } from '../measures/demand.ts';
 import type { TimeWindow } from '../measures/window.ts';
@@ -32,8 +32,12 @@ export function starvedStore(recent: TimeWindow, link: number): Finding | undefi
   return at === undefined ? undefined : { key: 'starved', parts: { name: at } };
 }
 
-export function staleReads({ nodes }: SystemState): Finding | undefined {
-  const at = nodes.findIndex(({ meter }) => meter.outdated > 0);
+/** A database whose replicas lag, or a cache of a single key. Other caches do not track versions. */
+export function staleReads({ nodes, config, monitor }: SystemState): Finding | undefined {
+  const hasStaleHit = Object.values(monitor.key?.accesses ?? {}).some(({ isStale }) => isStale);
+  const at = config.nodes.findIndex(
+    ({ kind, keys }, each) => nodes[each]!.meter.outdated > 0 || (hasStaleHit && kind === 'cache' && keys === 1),
+  );
   return at < 0 ? undefined : { key: 'stale', parts: { name: at } };
 }
 

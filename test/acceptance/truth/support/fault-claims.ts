@@ -31,6 +31,20 @@ const ofEach =
   ({ names, count }, seen, events) =>
     countIn(names) === count && idsIn(names).every((id) => holds(id, seen, events));
 
+const isBack = ofEach((id, seen) => accepts(seen, 'crash', id) && !accepts(seen, 'thaw', id));
+
+/**
+ * The same for a part of a system, by the latest fault of each replica. An experiment would replace the state that its
+ * ledger watches. Undefined if the name is not that of a part.
+ */
+function isPartBack({ names }: PhraseValues, events: readonly ModelEvent[]): boolean | undefined {
+  const own = events.filter(
+    ({ type, node }) => /\.(?:crash|kill|recover|freeze|thaw|slow)$/.test(type) && node?.startsWith(`${names}-`),
+  );
+  const latest = own.filter((event) => event === own.find(({ node }) => node === event.node));
+  return own.length > 0 ? latest.every(({ type }) => /recover|thaw|slow/.test(type)) : undefined;
+}
+
 const slownessOf = (id: string, events: readonly ModelEvent[]): number =>
   Number(events.find(({ type, node }) => type === 'fault.slow' && node === id)?.data['factor'] ?? 1);
 
@@ -46,7 +60,7 @@ const linksIn = ({ state }: Networked): number =>
 
 export const faultClaims: { readonly [key: string]: FaultClaim } = {
   'fault.now.down': ofEach((id, seen) => !accepts(seen, 'crash', id)),
-  'fault.now.back': ofEach((id, seen) => accepts(seen, 'crash', id) && !accepts(seen, 'thaw', id)),
+  'fault.now.back': (values, seen, events) => isPartBack(values, events) ?? isBack(values, seen, events),
   'fault.now.frozen': ofEach((id, seen) => accepts(seen, 'thaw', id)),
   'fault.now.slow': ofEach((id, _, events) => slownessOf(id, events) > 1),
   'fault.now.slow-messages': ({ node, factor }, _, events) => slownessOf(String(node), events) === factor,

@@ -323,7 +323,10 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'waits-for': waitsFor,
 
   absorbs: ({ name }, e) => e.jobs(name, ({ internal }) => !internal).length > 0,
-  stale: ({ name }, e) => e.ever(name, ({ lagUs, writes }) => lagUs > 0 && writes > 0),
+  stale: ({ name }, e) =>
+    e.part(name).kind === 'cache'
+      ? e.lookups(name, 0)[0] > 0 && e.calls.some(({ writes }) => writes)
+      : e.ever(name, ({ lagUs, writes }) => lagUs > 0 && writes > 0),
   starved: ({ name }, e) => !e.callsTo(name).some(({ arrived }) => isSince(arrived, e.recentUs)),
   undelivered: isUndelivered,
 

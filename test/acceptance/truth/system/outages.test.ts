@@ -221,6 +221,11 @@ describe('the status sentence of a system', () => {
       { parts: { users: 'rate=50', postgres: 'replicas=2 lag=1s writes=50% keys=5' } },
       /^Every request is answered\. postgres has answered reads with stale data/,
     ],
+    'a stale hit': [
+      1,
+      { scenario: 'cache-invalidation', actions: [at(0.0825, 'set', 'app > cache', { name: 'loss', value: '100%' })] },
+      /cache has answered reads with stale data/,
+    ],
     'messages that were lost long ago': [
       9,
       {
