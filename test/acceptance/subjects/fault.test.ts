@@ -31,7 +31,7 @@ const expected: {
       'crash primary': /^Server 1 is down\. Server 2 has taken over from Server 1\. One confirmed write is lost\./,
       'crash r1': /^Server 2 is down\. .*(at risk|Writes continue)/,
       'cut primary': /^Server 1 is cut off from Server 2\. Server 2 has taken over from Server 1\./,
-      'slow r1 factor=10': /^Server 2’s messages take 10 times as long\. .*([1-9]\d* writes? behind|have been lost)/,
+      'slow r1 factor=10': /^Server 2’s messages take 10 times as long\. .*(gets each write late|have been lost)/,
     },
   ],
   'load-balancer': [
@@ -226,7 +226,7 @@ describe('a tag with fault', () => {
     ['raft-cluster', 'fault="add"', /\b6\b/],
     ['service-mesh', 'fault="cut control-plane"', /^Control plane is cut off/i],
     ['service-mesh', 'breaker="classic" fault="crash stock then recover"', /are back\. No recent request has failed/],
-    ['replication', 'mode="leaderless" fault="crash replica"', /is down\. A read on Server \d returned/],
+    ['replication', 'mode="leaderless" fault="crash replica"', /is down\. Reads still return the latest value/],
     ['replication', 'mode="multi-leader" replicas="3" fault="cut l2 then heal"', /confirmed writes have been lost/],
     ['load-balancer', 'request-rate="200" capacity="10" fault="crash b1; crash b2"', /rejected requests with 503\.$/],
     ['system', 'flow="users > lb > api" fault="scale api replicas=3"', /^api now has 3 replicas\./],

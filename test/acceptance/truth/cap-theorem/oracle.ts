@@ -189,6 +189,19 @@ export const oracle: Oracle<CapState, Ledger> = {
       isConsistent(seen) !== true || ended(seen).some(({ outcome }) => outcome !== 'ok'),
     'cap-theorem.whole.cp': both(whole, everybodyAnswers, (_, seen) => running(seen).length === nodes(seen).length),
     'cap-theorem.whole-now.cp': both(whole, everybodyAnswers),
+    'cap-theorem.agree': ({ entry }, seen) => {
+      const [key = '', values] = String(entry).split('=');
+      const heldBy = (id: string) => seen.state.replicas.get(id)!.copies.get(key) ?? [];
+      return running(seen).every(
+        (id) =>
+          heldBy(id)
+            .map(({ value }) => value)
+            .join(' | ') === values,
+      );
+    },
+    'cap-theorem.failed': (_, { ledger }) =>
+      [...ledger.asked.values()].some(({ outcome }) => outcome && outcome !== 'ok'),
+    'cap-theorem.too-slow': part,
     'cap-theorem.whole-rest.cp': quorums,
     'cap-theorem.whole.ap': both(corner('ap'), everybodyAnswers, (_, { state }) => state.readQuorum === 1),
     'cap-theorem.whole-rest.ap': both(corner('ap'), whole),
