@@ -140,11 +140,11 @@ function trouble(moment: ObservingMoment): Sentence | false {
     return say(moment, 'many-series', { limit: limits.series, product: productOf(labels) });
   if (loss > 0) return say(moment, 'now.loss', { percent: percentOf(loss) });
 
-  // Near its threshold, the alert comes and goes.
-  const hasFired = isFiring || (alert && alert.timeUs > (moment.changedUs ?? -Infinity) + longestLagUs);
-  if (hasFired) return say(moment, 'alert');
-  // On such a slow network, the metrics are out of date again before each export.
-  return latencyUs > windowUs / 5 ? only(moment, 'alert-rest') : outdated(moment);
+  // Near its threshold, the alert comes and goes. On a very slow network, so do the metrics.
+  const isFar = latencyUs > windowUs / 5;
+  const sinceUs = (moment.changedUs ?? -Infinity) + (isFar ? 0 : longestLagUs);
+  if (isFiring || (alert && alert.timeUs > sinceUs)) return say(moment, 'alert');
+  return isFar ? only(moment, 'alert-rest') : outdated(moment);
 }
 
 const errors = (moment: ObservingMoment): Sentence =>
