@@ -58,7 +58,7 @@ export interface Scenario<Id extends string = string> {
   readonly endMs?: number | undefined;
   /** A tag plays it for its attributes. It ends with its captions, and shows few readouts. */
   readonly isIntroduction?: true;
-  /** The key moment in ms, shown with reduced motion, in print and in posters. */
+  /** The key moment in ms, if it is played without an ending, as with reading steps or `until="never"`. */
   readonly stillMs: number;
   /** The default seed, chosen because its run is instructive. */
   readonly seed?: number;

@@ -2,7 +2,7 @@
 import { roleOf } from '../../models/kernel/action-table.ts';
 import { faultSeconds } from '../../models/kernel/fault-story.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
-import { isFigure, playedSpan, storySpan, writtenTime } from '../figure/span.ts';
+import { playedSpan, storySpan, writtenTime } from '../figure/span.ts';
 import type { ReadingPlan } from '../markup/reading-plan.ts';
 import type { Markup } from '../markup/script.ts';
 import { momentOf } from '../moment.ts';
@@ -66,23 +66,16 @@ export function endingOf(diagram: Resting): number {
 
 /** The moment that follows from the markup alone, without a search. It ignores reading steps. */
 export function toldMoment(diagram: Resting): number {
-  const { concept, settings, children, savedMs } = diagram;
+  const { concept, settings, savedMs } = diagram;
   if (opensAtEnd(settings)) return endingOf(diagram);
   if (savedMs !== undefined) return askedTime(settings) ?? savedMs;
 
-  const endMs = toldEnd(diagram);
   const timeMs = writtenTime(diagram, 'time');
   // With `auto-pace`, `time` is where the story opens. On another tag, or with `paused`, it picks the moment to show.
   const isPicked = timeMs !== undefined && (!hasAutoPace(diagram) || settings.get('paused') === true);
   const isTold = (playedSpan(diagram)?.endMs ?? Infinity) < Infinity;
-  if (!isPicked && ((isTold && isFigure(diagram)) || concept.scripted?.hasState(settings.values))) return endMs;
-  if (timeMs !== undefined) return Math.min(timeMs, runEnd(diagram));
-
-  const { stillMs = 0, endMs: builtInMs = Infinity } = scenarioOf(diagram) ?? {};
-  const { actions, notes } = children;
-  const hasLaterChild = actions.some(({ timeMs: ms }) => ms > stillMs) || notes.some(({ fromMs }) => fromMs > stillMs);
-  if (isTold && hasLaterChild) return endMs;
-  return stillMs >= builtInMs ? withFollowers(diagram, stillMs) : Math.min(stillMs, runEnd(diagram));
+  if (!isPicked && (isTold || concept.scripted?.hasState(settings.values))) return toldEnd(diagram);
+  return Math.min(timeMs ?? scenarioOf(diagram)?.stillMs ?? 0, runEnd(diagram));
 }
 
 /** The author's actions. Empty if the story has only captions, and null if it comes from the scenario. */

@@ -13,7 +13,7 @@ import { momentOf } from '../../../src/story/moment.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { assert } from '../../assert.ts';
 import { BareDiagram, useIdleObservers } from '../../base/bare-diagram.ts';
-import { conceptOf } from '../../golden.ts';
+import { conceptOf, modelSlugs } from '../../golden.ts';
 
 type Bare = BareDiagram<object, unknown>;
 
@@ -98,6 +98,13 @@ describe('the key moment', () => {
       times.push(printedMs(diagram));
       assert.deepEqual(times, Array(5).fill(stillMs));
     });
+
+  it('of every tag is the ending on which playback rests', async () => {
+    for (const slug of modelSlugs) {
+      const [diagram] = (await pageOf(tag(slug))).diagrams.values();
+      assert.equal(keyMoment(diagram!, []), diagram!.span!.endMs, slug);
+    }
+  });
 
   it('is not printed once the reader has paused, chosen another moment or acted', async () => {
     const deeds: ((session: Bare['session']) => unknown)[] = [

@@ -171,9 +171,10 @@ describe('scenario="auto"', () => {
     });
 
   it('holds its last caption while a synchronized diagram plays on', async () => {
-    const follower = await opened('load-balancer', `${weighted} scenario="auto" sync="other"`);
-    const { endMs } = follower.figure.span!;
-    assert.ok(captionAt(follower, endMs));
-    assert.equal(captionAt(follower, endMs + 500), captionAt(follower, endMs));
+    const short = await opened('load-balancer', `${weighted} scenario="auto"`);
+    const { endMs } = short.figure.span!;
+    short.figure.followers.add((await opened('load-balancer', `${weighted} until="60s"`)).figure);
+    assert.ok(captionAt(short, endMs));
+    assert.equal(captionAt(short, endMs + 500), captionAt(short, endMs));
   });
 });

@@ -54,10 +54,10 @@ const plants: { readonly [fault: string]: Plant } = {
   },
   'keys that have owners elsewhere, though there is one owner each': {
     slug: 'overview',
-    of: 'overview.say-region-rest',
+    of: 'overview.say-owned',
     spoil: saying<OverviewState>(({ state, text }) =>
       state.upCount > 0 && regionsOf(state).some(({ up }) => up === 0)
-        ? { strong: '', rest: text('overview.say-region-rest') }
+        ? { strong: '', rest: text('overview.say-owned') }
         : null,
     ),
   },
