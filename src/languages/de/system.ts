@@ -180,7 +180,6 @@ export const strings: SystemWords = {
   'system.steady-stragglers': '{percent}\u00a0% der Aufrufe an {name} sind langsam.',
   'system.steady-fan-out': '{from} sendet {count} davon zugleich und wartet auf den langsamsten.',
   'system.over-primary': 'Nur der Primary nimmt Schreibzugriffe an; dort warten Anfragen.',
-  'system.over-replica': 'Die Last ist ungleich auf die Replikate verteilt.',
   'system.over-retried': 'Wiederholungen von {from} erhöhen die Last.',
   'system.cut': 'Die Verbindung von {from} zu {name} ist getrennt.',
   'system.cut-rest': 'Aufrufe darüber bleiben ohne Antwort.',

@@ -169,7 +169,6 @@ export const liveWords = {
   'system.steady-stragglers': '{percent}% of the calls to {name} are slow.',
   'system.steady-fan-out': '{from} makes {count} of them at once, and waits for the slowest.',
   'system.over-primary': 'Only the primary takes writes, and requests wait there.',
-  'system.over-replica': 'The load on its replicas is uneven.',
   'system.over-retried': 'Retries from {from} add to the load.',
   'system.cut': 'The link from {from} to {name} is cut.',
   'system.cut-rest': 'Calls on it get no response.',

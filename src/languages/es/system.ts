@@ -180,7 +180,6 @@ export const strings: SystemWords = {
   'system.steady-stragglers': 'El {percent}\u00a0% de las llamadas a {name} son lentas.',
   'system.steady-fan-out': '{from} hace {count} a la vez y espera a la más lenta.',
   'system.over-primary': 'Solo el primario acepta escrituras, y allí esperan solicitudes.',
-  'system.over-replica': 'La carga de sus réplicas es desigual.',
   'system.over-retried': 'Los reintentos de {from} aumentan la carga.',
   'system.cut': 'El enlace de {from} a {name} está cortado.',
   'system.cut-rest': 'Sus llamadas no reciben respuesta.',

@@ -180,7 +180,6 @@ export const strings: SystemWords = {
   'system.steady-stragglers': '对 {name} 的调用中有 {percent}% 很慢。',
   'system.steady-fan-out': '{from} 同时发出 {count} 个这样的调用，并等待最慢的一个。',
   'system.over-primary': '只有主节点接受写入，请求在那里等待。',
-  'system.over-replica': '各副本的负载不均。',
   'system.over-retried': '来自 {from} 的重试加重了负载。',
   'system.cut': '从 {from} 到 {name} 的链路已切断。',
   'system.cut-rest': '该链路上的调用得不到响应。',

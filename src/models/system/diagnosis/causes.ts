@@ -123,17 +123,13 @@ const slowReplicas: OverloadCause = ({ state }, at) => {
   };
 };
 
-const unevenLoad: OverloadCause = ({ state, nowUs }, at) => {
+const busyPrimary: OverloadCause = ({ state, nowUs }, at) => {
   const hot = hotReplica(state, at, nowUs);
   const { workers, writes } = state.config.nodes[at]!;
   const up = replicasOf(state, at).filter((replica) => replica.up);
   if (hot === undefined || up.every(({ waiting }) => lengthOf(waiting) >= workers)) return undefined;
-  return {
-    key:
-      writes > 0 && hot === replicasOf(state, at).find(isInRotation) && !isSharded(state.config.nodes[at]!)
-        ? 'over-primary'
-        : 'over-replica',
-  };
+  const isPrimary = hot === replicasOf(state, at).find(isInRotation) && !isSharded(state.config.nodes[at]!);
+  return writes > 0 && isPrimary ? { key: 'over-primary' } : undefined;
 };
 
 const crashedReplicas: OverloadCause = ({ state }, at) => {
@@ -174,7 +170,7 @@ const retries: OverloadCause = (window, at) => {
 };
 
 /** Ordered from most to least specific. */
-const overloadCauses = [frozenReplicas, slowReplicas, unevenLoad, crashedReplicas, cacheMisses, retries];
+const overloadCauses = [frozenReplicas, slowReplicas, busyPrimary, crashedReplicas, cacheMisses, retries];
 
 /** Finds what reduces a part's capacity or adds to its load, other than waiting for callees. */
 export const overloadCause: OverloadCause = (window, at) =>

@@ -57,7 +57,7 @@ export type FindingKey =
   | `${DetailedKey}-rest`
   | `fleet.${FleetKey}`
   | `traffic.${TrafficKey}`
-  | `over-${'slow' | 'slow-part' | 'down' | 'missed' | 'retries' | 'retried' | 'held' | 'many' | 'primary' | 'replica'}`
+  | `over-${'slow' | 'slow-part' | 'down' | 'missed' | 'retries' | 'retried' | 'held' | 'many' | 'primary'}`
   | `steady-${'stragglers' | 'fan-out'}`
   | `limit-${'requests' | 'messages' | 'fan-out' | 'pace'}`
   | 'absorbs'

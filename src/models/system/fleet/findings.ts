@@ -104,7 +104,7 @@ const lostShards: Explanation = ({ state }, at) => {
 };
 
 /** Generic details, which are dropped if a more specific one is found. */
-const generic = /^(?:(?:down|failing)-rest|over-(?:down|many|replica)|steady-)/;
+const generic = /^(?:(?:down|failing)-rest|over-(?:down|many)|steady-)/;
 
 export function withFleetCauses(window: TimeWindow, found: readonly Finding[]): readonly Finding[] {
   const { key } = found[0]!;

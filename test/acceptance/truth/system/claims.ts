@@ -298,7 +298,6 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'over-many': (values, e) => e.waiting(values['name']) > 0 || didRespond(503, 'door')(values, e),
   'over-primary': ({ name }, e) =>
     e.part(name).writes > 0 && e.waiting(name, e.replicas(name).find(isInRotation)!.at) > 0,
-  'over-replica': ({ name }, e) => new Set(e.replicas(name).map(({ at }) => e.waiting(name, at))).size > 1,
 
   limited: didRespond(429, 'door'),
   'limited-rest': ({ name, limit }, e) => e.part(name).limit === limit && didRespond(429, 'door')({ name: name! }, e),
