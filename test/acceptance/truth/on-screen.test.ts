@@ -89,11 +89,13 @@ for (const slug of [...modelSlugs, 'checkout'])
         });
     });
 
+    // An oracle would take most of the time here, and `truth.test.ts` already has it judge random faults.
     it('with each of its usual faults', async () => {
-      for (const fault of (await conceptOf(slug)).usualFaults ?? [])
-        await assertCalm(slug, `fault="${fault}"`, (viewing) => {
-          viewing.playStory();
-          viewing.play(8);
-        });
+      for (const fault of (await conceptOf(slug)).usualFaults ?? []) {
+        const viewing = await Viewing.of(slug, `fault="${fault}"`);
+        viewing.playStory();
+        viewing.play(8);
+        assert.equal(flickersIn(viewing.lines).join('\n'), '', fault);
+      }
     });
   });
