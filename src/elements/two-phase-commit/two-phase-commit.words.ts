@@ -64,18 +64,24 @@ function effect(moment: CommitMoment, faults: readonly string[]): Sentence {
   if (first && doubtful.length === 1)
     return say('doubt-one', 'doubt-rest', { name: name(first.id), transaction: [...first.inDoubt][0]! });
   if (first) return say('doubt', 'doubt-rest-many', { count: doubtful.length });
-  const leader = leaderOf(state);
-  const { mixed } = totalsOf(state);
-  if (leader === undefined) {
+  if (leaderOf(state) === undefined) {
+    const { mixed } = totalsOf(state);
     const key = mixed > 0 ? 'mixed' : [...state.coordinators.values()].some(({ up }) => up) ? 'leaderless' : 'away';
     return say(key, `${key}-rest`);
   }
+  return progress(moment, faults.includes('cut'), say);
+}
+
+/** What the leading coordinator is doing. */
+function progress(moment: CommitMoment, isCut: boolean, say: Say): Sentence {
+  const { state } = moment;
+  const leader = leaderOf(state)!;
 
   // A decision is not final until it is on disk.
   const telling = [...leader.log.decisions].find(([transaction]) => !leader.untold.has(transaction));
   const isFinal = telling && (resultOf(state, telling[0]) ?? telling[1].decision) === telling[1].decision;
   const isStopped = (id: string): boolean => !state.participants.get(id)!.up || state.participants.get(id)!.frozen;
-  if (isFinal && (faults.includes('cut') || telling[1].waitsFor.some(isStopped)))
+  if (isFinal && (isCut || telling[1].waitsFor.some(isStopped)))
     return say(`telling-${telling[1].decision}`, 'telling-rest', { transaction: telling[0] });
 
   // A deposed leader may not know yet that its successor has decided.
@@ -85,7 +91,7 @@ function effect(moment: CommitMoment, faults: readonly string[]): Sentence {
   // With steady traffic, a single transaction passes too quickly to be told.
   const isBusy = state.config.transactionRate > 0;
   if (open && !isBusy) return say('running', 'phases', { transaction: open });
-  if (mixed > 0) return say('mixed', 'mixed-rest');
+  if (totalsOf(state).mixed > 0) return say('mixed', 'mixed-rest');
 
   const latest = telling?.[0] ?? `t${state.nextTransaction - 1}`;
   return overruling(moment, latest, say) ?? (isBusy ? say('steady', 'phases') : aftermath(moment, say));
