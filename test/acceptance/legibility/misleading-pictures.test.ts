@@ -13,14 +13,16 @@ async function at(slug: string, scenario: string, ms: number, attributes = {}) {
   const run = runOf(concept, { scenario, seed: String(concept.scenarios.get(scenario)!.seed ?? 1) }, attributes);
   run.advance(ms, () => false);
   const moment = { ...momentOf(concept, run), text: translator('en') };
-  return { ...seenAt(pictureOf(concept, moment), 1200, slug), sentence: concept.sentence(moment) };
+  return { ...seenAt(pictureOf(concept, moment), 1200, slug), run };
 }
 
 describe('a picture', () => {
-  it('highlights the server that its status sentence says will time out first', async () => {
-    const { picture, sentence } = await at('raft-cluster', 'default', 700);
+  it('highlights the server that will time out first', async () => {
+    const { picture, run } = await at('raft-cluster', 'default', 700);
     const lit = picture.nodes.filter(({ pool }) => pool).map(({ id, caption }) => `${id} ${caption.toLowerCase()}`);
-    assert.deepEqual(lit, [/n\d times out first/.exec(sentence.rest)![0]]);
+    run.advance(1000, () => false);
+    const candidate = run.events(700, 1000).find(({ type }) => type === 'raft.candidate')!;
+    assert.deepEqual(lit, [`${candidate.node} times out first`]);
   });
 
   it('captions lamp C "Consistent", then "No stale read so far", then "Not consistent"', async () => {

@@ -21,7 +21,7 @@ function timerOf({ node, up, frozen, electionDeadlineUs, electionWaitUs }: Membe
   return { share, urgent: share < 0.25 };
 }
 
-/** With no leader or candidate, the server that the status sentence names is highlighted. */
+/** With no leader or candidate, the server whose election timeout ends first is highlighted. */
 const timesOutFirst = (moment: RaftMoment, member: Member): boolean =>
   shows(moment, 'timers') &&
   member.node.durable.currentTerm > 0 &&
