@@ -5,6 +5,10 @@ import { isRequest, latestChange, topicOf } from './reader-actions.ts';
 
 export const isRepair = ({ action }: Action): boolean => ['heal', 'recover', 'thaw'].includes(action);
 
+/** A slowdown also ends with a factor of 1. */
+export const endsFault = (each: Action): boolean =>
+  isRepair(each) || (each.action === 'slow' && each.args?.['factor'] === 1);
+
 /** A repair or more traffic decides what becomes of a write. Any other change starts a new experiment. */
 const movesOn = (action: Action): boolean => !isRequest(action) && !isRepair(action) && topicOf(action) !== 'writeRate';
 

@@ -99,7 +99,8 @@ export function settledSentence(moment: CapMoment, usual: Sentence): Sentence {
   if (replaced) return replaced;
 
   const hasSeveral = copy.versions.flatMap(({ writes }) => writes).length > 1;
-  if (!isRepair(readerActions.at(-1)!) && !hasSeveral) return usual;
+  // While writes flow, the replicas agree on another value all the time.
+  if (state.config.writeRate > 0 || (!isRepair(readerActions.at(-1)!) && !hasSeveral)) return usual;
   return {
     strong: text('cap-theorem.agree', { entry }),
     rest: hasSeveral ? text('cap-theorem.all-kept') : usual.strong,

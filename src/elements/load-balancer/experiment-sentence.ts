@@ -106,6 +106,9 @@ const overloadUs = 1_000_000;
  */
 export function overloadSentence(moment: BalancingMoment): Sentence | null {
   const { state, text, last } = moment;
+  // A lost probe fails whether or not there is a queue.
+  if (state.config.loss > 0) return null;
+
   function wasOverloaded(backend: Backend): boolean {
     const down = last?.('lb.down', ({ peer }) => peer === backend.id);
     const full = last?.('lb.queue-full', ({ node }) => node === backend.id);

@@ -11,7 +11,7 @@ import type { Service } from '../../models/observability/state.ts';
 import { workUs } from '../../models/observability/topology.ts';
 import { activeSeries, callsOf, culpritOf, isOverloaded } from '../../models/observability/views.ts';
 import type { Sentence } from '../../story/concept.ts';
-import { isRepair } from '../../story/own-write.ts';
+import { endsFault } from '../../story/own-write.ts';
 import { latestChange, topicOf } from '../../story/reader-actions.ts';
 import { idsOf, namesOf } from '../../story/text/faults-in-force.ts';
 import { leadWith, naming } from '../../story/text/status.ts';
@@ -134,8 +134,9 @@ function trouble(moment: ObservingMoment): Sentence | false {
   const { labels, loss, latencyUs } = state.config;
   const alert = last?.('obs.alert', ({ data }) => data['name'] === 'HighLatency');
   const isFiring = alert?.data['firing'] === true;
-  const repairedUs = latestChange(moment, isRepair)?.timeUs ?? -Infinity;
-  if (nowUs - repairedUs < (isFiring ? longestLagUs : lagUs)) return say(moment, 'now.lags');
+  const repairedUs = latestChange(moment, endsFault)?.timeUs ?? -Infinity;
+  if (state.finished.length > 0 && nowUs - repairedUs < (isFiring ? longestLagUs : lagUs))
+    return say(moment, 'now.lags');
   if (activeSeries(state) > limits.series)
     return say(moment, 'many-series', { limit: limits.series, product: productOf(labels) });
   if (loss > 0) return say(moment, 'now.loss', { percent: percentOf(loss) });

@@ -19,13 +19,13 @@ export const measures = unitsOf<typeof readouts>()({
   activeSeries: 'count',
   /** Possible label combinations for one service's counter. */
   labelProduct: 'count',
-  /** Median request latency over the last second, estimated from buckets. Null if none succeeded. */
+  /** Median request latency over the last second, or over all of an imported trace, estimated from buckets. Null if none succeeded. */
   latencyP50: 'ms',
-  /** 95th percentile request latency over the last second, estimated from buckets. Null if none succeeded. */
+  /** 95th percentile request latency over the last second, or over all of an imported trace, estimated from buckets. Null if none succeeded. */
   latencyP95: 'ms',
-  /** 99th percentile request latency over the last second, estimated from buckets. Null if none succeeded. */
+  /** 99th percentile request latency over the last second, or over all of an imported trace, estimated from buckets. Null if none succeeded. */
   latencyP99: 'ms',
-  /** Fraction of requests that failed over the last second. */
+  /** Fraction of requests that failed over the last second, or over all of an imported trace. */
   errorShare: 'share',
   /** Requests so far. */
   requests: 'count',

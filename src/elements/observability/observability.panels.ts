@@ -82,7 +82,7 @@ function histogram(moment: ObservingMoment, followed: Column | null): Card | nul
   return {
     kind: 'columns',
     title: text('observability.card.latency'),
-    note: text('observability.card.window'),
+    note: state.recording.length > 0 ? '' : text('observability.card.window'),
     role: 'metric',
     columns: counts
       .slice(first, last)

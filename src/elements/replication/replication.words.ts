@@ -18,7 +18,7 @@ import { keyName } from '../../story/text/node-names.ts';
 import { isRead, latestRequest, recordWords, valueWords } from './values.ts';
 import { isEarlier, wasAskedEarlier } from '../../story/reader-actions.ts';
 import { harmFact } from '../../story/text/harm-fact.ts';
-import { isSevered } from '../../models/kernel/network-state.ts';
+import { isCut, isSevered } from '../../models/kernel/network-state.ts';
 import { leadWith, naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
 
@@ -326,7 +326,8 @@ function steadySentence(moment: ReplicationMoment, primary: Server): Sentence {
   const { state, text, name } = moment;
   const replicas = standbysOf(state, primary);
   const away = replicas.filter((replica) => isAway(state, replica));
-  if (away.length === replicas.length)
+  // A replica whose acknowledgements are cut off still gets the writes.
+  if (replicas.every(({ id, up, frozen }) => !up || frozen || isCut(state.network, primary.id, id)))
     return { strong: text('replication.exposed'), rest: text('replication.exposed-rest') };
 
   const slow = replicas.filter((each) => !away.includes(each) && slownessOf(state, primary.id, each.id) > 1);

@@ -87,7 +87,10 @@ function progress(moment: CommitMoment, isCut: boolean, say: Say): Sentence {
   // A deposed leader may not know yet that its successor has decided.
   const voting = [...leader.voting.keys()].find((each) => state.transactions.get(each)?.outcome === null);
   const [writing] = leader.untold.keys();
-  const open = voting ?? writing ?? (isFinal ? telling[0] : undefined);
+  const locked = [...state.participants.values()].flatMap(({ locks }) => [...locks.values()]);
+  const open = [voting, writing, telling?.[0]].find(
+    (each) => each && (!resultOf(state, each) || locked.some(({ transaction }) => transaction === each)),
+  );
   // With steady traffic, a single transaction passes too quickly to be told.
   const isBusy = state.config.transactionRate > 0;
   if (open && !isBusy) return say('running', 'phases', { transaction: open });

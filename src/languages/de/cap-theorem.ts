@@ -87,7 +87,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.one-rest': 'Konsistent und verfügbar, bis er selbst ausfällt.',
   'cap-theorem.one-clients': 'Aber nicht jeder Client bekam die richtige Antwort.',
   'cap-theorem.whole.cp': 'Keine Partition, also muss nichts aufgegeben werden.',
-  'cap-theorem.whole-now.cp': 'Jedes Replikat erreicht ein Quorum.',
+  'cap-theorem.whole-now.cp': 'Jetzt gibt es keine Partition.',
   'cap-theorem.whole-rest.cp':
     'Lesen wartet auf {read} von {copies} Replikaten und Schreiben auf {write}: Das kostet Umläufe.',
   'cap-theorem.whole.ap': 'Das nächste Replikat antwortet sofort.',

@@ -89,9 +89,10 @@ export const strings: ObservabilityWords = {
   'chart.readout.traceDuration': 'Trace-Dauer',
   'observability.now.partly-slow': '{node} braucht für {share}\u00a0% der Anfragen {factor}-mal so lange.',
   'observability.now.held-up': 'Neue Telemetrie kommt nicht durch, also fehlen den Signalen die letzten Anfragen.',
-  'observability.now.blocked': 'Aufrufe an {names} können nicht gelingen, also scheitern Anfragen.',
+  'observability.now.blocked':
+    'Aufrufe an {names} können nicht gelingen, also scheitert jede Anfrage, die einen braucht.',
   'observability.now.blocked-rest': 'Der Aufrufer schreibt den Grund ins Log.',
-  'observability.now.unheard': 'Den Signalen fehlt die neueste Telemetrie von {names}.',
+  'observability.now.unheard': 'Neue Telemetrie von {names} kann den Collector nicht erreichen.',
   'observability.now.fails': 'Die Metriken können die Fehler zählen, aber nur ein Trace zeigt ihren Weg.',
   'observability.now.leads':
     'Ein neuer Trace zeigt, dass ein Fehler bei {name} begann und die ganze Anfrage scheitern ließ.',

@@ -138,7 +138,7 @@ export const strings: ServiceMeshWords = {
   'service-mesh.fails-retried-rest': 'Retries gehen nach kurzer zufälliger Wartezeit an einen anderen Host.',
   'service-mesh.fails-alone-rest': 'Es gibt keinen anderen Host, also gehen Retries an denselben.',
   'service-mesh.fails-passed-rest': 'Wiederholungen sind aus, also bekommt der Aufrufer den Fehler.',
-  'service-mesh.storm': 'Retries vervielfachen die Last.',
+  'service-mesh.storm': 'Retries können die Last vervielfachen.',
   'service-mesh.storm-rest':
     'Jeder Retry ist mehr Arbeit für Dienste, die schon scheitern. Ein Retry-Budget würde sie begrenzen.',
   'service-mesh.denied-rest':

@@ -91,7 +91,7 @@ export const liveWords = {
   'cap-theorem.one-rest': 'It is consistent and available until it fails.',
   'cap-theorem.one-clients': 'But not every client got the right answer.',
   'cap-theorem.whole.cp': 'No partition, so nothing has to be given up.',
-  'cap-theorem.whole-now.cp': 'Every replica reaches a quorum.',
+  'cap-theorem.whole-now.cp': 'There is no partition now.',
   'cap-theorem.whole-rest.cp':
     'A read waits for {read} of {copies} replicas and a write for {write}: that costs round trips.',
   'cap-theorem.whole.ap': 'The nearest replica answers at once.',

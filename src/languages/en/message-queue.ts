@@ -105,7 +105,7 @@ export const liveWords = {
   'message-queue.now.delayed-rest': 'A record counts as lag until its offset is committed.',
   'message-queue.lost-now': 'At least one record is lost.',
   'message-queue.misses-now': 'A group has missed at least one record.',
-  'message-queue.gives-up-now': 'A producer has given up at least one record.',
+  'message-queue.gives-up-now': 'A producer has stopped retrying at least one record.',
   'message-queue.loses.send-and-forget':
     'It was sent once, without waiting for an acknowledgement, and is never retried.',
   'message-queue.loses.committed-before-processing':

@@ -133,7 +133,7 @@ export const liveWords = {
   'service-mesh.fails-retried-rest': 'Retries go to another host, after a short random wait.',
   'service-mesh.fails-alone-rest': 'There is no other host to try, so retries go to the same one.',
   'service-mesh.fails-passed-rest': 'Retries are off, so the caller gets the error.',
-  'service-mesh.storm': 'Retries multiply the load.',
+  'service-mesh.storm': 'Retries can multiply the load.',
   'service-mesh.storm-rest':
     'Each retry is more work for services that are already failing. A retry budget would limit them.',
   'service-mesh.denied-rest':

@@ -84,7 +84,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.one-rest': 'Consistente y disponible, hasta que falle él mismo.',
   'cap-theorem.one-clients': 'Pero no todos los clientes recibieron la respuesta correcta.',
   'cap-theorem.whole.cp': 'Sin partición no hay que renunciar a nada.',
-  'cap-theorem.whole-now.cp': 'Cada réplica alcanza un cuórum.',
+  'cap-theorem.whole-now.cp': 'Ahora no hay partición.',
   'cap-theorem.whole-rest.cp':
     'Una lectura espera a {read} de {copies} réplicas y una escritura a {write}: eso cuesta viajes de ida y vuelta.',
   'cap-theorem.whole.ap': 'La réplica más cercana responde al momento.',

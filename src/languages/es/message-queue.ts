@@ -153,7 +153,7 @@ export const strings: MessageQueueWords = {
   'message-queue.unheard': '{name} sigue siendo líder de {lane}, pero el controlador no lo alcanza.',
   'message-queue.unled-rest': 'Tras {seconds}\u00a0s de silencio, el controlador busca otro líder.',
   'message-queue.unowned': 'Ningún consumidor ha relevado aún a {name} en {owned}.',
-  'message-queue.unowned-rest': 'Tras {seconds}\u00a0s sin latidos, su grupo se reparte de nuevo.',
+  'message-queue.unowned-rest': 'Tras {seconds}\u00a0s sin latidos, su grupo reasigna las particiones.',
   'message-queue.no-producer': 'Ningún productor puede escribir, así que los consumidores no reciben nada nuevo.',
   'message-queue.unhosted': 'La cola está en {name}, así que ahora no acepta ni entrega nada.',
   'message-queue.too-few': '{lane} no acepta escrituras.',

@@ -89,9 +89,10 @@ export const strings: ObservabilityWords = {
   'chart.readout.traceDuration': 'duración de la traza',
   'observability.now.partly-slow': '{node} tarda {factor} veces más en el {share}\u00a0% de sus peticiones.',
   'observability.now.held-up': 'No pasa telemetría nueva, así que a las señales les faltan las últimas peticiones.',
-  'observability.now.blocked': 'Las llamadas a {names} no pueden completarse, así que las peticiones fallan.',
+  'observability.now.blocked':
+    'Las llamadas a {names} no pueden completarse, así que falla toda petición que necesite una.',
   'observability.now.blocked-rest': 'Quien llama anota el motivo en su log.',
-  'observability.now.unheard': 'A las señales les falta la telemetría más reciente de {names}.',
+  'observability.now.unheard': 'La telemetría nueva de {names} no puede llegar al colector.',
   'observability.now.fails': 'Las métricas pueden contar los errores, pero solo una traza muestra su camino.',
   'observability.now.leads': 'Una traza reciente muestra que un error empezó en {name} e hizo fallar toda la petición.',
   'observability.now.slow':

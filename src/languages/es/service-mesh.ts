@@ -137,7 +137,7 @@ export const strings: ServiceMeshWords = {
   'service-mesh.fails-retried-rest': 'Los reintentos van a otro host tras una breve espera aleatoria.',
   'service-mesh.fails-alone-rest': 'No hay otro host, así que los reintentos van al mismo.',
   'service-mesh.fails-passed-rest': 'No hay reintentos, así que quien llama recibe el error.',
-  'service-mesh.storm': 'Los reintentos multiplican la carga.',
+  'service-mesh.storm': 'Los reintentos pueden multiplicar la carga.',
   'service-mesh.storm-rest':
     'Cada reintento es más trabajo para servicios que ya fallan. Un presupuesto de reintentos los limitaría.',
   'service-mesh.denied-rest':

@@ -83,7 +83,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.one-rest': '在它自己失效之前，既一致又可用。',
   'cap-theorem.one-clients': '但不是每个客户端都得到了正确的答复。',
   'cap-theorem.whole.cp': '没有分区，所以不必放弃什么。',
-  'cap-theorem.whole-now.cp': '每个副本都能达到法定数量。',
+  'cap-theorem.whole-now.cp': '现在没有分区。',
   'cap-theorem.whole-rest.cp': '读取要等 {copies} 个副本中的 {read} 个，写入要等 {write} 个：这需要往返时间。',
   'cap-theorem.whole.ap': '最近的副本立即应答。',
   'cap-theorem.whole-rest.ap': '其他副本稍后才得知写入，在那之前可能以过期值应答。',

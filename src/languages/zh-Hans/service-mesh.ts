@@ -131,7 +131,7 @@ export const strings: ServiceMeshWords = {
   'service-mesh.fails-retried-rest': '重试在短暂的随机等待后发往另一台主机。',
   'service-mesh.fails-alone-rest': '没有别的主机可试，所以重试发往同一台。',
   'service-mesh.fails-passed-rest': '重试已关闭，所以调用方会收到错误。',
-  'service-mesh.storm': '重试使负载倍增。',
+  'service-mesh.storm': '重试可能使负载倍增。',
   'service-mesh.storm-rest': '每次重试都给已经在失败的服务增加工作。重试预算可以限制它们。',
   'service-mesh.denied-rest': '进行中的请求只有 {budget} 可以是重试（至少三个）：更多的错误直接向上传递。',
   'service-mesh.stale': '还有代理没有收到配置 {version}。',

@@ -78,9 +78,10 @@ function recordedDurations(recording: readonly Span[], skipped: number, counts: 
 
 type Measured = Pick<ObservabilityState, 'stores' | 'recording'>;
 
-function measuredMetrics({ stores, recording }: Measured): RecentMetrics {
+/** @param isWhole - Counts from the start of the run, instead of the last second. */
+function measuredMetrics({ stores, recording }: Measured, isWhole = false): RecentMetrics {
   const last = stores.history.at(-1);
-  const first = stores.history.length > 1 ? stores.history[0]! : null;
+  const first = !isWhole && stores.history.length > 1 ? stores.history[0]! : null;
   if (last === undefined) return { counts: [], count: 0, errorShare: null, p50: null, p95: null, p99: null };
   const start = first && first.errors <= last.errors && !wasReset(first.histogram, last.histogram) ? first : null;
   const counts = increaseOf(start?.histogram ?? null, last.histogram);
@@ -104,8 +105,11 @@ function measuredMetrics({ stores, recording }: Measured): RecentMetrics {
   };
 }
 
-/** The metrics as they are shown. If every request failed, a latency would only say how soon they did. */
+/**
+ * The metrics as they are shown. Those of an imported trace cover all of it, because nothing follows it. If every request
+ * failed, a latency would only say how soon they did.
+ */
 export function recentMetrics(state: Measured): RecentMetrics {
-  const metrics = measuredMetrics(state);
+  const metrics = measuredMetrics(state, state.recording.length > 0);
   return metrics.errorShare === 1 ? { ...metrics, p50: null, p95: null, p99: null } : metrics;
 }

@@ -37,8 +37,15 @@ export const isFigure = ({ settings }: Pick<Tag, 'settings'>): boolean => settin
 const isAuthorPaced = (tag: Tag): boolean => isFigure(tag) && (scenarioOf(tag)?.endMs ?? Infinity) === Infinity;
 
 /** The story's captions, with the author's in between. */
-export const captionsOf = (markup: FigureMarkup): readonly Caption[] =>
-  storyCaptions(isAuthorPaced(markup) ? undefined : scenarioOf(markup), markup.children);
+export function captionsOf(markup: FigureMarkup): readonly Caption[] {
+  if (!isAuthorPaced(markup)) return storyCaptions(scenarioOf(markup), markup.children);
+
+  // The end of a script depends on the branches that a reader picks, and nothing follows it.
+  const lastMs = markup.concept.scripted ? Infinity : storySpan(markup)!.endMs;
+  return storyCaptions(undefined, markup.children).map((note) =>
+    note.untilMs < Infinity || note.when !== undefined || note.fromMs > lastMs ? note : { ...note, lastMs },
+  );
+}
 
 /** The diagram with its children at the times of a run, or without `timing`, as written. */
 export const placed = ({ concept, settings, children }: FigureMarkup, timing?: Timing): FigureMarkup => ({

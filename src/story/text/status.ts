@@ -6,7 +6,7 @@ import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { Moment, Sentence } from '../concept.ts';
 import type { SharedId } from '../../languages/words.ts';
 import { changedUsOf, isChange } from '../moment.ts';
-import { isRepair } from '../own-write.ts';
+import { endsFault, isRepair } from '../own-write.ts';
 import { latestChange } from '../reader-actions.ts';
 import { namesOf } from './faults-in-force.ts';
 import type { FaultInForce } from './faults-in-force.ts';
@@ -183,8 +183,7 @@ function wordings(causes: readonly string[], takeover: Succession | undefined, e
  */
 export function repairWords(moment: Told, grouped = (ids: string[]) => ids): string | undefined {
   const latest = moment.readerActions?.at(-1);
-  if (!latest?.isFault || !(isRepair(latest) || (latest.action === 'slow' && latest.args?.['factor'] === 1)))
-    return undefined;
+  if (!latest?.isFault || !endsFault(latest)) return undefined;
   if (latest.action === 'heal') return latest.target === undefined ? moment.text('fault.say.heal') : undefined;
 
   // One `recover` undoes crashes, pauses and slowdowns alike.

@@ -50,6 +50,6 @@ describe('a reader of a system', () => {
   it('reads one lasting sentence about errors that are rare', async () => {
     const lines = await linesOf('errors="2%"');
     assert.deepEqual(flickersIn(lines), []);
-    assert.equal(lines.at(-1)!.text, 'Requests have failed recently. api answers calls with errors.');
+    assert.equal(lines.at(-1)!.text, 'Requests have failed recently. api has answered calls with errors.');
   });
 });

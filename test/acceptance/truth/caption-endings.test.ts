@@ -59,6 +59,12 @@ describe('a caption', () => {
     assert.deepEqual([captionAt(session, endOf(session) + 1), captionAt(session, 20_000)], ['Ours.', undefined]);
   });
 
+  it('ends with a story that its author has paced', async () => {
+    const children = '<ds-at time="1s" do="crash n1"></ds-at><ds-note time="2s">Ours.</ds-note>';
+    const session = await opened('overview', 'scenario="none" auto-pace until="4s"', children);
+    assert.deepEqual([captionAt(session, 4000), captionAt(session, 4001)], ['Ours.', undefined]);
+  });
+
   it('ends at the same time in a copy that has the story written out', async () => {
     const endMs = endOf(await opened('load-balancer'));
     const copy = await copyOf(await opened('load-balancer', 'until="12s"', '<ds-note>Ours.</ds-note>'), true);

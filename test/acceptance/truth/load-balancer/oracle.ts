@@ -332,6 +332,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   lags: ({ name, count }, seen) =>
     backend(seen, name).slow > 1 && inRotation(seen).includes(backend(seen, name)) && count === inRotation(seen).length,
   overloaded: (_, seen) =>
+    seen.state.config.loss === 0 &&
     pool(seen).some(
       (each) =>
         faultRank(seen, each) < 0 &&

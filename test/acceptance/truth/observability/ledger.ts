@@ -145,7 +145,9 @@ export function note(ledger: Ledger, step: Step<ObservabilityState>): void {
   const atUs = step.state.stores.history.at(-1)?.atUs;
   if (atUs !== undefined && atUs !== ledger.evaluations.at(-1)?.atUs)
     ledger.evaluations.push({ atUs, answered: ledger.exported.get(ledger.latestExportUs)! });
-  if (/^(recover|thaw|heal)$/.test(step.action?.action ?? '')) ledger.repairedUs = step.nowUs;
+  const { action = '', args } = step.action ?? {};
+  if (/^(recover|thaw|heal)$/.test(action) || (action === 'slow' && Number(args?.['factor']) === 1))
+    ledger.repairedUs = step.nowUs;
   for (const { type, data } of step.events) {
     if (type === 'obs.alert') ledger.alerts[data['firing'] === true ? 'add' : 'delete'](String(data['name']));
     if (type === 'obs.alert' && data['name'] === 'HighLatency') ledger.counts.add('latencyAlerts');

@@ -184,9 +184,9 @@ describe('a replayed trace', () => {
     assert.deepEqual([readouts['errorShare'], readouts['requests'], readouts['errors']], [1, 1, 1]);
   });
 
-  it('reports the actual duration as its latency, not a bucket bound', async () => {
-    for (const ms of [290, 15_000]) {
-      const { readouts } = await replay([span(1, 0, 'desk', 0, ms), span(2, 1, 'db', 1, 2)], ms + 600);
+  it('reports the actual duration as its latency, not a bucket bound, also long after it has ended', async () => {
+    for (const ms of [90, 290, 15_000]) {
+      const { readouts } = await replay([span(1, 0, 'desk', 0, ms), span(2, 1, 'db', 1, 2)], ms + 3000);
       assert.deepEqual([readouts['latencyP50'], readouts['latencyP99']], [ms, ms]);
     }
   });

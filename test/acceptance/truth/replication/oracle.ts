@@ -257,7 +257,8 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.round-trip': (_, seen) => leads(seen) && needed(seen, followers(seen).length) > 0,
     'replication.copies-later': alone,
     'replication.exposed': alone,
-    'replication.exposed-rest': (_, seen) => answering(seen) === 0,
+    'replication.exposed-rest': (_, seen) =>
+      followers(seen).every((each) => !runs(each) || isCut(seen.state.network, chief(seen).id, each.id)),
     'replication.rule.none': part,
     'replication.rule.one': part,
     'replication.rule.any': ({ members }, seen) => followers(seen).length === members,

@@ -377,7 +377,7 @@ describe('a sentence', () => {
 
   it('does not round a rare failure away', () => {
     const { says, moment } = look(3, short, { users: 'rate=5000', api: 'workers=100 time=20ms errors=0.05%' });
-    assert.match(says, /^Requests have failed recently\. api answers calls with errors/);
+    assert.match(says, /^Requests have failed recently\. api has answered calls with errors/);
     assert.match(concept.facts(moment)[0]!.value, /^99\.9\d%/);
   });
 
@@ -388,7 +388,7 @@ describe('a sentence', () => {
       api: 'workers=4 time=20ms queue=12 shed=codel shed-target=8ms',
       'admins > api': 'priority=high',
     };
-    assert.match(look(6, 'users > api; admins > api', parts).says, /api sheds requests/);
+    assert.match(look(6, 'users > api; admins > api', parts).says, /api has shed requests/);
   });
 });
 

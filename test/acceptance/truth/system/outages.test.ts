@@ -166,7 +166,7 @@ describe('the status sentence of a system', () => {
     'the origin of errors': [
       5,
       { flow: deep, parts: { users: 'rate=50', postgres: 'time=10ms errors=30%' } },
-      /postgres answers calls with errors/,
+      /postgres has answered calls with errors/,
     ],
     'an in-flight limit': [5, { parts: { 'api > postgres': 'in-flight=1' } }, /api to postgres.*in-flight limit of 1/],
     'the callee behind a full queue': [
@@ -209,7 +209,7 @@ describe('the status sentence of a system', () => {
         flow: short,
         parts: { users: 'rate=5', api: 'workers=99 slow-share=3% slow-time=1s', 'users > api': 'fan-out=20' },
       },
-      /3% of the calls to api are slow\. users makes 20 of them at once/,
+      /3% of the calls to api are slow\. users makes 20 such calls at once/,
     ],
     'a slowdown that fails no request': [
       3,

@@ -270,7 +270,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.away-rest': cannotBegin,
     'two-phase-commit.leaderless': (_, seen) => isAnyCoordinatorUp(seen) && !isLed(seen),
     'two-phase-commit.leaderless-rest': cannotBegin,
-    'two-phase-commit.running': ({ transaction }, seen) => seen.ledger.transactions.has(String(transaction)),
+    'two-phase-commit.running': ({ transaction }, seen) => outcomes(seen, String(transaction)).includes(null),
     'two-phase-commit.steady': (_, seen) => !differ(seen),
     'two-phase-commit.phases': (_, seen) => isLed(seen),
     'two-phase-commit.telling-commit': wasDecided('commit'),
