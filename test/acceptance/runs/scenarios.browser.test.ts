@@ -53,7 +53,7 @@ const breaches: readonly {
   { tag: 'ds-replication', verdict: 'no-loss', scenario: 'default', timeMs: 850 },
   { tag: 'ds-replication', verdict: 'no-lost-write', scenario: 'default', timeMs: 850 },
   { tag: 'ds-replication', verdict: 'one-primary', scenario: 'default', timeMs: 1600, witness: true },
-  { tag: 'ds-message-queue', verdict: 'no-duplicates', scenario: 'default', timeMs: 16000 },
+  { tag: 'ds-message-queue', verdict: 'no-duplicates', scenario: 'at-least-once-duplicate', timeMs: 16000 },
   { tag: 'ds-message-queue', verdict: 'no-loss', scenario: 'at-most-once-loss', timeMs: 6500 },
   { tag: 'ds-message-queue', verdict: 'no-lost-write', scenario: 'at-most-once-loss', timeMs: 6500 },
   { tag: 'ds-message-queue', verdict: 'available', scenario: 'unclean-election', timeMs: 17500, witness: true },

@@ -12,7 +12,7 @@ export const summaries = {
   'at-most-once-loss':
     'A consumer crashes after it has committed records that it has not processed, so its group misses them. Then a leader crashes, and more records are lost because the producers do not retry.',
   'at-least-once-duplicate':
-    'Offsets are committed every five seconds, and a consumer crashes between two commits. The next owner of its partition processes four records again.',
+    'Offsets are committed every five seconds, and a consumer crashes between two commits. The next owner of its partition processes three records again.',
   'exactly-once':
     'A consumer crashes in the middle of a transaction, which is then aborted. Its input is processed again, but each result counts only once.',
   'broker-failure':
