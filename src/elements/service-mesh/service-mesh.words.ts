@@ -153,7 +153,8 @@ function failing(moment: MeshMoment, say: Say): Effect | null {
   const rest = text(`service-mesh.${how}-rest`, { name: name(host.id), errors: policy.outlierErrors });
   return naming('fail', idsOf(erring), {
     strong: text('service-mesh.now.failing', namesOf(moment, idsOf(erring))),
-    rest: [rest, failures(moment)].filter(Boolean).join(' '),
+    // An ejection follows too soon for another sentence to be read before it.
+    rest: [rest, how !== 'fails' && failures(moment)].filter(Boolean).join(' '),
   });
 }
 
