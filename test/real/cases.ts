@@ -37,10 +37,10 @@ const heldCommands = within(cache, {
   hitsAfter: 0.3,
   hitsEnd: 0.601,
   queue: 4,
-  p99: 1384,
 });
 const primaryRestart = within(replication, { primaryBack: 500 });
 
+// A run in which no request succeeds at the end has no latency to compare.
 export const cases: Readonly<Record<string, Case>> = {
   'haproxy-freeze': within(balancer, { failed: 5.19, goodput: 1.1, detectMidway: 492, readmit: 1412 }),
   'haproxy-freeze-leastconn': within(balancer, { failed: 5, goodput: 1.01, detectMidway: 493, readmitMidway: 478 }),
@@ -70,7 +70,7 @@ export const cases: Readonly<Record<string, Case>> = {
     { failed: 5, goodput: 2.05, p50: 58.5, p99: 622 },
     { recording: 'haproxy-slow-leastconn' },
   ),
-  storm: within(storm, { before: 2.57, during: 1, after: 1, end: 1, offered: 3.65, failed: 62.1, queue: 4, p50: 511 }),
+  storm: within(storm, { before: 2.57, during: 1, after: 1, end: 1, offered: 3.65, failed: 62.1, queue: 4 }),
   'storm-backoff': within(storm, {
     before: 2.41,
     during: 1,
@@ -79,7 +79,6 @@ export const cases: Readonly<Record<string, Case>> = {
     offered: 3.61,
     failed: 61,
     queue: 4,
-    p50: 544,
   }),
   'storm-breaker': within(storm, {
     before: 2.45,
@@ -129,7 +128,6 @@ export const cases: Readonly<Record<string, Case>> = {
     hitsAfter: 0.167,
     hitsEnd: 0.335,
     queue: 5.16,
-    p99: 760,
   }),
   'cache-kill-client-defaults': heldCommands,
   'cache-kill-client-retries': { ...heldCommands, recording: 'cache-kill-client-defaults' },

@@ -64,12 +64,16 @@ function lastChangeUs({ commands, last, nowUs }: SystemMoment): number {
 /** Describes the current state and its cause. */
 export function sentence(moment: SystemMoment): Sentence {
   const { state, nowUs, name, text } = moment;
-  const found = diagnose(state, nowUs, lastChangeUs(moment));
+  const changedUs = lastChangeUs(moment);
+  const found = diagnose(state, nowUs, changedUs);
   const doubtful = found[0]!.key === 'limit' ? undefined : doubtfulPart(moment);
   const kept = doubtful === undefined ? found : found.filter(({ key }) => faultKeys.test(key));
   const sentences = kept.flatMap((finding) => wordsOf(moment, finding));
   if (doubtful !== undefined)
     sentences.push(text('system.effect-unknown', { name: name(state.config.nodes[doubtful]!.id) }));
+  // A flush that does no harm would otherwise go unmentioned.
+  const flush = found[0]!.key === 'steady' && moment.last?.('system.flush');
+  if (flush && flush.timeUs >= changedUs) sentences.push(text('system.flushed', { name: name(flush.node!) }));
   const [strong = '', ...rest] = [causeWords(moment, found) ?? [], ...sentences].flat();
   return { strong, rest: rest.join(' ') };
 }

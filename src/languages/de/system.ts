@@ -177,6 +177,7 @@ export const strings: SystemWords = {
   'system.quiet': 'Gerade läuft keine Anfrage.',
   'system.idle': 'Clients senden keine Anfragen.',
   'system.steady': 'Jede Anfrage wird beantwortet.',
+  'system.flushed': '{name} wurde geleert, also wird jeder Schlüssel verfehlt, bis er wieder im Cache liegt.',
   'system.steady-stragglers': '{percent}\u00a0% der Aufrufe an {name} sind langsam.',
   'system.steady-fan-out': '{from} sendet {count} davon zugleich und wartet auf den langsamsten.',
   'system.over-primary': 'Nur der Primary nimmt Schreibzugriffe an; dort warten Anfragen.',

@@ -166,6 +166,7 @@ export const liveWords = {
   'system.quiet': 'No request is in progress.',
   'system.idle': 'Clients are not sending requests.',
   'system.steady': 'Every request is answered.',
+  'system.flushed': '{name} was flushed, so each key misses until it is cached again.',
   'system.steady-stragglers': '{percent}% of the calls to {name} are slow.',
   'system.steady-fan-out': '{from} makes {count} such calls at once, and waits for the slowest.',
   'system.over-primary': 'Only the primary takes writes, and requests wait there.',

@@ -177,6 +177,7 @@ export const strings: SystemWords = {
   'system.quiet': 'No hay ninguna solicitud en curso.',
   'system.idle': 'Los clientes no envían solicitudes.',
   'system.steady': 'Todas las solicitudes reciben respuesta.',
+  'system.flushed': '{name} se ha vaciado, así que cada clave falla hasta que vuelve a la caché.',
   'system.steady-stragglers': 'El {percent}\u00a0% de las llamadas a {name} son lentas.',
   'system.steady-fan-out': '{from} hace {count} a la vez y espera a la más lenta.',
   'system.over-primary': 'Solo el primario acepta escrituras, y allí esperan solicitudes.',

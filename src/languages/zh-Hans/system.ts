@@ -177,6 +177,7 @@ export const strings: SystemWords = {
   'system.quiet': '当前没有进行中的请求。',
   'system.idle': '客户端没有发送请求。',
   'system.steady': '每个请求都得到响应。',
+  'system.flushed': '{name} 已被清空，所以每个键在重新缓存之前都会未命中。',
   'system.steady-stragglers': '对 {name} 的调用中有 {percent}% 很慢。',
   'system.steady-fan-out': '{from} 同时发出 {count} 个这样的调用，并等待最慢的一个。',
   'system.over-primary': '只有主节点接受写入，请求在那里等待。',

@@ -74,15 +74,11 @@ const article = /(?:^|[.:] )A (?=[a-z])/gi;
 const lostMessage = /A message is d/g;
 /** Where a listed word is no name. */
 const prose: { readonly [slug: string]: readonly RegExp[] } = {
-  abd: [lostMessage],
   'causal-broadcast': [lostMessage],
-  'chain-replication': [lostMessage],
   'chandy-lamport': [lostMessage],
-  checkout: [lostMessage],
   'load-balancer': [/^Probe the/g, /it probes/g],
   'message-queue': [/^Results(?= and)/g, /its results(?= and)/g],
   observability: [/^Log the/g, /logs it/g],
-  paxos: [lostMessage],
   'raft-cluster': [lostMessage, /logs \w+’/g],
   system: [/users(?=” of .+ is now)/g],
 };

@@ -47,7 +47,7 @@ const promises: Record<string, [seconds: number, results: Record<string, RegExp>
   'load-balancer': [25, { 'Crash a backend': /out of rotation/ }],
   'message-queue': [1, { 'Crash a consumer': /rebalanc/ }],
   'two-phase-commit': [3, { 'Crash coordinator': /lock/ }],
-  system: [1, { 'Flush cache': /redis answers [1-6]?\d%/ }],
+  system: [1, { 'Flush cache': /redis was flushed/ }],
 };
 
 describe('the end of a chapter', () => {

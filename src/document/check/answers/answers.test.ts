@@ -128,7 +128,7 @@ describe('the summary of check', () => {
   for (const [title, source, name] of [
     ['a challenge with too many attempts', store + challenge],
     ['a story without an end', '<ds-raft-cluster scenario="none" expect="one-leader">A.</ds-raft-cluster>'],
-    ['a story that is not a local file', '<ds-raft-cluster src="/run.json">A.</ds-raft-cluster>'],
+    ['a story that is not a local file', '<ds-raft-cluster src="https://example.org/run.json">A.</ds-raft-cluster>'],
     ['a computed attribute', '<ds-raft-cluster nodes={count}>A.</ds-raft-cluster>', 'post.mdx'],
   ] as const)
     it(`does not vouch for ${title}`, async () => {

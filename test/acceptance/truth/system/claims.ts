@@ -350,6 +350,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
     const ended = e.requests().filter((request) => isSince(request.ended, fromUs));
     return ended.length > 0 && ended.every(({ isAnswered }) => isAnswered);
   }),
+  flushed: ({ name }, e) => e.last('system.flush', name) !== undefined,
   'steady-stragglers': hasStragglers,
   'steady-fan-out': ({ from, name, count }, e) => Number(count) > 1 && e.link(from, name).fanOut === count,
 
