@@ -211,7 +211,7 @@ const outcomes: ReadonlyMap<string, (first: Read, second: Read, figures: readonl
     '13.',
     ({ produced, processed, groups }, _second, [figure]) => {
       const measured = [produced, processed, (groups as readonly { readonly lag: number }[])[0]?.lag];
-      assert.deepEqual(measured, [119, 110, 7]);
+      assert.deepEqual(measured, [119, 111, 7]);
       const written = [...(figure?.parentElement?.querySelectorAll('[for=behind]') ?? [])];
       assert.deepEqual(
         written.map(({ textContent }) => textContent),

@@ -47,7 +47,7 @@ export const queueScenarios = scenariosByName({
   },
   // A fourth consumer joins and leaves. Each two-round rebalance moves as few partitions as possible.
   rebalance: {
-    settings: { groups: 'A:2', partitions: 6, assignor: 'cooperative-sticky', sessionTimeout: 3000 },
+    settings: { groups: 'A:2', partitions: 6, assignor: 'cooperative-sticky', sessionTimeout: 3000, processTime: 120 },
     actions: [
       { timeMs: 5000, action: 'add-member', args: { group: 'A' } },
       { timeMs: 13_000, action: 'remove-member', target: 'g1-1' },
