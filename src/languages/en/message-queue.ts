@@ -520,7 +520,7 @@ export const panelWords = {
   'message-queue.note.dead-lettered':
     'After {count} failed {count|delivery|deliveries}, it is moved to the dead letter queue. The other messages continue.',
   'message-queue.note.reading': 'In a group, each partition of the log is read by one consumer.',
-  'message-queue.note.consumer-down': '{consumer} has crashed. The log keeps its records, read or not.',
+  'message-queue.note.consumer-down': '{consumer} has crashed. The log keeps all its records.',
   'message-queue.note.taken-over': 'Another consumer takes over, and resumes from the group’s committed offset.',
   'message-queue.note.no-reader': 'No other consumer in the group can take over, so its lag grows.',
   'message-queue.note.worker-down': '{consumer} has crashed, so it cannot finish any message.',
