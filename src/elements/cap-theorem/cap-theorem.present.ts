@@ -96,13 +96,20 @@ export function settledSentence(moment: CapMoment, usual: Sentence): Sentence {
       strong: text('cap-theorem.won', { entry, lost: valueName(name, lost) }),
       rest: text(`cap-theorem.lost-rest.${isTie(state, copy, by) ? 'tie' : by}`),
     };
-  if (replaced) return replaced;
+  return replaced ?? agreedSentence(moment, copy, usual);
+}
 
+function agreedSentence(
+  moment: CapMoment,
+  copy: NonNullable<ReturnType<typeof agreedCopy>>,
+  usual: Sentence,
+): Sentence {
+  const { state, text, readerActions } = moment;
   const hasSeveral = copy.versions.flatMap(({ writes }) => writes).length > 1;
   // While writes flow, the replicas agree on another value all the time.
-  if (state.config.writeRate > 0 || (!isRepair(readerActions.at(-1)!) && !hasSeveral)) return usual;
+  if (state.config.writeRate > 0 || (!isRepair(readerActions!.at(-1)!) && !hasSeveral)) return usual;
   return {
-    strong: text('cap-theorem.agree', { entry }),
+    strong: text('cap-theorem.agree', { entry: copyWords(moment, copy.key, copy) }),
     rest: hasSeveral ? text('cap-theorem.all-kept') : usual.strong,
   };
 }
