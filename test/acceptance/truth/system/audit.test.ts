@@ -191,7 +191,7 @@ const rare: readonly (Setup & { readonly hide?: string; readonly picture?: strin
     parts: { users: 'rate=10' },
     actions: [at(0, 'crash', 'fines')],
   },
-  { flow: 'users > api > redis, db', parts: { users: 'rate=20', redis: 'keys=50' } },
+  { flow: 'users > api > redis, db', parts: { users: 'rate=20', redis: 'keys=50' }, actions: [at(2, 'flush')] },
   {
     flow: 'users > api > redis, db',
     parts: { users: 'rate=20' },

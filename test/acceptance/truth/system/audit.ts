@@ -79,6 +79,9 @@ export class Audit {
       selected: null,
       settings: this.#settings,
       commands: [{ action: 'set', timeUs: Math.max(0, this.#log.changedUs), by: 'scenario' as const }],
+      // The sentence learns of a flush only from its event.
+      last: (type: string) =>
+        this.#log.events.filter((event) => type === 'system.flush' && event.type === type).at(-1) ?? null,
     };
     const readouts = this.#subject.readouts(moment);
     this.#checkReadouts(readouts, evidence);

@@ -189,7 +189,7 @@ describe('the status sentence of a system', () => {
           'api > postgres': 'loss=1%',
         },
       },
-      /^Requests have failed.*postgres answers/,
+      /^Requests have failed.*postgres has answered/,
     ],
     'the failures that outnumber a few rejections': [
       5,
