@@ -98,7 +98,7 @@ const expected: {
     {
       'slow s2': /^(\w+) takes 10 times as long\. In a recent trace, \1 takes the most time/,
       'fail s2': /^\w+ fails 50% of its requests\. /,
-      'crash s2': /^(\w+) is down\. Calls to \1 cannot succeed, so requests fail/,
+      'crash s2': /^(\w+) is down\. Calls to \1 cannot succeed, so any request that needs one fails/,
       'crash collector': /^The collector is down\./,
     },
   ],
