@@ -94,7 +94,7 @@ export const retellings: Readonly<Record<string, Retelling>> = {
     cure: 'api.shed=codel',
     readout: 'goodput',
     broken: outcome(0, 0, /^api has rejected requests/),
-    cured: outcome(85, 115, /api sheds/),
+    cured: outcome(85, 115, /^api has shed requests/),
   },
   'Backoff and jitter, a hundred writers and one lock': {
     until: '6s',
@@ -129,7 +129,7 @@ export const retellings: Readonly<Record<string, Retelling>> = {
       <ds-at time="2s" do="set" target="balances" name="errors" value="100%"></ds-at>`,
     cure: 'cards.idempotent=true',
     readout: 'duplicates',
-    broken: outcome(200, Infinity, /balances answers.*cards has applied/),
+    broken: outcome(200, Infinity, /balances has answered calls with errors.*cards has applied/),
     cured: outcome(0, 0, /keys have prevented/),
   },
   'Facebook 2021, DNS servers withdraw themselves': {
