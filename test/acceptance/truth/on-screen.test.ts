@@ -99,3 +99,14 @@ for (const slug of [...modelSlugs, 'checkout'])
       }
     });
   });
+
+describe('a caption about traces', () => {
+  useIdleObservers();
+
+  it('does not give way to an earlier one while the spans of a deep trace arrive', async () => {
+    const services = 'frontend,checkout,inventory,payments,shipping,redis,postgres';
+    const lines = await watch('observability', `services="${services}" focus="traces"`, (each) => each.playStory());
+    const texts = lines.map(({ text }) => text);
+    assert.deepEqual(texts, [...new Set(texts)]);
+  });
+});

@@ -120,9 +120,9 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'observability.note.warning': ({ state }) => warningsIn(state).length > 0,
   'observability.note.warning-id': ({ state }) => Boolean(warningsIn(state).at(-1)?.traceId),
   'observability.note.warning-no-id': ({ state }) => warningsIn(state).at(-1)?.traceId === null,
-  'observability.note.callers-wait': ofSlowRequest(
-    (column, state) => culpritOf(state, column)?.service === lastId(state),
-  ),
+  // This does not ask for the root cause, which is unknown for a moment whenever the followed trace is still arriving.
+  'observability.note.callers-wait': ({ state, selected }) =>
+    state.services.size > 1 && (followedIn(state, selected)?.durationUs ?? 0) > slowTraceUs,
   'observability.note.failed-span': ({ state, selected }) =>
     culpritOf(state, followedIn(state, selected))?.error === true,
   'observability.note.head-decides': ({ state: { config } }, _, values) =>
