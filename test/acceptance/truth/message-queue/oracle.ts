@@ -107,6 +107,7 @@ function keepsUp(seen: Sight, group: unknown): true | string {
   const seconds = 2 + (config.commit === 'auto' ? config.autoCommitUs / 1e6 : 0);
   return lag(seen, group) <= Math.max(12, config.produceRate * seconds) || 'it is far behind';
 }
+const isBehind = (seen: Sight, group: unknown): boolean => lag(seen, group) > 0 && keepsUp(seen, group) !== true;
 
 const sentences: { readonly [key: string]: Says | typeof part } = {
   subtitle: ({ topic, partitions }, { state: { config } }) =>
@@ -162,9 +163,9 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'unread-rest': rule,
   joins: (_, { state }) => [...state.groups.values()].some(({ assignedIn }) => assignedIn <= 0),
   'joins-rest': rule,
-  'behind-most': ({ best, worst }, seen) => lag(seen, worst) > 0 && keepsUp(seen, best),
+  'behind-most': ({ best, worst }, seen) => isBehind(seen, worst) && keepsUp(seen, best),
   'behind-most-rest': (_, { state }) => state.groups.size > 1,
-  lags: ({ group }, seen) => lag(seen, group) > 0,
+  lags: ({ group }, seen) => isBehind(seen, group),
   'lags-rest': allUp,
   steady: (values, seen) =>
     allUp(values, seen, null) === true &&
@@ -315,7 +316,7 @@ const streamCaptions: { readonly [key: string]: Says } = {
   'taken-over': isTakenOver,
   'no-reader': (_, seen) => !of(seen, groupOf(seen, consumer)).some(({ up }) => up),
   offset: (_, seen) => !isDown(seen, consumer),
-  replays: (_, seen) => of(seen, 'B').length > 0 && leader(seen, partition(seen, 0))?.log.startOffset === 0,
+  replays: (_, seen) => of(seen, 'B').length > 0 && replicasOf(seen, 0).every(({ log }) => log.startOffset === 0),
   parallel: (_, seen) => of(seen, 'A').filter(({ up }) => up).length > 1,
   'work-first': commits('after', 'auto'),
   uncommitted: (_, seen) => isDown(seen, consumer) && lag(seen, groupOf(seen, consumer)) > 0,
