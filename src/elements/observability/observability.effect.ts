@@ -135,7 +135,9 @@ function trouble(moment: ObservingMoment): Sentence | false {
   const alert = last?.('obs.alert', ({ data }) => data['name'] === 'HighLatency');
   const isFiring = alert?.data['firing'] === true;
   const repairedUs = latestChange(moment, endsFault)?.timeUs ?? -Infinity;
-  if (state.finished.length > 0 && nowUs - repairedUs < (isFiring ? longestLagUs : lagUs))
+  // An alert that begins after the signals have recovered has another cause.
+  const isLeftOver = isFiring && alert.timeUs < repairedUs + lagUs;
+  if (state.finished.length > 0 && nowUs - repairedUs < (isLeftOver ? longestLagUs : lagUs))
     return say(moment, 'now.lags');
   if (activeSeries(state) > limits.series)
     return say(moment, 'many-series', { limit: limits.series, product: productOf(labels) });

@@ -100,13 +100,21 @@ for (const slug of [...modelSlugs, 'checkout'])
     });
   });
 
-describe('a caption about traces', () => {
+describe('the text under a deep tree of services', () => {
   useIdleObservers();
+  const attributes = 'services="frontend,checkout,inventory,payments,shipping,redis,postgres" focus="traces"';
 
-  it('does not give way to an earlier one while the spans of a deep trace arrive', async () => {
-    const services = 'frontend,checkout,inventory,payments,shipping,redis,postgres';
-    const lines = await watch('observability', `services="${services}" focus="traces"`, (each) => each.playStory());
-    const texts = lines.map(({ text }) => text);
+  it('does not return to an earlier caption while the spans of a trace arrive', async () => {
+    const texts = (await watch('observability', attributes, (viewing) => viewing.playStory())).map(({ text }) => text);
     assert.deepEqual(texts, [...new Set(texts)]);
+  });
+
+  it('does not blame a repaired fault for an alert that begins later', async () => {
+    const lines = await watch('observability', attributes, (viewing) => {
+      viewing.playStory();
+      viewing.pressMainAction();
+      viewing.play(15);
+    });
+    assert.equal(lines.filter(({ text }) => text.includes('to show the repair')).length, 1);
   });
 });
