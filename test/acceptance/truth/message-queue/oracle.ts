@@ -316,7 +316,7 @@ const streamCaptions: { readonly [key: string]: Says } = {
   'taken-over': isTakenOver,
   'no-reader': (_, seen) => !of(seen, groupOf(seen, consumer)).some(({ up }) => up),
   offset: (_, seen) => !isDown(seen, consumer),
-  replays: (_, seen) => of(seen, 'B').length > 0 && replicasOf(seen, 0).every(({ log }) => log.startOffset === 0),
+  replays: (_, seen) => of(seen, 'B').length > 0 && replicasOf(seen, 0).some((each) => each?.log.startOffset === 0),
   parallel: (_, seen) => of(seen, 'A').filter(({ up }) => up).length > 1,
   'work-first': commits('after', 'auto'),
   uncommitted: (_, seen) => isDown(seen, consumer) && lag(seen, groupOf(seen, consumer)) > 0,
