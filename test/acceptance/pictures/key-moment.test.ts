@@ -224,6 +224,23 @@ describe('`time="end"`', () => {
     assert.ok(!diagram.session.rest.isAwaited);
   });
 
+  it('is not waited for with an empty stage if the search for a key moment is slow', async () => {
+    const children = `<ds-node name="users" rate="300" calls="api"></ds-node><ds-node name="api"></ds-node>
+      <ds-at time="2s" do="crash" target="api"></ds-at>`;
+    const html = tag('system', 'scenario="none" until="10s"', children);
+    const { context, session } = await opened(html, true);
+    let now = 0;
+    context.ticker.now = () => now;
+    session.rest.update();
+    assert.ok(session.rest.isAwaited);
+
+    const whileSearching: boolean[] = [];
+    context.changes.listen(() => session.rest.search && whileSearching.push(session.rest.isAwaited));
+    now = 1000;
+    await session.rest.search;
+    assert.deepEqual(whileSearching, [false]);
+  });
+
   it('follows an edit that moves the ending', async () => {
     const longer = atEnd(tag('hash-ring', 'fault="crash s2 then recover"'));
     const diagram = await opened(atEnd(tag('hash-ring', 'fault="crash s2"')));

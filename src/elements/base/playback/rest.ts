@@ -10,6 +10,7 @@ import type { Story } from '../../../story/story.ts';
 import type { DiagramContext } from '../context.ts';
 import { isScene } from '../page/scene.ts';
 import type { Playhead } from './playhead.ts';
+import { showProgressAfterMs } from './seeking.ts';
 import type { RestState, SessionState } from './session.contract.ts';
 
 export class Rest<Config extends object, State> implements RestState {
@@ -20,6 +21,7 @@ export class Rest<Config extends object, State> implements RestState {
   readonly #playhead: Playhead;
   #isOn = false;
   #search: Promise<void> | undefined;
+  #slowSearch: Promise<void> | undefined;
   #ending: { readonly inputs: readonly unknown[]; readonly ms: number } | undefined;
 
   constructor(context: DiagramContext, session: SessionState<Config, State>, playhead: Playhead) {
@@ -41,12 +43,16 @@ export class Rest<Config extends object, State> implements RestState {
     return leader ? leader.rest.search : this.#search;
   }
 
+  get isSlow(): boolean {
+    const isSearching = this.#search !== undefined && this.#search === this.#slowSearch;
+    return isSearching || this.#playhead.seeking.progress !== null || this.#session.leader?.rest.isSlow === true;
+  }
+
   /** Whether the run is on its way to the key moment, so that a picture of it would show another one. */
   get isAwaited(): boolean {
     const { figure, leader, clock, incoming } = this.#session;
-    if (!this.isOn) return false;
-    const isSeeking = clock.underway && !this.#playhead.seeking.progress;
-    return isSeeking || (incoming ?? this.search ?? figure.settling ?? leader?.figure.settling) !== undefined;
+    if (!this.isOn || this.isSlow) return false;
+    return clock.underway || (incoming ?? this.search ?? figure.settling ?? leader?.figure.settling) !== undefined;
   }
 
   get diagram(): Resting {
@@ -99,15 +105,22 @@ export class Rest<Config extends object, State> implements RestState {
       if (first.done) return this.#go(first.value);
 
       const isWanted = (): boolean => this.#search === search;
+      const { ticker, changes } = this.#context;
+      const slowAt = ticker.now() + showProgressAfterMs;
+      const onPause = (): void => {
+        if (this.#slowSearch === search || ticker.now() < slowAt) return;
+        this.#slowSearch = search;
+        changes.emit('jump');
+      };
       // The run itself reports an error of the model.
       const search: Promise<void> = Promise.resolve()
-        .then(() => workInSlices(work, { isWanted }))
+        .then(() => workInSlices(work, { isWanted, onPause }))
         .catch(() => toldMoment(this.diagram))
         .then((ms) => {
           if (!isWanted()) return;
           this.#search = undefined;
           this.#go(ms!);
-          this.#context.changes.emit('jump');
+          changes.emit('jump');
         });
       this.#search = search;
     });

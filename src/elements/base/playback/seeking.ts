@@ -25,7 +25,7 @@ const firstEvents = 1000;
 const blockingEvents = 200_000;
 const sampledEvents = 10_000;
 /** Progress is shown for seeks that take longer than this, in ms. */
-const showProgressAfterMs = 500;
+export const showProgressAfterMs = 500;
 /** Minimum interval between intermediate frames, in ms. Drawing them slows the seek down. */
 const showEveryMs = 1000;
 

@@ -52,6 +52,8 @@ export interface RestState {
   readonly isOn: boolean;
   /** Set while a hidden run looks for that moment. */
   readonly search: Promise<void> | undefined;
+  /** Whether the way there takes so long that the reader is shown the run in the meantime. */
+  readonly isSlow: boolean;
   /** With `time="end"`, where playback stops. Otherwise Infinity. */
   readonly endingMs: number;
   begin(): void;

@@ -55,6 +55,9 @@ export class Sync implements ReactiveController {
       this.#notice(change);
       // Followers advance in the same frame.
       for (const follower of this.#followers) follower.#context.ticker.request(follower.#onMoved, 'follow');
+      // They have drawn nothing while they waited for this diagram's key moment.
+      if (change === 'jump' && session.rest.search)
+        for (const follower of this.#followers) follower.#context.changes.emit('jump');
     });
   }
 
