@@ -7,7 +7,7 @@ const bows = [0, 0.6, -0.6, 1.2, -1.2, 1.8, -1.8];
 const distance = (a: Floor, b: Floor): number => Math.hypot(a.x - b.x, a.z - b.z);
 
 /**
- * The straightest road that clears the other services, and the arrow on it.
+ * The straightest arrow that clears the other services.
  *
  * @param isMutual - The callee also calls the caller. Each of the two arrows then keeps to its own side.
  */
@@ -31,5 +31,5 @@ export function routeOf(from: Floor, to: Floor, others: readonly Floor[], scale:
   });
   const bow = allowed[clearances.indexOf(Math.max(...clearances))]!;
   const trim = Math.min(0.4, (0.72 * scale) / Math.hypot(length, 3 * bow * scale));
-  return { road: curve(bow, 0), points: curve(bow, trim) };
+  return curve(bow, trim);
 }
