@@ -22,6 +22,7 @@ export function moved(picture: Picture, move: <At extends Floor>(at: At) => At):
   return {
     ...picture,
     islands: picture.islands.map((island) => ({ ...island, outline: island.outline.map(move) })),
+    panels: picture.panels.map((panel) => (panel.around ? { ...panel, around: panel.around.map(move) } : panel)),
     links: picture.links.map((link) => ({ ...link, from: move(link.from), to: move(link.to) })),
     nodes: picture.nodes.map(move),
     packets: picture.packets.map(({ path, ...packet }) => ({
@@ -40,7 +41,7 @@ export function moved(picture: Picture, move: <At extends Floor>(at: At) => At):
 }
 
 /** The corners of all stationary marks. Messages and labels are transient, and must not move the plate. */
-function cornersOf({ islands, nodes, solids, paints }: Picture): readonly Floor[] {
+function cornersOf({ islands, panels, nodes, solids, paints }: Picture): readonly Floor[] {
   const around = ({ x, z }: Floor, across: number, deep: number, room: typeof AROUND_NODE | typeof AROUND_MARK) => [
     { x: x - across - room.side, z: z - deep - room.back },
     { x: x + across + room.side, z: z + deep + room.front },
@@ -48,6 +49,7 @@ function cornersOf({ islands, nodes, solids, paints }: Picture): readonly Floor[
   return [
     // An island with an owner, such as a pillar, stays whole. Other ground is cut to the plate.
     ...islands.flatMap(({ id, outline }) => (id.includes('/') ? outline : [])),
+    ...panels.flatMap((panel) => panel.around ?? []),
     ...nodes.flatMap((node) => around(node, nodeRadius(node), 0.5 * (node.scale ?? 1), AROUND_NODE)),
     ...solids.flatMap((solid) =>
       solid.moves ? [] : around(solid, solid.width / 2, (solid.depth ?? solid.width) / 2, AROUND_MARK),

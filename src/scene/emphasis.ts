@@ -79,6 +79,7 @@ export function emphasised(
       traces: [],
       specks: [],
       islands: [],
+      panels: [],
       walls: picture.walls,
       labels: [],
     },

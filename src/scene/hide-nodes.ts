@@ -14,6 +14,7 @@ export function without(picture: Picture, ids: ReadonlySet<string>): Picture {
     ...picture,
     nodes: picture.nodes.filter(({ id }) => !ids.has(id)),
     islands: picture.islands.filter(isKept),
+    panels: picture.panels.filter(isKept),
     links,
     packets: picture.packets.filter(({ path }) => path.kind === 'arc' || !leads(path)),
     // A gap in the ring would suggest that those keys have no owner.

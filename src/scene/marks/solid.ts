@@ -6,6 +6,9 @@ import type { Tap } from './tap.ts';
 /** A `body` is one of `bodies/`; add it with `PictureBuilder.prop`. The others are outlines seen from above. */
 export type SolidShape = 'round' | 'block' | 'body';
 
+/** The space that something will take up later in the story. */
+export type Room = Pick<SolidMark, 'id' | 'node' | 'x' | 'y' | 'z' | 'width' | 'depth'> & { readonly height?: number };
+
 export interface SolidMark {
   readonly id: string;
   readonly shape: SolidShape;
@@ -48,6 +51,8 @@ export interface SolidMark {
   readonly shadow?: boolean;
   /** The model animates it, so it is not tweened and labels do not avoid it. */
   readonly moves?: boolean;
+  /** Set by `PictureBuilder.room`: it takes up space while the picture is composed, and is then removed. */
+  readonly isRoom?: boolean;
   /** The node that it belongs to. Clicking it selects that node, and the node's labels may stand beside it. */
   readonly node?: string;
   /** The entry that clicking it selects. */
