@@ -1,5 +1,5 @@
 /** Computes pictures, cameras and text layouts for a scenario at several times and widths, without a DOM. */
-import { drawMarks } from '../../../src/story/picture/picture-of.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import type { Concept, Moment } from '../../../src/story/concept.ts';
 import { nodeNames } from '../../../src/story/text/node-names.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
@@ -9,9 +9,7 @@ import type { Camera } from '../../../src/scene/camera.ts';
 import { freeSize } from '../../../src/scene/chart-view.ts';
 import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import type { Layout } from '../../../src/scene/layout/labels.ts';
-import { PictureBuilder } from '../../../src/scene/picture.ts';
 import type { Picture } from '../../../src/scene/picture.ts';
-import { without } from '../../../src/scene/hide-nodes.ts';
 import type { Frame } from '../../../src/scene/view.ts';
 import { sharedRunOf } from '../../golden.ts';
 
@@ -68,12 +66,6 @@ export interface Sample {
   readonly room?: Moment<unknown>['room'];
 }
 
-function shownMarks(concept: AnyConcept, moment: Moment<unknown>): Picture {
-  const builder = new PictureBuilder();
-  const { omitted } = drawMarks(concept, moment, builder).moment;
-  return without(builder.picture(), omitted!);
-}
-
 /** Samples a scenario at the given widths. */
 export function* moments(
   concept: AnyConcept,
@@ -88,8 +80,6 @@ export function* moments(
   for (let n = 0; n < count; n += 1) {
     run.seek((end * (n + 0.5)) / count);
     const { state, nowUs } = run.timeline;
-    /** Unless its stage grows, a picture depends only on whether it is on a phone. */
-    const drawn = new Map<boolean, Picture>();
     for (const width of at) {
       const moment: Moment<unknown> = {
         state,
@@ -101,13 +91,11 @@ export function* moments(
         selected: null,
         settings: run.settings,
         ...(picture && { stepPicture: picture }),
-        ...(room && { room }),
       };
       // The protocols of the collection have a taller stage.
-      const stage = concept.forProtocol?.rules && grownStage(concept, moment, width);
-      if (!stage && !drawn.has(moment.tall)) drawn.set(moment.tall, shownMarks(concept, moment));
+      const stage = (concept.forProtocol?.rules && grownStage(concept, moment, width)) || stageAt(width);
       yield seenAt(
-        stage ? shownMarks(concept, { ...moment, room: freeSize(stage) }) : drawn.get(moment.tall)!,
+        pictureOf(concept, { ...moment, room: room ?? freeSize(stage) }),
         width,
         `${concept.slug} ${scenario}, seed ${seed}, ${Math.round(run.nowMs)} ms`,
         stage,
