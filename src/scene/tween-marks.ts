@@ -139,7 +139,7 @@ function paintBetween(from: PaintMark, to: PaintMark, share: number, presence: n
           ...to,
           ...common,
           points: pointsBetween(from.points, to.points, share),
-          width: run(from.width, to.width, share),
+          ...(to.width !== undefined && { width: run(from.width ?? to.width, to.width, share) }),
         }
       : { ...to, ...common };
   if (to.form === 'glow')

@@ -46,7 +46,7 @@ function writePaint(pen: Pen, paint: PaintMark): void {
     case 'line': {
       const points = linePoints(paint);
       if (points.length < 2) return;
-      const width = ribbon(pen, paint.width, 1.2);
+      const width = ribbon(pen, paint.width ?? LINK.width, 1.2);
       const dash =
         paint.dash === 'dash'
           ? { dash: dashes(pen, LINK.dash) }
@@ -62,7 +62,7 @@ function writePaint(pen: Pen, paint: PaintMark): void {
         { stroke: colour, width, cap: paint.dash === 'dash' ? 'butt' : 'round', ...dash, ...fade },
       );
       if (!paint.arrow) return;
-      const head = arrowHead(points, paint.width, pen.camera).map((at) => pen.at(at));
+      const head = arrowHead(points, paint.width ?? LINK.width, pen.camera).map((at) => pen.at(at));
       pen.add(`${key}/head`, polygonPath(head), { fill: colour, ...fade });
     }
   }

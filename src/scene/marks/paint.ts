@@ -32,8 +32,8 @@ export interface AreaPaint extends PaintBase {
 export interface LinePaint extends PaintBase {
   readonly form: 'line';
   readonly points: readonly PaintPoint[];
-  /** In world units. Drawn at least 1.2 px wide. */
-  readonly width: number;
+  /** In world units, for a line whose width shows something. Without it, the line is as wide as a link. */
+  readonly width?: number;
   readonly smooth?: boolean;
   /** Joins the last point to the first. */
   readonly closed?: boolean;

@@ -11,7 +11,7 @@ import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { conceptOf } from '../../golden.ts';
 import { pairs, sample } from '../../sample.ts';
 import { defectsOf } from './label-defects.ts';
-import { grownStage, seenAt, widths } from './moments.ts';
+import { grownStage, seenAt, stageAt, widths } from './moments.ts';
 import type { AnyConcept } from './moments.ts';
 import { picturesFor, systemsShown, variantsOf, viewed } from './systems-shown.ts';
 import type { Shown } from './systems-shown.ts';
@@ -49,7 +49,7 @@ function defectsInViews(
   return views.flatMap((view) => {
     const at = { ...viewed(moment, view), tall: layoutAt(width) === 'phone' };
     const stage = stageFor?.(at, width) ?? grownStage(concept, at, width);
-    const picture = pictureOf(concept, stage ? { ...at, room: freeSize(stage) } : at);
+    const picture = pictureOf(concept, { ...at, room: freeSize(stage ?? stageAt(width)) });
     if (checked.some((other) => isSame(other, picture))) return [];
     checked.push(picture);
     const seen = seenAt(picture, width, `${where}, ${textOf(view)}`, stage);

@@ -31,7 +31,9 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
     for (const mark of marks) pieces.add(`${kind} ${mark.id}`, mark, (targets) => draw(targets, mark));
   };
   const shot = { picture, frame: camera.frame, ...context };
-  add('ground', layersOf(shot, camera), ({ floor }, { faces }) => faces().forEach((face) => drawFace(floor, face, camera)));
+  add('ground', layersOf(shot, camera), ({ floor }, { faces }) =>
+    faces().forEach((face) => drawFace(floor, face, camera)),
+  );
   addFloors(partOf(picture, context), add, picture);
   addStanding(partOf(picture, context), add);
   pieces.end();
