@@ -26,9 +26,7 @@ function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
     return [{ node: manual.node!, text: text('two-phase-commit.follow.manual-abort'), outcome: 'fail' }];
   const onDiskOf = (id: string) => {
     const { x, z, size } = layout.decisionOf(id);
-    // A line to the disk would strike out a name that stands above it.
-    const nameY = layout.standOf(id).nameOffset?.y ?? 0;
-    return { x, y: Math.max(0.75 * size, nameY + 0.1), z };
+    return { x, y: 0.75 * size, z };
   };
   const leader = leaderOf(state);
   const how = leader && howItKnows(moment, leader);

@@ -1,4 +1,4 @@
-/** The callout on the chasm, which says what a partition does. */
+/** The callout on the crack, which says what a partition does. */
 import { copiesOf } from '../../../models/cap-theorem/readouts.ts';
 import { keyShown } from '../../../models/cap-theorem/service.ts';
 import { isCut } from '../../../models/kernel/network-state.ts';

@@ -81,7 +81,7 @@ export function drawHeld(moment: CapMoment, layout: Layout, picture: PictureBuil
     const isWaiting = [...outstanding.values()].some(({ call }) => call.client === id);
     if (isWaiting || bodyOf(moment, id, 'client') !== 'person') continue;
     const foot = placeOf(layout, id);
-    // Towards the middle, unless a chasm could be there.
+    // Towards the middle, unless a crack could be there.
     const way = Math.sign(foot.x) * (Math.abs(foot.x) < 3 && replicas.size > 2 ? 1 : -1);
     const hand = { node: id, x: foot.x + 0.95 * way, y: 0.5, z: foot.z + 0.2, shadow: false };
     const answer = answerIn(moment, id, hand, way);

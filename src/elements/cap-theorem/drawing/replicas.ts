@@ -7,7 +7,6 @@ import type { Replica } from '../../../models/cap-theorem/state.ts';
 import { cardFor } from '../../../scene/kits/value-card.ts';
 import type { NodeMark, PictureBuilder } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
-import { includes } from '../../../story/picture/layers.ts';
 import { keyName, valueName } from '../../../story/text/node-names.ts';
 import type { CapMoment } from '../cap-theorem.types.ts';
 import { placeOf } from './layout.ts';
@@ -68,7 +67,6 @@ export function drawReplicas(moment: CapMoment, layout: Layout, picture: Picture
     const role = roleOf(replica);
     const value: Partial<NodeMark> =
       role === 'replica' ? drawValue(moment, layout, id, copy, picture) : { caption: text(`role.${role}`) };
-    const hasItem = value.carries && cargoOf(moment, 'item');
     picture.node({
       id,
       role,
@@ -76,9 +74,7 @@ export function drawReplicas(moment: CapMoment, layout: Layout, picture: Picture
       inlay: name(id),
       body: state.replicas.size === 1 || cargoOf(moment, 'item') ? 'drums' : 'copy-drums',
       kinds: ['replica'],
-      // In front of the ring that shows its reach.
-      ...(!hasItem && !moment.tall && includes(moment, 'reach') && { nameOffset: { z: 0.9 * layout.scale } }),
-      ...(layout.nameSides?.has(id) && { nameSide: layout.nameSides.get(id)! }),
+      ...(layout.namedAbove?.includes(id) && { nameSide: 'above' }),
       scale: layout.scale,
       ...value,
       caption: [value.caption, role === 'replica' && layout.noteOf?.(id)].filter(Boolean).join(' · '),

@@ -70,7 +70,7 @@ export function drawCorners(moment: CapMoment, layout: Cornered, lampScale: numb
       ...at,
       inlay: corner.toUpperCase(),
       caption,
-      ...(corner === 'p' ? { body: warningSign, nameSide: 'above' } : { nameOffset: { z: 0.55 } }),
+      ...(corner === 'p' && { body: warningSign, nameSide: 'above' }),
       spoken: text(`cap-theorem.spoken.${corner}`, { answered: live.answered, asked: live.asked }),
       scale: corner === 'p' ? SCALE : lampScale,
       ...(selected === id && { selected: true }),
@@ -105,10 +105,10 @@ export function drawEdges(moment: CapMoment, layout: Cornered, picture: PictureB
     const look = { form: 'line', tone: 'text', width: pair === corner ? 0.17 : 0.08 } as const;
     const line = (key: string, ...points: Floor[]): void => picture.paint({ ...look, id: key, points });
     if (pair === 'ca') {
-      // The chasm breaks this edge.
-      const bank = network.groups === null ? 0 : 0.75 * layout.gap;
-      line(id, from, { ...from, x: bank });
-      line(`${id}/left`, to, { ...to, x: -bank });
+      // The crack breaks this edge.
+      const gap = network.groups === null ? 0 : 0.6;
+      line(id, from, { ...from, x: gap });
+      line(`${id}/left`, to, { ...to, x: -gap });
     } else line(id, from, to);
   }
 }

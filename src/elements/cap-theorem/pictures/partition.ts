@@ -12,10 +12,10 @@ export const partition: CapPicture = {
   follows: true,
   draw(moment, picture) {
     const cause = causeOf(moment);
-    // There is room for callouts on the clients or on the chasm, but not on both.
+    // There is room for callouts on the clients or on the crack, but not on both.
     const explainsCut = cause && !adds(moment, 'replies');
     const layout = {
-      ...banksLayout(moment, 0.45),
+      ...banksLayout(moment),
       ...(cause && { cause }),
       ...(explainsCut && { captionOf: shortAnswer }),
     };

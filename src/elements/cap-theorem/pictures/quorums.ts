@@ -9,7 +9,7 @@ export const quorums: CapPicture = {
   omits: ['triangle', 'c2', 'c4'],
   isCropped: true,
   draw(moment, picture) {
-    const layout = { ...banksLayout(moment, 1.3), cause: causeOf(moment) };
+    const layout = { ...banksLayout(moment), cause: causeOf(moment) };
     drawCause(moment, layout, picture);
     drawStore(moment, layout, picture);
     drawHeld(moment, layout, picture);

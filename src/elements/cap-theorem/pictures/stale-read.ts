@@ -1,7 +1,7 @@
 import type { CapPicture } from '../drawing/layout.ts';
 import { partition } from './partition.ts';
 
-/** Without the callout on the chasm, there is room for the latest answer in full. */
+/** Without the callout on the crack, there is room for the latest answer in full. */
 export const staleRead: CapPicture = {
   ...partition,
   omits: [...partition.omits!, 'cause'],

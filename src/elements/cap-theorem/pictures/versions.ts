@@ -108,7 +108,7 @@ function drawHistory(
     const parents = seen.filter((one) => !seen.some((other) => isBefore(one, other)));
     for (const parent of parents) {
       const points = arrowOf(middleOf(parent), middleOf(version), all.map(middleOf), half, parents.length > 1);
-      const look = { tone: 'text', width: 0.055, arrow: true } as const;
+      const look = { tone: 'text', arrow: true } as const;
       picture.paint({ form: 'line', id: `${id}/from-${parent.writes[0]}-${parent.node}`, points, ...look });
     }
   }

@@ -81,7 +81,7 @@ export function lossAt(moment: PartitionMoment, node: string): Loss | null {
     : null;
 }
 
-/** The value in the bin, and the top of its card. The bin stands on the seam, or beside the chasm while that is open. */
+/** The value in the bin, and the top of its card. The bin stands on the seam, or beside the crack while that is open. */
 export function binOf(
   moment: PartitionMoment,
   { yards, cracks, clearing }: Layout,
@@ -89,7 +89,7 @@ export function binOf(
   const { state } = moment;
   for (const [side, ids] of sidesNow(state).entries()) {
     const loss = ids.map((id) => lossAt(moment, id)).find(Boolean);
-    // A side between two chasms has no room for it.
+    // A side between two cracks has no room for it.
     if (!loss || (state.wall && yards.length > 2)) continue;
     const { x, z } = yards[side]!;
     return { loss, top: { x: state.wall ? x : cracks[0]!.at(-1)!.x, y: 1.25, z: (state.wall ? z : clearing) - 0.4 } };

@@ -2,14 +2,14 @@
 import { isSevered } from '../../../models/kernel/network-state.ts';
 import { storedValues } from '../../../models/network-partition/stored.ts';
 import { bodyOf } from '../../../scene/bodies/body.ts';
-import { banksOf } from '../../../scene/kits/banks.ts';
+import { crackAt } from '../../../scene/kits/banks.ts';
 import { cardFor, cardText } from '../../../scene/kits/value-card.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { includesNode, shows, showsNode } from '../../../story/picture/layers.ts';
 import { keyName, valueName } from '../../../story/text/node-names.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
 import { drawGround } from './ground.ts';
-import { PILLAR, placeOf, sidesLayout, sidesNow } from './layout.ts';
+import { SERVICE, placeOf, sidesLayout, sidesNow } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { nodeMark } from './nodes.ts';
 import { drawServices } from './services.ts';
@@ -31,14 +31,14 @@ export function lockLayout(moment: PartitionMoment): Layout {
 
   return {
     ...usual,
-    ...banksOf([-half, ...borders, half], z - 1.6, z + 1.9),
-    plate: { ...usual.plate, width: 2 * half, depth: 2 * (reach + PILLAR), level: true, crop: { x: 0, z: 0 } },
+    cracks: borders.map((x) => crackAt(x, z - 0.95, z + 1.25)),
+    plate: { ...usual.plate, width: 2 * half, depth: 2 * (reach + SERVICE), level: true, crop: { x: 0, z: 0 } },
     places: new Map([
       ...ids.map((id, order) => [id, { x: xAt(order), z }] as const),
       ['l1', { x: 0, z: -reach }],
       ...(hasStorage ? [['s1', { x: 0, z: reach }] as const] : []),
     ]),
-    nameSides: new Map([['s1', 'below'], ...raised.map((id) => [id, 'above'] as const)]),
+    nameSides: new Map(raised.map((id) => [id, 'above'])),
     scale: 1.1,
     isLock: true,
   };

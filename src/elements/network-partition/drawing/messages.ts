@@ -36,7 +36,7 @@ export function drawMessages(moment: PartitionMoment, picture: PictureBuilder, l
       hasLink(message) && isShown(message) ? { ...packetOf(moment, layout, message), plain: isLost } : null,
     wallAt: (from, to) => crossing(from, to, layout),
     bounces: true,
-    // A chasm has its own label, which does not cover it.
+    // A crack has its own label, which does not cover it.
     ...(!moment.state.wall && { lostLabel: moment.text('network-partition.dropped') }),
     maxLost: 3,
   });

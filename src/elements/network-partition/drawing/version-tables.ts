@@ -6,7 +6,7 @@ import type { PartitionNode } from '../../../models/network-partition/state.ts';
 import { defineBody } from '../../../scene/bodies/body.ts';
 import type { BodyName } from '../../../scene/bodies/body.ts';
 import { at, layers, leaning, rect, text as textOn } from '../../../scene/bodies/parts.ts';
-import { banksOf } from '../../../scene/kits/banks.ts';
+import { crackAt } from '../../../scene/kits/banks.ts';
 import { timeOfDay } from '../../../scene/kits/dial.ts';
 import { briefAmong } from '../../../scene/layout/names.ts';
 import type { Floor, PictureBuilder, Point } from '../../../scene/picture.ts';
@@ -54,7 +54,7 @@ function tableLayout(moment: PartitionMoment): Layout {
   const { seam: _, ...unnamed } = usual;
   return {
     ...unnamed,
-    ...banksOf([-HALF.x, 0, HALF.x], -HALF.z, HALF.z),
+    cracks: [crackAt(0, 0.65 - HALF.z, HALF.z - 0.65)],
     plate: { ...usual.plate, width: 2 * HALF.x, depth: 2 * HALF.z, headroom: 1.8, level: true },
     places,
     nameSides: new Map(),

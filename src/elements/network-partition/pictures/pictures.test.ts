@@ -76,7 +76,7 @@ describe('The network partition picture', () => {
 
   before(() => addDefaults('en', { ...commonWords, ...firstWords, ...liveWords, ...panelWords }));
 
-  it('crowns both primaries of a split brain, opens a chasm, and leaves a seam after healing', () => {
+  it('crowns both primaries of a split brain, opens a crack, and leaves a seam after healing', () => {
     const before = pictureOf(run(1_500));
     assert.deepEqual(crowned(before), ['n1']);
     assert.deepEqual(before.walls, []);

@@ -1,4 +1,4 @@
-import { drawChasmName, drawSideNames } from '../drawing/ground.ts';
+import { drawCrackName, drawSideNames } from '../drawing/ground.ts';
 import { sidesLayout } from '../drawing/layout.ts';
 import { drawNetwork } from '../drawing/network.ts';
 import { inBrief, inFull } from '../drawing/wording.ts';
@@ -10,7 +10,7 @@ export const whole: PartitionPicture = {
   draw(moment, picture) {
     const layout = sidesLayout(moment);
     drawNetwork(moment, layout, moment.tall ? inBrief : inFull, picture);
-    if (!moment.tall) drawChasmName(moment, layout, picture);
+    if (!moment.tall) drawCrackName(moment, layout, picture);
     if (!moment.tall || (layout.isFacing && moment.state.nodes.size <= 4)) drawSideNames(moment, layout, picture);
     return layout;
   },

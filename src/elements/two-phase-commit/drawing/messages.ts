@@ -50,7 +50,7 @@ export function kindOf(message: Message, { text }: Pick<CommitMoment, 'text'>): 
 function packetOf(moment: CommitMoment, layout: Layout, message: Message): Packet {
   const { state, text, name } = moment;
   const { coordinators } = state;
-  // A participant stands in front of its bridge, and hides the end of it.
+  // A participant stands in front of its link, and hides the end of it.
   const endOf = (id: string, other: string): Floor =>
     along(
       [layout.places.get(id)!, layout.places.get(other)!],
@@ -63,7 +63,7 @@ function packetOf(moment: CommitMoment, layout: Layout, message: Message): Packe
     coordinators.has(message.from) !== coordinators.has(message.to) && trimmedLine(from, to, 1.5 * layout.scale);
   return {
     ...looksOf(message),
-    // Outside the bridges, which would strike through it.
+    // Outside the links, which would strike through it.
     labelSide: from.x + to.x < 0 ? 'left' : 'right',
     from: clear && coordinators.has(message.from) ? clear.from : from,
     to: clear && coordinators.has(message.to) ? clear.to : to,

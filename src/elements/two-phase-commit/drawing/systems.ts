@@ -42,7 +42,7 @@ export function drawRoomy(
   picture: PictureBuilder,
 ): Layout {
   const { coordinators, participants } = moment.state;
-  // In a row of coordinators, the crown says it, and a caption would lie on the bridges. A phone has room for none.
+  // In a row of coordinators, the crown says it, and a caption would lie on the links. A phone has room for none.
   const unlessPlain: Caption = (_, each) =>
     coordinators.size > 1 && (moment.tall || (each.up && !each.frozen)) ? '' : captionOf(moment, each);
   drawCoordinators(moment, layout, unlessPlain, picture);
