@@ -83,7 +83,7 @@ export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
     { x: node.x, z: node.z, y: nodeHeight(node) + (node.carries ? 0.15 : 0) },
     { x: node.x + nodeRadius(node) + lean, z: node.z, y: 0 },
     // The sign of a state stands further forward than the body.
-    { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.72 * (node.scale ?? 1)) : depth), y: 0 },
+    { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.45 * (node.scale ?? 1)) : depth), y: 0 },
   ]);
 });
 

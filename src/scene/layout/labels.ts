@@ -28,7 +28,7 @@ import {
 } from './boxes.ts';
 import { clamp } from '../clamp.ts';
 import { isSame } from '../is-same.ts';
-import { leaderOf, reaching } from './leader.ts';
+import { calloutLine, leaderOf } from './leader.ts';
 import { contoursOf } from './contours.ts';
 import { hasCloseRival, isOwn, isStruck, type Ground } from './costs.ts';
 import { fixedTexts } from './fixed.ts';
@@ -230,7 +230,8 @@ function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['lead
     return isFar ? lineTo(grown(box, 3, 0), mark) : isAstray ? leaderOf(box, around) : undefined;
   }
   const own = ground.bodies.filter((body) => overlaps(body, around) || (node !== undefined && body.node === node));
-  return reaching(leaderOf(box, around), own);
+  const lines = ground.contours.filter(({ of }) => of !== 'ground');
+  return calloutLine(box, around, own, node === undefined || own.length === 0 ? [...ground.bodies, ...lines] : own);
 }
 
 /** Places labels one by one, the most important first. */

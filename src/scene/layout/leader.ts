@@ -1,7 +1,9 @@
 /** The line between a callout and its cause. */
 import { clamp } from '../clamp.ts';
+import type { Spot } from '../marks/point.ts';
 import { boxAround, overlaps } from './boxes.ts';
-import type { Box, Stroke } from './nearness.ts';
+import type { Contour } from './contours.ts';
+import { centreOf, nearestMark, nearestOn, type Box, type Stroke } from './nearness.ts';
 
 /** The line from the edge of a callout to the dot on its cause. */
 export function leaderOf(box: Box, { left, right, top, bottom }: Box): Stroke {
@@ -15,12 +17,23 @@ export function leaderOf(box: Box, { left, right, top, bottom }: Box): Stroke {
 /** How many px a line may grow to reach its subject. */
 const REACH = 24;
 
-/** A callout is anchored a little clear of its subject, where a dot would mark nothing. So its line runs on to the body. */
-export function reaching({ from, to }: Stroke, bodies: readonly Box[]): Stroke {
+const nearestIn = (mark: Box | Contour, { x, y }: Spot): Spot =>
+  'from' in mark ? nearestOn(mark, x, y) : { x: clamp(x, mark.left, mark.right), y: clamp(y, mark.top, mark.bottom) };
+
+/**
+ * A callout is anchored a little clear of its subject, where a dot would mark nothing. So its line runs on to one of the
+ * subject's bodies, or else turns to the mark that is nearest to the anchor.
+ */
+export function calloutLine(box: Box, around: Box, bodies: readonly Box[], marks: readonly (Box | Contour)[]): Stroke {
+  const { from, to } = leaderOf(box, around);
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   for (let more = 0; more <= REACH; more += 2) {
     const end = { x: to.x + ((to.x - from.x) * more) / length, y: to.y + ((to.y - from.y) * more) / length };
     if (bodies.some((body) => overlaps(body, boxAround(end.x, end.y, 0, 0), 1))) return { from, to: end };
   }
-  return { from, to };
+  const anchor = centreOf(around);
+  const { mark, gap } = nearestMark(boxAround(anchor.x, anchor.y, 0, 0), marks);
+  if (!mark || gap > 2 * REACH) return { from, to };
+  const end = nearestIn(mark, anchor);
+  return leaderOf(box, boxAround(end.x, end.y, 0, 0));
 }

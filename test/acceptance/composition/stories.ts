@@ -61,7 +61,9 @@ function inPost(name: string, slug: string, read: () => ReturnType<typeof open>)
         const frame = { ...stage, height: Math.max(stage.height, wanted) };
         const picture = pictureOf(concept, { ...moment, room: freeSize(frame) });
         const camera = cameraOf({ picture, frame });
-        const layout = layoutLabels(picture, camera, { badgesOnly: tall });
+        // As in a browser, a label keeps its place while that stays free.
+        const previous = all.at(-1)?.[width]?.layout.memory;
+        const layout = layoutLabels(picture, camera, { badgesOnly: tall, waits: false, ...(previous && { previous }) });
         sight[width] = { where: `${Math.round(run.nowMs)} ms, ${width} px`, picture, camera, layout };
       }
       all.push(sight);

@@ -1,7 +1,6 @@
 /** The picture at the end of each step of the guide, laid out as on a phone and on a desktop. */
 import { cameraOf } from '../../../src/scene/camera.ts';
 import { freeSize } from '../../../src/scene/chart-view.ts';
-import { systemPose } from '../../../src/scene/framing.ts';
 import { LIP } from '../../../src/scene/ground/face.ts';
 import { nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
 import { layoutLabels } from '../../../src/scene/layout/labels.ts';
@@ -10,7 +9,7 @@ import { momentOf } from '../../../src/story/moment.ts';
 import { layoutAt, STRIP } from '../../../src/story/picture/breakpoints.ts';
 import { shows } from '../../../src/story/picture/layers.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
-import { idsNamed, subjectsOf } from '../../../src/story/picture/subjects.ts';
+import { idsNamed } from '../../../src/story/picture/subjects.ts';
 import { startWithIds } from '../../../src/story/story.ts';
 import type { StoryRun } from '../../../src/story/story.ts';
 import { fits, marksOf, withTrail } from '../../../src/story/trail/marks.ts';
@@ -69,8 +68,7 @@ export async function picturesOf(
     const plain = pictureOf(story.concept, { ...moment, tall, room: freeSize(frame) });
     assert.ok(!step.trail || (trail && fits(trail, plain)), `${id} has a trail`);
     const picture = trail ? withTrail(plain, marksOf(trail, plain, frame)) : plain;
-    const pose = systemPose(picture, frame, subjectsOf([step], picture, naming));
-    const camera = cameraOf({ picture, frame, ...(pose && { pose }) });
+    const camera = cameraOf({ picture, frame });
     return {
       id,
       where: `step ${at + 1} at ${frame.width} × ${frame.height} px`,

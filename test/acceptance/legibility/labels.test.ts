@@ -31,7 +31,7 @@ describe('pictures', () => {
       assert.deepEqual(await lookSmall(slug), []);
     });
 
-    it(`of ${slug} keep caption subjects in view, clear of the cards, title and edges`, async () => {
+    it(`of ${slug} are in view beside each caption, clear of the cards, title and edges`, async () => {
       assert.deepEqual(await allOutOfView(slug), []);
     });
 

@@ -1,8 +1,10 @@
 import { assert } from '../../../../test/assert.ts';
 import { cameraOf, fitCamera } from '../../../scene/camera.ts';
 import { cropped } from '../../../scene/crop.ts';
-import { showsEverything } from '../../../scene/framing.ts';
+import { contentOf } from '../../../scene/framing.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
+import type { Picture } from '../../../scene/picture.ts';
+import type { Frame, Pose } from '../../../scene/view.ts';
 import { CameraMoves } from './camera-moves.ts';
 
 const builder = new PictureBuilder();
@@ -14,6 +16,11 @@ for (const [id, x] of [
   builder.node({ id, x, z: 0, role: 'follower', inlay: '', caption: '', spoken: '' });
 const picture = builder.picture();
 const frame = { width: 760, height: 475, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
+
+const showsEverything = (shown: Picture, within: Frame, pose: Pose) =>
+  contentOf(shown, within)
+    .map(cameraOf({ picture: shown, frame: within, pose }).project)
+    .every(({ x, y }) => x >= 0 && x <= within.width && y >= 0 && y <= within.height);
 
 /** Samples the x of the camera's target at a given time, to one decimal place. Null at home. */
 function eye() {
@@ -50,30 +57,10 @@ describe('the camera', () => {
     assert.equal(at(12_000, null, { cut: true }), null);
   });
 
-  it('zooms to fit the content, and immediately makes room for a joining node', () => {
-    const moves = new CameraMoves();
-    const focus = { subjects: ['n1'], asked: false, crops: false };
-    const close = moves.next(picture, frame, focus, 0, true)!;
-    assert.ok(close.distance < 0.9 * fitCamera(picture.plate, frame).pose.distance);
-    assert.ok(showsEverything(picture, frame, close));
-    const grown = { ...picture, nodes: [...picture.nodes, { ...picture.nodes[0]!, id: 'n4', x: 5, z: 3 }] };
-    assert.ok(!showsEverything(grown, frame, close));
-    assert.ok(showsEverything(grown, frame, moves.next(grown, frame, focus, 16, false)!));
-    moves.next(picture, frame, focus, 9000, false);
-    assert.ok(!moves.moving && !moves.waiting, 'it does not close in again when the node leaves');
-  });
-
-  it('turns to show depth, but not if that shrinks the picture on a phone', () => {
+  it('stays at the home pose for a subject that a caption only names', () => {
     const focus = { subjects: ['n3'], asked: false, crops: false };
-    const deep = {
-      ...picture,
-      nodes: [-5.2, 5.2].flatMap((x) => [-3, 3].map((z) => ({ ...picture.nodes[2]!, x, z }))),
-    };
-    const phone = { ...frame, width: 390 };
     for (const shown of [picture, cropped(picture)])
-      assert.equal(new CameraMoves().next(shown, frame, focus, 0, true)!.azimuth, 10);
-    const pose = new CameraMoves().next(deep, phone, focus, 0, true)!;
-    assert.ok(pose.azimuth === 0 && pose.distance <= fitCamera(deep.plate, phone).pose.distance);
+      assert.deepEqual(new CameraMoves().next(shown, frame, focus, 0, true), fitCamera(shown.plate, frame).pose);
   });
 
   it('glides to a new crop, so that a node keeps its place and size on screen at first', () => {

@@ -7,7 +7,7 @@ import { fitCamera } from '../../../scene/camera.ts';
 import { emphasised, faded } from '../../../scene/emphasis.ts';
 import { extentOf, focusPose, poseBetween } from '../../../scene/focus.ts';
 import type { Extent } from '../../../scene/focus.ts';
-import { keptInFrame, showsEverything, SteadyFraming } from '../../../scene/framing.ts';
+import { keptInFrame } from '../../../scene/framing.ts';
 import { GLIDE_MS } from '../../../scene/glide.ts';
 import { isSame } from '../../../scene/is-same.ts';
 import { ownedBy } from '../../../scene/ownership.ts';
@@ -55,7 +55,6 @@ export class CameraMoves {
   #asked = false;
   #crops = false;
 
-  readonly #framing = new SteadyFraming();
   readonly #hand = new TurnByHand();
 
   /** Whether the camera is moving, so that the next frame will differ even if nothing else changes. */
@@ -94,20 +93,10 @@ export class CameraMoves {
     const { goal } = (this.#aim = aim ?? {
       focus,
       nodes,
-      goal: crops ? focusPose(picture, frame, subjects) : this.#framing.pose(picture, frame, subjects, cut),
+      goal: goalOf(picture, frame, focus),
     });
-    // A node that joins, or a queue that grows, must not wait outside the frame for the next move.
-    const outgrown =
-      !aim &&
-      seen === this.#seen &&
-      !this.#move &&
-      !crops &&
-      !this.#crops &&
-      this.#pose !== null &&
-      !same(this.#pose, goal) &&
-      !showsEverything(picture, frame, this.#pose);
     const hurried = cut || asked || this.#asked || (this.#crops && !crops && goal !== null);
-    const pose = this.#poseAt(picture, frame, goal, now, { cut: cut || outgrown, hurried, seen });
+    const pose = this.#poseAt(picture, frame, goal, now, { cut, hurried, seen });
     this.#crops = crops || (this.#crops && (this.#waiting || this.#move !== null));
     const subjectsBefore = this.#subjects;
     if (!this.#waiting) {
@@ -192,6 +181,12 @@ export class CameraMoves {
     this.#seen = seen;
     return (this.#pose = pose);
   }
+}
+
+/** Only an author's `look` moves the camera. Other subjects are shown from the home pose, by fading the rest. */
+function goalOf(picture: Picture, frame: Frame, { subjects, crops }: Focus): Pose | null {
+  if (crops) return focusPose(picture, frame, subjects);
+  return subjects.length > 0 && extentOf(picture, new Set(subjects)) ? fitCamera(picture.plate, frame).pose : null;
 }
 
 /** Whether two poses look the same. Tiny layout shifts must not trigger a camera move. */
