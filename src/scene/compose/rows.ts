@@ -24,7 +24,7 @@ export function plainBox(node: NodeMark, camera: Camera): Box {
   return nodeBox(camera, { ...look, id, x, z, amount, scale: size, ...(node.holds !== undefined && { holds: 99 }) });
 }
 
-const isAhead = ({ y = 0, z }: Anchor, node: NodeMark): boolean =>
+export const isAhead = ({ y = 0, z }: Anchor, node: NodeMark): boolean =>
   z > node.z + AHEAD && y < Math.max(0.9, 0.8 * bodyHeight(node));
 
 interface Held {

@@ -29,6 +29,13 @@ export function grown({ left, right, top, bottom }: Box, across: number, down = 
   return { left: left - across, right: right + across, top: top - down, bottom: bottom + down };
 }
 
+export const union = (boxes: readonly Box[]): Box => ({
+  left: Math.min(...boxes.map(({ left }) => left)),
+  right: Math.max(...boxes.map(({ right }) => right)),
+  top: Math.min(...boxes.map(({ top }) => top)),
+  bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
+});
+
 /** Whether a point is on the stage and not covered by the heading or cards. */
 export function isInView(camera: Camera, place: Floor): boolean {
   const { width, height, inset } = camera.frame;
