@@ -55,22 +55,22 @@ function hasOwnName({ state, name }: MeshMoment, host: Host): boolean {
 }
 
 /** The author's name for a host, or else its service's name or, in the split service, its version or number. */
-function nameOf(moment: MeshMoment, { islands, standIns }: Layout, host: Host): string {
+function nameOf(moment: MeshMoment, { groups, standIns }: Layout, host: Host): string {
   const { name, hosts } = moment.state.services.get(host.service)!;
   if (hasOwnName(moment, host)) {
     const own = moment.name(host.id);
-    // The island names the service, so a long name need not repeat it.
-    const isLong = own.length > (moment.tall ? 7 : 12) && adds(moment, 'host-names') && islands.has(host.service);
+    // The panel names the service, so a long name need not repeat it.
+    const isLong = own.length > (moment.tall ? 7 : 12) && adds(moment, 'host-names') && groups.has(host.service);
     return isLong && own.slice(0, -2) === name && own.at(-2) === ' ' ? own.slice(-1) : own;
   }
   if (host.version === '') return keyName(moment.name, name);
-  if (islands.has(host.tunnel) && adds(moment, 'host-names')) return nameBeside(moment, host.id);
+  if (groups.has(host.tunnel) && adds(moment, 'host-names')) return nameBeside(moment, host.id);
   if (hasVersions(moment))
     return standIns.size > 0
       ? keyName(moment.name, host.version)
       : moment.name(host.id).slice(keyName(moment.name, name).length + 1);
-  // An island names the service for all of its hosts.
-  return islands.size > 0 ? String(hosts.indexOf(host.id) + 1) : nameBeside(moment, host.id);
+  // A panel names the service for all of its hosts.
+  return groups.size > 0 ? String(hosts.indexOf(host.id) + 1) : nameBeside(moment, host.id);
 }
 
 const roles: { readonly [status in HostStatus]?: Role } = {
@@ -131,7 +131,7 @@ function drawSidecar(
   const { state, nowUs } = moment;
   const { id } = host;
   const at = layout.ends.get(id)!;
-  const { x, scale } = layout.places.get(id)!;
+  const { scale } = layout.places.get(id)!;
   const isUp = status !== 'crashed' && status !== 'down';
   const hasVersion = isUp && shows(moment, 'control-plane') && !layout.hasSheets;
   const role = !isUp ? 'idle' : hasVersion && hasMissedConfig(state, id) ? 'fail' : 'sidecar';
@@ -140,11 +140,9 @@ function drawSidecar(
   picture.prop({ id: `${id}/proxy`, body: 'ball', ...at, size, role, node: id, text });
   const { mtls = 'off' } = state.proxies.get(id)!.policy ?? {};
   const isCertified = isUp && status !== 'expired' && mtls !== 'off' && certificateOf(state, id, nowUs);
-  const { certificate } = layout;
-  if (certificate && isCertified && shows(moment, 'locks')) {
-    const place = { x: at.x + certificate.aside * Math.sign(at.x - x), y: certificate.y * scale, z: at.z };
-    const look = { body: certificateBody, size: certificate.size, role: 'ok', shadow: false } as const;
-    picture.prop({ id: `${id}/certificate`, ...place, ...look, node: id });
+  if (layout.certificateSize && isCertified && shows(moment, 'locks')) {
+    const look = { body: certificateBody, size: layout.certificateSize, role: 'ok', shadow: false } as const;
+    picture.prop({ id: `${id}/certificate`, ...at, y: 0.75 * size + 0.15, ...look, node: id });
   }
 }
 

@@ -34,7 +34,7 @@ const hasProxyCallout = (moment: MeshMoment, { retries, showsInjection = false }
   retries === 'results' && (!moment.settings['minimal'] || showsInjection || adds(moment, 'policies'));
 
 function drawCounts(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
-  if (layout.pillars.has('outcomes')) drawOutcomes(moment, layout, picture);
+  if (layout.outcomes) drawOutcomes(moment, layout.outcomes, picture);
 
   if (adds(moment, 'call-counts') && layout.standIns.size > 0) drawShares(moment, layout, picture);
   else if (layout.retries === 'results') drawResults(moment, layout, picture);
@@ -151,8 +151,8 @@ function drawOnWire({ nowUs }: MeshMoment, layout: Layout, envelope: Envelope<Me
   const { message } = envelope;
   const share = progressOf(envelope, nowUs);
   const down = message.from === 'p1';
-  const end = layout.ends.get(down ? message.to : message.from);
-  if (end === undefined) return;
+  const end = down ? message.to : message.from;
+  if (!layout.ends.has(end)) return;
   const at = along(wireTo(layout, end), down ? share : 1 - share);
   const look =
     message.kind === 'push'

@@ -3,7 +3,7 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { adds, includes } from '../../../story/picture/layers.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import { drawPlane } from './control-plane.ts';
-import { drawGrounds } from './grounds.ts';
+import { drawPanels } from './panels.ts';
 import { drawHosts } from './hosts.ts';
 import type { Tag } from './hosts.ts';
 import type { Layout, Look } from './layout.ts';
@@ -15,11 +15,11 @@ import { mostInTree } from './tree-cells.ts';
 
 /** Draws services that call each other in any tree. Arrows say who calls whom, so the shares go beside the names. */
 function drawTree(moment: MeshMoment, picture: PictureBuilder, look: Partial<Look>): Layout {
-  const small = moment.state.services.size > 3 && { lockSize: 0.55, certificate: { aside: 0.3, y: 0.5, size: 0.7 } };
+  const small = moment.state.services.size > 3 && { lockSize: 0.55, certificateSize: 0.7 };
   const layout = resultsLayout(moment, { retries: 'arcs', hasBounceRoom: false, ...small, ...look });
-  drawGrounds(moment, layout, picture);
+  drawPanels(moment, layout, picture);
   for (const way of waysOf(moment.state))
-    drawLink(moment, layout, { ...way, hasArrow: true, flow: flowOn(moment, way) }, picture);
+    drawLink(moment, layout, { ...way, flow: flowOn(moment, way) }, picture);
   drawPlane(moment, layout, picture);
   drawHosts(moment, layout, picture, shareTag);
   return layout;
@@ -41,15 +41,11 @@ export function drawMesh(given: MeshMoment, picture: PictureBuilder, look: Parti
   if (mode === 'sidecar' && (callers || awaitsOutsider)) return drawTree(moment, picture, look);
 
   const layout = meshLayout(moment, look);
-  drawGrounds(moment, layout, picture);
+  drawPanels(moment, layout, picture);
   if (mode === 'ambient') drawTunnels(moment, layout, picture);
-  else {
-    const { x, z } = layout.places.get('h1')!;
-    const points = [x - 1.05, x + 0.35].map((along) => ({ x: along, z: z + 0.85 }));
-    picture.paint({ form: 'line', id: 'h1/ingress', tone: 'muted', width: 0.06, arrow: true, points });
+  else
     for (const way of waysOf(moment.state))
       drawLink(moment, layout, { ...way, percent: percentOf(moment, way), flow: flowOn(moment, way) }, picture);
-  }
   drawPlane(moment, layout, picture);
   drawHosts(
     moment,

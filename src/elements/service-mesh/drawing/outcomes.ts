@@ -1,15 +1,16 @@
 /** The totals of a story, or since a reader's change: what the caller got, and how many calls went to each version. */
 import { splitService } from '../../../models/service-mesh/state.ts';
-import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { presentOutcomes } from '../present-readouts.ts';
 import { timeText } from '../service-mesh.subtitle.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
+import { resultsAt } from './layout.ts';
 import type { Layout } from './layout.ts';
 
 const words = { priority: 'fact', side: 'centre', ground: 'plain', strong: true, sure: true } as const;
 
-/** Counts the caller's results on their slab. */
-export function drawOutcomes(moment: MeshMoment, { pillars }: Layout, picture: PictureBuilder): void {
+/** Counts the caller's results. */
+export function drawOutcomes(moment: MeshMoment, place: Floor, picture: PictureBuilder): void {
   const { state, text } = moment;
   const { ok, failed, slow, timedOut } = presentOutcomes(moment);
   const { faultDelay, faultAbort, timeoutUs } = state.plane.policy;
@@ -24,20 +25,9 @@ export function drawOutcomes(moment: MeshMoment, { pillars }: Layout, picture: P
     ] as const
   ).filter(([isShown]) => isShown);
 
-  const [xs, zs] = (['x', 'z'] as const).map((axis) => pillars.get('outcomes')!.map((point) => point[axis]));
-  const x = (Math.min(...xs!) + Math.max(...xs!)) / 2;
-  const front = Math.max(...zs!);
-  // An unforeseen third row extends behind the slab.
-  const pitch = (front - Math.min(...zs!)) / (faultDelay && faultAbort ? rows.length : 2);
-  rows.forEach(([, key, count, role], row) => {
-    const at = { x, y: 0, z: front - pitch * (rows.length - row - 0.5) };
-    picture.label({
-      id: `outcomes/${key}`,
-      at,
-      text: text(`service-mesh.got.${key}`, { count, time }),
-      role,
-      ...words,
-    });
+  rows.forEach(([, key, count, role], line) => {
+    const said = text(`service-mesh.got.${key}`, { count, time });
+    picture.label({ id: `outcomes/${key}`, at: { ...place, y: 0 }, line, text: said, role, ...words });
   });
 }
 
@@ -50,16 +40,15 @@ export function drawShares(moment: MeshMoment, { places, standIns }: Layout, pic
   const { ok, failed, byVersion } = presentOutcomes(moment);
   const longest = 10 * Math.min(1, (state.outcomes.ok + state.outcomes.failed) / storyCalls);
   for (const id of splitService(state).hosts.filter((each) => !standIns.has(each))) {
-    const { x, z, scale } = places.get(id)!;
-    const left = x + 1.05 * scale;
+    const { x: left, z } = resultsAt(places.get(id)!, 0.2, 0);
     const count = byVersion.get(state.hosts.get(id)!.version) ?? 0;
     const envelopes = Math.min(count, Math.max(1, Math.round((longest * count) / (ok + failed || 1))));
 
     for (let at = 0; at < envelopes; at++)
       picture.prop({
         id: `${id}/call-${at}`,
-        x: left + 0.26 * at,
-        z: z + 0.35 + 0.01 * at,
+        x: left + 0.19 * at,
+        z: z + 0.3 + 0.01 * at,
         body: 'envelope',
         role: 'sidecar',
         size: 0.9,

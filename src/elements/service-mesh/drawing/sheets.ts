@@ -41,8 +41,8 @@ export function drawSheets(moment: MeshMoment, { ends }: Layout, picture: Pictur
     if (!age) continue;
     const { x, z } = ends.get(node)!;
     const own = { id: `${node}/rules`, node, role: roles[age] };
-    picture.prop({ ...own, body: sheet, x, y: 0.62, z, size: 1.3, shadow: false });
+    picture.prop({ ...own, body: sheet, x, y: 0.85, z, size: 1.1, shadow: false });
     const look = { priority: 'fact', side: 'centre', ground: 'disc', sure: true } as const;
-    picture.label({ ...own, at: { x: x - 0.35, y: 2.05, z }, text: moment.text(`service-mesh.${age}`), ...look });
+    picture.label({ ...own, at: { x, y: 2.1, z }, text: moment.text(`service-mesh.${age}`), ...look });
   }
 }

@@ -4,8 +4,9 @@ import type { Way } from '../../../models/service-mesh/views.ts';
 import { along } from '../../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
-import { drawGrounds } from '../drawing/grounds.ts';
+import { drawPanels } from '../drawing/panels.ts';
 import { drawHosts } from '../drawing/hosts.ts';
+import { resultsAt } from '../drawing/layout.ts';
 import type { Layout } from '../drawing/layout.ts';
 import { drawLink } from '../drawing/links.ts';
 import { resultsLayout } from '../drawing/results-layout.ts';
@@ -17,13 +18,13 @@ import { retries } from './retries.ts';
 function drawOpenSwitch({ text }: MeshMoment, { ends }: Layout, { from, to }: Way, picture: PictureBuilder): void {
   const id = `${from}-${to}`;
   const at = (share: number) => along([ends.get(from)!, ends.get(to)!], share);
-  const hinge = at(0.3);
-  const contact = at(0.72);
-  const tip = { ...at(0.47), y: 1.3 };
-  const wire = { form: 'line', tone: 'leader', width: 0.09 } as const;
+  const hinge = at(0.36);
+  const contact = at(0.64);
+  const tip = { ...at(0.54), y: 0.9 };
+  const wire = { form: 'line', tone: 'leader' } as const;
   picture.paint({ ...wire, id: `${id}/before`, points: [at(0), hinge] });
   picture.paint({ ...wire, id: `${id}/after`, points: [contact, at(1)] });
-  picture.paint({ ...wire, id: `${id}/lever`, tone: 'fail', width: 0.14, points: [hinge, tip] });
+  picture.paint({ ...wire, id: `${id}/lever`, tone: 'fail', points: [hinge, tip] });
   const look = { role: 'fail', priority: 'fact', side: 'left', ground: 'plain', strong: true } as const;
   picture.label({
     id: `${id}/lever`,
@@ -32,7 +33,7 @@ function drawOpenSwitch({ text }: MeshMoment, { ends }: Layout, { from, to }: Wa
     ...look,
   });
   for (const [name, place] of Object.entries({ hinge, contact }))
-    picture.prop({ id: `${id}/${name}`, body: 'ball', ...place, y: -0.12, size: 0.45, role: 'sidecar', shadow: false });
+    picture.prop({ id: `${id}/${name}`, body: 'ball', ...place, y: -0.1, size: 0.3, role: 'sidecar', shadow: false });
 }
 
 /** The crosses beside a host are only those of the latest calls, so the proxy's own count stands under them. */
@@ -46,10 +47,9 @@ function drawErrorCount(
   const [count] = [...clusters.values()].flatMap(({ views }) => views.get(to)?.errors ?? []);
   if (!count || policy?.breaker !== 'envoy' || ejectionOf(state, to)) return;
 
-  const { x, z } = places.get(to)!;
   picture.label({
     id: `${to}/errors`,
-    at: { x: x + 2.4, y: 0, z: z + 0.9 },
+    at: { ...resultsAt(places.get(to)!, 2, 0), y: 0 },
     text: text('service-mesh.errors-counted', { count }),
     role: 'fail',
     priority: 'note',
@@ -65,9 +65,9 @@ export const breaker: MeshPicture = {
   limit: { ...twoServices, otherwise: 'retries' },
   draw(moment, picture) {
     const layout = resultsLayout(moment, { resultRows: 1 });
-    drawGrounds(moment, layout, picture);
+    drawPanels(moment, layout, picture);
     for (const way of waysOf(moment.state))
-      if (!ejectionOf(moment.state, way.to)) drawLink(moment, layout, { ...way, hasArrow: true }, picture);
+      if (!ejectionOf(moment.state, way.to)) drawLink(moment, layout, way, picture);
       else if (shows(moment, 'calls')) drawOpenSwitch(moment, layout, way, picture);
     drawHosts(moment, layout, picture, shareTag);
     if (shows(moment, 'results')) for (const way of waysOf(moment.state)) drawErrorCount(moment, layout, way, picture);

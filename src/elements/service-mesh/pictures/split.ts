@@ -1,13 +1,13 @@
-/** One host stands for each version, on a lane as wide as the version's share of the calls. */
+/** One host stands for each version, at the end of a flow as wide as the version's share of the calls. */
 import { splitService } from '../../../models/service-mesh/state.ts';
 import type { Host, ServiceMeshState } from '../../../models/service-mesh/state.ts';
 import { shareOfCalls, waysOf } from '../../../models/service-mesh/views.ts';
 import { splitCaller } from '../../../models/service-mesh/topology.ts';
-import { causeway } from '../../../scene/ground/outlines.ts';
-import { along } from '../../../scene/kits/road.ts';
+import { along, apart, beside } from '../../../scene/kits/road.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
-import { drawGrounds } from '../drawing/grounds.ts';
+import { drawPanels } from '../drawing/panels.ts';
 import { drawHosts, statusOf, statusTag, unroutedTag } from '../drawing/hosts.ts';
 import type { Tag } from '../drawing/hosts.ts';
 import { Plan } from '../drawing/layout.ts';
@@ -26,7 +26,7 @@ const shareOf = (state: ServiceMeshState, { version }: Host): number =>
     .filter(({ to }) => state.hosts.get(to)!.version === version)
     .reduce((sum, way) => sum + shareOfCalls(state, way), 0);
 
-/** A host cannot stand for one that is in another state, and a lane cannot show a blocked link. */
+/** A host cannot stand for one that is in another state, and a flow cannot show a blocked link. */
 const areAlike = ({ state, nowUs }: MeshMoment): boolean =>
   waysOf(state).every((way) => {
     const host = state.hosts.get(way.to)!;
@@ -34,7 +34,7 @@ const areAlike = ({ state, nowUs }: MeshMoment): boolean =>
     return !isBlocked(state, way) && statusOf(state, host, nowUs) === statusOf(state, firstLike(state, host), nowUs);
   });
 
-/** The header rule that the caller's proxy has received, which is named at the end of its lane. */
+/** The header rule that the caller's proxy has received, which is named at the end of its flow. */
 const matchAt = ({ state }: MeshMoment) => state.proxies.get(splitCaller(state.config))!.policy?.match;
 
 const shareTag: Tag = (moment, host, status) => {
@@ -46,6 +46,21 @@ const shareTag: Tag = (moment, host, status) => {
   return unroutedTag(moment, host, status) ?? { badge: moment.text('service-mesh.percent', { percent }), caption };
 };
 
+/** An arrow whose width is its share of the calls. Its head is an area of its own, because an area must be star-shaped. */
+function drawFlow(id: string, from: Floor, to: Floor, share: number, picture: PictureBuilder): void {
+  const at = (distance: number): Floor => along([from, to], distance / apart(from, to));
+  const half = Math.max(0.015, 0.24 * share);
+  const end = apart(from, to) - 0.6;
+  const shaft = [at(0.6), at(end - 0.25 - half)];
+  const points = [...beside(shaft, half), ...beside(shaft, -half).reverse()];
+  const [left, right] = [1, -1].map((side) => beside(shaft, side * (1.3 * half + 0.1))[1]!);
+  const head = [left!, at(end), right!];
+  picture.paint({ form: 'area', id, tone: 'leader-body', points });
+  picture.paint({ form: 'area', id: `${id}/head`, tone: 'leader-body', points: head });
+  const outline = [...points.slice(0, 2), ...head, ...points.slice(2)];
+  picture.paint({ form: 'line', id: `${id}/edge`, tone: 'leader', width: 0.02, closed: true, points: outline });
+}
+
 export const split: MeshPicture = {
   draw(moment, picture) {
     const { state } = moment;
@@ -54,10 +69,10 @@ export const split: MeshPicture = {
     for (const host of hosts)
       if (firstLike(state, host) !== host) plan.standIns.set(host.id, firstLike(state, host).id);
     const layout = resultsLayout(moment, { hasBounceRoom: false }, plan);
-    drawGrounds(moment, layout, picture);
+    drawPanels(moment, layout, picture);
     for (const way of waysOf(state))
       if (!state.hosts.get(way.to)!.version)
-        drawLink(moment, layout, { ...way, hasArrow: true, flow: flowOn(moment, way) }, picture);
+        drawLink(moment, layout, { ...way, flow: flowOn(moment, way) }, picture);
 
     const caller = splitCaller(state.config);
     const match = matchAt(moment);
@@ -67,13 +82,11 @@ export const split: MeshPicture = {
         ? (3 * shareOf(state, host) + Number(match.version === host.version)) / 4
         : shareOf(state, host);
       if (plan.standIns.has(host.id) || share === 0 || !shows(moment, 'calls')) continue;
-      const ends = [0.12, 0.9].map((each) => along([layout.ends.get(caller)!, layout.ends.get(host.id)!], each));
-      const points = causeway(ends, Math.max(0.03, 1.1 * share));
-      picture.paint({ form: 'area', id: `${caller}-${host.id}`, tone: 'leader-body', edge: 'leader', points });
+      drawFlow(`${caller}-${host.id}`, layout.ends.get(caller)!, layout.ends.get(host.id)!, share, picture);
 
       if (match?.version !== host.version) continue;
       const at = { ...layout.ends.get(host.id)!, y: 0 };
-      const look = { role: 'text', ...causeLook, side: at.z < 0 ? 'above' : 'below' } as const;
+      const look = { role: 'text', ...causeLook, side: at.z < 0 ? 'above' : 'left' } as const;
       picture.label({ id: `${host.id}/header`, at, text: `${match.header}=${match.value}`, ...look });
     }
     drawHosts(moment, layout, picture, shareTag);

@@ -21,7 +21,7 @@ const phoneTag: Tag = (moment, host, status) =>
 function nameParts(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
   const { state, text, tall } = moment;
   const look = { role: 'text', priority: 'detail', ground: 'plain', small: true } as const;
-  // The last host stands in front, where there is free ground beside it.
+  // The last host stands in front, where there is room beside it.
   const host = [...state.hosts.keys()].at(-1)!;
   const { x, z } = ends.get(host)!;
   const beside = tall
