@@ -65,7 +65,7 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     drawPin(`gone/${to}`, to, 'idle', picture);
     const turns = (turnOf(ring.positions[tokenAt(ring, to * circle)]!) - to + 1) % 1;
     const points = Array.from({ length: 17 }, (_, n) => at(to + (turns * n) / 16, radii.rail));
-    picture.paint({ form: 'line', id: `taken/${to}/next`, tone: 'text', width: 0.08, arrow: true, over: true, points });
+    picture.paint({ form: 'line', id: `taken/${to}/next`, tone: 'text', arrow: true, over: true, points });
     // Only the pin and the arrow at the front have room for their names, and on a phone only if they are alone.
     if (!hasGains || (moment.tall && slices.length > 1) || slices.some((other) => at(other.to, 1).z > at(to, 1).z))
       continue;

@@ -81,7 +81,7 @@ export function drawLargeKeys(moment: RingMoment, layout: KeyLayout, picture: Pi
     const stays = !flight && state.handOvers.length > 0 && state.handOvers.every((each) => each.key !== key);
     const opacity = stays ? 0.7 : 1;
     const points = [at(turnOf(positions[key]!), radii.outer), place];
-    picture.paint({ form: 'line', id: `key/${key}/stem`, tone: ROLES[role].line, width: 0.05, opacity, points });
+    picture.paint({ form: 'line', id: `key/${key}/stem`, tone: ROLES[role].line, opacity, points });
     const tap = lookupOf(state, key);
     picture.prop({ id: `key/${key}`, body: 'key', ...place, size, role, opacity, shadow: false, tap });
   }

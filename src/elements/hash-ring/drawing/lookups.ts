@@ -142,7 +142,7 @@ function drawWalked(walk: Walk, share: number, picture: PictureBuilder): void {
   const turns = (walk.to - walk.from) * share - 0.045;
   if (turns < 0.02) return;
   const points = Array.from({ length: 33 }, (_, n) => at(walk.from + (turns * n) / 32, walkRadius));
-  picture.paint({ form: 'line', id: 'walk', tone: 'text', width: 0.1, arrow: true, over: true, moves: true, points });
+  picture.paint({ form: 'line', id: 'walk', tone: 'text', arrow: true, over: true, moves: true, points });
 }
 
 /** Hollow rings at the tokens of full servers that a key passes. */

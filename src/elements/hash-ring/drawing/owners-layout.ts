@@ -72,8 +72,8 @@ function roomyCountZ(moment: RingMoment, { flanks, isRoomy, rows }: RingLayout['
 }
 
 /** Among many arcs, the named ones are only examples. The names of servers and keys come first. */
-const nameRankOf = ({ hasNames, first }: RingLayout, taken: readonly Taken[]): Priority =>
-  taken.length > 1 && (hasNames || taken.length > most.names || first.nodes.some(({ nameOffset }) => nameOffset))
+const nameRankOf = ({ hasNames }: RingLayout, taken: readonly Taken[]): Priority =>
+  taken.length > 1 && (hasNames || taken.length > most.names)
     ? 'note'
     : 'fact';
 

@@ -26,7 +26,7 @@ function drawOnward({ state }: RingMoment, walk: Walk, picture: PictureBuilder):
   if (turns < leastApart) return;
 
   const points = Array.from({ length: 49 }, (_, n) => at(walk.to + (turns * n) / 48, radii.plate));
-  picture.paint({ form: 'line', id: 'replica/walk', tone: 'text', width: 0.07, arrow: true, over: true, points });
+  picture.paint({ form: 'line', id: 'replica/walk', tone: 'text', arrow: true, over: true, points });
 }
 
 /** Lays the key on the rack of each server that holds it. */

@@ -2,7 +2,7 @@
 import { serverId, schemeOf } from '../../../models/hash-ring/state.ts';
 import type { HashRingState } from '../../../models/hash-ring/state.ts';
 import { textWidth } from '../../../scene/layout/widths.ts';
-import type { Floor, NodeMark } from '../../../scene/picture.ts';
+import type { Floor } from '../../../scene/picture.ts';
 import { adds, includes } from '../../../story/picture/layers.ts';
 import type { RingMoment } from '../hash-ring.types.ts';
 
@@ -17,8 +17,8 @@ export interface Places {
   readonly isRoomy?: boolean;
   /** The size of the whole scene, if the racks stand on both sides of the ring. */
   readonly flanks?: { readonly width: number; readonly depth: number; readonly elevation: number };
-  /** Where the name of a rack stands, if not below it. */
-  readonly nameSideAt?: (place: Floor) => NonNullable<NodeMark['nameSide']>;
+  /** A row stands behind the ring, which leaves no room for names below it. */
+  readonly isBehindRing?: boolean;
 }
 
 export const isWeighted = (state: HashRingState): boolean =>
@@ -51,7 +51,7 @@ function placesOutside(moment: RingMoment, half: number): Places {
       ...rows,
       ...outside,
       pitch,
-      nameSideAt: ({ z }) => (z < 0 ? 'above' : 'below'),
+      isBehindRing: true,
       flanks: { width: 11, depth: 15.5, elevation: 36 },
     };
   }
@@ -66,7 +66,6 @@ function placesOutside(moment: RingMoment, half: number): Places {
     ...outside,
     ...(tall && { scale: 1 }),
     pitch,
-    nameSideAt: ({ x }) => (x < 0 ? 'left' : 'right'),
     flanks: { width, depth, elevation: 46 },
   };
 }

@@ -10,6 +10,9 @@ import type { RingMoment, RingPicture } from '../hash-ring.types.ts';
 import { mostRecent, recentLookups } from '../recent-lookups.ts';
 import { placement } from './placement.ts';
 
+/** A pile starts at this height, clear of its server. */
+const base = 1.6;
+
 /** Keys often differ only at their ends, so a long one loses its middle. */
 const shortened = (key: string): string => key.replace(/^(.{4}).{2,}(.{3})$/u, '$1…$2');
 
@@ -18,7 +21,7 @@ function drawEarlierPile(moment: RingMoment, node: string, { x, y: top, z }: Poi
   const own = recentLookups(moment, 2 * mostRecent).map(({ server }) => server === node);
   if (own.length < 2 * mostRecent || own.indexOf(false) < mostRecent) return;
   const id = `${node}/earlier`;
-  const points = [-1, -1, 1, 1].map((side, n) => ({ x: x + side, y: n % 3 ? top : 1.3, z }));
+  const points = [-1, -1, 1, 1].map((side, n) => ({ x: x + side, y: n % 3 ? top : base, z }));
   picture.paint({ form: 'line', id, tone: 'link', width: 0.04, dash: 'dash', over: true, points });
   const text = moment.text('hash-ring.earlier-pile', { count: mostRecent });
   const look = { role: 'text', priority: 'note', side: 'right', ground: 'plain' } as const;
@@ -27,7 +30,7 @@ function drawEarlierPile(moment: RingMoment, node: string, { x, y: top, z }: Poi
 
 export const load: RingPicture = {
   draw(moment, picture) {
-    const layout = { ...binsLayout(moment, 0), depth: 1.6, headroom: 6.6 };
+    const layout = { ...binsLayout(moment, 0), depth: 1.6, headroom: 7.2 };
     drawBins(moment, layout, picture);
     drawLookups(moment, { ...layout, front: 1 }, picture);
     const lookups = recentLookups(moment).map((each) => ({ ...each, text: shortened(keyName(moment.name, each.key)) }));
@@ -36,17 +39,22 @@ export const load: RingPicture = {
     for (const [number, place] of layout.places) {
       const card = { ...place, node: serverId(number), body, size, role: ownerRole(number), shadow: false };
       const own = lookups.filter(({ server }) => server === card.node);
-      own.forEach(({ seq, text }, n) => picture.prop({ ...card, id: `lookup/${seq}`, y: 1.3 + 0.7 * size * n, text }));
-      drawEarlierPile(moment, card.node, { ...place, y: 1.3 + 0.7 * size * mostRecent }, picture);
+      own.forEach(({ seq, text }, n) => picture.prop({ ...card, id: `lookup/${seq}`, y: base + 0.7 * size * n, text }));
+      drawEarlierPile(moment, card.node, { ...place, y: base + 0.7 * size * mostRecent }, picture);
     }
-    if (lookups.length > 0)
+    const cards = picture.picture().solids;
+    if (cards.length > 0)
       picture.label({
         id: 'recent',
-        at: { x: 0, y: 0, z: 0.4 },
+        at: {
+          x: cards.reduce((sum, { x }) => sum + x, 0) / cards.length,
+          y: Math.max(...cards.map(({ y = 0, height }) => y + height)),
+          z: cards[0]!.z,
+        },
         text: moment.text('hash-ring.recent', { count: lookups.length }),
         role: 'text',
         priority: 'note',
-        side: 'below',
+        side: 'above',
         ground: 'plain',
       });
     return layout;

@@ -75,7 +75,7 @@ export const itemOf = ({ lanes }: Layout, lane: Lane, { column, at, width }: Pla
   ...(isTraced && { edge: 'text', contour: 1.5 }),
 });
 
-/** The look of most text here: it is written on the ground, at a place that the layout keeps free. */
+/** The look of most text here: it is written at a place that the layout keeps free. */
 export const written = { role: 'text', side: 'centre', ground: 'plain' } as const;
 
 /** Text that starts at its place, so that the lines of a column share one edge. */

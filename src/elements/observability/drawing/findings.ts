@@ -3,12 +3,12 @@ import { recentMetrics } from '../../../models/observability/alerts.ts';
 import type { Column } from '../../../models/observability/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
-import { shows } from '../../../story/picture/layers.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
 import { shortId } from '../short-id.ts';
 import { inColumn } from './columns.ts';
 import { INDENT } from './layout.ts';
 import type { Lane, LaneView, Layout } from './layout.ts';
-import { causeIn, drawRows, fitted, roleOfLog } from './logs.ts';
+import { causeIn, drawRows, fitted, logSearch, roleOfLog } from './logs.ts';
 import { p95Words } from './metrics.ts';
 import { rowName } from './row-name.ts';
 import { traceBars } from './traces.ts';
@@ -61,6 +61,16 @@ export const structuredLine: LaneView = {
     const service = `service=${rowName(moment, cause.service)}`;
     picture.label({ ...look, id: 'logs/service', at: { x: x + 3.7, y: 0, z: first }, text: service });
     picture.label({ ...look, id: 'logs/message', at: { x, y: 0, z: second }, text: fitted(`msg="${cause.body}"`) });
+  },
+};
+
+/** All lines with the id of the followed trace, under its tag. */
+export const taggedSearch: LaneView = {
+  ...logSearch,
+  drawFinding(moment, layout, followed, picture) {
+    logSearch.drawFinding!(moment, layout, followed, picture);
+    if (followed?.trace && lineOf(followed) && includes(moment, 'culprit'))
+      drawTag('logs', afterName(layout, 'logs'), followed, picture);
   },
 };
 

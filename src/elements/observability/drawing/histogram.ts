@@ -51,7 +51,7 @@ function drawShare({ state, text, tall }: ObservingMoment, plot: Plot, picture: 
   const z = plot.z + 0.03;
   const to = Math.min(from - 1, plot.x + pitch * Math.max(0, counts.findIndex(Boolean) - BUCKETS.first));
   const points = [from, to].map((x) => ({ x, y: plot.top - 0.4, z }));
-  picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.025, arrow: true, points });
+  picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', arrow: true, points });
   // The words are longer than the shortest arrow, and must not cross the line.
   const at = { x: Math.min(from - 1.4, (to + Math.min(from, xOf(plot, limits.latencyMs))) / 2), y: plot.top - 0.05, z };
   const words = { at, text: text('observability.p95-share') };

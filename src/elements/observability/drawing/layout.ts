@@ -8,7 +8,6 @@ import { bodyOf } from '../../../story/picture/bodies.ts';
 import { includes, includesNode } from '../../../story/picture/layers.ts';
 import type { PictureSpec } from '../../../story/concept.ts';
 import type { ObservingMoment, Id } from '../observability.types.ts';
-import { fittedTree } from './fitted-tree.ts';
 import { rowsOf, treeLayout } from './tree-layout.ts';
 
 export const lanesInOrder = ['logs', 'metrics', 'traces'] as const;
@@ -17,8 +16,6 @@ export type Lane = (typeof lanesInOrder)[number];
 export type Part = (moment: ObservingMoment, layout: Layout, followed: Column | null, picture: PictureBuilder) => void;
 
 export interface Waterfall {
-  /** Starts each row with the id of the trace, which leads from the spans to the log lines. */
-  readonly hasIds?: boolean;
   /** Whether a shelf without columns says whose trace it is, if the author names requests. Defaults to true. */
   readonly namesRequest?: boolean;
 }
@@ -45,15 +42,13 @@ export interface Plan {
   readonly views: readonly LaneView[];
   /** The lanes that have more than an empty shelf. Defaults to all. */
   readonly filled?: readonly Lane[];
-  /** Defaults to `above`, which is also where an answer goes. */
-  readonly entryNameSide?: 'above' | 'below';
   /** Whether the thread and the log line say which trace they belong to. Defaults to true. */
   readonly namesTrace?: boolean;
   /** Whether a wide stage makes room for a small histogram under the metrics. Defaults to true. */
   readonly hasInset?: boolean;
   /** Defaults to true. The layout crops its own plate, since the usual crop would push the last rows together. */
   readonly isCropped?: boolean;
-  /** Gives every span a row, and the services the rest of the stage. It has no place for a client. */
+  /** Gives every span a row, and the services the rest of the stage. */
   readonly isFitted?: boolean;
   /** Whether the root cause of the followed trace is marked among the services. Defaults to true. */
   readonly blames?: boolean;
@@ -82,7 +77,8 @@ export type Chart = Floor & { readonly width: number; readonly height: number };
 export interface Layout extends Required<Plan>, Measures {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
-  readonly nameSides: ReadonlyMap<string, 'above' | 'below' | 'right'>;
+  /** The services whose names stand above them. */
+  readonly namedAbove: ReadonlySet<string>;
   readonly serviceScale: number;
   /** Null unless the author gave the client a body. */
   readonly client: Floor | null;
@@ -90,8 +86,8 @@ export interface Layout extends Required<Plan>, Measures {
   readonly collector: (Floor & { readonly scale: number; readonly inlet: Floor }) | null;
   /** The shelves, on which the lanes' items stand. */
   readonly lanes: { readonly [lane in Lane]: Strip };
-  /** The ground of a lane, which holds all that it shows. */
-  readonly panelOf: (lane: Lane) => readonly Floor[];
+  /** The back left and the front right corner of a lane's panel. */
+  readonly panelOf: (lane: Lane) => readonly [Floor, Floor];
   /** Where a lane's name starts. */
   readonly headingOf: (lane: Lane) => Floor;
   /** How far in front of a lane its finding is written. */
@@ -157,15 +153,9 @@ function measure(moment: ObservingMoment, views: readonly LaneView[], collects: 
   const withCollector = isLong ? 14 : includes(moment, 'columns') ? 12.8 : 11;
   const width = (collects && !tall ? withCollector : lanes === 3 ? 9.1 : 8.2) * crowding;
   const hasDurations = lanes === 0 && !collects && includes(moment, 'durations');
-  const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.72 : 0.95;
-  const tree = treeLayout(state.callers, {
-    width,
-    line,
-    margin: 2.4 * crowding,
-    size,
-    lanes,
-    hasClient: hasClient(moment),
-  });
+  const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.8 : 1;
+  const height = 1.1 + size * (1.4 + Math.min(1.3 * lastRow, 1.6 + 0.3 * lastRow));
+  const tree = treeLayout(moment, { width, height, line, size, hasClient: hasClient(moment), hasWires: collects });
   const hasWaterfall = includes(moment, 'waterfall');
   const spans = hasWaterfall ? Math.min(spansOf(moment), !tall ? 5 : lastRow > 2 ? 3 : 4) : 0;
   const inset = hasInset && hasWaterfall && !collects && !tall ? 1.9 - 0.25 * lanes : 0;
@@ -192,7 +182,9 @@ function measureFitted(moment: ObservingMoment, { views, isFitted }: Plan) {
     inset: 0,
     isLong: hasLongLanes(moment, views),
   };
-  const tree = fittedTree(moment, width, height - stackLanes(views, measures, wireRoom(moment)).bottom);
+  const left = height - stackLanes(views, measures, wireRoom(moment)).bottom;
+  const room = { width, height: left, line: measures.line, size: 0.95, hasClient: false, hasWires: beside > 0 };
+  const tree = treeLayout(moment, room);
   return { ...measures, width, tree, hasDurations: false };
 }
 
@@ -285,7 +277,7 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
   const alone = views.length === 1 && collectorEnd > end;
   const width = widened(moment, plan, least, bottom);
   const level = views.length > 0 || hasDurations;
-  // The camera adds room for a cliff in front of the plate, which the last rows can use.
+  // The camera adds room in front of the plate, which the last rows can use.
   const depth = (bottom - (level && !alone ? 0.5 : 0)) * deep;
   const zOf = (height: number): number => height * deep - depth / 2;
   const ending = !collects ? noCollector : moment.tall ? collectorInFront : collectorBeside;
@@ -297,26 +289,20 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
     depth: height * deep,
   });
   const shelf = (lane: Lane): Strip => strip(feet[lane], 2 * heights.shelf, length);
-  const panelOf = (lane: Lane): readonly Floor[] => {
-    const { back, front } = spread[lane];
-    const at = (across: number, height: number): Floor => ({ x: 0.1 - width / 2 + across, z: zOf(height) });
-    const step = feet[lane] + heights.shelf + 0.1;
-    // The last panel leaves a corner free for a collector that stands in front.
-    const isCut = boardWidth < length && front === end && front > step + line;
-    const corner = isCut ? [at(length, step), at(boardWidth, step), at(boardWidth, front)] : [at(length, front)];
-    return [at(0, back), at(length, back), ...corner, at(0, front)];
-  };
+  const panelOf: Layout['panelOf'] = (lane) => [
+    { x: 0.1 - width / 2, z: zOf(spread[lane].back) },
+    { x: 0.1 - width / 2 + length, z: zOf(spread[lane].front) },
+  ];
   const crop = isCropped && { crop: { x: 0, z: 0 } };
   return {
     filled: lanesInOrder,
-    entryNameSide: 'above',
     namesTrace: true,
     isCropped,
     hasInset,
     blames: true,
     ...plan,
     isFitted: fitted !== null,
-    nameSides: new Map(fitted?.tree.places.map(({ id, side }) => [id, side])),
+    namedAbove: new Set(tree.places.flatMap(({ id, isAbove }) => (isAbove ? id : []))),
     ...measures,
     ...beyond,
     plate: {
@@ -340,7 +326,7 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
       z: zOf(Math.min(feet[lane], spread[lane].back + 0.85 * line)),
     }),
     note: (heights.shelf + 0.05 + line / 2) * deep,
-    durations: hasDurations ? strip(top + 0.5 + 1.5 * line, 3 * line, width - 1.1) : null,
+    durations: hasDurations ? strip(top + 0.5 + 1.5 * line, 3 * line, width - 0.2) : null,
     boardOf: (lane, rows) => strip(feet[lane] + heights.shelf + (rows / 2 + 0.15) * line, rows * line, boardWidth),
     word: 0.2 + (measures.isLong ? 11 : 3.6) * line,
     end: length - 0.2,

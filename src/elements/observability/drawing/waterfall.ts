@@ -4,7 +4,6 @@ import type { Span, StoredTrace } from '../../../models/observability/state.ts';
 import { nestedSpans, rootCauseOf } from '../../../models/observability/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
 import { adds, includes, shows } from '../../../story/picture/layers.ts';
-import { shortId } from '../short-id.ts';
 import { inColumn, requestName } from './columns.ts';
 import { INDENT } from './layout.ts';
 import type { Part, Waterfall } from './layout.ts';
@@ -44,7 +43,7 @@ export function waterfallOf(trace: StoredTrace, most: number, leastUs = 1): read
 
 /** The followed trace, one named row for each span, with the root cause outlined. */
 export const waterfallPart =
-  ({ hasIds, namesRequest = true }: Waterfall): Part =>
+  ({ namesRequest = true }: Waterfall): Part =>
   (moment, { boardOf, spans, line, views, lanes, isFitted, isLong, word }, followed, picture) => {
     const { text } = moment;
     if (!shows(moment, 'waterfall')) return;
@@ -53,8 +52,7 @@ export const waterfallPart =
     const culprit = includes(moment, 'culprit') ? blamedIn(moment, followed) : null;
     const nameOf = (service: string): string => rowName(moment, service, isFitted ? 22 : undefined);
     const longest = Math.max(...[...moment.state.services.keys()].map((service) => nameOf(service).length));
-    const forNames = isFitted ? 0.18 * (longest + 9) : isLong ? word : 7.8 * line;
-    const [id, names] = hasIds ? [`${shortId(followed.traceId)} · `, 9.6 * line] : ['', forNames];
+    const names = isFitted ? 0.18 * (longest + 9) : isLong ? word : 7.8 * line;
     const length = board.width - names - 0.2;
     // A span would not be seen to grow on an axis that grows with it.
     const grows = adds(moment, 'open-spans');
@@ -100,7 +98,7 @@ export const waterfallPart =
         ...look,
         id: `traces/span-${row}/text`,
         at: { x: board.x + INDENT, y: 0, z },
-        text: `${id}${nameOf(span.service)} ${text('observability.ms', { ms })}`,
+        text: `${nameOf(span.service)} ${text('observability.ms', { ms })}`,
         brief: rowName(moment, span.service),
         ...(isMarked && { role: 'span', strong: true }),
       });

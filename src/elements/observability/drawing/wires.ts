@@ -10,7 +10,7 @@ import type { Lane, Layout } from './layout.ts';
 export function wireFrom({ places, collector, serviceScale }: Layout, service: string): readonly Floor[] {
   const { inlet, z } = collector!;
   const place = places.get(service)!;
-  // It starts at the edge of the service's ground, so that no packet covers the body.
+  // It starts in front of the service, so that no packet covers the body.
   const from = { x: place.x, z: Math.min(inlet.z, place.z + 0.8 * serviceScale) };
   return [from, { x: from.x, z: inlet.z }, inlet, { x: inlet.x, z }];
 }
@@ -24,15 +24,15 @@ export function drawWires(
   const { panelOf, places, collector } = layout;
   const { inlet, z } = collector!;
   const draw = (id: string, points: readonly Floor[], arrow = false): void =>
-    picture.paint({ form: 'line', id, tone: 'link', width: 0.025, opacity: 0.55, arrow, points });
+    picture.paint({ form: 'line', id, tone: 'link', opacity: 0.7, arrow, points });
 
   for (const id of places.keys()) if (showsNode(moment, id)) draw(`${id}/wire`, wireFrom(layout, id).slice(0, 2));
   const first = Math.min(...[...places.values()].map(({ x }) => x));
   if (hasServices(moment)) draw(`${collectorId}/wire`, [{ x: first, z: inlet.z }, inlet, { x: inlet.x, z }]);
 
   const endOf = (lane: Lane): Floor => {
-    const [, back, front] = panelOf(lane);
-    return { x: back!.x + 0.03, z: (back!.z + front!.z) / 2 };
+    const [back, front] = panelOf(lane);
+    return { x: front.x + 0.03, z: (back.z + front.z) / 2 };
   };
   const ends = layout.views.map(({ lane }) => endOf(lane));
   if (ends.length === 0) return;

@@ -5,7 +5,7 @@ import type { ObservingPicture } from '../drawing/layout.ts';
 import { viewsInFocus } from './diagnosis.ts';
 
 export const requests: ObservingPicture = {
-  draw: (moment, picture) => drawStack(moment, picture, { views: viewsInFocus(moment), entryNameSide: 'below' }),
+  draw: (moment, picture) => drawStack(moment, picture, { views: viewsInFocus(moment) }),
   omits: allBut('services', 'durations'),
   isCropped: true,
   follows: true,
