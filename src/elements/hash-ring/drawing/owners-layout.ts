@@ -73,9 +73,7 @@ function roomyCountZ(moment: RingMoment, { flanks, isRoomy, rows }: RingLayout['
 
 /** Among many arcs, the named ones are only examples. The names of servers and keys come first. */
 const nameRankOf = ({ hasNames }: RingLayout, taken: readonly Taken[]): Priority =>
-  taken.length > 1 && (hasNames || taken.length > most.names)
-    ? 'note'
-    : 'fact';
+  taken.length > 1 && (hasNames || taken.length > most.names) ? 'note' : 'fact';
 
 export function ownersLayout(moment: RingMoment): OwnersLayout {
   const { state } = moment;

@@ -34,7 +34,12 @@ interface Room {
 /** `top` and `height` are distances on screen from the back of the plate. */
 interface Arrangement {
   readonly scale: number;
-  readonly places: readonly { readonly id: string; readonly x: number; readonly top: number; readonly isAbove: boolean }[];
+  readonly places: readonly {
+    readonly id: string;
+    readonly x: number;
+    readonly top: number;
+    readonly isAbove: boolean;
+  }[];
   readonly client: { readonly x: number; readonly top: number } | null;
   readonly height: number;
 }
@@ -43,7 +48,8 @@ const widthOf = ({ name }: ObservingMoment, number: number): number => 0.21 * Ma
 
 /** The services in an order in which each call joins two neighbours. The first service may call to both sides. */
 function lineUp(callers: Callers): readonly number[] | undefined {
-  const chainFrom = (number?: number): number[] => (number ? [number, ...chainFrom(calleesOf(number, callers)[0])] : []);
+  const chainFrom = (number?: number): number[] =>
+    number ? [number, ...chainFrom(calleesOf(number, callers)[0])] : [];
   // The last service is the one that a story makes slow, and it reads best at the end.
   const [right = [], left = []] = calleesOf(1, callers)
     .map(chainFrom)

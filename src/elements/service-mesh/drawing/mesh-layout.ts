@@ -54,7 +54,8 @@ function placeAmbient(moment: MeshMoment, plan: Plan): void {
     const hosts = hostsOn(state, id);
     const rows = Math.ceil(hosts.length / 2);
     // Two long names do not fit side by side.
-    const isStaggered = hasFullNames && hosts.length === 2 && hosts.map((host) => moment.name(host)).join('').length > 16;
+    const isStaggered =
+      hasFullNames && hosts.length === 2 && hosts.map((host) => moment.name(host)).join('').length > 16;
     const scale = Math.min(tall ? 0.9 : SIZE, 1.9 / rows);
     hosts.forEach((host, number) => {
       const column = number === hosts.length - 1 && number % 2 === 0 ? 0 : (number % 2) - 0.5;

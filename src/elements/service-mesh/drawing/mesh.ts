@@ -18,8 +18,7 @@ function drawTree(moment: MeshMoment, picture: PictureBuilder, look: Partial<Loo
   const small = moment.state.services.size > 3 && { lockSize: 0.55, certificateSize: 0.7 };
   const layout = resultsLayout(moment, { retries: 'arcs', hasBounceRoom: false, ...small, ...look });
   drawPanels(moment, layout, picture);
-  for (const way of waysOf(moment.state))
-    drawLink(moment, layout, { ...way, flow: flowOn(moment, way) }, picture);
+  for (const way of waysOf(moment.state)) drawLink(moment, layout, { ...way, flow: flowOn(moment, way) }, picture);
   drawPlane(moment, layout, picture);
   drawHosts(moment, layout, picture, shareTag);
   return layout;

@@ -28,7 +28,11 @@ export const sidecars: MeshPicture = {
       const host = layout.places.get(id)!;
       const proxy = layout.ends.get(id)!;
       const [from, to] = id === 'h1' ? [host, proxy] : [proxy, host];
-      const points = (id === 'h1' ? [0.36, 0.74] : [0.26, 0.64]).map((share) => ({ x: from.x + (to.x - from.x) * share, y: 0.5, z: proxy.z }));
+      const points = (id === 'h1' ? [0.36, 0.74] : [0.26, 0.64]).map((share) => ({
+        x: from.x + (to.x - from.x) * share,
+        y: 0.5,
+        z: proxy.z,
+      }));
       picture.paint({ form: 'line', id: `${id}/local`, tone: 'client', arrow: true, points });
       // Among three hosts, the words of a routing rule need this room.
       if (id !== 'h1' && moment.state.hosts.size > 3) continue;

@@ -71,8 +71,7 @@ export const split: MeshPicture = {
     const layout = resultsLayout(moment, { hasBounceRoom: false }, plan);
     drawPanels(moment, layout, picture);
     for (const way of waysOf(state))
-      if (!state.hosts.get(way.to)!.version)
-        drawLink(moment, layout, { ...way, flow: flowOn(moment, way) }, picture);
+      if (!state.hosts.get(way.to)!.version) drawLink(moment, layout, { ...way, flow: flowOn(moment, way) }, picture);
 
     const caller = splitCaller(state.config);
     const match = matchAt(moment);
