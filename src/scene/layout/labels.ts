@@ -230,8 +230,10 @@ function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['lead
     return isFar ? lineTo(grown(box, 3, 0), mark) : isAstray ? leaderOf(box, around) : undefined;
   }
   const own = ground.bodies.filter((body) => overlaps(body, around) || (node !== undefined && body.node === node));
-  const lines = ground.contours.filter(({ of }) => of !== 'ground');
-  return calloutLine(box, around, own, node === undefined || own.length === 0 ? [...ground.bodies, ...lines] : own);
+  if (node !== undefined && own.length > 0) return calloutLine(box, around, own, own);
+  // A line to another node would make the callout describe that.
+  const things = ground.bodies.filter((body) => body.node === undefined || body.node === request.owner);
+  return calloutLine(box, around, own, [...things, ...ground.contours.filter(({ of }) => of !== 'ground')]);
 }
 
 /** Places labels one by one, the most important first. */
