@@ -1,4 +1,4 @@
-/** Geometry of a road. Distances are as they appear on screen, where depth is foreshortened. */
+/** Geometry of a polyline. Distances are as they appear on screen, where depth is foreshortened. */
 import { FORESHORTENING } from '../chart-view.ts';
 import type { Floor } from '../picture.ts';
 

@@ -62,9 +62,7 @@ export function drawBackend(moment: BalancingMoment, layout: Layout, backend: Ba
     role: roleOf(state, backend),
     ...placeOf(layout, id),
     inlay: name(id),
-    ...standingOf(moment, layout, backend),
-    ...(layout.nameSide && { nameSide: layout.nameSide }),
-    ...(layout.nameOffset && { nameOffset: layout.nameOffset }),
+    ...withCount(moment, layout, backend, standingOf(moment, layout, backend)),
     ...(isFull(state, backend)
       ? { strain: 'overloaded', ...(isSlow && { carries: { body: 'snail', role: 'ok' } }) }
       : isSlow && { strain: 'slow' }),
@@ -105,8 +103,20 @@ function probeCount({ state, nowUs }: BalancingMoment, backend: Backend): string
   return isCounted ? `${unhealthyAfter}/${unhealthyAfter}` : undefined;
 }
 
+type Standing = Pick<NodeMark, 'caption' | 'badge' | 'needsCaption'>;
+
+/** Adds the length of a queue that stands on a link. Where the shortest one decides, an empty one is the reason. */
+function withCount(moment: BalancingMoment, layout: Layout, backend: Backend, standing: Standing): Standing {
+  const count = waitingAt(backend);
+  const isReason = moment.state.algorithm === 'least-connections' && backend.up && layout.followsRequests;
+  if (!layout.waitsOnLink || layout.namesPaths || !shows(moment, 'queues') || (count === 0 && !isReason))
+    return standing;
+  const caption = [standing.caption, moment.text('load-balancer.queued', { count })].filter(Boolean).join(' · ');
+  return { ...standing, caption, needsCaption: true };
+}
+
 /** The words after a backend's name. A healthy one has the paths of its routes, or else those that it is busy with. */
-function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): Pick<NodeMark, 'caption' | 'badge'> {
+function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): Standing {
   const { state, nowUs, text } = moment;
   const { word, ring } = statusOf(state, backend, nowUs);
   const caption = text(`load-balancer.state.${word}`);
@@ -126,7 +136,7 @@ function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): 
   const paths = state.config.routes.flatMap(({ prefix, backends }) =>
     backends.includes(backend.id) ? keyName(moment.name, prefix) : [],
   );
-  return { caption: paths.length === 0 && word === 'up' && layout.saysUp ? caption : paths.join(' ') };
+  return { caption: paths.join(' ') };
 }
 
 /** The latest results, oldest first: as many as it takes to remove the backend or, while it recovers, to bring it back. */
@@ -141,6 +151,8 @@ export function drawProbes(moment: BalancingMoment, layout: Layout, backend: Bac
   const { id } = backend;
   const { x, z, size, room } = layout.probes;
   const results = resultsOf(moment, backend, room);
+  const width = room * PROBE * size;
+  picture.room({ id: `${id}/probes/room`, ...placeOf(layout, id, { x: x + width / 2, z }), width, depth: 0.1 });
   if (layout.onlyFailures && results.every(({ ok }) => ok)) return;
 
   // With a real interval, a story opens before the first results.

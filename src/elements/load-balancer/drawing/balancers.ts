@@ -7,7 +7,7 @@ import { scaleAs } from '../../../scene/roles.ts';
 import { latest } from '../../../story/picture/answers.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
-import { mouthOf, placeOf } from './layout.ts';
+import { bendOf, placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { PoolLayout } from './pool-layouts.ts';
 
@@ -24,18 +24,17 @@ export function drawClients(
       inlay: name(id),
       caption: '',
       spoken: text('load-balancer.spoken-client', { address }),
-      ...(layout.clientScale < 0.9 && { nameSide: 'left' }),
       scale: layout.clientScale,
       ...(selected === id && { selected: true }),
     });
 }
 
-/** The direction of the road to the backend that a balancer chose last, in turns clockwise from the back. */
+/** The direction of the link to the backend that a balancer chose last, in turns clockwise from the back. */
 function headingOf(moment: BalancingMoment, layout: Layout, id: string): number {
   const backend = latest(moment, ['lb.pick', 'lb.retry'], ({ node }) => node === id)?.peer;
   if (!backend || !layout.places.has(backend)) return 0.25;
   const from = placeOf(layout, id);
-  const to = mouthOf(layout, backend);
+  const to = bendOf(layout, backend) ?? placeOf(layout, backend);
   return Math.atan2(to.x - from.x, from.z - to.z) / (2 * Math.PI);
 }
 

@@ -1,17 +1,7 @@
-/** The layouts of a pool of any size, in which each backend has a pier. */
+/** The layouts of a pool of any size. */
 import { includes } from '../../../story/picture/layers.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
-import {
-  arrange,
-  benchOf,
-  columnsOf,
-  hasAffinity,
-  isSpelledOut,
-  pitchOf,
-  reachOf,
-  rowsOf,
-  uncropped,
-} from './layout.ts';
+import { arrange, benchOf, columnsOf, hasAffinity, pitchOf, reachOf, rowsOf, uncropped } from './layout.ts';
 import type { Beside, Layout, Row } from './layout.ts';
 import { CROWDED, watchedRate } from './pace.ts';
 
@@ -21,14 +11,13 @@ export function largeRow(moment: BalancingMoment, backendScale: number, benchX: 
   const longest = tall ? 2.1 : 3.36;
   const bench = benchOf(moment, longest);
   const line = includes(moment, 'queues') ? Math.max(longest, room - bench) : 0.4;
-  const lineX = -0.7 * backendScale;
   return {
     backendScale,
     pitch: pitchOf(moment),
-    lineX,
+    lineX: -0.85 * backendScale,
+    waitsOnLink: true,
     line,
     ticket: !tall || bench < 1.5 ? 1.3 : 0.95,
-    count: () => ({ at: { x: lineX - line / 2 - 0.2, y: 0, z: 0.8 }, side: 'below', priority: 'note', strong: true }),
     benchX,
     benchZ: 0.5,
     bench,
@@ -40,7 +29,7 @@ export function largeRow(moment: BalancingMoment, backendScale: number, benchX: 
 /** For up to three backends and four clients. */
 export function smallPool(moment: BalancingMoment): Layout {
   const hasNumbers = watchedRate(moment) < CROWDED;
-  const row = { ...largeRow(moment, 1.15, 0.92, moment.tall ? 3.9 : 5.5), hasNumbers };
+  const row = { ...largeRow(moment, 1.05, 0.92, moment.tall ? 3.9 : 5.5), hasNumbers };
   const busy: Beside = { at: { x: row.benchX + 0.6 * row.bench, y: 0, z: 1 }, side: 'below', priority: 'hint' };
   const room = { before: row.line - row.lineX, after: reachOf(moment, row) + 0.2, headroom: 1.2 };
   return arrange(moment, moment.tall ? row : { ...row, busy }, room);
@@ -49,7 +38,7 @@ export function smallPool(moment: BalancingMoment): Layout {
 /** Rows that are too close together for text between them. The name stands between a backend and its details. */
 function denseRow(moment: BalancingMoment) {
   const pitch = pitchOf(moment);
-  return { pitch, backendScale: pitch / 3.2, ticket: pitch / 3.2, nameSide: 'right', benchZ: 0 } as const;
+  return { pitch, backendScale: pitch / 3.2, ticket: pitch / 3.2, benchZ: 0 } as const;
 }
 
 function twoColumns(moment: BalancingMoment): Layout {
@@ -98,10 +87,8 @@ function tableRow(moment: BalancingMoment): Row {
     backendScale,
     pitch: pitchOf(moment),
     ticket: 0.7,
-    // A long name would reach into the links that fan out on its left.
-    ...(isSpelledOut(moment, 'b1') && { nameOffset: { x: 0.55, z: 0.6 * backendScale } }),
     probes,
-    count: () => ({ at: { x: lineX - line / 2, y: 0, z: 0.3 }, side: 'below', priority: 'detail', small: tall }),
+    count: { at: { x: lineX - line / 2, y: 0, z: 0.3 }, side: 'below', priority: 'detail', small: tall },
   };
 }
 
@@ -116,7 +103,7 @@ function table(moment: BalancingMoment, row: Row, headZ: number): PoolLayout {
     ['slots', benchX + bench / 2],
     ...(busy && !tall ? [['shares', busy.at.x] as const] : []),
   ] as const;
-  const room = { before, after, headroom: 0.4, phoneLead: 2.1, fan: 0.15, frontal: true, crowdWidth: 2.4 };
+  const room = { before, after, headroom: 0.4, phoneLead: 2.6, fan: tall ? 1 : 1.6, isTable: true, crowdWidth: 2.4 };
   return { ...arrange(moment, row, room), table: { heads, headZ }, ...(!tall && { balancerCaption: 'needed' }) };
 }
 
@@ -124,7 +111,7 @@ function table(moment: BalancingMoment, row: Row, headZ: number): PoolLayout {
 export function largePool(moment: BalancingMoment): PoolLayout {
   if (columnsOf(moment) > 1) return twoColumns(moment);
   if (rowsOf(moment) > 4) return table(moment, denseTableRow(moment), -1.2);
-  return { ...table(moment, tableRow(moment), -1.5), saysUp: !moment.tall };
+  return table(moment, tableRow(moment), -1.5);
 }
 
 /** The details of so many backends have no room under their names, and stand beside them. */
@@ -138,13 +125,12 @@ function namedPool(moment: BalancingMoment, details: number): Layout {
   const bench = isDense(moment)
     ? { benchX: backendScale + 5, benchZ: -0.07 * pitch }
     : { benchX: backendScale + 0.2, benchZ: 0.16 * pitch };
-  const pier = [0.46 * pitch, 0.33 * pitch] as const;
-  const row = { ...denseRow(moment), ...bench, backendScale, pitch, pier, lineX, line: 0.4, bench: 0 };
+  const row = { ...denseRow(moment), ...bench, backendScale, pitch, lineX, line: 0.4, bench: 0 };
 
   // A name under one of several clients would lie on the next one's link.
   const hasNamesLeft = moment.state.clients.size > 2;
   const clients = { clientWidth: hasNamesLeft ? 3 : 1.9, crowdWidth: 3, phoneLead: 2.4 };
-  const room = { before: row.line - lineX, after: row.benchX + details, headroom: 1, fan: 0.4, columns: 1 };
+  const room = { before: row.line - lineX, after: row.benchX + details, headroom: 1, fan: 1.2, columns: 1 };
   const layout = arrange(moment, row, { ...clients, ...room });
   const clientScale = hasNamesLeft ? Math.min(0.85, layout.clientScale) : layout.clientScale;
   return { ...layout, clientScale, plate: uncropped(layout), badges: ['slow'] };

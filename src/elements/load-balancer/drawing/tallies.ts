@@ -6,14 +6,14 @@ import { viewOf } from '../../../models/load-balancer/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
-import { includes, shows } from '../../../story/picture/layers.ts';
+import { shows } from '../../../story/picture/layers.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
 import { homesOf, movedClients, openAt } from '../picks.ts';
 import { presentPicks, presentShares } from '../present-readouts.ts';
 import { besideOf, hasAffinity, placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
-import { isFirst, roleOfPath } from './tickets.ts';
+import { roleOfPath } from './tickets.ts';
 
 const BAR_DEPTH = 0.7;
 
@@ -105,20 +105,18 @@ function drawHomes(moment: BalancingMoment, layout: Layout, picture: PictureBuil
 
 /** Labels each backend's share, on a fork that has no room for bars. */
 function drawShares(moment: BalancingMoment, layout: Layout, picture: PictureBuilder): void {
-  const { text, tall } = moment;
-  if (!layout.course || !layout.busy) return;
+  const { text } = moment;
+  if (!layout.hasShares || !layout.busy) return;
 
   for (const [id, share] of Object.entries(presentShares(moment))) {
     if (share === null) continue;
     const percent = Math.round(share * 100);
     const brief = text('load-balancer.percent', { percent });
-    // Beside queues, a phone has room to say only once what the percentages are.
-    const isBrief = tall && includes(moment, 'queues') && !isFirst(moment, id);
     picture.label({
       id: `${id}/share`,
       node: id,
       ...besideOf(layout, id, layout.busy),
-      text: isBrief ? brief : text('load-balancer.share-of-requests', { percent }),
+      text: text('load-balancer.share-of-requests', { percent }),
       brief,
       role: 'backend',
     });

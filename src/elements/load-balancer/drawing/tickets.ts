@@ -13,7 +13,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import { isQuick } from '../../../story/picture/packets.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 import type { ForkLayout } from './fork-layouts.ts';
-import { besideOf, placeOf, WIDEST_SLOT } from './layout.ts';
+import { besideOf, inLine, placeOf, WIDEST_SLOT } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { PoolLayout } from './pool-layouts.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
@@ -51,10 +51,8 @@ function ticketOf(moment: BalancingMoment, node: string, { id, path }: Ticket) {
 }
 
 /** Where a request joins a backend's line. */
-export function tailOf(layout: Layout, backend: Backend): Floor {
-  const { x, z } = placeOf(layout, backend.id);
-  return { x: x + layout.lineX - Math.min(layout.line, waitingAt(backend) * 0.7 * layout.ticket), z };
-}
+export const tailOf = (layout: Layout, backend: Backend): Floor =>
+  inLine(layout, backend.id, Math.min(layout.line, waitingAt(backend) * 0.7 * layout.ticket));
 
 /** Marks the room for a queue or a slot. */
 export const drawLane = (id: string, at: Floor, width: number, picture: PictureBuilder): void =>
@@ -75,7 +73,6 @@ export function drawQueueLane(
 export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   const { id } = backend;
   const { line, ticket: size } = layout;
-  const { x: head, z } = placeOf(layout, id, { x: layout.lineX, z: 0 });
   const waiting = backend.queue.filter(({ probe }) => !probe);
   if (waiting.length === 0 || !shows(moment, 'queues')) return;
   const body = cargoOf(moment, 'request') ?? 'ticket';
@@ -90,9 +87,10 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
   waiting.slice(0, count).forEach((ticket, at) => {
     const close = Math.max(0, at - apart);
     const isLegible = hasNumbers && (at < apart || at === count - 1);
+    const { x, z } = inLine(layout, id, (at - close + 0.5) * pitch + close * tight);
     picture.prop({
       ...ticketOf(moment, id, ticket),
-      x: head - (at - close + 0.5) * pitch - close * tight,
+      x,
       z: z + 0.02 * close,
       size,
       ...(isLegible && numberOn(moment, ticket)),
@@ -109,20 +107,20 @@ export const pathsIn = ({ name }: BalancingMoment, tickets: readonly Ticket[]): 
 export function namePaths(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   const text = pathsIn(moment, backend.queue);
   if (!layout.namesPaths || !text || !shows(moment, 'queues')) return;
-  const head = placeOf(layout, backend.id, { x: layout.lineX, z: 0 });
-  const at = { x: (tailOf(layout, backend).x + head.x) / 2 - 0.2, y: 0.85 * layout.ticket, z: head.z };
+  const middle = inLine(layout, backend.id, Math.min(layout.line, waitingAt(backend) * 0.7 * layout.ticket) / 2);
+  const at = { ...middle, y: 1.05 * layout.ticket };
   const look = { role: 'text', priority: 'note', side: 'above', ground: 'plain', strong: true } as const;
-  picture.label({ id: `${backend.id}/paths`, at, pointsAt: { ...at, x: at.x + 0.2 }, text, ...look });
+  picture.label({ id: `${backend.id}/paths`, at, text, ...look });
 }
 
-export function drawCount(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
+function drawCount(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   const { id } = backend;
   const count = waitingAt(backend);
-  if (!layout.count || !shows(moment, 'queues')) return;
+  if (!layout.count) return;
   picture.label({
     id: `${id}/queued`,
     node: id,
-    ...besideOf(layout, id, layout.count(count)),
+    ...besideOf(layout, id, layout.count),
     text: moment.text('load-balancer.queued', { count }),
     brief: String(count),
     role: isFull(moment.state, backend) ? 'fail' : 'text',
@@ -211,10 +209,6 @@ function failedAt({ state, last }: BalancingMoment, backend: string, count: numb
   return [...ids].slice(0, count);
 }
 
-/** The room that a backend needs for its finished requests. A slow one seldom fills it, and gets only what it uses. */
-export const shelfOf = (moment: BalancingMoment, { shelf }: ForkLayout, { id, up, slow }: Backend): number =>
-  shelf > 0 && up && slow > 1 ? (shelf * doneBy(moment, id, 3).length) / 3 : shelf;
-
 /** A backend that has crashed shows the requests that failed there instead. */
 export function drawDone(
   moment: BalancingMoment,
@@ -228,16 +222,15 @@ export function drawDone(
   const pitch = layout.shelf / 3;
   const done = (up ? doneBy : failedAt)(moment, id, 3);
   const role = up ? 'ok' : 'fail';
-  // Numbers of several digits stand in steps, or they would run together.
-  const step = done.some((request) => request.length > 2) ? 0.5 : 0;
+  picture.room({ id: `${id}/done/room`, x: left + layout.shelf / 2, z, width: layout.shelf, depth: 0.1, height: 1 });
   done.forEach((request, at) =>
     picture.prop({
       id: `${id}/done/${request}`,
       body: up ? slip : failedSlip,
       role,
       x: left + (at + 0.5) * pitch,
-      z: z + step * (0.5 - at),
-      size: pitch / 0.66,
+      z,
+      size: pitch / 0.7,
       ...numberOn(moment, { id: request }),
       node: id,
     }),
@@ -247,7 +240,7 @@ export function drawDone(
   const brief = moment.text(up ? 'load-balancer.done' : 'load-balancer.failed');
   const newest = up && numberOn(moment, { id: done[0] });
   const text = newest ? moment.text('load-balancer.request-done', { number: newest.text }) : brief;
-  const at = { x: left + layout.shelf / 2, y: 1 + step / 2, z };
+  const at = { x: left + layout.shelf / 2, y: 1, z };
   const look = { role, priority: 'detail', side: 'above', ground: 'plain', strong: true, small: true } as const;
   picture.label({ id: `${id}/done`, node: id, at, text, brief, ...look });
 }

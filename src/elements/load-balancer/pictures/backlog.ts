@@ -1,15 +1,14 @@
 /** The length of each backend's queue, to scale. */
 import { settings } from '../../../models/load-balancer/settings.ts';
 import type { Backend } from '../../../models/load-balancer/state.ts';
-import { block } from '../../../scene/ground/outlines.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
-import { forkLimit, roadLayout } from '../drawing/fork-layouts.ts';
-import { placeOf } from '../drawing/layout.ts';
+import { forkLayout, forkLimit } from '../drawing/fork-layouts.ts';
+import { inLine } from '../drawing/layout.ts';
 import type { BalancingPicture, Layout } from '../drawing/layout.ts';
-import { drawCount, roleOfPath } from '../drawing/tickets.ts';
+import { roleOfPath } from '../drawing/tickets.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
-import { drawBranches } from './failover.ts';
+import { drawFork } from './failover.ts';
 
 /** Requests wait five abreast, so that the longest queue that the settings allow fits in front of its backend. */
 const ABREAST = 5;
@@ -20,9 +19,12 @@ function drawBacklog(moment: BalancingMoment, layout: Layout, backend: Backend, 
   if (!shows(moment, 'queues')) return;
   const { state } = moment;
   const pitch = (layout.line * ABREAST) / settings.queue.max;
-  const head = placeOf(layout, backend.id, { x: layout.lineX, z: -0.3 });
+  const placeAt = (behind: number, rank: number) => {
+    const { x, z } = inLine(layout, backend.id, behind);
+    return { x, z: z + (ABREAST / 2 - rank) * ROW };
+  };
   const length = Math.ceil(state.config.queue / ABREAST) * pitch;
-  const points = block({ x: head.x - length / 2, z: head.z }, length, ABREAST * ROW);
+  const points = [placeAt(0, 0), placeAt(length, 0), placeAt(length, ABREAST), placeAt(0, ABREAST)];
   if (length > 0) picture.paint({ form: 'area', id: `${backend.id}/line`, tone: 'lane', edge: 'link', points });
   for (const [at, { path }] of backend.queue.filter(({ probe }) => !probe).entries())
     picture.solid({
@@ -30,22 +32,14 @@ function drawBacklog(moment: BalancingMoment, layout: Layout, backend: Backend, 
       node: backend.id,
       shape: 'block',
       role: roleOfPath(state, path),
-      x: head.x - (Math.floor(at / ABREAST) + 0.5) * pitch,
-      z: head.z + ((ABREAST - 1) / 2 - (at % ABREAST)) * ROW,
+      ...placeAt((Math.floor(at / ABREAST) + 0.5) * pitch, (at % ABREAST) + 0.5),
       width: 0.8 * pitch,
       height: 0.12,
     });
-  drawCount(moment, layout, backend, picture);
 }
 
 export const backlog: BalancingPicture = {
-  draw(moment, picture) {
-    const road = roadLayout(moment);
-    // Behind the low blocks, the count keeps clear of the backend's name.
-    const at = { x: road.lineX - road.line / 2, y: 0, z: -1.1 };
-    const count = () => ({ at, side: 'above', priority: 'note', strong: true }) as const;
-    return drawBranches(moment, { ...road, count }, picture, drawBacklog);
-  },
+  draw: (moment, picture) => drawFork(moment, forkLayout(moment), picture, drawBacklog),
   omits: ['probes', 'slots', 'done', 'shares', 'algorithm'],
   isCropped: true,
   limit: forkLimit,

@@ -10,7 +10,6 @@ import { load } from './load.ts';
 import { requests } from './requests.ts';
 import { whole } from './whole.ts';
 import { rotation } from './rotation.ts';
-import { shares } from './shares.ts';
 import { tallies } from './tallies.ts';
 
 export const pictures = {
@@ -19,7 +18,7 @@ export const pictures = {
   requests,
   queues: { ...failover, omits: ['probes', 'slots', 'done', 'shares', 'algorithm'], limit: forkLimit },
   backlog,
-  shares,
+  shares: { ...failover, omits: ['probes', 'queues', 'slots', 'done'], limit: forkLimit },
   'health-checks': { ...failover, omits: ['queues', 'slots', 'done', 'shares', 'algorithm'] },
   failover,
   rotation,

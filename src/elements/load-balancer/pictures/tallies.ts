@@ -4,14 +4,14 @@ import { forkLimit, talliedFork } from '../drawing/fork-layouts.ts';
 import { hasAffinity } from '../drawing/layout.ts';
 import type { BalancingPicture } from '../drawing/layout.ts';
 import { talliedPool } from '../drawing/pool-layouts.ts';
-import { drawBranches } from './failover.ts';
+import { drawFork } from './failover.ts';
 import { drawPool } from './load.ts';
 
 export const tallies: BalancingPicture = {
   draw: (whole, picture) =>
     withCrowd(whole, hasAffinity(whole) ? 8 : 3, picture, (moment) =>
       forkLimit.fits(moment) && !hasAffinity(moment)
-        ? drawBranches(moment, talliedFork(moment), picture)
+        ? drawFork(moment, talliedFork(moment), picture)
         : drawPool(moment, { ...talliedPool(moment), isOverview: true }, picture),
     ),
   omits: ['probes', 'queues', 'slots', 'done'],

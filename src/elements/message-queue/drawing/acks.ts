@@ -6,8 +6,9 @@ import { drawPackets } from '../../../story/picture/packets.ts';
 import type { Packet } from '../../../story/picture/packets.ts';
 import type { Key, QueueMoment } from '../message-queue.types.ts';
 import { messageSentence } from '../message-sentence.ts';
-import { acksRoom, inletOf } from './broker-rows.ts';
+import { acksRoom } from './broker-rows.ts';
 import { drawCrowd } from './headings.ts';
+import { placeOf } from './layout.ts';
 import type { Row, Scene } from './layout.ts';
 
 type Fact = Key<'ack.'>;
@@ -50,20 +51,20 @@ function drawExchange(scene: Scene, row: Row, crowd: Floor, size: number): void 
   const latest = facts.at(-1);
   if (!latest && state.controller.parts[0]!.leader !== replica) return;
 
-  const { x, z } = inletOf(scene, row);
+  const { x, z } = placeOf(scene.layout, replica!);
   const points = [
     { ...crowd, x: crowd.x + 0.8 },
     { x, z },
   ];
   const look = latest === 'missing' ? ({ tone: 'fail', dash: 'dash' } as const) : { tone: ROLES.producer.line };
-  picture.paint({ form: 'line', id: `${id}/feed`, width: 0.05, arrow: true, points, ...look });
+  picture.paint({ form: 'line', id: `${id}/feed`, arrow: true, points, ...look });
   if (!latest) return;
 
   // The words stand on the side of the line that faces away from the other lines.
-  const y = z < crowd.z ? 0.7 : -0.3 - 0.45 * facts.length;
+  const y = z < crowd.z ? 0.1 : 0.35 - 0.4 * facts.length;
   picture.label({
     id: `${id}/ack`,
-    at: { x: x - 0.36 * acksRoom(scene), y, z },
+    at: { x: x - 0.52 * acksRoom(scene), y, z },
     text: facts.map((fact) => text(`message-queue.ack.${fact}`)).join('\n'),
     role: ROLE_OF[latest],
     side: 'centre',
@@ -94,19 +95,19 @@ export function drawAcks(scene: Scene, size: number): void {
   if (state.producers.size === 0) return;
 
   const [first, second = first] = layout.rows;
-  const inlet = inletOf(scene, first!);
-  const crowd = { x: inlet.x - acksRoom(scene) + 1.2, z: inlet.z + (second!.z - first!.z) / 2 };
+  const inlet = placeOf(layout, first!.replica!);
+  const crowd = { x: inlet.x - acksRoom(scene) + 0.2, z: inlet.z + (second!.z - first!.z) / 2 };
   drawCrowd(scene, crowd);
   for (const row of layout.rows) drawExchange(scene, row, crowd, size);
 
-  const placeOf = (id: string, isCopy: boolean): Floor | undefined => {
+  const endOf = (id: string, isCopy: boolean): Floor | undefined => {
     const row = layout.rows.find(({ replica }) => replica === id);
-    return state.producers.has(id) ? crowd : row && (isCopy ? { x: layout.endX - 0.5, z: row.z } : inletOf(scene, row));
+    return state.producers.has(id) ? crowd : row && (isCopy ? { x: layout.endX - 0.5, z: row.z } : placeOf(layout, id));
   };
   const packetOf = ({ message }: { readonly message: Message }): Packet | null => {
     const look = lookOf(message);
     const isCopy = message.kind === 'fetch-reply';
-    const ends = { from: placeOf(message.from, isCopy), to: placeOf(message.to, isCopy) };
+    const ends = { from: endOf(message.from, isCopy), to: endOf(message.to, isCopy) };
     return look && { ...look, ...ends, rides: true, spoken: messageSentence(message, scene) };
   };
   drawPackets(scene, picture, { packetOf });

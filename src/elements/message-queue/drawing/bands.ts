@@ -1,7 +1,7 @@
 /** With too many partitions for lanes, each broker's band shows a block per partition it leads. Height shows lag. */
 import { lagOf } from '../../../models/message-queue/measures.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
-import { drawViaduct } from './lane-frame.ts';
+import { drawLane } from './lane-frame.ts';
 import { lanesLayout } from './lanes-layout.ts';
 import type { Layout, Scene } from './layout.ts';
 import { placeOf } from './layout.ts';
@@ -26,7 +26,7 @@ export function drawBands({ state, text, layout, picture }: Scene): void {
   const pending = state.groups.keys().next().value ?? '';
   for (const id of state.brokers.keys()) {
     const { z } = placeOf(layout, id);
-    drawViaduct(layout, { id: `band/${id}`, z }, id, picture, { depth: depth * lines + 0.3 });
+    drawLane(layout, { id: `band/${id}`, z }, id, picture, (depth * lines + 0.3) / 2);
     ledBy(id).forEach(({ partition }, at) => {
       const lag = lagOf(state, pending, partition);
       picture.solid({

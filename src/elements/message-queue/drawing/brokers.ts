@@ -6,7 +6,7 @@ import { hasJustCrashed } from '../handover.ts';
 import { laneName, laneValues } from '../lane-names.ts';
 import type { Key, QueueMoment } from '../message-queue.types.ts';
 import { drawAcks } from './acks.ts';
-import { drawBrokerRows, inletOf } from './broker-rows.ts';
+import { drawBrokerRows } from './broker-rows.ts';
 import { crowdRoom } from './crowds-layout.ts';
 import { drawCrowd, drawHeading, shortLanes } from './headings.ts';
 import { drawRecords, laneOf } from './lane.ts';
@@ -17,7 +17,7 @@ import { windowOf } from './tiles.ts';
 
 /** The duties grow with a large stage, as the other labels do. */
 const dutySize = ({ tall, room }: Scene): number =>
-  tall ? 11 : Math.max(13, room ? Math.min(room.width / 56, room.height / 42) : 0);
+  tall ? 12 : Math.max(13, room ? Math.min(room.width / 56, room.height / 42) : 0);
 
 function drawDuties(scene: Scene, id: string): void {
   const { state, text, layout, picture } = scene;
@@ -32,7 +32,7 @@ function drawDuties(scene: Scene, id: string): void {
   const { x, z } = placeOf(layout, id);
   picture.label({
     id: `${id}/duties`,
-    at: { x: (x + 0.6 + layout.tilesX) / 2, y: 0, z },
+    at: { x: (x + 1.15 + layout.tilesX) / 2, y: 0.35, z },
     text: lines.join('\n'),
     role: up ? 'text' : 'fail',
     side: 'centre',
@@ -58,9 +58,13 @@ function drawOutcome(scene: Scene, row: Row, from: number): void {
   if (lost) return say('fate.lost');
   if (leader === 'b1') return say('handover.crashed');
 
-  // Only the top row has room above it, so the line runs down to the new leader, in front of the records.
+  // Between many rows there is no room, so the line runs down to the new leader, in front of the records.
+  const { z } = placeOf(layout, leader);
   const x = layout.tilesX - 0.3;
-  const toLeader = { at: { ...at, x }, pointsAt: { ...placeOf(layout, leader), x, y: 0 } };
+  const toLeader =
+    state.brokers.size <= 3
+      ? { at: { ...at, x: tileX(layout, 0), z } }
+      : { at: { ...at, x }, pointsAt: { x, y: 0, z } };
   if (isr.length < state.config.minInsyncReplicas && state.config.acks === 'all') say('too-few', toLeader);
   else say('handover.leads', { ...toLeader, role: 'ok' });
 }
@@ -70,13 +74,12 @@ function drawProducers(scene: Scene, fed: readonly Row[]): void {
   const { state, tall, layout, picture } = scene;
   if (tall || state.producers.size === 0) return;
 
-  const [first, last] = [layout.rows[0]!, layout.rows.at(-1)!].map((row) => inletOf(scene, row));
-  const at = { x: first!.x - 0.9 * crowdRoom(scene), z: (first!.z + last!.z) / 2 };
+  const [first, last] = [layout.rows[0]!, layout.rows.at(-1)!].map((row) => placeOf(layout, row.replica!));
+  const at = { x: first!.x - 1.1 * crowdRoom(scene) - 0.6, z: (first!.z + last!.z) / 2 };
   drawCrowd(scene, at);
   for (const row of fed) {
-    const end = inletOf(scene, row);
-    const points = [at, { ...at, x: end.x - 0.8 }, { ...end, x: end.x - 0.8 }, end];
-    picture.paint({ form: 'line', id: `${row.id}/feed`, tone: ROLES.producer.line, width: 0.05, arrow: true, points });
+    const points = [{ ...at, x: at.x + 0.8 }, placeOf(layout, row.replica!)];
+    picture.paint({ form: 'line', id: `${row.id}/feed`, tone: ROLES.producer.line, arrow: true, points });
   }
 }
 

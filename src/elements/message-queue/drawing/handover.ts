@@ -35,13 +35,11 @@ function drawMove(scene: Scene, member: string, heirs: Iterable<string>, message
       picture.prop({ ...look, id: 'cause/message', role: 'ok' });
     }
 
-    const points = Array.from({ length: 13 }, (_, at) => ({
-      x: from.x - 0.45 - 0.2 * Math.sin((at * Math.PI) / 12),
-      y: 0.3,
-      z: from.z + ((to.z - from.z) * (at + 0.5)) / 13,
-    }));
+    // From the foot of the one behind to the top of the one in front, or the other way round.
+    const ends = from.z < to.z ? [0.4, -1.6] : [-1.6, 0.4];
+    const points = [from, to].map(({ z }, at) => ({ x: from.x, z: z + ends[at]! }));
     const id = message ? 'cause/jump' : `cause/jump/${heir}`;
-    picture.paint({ form: 'line', id, tone: 'ok', width: 0.08, arrow: true, over: true, points });
+    picture.paint({ form: 'line', id, tone: 'ok', arrow: true, over: true, points });
   }
 
   picture.label({
@@ -71,14 +69,15 @@ export function drawHandover(scene: Scene): boolean {
       owned.inherited > 1
         ? text('message-queue.handover.reads-several', { name: values.name, count: owned.inherited })
         : text('message-queue.handover.reads', values);
-    // It stands above all records, and its line runs down behind the last of them, to where the reader's line begins.
+    // Above a lower lane there is no room, so the line runs down behind the records, to where the reader's line begins.
     const end = { x: layout.endX, y: 0, z: row.z };
-    picture.label({
-      ...callout('ok'),
-      text: words,
-      at: { ...end, y: (scene.tall ? 0.95 : 1.15) * layout.size, z: layout.rows[0]!.z },
-      pointsAt: end,
-    });
+    const newest = picture
+      .picture()
+      .solids.filter(({ entry }) => entry?.startsWith(`${row.id}:`))
+      .at(-1);
+    const top = row === layout.rows[0] && newest ? { x: newest.x, y: 0.7 * layout.size, z: row.z } : end;
+    const at = { x: top.x, y: 1.25 * layout.size, z: layout.rows[0]!.z };
+    picture.label({ ...callout('ok'), text: words, at, pointsAt: top });
   } else if (all && all.size > 1) {
     const at = drawMove(scene, member.id, all.values());
     point({ ...at, y: 1.4 }, 'ok', text('message-queue.handover.several', { count: all.size }));
@@ -89,7 +88,7 @@ export function drawHandover(scene: Scene): boolean {
     const at = { x, y: 0.7 * size, z };
     // Beside a consumer in front, the callout would touch the name of the queue.
     const lower = layout.isColumn &&
-      z > layout.middle + 1 && { at: { x: x - 3, y: -1.7, z }, pointsAt: { x: x - 0.3 * size, y: 0.1, z } };
+      z > layout.middle + 1 && { at: { x: x - 0.4 * size, y: 0.3 * size, z }, side: 'left' as const };
     picture.label({ ...callout('ok'), at, text: text('message-queue.handover.redelivered', values), ...lower });
   } else if (lost.length > 0) {
     const values = { name: name(member.id), count: lost.length };

@@ -14,7 +14,7 @@ function underline({ state, layout, picture }: Scene, mark: Bookmark, gap: numbe
   };
   if (lag === 0 || end.x <= x || layout.rows.length > 4 || state.groups.size > 3) return undefined;
   const points = [{ x, z: lane.z + DECK * layout.size }, { x, z: end.z }, end];
-  picture.paint({ form: 'line', id: `${id}/lag`, tone: ROLES[role].line, width: 0.06, points, dash: 'dash' });
+  picture.paint({ form: 'line', id: `${id}/lag`, tone: ROLES[role].line, points, dash: 'dash' });
   return end;
 }
 
@@ -47,7 +47,7 @@ export function drawLagCount(scene: Scene, mark: Bookmark): boolean {
   return end !== undefined;
 }
 
-/** A bracket on the shelf's face, from a lone bookmark to the end of the pile of later records. */
+/** A bracket under the log, from a lone bookmark to the end of the pile of later records. */
 export function drawLagBracket({ text, layout, picture }: Scene, [mark, other]: readonly Bookmark[]): void {
   // Further along the lane, the bracket's name would cover the results.
   if (!mark || other || mark.place < 0 || mark.place > 1) return;
@@ -64,6 +64,6 @@ export function drawLagBracket({ text, layout, picture }: Scene, [mark, other]: 
   ];
   // Under the pile, no arrow leads to a result.
   const label = labelOf(mark, { x: from + 0.88 * (to - from), y: -0.3, z }, text('message-queue.lag-short'), 'centre');
-  picture.paint({ form: 'line', id: label.id, tone: ROLES[role].line, width: 0.08, over: true, points });
+  picture.paint({ form: 'line', id: label.id, tone: ROLES[role].line, over: true, points });
   picture.label({ ...label, link: label.id, role, priority: 'note', ground: 'disc', sure: true });
 }

@@ -92,7 +92,7 @@ export const BODIES: Bodies = {
   marker: 'key',
 };
 
-/** A record on a slanted shelf, which is turned to show its depth. */
+/** A record of a lone log, which is turned to show its depth. */
 export const block = defineBody('block-record', () => posed({ turn: SLANT }, record(0.5)));
 const sheet = defineBody('sheet', () => placed(0, 0, 0, box('tone', 0.54, 0.11, 0.42), { turn: SLANT }));
 

@@ -38,8 +38,7 @@ const nodeOf = ({ state, name, tall, selected }: QueueMoment, layout: Layout, id
   id,
   ...placeOf(layout, id),
   inlay: name(id),
-  needsCaption: !tall || layout.hasSideNames === true,
-  ...(layout.nameSides?.[id] && { nameSide: layout.nameSides[id] }),
+  needsCaption: !tall || layout.isColumn === true,
   ...(state.network.slow.has(id) && { strain: 'slow' as const }),
   ...(selected === id && { selected: true }),
 });
@@ -58,7 +57,7 @@ function drawProducer(scene: Scene, producer: Producer, kind: string): void {
   for (const list of buffered.values()) waiting += list.length;
   picture.node({
     ...nodeOf(scene, layout, id),
-    ...layout.producerName,
+    ...(layout.hasTopProducers && { nameSide: 'above' }),
     role: standing(producer, 'producer'),
     body: ROLES.producer.form,
     caption: captionOf(scene, id, state.producers.keys(), kind),
@@ -93,7 +92,6 @@ export function drawBroker(scene: Scene, broker: Broker, kind: string): void {
     .join(text.comma);
   picture.node({
     ...nodeOf(scene, layout, id),
-    ...layout.brokerName,
     role: standing(broker, 'broker'),
     caption: captionOf(scene, id, state.brokers.keys(), kind),
     scale: layout.brokerScale,
@@ -104,13 +102,6 @@ export function drawBroker(scene: Scene, broker: Broker, kind: string): void {
         ? ''
         : text(led === '' ? 'message-queue.spoken-follower' : 'message-queue.spoken-broker', { led }),
   });
-}
-
-/** Whether the line from the first lane to another reader would cross the name under the member beside that lane. */
-function isPassed({ state, tall, layout }: Scene, { id, group }: Member): boolean {
-  const [row] = layout.rows;
-  if (!tall || layout.isTopic || !row || layout.rows.length < 2 || placeOf(layout, id).z !== row.z) return false;
-  return membersOf(state, group).some((other) => other !== id && state.members.get(other)!.claims.has(row.partition));
 }
 
 /** Draws a member in its group's shape. */
@@ -124,10 +115,8 @@ function drawMember(scene: Scene, member: Member, kind: string): void {
   const isStream = state.config.mode === 'stream';
   const usual =
     now === 'idle' && isStream ? text('message-queue.state.idle') : captionOf(scene, id, membersOf(state, group), kind);
-  const isInFront = layout.isColumn && layout.nameSides?.[id];
   picture.node({
     ...nodeOf(scene, layout, id),
-    ...(layout.hasSideNames ? !isInFront && { nameSide: 'right' } : isPassed(scene, member) && { nameSide: 'above' }),
     role: standing(member, role),
     body: ROLES[role].form,
     caption: scene.memberCaption?.(scene, member) ?? usual,
@@ -147,9 +136,9 @@ function drawMember(scene: Scene, member: Member, kind: string): void {
 function drawWork(scene: Scene, member: Member, results: readonly Floor[]): void {
   const { layout, picture } = scene;
   const { id, working, up } = member;
-  if (!working || !up || !layout.reach || layout.memberScale < 0.6) return;
+  if (!working || !up || !(layout.showsWork || isStuck(member)) || layout.memberScale < 0.6) return;
 
-  const place = workPlace(layout, id);
+  const place = workPlace(scene, member);
   // On screen, a depth looks half as long as a width.
   const isTaken = results.some(({ x, z }) => Math.hypot(x - place.x, (z - place.z) / 2) < 0.8 * place.size);
   if (isTaken && !isStuck(member)) return;

@@ -90,8 +90,15 @@ function endsOf({ state }: QueueMoment, layout: Layout, message: Message): reado
   if (!from || !to || message.from === message.to) return null;
   if (message.kind === 'consume-reply') {
     const row = rowOf(layout, state, message.partition);
-    if (row) return [{ x: (layout.tilesX + layout.endX) / 2, z: row.z }, to];
+    if (row) return [{ x: to.x > layout.endX ? layout.endX : (layout.tilesX + layout.endX) / 2, z: row.z }, to];
   }
+  // Between the brokers' bodies, a copy would fly through a name.
+  const copies = [message.from, message.to].map((id) => layout.rows.find(({ replica }) => replica === id));
+  if (copies[0] && copies[1])
+    return [
+      { x: layout.endX - 0.5, z: copies[0].z },
+      { x: layout.endX - 0.5, z: copies[1].z },
+    ];
   if (message.kind === 'deliver') return [{ x: layout.endX, z: layout.middle }, to];
   // On its way to the broker's body, it would fly through the waiting messages and their label.
   if (message.kind === 'settle' || message.kind === 'close') return [from, { x: layout.endX, z: layout.middle }];
@@ -108,7 +115,7 @@ function packetOf(moment: QueueMoment, layout: Layout, message: Message): Packet
 /** Draws the links, the messages on them, and which groups are rebalancing. */
 export function drawTraffic(scene: Scene): void {
   const { text, layout, picture } = scene;
-  drawLinks(scene, new Set(shownMessages(scene).map(({ message }) => `${message.from}>${message.to}`)));
+  drawLinks(scene);
   drawRebalancing(scene);
   drawPackets(scene, picture, {
     packetOf: (envelope, isLost) =>

@@ -10,16 +10,16 @@ import type { Scene } from './layout.ts';
 export function drawWatermark(
   scene: Scene,
   lane: Lane,
-  { height, width, aside } = { height: 0.72, width: 0.06, aside: 0 },
+  { height, aside } = { height: 0.72, aside: 0 },
 ): Point | undefined {
   const { state, layout, picture } = scene;
   const at = lane.placeOf(lane.highWatermark);
   if (at <= 0 || state.config.replicationFactor === 1 || !shows(scene, 'replicas')) return undefined;
   const copies = layout.rows.filter(({ partition }) => partition === lane.partition);
-  // A thick bar stands off the middle of the gap, where it would hide a bookmark.
+  // A tall bar stands off the middle of the gap, where it would hide a bookmark.
   const top = { x: tileX(layout, at - 0.5) + aside, y: height * layout.size, z: copies[0]!.z - 0.2 };
   const points = [top, { x: top.x, z: copies.at(-1)!.z + DECK * layout.size }];
-  picture.paint({ form: 'line', id: `${lane.id}/watermark`, tone: 'text', width, over: true, points });
+  picture.paint({ form: 'line', id: `${lane.id}/watermark`, tone: 'text', over: true, points });
   return top;
 }
 
@@ -34,7 +34,7 @@ export const watermarkName = ({ text }: QueueMoment, { id }: Lane, at: Point) =>
     small: true,
   }) as const;
 
-/** A thin watermark for a partition's only lane. The first lane names it. */
+/** A low watermark for a partition's only lane. The first lane names it. */
 export function drawLaneWatermark(scene: Scene, lane: Lane): void {
   const { tall, layout, picture } = scene;
   const top = drawWatermark(scene, lane);

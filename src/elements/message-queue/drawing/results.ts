@@ -105,7 +105,7 @@ export const resultsName = (moment: QueueMoment, member: string) =>
     ground: 'plain',
   }) as const;
 
-/** Stands the results on their groups' terraces, with arrows to those of the first. Returns them even if hidden. */
+/** Stands the results beside their consumers, with arrows to those of the first. Returns them even if hidden. */
 export function drawResults(scene: Scene, lane: Read): Prop[] {
   const { state, tall, layout, picture } = scene;
   if (!includes(scene, 'results')) return [];
@@ -125,7 +125,6 @@ export function drawResults(scene: Scene, lane: Read): Prop[] {
         form: 'line',
         id: `${prop.id}/way`,
         tone: 'text',
-        width: 0.07,
         dash: 'dots',
         arrow: true,
         over: true,
@@ -133,11 +132,17 @@ export function drawResults(scene: Scene, lane: Read): Prop[] {
       });
     }
     if (!done[0]) return props;
+    // Under the broker there is room for the name, unless a dead letter stands there.
+    if (layout.hasBrokers && state.ledger.deadLetters === 0 && !tall) {
+      const at = { x: layout.tilesX - 0.15, y: 0.5, z: done[0].prop.z };
+      picture.label({ ...resultsName(scene, member.id), at, side: 'left', strong: true });
+      return props;
+    }
     const first = Math.floor((done[0].prop.x - layout.tilesX) / layout.slotPitch);
     // A dead letter has its name at the left end.
     const at = {
       x: tileX(layout, Math.max(first, state.ledger.deadLetters > 0 ? 1 : 0)) + 0.5,
-      y: tall ? 0 : -0.35,
+      y: 0,
       z: done[0].prop.z + 1.1,
     };
     picture.label({ ...resultsName(scene, member.id), at, side: 'below', strong: true });

@@ -1,10 +1,11 @@
 /** Ties the results of a group's latest transaction to the bookmark that was saved with them. */
+import { ROLES } from '../../../scene/roles.ts';
+import { roundedRectangle } from '../../../scene/shapes.ts';
 import { adds, hiddenAt, shows } from '../../../story/picture/layers.ts';
-import { bookmarkTop } from './bookmarks.ts';
 import { drawFrame } from './lane-frame.ts';
 import { laneOf } from './lane.ts';
 import type { Lane } from './lane.ts';
-import { DECK, tileX } from './layout.ts';
+import { DECK, placeOf, tileX } from './layout.ts';
 import type { Scene } from './layout.ts';
 import { fact } from './notes.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
@@ -36,7 +37,23 @@ export function outputOf({ layout, ...moment }: Scene): Lane {
   const shown = windowOf(moment.state, row, layout.slots, keep);
   // With the number of their input, an aborted result and its replacement are seen to be about the same record.
   const numbered = (tile: Tile): Tile => ({ ...tile, key: partsOf(tile.id)[1] ?? null });
-  return laneOf(moment, row, adds(moment, 'aborted') ? { ...shown, tiles: shown.tiles.map(numbered) } : shown, []);
+  // The tint already shows where a transaction ends.
+  const results = shown.tiles.filter(({ state }) => state !== 'marker');
+  return laneOf(moment, row, { ...shown, tiles: adds(moment, 'aborted') ? results.map(numbered) : results }, []);
+}
+
+/** The arrow from the consumer to its results. */
+export function drawWrites({ state, layout, picture }: Scene): void {
+  for (const { id, up } of state.members.values()) {
+    const points = [placeOf(layout, id), { x: layout.endX + 0.15, z: layout.rows[1]!.z }];
+    picture.paint({
+      form: 'line',
+      id: `${id}/writes`,
+      tone: up ? ROLES['consumer-a'].line : 'link',
+      arrow: true,
+      points,
+    });
+  }
 }
 
 /** The layer `aborted` labels the results that do not count. */
@@ -50,7 +67,7 @@ export function nameUncounted(scene: Scene, { tiles, z }: Lane): void {
     picture.label({
       ...fact(state === 'aborted' ? 'fail' : 'text', 'below'),
       id: `results/${state}`,
-      // Clear of the box around the next transaction.
+      // Clear of the tint of the next transaction.
       at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.2, z: z + DECK * layout.size },
       text: text(`message-queue.result.${state}`),
     });
@@ -63,7 +80,7 @@ export function drawPlainResults(scene: Scene, input: Lane): void {
   const row = layout.rows[1]!;
   const [member] = state.members.values();
   drawFrame(scene, row);
-  // The picture omits the layer, which would add a terrace, but these are results all the same.
+  // The picture omits the layer, which would add a row, but these are results all the same.
   const results =
     member && !hiddenAt(scene).has('results') ? resultsOf(scene, layout, input, member).map(({ prop }) => prop) : [];
   for (const prop of results) picture.prop({ ...prop, z: row.z + 0.06 });
@@ -94,21 +111,16 @@ export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]):
   const room = 0.2 * size;
   const from = Math.min(tileX(layout, first - 0.5), x - room);
   const to = Math.max(tileX(layout, last + 0.5), x) + room;
-  // The box leans from under the results to over the bookmark, so that it holds both from any elevation.
-  const front = { y: -0.5, z: output.z + DECK * size };
-  const back = { ...bookmarkTop(layout, input, x), y: 1.3 * size };
-  const points = [
-    { ...front, x: from },
-    { ...front, x: to },
-    { ...back, x: to },
-    { ...back, x: from },
-  ];
-  const line = { form: 'line', tone: 'text', width: 0.08, over: true, closed: true } as const;
-  picture.paint({ ...line, id: 'transaction/outline', points });
+  // It reaches behind the top of the bookmark, and in front of the results.
+  const back = input.z - 2.2 * size;
+  const front = output.z + DECK * size + 0.7;
+  const outline = roundedRectangle(to - from, front - back, 0.3, 7);
+  const points = outline.map((at) => ({ x: at.x + (from + to) / 2, z: at.z + (back + front) / 2 }));
+  picture.paint({ form: 'area', id: 'transaction/tint', tone: 'ok', opacity: 0.2, points });
   picture.label({
-    ...fact('text', 'below'),
+    ...fact('ok', 'below'),
     id: 'transaction',
-    at: { ...front, x: (from + to) / 2, y: front.y - 0.2 },
+    at: { x: (from + to) / 2, y: 0, z: front },
     text: text('message-queue.transaction'),
   });
 }

@@ -3,15 +3,14 @@ import { canName, countHiddenLag, drawBookmarks, explainBookmark, nameBookmarks 
 import { drawDeck, drawOffline } from '../drawing/lane-frame.ts';
 import { drawRecords, lanesOf } from '../drawing/lane.ts';
 import type { Lane } from '../drawing/lane.ts';
-import { roomFor } from '../drawing/crowds-layout.ts';
 import { spacedLayout } from '../drawing/lanes-layout.ts';
-import { hasOneLog, rowsOf, sceneOf } from '../drawing/layout.ts';
+import { hasOneLog, sceneOf } from '../drawing/layout.ts';
 import { drawClaims } from '../drawing/links.ts';
 import { drawNodes } from '../drawing/nodes.ts';
 import { drawOutcomes } from '../drawing/outcomes.ts';
 import { drawTraffic } from '../drawing/packets.ts';
 import { drawStanding, drawWatermark, watermarkName } from '../drawing/replicas.ts';
-import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
+import type { QueuePicture } from '../message-queue.types.ts';
 import { PRODUCERS } from './empty.ts';
 
 /** Shows what is committed, and not what a follower has heard about it. */
@@ -24,16 +23,9 @@ const committedUpTo = (highWatermark: number, lane: Lane): Lane => ({
   ),
 });
 
-/** Several brokers have their names to the left, partly in the margin that their bodies have anyway. */
-function replicasLayout(moment: QueueMoment) {
-  const rows = rowsOf(moment);
-  const names = [...moment.state.brokers.keys()].map(moment.name);
-  return spacedLayout(moment, rows, rows.length > 1 ? roomFor(moment, names) - 0.5 : 0);
-}
-
 export const replicas: QueuePicture = {
   draw(moment, picture) {
-    const layout = replicasLayout(moment);
+    const layout = spacedLayout(moment);
     const scene = sceneOf(moment, layout, picture);
     const lanes = lanesOf(moment, layout);
     const committed = lanes.find(({ isRead }) => isRead)?.highWatermark ?? 0;
@@ -54,18 +46,15 @@ export const replicas: QueuePicture = {
         y: 0.1,
         behind,
       });
-      const top = lane.isRead && drawWatermark(scene, lane, { height: 1.4, width: 0.11, aside: 0.2 });
+      const top = lane.isRead && drawWatermark(scene, lane, { height: 1.4, aside: 0.2 });
       if (!top) continue;
       const name = watermarkName(moment, lane, top);
       picture.label({ ...name, priority: 'note' });
       const beyond = { at: { ...top, y: layout.size }, text: moment.text('message-queue.replicating') };
       if (lane.tiles[place]) picture.label({ ...name, ...beyond, id: 'beyond', side: 'right', priority: 'detail' });
     }
-    // Under a broker, its name would lie on the link to the next.
-    const named = { ...scene, layout: { ...layout, brokerName: { nameSide: 'left' } as const } };
-    if (layout.rows.length === 1) drawNodes(scene);
-    else drawNodes(named, ['producer', 'group']);
-    drawTraffic(named);
+    drawNodes(scene, layout.rows.length === 1 ? undefined : ['producer', 'group']);
+    drawTraffic(scene);
     drawOutcomes(scene);
   },
   omits: ['dead-letters', 'groups', 'results', 'cause', ...PRODUCERS],

@@ -1,9 +1,9 @@
-/** A log of input and a log of results, with a box around what one transaction has saved, if there are any. */
+/** A log of input and a log of results, with a tint under what one transaction has saved, if there are any. */
 import { drawBookmarks, nameBookmarks } from '../drawing/bookmarks.ts';
 import { drawCauses } from '../drawing/causes.ts';
 import { drawFrame } from '../drawing/lane-frame.ts';
-import { BODIES, drawBacklog, drawRecords, logOf } from '../drawing/lane.ts';
-import { spacedLayout } from '../drawing/lanes-layout.ts';
+import { drawBacklog, drawRecords, logOf } from '../drawing/lane.ts';
+import { lanesLayout } from '../drawing/lanes-layout.ts';
 import { sceneOf } from '../drawing/layout.ts';
 import { drawClaims } from '../drawing/links.ts';
 import { fitsLog } from '../drawing/log-layout.ts';
@@ -11,7 +11,14 @@ import { drawNodes } from '../drawing/nodes.ts';
 import { drawOutcomes } from '../drawing/outcomes.ts';
 import { drawTraffic } from '../drawing/packets.ts';
 import { drawLaneWatermark } from '../drawing/replicas.ts';
-import { drawPlainResults, drawTransaction, fitsTransaction, nameUncounted, outputOf } from '../drawing/transaction.ts';
+import {
+  drawPlainResults,
+  drawTransaction,
+  drawWrites,
+  fitsTransaction,
+  nameUncounted,
+  outputOf,
+} from '../drawing/transaction.ts';
 import type { QueuePicture } from '../message-queue.types.ts';
 import { emptyPictures } from './empty.ts';
 import { drawLog } from './offsets.ts';
@@ -24,19 +31,25 @@ export const transaction: QueuePicture = {
   draw(moment, picture) {
     const { state } = moment;
     if (state.groups.size !== 1) return drawLog({ ...moment, omitted: allButResults }, picture);
-    const layout = spacedLayout(moment, ROWS);
+    const layout = lanesLayout(moment, {
+      rows: ROWS,
+      pitch: 0.9,
+      length: 5,
+      nameRoom: 0.2,
+      gap: moment.tall ? 2.3 : 3,
+    });
     const scene = sceneOf(moment, layout, picture);
     drawClaims(scene);
+    drawWrites(scene);
     const input = logOf(moment, layout);
     const hasTransactions = fitsTransaction(moment);
     const lanes = hasTransactions ? [input, outputOf(scene)] : [input];
     for (const lane of lanes) {
       drawFrame(scene, lane, lane.tiles.length + lane.later);
-      // The box already shows where a transaction ends.
-      drawRecords(scene, lane, { ...BODIES, marker: null });
+      drawRecords(scene, lane);
       drawBacklog(scene, lane);
       nameBookmarks(scene, drawBookmarks(scene, lane), ({ tail, place }) => ({
-        // Between the lanes, and outside the box of a transaction.
+        // Between the lanes, and outside the tint of a transaction.
         at: { ...tail, x: tail.x + 0.45 },
         pointsAt: tail,
         ...(place >= 0 && { text: moment.text('message-queue.bookmark') }),

@@ -29,8 +29,8 @@ function drawLanes(scene: Scene): void {
     drawFrame(scene, lane, lane.tiles.length);
     drawRecords(scene, lane);
     const bookmarks = drawBookmarks(scene, lane);
-    // On a phone, a small topic has the lanes' names where these lines would be.
-    if (!(tall && layout.isTopic)) drawLagLines(scene, bookmarks);
+    // On a phone, a small topic has the lanes' names where these lines would be. Those of several groups would be a thicket.
+    if (!layout.isTopic || (!tall && scene.state.groups.size === 1)) drawLagLines(scene, bookmarks);
     if (!layout.isTopic) countHiddenLag(scene, bookmarks, hasTransaction ? above(layout) : undefined);
     if (lane.replica === null) drawLaneWatermark(scene, lane);
     else drawStanding(scene, lane, { x: (layout.tilesX + layout.endX) / 2, y: -0.1, behind });
