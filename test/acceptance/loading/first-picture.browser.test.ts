@@ -10,7 +10,7 @@ let made = 0;
 /** Creates an element with an undefined tag, as wide as an article by default. */
 function undefinedTag(attributes: Readonly<Record<string, string>> = {}, width = 640, height = 511): HTMLElement {
   made += 1;
-  const element = document.createElement(`ds-waiting-${String.fromCharCode(96 + made)}`);
+  const element = document.createElement(`ds-waiting-${made}`);
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
   Object.assign(element.style, { display: 'block', inlineSize: `${width}px`, blockSize: `${height}px` });
   element.textContent = 'Readable text';
@@ -153,6 +153,30 @@ describe('the first picture of an element that is not upgraded yet', () => {
     const element = undefinedTag({}, 80, 60);
     await showRing(element);
     assert.equal(element.shadowRoot, null);
+  });
+
+  it('shares no id with the live picture that takes over, and refers only to its own', async () => {
+    const element = undefinedTag({ view: '2d', paused: '' });
+    await showRing(element);
+    const root = element.shadowRoot!;
+    const first = root.querySelector('svg')!;
+    const idsIn = (parent: ParentNode): string[] => [...parent.querySelectorAll('[id]')].map(({ id }) => id);
+    const used = [...first.innerHTML.matchAll(/(?:url\(|href=")#([\w-]+)/g)].map(([, id]) => id!);
+    assert.ok(used.length > 0 && used.every((id) => idsIn(first).includes(id)));
+
+    let atHandOver: string[] = [];
+    first.remove = () => {
+      atHandOver = idsIn(root);
+      Element.prototype.remove.call(first);
+    };
+    const { DsHashRing } = await import('../../../src/elements/hash-ring/ds-hash-ring.ts');
+    customElements.define(element.localName, class extends DsHashRing {});
+    await (element as InstanceType<typeof DsHashRing>).ready;
+    assert.ok(atHandOver.length > 1.5 * idsIn(first).length, 'both pictures were there');
+    assert.deepEqual(
+      atHandOver.filter((id, at) => atHandOver.indexOf(id) !== at),
+      [],
+    );
   });
 
   it('draws only the marks whose renderers it lists', async () => {
