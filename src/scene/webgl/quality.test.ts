@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import { Pace, Quality, WARM_UP } from './quality.ts';
+import { Pace, Quality, restingRatio, WARM_UP } from './quality.ts';
 
 const frameOf = (frame: number, lastFrameMs: number | null) => ({ frame, lastFrameMs });
 
@@ -78,7 +78,7 @@ function play(minutes: number, frameMs: (now: number, look: Look) => number) {
   while (now < minutes * 60_000) {
     quality.recover();
     if (!quality.isTooSlow) quality.noteFrame();
-    const look = quality.isTooSlow ? '2d' : quality.ratio(true) === quality.ratio(false) ? 'full' : 'lowered';
+    const look = quality.isTooSlow ? '2d' : quality.ratio() === devicePixelRatio ? 'full' : 'lowered';
     if (look !== looks.at(-1)) {
       if (looks.at(-1) === '2d') pauses.push(Math.round((now - changedAt) / 1000));
       looks.push(look);
@@ -91,15 +91,39 @@ function play(minutes: number, frameMs: (now: number, look: Look) => number) {
   return { looks, pauses };
 }
 
+describe('the pixel ratio on a phone', () => {
+  onScreenWithRatio(3);
+
+  it('is that of the screen at rest, but no more than 3', () => {
+    for (const enlarged of [1, 2]) assert.equal(restingRatio({ width: 390, height: 560, enlarged }), 3);
+  });
+
+  it('starts at 2 for a moving picture, and goes down in steps', () => {
+    const { quality, draw } = measured();
+    const ratios = new Set<number>();
+    for (let frame = 0; frame < 200; frame += 1) {
+      ratios.add(quality.ratio());
+      draw(1, 70);
+    }
+    assert.deepEqual([...ratios], [2, 1.5, 1]);
+  });
+
+  it('is lower for a large picture, to limit its memory, but never below that of a moving one', () => {
+    assert.equal(restingRatio({ width: 800, height: 500 }), 2.5);
+    assert.equal(restingRatio({ width: 200, height: 1600 }) * 1600, 4096);
+    assert.equal(restingRatio({ width: 1600, height: 900 }), 2);
+  });
+});
+
 describe('Quality', () => {
   onScreenWithRatio(1.5);
 
-  it('gives up resolution and then frames, but only while the picture moves', () => {
+  it('gives up resolution and then frames', () => {
     const { quality, draw } = measured();
     draw(1000, 70);
-    assert.deepEqual([quality.ratio(true), quality.ratio(false), quality.isTooSlow], [1, 1.5, false]);
+    assert.deepEqual([quality.ratio(), quality.isTooSlow], [1, false]);
     draw(1000, 100);
-    assert.deepEqual([quality.ratio(false), quality.isTooSlow], [1.5, true]);
+    assert.ok(quality.isTooSlow);
   });
 
   it('forgives one fallback, and another only after full quality has proved itself', () => {

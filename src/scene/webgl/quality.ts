@@ -3,6 +3,7 @@
  * a pause, or ten per second while the user drags a slider, says nothing about the machine's speed.
  */
 import type { FrameClock } from '../painter.ts';
+import type { Frame } from '../view.ts';
 
 /** A frame that costs more counts as slow, weighted by its length. */
 const SLOW_MS = 42;
@@ -15,15 +16,26 @@ interface QualityLevel {
   readonly slowMs: number;
 }
 
-/** The device's pixel ratio, capped by the quality level. */
-const ratioFor = ({ most }: QualityLevel, enlarged = 1): number =>
-  Math.min(most, (globalThis.devicePixelRatio || 1) * enlarged);
+/** The device's pixel ratio, up to a limit. */
+const ratioUpTo = (most: number, enlarged = 1): number => Math.min(most, (globalThis.devicePixelRatio || 1) * enlarged);
 
 /** The quality levels to try before falling back to 2D. Resolution goes first, and then half of the frames. */
-function ladder(): readonly QualityLevel[] {
-  const coarse = globalThis.matchMedia?.('(pointer: coarse)').matches ?? false;
-  const ratios = coarse ? [1.5, 1] : [2, 1.5, 1];
-  return [...ratios.map((most) => ({ most, slowMs: SLOW_MS })), { most: 1, slowMs: 2 * SLOW_MS }];
+const LADDER: readonly QualityLevel[] = [
+  ...[2, 1.5, 1].map((most) => ({ most, slowMs: SLOW_MS })),
+  { most: 1, slowMs: 2 * SLOW_MS },
+];
+
+/**
+ * The highest pixel ratio at rest, and the largest picture that may be sharper than a moving one. The shared buffers take
+ * 40 bytes for each pixel and never shrink, and some phones have none with a longer side.
+ */
+const SHARPEST = { ratio: 3, pixels: 2_500_000, side: 4096 } as const;
+
+/** The pixel ratio of a picture at rest. It is drawn only once, so only memory limits it. */
+export function restingRatio({ width, height, enlarged }: Pick<Frame, 'width' | 'height' | 'enlarged'>): number {
+  const { ratio, pixels, side } = SHARPEST;
+  const fitting = Math.min(ratio, Math.sqrt(pixels / (width * height)), side / Math.max(width, height));
+  return ratioUpTo(Math.max(LADDER[0]!.most, fitting), enlarged);
 }
 
 /** The number of frames to ignore at the start of a run, while shaders and code are still compiling. */
@@ -79,7 +91,6 @@ const PROVEN_FRAMES = 1200;
  */
 export class Quality {
   readonly #clock: FrameClock;
-  readonly #ladder = ladder();
   #rung = 0;
   #isExhausted = false;
   #pace = new Pace();
@@ -93,15 +104,15 @@ export class Quality {
   }
 
   get #level(): QualityLevel {
-    return this.#ladder[this.#rung]!;
+    return LADDER[this.#rung]!;
   }
 
   /**
-   * The pixel ratio to render at. A picture at rest is drawn only once, so it can always afford the highest.
+   * The pixel ratio of a moving picture.
    * @param enlarged - The scale factor of a page that is shown enlarged.
    */
-  ratio(isMoving: boolean, enlarged?: number): number {
-    return ratioFor(isMoving ? this.#level : this.#ladder[0]!, enlarged);
+  ratio(enlarged?: number): number {
+    return ratioUpTo(this.#level.most, enlarged);
   }
 
   /** Whether even the lowest level was slow, and it is too early to try again. */
@@ -150,8 +161,8 @@ export class Quality {
   /** Skips the levels that make no difference on this screen. */
   #stepDown(): void {
     const level = this.#level;
-    const lower = this.#ladder.findIndex(
-      (rung, at) => at > this.#rung && (rung.slowMs > level.slowMs || ratioFor(rung) < ratioFor(level)),
+    const lower = LADDER.findIndex(
+      (rung, at) => at > this.#rung && (rung.slowMs > level.slowMs || ratioUpTo(rung.most) < ratioUpTo(level.most)),
     );
     if (lower < 0) this.#isExhausted = true;
     else this.#rung = lower;

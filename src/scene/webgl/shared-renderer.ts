@@ -11,7 +11,7 @@ import { areaOf, size } from './buffer-pixels.ts';
 import { ErrorWatch } from './error-watch.ts';
 import { FramebufferCache, type Area } from './framebuffer-cache.ts';
 import { makeMaterials, makeSharedUniforms } from './materials.ts';
-import { Quality } from './quality.ts';
+import { Quality, restingRatio } from './quality.ts';
 import { WebglPainter } from './painter.ts';
 import { SolidStore } from './solid-store.ts';
 
@@ -174,7 +174,7 @@ export class SharedRenderer implements Renderer {
       triangles: render.triangles,
       geometries: memory.geometries,
       textures: memory.textures,
-      pixelRatio: this.#quality.ratio(true),
+      pixelRatio: this.#quality.ratio(),
     };
   }
 
@@ -217,7 +217,7 @@ export class SharedRenderer implements Renderer {
 
   #draw(painter: WebglPainter, { frame, isMoving = false }: Shot, canvas: HTMLCanvasElement): boolean {
     this.#quality.recover();
-    const ratio = this.#quality.ratio(isMoving, frame.enlarged);
+    const ratio = isMoving ? this.#quality.ratio(frame.enlarged) : restingRatio(frame);
     const width = Math.max(1, Math.round(frame.width * ratio));
     const height = Math.max(1, Math.round(frame.height * ratio));
     const isKept = this.#kept.has(painter, width, height);
