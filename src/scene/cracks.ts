@@ -1,5 +1,5 @@
 /** Computes the cracks in the floor that show a partition, and where a message crosses one. */
-import { intersection } from './ground/chasm.ts';
+import { intersection } from './intersection.ts';
 import type { Floor, Plate } from './picture.ts';
 
 /** Nodes in order around a ring. */

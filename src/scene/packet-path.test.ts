@@ -23,7 +23,7 @@ describe('the path of a packet', () => {
     assert.closeTo(packetRoll(hop(-4, 0.1)), -packetRoll(hop(4, 0.1)), 1e-12);
   });
 
-  it('falls into a chasm on the line of the wall, from where it was stopped', () => {
+  it('falls into a crack on the line of the wall, from where it was stopped', () => {
     const at = (lost: number): PacketMark => hop(6, 0.25, { lost, falls: true });
     assert.deepEqual(packetPoint(at(0)), packetPoint(hop(6, 0.25)));
     assert.closeTo(packetPoint(at(0.8)).x, 1.5, 1e-12);

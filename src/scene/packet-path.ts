@@ -17,8 +17,8 @@ const AHEAD = RIDES / Math.tan((ELEVATION * Math.PI) / 180);
 const RISE = 0.13;
 /** The most that an arc rises. Any higher, and it would seem to leave its link. */
 const MOST_RISE = 0.55;
-/** How far below the ground a packet has fallen into a chasm when it is gone. */
-const CHASM = 1.1;
+/** How far below the ground a packet has fallen into a crack when it is gone. */
+const CRACK = 1.1;
 /** How far a packet bounces back from a fault line, and how high. */
 const BOUNCE = { back: 1.1, up: 0.55 };
 /** Trimmed off each end of the path, so that a packet leaves from the edge of a body rather than its centre. */
@@ -74,7 +74,7 @@ export function packetPoint(packet: PacketMark, share?: number): Point {
   // The wall crosses the whole path at `share`. The flight is trimmed and eased, so it ends slightly off that line.
   const wall = hopPoint(path.from, path.to, packet.share);
   const drift = Math.min(1, 3 * lost);
-  return { x: mix(at.x, wall.x, drift), z: mix(at.z, wall.z, drift), y: mix(at.y, -CHASM, lost ** 1.3) };
+  return { x: mix(at.x, wall.x, drift), z: mix(at.z, wall.z, drift), y: mix(at.y, -CRACK, lost ** 1.3) };
 }
 
 /** The z by which the 2D view orders a packet. A body that hides a line also hides what rides on it. */

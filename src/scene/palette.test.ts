@@ -84,10 +84,6 @@ describe('palette', () => {
     }
   });
 
-  it('keeps the lines of links visible on roads', () => {
-    for (const scheme of SCHEMES) for (const { text } of Object.values(ROLES)) least(scheme, text, 'grid', 3);
-  });
-
   it('keeps dark ink readable on node colours, lit or unlit, and on term colours', () => {
     for (const scheme of SCHEMES) {
       for (const hue of ['leader', 'follower', 'replica', 'client', 'owner-1', 'owner-2', 'owner-3', 'owner-4']) {

@@ -22,7 +22,7 @@ const optIn: Word = {
 const keywordNames = explained({
   status: 'How the participant is doing, such as `crashed` or `slow`. Any other value is a word after its name.',
   role: 'A word after the participant’s name. A `leader` or `primary` wears a crown.',
-  network: 'In a note over two participants, `cut` opens a chasm between them, and `ok` closes it.',
+  network: 'In a note over two participants, `cut` opens a crack between them, and `ok` closes it.',
   instances: 'A whole number, such as `50`. The participant is drawn as a few bodies with that number.',
 } satisfies Record<Exclude<Value['kind'], 'card' | 'list' | 'count'>, string>);
 
@@ -41,7 +41,7 @@ const otherRoles = { replica: 'A word after its name, like any other role.', non
 const keywordValues = new Map<string, Word[]>([
   ['status', explained(statusInfos)],
   ['role', [...plain(leadingRoles, 'It wears a crown.'), ...explained(otherRoles)]],
-  ['network', explained({ cut: 'A chasm opens between the two participants.', ok: 'The chasm closes.' })],
+  ['network', explained({ cut: 'A crack opens between the two participants.', ok: 'The crack closes.' })],
   ['instances', []],
 ]);
 

@@ -1,6 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { fitCamera } from '../camera.ts';
-import { pillar } from '../ground/outlines.ts';
+import { spotlighted } from '../emphasis.ts';
 import { defaults, type Scheme } from '../palette.ts';
 import { PictureBuilder, type Picture } from '../picture.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
@@ -42,11 +42,31 @@ describe('flat picture', () => {
     const keys = primitives(shot(picture), allMarks).map((primitive) => primitive.key);
     const drawn = (start: string): boolean => keys.some((key) => key === start || key.startsWith(`${start}/`));
     for (const node of picture.nodes) assert.ok(drawn(`node/${node.id}`), node.id);
-    for (const link of picture.links)
-      assert.ok(drawn(link.state === 'idle' ? 'ground/roads' : `link/${link.id}`), link.id);
+    for (const link of picture.links) assert.ok(drawn(`link/${link.id}`), link.id);
     for (const solid of picture.solids) assert.ok(drawn(`solid/${solid.id}`), solid.id);
     for (const packet of picture.packets) assert.ok(drawn(`packet/${packet.id}`), packet.id);
-    assert.ok(drawn('ground/cliffs') && drawn('ground/tops'));
+    assert.ok(drawn('ground/floor') && drawn('wall/cut'));
+  });
+
+  it('paints a crack once, over panels and under links', () => {
+    const cluster = clusterPicture();
+    const points = cluster.nodes.map(({ x, z }) => ({ x, z }));
+    const whole = shot({ ...cluster, paints: [{ form: 'area', id: 'panel', tone: 'plate', points }] });
+    for (const each of [whole, spotlighted(whole, ['n1'])]) {
+      const keys = primitives(each, allMarks).map(({ key }) => key);
+      const order = keys.filter((key) => /^(paint\/panel|wall\/cut\/0|link\/n4-n3\/0)$/.test(key));
+      assert.deepEqual(order, ['paint/panel', 'wall/cut/0', 'link/n4-n3/0']);
+    }
+  });
+
+  it('keeps the paths of the floor while the camera stands still', () => {
+    const scene = new FlatScene(allMarks);
+    const floorIn = (each: Shot) =>
+      scene.primitives({ ...each, isMoving: true }).find(({ key }) => key === 'ground/floor/1');
+    const first = floorIn(shot(clusterPicture()));
+    assert.ok(first);
+    assert.ok(floorIn(shot({ ...clusterPicture(), links: [], packets: [], walls: [] })) === first);
+    assert.ok(floorIn(spotlighted(shot(clusterPicture()), ['n1'])) === first);
   });
 
   it('has only finite numbers and known colours in its paths', () => {
@@ -61,14 +81,14 @@ describe('flat picture', () => {
   it("paints a label's outline beneath its glyphs", () => {
     const builder = new PictureBuilder();
     const label = { at: { x: 0, y: 0, z: 0 }, role: 'text', priority: 'fact', side: 'below' } as const;
-    builder.label({ ...label, id: 'over', text: 'on a road', ground: 'rim' });
+    builder.label({ ...label, id: 'over', text: 'on a link', ground: 'rim' });
     builder.label({ ...label, id: 'bare', text: 'on a plate', ground: 'plain' });
     const texts = svgText(shot(builder.picture()), allMarks).match(/<text[^]*?<\/text>/g) ?? [];
     const inlay = defaults('dark')['inlay'];
     const rimmed = texts.filter((text) => text.includes(`stroke="${inlay}"`) && text.includes('paint-order="stroke"'));
     assert.deepEqual(
       rimmed.map((text) => text.replace(/<.*?>/g, '')),
-      ['on a road', 'on a plate'],
+      ['on a link', 'on a plate'],
     );
     assert.equal(texts.length, 2);
   });
@@ -110,7 +130,6 @@ describe('flat picture', () => {
   it('keeps the shadow of a raised and tilted body flat on the floor', () => {
     const shadowOf = (pose: { y?: number; roll?: number }) => {
       const builder = new PictureBuilder();
-      builder.island({ id: 'land', outline: pillar({ x: 1, z: 1 }, 2) });
       builder.prop({ id: 'a', body: 'record', role: 'log', x: 1, z: 1, shadow: true, ...pose });
       return primitives(shot(builder.picture()), allMarks).find(({ key }) => key === 'shadow/a')!.transform;
     };
@@ -225,4 +244,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '1e4b96b1', ring: 'aa4b77' };
+const GOLDEN = { cluster: '2d3e08e9', ring: 'd1a00361' };

@@ -5,6 +5,7 @@ import type { Pen } from './pen.ts';
 /** Floor marks are painted by layer, lowest first. */
 export const floorLayer = {
   areas: -1,
+  walls: 0,
   paints: 1.5,
   links: 2,
   rings: 4,

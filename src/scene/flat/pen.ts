@@ -104,7 +104,7 @@ interface Memo {
 /** The drawing context: camera, colours, output list and memo cache. */
 export class Pen {
   /** The ground of the picture that it is drawing. */
-  footing: Footing = { islands: [], walls: [] };
+  footing: Footing = [];
   camera!: Camera;
   readonly colours: Colours;
   readonly scheme: Scheme;

@@ -4,8 +4,8 @@ import { footingOf } from '../ground/shadow.ts';
 import type { Picture } from '../picture.ts';
 import { byDepth } from '../depth.ts';
 import type { Shot } from '../view.ts';
-import { drawGround } from './ground.ts';
-import type { FlatMarks } from './marks.ts';
+import { drawGround, drawWalls } from './ground.ts';
+import { floorLayer, type FlatMarks } from './marks.ts';
 import { Pen, type Drawn, type Primitive } from './pen.ts';
 
 /** Converts shots to paths, caching unchanged parts between shots. */
@@ -72,10 +72,12 @@ function drawParts(
   parts: readonly { readonly pen: Pen; readonly picture: Picture }[],
   marks: readonly FlatMarks[],
 ): void {
-  // The last part has the islands, on which the others stand too.
-  for (const { pen } of parts) pen.footing = footingOf(parts.at(-1)!.picture, pen.footing);
+  // The last part has the islands and the cracks, which the others share.
+  const main = parts.at(-1)!;
+  for (const { pen } of parts) pen.footing = footingOf(main.picture, pen.footing);
+  const walls = { layer: floorLayer.walls, draw: (pen: Pen) => pen === main.pen && drawWalls(pen, main.picture) };
 
-  const floor = marks.flatMap((kind) => kind.floor ?? []).sort((a, b) => a.layer - b.layer);
+  const floor = [walls, ...marks.flatMap((kind) => kind.floor ?? [])].sort((a, b) => a.layer - b.layer);
   for (const { draw } of floor) for (const { pen, picture } of parts) if (!pen.isOutOfTime) draw(pen, picture);
   if (parts.some(({ pen }) => pen.isOutOfTime)) return;
   const standing = parts

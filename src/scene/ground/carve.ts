@@ -1,13 +1,11 @@
 /**
- * Combines polygons by sweeping a line across them. One pass gives their union or difference, its boundary, and strips
+ * Combines polygons by sweeping a line across them. One pass gives their union, its boundary, and strips
  * that any painter can fill without triangulating a concave shape.
  */
 import type { Floor } from '../picture.ts';
 
 export interface Shape {
   readonly outline: readonly Floor[];
-  /** Counts towards the second argument of `keeps`. */
-  readonly cuts?: boolean;
 }
 
 /** A straight part of the boundary. The outside is on the viewer's side if it runs from left to right. */
@@ -68,10 +66,9 @@ function edgesOf<Of extends Shape>(of: Of, index: number, all: readonly Of[]): E
   });
 }
 
-/** The area where `keeps` holds. By default that is inside a shape, and outside those that cut. */
+/** The area that the shapes cover. */
 export function carve<Of extends Shape>(
   shapes: readonly Of[],
-  keeps = (isInside: boolean, isCut: boolean): boolean => isInside && !isCut,
 ): { readonly strips: Strip[]; readonly shores: Shore<Of>[] } {
   const waiting = shapes.flatMap(edgesOf).sort((a, b) => b.start - a.start);
   const strips: Strip[] = [];
@@ -89,12 +86,12 @@ export function carve<Of extends Shape>(
       next = Math.min(next, edge.end, crossing > u + TINY ? crossing : Infinity);
     }
     const before = open;
-    const counts = [0, 0];
+    let depth = 0;
     let back: Edge<Of> | undefined;
     open = [];
     for (const edge of active) {
-      counts[edge.of.cuts ? 1 : 0]! += edge.enters;
-      if (keeps(counts[0]! > 0, counts[1]! > 0) === (back !== undefined)) continue;
+      depth += edge.enters;
+      if (depth > 0 === (back !== undefined)) continue;
       const left = pointAt(edge, u);
       const right = pointAt(edge, next);
       if (edge.shoreEnd === u) edge.shore![back ? 'to' : 'from'] = right;

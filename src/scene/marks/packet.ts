@@ -32,7 +32,7 @@ export interface PacketMark {
   readonly share: number;
   /** Set once it is lost at `share`: how far it has fallen, from 0 (just lost) to 1 (gone). */
   readonly lost?: number;
-  /** It was lost at a partition, and falls into the chasm. Other lost packets drop to the ground. */
+  /** It was lost at a partition, and falls into the crack. Other lost packets drop to the ground. */
   readonly falls?: boolean;
   /** It was lost at a partition, and bounces back off the fault line instead of falling in. */
   readonly bounces?: boolean;

@@ -1,5 +1,4 @@
 /** Two hand-made pictures for tests and visual inspection: a partitioned cluster, and a ring of four servers. */
-import { block } from '../ground/outlines.ts';
 import type { ArcMark, Floor, Picture, Role } from '../picture.ts';
 import { PictureBuilder } from '../picture.ts';
 import { onCircle } from '../shapes.ts';
@@ -60,7 +59,6 @@ export function clusterPicture(tall = false): Picture {
   link('n5', 'n2', 'idle');
   link('n4', 'n3', 'idle');
   link('n2', 'n3', 'idle');
-  picture.island({ id: 'land', outline: block({ x: 0, z: 0 }, tall ? 9 : 11.6, tall ? 9.4 : 7.7) });
   picture.wall({
     id: 'cut',
     state: 'open',

@@ -1,11 +1,12 @@
 /** Maps the marks of a picture to shapes, in paint order. */
-import { linesOf } from '../ground/roads.ts';
+import { linesOf } from '../link-lines.ts';
+import { faultOf } from '../ground/fault.ts';
 import type { Footing } from '../ground/shadow.ts';
 import { nodePaints, nodeSolids } from '../node-body.ts';
 import type { Picture, SolidMark } from '../picture.ts';
 import { hasShadow, isGround } from '../solid-shapes.ts';
 import { drawRingFloor, drawSpecks, drawTrace, drawTraceRings } from './ground.ts';
-import { drawLine } from './land.ts';
+import { drawFace, drawLine } from './land.ts';
 import { packetSolids, packetTrail } from '../packet-styles.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
 import { drawPaint, drawSolid, drawShadow } from './vocabulary.ts';
@@ -32,9 +33,18 @@ export type Add = <Mark extends { readonly id: string }>(
   also?: unknown,
 ) => void;
 
+export function addAreas({ picture, context }: Part, add: Add): void {
+  add('area', picture.paints.filter(isGround), ({ floor }, paint) => drawPaint(floor, context, paint));
+}
+
+export function addWalls({ picture, context: { colours, camera } }: Part, add: Add): void {
+  add('wall', picture.walls, ({ floor }, wall) =>
+    faultOf(wall, colours).forEach((face) => drawFace(floor, face, camera)),
+  );
+}
+
 export function addFloors({ picture, bodies, context }: Part, add: Add, footing: Footing): void {
   const { paints, nodes, links, walls, rings, traces, specks, solids } = picture;
-  add('area', paints.filter(isGround), ({ floor }, paint) => drawPaint(floor, context, paint));
   add(
     'paint',
     paints.filter((paint) => !paint.over && !isGround(paint)),

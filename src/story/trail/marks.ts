@@ -55,7 +55,7 @@ function linesOf(id: string, step: Step, spots: readonly Spot[], router: Router)
   return [
     line('way', spots.slice(0, at + 1), 0.125),
     line('rest', spots.slice(at), 0.15, { dash: 'dots' }),
-    // The cross often lies over a chasm, which is red too.
+    // The cross often lies over a crack, which is red too.
     ...strokes.map((stroke, index) => line(`rim-${index}`, stroke, 0.36, { tone: 'pill' })),
     ...strokes.map((stroke, index) => line(`cross-${index}`, stroke, 0.17)),
   ];

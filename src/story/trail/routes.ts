@@ -51,8 +51,8 @@ export class Router {
   readonly #things: readonly Box[];
   /** The things that reach up to the arcs. */
   readonly #signs: readonly Box[];
-  /** Red words cannot be read on a chasm. */
-  readonly #chasms: readonly Box[];
+  /** Red words cannot be read on a crack. */
+  readonly #cracks: readonly Box[];
   readonly #texts: Box[];
   readonly #lines: Spot[] = [];
   readonly #crosses: Spot[] = [];
@@ -64,10 +64,10 @@ export class Router {
     this.#bodies = new Map(nodes.map((node) => [node.id, nodeBox(camera, node)]));
     this.#things = solids.map((solid) => solidBox(camera, solid));
     this.#signs = this.#things.filter((_, at) => (solids[at]!.y ?? 0) + solids[at]!.height > 0.8 * HEIGHT);
-    this.#chasms = walls.flatMap(({ state, points, gap = 1 }) =>
+    this.#cracks = walls.flatMap(({ state, points }) =>
       (state === 'open' ? points : []).map((point) => {
         const { x, y } = camera.project({ ...point, y: 0 });
-        return boxAround(x, y, gap * camera.scale, 0.5 * camera.scale);
+        return boxAround(x, y, 0.8 * camera.scale, 0.5 * camera.scale);
       }),
     );
     this.#texts = [...layoutLabels(picture, camera).texts];
@@ -132,7 +132,7 @@ export class Router {
         count(bodies, 4) +
         10 * (count([...this.#texts, ...crosses], 4) + count(this.#things, 2)) +
         2 * count(lines, 4) +
-        8 * Math.min(1, count(this.#chasms, 0)) +
+        8 * Math.min(1, count(this.#cracks, 0)) +
         9 * Number(rivals.some((other) => gapBetween(box, other) < away + 4)) +
         (2 * away) / unit
       );

@@ -7,7 +7,7 @@ import { assertCasesExist, assertNoneBut } from '../../exceptions.ts';
 import { layersOf } from '../../../src/scene/ground/layers.ts';
 import { drawFace } from '../../../src/scene/webgl/land.ts';
 import { defaults } from '../../../src/scene/palette.ts';
-import { addFloors, addStanding, partOf } from '../../../src/scene/webgl/marks.ts';
+import { addAreas, addFloors, addStanding, addWalls, partOf } from '../../../src/scene/webgl/marks.ts';
 import type { Add } from '../../../src/scene/webgl/marks.ts';
 import { Pieces } from '../../../src/scene/webgl/geometry-cache.ts';
 import { SolidStore } from '../../../src/scene/webgl/solid-store.ts';
@@ -34,8 +34,8 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
   add('ground', layersOf(shot, camera), ({ floor }, { faces }) =>
     faces().forEach((face) => drawFace(floor, face, camera)),
   );
-  addFloors(partOf(picture, context), add, picture);
-  addStanding(partOf(picture, context), add);
+  for (const addMarks of [addAreas, addWalls, addFloors, addStanding])
+    addMarks(partOf(picture, context), add, picture.islands);
   pieces.end();
   const { floor, overlay, bodies } = pieces.within({ left: -1e5, top: -1e5, right: 1e5, bottom: 1e5 });
   const corners = [

@@ -215,7 +215,7 @@ describe('the arrows of a script', () => {
     assert.ok(paintOf(at(3), 'm3/lost'));
   });
 
-  it('fall into the chasm of a cut, which leaves a seam when it heals', () => {
+  it('fall into the crack of a cut, which leaves a seam when it heals', () => {
     for (const width of [358, 728])
       for (const names of ['A B', '[ A ] [ B ]']) {
         const at = play(
@@ -230,15 +230,18 @@ describe('the arrows of a script', () => {
           { width },
         );
         const marks = (step: number) =>
-          ['cut-0-1/rim', 'cut-0-1/seam', 'm1/lost', 'm3/lost'].filter((id) => paintOf(at(step), id)).join();
-        assert.deepEqual([1, 2, 3, 4].map(marks), ['', 'cut-0-1/rim', 'cut-0-1/rim,m3/lost', 'cut-0-1/seam,m3/lost']);
-        assert.ok(!marks(5).includes('seam'));
+          [
+            ...at(step).picture.walls.map(({ state }) => state),
+            ...['m1/lost', 'm3/lost'].filter((id) => paintOf(at(step), id)),
+          ].join();
+        assert.deepEqual([1, 2, 3, 4].map(marks), ['', 'open', 'open,m3/lost', 'healed,m3/lost']);
+        assert.ok(!marks(5).includes('healed'));
       }
   });
 
-  it('show a cut on its own line if a chasm would also part other participants', () => {
+  it('show a cut on its own line if a crack would also part other participants', () => {
     const { layout, said } = play(script(...talking('A-B B-C'), 'Note over A,C: network = cut'))(2);
-    assert.deepEqual([layout.plan.chasms.size, said('cut-')], [0, ['cut']]);
+    assert.deepEqual([layout.plan.cracks.size, said('cut-')], [0, ['cut']]);
   });
 });
 

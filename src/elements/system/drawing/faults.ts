@@ -205,14 +205,13 @@ export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: Pi
     const road = layout.roads[link]!;
     const at = along(road, faultAt);
     if (fault.key === 'cut') {
-      // Among the roads of a chart, there is room only for a straight crack.
-      const points = layout.cards
-        ? [-0.05, 0.05].map((aside) => roadside(road, faultAt, aside))
-        : [-2, -1, 0, 1, 2].map((step) =>
-            roadside(road, faultAt + (step % 2 ? 0.06 : -0.06) / lengthOf(road), 0.3 * step),
-          );
+      // Cards are drawn at a small scale, at which the sign would cover the whole crack.
+      const size = layout.cards ? 1.8 : 1;
+      const points = [-2, -1, 0, 1, 2].map((step) =>
+        roadside(road, faultAt + (size * (step % 2 ? 0.06 : -0.06)) / lengthOf(road), 0.3 * size * step),
+      );
       points.sort((a, b) => a.z - b.z);
-      picture.wall({ id: `${id}/fault`, state: 'open', gap: layout.cards ? 0.26 : 0.6, points });
+      picture.wall({ id: `${id}/fault`, state: 'open', points });
     }
     const isBarred = ['open', 'reopened', 'capped', 'throttled'].includes(fault.key);
     if (isBarred || (fault !== policy && fault.key !== 'half-open'))

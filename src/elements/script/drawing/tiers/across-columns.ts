@@ -48,7 +48,7 @@ const bendWidth = 34;
 const shortestRuler = 290;
 /** The widths at which labels are tried. */
 const labelWidths = [44, 68, 82, 100, 120, 150, 190, 240];
-/** Labels get at least this width if there is room: in any channel, beside a chasm, and if one of them must wrap. */
+/** Labels get at least this width if there is room: in any channel, beside a crack, and if one of them must wrap. */
 const comfortableWidth = { plain: 110, withCut: 230, wrapping: 190 };
 /** A text with more characters may take two more lines, because it would never fit otherwise. */
 const longText = 40;

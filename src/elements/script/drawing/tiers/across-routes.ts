@@ -24,9 +24,9 @@ import type { Pill } from '../pill.ts';
 import { lengthTo } from '../polyline.ts';
 import { labelMargin } from './across-columns.ts';
 import type { TierColumn } from './across-columns.ts';
-import { anchorOf, endsOf, isForward, opensChasm, runAlongside, tierDistance, touches } from './cast.ts';
+import { anchorOf, endsOf, isForward, opensCrack, runAlongside, tierDistance, touches } from './cast.ts';
 import type { Cast, Side } from './cast.ts';
-import { chasmWidth, labelOf } from './plan.ts';
+import { crackWidth, labelOf } from './plan.ts';
 import type { CardLookup, Route } from './plan.ts';
 import { positionOnEdge } from './tracks.ts';
 
@@ -93,27 +93,27 @@ export function bundlesOf(cast: Cast, { links, labelWidth }: TierColumn, sizes: 
   return [...groupBy(links, (link) => anchorOf(cast, link))].map(([anchor, anchored]) => {
     // The lines are in the order of their other ends, so that they do not cross. The anchor adds the same to each sum.
     const items = anchored
-      .filter((link) => !opensChasm(cast, link, links))
+      .filter((link) => !opensCrack(cast, link, links))
       .sort((a, b) => a.from + a.to - (b.from + b.to))
       .map((link) => ({ link, label: labelOf(link, labelWidth, sizes) }));
     return { anchor, ...stackLines(items, (a, b) => areTogether(a, b) || !haveSameEnds(a, b)) };
   });
 }
 
-/** A label leaves a chasm in view by moving towards its sender, as far as the level part of its line allows. */
-function shiftFromChasm(label: Pill, points: readonly Spot[], middle: Spot): number {
+/** A label leaves a crack in view by moving towards its sender, as far as the level part of its line allows. */
+function shiftFromCrack(label: Pill, points: readonly Spot[], middle: Spot): number {
   const toPreviousCorner = points[points.indexOf(middle) - 1]!.x - middle.x;
   const possible = Math.abs(toPreviousCorner) - labelMargin - label.width / 2;
-  return Math.sign(toPreviousCorner) * clamp(possible, 0, (label.width + chasmWidth) / 2);
+  return Math.sign(toPreviousCorner) * clamp(possible, 0, (label.width + crackWidth) / 2);
 }
 
-/** @param middle - The one of the points that is under the middle of the label, which is also where a chasm opens. */
+/** @param middle - The one of the points that is under the middle of the label, which is also where a crack opens. */
 function routeAlong(cast: Cast, line: Labelled, leftToRight: readonly Spot[], middle: Spot): Route {
   const { link, label } = line;
   const points = isForward(cast, link) ? leftToRight : [...leftToRight].reverse();
   const isDetour = tierDistance(cast, link) !== 1;
   const isCut = cast.links.some((other) => !other.message && haveSameEnds(other, link));
-  const shift = isCut && link.message && !isDetour ? shiftFromChasm(label, points, middle) : 0;
+  const shift = isCut && link.message && !isDetour ? shiftFromCrack(label, points, middle) : 0;
 
   return {
     points,

@@ -13,12 +13,12 @@ import { divideWidth } from './across-columns.ts';
 import type { TierColumn } from './across-columns.ts';
 import { bundlesOf, channelRoutes, detourRoutes } from './across-routes.ts';
 import type { Bundle } from './across-routes.ts';
-import { anchorOf, isOutermost, opensChasm, shortestFirst, tierDistance, touches } from './cast.ts';
+import { anchorOf, isOutermost, opensCrack, shortestFirst, tierDistance, touches } from './cast.ts';
 import type { Cast, Group, Side } from './cast.ts';
 import { frameAround, titleOf } from './frames.ts';
 import type { TitledGroup } from './frames.ts';
 import { framePadding, inWrittenOrder, lookupOf } from './plan.ts';
-import type { CardLookup, Chasm, Frame, Plan } from './plan.ts';
+import type { CardLookup, Crack, Frame, Plan } from './plan.ts';
 
 /** The widths at which a card's values may wrap, to leave room for the tiers beside it. The widest is tried first. */
 const wrapWidths = [300, 215, 165, 125, 95];
@@ -28,7 +28,7 @@ const narrowestTier = 110;
 const cardGap = edgeHeight + 9;
 /** A plate is made as tall as those of other tiers only if it needs more than this share of their height. */
 const leastShareOfRow = 0.66;
-/** How far a bundle of lines or a chasm may stick out beyond a plate. */
+/** How far a bundle of lines or a crack may stick out beyond a plate. */
 const overhang = 4;
 
 /** The side on which a link can pass the tiers between its ends without crossing a card. Below is preferred. */
@@ -112,10 +112,10 @@ function placeCards(
   return placed;
 }
 
-/** A chasm runs down the middle of its channel, along the card of its anchor. */
-function chasmsIn(cast: Cast, { links, labelLeft, labelWidth }: TierColumn, cardOf: CardLookup): [Link, Chasm][] {
+/** A crack runs down the middle of its channel, along the card of its anchor. */
+function cracksIn(cast: Cast, { links, labelLeft, labelWidth }: TierColumn, cardOf: CardLookup): [Link, Crack][] {
   const x = labelLeft + labelWidth / 2;
-  const cuts = links.filter((link) => opensChasm(cast, link, links));
+  const cuts = links.filter((link) => opensCrack(cast, link, links));
 
   return cuts.map((cut) => {
     const { plate, corner } = cardOf(anchorOf(cast, cut));
@@ -149,7 +149,7 @@ function planColumns(
   const cards = inWrittenOrder(columns.flatMap((column) => placeCards(cast, column, columns, allBundles, titleHeight)));
   const cardOf = lookupOf(cards);
   const frames = groups.map((group) => frameAround(group, cards));
-  const chasms = new Map(columns.flatMap((column) => chasmsIn(cast, column, cardOf)));
+  const cracks = new Map(columns.flatMap((column) => cracksIn(cast, column, cardOf)));
 
   const { top, bottom } = verticalExtentOf(cards, frames);
   const detoursOn = (side: Side): Link[] => detours.filter((link) => detourSideOf(cast, link) === side);
@@ -158,7 +158,7 @@ function planColumns(
   const direct = channels.flatMap(({ column, bundles }) => channelRoutes(cast, column, bundles, cardOf));
   const routes = new Map([...direct, ...above.routes, ...below.routes]);
 
-  return { width: room, top: above.edge, height: below.edge - above.edge - edgeHeight, cards, frames, routes, chasms };
+  return { width: room, top: above.edge, height: below.edge - above.edge - edgeHeight, cards, frames, routes, cracks };
 }
 
 /** Undefined if the tiers do not fit, or if an arrow would have to run within a tier or pass a card of its own tier. */

@@ -107,12 +107,12 @@ export function anchorOf(cast: Cast, link: Link): number {
 }
 
 /**
- * Whether a link is a cut that can be drawn as a chasm along its anchor's whole card. It cannot if the chasm would
+ * Whether a link is a cut that can be drawn as a crack along its anchor's whole card. It cannot if the crack would
  * also cross the links of another pair.
  *
  * @param neighbours - All links between the same two tiers.
  */
-export const opensChasm = (cast: Cast, link: Link, neighbours: readonly Link[]): boolean =>
+export const opensCrack = (cast: Cast, link: Link, neighbours: readonly Link[]): boolean =>
   !link.message &&
   neighbours.every((other) => anchorOf(cast, other) !== anchorOf(cast, link) || haveSameEnds(other, link));
 

@@ -12,7 +12,7 @@ import { areTogether } from '../links.ts';
 import type { Link } from '../links.ts';
 import type { Pill } from '../pill.ts';
 import type { Side } from './cast.ts';
-import { chasmWidth, labelOf } from './plan.ts';
+import { crackWidth, labelOf } from './plan.ts';
 import type { TrackXs } from './tracks.ts';
 
 /** The part of a link that is in a channel. */
@@ -21,8 +21,8 @@ export interface Crossing {
   readonly xs: TrackXs;
   /** Its sender is above the channel. */
   readonly entersAtTop: boolean;
-  /** For a U, the x of a chasm that its message may be lost in. */
-  readonly chasmX: number | undefined;
+  /** For a U, the x of a crack that its message may be lost in. */
+  readonly crackX: number | undefined;
 }
 
 export interface WrappedLabel extends Pill {
@@ -120,12 +120,12 @@ function wrapBetween({ crossing, x, obstacles, sizes }: Surroundings, left: numb
   return { ...pill, x: start, isCrowded, cost: fits ? lines : Infinity };
 }
 
-/** A message that is lost in a chasm has no line beyond it, so its label belongs on the sender's side. */
-function labelBeforeChasm(around: Surroundings, chasmX: number): WrappedLabel {
+/** A message that is lost in a crack has no line beyond it, so its label belongs on the sender's side. */
+function labelBeforeCrack(around: Surroundings, crackX: number): WrappedLabel {
   const { crossing, room } = around;
   const isSenderLeft = crossing.link.from < crossing.link.to;
-  if (isSenderLeft) return wrapBetween(around, -room / 2, chasmX - chasmWidth / 2);
-  return wrapBetween(around, chasmX + chasmWidth / 2, room / 2);
+  if (isSenderLeft) return wrapBetween(around, -room / 2, crackX - crackWidth / 2);
+  return wrapBetween(around, crackX + crackWidth / 2, room / 2);
 }
 
 /** Takes the whole gap to the next lines. If the label is still too tall for its width, it grows over them. */
@@ -144,9 +144,9 @@ function wideLabelOnLine(around: Surroundings): WrappedLabel {
 
 function labelOnLine(around: Surroundings): WrappedLabel {
   const { crossing, x } = around;
-  if (crossing.chasmX !== undefined) {
-    const beforeChasm = labelBeforeChasm(around, crossing.chasmX);
-    if (beforeChasm.cost < Infinity) return beforeChasm;
+  if (crossing.crackX !== undefined) {
+    const beforeCrack = labelBeforeCrack(around, crossing.crackX);
+    if (beforeCrack.cost < Infinity) return beforeCrack;
   }
 
   // The best label leaves room for its neighbours, keeps the corners of its U in view, and has one or two lines.

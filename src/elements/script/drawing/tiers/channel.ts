@@ -23,7 +23,7 @@ import type { Link } from '../links.ts';
 import { stack } from '../packing.ts';
 import { isU, spanOf, wrapLabels } from './channel-labels.ts';
 import type { Crossing, LabelledCrossing, WrappedLabel } from './channel-labels.ts';
-import { chasmWidth } from './plan.ts';
+import { crackWidth } from './plan.ts';
 
 export interface PlacedLabel extends WrappedLabel, Spot {
   /** The y at which its own line turns, if that is a U. */
@@ -33,8 +33,8 @@ export interface PlacedLabel extends WrappedLabel, Spot {
 export interface Channel {
   readonly height: number;
   readonly labels: ReadonlyMap<Link, PlacedLabel>;
-  /** The middle of its chasm, if it has one. */
-  readonly chasmY: number;
+  /** The middle of its crack, if it has one. */
+  readonly crackY: number;
 }
 
 /** A label with what the stacking needs to know about it. */
@@ -58,8 +58,8 @@ const turnGap = 3;
 const visibleLine = 14;
 /** A margin grows by this much for the cross of a lost message or the envelope of a delayed one. */
 const stopRoom = { onLine: 20, beside: 6 };
-/** Between a chasm and the labels at either side of it. */
-const chasmGap = 2;
+/** Between a crack and the labels at either side of it. */
+const crackGap = 2;
 
 function itemOf(crossing: LabelledCrossing): Item {
   const { link, label, xs } = crossing;
@@ -124,38 +124,38 @@ function stackLabels(items: readonly Item[], top: number): { labels: Map<Link, P
 const endsAtTop = (item: Item): boolean => (isU(item) ? item.entersAtTop : !item.entersAtTop);
 
 /** A message that is lost or delayed stops in the margin before its receiver, which needs more room for that. */
-function channelWithoutChasm(items: readonly Item[], margin: number, roomToStop: number): Channel {
-  if (items.length === 0) return { labels: new Map(), chasmY: 0, height: 0 };
+function channelWithoutCrack(items: readonly Item[], margin: number, roomToStop: number): Channel {
+  if (items.length === 0) return { labels: new Map(), crackY: 0, height: 0 };
 
   const stopping = items.filter(({ link }) => link.message?.fate);
   const topMargin = margin + (stopping.some(endsAtTop) ? roomToStop : 0);
   const bottomMargin = margin + (stopping.some((item) => !endsAtTop(item)) ? roomToStop : 0);
 
   const { labels, bottom } = stackLabels(items, topMargin);
-  return { labels, chasmY: 0, height: bottom + bottomMargin };
+  return { labels, crackY: 0, height: bottom + bottomMargin };
 }
 
-/** The chasm runs across the channel, and each label stands on its sender's side of it. */
-function channelWithChasm(items: readonly Item[], margin: number): Channel {
+/** The crack runs across the channel, and each label stands on its sender's side of it. */
+function channelWithCrack(items: readonly Item[], margin: number): Channel {
   const fromAbove = items.filter(({ entersAtTop }) => entersAtTop);
   const fromBelow = items.filter(({ entersAtTop }) => !entersAtTop);
 
   const upper = stackLabels(fromAbove, margin);
-  const chasmY = upper.bottom + chasmWidth / 2 + chasmGap;
-  const lower = stackLabels(fromBelow, chasmY + chasmWidth / 2 + chasmGap);
-  return { labels: new Map([...upper.labels, ...lower.labels]), chasmY, height: lower.bottom + margin };
+  const crackY = upper.bottom + crackWidth / 2 + crackGap;
+  const lower = stackLabels(fromBelow, crackY + crackWidth / 2 + crackGap);
+  return { labels: new Map([...upper.labels, ...lower.labels]), crackY, height: lower.bottom + margin };
 }
 
 /**
  * @param crossings - The links whose labels are in this channel.
  * @param passing - Those that only pass through it.
- * @param hasChasm - A cut can open a chasm across it.
+ * @param hasCrack - A cut can open a crack across it.
  * @param room - The width of the picture.
  */
 export function planChannel(
   crossings: readonly Crossing[],
   passing: readonly Crossing[],
-  hasChasm: boolean,
+  hasCrack: boolean,
   room: number,
   sizes: Sizes,
 ): Channel {
@@ -164,6 +164,6 @@ export function planChannel(
   const items = labelled.map(itemOf).sort((a, b) => spanOf(a) - spanOf(b));
 
   const margin = areBeside ? sizes.margin : visibleLine;
-  if (hasChasm) return channelWithChasm(items, margin);
-  return channelWithoutChasm(items, margin, areBeside ? stopRoom.beside : stopRoom.onLine);
+  if (hasCrack) return channelWithCrack(items, margin);
+  return channelWithoutCrack(items, margin, areBeside ? stopRoom.beside : stopRoom.onLine);
 }

@@ -21,9 +21,9 @@ import type { Cast } from './cast.ts';
 import type { PlacedLabel } from './channel.ts';
 import { passingDistance, passingInset } from './down-bands.ts';
 import type { Band } from './down-bands.ts';
-import { chasmXOf } from './down-chasms.ts';
+import { crackXOf } from './down-cracks.ts';
 import type { Widths } from './down-widths.ts';
-import type { CardLookup, Chasm, Route } from './plan.ts';
+import type { CardLookup, Crack, Route } from './plan.ts';
 import { channelOf } from './tracks.ts';
 import type { Gutter } from './tracks.ts';
 
@@ -33,7 +33,7 @@ interface Placed {
   readonly widths: Widths;
   readonly bands: readonly Band[];
   readonly cardOf: CardLookup;
-  readonly chasms: ReadonlyMap<Link, Chasm>;
+  readonly cracks: ReadonlyMap<Link, Crack>;
 }
 
 /** Between the end of an arrow and its card. */
@@ -148,25 +148,25 @@ function pointsOf(placed: Placed, link: Link, band: Band, middle: Spot): Spot[] 
 }
 
 function routeOf(placed: Placed, link: Link, label: PlacedLabel, band: Band): Route {
-  const { cast, widths, chasms } = placed;
+  const { cast, widths, cracks } = placed;
   const distance = tierDistance(cast, link);
 
-  // The middle is where the line meets its chasm, or else its label. It gives a U its y, and is among the points so
-  // that the length to a chasm can be measured. It is not a corner, so the finished route leaves it out.
-  const chasmX = chasmXOf(cast, link, widths);
-  const hasChasmAcross = distance === 1 && [...chasms.keys()].some((cut) => haveSameEnds(cut, link));
+  // The middle is where the line meets its crack, or else its label. It gives a U its y, and is among the points so
+  // that the length to a crack can be measured. It is not a corner, so the finished route leaves it out.
+  const crackX = crackXOf(cast, link, widths);
+  const hasCrackAcross = distance === 1 && [...cracks.keys()].some((cut) => haveSameEnds(cut, link));
   const middle = {
-    x: chasmX ?? widths.xsOf(link)[0],
-    y: band.labelTop + (hasChasmAcross ? band.channel.chasmY : label.lineY),
+    x: crackX ?? widths.xsOf(link)[0],
+    y: band.labelTop + (hasCrackAcross ? band.channel.crackY : label.lineY),
   };
   const points = pointsOf(placed, link, band, middle);
 
-  const stopsInChasm = hasChasmAcross || chasmX !== undefined;
+  const stopsInCrack = hasCrackAcross || crackX !== undefined;
   const beforeReceiver = distance > 1 ? 2 * stopDistance : stopDistance;
   const needsTie = label.isCrowded && distance > 0;
   return {
     points: points.filter((point) => point !== middle),
-    stop: stopsInChasm ? lengthTo(points, middle) : lengthOf(points) - beforeReceiver,
+    stop: stopsInCrack ? lengthTo(points, middle) : lengthOf(points) - beforeReceiver,
     label: { ...label, y: band.labelTop + label.y },
     isDetour: distance !== 1,
     ...(needsTie && { tieX: middle.x }),

@@ -2,7 +2,7 @@
 import type { Sizes } from '../cards/card.ts';
 import type { Link } from '../links.ts';
 import { maxBy } from '../packing.ts';
-import { anchorOf, endsOf, isCutWithinTier, linksInto, opensChasm, otherEndOf, tierDistance, touches } from './cast.ts';
+import { anchorOf, endsOf, isCutWithinTier, linksInto, opensCrack, otherEndOf, tierDistance, touches } from './cast.ts';
 import type { Cast, Side } from './cast.ts';
 import { framePadding } from './plan.ts';
 import { columnsOf, measureRow, platesOf } from './rows.ts';
@@ -12,7 +12,7 @@ import type { Column, Gutter, TrackXs } from './tracks.ts';
 
 /** What is in one channel. */
 export interface ChannelContents {
-  /** The cuts that open a chasm across it. */
+  /** The cuts that open a crack across it. */
   readonly cuts: readonly Link[];
   /** The links that have their labels in it. */
   readonly links: readonly Link[];
@@ -58,8 +58,8 @@ function roomForCards({ tiers }: Cast, gutters: ReadonlyMap<Link, Gutter>, room:
 
 function contentsOf(cast: Cast, channel: number, columnOf: (participant: number) => Column): ChannelContents {
   const betweenTiers = linksInto(cast, channel);
-  const cuts = betweenTiers.filter((link) => opensChasm(cast, link, betweenTiers));
-  // A cut that is drawn as a chasm has neither a line nor a label.
+  const cuts = betweenTiers.filter((link) => opensCrack(cast, link, betweenTiers));
+  // A cut that is drawn as a crack has neither a line nor a label.
   const links = cast.links.filter(
     (link) => channelOf(cast, link) === channel && !cuts.includes(link) && !isCutWithinTier(cast, link),
   );

@@ -2,7 +2,7 @@
  * Plans tiers that run from top to bottom, as rows of cards with a channel above and below each. In px, from y = 0.
  *
  * The widths come first (`down-widths.ts`), because they decide how tall each card and each channel is. The channels
- * and the rows are then stacked in turn, and the chasms and the arrows are placed last.
+ * and the rows are then stacked in turn, and the cracks and the arrows are placed last.
  */
 import type { Card, Sizes } from '../cards/card.ts';
 import { edgeHeight } from '../cards/draw-card.ts';
@@ -16,14 +16,14 @@ import { planChannel } from './channel.ts';
 import type { Channel } from './channel.ts';
 import { bandOf } from './down-bands.ts';
 import type { Band } from './down-bands.ts';
-import { chasmAcrossChannel, chasmWithinTier, chasmXOf } from './down-chasms.ts';
+import { crackAcrossChannel, crackWithinTier, crackXOf } from './down-cracks.ts';
 import { routesDown } from './down-routes.ts';
 import { planWidths } from './down-widths.ts';
 import type { ChannelContents, Widths } from './down-widths.ts';
 import { frameAround, titleOf } from './frames.ts';
 import type { TitledGroup } from './frames.ts';
 import { framePadding, inWrittenOrder, lookupOf } from './plan.ts';
-import type { Chasm, Plan } from './plan.ts';
+import type { Crack, Plan } from './plan.ts';
 import { leastFilled } from './rows.ts';
 
 /** A card without values gets the row's height only if it fills this share of it. */
@@ -66,7 +66,7 @@ function channelAt(
     link,
     xs: widths.xsOf(link),
     entersAtTop: isAbove(link.from),
-    chasmX: chasmXOf(cast, link, widths),
+    crackX: crackXOf(cast, link, widths),
   });
 
   const inGutters = [...widths.gutters.keys()];
@@ -100,35 +100,35 @@ function placeRow(cards: readonly Card[], top: number, { edgeOf }: Widths): Plac
 function stackRows(cast: Cast, widths: Widths, groups: readonly TitledGroup[], room: number, sizes: Sizes) {
   const bands: Band[] = [];
   const cards: PlacedCard[] = [];
-  const chasms = new Map<Link, Chasm>();
+  const cracks = new Map<Link, Crack>();
   let y = 0;
 
   for (const [index, contents] of widths.channels.entries()) {
     const channel = channelAt(cast, widths, contents, index, room, sizes);
     const band = bandOf(cast, widths, channel, index, y + frameRoomBelow(groups, index - 1), sizes);
     bands.push(band);
-    for (const cut of contents.cuts) chasms.set(cut, chasmAcrossChannel(cast, cut, band, widths, room));
+    for (const cut of contents.cuts) cracks.set(cut, crackAcrossChannel(cast, cut, band, widths, room));
 
     const rowTop = band.bottom + frameRoomAbove(groups, index);
     const row = placeRow(widths.rows[index]?.cards ?? [], rowTop, widths);
     cards.push(...row);
     y = Math.max(rowTop, ...row.map(({ plate }) => plate.bottom + edgeHeight));
   }
-  return { bands, cards: inWrittenOrder(cards), chasms, bottom: y };
+  return { bands, cards: inWrittenOrder(cards), cracks, bottom: y };
 }
 
 export function planDown(cast: Cast, room: number, sizes: Sizes): Plan {
   const widths = planWidths(cast, room, sizes);
   const groups = cast.groups.map((group) => withTitle(cast, group, widths));
-  const { bands, cards, chasms, bottom } = stackRows(cast, widths, groups, room, sizes);
+  const { bands, cards, cracks, bottom } = stackRows(cast, widths, groups, room, sizes);
 
   const cardOf = lookupOf(cards);
   const frames = groups.map((group) => frameAround(group, cards));
   for (const cut of cast.links.filter((link) => isCutWithinTier(cast, link)))
-    chasms.set(cut, chasmWithinTier(cast, cut, cardOf, frames, bands));
-  const routes = routesDown({ cast, widths, bands, cardOf, chasms });
+    cracks.set(cut, crackWithinTier(cast, cut, cardOf, frames, bands));
+  const routes = routesDown({ cast, widths, bands, cardOf, cracks });
 
   const endsWithLabels = Boolean(widths.channels.at(-1)?.links.length);
   const height = Math.max(0, bottom - edgeHeight - (endsWithLabels ? unusedLastMargin : 0));
-  return { width: room, top: 0, height, cards, frames, routes, chasms };
+  return { width: room, top: 0, height, cards, frames, routes, cracks };
 }

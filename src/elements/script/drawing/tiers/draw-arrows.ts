@@ -101,7 +101,7 @@ function drawEnvelope(sketch: Sketch, moment: ScriptMoment, plan: Plan, arrow: R
   sketch.picture.packet({ ...envelope, role: roleOf(arrow.message), scale: 0.76 });
 }
 
-/** A cross on a disc, which also shows in a chasm. */
+/** A cross on a disc, which also shows in a crack. */
 function drawLoss(sketch: Sketch, id: string, { x, y }: Spot): void {
   sketch.area(`${id}/lost`, roundedBox(boxAround(x, y, 17, 17), 9), 'fail', { over: true, edge: 'pill' });
   for (const slope of [-1, 1]) {

@@ -8,7 +8,6 @@ import { centreOf } from '../../../../scene/layout/boxes.ts';
 import { showsNode } from '../../../../story/picture/layers.ts';
 import { firstMarkedStep } from '../../script.stops.ts';
 import type { ScriptMoment } from '../../script.types.ts';
-import { progressOf } from '../arrow.ts';
 import { drawCard } from '../cards/draw-card.ts';
 import type { PlacedCard } from '../cards/draw-card.ts';
 import { drawTransfers } from '../cards/transfers.ts';
@@ -17,10 +16,10 @@ import type { Link } from '../links.ts';
 import { boxAt } from '../packing.ts';
 import { drawPill, pillOf } from '../pill.ts';
 import { withRoundCorners } from '../polyline.ts';
-import { drawChasm } from './chasm.ts';
+import { drawCrack } from './crack.ts';
 import { drawArrows } from './draw-arrows.ts';
 import { drawFrame } from './frames.ts';
-import type { Chasm, Plan, Route } from './plan.ts';
+import type { Crack, Plan, Route } from './plan.ts';
 
 /** What a note has last said about the network between a link's ends, after some steps. */
 const networkOf = ({ state: { script, path } }: ScriptMoment, link: Link, steps: number) =>
@@ -28,26 +27,20 @@ const networkOf = ({ state: { script, path } }: ScriptMoment, link: Link, steps:
     ({ owner, peer }) => owner !== peer && haveSameEnds(link, { from: owner, to: peer }),
   );
 
-/** A cut that has no room for a chasm between its cards is a dashed line, with a small chasm behind its label. */
-function drawBrokenLine(sketch: Sketch, id: string, link: Link, { points, label }: Route, openness: number): void {
+/** A cut that has no room for a crack between its cards is a dashed line, with a small crack behind its label. */
+function drawBrokenLine(sketch: Sketch, id: string, link: Link, { points, label }: Route): void {
   sketch.line(id, withRoundCorners(points), 'fail', 2.4, { dash: 'dash' });
 
   const { x, y } = centreOf(boxAt(label, label));
-  const chasm: Chasm = [
+  const crack: Crack = [
     { x: label.x, y },
     { x: label.x + label.width, y },
   ];
-  drawChasm(sketch, id, chasm, openness);
+  drawCrack(sketch, id, crack, 'open');
 
   const pill = pillOf(link.words, Infinity);
   const corner = { x: x - pill.width / 2, y: y - pill.height / 2 };
   drawPill(sketch, `${id}/text`, pill, corner, { tone: 'fail', isQuiet: true });
-}
-
-/** A chasm opens during the step that cuts the network. A still at the very start of that step shows it open. */
-function opennessOf(moment: ScriptMoment, cutStep: number): number {
-  if (cutStep === 0) return 1;
-  return progressOf(moment, cutStep) || 1;
 }
 
 function drawCut(sketch: Sketch, moment: ScriptMoment, plan: Plan, link: Link): void {
@@ -55,18 +48,17 @@ function drawCut(sketch: Sketch, moment: ScriptMoment, plan: Plan, link: Link): 
   if (!network) return;
 
   const id = `cut-${link.from}-${link.to}`;
-  const chasm = plan.chasms.get(link);
+  const crack = plan.cracks.get(link);
   const route = plan.routes.get(link);
 
   if (network.value.text !== 'cut') {
-    // A chasm shows a seam in the step in which it heals. Any later, that would look like a cut.
-    if (chasm && network.was && network.step === moment.state.step) drawChasm(sketch, id, chasm, 0);
+    // A crack shows a seam in the step in which it heals. Any later, that would look like a cut.
+    if (crack && network.was && network.step === moment.state.step) drawCrack(sketch, id, crack, 'healed');
     return;
   }
 
-  const openness = opennessOf(moment, network.step);
-  if (chasm) drawChasm(sketch, id, chasm, openness);
-  else if (route) drawBrokenLine(sketch, id, link, route, openness);
+  if (crack) drawCrack(sketch, id, crack, 'open');
+  else if (route) drawBrokenLine(sketch, id, link, route);
 }
 
 function isCaptionAbout(row: Row | undefined, participant: number): boolean {

@@ -1,5 +1,5 @@
 /**
- * A plan is the result of laying out the tiers in either direction: a place for every card, frame, arrow and chasm
+ * A plan is the result of laying out the tiers in either direction: a place for every card, frame, arrow and crack
  * that any step will show. It is in px, with x = 0 in the middle.
  *
  * `fit.ts` chooses the direction, `across.ts` or `down.ts` makes the plan, and `draw.ts` draws a step into it. They
@@ -44,7 +44,7 @@ export interface Frame {
 }
 
 /** A gap in the ground that shows a cut network, given by its two ends. */
-export type Chasm = readonly [Spot, Spot];
+export type Crack = readonly [Spot, Spot];
 
 /** Its height leaves out the front edge of the lowest plates, which reaches into the stage's margin. */
 export interface Plan extends Size {
@@ -53,22 +53,22 @@ export interface Plan extends Size {
   readonly cards: readonly PlacedCard[];
   readonly frames: readonly Frame[];
   readonly routes: ReadonlyMap<Link, Route>;
-  /** The cuts that open a chasm between their cards. Any other cut has a route, and breaks only that line. */
-  readonly chasms: ReadonlyMap<Link, Chasm>;
+  /** The cuts that open a crack between their cards. Any other cut has a route, and breaks only that line. */
+  readonly cracks: ReadonlyMap<Link, Crack>;
 }
 
-export const chasmWidth = 28;
+export const crackWidth = 28;
 /** Between a box's frame and its cards. */
 export const framePadding = 6;
-/** The label of a cut is this much wider than its word, to leave room for a small chasm around it. */
-const smallChasmRoom = 44;
+/** The label of a cut is this much wider than its word, to leave room for a small crack around it. */
+const smallCrackRoom = 44;
 
 /** Measures a link's label. The text of a message wraps to fit the room. */
 export function labelOf({ words, badge, message }: Link, room: number, sizes: Sizes): Pill {
   if (message) return pillOf(words, room, sizes.message, badge);
 
   const pill = pillOf(words, Infinity);
-  return { ...pill, width: pill.width + smallChasmRoom, height: chasmWidth };
+  return { ...pill, width: pill.width + smallCrackRoom, height: crackWidth };
 }
 
 /** Finds the card of a participant that is in the picture. */

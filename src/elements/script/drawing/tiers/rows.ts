@@ -17,7 +17,7 @@ import { maxBy, runsOf, widest } from '../packing.ts';
 import { isCutWithinTier } from './cast.ts';
 import type { Cast } from './cast.ts';
 import { titleOf } from './frames.ts';
-import { chasmWidth, framePadding } from './plan.ts';
+import { crackWidth, framePadding } from './plan.ts';
 import type { Tier } from './tiers.ts';
 import { trackMargin } from './tracks.ts';
 import type { Column } from './tracks.ts';
@@ -57,8 +57,8 @@ const changingPlatePadding = 44;
 const titlePadding = 5;
 /** Arrowheads that meet a plate need this much of its edge each. */
 const arrowheadPitch = 26;
-/** The chasms between the cards of one row take no more than this together. */
-const mostChasmRoom = 56;
+/** The cracks between the cards of one row take no more than this together. */
+const mostCrackRoom = 56;
 
 /** One of `count` equal parts of a column, which have gaps between them. */
 function partOf({ x, width }: Column, at: number, count: number, gap: number): Column {
@@ -66,7 +66,7 @@ function partOf({ x, width }: Column, at: number, count: number, gap: number): C
   return { x: x + (at - (count - 1) / 2) * pitch, width: pitch - gap };
 }
 
-/** The gaps in a row. They are wider where a cut will open a chasm. */
+/** The gaps in a row. They are wider where a cut will open a crack. */
 function gapsIn(cast: Cast, tier: Tier, rowWidth: number): { betweenBoxes: number; betweenCards: number } {
   const cuts = cast.links.filter((link) => isCutWithinTier(cast, link));
   // Boxes that stand side by side start in the same tier, and need the same gap in all of their tiers.
@@ -77,8 +77,8 @@ function gapsIn(cast: Cast, tier: Tier, rowWidth: number): { betweenBoxes: numbe
 
   const usual = rowWidth > 400 ? 14 : 6;
   return {
-    betweenBoxes: cutsBoxes ? chasmWidth : usual - 2,
-    betweenCards: cutsCards ? Math.min(chasmWidth, mostChasmRoom / (tier.length - 1)) : usual,
+    betweenBoxes: cutsBoxes ? crackWidth : usual - 2,
+    betweenCards: cutsCards ? Math.min(crackWidth, mostCrackRoom / (tier.length - 1)) : usual,
   };
 }
 

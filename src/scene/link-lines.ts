@@ -1,8 +1,8 @@
 /** The line of a link. Every link is one line of one width, and every arrow has the same head. */
-import type { Floor, LinkMark, WallMark } from '../picture.ts';
-import { ROLES } from '../roles.ts';
-import { doubled, LINK } from '../shapes.ts';
-import { intersection } from './chasm.ts';
+import { intersection } from './intersection.ts';
+import type { Floor, LinkMark, WallMark } from './picture.ts';
+import { ROLES } from './roles.ts';
+import { doubled, LINK } from './shapes.ts';
 
 type Stretch = readonly [Floor, Floor];
 
