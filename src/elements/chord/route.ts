@@ -74,7 +74,7 @@ export function drawRoute(moment: ProtocolMoment, layout: Layout, picture: Pictu
     if (!to || to === from || !shows(moment, 'links') || !showsNode(moment, from) || !showsNode(moment, to)) return;
     const id = `${hop ? 'hop' : 'finger'}/${from}>${to}`;
     const points = arcBetween(layout, from, to);
-    const look = hop ? { tone: ROLES.ok.line, width: 0.08 } : { tone: ROLES.replica.line, width: 0.05 };
+    const look = hop ? { tone: ROLES.ok.line } : { tone: ROLES.replica.line };
     picture.paint({ form: 'line', id, points, arrow: true, ...look, ...(!hop && { dash: 'dash' }) });
     if (!hop) return;
     const at = { ...points[3]!, y: 0 };

@@ -60,10 +60,15 @@ export class Sketch {
     this.picture.prop({ id, role: 'idle', moves: true, ...prop, ...(isInFront ? this.#inFront : this.floor)(foot) });
   }
 
+  /** A line as wide as every link. */
+  link(id: string, spots: readonly Spot[], tone: string, look: Partial<LinePaint> = {}): void {
+    const points = spots.map(look.over ? this.#inFront : this.floor);
+    this.picture.paint({ id, form: 'line', points, tone, moves: true, ...look });
+  }
+
   /** @param width - In px. */
   line(id: string, spots: readonly Spot[], tone: string, width: number, look: Partial<LinePaint> = {}): void {
-    const points = spots.map(look.over ? this.#inFront : this.floor);
-    this.picture.paint({ id, form: 'line', points, tone, width: width / pxPerUnit, moves: true, ...look });
+    this.link(id, spots, tone, { width: width / pxPerUnit, ...look });
   }
 
   area(id: string, spots: readonly Spot[], tone: string, look: Partial<AreaPaint> = {}): void {

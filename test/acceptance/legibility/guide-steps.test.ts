@@ -210,7 +210,7 @@ describe('the guide', () => {
   it('rests with an error on its way to the customer in the step on spreading errors (ds-system)', async () => {
     for (const { picture, where } of await restingPictures(scenes.find(([name]) => name === 'mesh-flaky')![1]))
       assert.ok(
-        picture.paints.some(({ id, tone }) => id === 'road/customers>cart/back' && tone === 'fail'),
+        picture.paints.some(({ id, tone }) => id === 'route/customers>cart/back' && tone === 'fail'),
         where,
       );
   });

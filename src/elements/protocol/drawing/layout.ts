@@ -19,10 +19,10 @@ export const unit = { x: 1 / 40, y: 1 / (40 * Math.sqrt(1 - FORESHORTENING ** 2)
 
 /** Heights of a row of cells, a line of a name, a table's padding, an item's caption, a callout, and the margins of the protocol's table. */
 export const pxOf = { cells: 27, name: 17, padding: 8, caption: 19, callout: 34, band: 42 } as const;
-/** At scale 1: a pillar's radius, and the height of a machine with and without a sign on top. */
+/** At scale 1: the radius that a node keeps free, and the height of a machine with and without a sign on top. */
 const bodyPx = { radius: 38, top: 64, bare: 52, clock: 78 };
-/** The camera's margin around the plate, and the cliff that it shows below the plate. */
-const framePx = { margin: 8, cliff: 24 };
+/** The camera's margin around the plate, and the room that it leaves for names below the plate. */
+const framePx = { margin: 8, foot: 24 };
 
 /** The room between two nodes that an arrow needs. */
 const arrowPx = 26;
@@ -74,8 +74,6 @@ interface Content {
 const sizes = [1.3, 1.15, 1, 0.85, 0.72, 0.62];
 /** With more nodes, there is no room for larger bodies. */
 export const few = 3;
-/** The ground is thin, which leaves room for tables, names and arrows. */
-export const slab = 0.15;
 
 /** How large a picture draws things. */
 export interface Sizing {
@@ -95,7 +93,7 @@ export const regular: Sizing = { scales: sizes, span: Infinity, packet: { scale:
 export const large: Sizing = {
   scales: [1.75, 1.6, 1.45, ...sizes],
   span: 210,
-  plate: { frontal: true, crop: { x: 0, z: 0 } },
+  plate: { crop: { x: 0, z: 0 } },
   packet: { scale: 1.15, labelSide: 'above' },
 };
 
@@ -120,15 +118,15 @@ export function extentOf(detail: Detail, { label }: Member) {
   const radius = scale * bodyPx.radius * (width > 0 ? 1 : 0.85);
   const cells = hasCells && label.cells ? 11 * scale + pxOf.cells : 0;
   const items = hasCells && label.items ? cells + Math.max(24, 30 * scale) + pxOf.caption : 0;
-  const pillar = Math.max(radius * FORESHORTENING, cells && cells + 6, items && items + 8);
-  const name = pillar + 3 + (width > 0 ? 2 : 1) * pxOf.name;
+  const held = Math.max(radius * FORESHORTENING, cells && cells + 6, items && items + 8);
+  const name = held + 3 + (width > 0 ? 2 : 1) * pxOf.name;
   return {
     radius,
     side: Math.max(radius + 2, width / 2 + 2, 14),
     top: scale * (label.clock ? bodyPx.clock : width > 0 && scale <= sizes[0]! ? bodyPx.top : bodyPx.bare),
     cells,
     items,
-    pillar,
+    held,
     name,
     bottom: name + (tableLines > 0 && label.table ? tableLines * lineOf(detail) + pxOf.padding : 0),
   };
@@ -139,8 +137,8 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
   let extents = members.map((member) => extentOf(detail, member));
   const areaFor = (need: (edge: 'side' | 'top' | 'bottom', at: number) => number) => {
     const most = (edge: 'side' | 'top' | 'bottom'): number => Math.max(0, ...extents.map((_, at) => need(edge, at)));
-    // A table must be on the plate, whereas a name can hang on the cliff below it.
-    const foot = detail.tableLines > 0 ? framePx.cliff : detail.width > 0 ? 0 : 6;
+    // A table must be on the plate, whereas a name can hang below it.
+    const foot = detail.tableLines > 0 ? framePx.foot : detail.width > 0 ? 0 : 6;
     const side = most('side');
     const top = most('top');
     const height = stage.height - top - most('bottom') - foot;
@@ -170,7 +168,7 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
     return protocol.roles.size > 1 && y === back && front > back && !hasData;
   });
   extents = extents.map((each, at) =>
-    isAbove[at] ? { ...each, top: each.top + each.name - each.pillar, bottom: each.pillar } : each,
+    isAbove[at] ? { ...each, top: each.top + each.name - each.held, bottom: each.held } : each,
   );
   const area = areaFor(
     (edge, at) =>
@@ -184,7 +182,7 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
     const [first, second] = one.y < other.y ? [extents[a]!, extents[b]!] : [extents[b]!, extents[a]!];
     const across = Math.abs(one.x - other.x) / Math.max(first.side + second.side, first.radius + second.radius + gap);
     const down = Math.abs(one.y - other.y) / (first.bottom + second.top + gap);
-    // The corners are empty, because a body is narrower than its pillar and its text.
+    // The corners are empty, because a body is narrower than its data and its text.
     return across ** 3 + down ** 3 >= 1;
   };
   const fits = area.height >= 0 && members.every((_, a) => members.every((__, b) => b <= a || isApart(a, b)));
@@ -199,7 +197,7 @@ function plateFor(
   above: number,
 ): { readonly plate: Plate; readonly middle: number } {
   const sky = scale * (bodyPx.bare - bodyPx.radius * FORESHORTENING);
-  const depth = Math.max(20, height - sky - framePx.cliff);
+  const depth = Math.max(20, height - sky - framePx.foot);
   return {
     plate: {
       shape: 'rectangle',
@@ -293,12 +291,11 @@ function search(
   const floor = ({ x, y }: Spot): Floor => ({ x: x * unit.x, z: (y - middle) * unit.z });
   return {
     ...chosen.detail,
-    // A turn would move bodies and names onto the arrows that were routed around them.
-    plate: { ...plate, frontal: hasArrows(protocol) || band > 0, ...sizing.plate },
+    plate: { ...plate, ...sizing.plate },
     sizing,
     namedAbove,
-    // Text must be on the plate, which ends above the cliff.
-    tableBand: band > 0 ? floor({ x: 0, y: chosen.stage.height + (band - framePx.cliff) / 2 + 8 }) : undefined,
+    // The table must be on the plate, which ends above the room for names.
+    tableBand: band > 0 ? floor({ x: 0, y: chosen.stage.height + (band - framePx.foot) / 2 + 8 }) : undefined,
     zoom,
     height: chosen.height,
     places: new Map(members.map(({ id }) => [id, floor(spots.get(id)!)])),

@@ -14,7 +14,7 @@ import { frameShows, includesNode, shows } from '../../../story/picture/layers.t
 import { keyName, withNames } from '../../../story/text/node-names.ts';
 import { drawData, drawRing } from './data.ts';
 import { clockOf } from './items.ts';
-import { extentOf, unit } from './layout.ts';
+import { unit } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawLinks } from './links.ts';
 import { drawProtocolTable } from './table.ts';
@@ -72,9 +72,7 @@ function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, me
     body: bodies[shape],
     kinds: [member.role ?? shape, shape],
     inlay: name(id),
-    ...(layout.namedAbove.has(id)
-      ? { nameSide: 'above' }
-      : { nameOffset: { z: (extentOf(layout, member).pillar + 3) * unit.z } }),
+    ...(layout.namedAbove.has(id) && { nameSide: 'above' }),
     ...wordsOf(moment, member, hasText),
     needsCaption: true,
     carries: label.clock && up ? clockOf(moment, layout, member) : undefined,

@@ -26,22 +26,15 @@ function dashOf({ fate, isDashed }: Message): 'dots' | 'dash' | undefined {
 }
 
 /** @param points - From the sender to the receiver. */
-export function drawArrow(
-  sketch: Sketch,
-  id: string,
-  points: readonly Spot[],
-  message: Message,
-  tone: string,
-  width = 2.6,
-): void {
+export function drawArrow(sketch: Sketch, id: string, points: readonly Spot[], message: Message, tone: string): void {
   // A line that ran to the tip of a filled head would blunt it.
   const shaft = message.head === 'filled' ? upTo(points, lengthOf(points) - headSize / 2) : points;
   const dash = dashOf(message);
-  sketch.line(id, shaft, tone, width, dash && { dash });
+  sketch.link(id, shaft, tone, dash && { dash });
 
   for (const [at, head] of arrowheads(points, message, headSize).entries()) {
     if (head.isFilled) sketch.area(`${id}/head-${at}`, head.points, tone);
-    else sketch.line(`${id}/head-${at}`, head.points, tone, width);
+    else sketch.link(`${id}/head-${at}`, head.points, tone);
   }
 }
 

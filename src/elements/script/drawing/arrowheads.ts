@@ -1,10 +1,11 @@
 /** The arrowheads of Mermaid's messages, for the picture and the sequence diagram alike. */
 import type { Message } from '../../../models/script/script.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
+import { STROKE } from '../../../scene/shapes.ts';
 import { distance } from './polyline.ts';
 
 /** The length of an arrowhead in the picture. */
-export const headSize = 12;
+export const headSize = STROKE.headPx;
 /** How far each barb stands off the line, as a share of the head's length. */
 const barbSpread = 0.45;
 

@@ -12,7 +12,7 @@ import { typeset } from './typeset.ts';
 import type { Lines } from './typeset.ts';
 
 export interface SeatedLayout extends Arrangement {
-  /** The width for the text, and the height of the tallest text or question. The ground starts under it, at y = 0. */
+  /** The width for the text, and the height of the tallest text or question. The seats start under it, at y = 0. */
   readonly captionWidth: number;
   readonly captionHeight: number;
 }

@@ -3,8 +3,8 @@ import { rowOf } from '../../../models/script/model.ts';
 import { departuresOf } from '../../../models/script/parallel.ts';
 import { idOf } from '../../../models/script/script.ts';
 import type { Message } from '../../../models/script/script.ts';
+import { roundedBox } from '../../../scene/kits/sketch.ts';
 import type { Sketch } from '../../../scene/kits/sketch.ts';
-import type { Box } from '../../../scene/layout/nearness.ts';
 import type { Role } from '../../../scene/picture.ts';
 import { showsNode } from '../../../story/picture/layers.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
@@ -23,20 +23,10 @@ export { seatedLayoutOf } from './seated-layout.ts';
 const write = (sketch: Sketch, id: string, { lines, size, weight, ...centre }: Lines & Spot, role: Role): void =>
   sketch.write(id, lines.join('\n'), centre, { size, weight }, role);
 
-const cornersOf = ({ left, top, right, bottom }: Box): Spot[] => [
-  { x: left, y: top },
-  { x: right, y: top },
-  { x: right, y: bottom },
-  { x: left, y: bottom },
-];
-
-/** The ground, with an area for each of the script's boxes. */
-function drawGround(sketch: Sketch, { width, height, areas }: SeatedLayout): void {
-  const ground = { left: -width / 2, top: 0, right: width / 2, bottom: height };
-  sketch.picture.island({ id: 'ground', outline: cornersOf(ground).map(sketch.floor) });
-
+/** A panel for each of the script's boxes. */
+function drawBoxes(sketch: Sketch, { areas }: SeatedLayout): void {
   for (const [index, area] of areas.entries()) {
-    sketch.area(`box-${index}`, cornersOf(area), 'lane', { edge: 'plate-edge', moves: false });
+    sketch.area(`box-${index}`, roundedBox(area, 12), 'plate', { edge: 'grid', moves: false });
     write(sketch, `box-${index}`, area.title, 'muted');
   }
 }
@@ -66,7 +56,7 @@ function drawParticipants(sketch: Sketch, moment: ScriptMoment, { seats, scale }
   }
 }
 
-/** The step's text ends just above the ground, which starts at y = 0, and its context stands above that. */
+/** The step's text ends just above the seats, which start at y = 0, and its context stands above that. */
 function drawCaption(sketch: Sketch, moment: ScriptMoment, { captionWidth }: SeatedLayout): void {
   const { step } = moment.state;
   const row = rowOf(moment.state);
@@ -108,7 +98,7 @@ function drawMessagesInFlight(sketch: Sketch, moment: ScriptMoment, layout: Seat
 }
 
 export function drawSeated(sketch: Sketch, moment: ScriptMoment, layout: SeatedLayout): void {
-  if (layout.seats.size > 0) drawGround(sketch, layout);
+  drawBoxes(sketch, layout);
   drawParticipants(sketch, moment, layout);
 
   const hasSteps = moment.state.path.length > 0;

@@ -19,7 +19,7 @@ export const whole: PictureSpec<ScriptMoment, never> = {
   draw(moment, picture) {
     const layout = layoutOf(moment, moment.room ?? { width: moment.tall ? 358 : 728, height: Infinity });
     const sketch = new Sketch(picture, (layout.height - layout.captionHeight) / 2);
-    picture.plate(plateOf(layout));
+    picture.plate({ ...plateOf(layout), isScene: !('plan' in layout) });
     if ('plan' in layout) {
       const { plan, links, captionHeight } = layout;
       const tone = captionToneOf(holdingsOf(moment.state).filter(({ step }) => step === moment.state.step));

@@ -21,7 +21,7 @@ export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, pi
     { x: -half, z },
     { x: half + 0.3, z },
   ];
-  picture.paint({ form: 'line', id: 'attempts/axis', tone: 'text', width: 0.03, arrow: true, points: axis });
+  picture.paint({ form: 'line', id: 'attempts/axis', tone: 'text', arrow: true, points: axis });
   picture.label(note('attempts/axis', { x: -0.52 * half, y: 0, z: z + 0.4 }, text('system.attempts-axis'), words));
   const request = requestsOf(state).at(-1);
   if (!request) return;
@@ -61,7 +61,6 @@ export function drawAttempts(moment: SystemMoment, { plate, places }: Layout, pi
       form: 'line',
       id,
       tone: 'client',
-      width: 0.05,
       points,
       moves: true,
       ...(!next && { dash: 'dots' }),

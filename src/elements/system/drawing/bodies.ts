@@ -11,10 +11,10 @@ import type { BodyName } from '../../../scene/bodies/body.ts';
 import type { NodeMark, Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { bodyOf } from '../../../story/picture/bodies.ts';
-import { includes, shows } from '../../../story/picture/layers.ts';
+import { shows } from '../../../story/picture/layers.ts';
 import { systemOf } from '../description.ts';
 import type { Design } from './design.ts';
-import { BODY, SLOTS_DEPTH } from './footprints.ts';
+import { BODY } from './footprints.ts';
 import type { Part } from './inputs.ts';
 import type { SystemMoment } from '../system.types.ts';
 
@@ -96,11 +96,11 @@ function shapeOf(moment: SystemMoment, part: Part, role: Role, isAlone: boolean,
   // A source that is only guessed may be a document or a first step, so it is not drawn as a phone.
   const isGuess = role === 'client' && isKindGuessed(systemOf(moment.settings).source.nodes.get(config.id));
   const standard = role === 'sidecar' ? 'gate' : isGuess ? 'record' : ROLES[role].form;
-  // A body that stands alone on its terrace may spread into the margin.
+  // A body that stands alone may spread into the margin.
   const room = chosen && isAlone && place.form.size > 1 ? 1.25 : 1;
   // Those who gave up stand beside a person, at the same size.
   const most = chosen === 'person' && isOfTwo ? 0.95 : 1.12;
-  // A wreck leans out past its terrace, which in a picture of two parts is at the edge of the stage.
+  // A wreck leans out past its footprint, which in a picture of two parts is at the edge of the stage.
   const lean = isWreck && isOfTwo && isAlone ? 0.82 : 1;
   const { width, depth, height } = measured(chosen ?? standard);
   const fit = Math.min(most, (room * BODY.width) / width, (room * BODY.depth) / depth, BODY.height / height);
@@ -127,7 +127,6 @@ export function unitsOf(moment: SystemMoment, { errorRate }: Design, part: Part)
   const usual = rolesOf(state.config)[at]!;
   const { form } = place;
   const isPair = groups.length > form.feet.length;
-  const ahead = form.slots > 0 && !includes(moment, 'workers') ? SLOTS_DEPTH / 2 : 0;
   const isFlaky = config.errors > 0 && errorRate !== undefined && shows(moment, 'faults');
   return (groups.length > 0 ? groups : [[]]).map((replicas, n): Unit => {
     const [foot, aside] = isPair ? [form.feet[0]!, pair.feet[n]!] : [form.feet[n]!, { x: 0, z: 0 }];
@@ -142,7 +141,7 @@ export function unitsOf(moment: SystemMoment, { errorRate }: Design, part: Part)
       role,
       body,
       x: place.x + foot.x + aside.x,
-      z: place.z + foot.z + aside.z + ahead,
+      z: place.z + foot.z + aside.z,
       scale: (fit * form.size * (isPair ? pair.size : 1)) / ROLES[role].size,
       strain,
       ...(isFlaky && role === own && !strain && { carries: { body: 'alert', role: 'fail' } }),

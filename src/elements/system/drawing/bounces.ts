@@ -28,16 +28,16 @@ export function drawBounces(
   picture: PictureBuilder,
 ): void {
   const { state, nowUs, usPerViewingMs } = moment;
-  const id = `road/${state.config.links[link]!.id}/bounce`;
-  const road = layout.roads[link]!;
+  const id = `route/${state.config.links[link]!.id}/bounce`;
+  const route = layout.routes[link]!;
   const scale = layout.cards ? 0.5 : layout.places.length > 2 ? 0.7 : 1;
-  const reach = Math.min(0.7, (2.4 * scale) / lengthOf(road));
+  const reach = Math.min(0.7, (2.4 * scale) / lengthOf(route));
   const pointAt = (share: number): Point => ({
-    ...along(road, 1 - reach * share),
+    ...along(route, 1 - reach * share),
     y: scale * (0.4 + 0.5 * share + 4.4 * share * (1 - share)),
   });
   const points = times(13, (step) => pointAt(step / 12));
-  picture.paint({ form: 'line', id, tone: 'fail', width: 0.07 * scale, dash: 'dots', points });
+  picture.paint({ form: 'line', id, tone: 'fail', dash: 'dots', points });
   const count = Math.min(layout.cards ? 1 : 3, Math.ceil((rate * bounceMs * usPerViewingMs) / 1_000_000));
   const body = cargoOf(moment, 'request') ?? 'envelope';
   for (let n = 0; n < count; n += 1) {

@@ -9,7 +9,7 @@ import { oneKeyParts } from '../one-key.ts';
 import type { SystemMoment } from '../system.types.ts';
 import { durationOf } from '../system.words.ts';
 import { requestsOf } from './attempts.ts';
-import { terraceOf } from './ground.ts';
+import { outlineOf } from './footprints.ts';
 import type { Layout } from './layout.ts';
 
 const words = { priority: 'fact', ground: 'rim', strong: true } as const;
@@ -89,8 +89,8 @@ function stepsOf({ text }: SystemMoment, { kind, version, isStale, update }: Acc
   ].filter(Boolean) as { to: 'cache' | 'source'; text: string; role: Role }[];
 }
 
-/** Numbers the steps of the last two requests, beside the road that each took. A write starts a new count. */
-export function drawSteps(moment: SystemMoment, { places }: Layout, picture: PictureBuilder): void {
+/** Numbers the steps of the last two requests, on the link that each took. A write starts a new count. */
+export function drawSteps(moment: SystemMoment, { routes }: Layout, picture: PictureBuilder): void {
   const { state } = moment;
   const parts = oneKeyParts(state)!;
   if (parts.app === undefined) return;
@@ -104,22 +104,17 @@ export function drawSteps(moment: SystemMoment, { places }: Layout, picture: Pic
   const steps = requests.slice(continues ? -2 : -1).flatMap(({ id }) => stepsOf(moment, accesses[id]!));
   for (const to of ['cache', 'source'] as const) {
     const own = steps.filter((step) => step.to === to);
-    const road = [places[parts.app]!, places[parts[to]]!];
-    // The road slopes towards the list, so the list keeps the height that the road has at the end of its words.
-    const at = { x: along(road, moment.tall ? 0.05 : 0.28).x, y: 0, z: along(road, moment.tall ? 0.55 : 0.52).z };
-    own.forEach((step, row) =>
-      picture.label({
-        ...words,
-        id: `steps/${to}-${row}`,
-        at,
-        link: state.config.links.find((link) => link.to === parts[to])!.id,
-        line: to === 'cache' ? row - own.length : row + 1,
-        sure: true,
-        side: 'right',
-        role: step.role,
-        text: `${steps.indexOf(step) + 1}. ${step.text}`,
-      }),
-    );
+    const link = state.config.links.findIndex((each) => each.to === parts[to]);
+    own.forEach((step, row) => {
+      const id = `steps/${to}-${row}`;
+      const at = { ...along(routes[link]!, (row + 0.7) / (Math.max(2, own.length) + 0.6)), y: 0 };
+      const look = { ...words, at, link: state.config.links[link]!.id, role: step.role };
+      const number = String(steps.indexOf(step) + 1);
+      picture.label({ ...look, id: `${id}/number`, text: number, ground: 'disc', side: 'centre', sure: true });
+      const isAbove = to === 'cache';
+      const beside = { ...at, y: isAbove ? 0.15 : -0.15 };
+      picture.label({ ...look, id, at: beside, text: step.text, side: isAbove ? 'above' : 'below', small: true });
+    });
   }
 }
 
@@ -168,7 +163,7 @@ export function drawAnswers(moment: SystemMoment, { plate }: Layout, picture: Pi
       role,
       text: facts.filter(Boolean).join(' · '),
     });
-    const points = terraceOf(x, x + (0.52 * plate.width * ms) / longest, z + 0.6, z + 1, 0.01);
+    const points = outlineOf(x, x + (0.52 * plate.width * ms) / longest, z + 0.6, z + 1, 0.08);
     if (hasTimes) picture.paint({ form: 'area', id, tone: role, points });
   });
 }

@@ -33,8 +33,8 @@ describe('the calls picture', () => {
     assert.deepEqual(packets, []);
     const { calls } = readouts(moment);
     const [few, many] = ['shoppers>checkout', 'checkout>stripe'].map((link) => {
-      assert.closeTo(parseFloat(label(`road/${link}/count`)!), calls[link]!, 0.5);
-      return { good: breadth(`road/${link}/good`), bad: breadth(`road/${link}/bad`) };
+      assert.closeTo(parseFloat(label(`route/${link}/count`)!), calls[link]!, 0.5);
+      return { good: breadth(`route/${link}/good`), bad: breadth(`route/${link}/bad`) };
     });
     assert.ok(many!.good + many!.bad > 2 * (few!.good + few!.bad));
     assert.closeTo(many!.bad / (many!.good + many!.bad), 1 - 30 / calls['checkout>stripe']!, 0.1);
@@ -66,7 +66,7 @@ describe('the calls picture', () => {
   it('follows single calls in a quiet system', () => {
     const seen = [2, 2.3, 2.6, 2.9].map((seconds) => drawn(seconds, { parts: { users: 'rate=2' } }));
     assert.ok(seen.some(({ packets }) => packets.length > 0));
-    assert.ok(seen.every(({ breadth }) => breadth('road/users>api/good') === 0));
+    assert.ok(seen.every(({ breadth }) => breadth('route/users>api/good') === 0));
   });
 
   it('has a cell for each worker, in gold while it waits for a slow part', () => {
@@ -92,7 +92,7 @@ describe('the calls picture', () => {
     }
   });
 
-  it('keeps the pile of a part that drains after a scale to zero', () => {
+  it('keeps the queue of a part that drains after a scale to zero', () => {
     const actions = [at(15, 'scale', 'web', { replicas: 0 })];
     const { label, moment } = drawn(15.001, { scenario: 'slow-dependency', actions });
     assert.equal(label('web/waiting'), `${moment.state.nodes[1]!.waiting} waiting`);
@@ -121,8 +121,8 @@ describe('the calls picture', () => {
 
   it('draws a fan-out as many lines, with their number', () => {
     const { paints, label } = drawn(1, { parts: { users: 'rate=1', 'api > postgres': 'fan-out=200' } });
-    assert.deepEqual([paints('road/api>postgres/fan-').length, label('road/api>postgres/fan')], [9, '×200']);
-    assert.deepEqual(paints('road/users>api/fan-'), []);
+    assert.deepEqual([paints('route/api>postgres/fan-').length, label('route/api>postgres/fan')], [9, '×200']);
+    assert.deepEqual(paints('route/users>api/fan-'), []);
   });
 });
 

@@ -11,7 +11,7 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { unitsOf, isTroubled } from './bodies.ts';
 import type { Design } from './design.ts';
 import { partAt } from './inputs.ts';
-import type { Road } from './inputs.ts';
+import type { Route } from './inputs.ts';
 import type { FaultLabel } from './fault-marks.ts';
 import { drawSign } from './fault-marks.ts';
 import { absenceFault, drawFleet, loadFault } from './fleet.ts';
@@ -86,8 +86,8 @@ function sharingFault(moment: SystemMoment, { hasFlows }: Design, at: number): F
 }
 
 /** In a storm, what matters is the fault that is not there. */
-export const stormFault = (moment: SystemMoment, road: Road, at: number): FaultLabel | undefined =>
-  road.late > 0 && road.link.to === at && isKeptFull(moment, road.at)
+export const stormFault = (moment: SystemMoment, route: Route, at: number): FaultLabel | undefined =>
+  route.late > 0 && route.link.to === at && isKeptFull(moment, route.at)
     ? { key: 'normal-speed', role: 'muted' }
     : undefined;
 
@@ -163,7 +163,7 @@ export function drawPartFaults(
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !shows(moment, 'faults')) return;
     const units = unitsOf(moment, layout, partAt(moment, layout, at));
-    // The middle one, or the one further from the pile, leaves the most room for a tag.
+    // The middle one leaves the most room for a tag.
     const all = units.filter(isTroubled);
     const troubled = all[Math.floor(all.length / 2)];
     const { x, z, scale, strain, role, carries } = troubled ?? units.at(-1)!;
@@ -176,15 +176,11 @@ export function drawPartFaults(
       y: (strain === 'overloaded' ? 2 : isTopped ? clear : 0.85) * scale,
       z,
     };
-    // A callout would rise to the name of the part behind.
-    const isInFront = layout.hasClearRoads && layout.places.some((other) => other.x === x && other.z < z - 2);
-    const clearOfPile = { ...top, x: x - 0.6 * layout.places[at]!.heap.side, y: Math.max(1.5, top.y) };
-    const place = isInFront ? ({ at: clearOfPile, ground: 'rim' } as const) : { at: top };
-    picture.label({ ...tagOf(moment, layout, fault), ...place, id: `${id}/fault`, node: id });
+    picture.label({ ...tagOf(moment, layout, fault), at: top, id: `${id}/fault`, node: id });
   });
 }
 
-export function drawQuestionMark({ id, link, points }: Road, picture: PictureBuilder): void {
+export function drawQuestionMark({ id, link, points }: Route, picture: PictureBuilder): void {
   // It would cover the arrow's own text. The dashes and the legend say the same.
   if (link.label !== '') return;
   const look = { link: link.id, role: 'warn', side: 'centre', ground: 'pill', strong: true, sure: true } as const;
@@ -196,19 +192,19 @@ export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: Pi
   const recent = new TimeWindow(state, nowUs);
   for (const { id, outline, links } of layout.cards?.zones ?? [])
     if (links.length > 0 && links.every((link) => cutShare(state, link) === 1))
-      picture.paint({ form: 'line', id: `${id}/fault`, tone: 'fail', width: 0.1, closed: true, points: outline });
+      picture.paint({ form: 'line', id: `${id}/fault`, tone: 'fail', closed: true, points: outline });
   state.config.links.forEach(({ id, to }, link) => {
     const policy =
       drawLinkTraffic(recent, link, layout, picture) ?? undeliveredFault(recent, link) ?? closedBreaker(moment, link);
     const fault = linkFault(recent, link) ?? policy;
     if (fault === undefined) return;
-    const road = layout.roads[link]!;
-    const at = along(road, faultAt);
+    const route = layout.routes[link]!;
+    const at = along(route, faultAt);
     if (fault.key === 'cut') {
       // Cards are drawn at a small scale, at which the sign would cover the whole crack.
       const size = layout.cards ? 1.8 : 1;
       const points = [-2, -1, 0, 1, 2].map((step) =>
-        roadside(road, faultAt + (size * (step % 2 ? 0.06 : -0.06)) / lengthOf(road), 0.3 * size * step),
+        roadside(route, faultAt + (size * (step % 2 ? 0.06 : -0.06)) / lengthOf(route), 0.3 * size * step),
       );
       points.sort((a, b) => a.z - b.z);
       picture.wall({ id: `${id}/fault`, state: 'open', points });

@@ -151,7 +151,8 @@ export function drawFleet(recent: TimeWindow, at: number, layout: Layout, pictur
     usage ? cpuGauge(cpuOf(recent, at) ?? 0, slowdownOf(recent, at) ?? 1, width) : [],
   ].flat();
   const depth = sumOf(rows, (row) => row.depth + padding) + padding;
-  const id = `${part.id}/fleet`;
+  // Under an id of the part's own, the scene would move the panel with the body, but not the lines on it.
+  const id = `at/${part.id}/fleet`;
   const back = (z + form.depth / 2 - form.panel + 0.15) * FORESHORTENING;
   const points = onFloor(block({ x, z: back + depth / 2 }, width + 2 * padding, depth));
   picture.paint({ form: 'area', id, tone: 'pill', edge: 'link', points });

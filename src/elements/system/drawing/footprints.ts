@@ -1,6 +1,7 @@
 /** The footprint of each part: its floor area, and where its replicas and worker slots stand. */
 import type { NodeConfig } from '../../../models/system/config.ts';
 import type { Floor } from '../../../scene/picture.ts';
+import { roundedRectangle } from '../../../scene/shapes.ts';
 
 export interface Form {
   readonly width: number;
@@ -24,17 +25,28 @@ export const isCrowd = (count: number): boolean => count > crowd;
 /** The space that a body of size 1 may fill. `rise` is how far it reaches above its footprint on screen. */
 export const BODY = { width: 1.25, depth: 1.05, height: 1.45, rise: 0.84 } as const;
 export const SLOTS_DEPTH = 0.7;
-/** The depth that a zone's name takes inside its frame. */
+/** The space around a part's footprint. */
+export const MARGIN = { x: 0.3, z: 0.4 } as const;
+/** The depth that a zone's name takes on its panel. */
 export const ZONE_NAME = 1.3;
 export const zoneDepth = ({ zones }: NodeConfig, bodies: number): number =>
   bodies > 1 && zones.length > 1 ? ZONE_NAME : 0;
-const BENCH = 1.5;
+const BENCH = 0.9;
 
-/** Whether requests or messages pile up beside a part. */
-export const hasHeap = ({ kind }: NodeConfig): boolean => kind !== 'clients' && kind !== 'cache';
+export const outlineOf = (left: number, right: number, back: number, front: number, corner: number): Floor[] =>
+  roundedRectangle(right - left, front - back, corner, 2).map(({ x, z }) => ({
+    x: x + (left + right) / 2,
+    z: z + (back + front) / 2,
+  }));
 
-/** Whether enough requests are waiting to draw a labelled pile, rather than a few that will be served shortly. */
-export const isPile = (waiting: number): boolean => waiting > 3;
+/** How far the middle of a part's bodies is in front of its centre. Its links lead there. */
+export const footOf = ({ feet }: Form): number => (feet[0]!.z + feet.at(-1)!.z) / 2;
+
+/** Whether requests or messages can wait for a part. */
+export const hasQueue = ({ kind }: NodeConfig): boolean => kind !== 'clients' && kind !== 'cache';
+
+/** Whether enough requests are waiting to draw a labelled queue, rather than a few that will be served shortly. */
+export const isQueued = (waiting: number): boolean => waiting > 3;
 
 function panelDepth(node: NodeConfig): number {
   const shards = node.balance === 'hash' || node.balance === 'range' ? 0.9 : 0;

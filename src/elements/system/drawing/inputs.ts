@@ -26,7 +26,7 @@ export interface Requests {
   readonly followed: Request | undefined;
   /** Number of requests at each part, by replica. */
   readonly held: readonly (readonly number[])[];
-  /** Why each part has its pile, where that is known. */
+  /** Why each part has its queue, where that is known. */
   readonly causes: readonly (string | undefined)[];
   /** Set if every message is drawn where it is, instead of traces and streams. */
   readonly tickets?: Tickets;
@@ -35,14 +35,14 @@ export interface Requests {
 /** What each packet of a picture stands for, by its id. */
 export type Hops = ReadonlyMap<string, Hop>;
 
-export interface Road {
+export interface Route {
   readonly at: number;
   readonly id: string;
   readonly link: LinkConfig;
   readonly read: LinkReadouts;
-  /** Its course. If requests are waiting, it ends at the foot of their pile. */
+  /** The course of its calls. If requests are waiting, it ends at the back of their queue. */
   readonly points: readonly Floor[];
-  /** The calls per second that the widest road stands for. */
+  /** The calls per second that the densest stream stands for. */
   readonly busiest: number;
   /** The responses per second that come after their caller has timed out. A top-down layout has no room for them. */
   readonly late: number;
@@ -63,7 +63,7 @@ export interface Part {
   readonly node: SystemState['nodes'][number];
   /** Individually drawn requests that are currently at this part, by replica. */
   readonly held: readonly number[];
-  /** Why requests pile up here, if that is known. */
+  /** Why requests queue up here, if that is known. */
   readonly cause: string | undefined;
   /** Set if numbered tickets take its slots, and perhaps its line. */
   readonly tickets: Tickets | undefined;

@@ -1,22 +1,24 @@
 /** The result of both the small layout and the graph layout. */
-import type { HeapSpec } from '../../../scene/kits/heap.ts';
 import type { AreaPaint, Floor, IslandMark, LabelMark, Plate } from '../../../scene/picture.ts';
 import type { Form } from './footprints.ts';
+import type { QueueSpot } from './queue.ts';
 
 export interface Place extends Floor {
   readonly form: Form;
-  /** Set if a road leaves through the space below it. */
-  readonly nameSide?: 'left' | 'right' | 'above';
-  /** The pile of waiting requests. */
-  readonly heap: Pick<HeapSpec, 'x' | 'z' | 'width' | 'side'>;
+  /** Set if a route leaves through the space below it. */
+  readonly nameSide?: 'above';
+  /** Where its requests wait. */
+  readonly queue: QueueSpot;
 }
 
 /** The fixed marks of a graph layout. */
 export interface Cards {
-  /** Inner zones, then a pad for each part. */
   /** The parts that have neither a card nor a body. */
   readonly entrances: ReadonlySet<string>;
-  readonly terraces: readonly AreaPaint[];
+  /** The cards of the outer zones. */
+  readonly islands: readonly IslandMark[];
+  /** Inner zones, then a pad for each part. */
+  readonly areas: readonly AreaPaint[];
   /** Each zone, with the links that cross its border. */
   readonly zones: readonly (Pick<IslandMark, 'id' | 'outline'> & { readonly links: readonly number[] })[];
   /** The distance in px from a point to the nearest pad, text or arrowhead. */
@@ -33,18 +35,15 @@ export interface Cards {
 
 export interface Layout {
   readonly plate: Plate;
-  readonly islands: readonly IslandMark[];
-  /** Callers are at the top, so piles are beside the roads. */
+  /** Callers are at the top, so queues are beside the routes. */
   readonly isDown: boolean;
   /** Each part is a single body, without worker slots. */
   readonly isCrowded: boolean;
-  /** Piles stand beside the roads, not on them. */
-  readonly hasClearRoads?: true;
+  /** It runs from left to right even on a phone, with room for flows and their numbers. */
+  readonly isShort?: true;
   /** Indexed by part. */
   readonly places: readonly Place[];
   /** Indexed by link. Links that are drawn as one arrow share the same array. */
-  readonly roads: readonly (readonly Floor[])[];
-  /** Indexed by link: the ends of its paving, which runs on under the parts. Charts have none. */
-  readonly beds?: readonly (readonly [Floor, Floor])[];
+  readonly routes: readonly (readonly Floor[])[];
   readonly cards?: Cards;
 }

@@ -1,4 +1,4 @@
-/** Positions of parts, zones and roads. Small systems use a built-in layout; others load dagre and grow the stage. */
+/** Positions of parts, zones and routes. Small systems use a built-in layout; others load dagre and grow the stage. */
 import type { SystemConfig } from '../../../models/system/config.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Growth } from '../../../story/concept.ts';
@@ -60,24 +60,16 @@ export function layoutOf(moment: SystemMoment): Layout {
     : smallLayoutOf(drawnConfig(moment), optionsOf(moment));
 }
 
-const flows = new WeakMap<SystemConfig, Map<string, Layout | undefined>>();
-
-/** A single row would leave most of a nearly square stage empty. */
-function slopeIn({ room, tall }: SystemMoment): number {
-  const shape = room ? room.height / room.width : Infinity;
-  if (tall) return shape > 0.75 ? 0.45 : shape > 0.65 ? 0.25 : 0;
-  return shape > 0.7 && shape < Infinity ? 0.55 : 0;
-}
+const flows = new WeakMap<SystemConfig, Map<boolean, Layout | undefined>>();
 
 /** Falls back to `layoutOf` for a system that is not short. */
 export function flowLayoutOf(moment: SystemMoment): Layout {
   const config = drawnConfig(moment);
   if (needsGraphLayout(moment)) return layoutOf(moment);
-  const layouts = flows.get(config) ?? new Map<string, Layout | undefined>();
-  const slope = slopeIn(moment);
-  const key = `${moment.tall} ${slope}`;
-  if (!layouts.has(key)) flows.set(config, layouts.set(key, flowLayout(config, moment.tall, slope)));
-  return layouts.get(key) ?? layoutOf(moment);
+  const { tall } = moment;
+  const layouts = flows.get(config) ?? new Map<boolean, Layout | undefined>();
+  if (!layouts.has(tall)) flows.set(config, layouts.set(tall, flowLayout(config, tall)));
+  return layouts.get(tall) ?? layoutOf(moment);
 }
 
 /** Whether a system is not drawn as a chart on any stage. */

@@ -4,7 +4,7 @@ import { times } from '../../../scene/bodies/parts.ts';
 import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import type { SystemMoment } from '../system.types.ts';
-import type { Road } from './inputs.ts';
+import type { Route } from './inputs.ts';
 import type { Layout } from './layout.ts';
 import { note } from './note.ts';
 
@@ -13,16 +13,16 @@ const TOKENS = 10;
 /** The most calls that are drawn singly. */
 const CALLS = 9;
 
-export function drawBucket(moment: SystemMoment, layout: Layout, { at, link }: Road, picture: PictureBuilder): void {
+export function drawBucket(moment: SystemMoment, layout: Layout, { at, link }: Route, picture: PictureBuilder): void {
   if (!link.limit) return;
-  const { cards, isDown, roads } = layout;
+  const { cards, isDown, routes } = layout;
   const id = `${link.id}/bucket`;
   const left = tokensLeft(moment.state, at, moment.nowUs);
   const size = bucketSize(link);
   const isRoomy = !cards && !isDown;
-  const spot = roadside(roads[at]!, 0.5, isRoomy ? 1.35 : 0.4);
+  const spot = roadside(routes[at]!, 0.5, isRoomy ? 1.35 : 0.4);
   const count = isRoomy && size <= TOKENS ? Math.floor(size) : 1;
-  const pitch = Math.min(0.6, lengthOf(roads[at]!) / count);
+  const pitch = Math.min(0.6, lengthOf(routes[at]!) / count);
   const radius = 0.42 * pitch;
   // Each ring fills as its token is earned. A single one stands for the whole bucket.
   times(count, (n) => {
@@ -45,9 +45,9 @@ export function drawBucket(moment: SystemMoment, layout: Layout, { at, link }: R
   picture.label(note(id, { ...spot, y: -0.15 }, text, { strong: true, small: !isRoomy }));
 }
 
-export function drawFanOut({ text }: SystemMoment, { cards }: Layout, road: Road, picture: PictureBuilder): void {
-  const { id, link, points } = road;
-  if (link.fanOut < 2 || road.isCut) return;
+export function drawFanOut({ text }: SystemMoment, { cards }: Layout, route: Route, picture: PictureBuilder): void {
+  const { id, link, points } = route;
+  if (link.fanOut < 2 || route.isCut) return;
   const count = Math.min(CALLS, link.fanOut);
   const share = Math.max(0.15, 1 - 2.2 / lengthOf(points));
   const from = along(points, share);

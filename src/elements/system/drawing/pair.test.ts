@@ -112,7 +112,7 @@ describe('a part that is down', () => {
       actions: [at(1, 'crash', 'api'), ...more],
     });
 
-  it('has attempts bounce off it, and the road counts them', () => {
+  it('has attempts bounce off it, and the route counts them', () => {
     const { solids, label } = crashed('latency=20ms');
     assert.ok(solids('/calls-').length > 1 && solids('/bounce-').length > 1);
     assert.equal(label('/count'), '1,470/s');
@@ -124,7 +124,7 @@ describe('a part that is down', () => {
   });
 });
 
-describe('a pile that has gone', () => {
+describe('a queue that has gone', () => {
   const parts = { users: 'rate=140 timeout=1s retries=3', api: 'replicas=1 workers=4 time=20ms queue=300' };
   const actions = [at(1, 'slow', 'api', { factor: 4 }), at(6, 'slow', 'api', { factor: 1 })];
   const shedding = { parts, actions: [...actions, at(10, 'set', 'api', { name: 'shed', value: 'codel' })] };
@@ -140,7 +140,7 @@ describe('a pile that has gone', () => {
     );
   });
 
-  it('is not drawn while the pile is still there', () => {
+  it('is not drawn while the queue is still there', () => {
     const { label } = drawn('overload', 16, { parts, actions });
     assert.deepEqual([label('/cleared'), label('/bin')], [undefined, undefined]);
   });

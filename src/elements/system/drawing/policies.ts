@@ -3,7 +3,7 @@ import { stragglers } from '../../../models/system/diagnosis/causes.ts';
 import { linkFindings, outboxSize, partFindings } from '../../../models/system/traffic/findings.ts';
 import type { TimeWindow } from '../../../models/system/measures/window.ts';
 import { sumOf } from '../../../models/system/measures/window.ts';
-import { along, beside, roadside as besideAt } from '../../../scene/kits/road.ts';
+import { along, beside, roadside } from '../../../scene/kits/road.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import type { Prop } from '../../../scene/bodies/prop.ts';
 import type { FaultLabel } from './fault-marks.ts';
@@ -62,8 +62,8 @@ export function drawRateLimit(
   if (recent.part(at, 'limited') === sumOf(incoming, (link) => recent.link(link, 'throttled')))
     return { key: 'rate-limit', role: 'muted', values: { limit } };
   // On a broad red arrow, a sign would be lost.
-  for (const link of layout.hasClearRoads ? [] : incoming)
-    drawSign(`${id}/limit-${link}`, 'no-entry', 'fail', along(layout.roads[link]!, 0.65), picture);
+  for (const link of layout.isShort ? [] : incoming)
+    drawSign(`${id}/limit-${link}`, 'no-entry', 'fail', along(layout.routes[link]!, 0.65), picture);
   return { key: 'rate-limit', role: 'fail', values: { limit } };
 }
 
@@ -78,7 +78,7 @@ export function drawPartTraffic(
   const { traffic, config, monitor } = recent.state;
   if (!traffic) return undefined;
   const { id } = config.nodes[at]!;
-  const { x, z, form, heap } = layout.places[at]!;
+  const { x, z, form, queue } = layout.places[at]!;
   const { duplicates, deduplicated, lostWrites } = monitor.parts[at]!;
   const side = x + form.width / 2;
   const front = { x: side, z: z + form.depth / 2 };
@@ -89,7 +89,7 @@ export function drawPartTraffic(
   drawStack(`${id}/lost`, free, lostWrites, { role: 'fail', body: 'missing' }, picture);
   const shed = hasBin ? 0 : recent.part(at, 'shed');
   if (shed + recent.part(at, 'displaced') + recent.part(at, 'cancelled') > 0)
-    drawSign(`${id}/shed`, 'cross', 'fail', { x: heap.x, z: heap.z + 0.9 }, picture);
+    drawSign(`${id}/shed`, 'cross', 'fail', { x: queue.x, z: queue.z + 1.4 }, picture);
   return labelOf(partFindings(recent, at)[0]) ?? (shed > 0 ? { key: 'shed', role: 'warn' } : undefined);
 }
 
@@ -104,14 +104,14 @@ export function drawLinkTraffic(
   if (!state.traffic) return undefined;
   const config = state.config.links[link]!;
   const { id, limit, priority } = config;
-  const road = layout.roads[link]!;
+  const route = layout.routes[link]!;
   const offset = layout.cards ? 0.25 : 0.4;
-  const roadside = (share: number): Floor => besideAt(road, share, offset);
+  const aside = (share: number): Floor => roadside(route, share, offset);
   const isThrottling = recent.link(link, 'throttled') > 0;
   if (priority === 'high' || priority === 'low') {
-    const { x, z } = roadside(0.1);
+    const { x, z } = aside(0.1);
     const tip = priority === 'high' ? -0.16 : 0.16;
-    const points = [-0.14, 0, 0.14].map((aside) => ({ x: x + aside, z: z + (aside === 0 ? tip : -tip) }));
+    const points = [-0.14, 0, 0.14].map((dx) => ({ x: x + dx, z: z + (dx === 0 ? tip : -tip) }));
     picture.paint({ form: 'line', id: `${id}/priority`, tone: 'text', width: 0.05, over: true, points });
   }
   if (recent.link(link, 'hedged') > 0)
@@ -119,13 +119,12 @@ export function drawLinkTraffic(
       form: 'line',
       id: `${id}/hedge`,
       tone: 'client',
-      width: 0.05,
       dash: 'dash',
       arrow: true,
-      points: beside(road, offset),
+      points: beside(route, offset),
     });
-  if (config.outbox) drawStack(`${id}/outbox-tray`, roadside(0.25), 1, { role: 'client', body: 'missing' }, picture);
-  drawStack(`${id}/outbox`, roadside(0.25), outboxSize(state, link), { role: 'client', body: 'envelope' }, picture);
+  if (config.outbox) drawStack(`${id}/outbox-tray`, aside(0.25), 1, { role: 'client', body: 'missing' }, picture);
+  drawStack(`${id}/outbox`, aside(0.25), outboxSize(state, link), { role: 'client', body: 'envelope' }, picture);
   return limit && isThrottling
     ? { key: 'throttled', role: 'fail', values: { limit } }
     : labelOf(linkFindings(recent, link)[0]);

@@ -1,4 +1,4 @@
-/** Draws the reads that leave a road for a database's replicas. The road itself ends at the primary. */
+/** Draws the reads that leave a route for a database's replicas. The route itself ends at the primary. */
 import { times } from '../../../scene/bodies/parts.ts';
 import { along } from '../../../scene/kits/road.ts';
 import type { PictureBuilder, Point } from '../../../scene/picture.ts';
@@ -8,15 +8,15 @@ import { unitsOf } from './bodies.ts';
 import type { Unit } from './bodies.ts';
 import type { Design } from './design.ts';
 import { partAt } from './inputs.ts';
-import type { Road } from './inputs.ts';
+import type { Route } from './inputs.ts';
 
-/** Where the arrows leave the road, as a share of its length. */
+/** Where the arrows leave the route, as a share of its length. */
 const FORK = 0.72;
 /** The height at which an arrow ends, and how far it bulges to clear the primary's crown, in sizes of a body. */
 const HEIGHT = { end: 1.3, bulge: 2.2 } as const;
 const STEPS = 20;
 
-function arcTo({ points }: Road, { x, z, scale }: Unit): Point[] {
+function arcTo({ points }: Route, { x, z, scale }: Unit): Point[] {
   const start = along(points, FORK);
   return times(STEPS + 1, (step) => {
     const share = step / STEPS;
@@ -25,17 +25,17 @@ function arcTo({ points }: Road, { x, z, scale }: Unit): Point[] {
   });
 }
 
-export function drawReplicaReads(moment: SystemMoment, design: Design, road: Road, picture: PictureBuilder): void {
-  // In other layouts, the road does not seem to end at the primary.
+export function drawReplicaReads(moment: SystemMoment, design: Design, route: Route, picture: PictureBuilder): void {
+  // In other layouts, the route does not seem to end at the primary.
   if (!adds(moment, 'replica-reads') || design.cards || design.isDown) return;
-  const part = partAt(moment, design, road.link.to, undefined);
+  const part = partAt(moment, design, route.link.to, undefined);
   const readShare = 1 - part.config.writes;
-  if (road.isCut || road.read.isOpen || road.read.calls === 0 || readShare === 0) return;
+  if (route.isCut || route.read.isOpen || route.read.calls === 0 || readShare === 0) return;
 
   const units = unitsOf(moment, design, part);
   if (!units.some(({ role }) => role === 'primary')) return;
-  const look = { form: 'line', tone: 'client', width: 0.03 + 0.05 * readShare, arrow: true, over: true } as const;
+  const look = { form: 'line', tone: 'client', arrow: true, over: true } as const;
   units.forEach((unit, at) => {
-    if (unit.role === 'replica') picture.paint({ ...look, id: `${road.id}/reads-${at}`, points: arcTo(road, unit) });
+    if (unit.role === 'replica') picture.paint({ ...look, id: `${route.id}/reads-${at}`, points: arcTo(route, unit) });
   });
 }

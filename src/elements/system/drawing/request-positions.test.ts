@@ -53,7 +53,7 @@ describe('requests at a circuit breaker', () => {
   it('stop streaming when it opens', () => {
     const { solids } = pictureAt(0.75, { ...setup, parts: { ...setup.parts, users: 'rate=200' } });
     assert.deepEqual(
-      solids.filter(({ id }) => id.startsWith('road/web>api/')),
+      solids.filter(({ id }) => id.startsWith('route/web>api/')),
       [],
     );
   });

@@ -14,7 +14,7 @@ import type { Design } from './design.ts';
 import type { Layout } from './layout.ts';
 import { faultAt } from './links.ts';
 import type { Hops, Request, Requests, Tickets } from './inputs.ts';
-import { pileCauses } from './retries.ts';
+import { queueCauses } from './retries.ts';
 import { drawWayBack, wayBackOf } from './streams.ts';
 import { isSeenSingly } from './traffic.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
@@ -25,7 +25,7 @@ import type { SystemMoment } from '../system.types.ts';
 const singly = { usual: 30, watched: 12, crowded: 3 };
 /** Maximum number of packets at a time. */
 const most = 48;
-/** Sideways offset that keeps calls and responses on opposite sides of a road. */
+/** Sideways offset that keeps calls and responses on opposite sides of a route. */
 const aside = 0.12;
 /** The room that a packet needs in a chart, in px. */
 const CLEAR = 7;
@@ -48,7 +48,7 @@ function requestsPerSecond(recent: TimeWindow): number {
 
 export function requestsIn(moment: SystemMoment, layout: Design, tickets?: Tickets): Requests {
   const { state, nowUs, usPerViewingMs, selected } = moment;
-  const causes = pileCauses(moment, layout);
+  const causes = queueCauses(moment, layout);
   if (tickets) return { isSingly: true, all: [], followed: undefined, held: [], causes, tickets };
   // Use the configured rate, because a low measured rate is so noisy that the picture would keep switching.
   const offered = state.config.nodes.reduce((sum, { rate }, at) => sum + rate * state.nodes[at]!.surge, 0);
@@ -119,19 +119,19 @@ export function drawRequests(
   return new Map(packets.map(({ id, hop }) => [id, hop]));
 }
 
-/** Highlights the roads that a request has taken. */
-function drawWay({ state }: SystemMoment, { roads }: Layout, { links }: Request, picture: PictureBuilder): void {
+/** Highlights the routes that a request has taken. */
+function drawWay({ state }: SystemMoment, { routes }: Layout, { links }: Request, picture: PictureBuilder): void {
   for (const link of new Set(links))
     picture.paint({
       form: 'line',
       id: `way/${state.config.links[link]!.id}`,
       tone: 'owner-4',
       width: 0.09,
-      points: roads[link]!,
+      points: routes[link]!,
     });
 }
 
-/** Extends a path, because packets stop short of its ends but a road already starts at the part's edge. */
+/** Extends a path, because packets stop short of its ends but a route already starts at the part's edge. */
 function lengthened(from: Floor, to: Floor): { readonly from: Floor; readonly to: Floor } {
   const length = Math.hypot(to.x - from.x, to.z - from.z) || 1;
   const x = ((to.x - from.x) / length) * 0.5;
@@ -161,30 +161,30 @@ const resting = (at: Floor, scale: number): Flight => ({
   scale,
 });
 
-/** The side of a road that a hop takes, in its direction. */
-const laneOf = (road: readonly Floor[], { isAnswer }: Hop): Floor[] =>
-  isAnswer ? beside(road, aside).reverse() : beside(road, -aside);
+/** The side of a route that a hop takes, in its direction. */
+const laneOf = (route: readonly Floor[], { isAnswer }: Hop): Floor[] =>
+  isAnswer ? beside(route, aside).reverse() : beside(route, -aside);
 
-/** A chart's roads bend and lie close together, so a packet skips the parts where it would cover something. */
-function onChart(road: readonly Floor[], { isAnswer, share }: Hop, cards: Cards): Flight {
-  const spot = clearSpot(isAnswer ? [...road].reverse() : road, share, cards);
+/** A chart's routes bend and lie close together, so a packet skips the parts where it would cover something. */
+function onChart(route: readonly Floor[], { isAnswer, share }: Hop, cards: Cards): Flight {
+  const spot = clearSpot(isAnswer ? [...route].reverse() : route, share, cards);
   return resting(spot, cards.roomAt(spot) < CLEAR ? 0.4 : 0.55);
 }
 
-/** A single traced request keeps clear of the parts at the ends of its road. */
-function tracedPacket({ roads, cards }: Layout, hop: Hop): Packet {
-  const road = roads[hop.link]!;
-  const flight = cards ? onChart(road, hop, cards) : resting(along(laneOf(road, hop), 0.15 + 0.65 * hop.share), 0.7);
+/** A single traced request keeps clear of the parts at the ends of its route. */
+function tracedPacket({ routes, cards }: Layout, hop: Hop): Packet {
+  const route = routes[hop.link]!;
+  const flight = cards ? onChart(route, hop, cards) : resting(along(laneOf(route, hop), 0.15 + 0.65 * hop.share), 0.7);
   return { ...flight, shape: 'octahedron', role: 'span', cargo: 'none' };
 }
 
 function flightOf(design: Design, hop: Hop): Flight {
-  const road = design.roads[hop.link]!;
-  if (design.cards) return onChart(road, hop, design.cards);
+  const route = design.routes[hop.link]!;
+  if (design.cards) return onChart(route, hop, design.cards);
   const back = wayBackOf(design, hop.link);
   // A message stays on an arrow of its own.
-  if (back) return resting(along(hop.isAnswer ? back : road, 0.15 + 0.5 * hop.share), 1);
-  const [from, to] = laneOf(road, hop);
+  if (back) return resting(along(hop.isAnswer ? back : route, 0.15 + 0.5 * hop.share), 1);
+  const [from, to] = laneOf(route, hop);
   return { path: { kind: 'line', ...lengthened(from!, to!) }, share: hop.share, rides: true, scale: 0.85 };
 }
 
@@ -212,7 +212,7 @@ function drawWithin(
   if (last === undefined) return;
   const node = state.config.links[last.link]!.to;
   const place = places[node]!;
-  const { x, z } = state.nodes[node]!.waiting > 0 ? place.heap : { ...place, x: place.x - place.form.width / 2 };
+  const { x, z } = state.nodes[node]!.waiting > 0 ? place.queue : { ...place, x: place.x - place.form.width / 2 };
   picture.packet({
     id: idOf(id, 0),
     shape: 'octahedron',
@@ -253,7 +253,7 @@ export function drawMessages(
   for (const { id, node, phase, call } of state.jobs.values())
     if (phase === 'working' && call)
       picture.prop({
-        ...design.roads[call.link]!.at(-1)!,
+        ...design.routes[call.link]!.at(-1)!,
         id: `working-${id}`,
         body: cargoOf(moment, 'request') ?? 'envelope',
         role: 'client',

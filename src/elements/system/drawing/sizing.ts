@@ -43,10 +43,9 @@ function heightOf(moment: SystemMoment, width: number): number | undefined {
     return Math.max(Math.ceil(HEADER + height), Math.min(column.stage, withSpare(height)));
   }
 
-  // A scaled picture has one height for all columns of a kind, so that the height in its markup is right in each.
-  const onUsualStage = { ...moment, room: { width: column.width, height: column.stage - HEADER } };
-  // A reader's action may bring out either picture.
-  const plates = [plate, flowLayoutOf(onUsualStage).plate];
+  // A scaled picture has one height for all columns of a kind, so that the height in its markup is right in each. A
+  // reader's action may bring out either picture.
+  const plates = [plate, flowLayoutOf(moment).plate];
   const height = withSpare(Math.max(...plates.map((each) => scaledHeight(each, column))));
   return height <= column.stage - LEAST_SAVING ? height : undefined;
 }

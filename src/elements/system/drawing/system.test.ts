@@ -75,7 +75,7 @@ describe('the system picture', () => {
     );
   });
 
-  it('piles up envelopes as requests wait, marks the oldest, and shows which replicas crashed', () => {
+  it('queues up envelopes as requests wait, marks the oldest, and shows which replicas crashed', () => {
     const { picture, state, nowUs } = pictureOf({ scenario: 'lost-zone' }, 10_000);
     assert.ok(partReadouts(state, 1, nowUs).waiting > 20);
     const earlier = pictureOf({ scenario: 'lost-zone' }, 8500);
@@ -128,7 +128,7 @@ describe('the system picture', () => {
   it('shows retries and responses that come too late only during a retry storm', () => {
     const marks = (ms: number): readonly boolean[] => {
       const { picture } = pictureOf({ scenario: 'retry-storm' }, ms);
-      return ['again', 'late', 'nobody'].map((mark) => count(picture, `road/clients>api/${mark}`) > 0);
+      return ['again', 'late', 'nobody'].map((mark) => count(picture, `route/clients>api/${mark}`) > 0);
     };
     assert.deepEqual(marks(3000), [false, false, false]);
     assert.deepEqual(marks(18_000), [true, true, true]);
@@ -146,7 +146,7 @@ describe('the system picture', () => {
     }
   });
 
-  it('moves a name from under its part on phones only if a road leaves through the space below', () => {
+  it('moves a name from under its part on phones only if a route leaves through the space below', () => {
     const sides = (scenario: string): readonly string[] =>
       pictureOf({ scenario }, 0, true).picture.nodes.flatMap(({ id, nameSide }) => (nameSide ? id : []));
     assert.deepEqual([sides('retry-storm'), sides('default')], [[], ['shop', 'visits']]);
@@ -196,20 +196,20 @@ describe('the system picture', () => {
 
   it('draws a link that closes a cycle, without traffic', () => {
     const { picture } = pictureOf({ flow: 'users > a > b > a' }, 3000);
-    assert.ok(picture.paints.some(({ id }) => id === 'road/b>a'));
-    assert.equal(count(picture, 'road/b>a/'), 0);
-    assert.ok(count(picture, 'road/a>b/') > 0);
+    assert.ok(picture.paints.some(({ id }) => id === 'route/b>a'));
+    assert.equal(count(picture, 'route/b>a/'), 0);
+    assert.ok(count(picture, 'route/a>b/') > 0);
   });
 
-  it('draws individual packets at a low rate, and one request plus road traffic at a high rate', () => {
+  it('draws individual packets at a low rate, and one request plus route traffic at a high rate', () => {
     const at = (rate: string) =>
       pictureOf({ flow: 'users > api > postgres', parts: JSON.stringify([['node', { name: 'users', rate }]]) }, 5000);
     const few = at('10').picture;
     assert.ok(few.packets.length > 1);
-    assert.equal(count(few, 'road/users>api/'), 0);
+    assert.equal(count(few, 'route/users>api/'), 0);
     const many = at('200').picture;
     assert.equal(new Set(many.packets.map(({ id }) => id.split('.')[0])).size, 1);
-    assert.ok(count(many, 'road/users>api/') > 1);
+    assert.ok(count(many, 'route/users>api/') > 1);
   });
 
   it('stretches each hop of a trace to the given duration, in order', () => {

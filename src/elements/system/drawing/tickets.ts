@@ -1,4 +1,4 @@
-/** Draws every message between two parts, if they are slow enough to follow: on the road, in the line and in a slot. */
+/** Draws every message between two parts, if they are slow enough to follow: on the route, in the line and in a slot. */
 import { progressOf } from '../../../models/kernel/progress.ts';
 import type { Envelope } from '../../../models/kernel/network-state.ts';
 import { TimeWindow } from '../../../models/system/measures/window.ts';
@@ -6,7 +6,6 @@ import { cutShare } from '../../../models/system/requests/reach.ts';
 import type { Message } from '../../../models/system/state.ts';
 import type { BodyName } from '../../../scene/bodies/body.ts';
 import { times } from '../../../scene/bodies/parts.ts';
-import { heap } from '../../../scene/kits/heap.ts';
 import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
 import type { Floor, LabelMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
@@ -14,9 +13,10 @@ import { includes, shows } from '../../../story/picture/layers.ts';
 import { isQuick } from '../../../story/picture/packets.ts';
 import type { Design } from './design.ts';
 import type { Layout } from './layout.ts';
-import type { Road, Tickets } from './inputs.ts';
+import type { Route, Tickets } from './inputs.ts';
 import { slotOf } from './parts.ts';
-import { drawWayBack } from './streams.ts';
+import { drawRow, TIP } from './queue.ts';
+import { drawWayBack, frontLane } from './streams.ts';
 import { note } from './note.ts';
 import type { SystemMoment } from '../system.types.ts';
 
@@ -26,12 +26,14 @@ const readable = 6;
 const SIZE = 1;
 /** The distance between two tickets in a line. */
 const PITCH = 0.76;
-/** The longest line. More than that is a pile. */
+/** The longest line. More than that is a queue. */
 const longest = 5;
 /** The fewest messages that travel as one bundle, if they were sent at the same instant. */
 const bundle = 4;
 /** Maximum number of messages or bundles at a time. */
 const most = 40;
+/** The place of a bundle. */
+const row = { width: 1.8, side: -1 } as const;
 /** The height of the arc that a bundle of retries follows. */
 const heightAt = (share: number): number => 1.2 + 3.6 * share * (1 - share);
 
@@ -60,17 +62,17 @@ function drawWaveCause({ state, nowUs, text }: SystemMoment, back: readonly Floo
   const recent = new TimeWindow(state, nowUs).long;
   const isRefused = recent.traffic(0, 'refusals') > 0 && recent.traffic(0, 'failures') === 0;
   if (backoffJitterUs > 0 || backoffJitter !== 'none' || !isRefused) return;
-  const way = [along(back, 0.12), along(back, 0.72)];
-  const watch = along(back, 0.86);
+  const way = [back[0]!, along(back, 0.78)];
+  const watch = along(back, 0.9);
   drawWayBack(id, way, true, picture);
-  picture.prop({ ...watch, id: `road/${id}/wait`, body: 'stopwatch', role: 'client', amount: 1, size: 1 });
-  const look = { link: `road/${id}/back`, role: 'fail', side: 'above', strong: true } as const;
-  picture.label(note(`road/${id}/before`, { ...along(way, 0.45), y: 0 }, text('system.turned-away'), look));
-  picture.label({ ...labelOf(`road/${id}/wait`, watch, 0, text('system.same-wait')), pointsAt: { ...watch, y: 0 } });
+  picture.prop({ ...watch, id: `route/${id}/wait`, body: 'stopwatch', role: 'client', amount: 1, size: 0.8 });
+  const look = { link: `route/${id}/back`, role: 'fail', side: 'above', strong: true } as const;
+  picture.label(note(`route/${id}/before`, { ...along(way, 0.45), y: 0 }, text('system.turned-away'), look));
+  picture.label(labelOf(`route/${id}/wait`, watch, 0, text('system.same-wait')));
 }
 
 /** It keeps its id all the way, so that it slides from one place to the next. A slot has room for two digits. */
-const ticketOf = (moment: SystemMoment, { id }: Road, { isNumbered }: Tickets, call: number) =>
+const ticketOf = (moment: SystemMoment, { id }: Route, { isNumbered }: Tickets, call: number) =>
   ({
     id: `${id}/ticket-${call}`,
     body: cargoOf(moment, 'request') ?? (isNumbered ? 'ticket' : 'envelope'),
@@ -83,33 +85,30 @@ const labelOf = (id: string, { x, z }: Floor, y: number, text: string, role: 'te
   note(id, { x, y, z }, text, { role, strong: true });
 
 /** The lanes of calls and of responses. */
-const lanesOf = ({ roads }: Layout) => ({
-  out: beside(roads[0]!, -0.3),
-  back: upTo(beside(roads[0]!, 1.25).reverse(), 0.86),
-});
+const lanesOf = (design: Design) => ({ out: design.routes[0]!, back: frontLane(design, 0) });
 
 export function drawTickets(
   moment: SystemMoment,
   design: Design,
-  road: Road,
+  route: Route,
   tickets: Tickets,
   picture: PictureBuilder,
 ): void {
   if (!shows(moment, 'tickets')) return;
   const { state, text } = moment;
-  const { to } = road.link;
+  const { to } = route.link;
   const { id: node } = state.config.nodes[to]!;
   const { replicas, meter, waiting } = state.nodes[to]!;
   const place = design.places[to]!;
-  const ticket = (call: number) => ticketOf(moment, road, tickets, call);
+  const ticket = (call: number) => ticketOf(moment, route, tickets, call);
   const { out, back } = lanesOf(design);
-  if (tickets.isNumbered) drawWayBack(road.link.id, upTo(beside(back, -0.12), 0.96), false, picture);
-  const inLine = (at: number): Floor => along(out, 1 - ((at + 0.2) * PITCH) / lengthOf(out));
+  if (tickets.isNumbered) drawWayBack(route.link.id, beside(back, -0.12), false, picture);
+  const inLine = (at: number): Floor => along(out, 1 - (TIP + (at + 0.4) * PITCH) / lengthOf(out));
   if (tickets.isLine && waiting > 0) {
     const { items, head } = replicas[0]!.waiting;
-    items.slice(head).forEach((call, at) => picture.prop({ ...ticket(call), ...inLine(at), node }));
+    items.slice(head).forEach((call, at) => picture.prop({ ...ticket(call), ...inLine(at) }));
     picture.label(
-      labelOf(`${road.id}/line`, inLine((waiting - 1) / 2), 0.9, text('system.waiting', { count: waiting })),
+      labelOf(`${route.id}/line`, inLine((waiting - 1) / 2), 0.9, text('system.waiting', { count: waiting })),
     );
   }
   if (tickets.isNumbered && shows(moment, 'workers')) {
@@ -120,18 +119,15 @@ export function drawTickets(
       const slot = slotOf(place, 0, (meter.started - served.length + at) % slots);
       picture.prop({ ...ticket(id), x: slot.x, z: slot.z, size: slot.pitch / 0.74, node });
     });
-    const { x, z } = slotOf(place, 0, (slots - 1) / 2);
-    if (slots > 1)
-      picture.label(labelOf(`${road.id}/slots`, { x, z: z + 0.5 }, 0, text('system.slots', { count: slots })));
   }
-  drawBackoff(moment, road, along(out, 0.9 / lengthOf(out)), picture);
-  drawServed(moment, road, along(back, 0.55), picture);
-  drawWindow(moment, design, road, picture);
-  drawInFlight(moment, design, road, tickets, picture);
+  drawBackoff(moment, route, along(beside(out, -1.5), 1.1 / lengthOf(out)), picture);
+  drawServed(moment, route, along(back, 0.55), picture);
+  drawWindow(moment, design, route, picture);
+  drawInFlight(moment, design, route, tickets, picture);
 }
 
 /** A fixed number of users can have only that many requests unanswered, and then sends no more. */
-function drawWindow({ state, text }: SystemMoment, { places }: Layout, { link }: Road, picture: PictureBuilder): void {
+function drawWindow({ state, text }: SystemMoment, { places }: Layout, { link }: Route, picture: PictureBuilder): void {
   const { people: limit, inside: count } = state.nodes[link.from]!;
   const { id, users } = state.config.nodes[link.from]!;
   if (users === 0 || limit === 0 || limit > longest || count > limit) return;
@@ -155,44 +151,32 @@ function drawWindow({ state, text }: SystemMoment, { places }: Layout, { link }:
   picture.label({ ...labelOf(`${id}/window`, { x: x - 0.6, z }, 3, words), side: 'right' });
 }
 
-/** Without those that wait to retry, the road would be empty between two bursts, as if the clients had left. */
-function drawBackoff(moment: SystemMoment, road: Road, spot: Floor, picture: PictureBuilder): void {
+/** Without those that wait to retry, the route would be empty between two bursts, as if the clients had left. */
+function drawBackoff(moment: SystemMoment, route: Route, spot: Floor, picture: PictureBuilder): void {
   const { state, text } = moment;
   const count = state.links[0]!.retrying - [...state.calls.values()].filter(({ attempt }) => attempt > 1).length;
   if (count <= 0) return;
-  const id = `${road.id}/backoff`;
-  const look = {
-    body: cargoOf(moment, 'request') ?? 'envelope',
-    role: 'idle',
-    isStale: false,
-    width: 2,
-    side: 1,
-  } as const;
-  const top = heap(picture, { ...spot, ...look, id, node: state.config.nodes[road.link.from]!.id, waiting: count });
-  picture.label(labelOf(id, spot, top.y, text('system.backing-off', { count })));
+  const id = `${route.id}/backoff`;
+  const body = cargoOf(moment, 'request') ?? 'envelope';
+  const top = drawRow(picture, { ...spot, ...row, id, body, role: 'idle', count });
+  picture.label({ ...labelOf(id, top, top.y, text('system.backing-off', { count })), side: 'above' });
 }
 
 /** Once a burst is over, its responses are all that shows how it went. */
-function drawServed(moment: SystemMoment, { id, link }: Road, spot: Floor, picture: PictureBuilder): void {
+function drawServed(moment: SystemMoment, { id, link }: Route, spot: Floor, picture: PictureBuilder): void {
   const { open, outcomes, config } = moment.state;
-  const { id: node, rate, users } = config.nodes[link.from]!;
+  const { rate, users } = config.nodes[link.from]!;
   const count = outcomes.answered;
   if (open + rate + users > 0 || count <= longest) return;
-  const look = {
-    body: cargoOf(moment, 'response') ?? 'ball',
-    role: 'backend',
-    isStale: false,
-    width: 2,
-    side: 1,
-  } as const;
-  heap(picture, { ...spot, ...look, id: `${id}/served`, node, waiting: count });
+  const body = cargoOf(moment, 'response') ?? 'ball';
+  drawRow(picture, { ...spot, ...row, id: `${id}/served`, body, role: 'backend', count });
   picture.label(labelOf(`${id}/served`, { ...spot, z: spot.z + 0.5 }, 0, moment.text('system.served', { count })));
 }
 
 type Group = readonly Envelope<Message>[];
 
 /** The messages in flight, each alone or in a bundle. */
-function groupsOf({ state }: SystemMoment, { link }: Road, { isNumbered }: Tickets): readonly Group[] {
+function groupsOf({ state }: SystemMoment, { link }: Route, { isNumbered }: Tickets): readonly Group[] {
   const groups = new Map<string, Group>();
   let burstUs = -Infinity;
   for (const envelope of state.network.inFlight.values()) {
@@ -207,16 +191,16 @@ function groupsOf({ state }: SystemMoment, { link }: Road, { isNumbered }: Ticke
 }
 
 /** The way that a message or a bundle takes, and how far it has come. */
-function flightOf(moment: SystemMoment, design: Design, road: Road, { isLine }: Tickets, group: Group) {
+function flightOf(moment: SystemMoment, design: Design, route: Route, { isLine }: Tickets, group: Group) {
   const { call, answer } = group[0]!.message;
-  const { waiting } = moment.state.nodes[road.link.to]!;
+  const { waiting } = moment.state.nodes[route.link.to]!;
   const { out, back } = lanesOf(design);
-  const taken = waiting === 0 ? 0 : isLine ? (waiting - 0.2) * PITCH : design.places[road.link.to]!.heap.width;
-  const there = upTo(out, 1 - taken / lengthOf(out));
-  const isLate = answer === 200 && road.late > 0 && !moment.state.calls.has(call.id);
+  const taken = waiting === 0 ? 0 : isLine ? waiting * PITCH : design.places[route.link.to]!.queue.width;
+  const there = upTo(out, 1 - (TIP + taken) / lengthOf(out));
+  const isLate = answer === 200 && route.late > 0 && !moment.state.calls.has(call.id);
   // A refused bundle bounces back the way that it came, since it would bury the responses.
   const home = answer === 503 && group.length > 1 ? [...there].reverse() : back;
-  const way = !answer ? there : isLate ? upTo(design.lateWay(moment, design, 0), 0.88) : home;
+  const way = !answer ? there : isLate ? frontLane(design, 0, true) : home;
   const margin = (group.length > 1 ? 0.9 : 0.25) / lengthOf(way);
   const share = margin + (1 - 2 * margin) * progressOf(group[0]!, moment.nowUs);
   return { way, share, spot: along(way, share) };
@@ -229,57 +213,50 @@ const isWave = (group: Group): boolean =>
 function drawInFlight(
   moment: SystemMoment,
   design: Design,
-  road: Road,
+  route: Route,
   tickets: Tickets,
   picture: PictureBuilder,
 ): void {
-  const groups = groupsOf(moment, road, tickets);
+  const groups = groupsOf(moment, route, tickets);
   const refused = groups.find((group) => group[0]!.message.answer === 503);
   for (const group of groups) {
     const { call, answer } = group[0]!.message;
-    const flight = flightOf(moment, design, road, tickets, group);
+    const flight = flightOf(moment, design, route, tickets, group);
     const { spot } = flight;
-    const { text: number, ...ticket } = ticketOf(moment, road, tickets, call.id);
+    const { text: number, ...ticket } = ticketOf(moment, route, tickets, call.id);
     const look =
       answer === 200
         ? ({ body: cargoOf(moment, 'response') ?? 'ball', role: 'backend', size: 0.75 } as const)
         : ({ ...ticket, role: answer ? 'fail' : 'client' } as const);
     if (group === refused) {
-      const [z, y] = group.length > 1 ? [spot.z, 1.5] : [spot.z + 0.5, 0];
-      picture.label(labelOf(`${road.id}/refused`, { ...spot, z }, y, moment.text('system.turned-away'), 'fail'));
+      const [z, y] = group.length > 1 ? [spot.z, 1] : [spot.z + 0.5, 0];
+      picture.label(labelOf(`${route.id}/refused`, { ...spot, z }, y, moment.text('system.turned-away'), 'fail'));
     }
     // A response with a body of its own has no room for a number.
     const text = answer === 200 && look.body !== 'ball' ? undefined : number;
-    if (group.length > 1) drawBundle(moment, road, group, { ...flight, ...look }, picture);
+    if (group.length > 1) drawBundle(moment, route, group, { ...flight, ...look }, picture);
     else picture.prop({ ...ticket, ...look, ...(text && { text }), ...spot, moves: true });
   }
   if (!refused && groups.some(isWave)) drawWaveCause(moment, lanesOf(design).back, picture);
 }
 
 function drawBundle(
-  { state, text }: SystemMoment,
-  road: Road,
+  { text }: SystemMoment,
+  route: Route,
   group: Group,
   { way, share, spot, body, role }: ReturnType<typeof flightOf> & { readonly body: BodyName; readonly role: Role },
   picture: PictureBuilder,
 ): void {
   const { call, answer } = group[0]!.message;
-  const id = `${road.id}/bundle-${call.id}`;
+  const id = `${route.id}/bundle-${call.id}`;
   const flies = isWave(group);
   if (flies) {
     const points = times(13, (step) => ({ ...along(way, step / 12), y: heightAt(step / 12) }));
-    picture.paint({ form: 'line', id: `${id}/arc`, tone: 'link', width: 0.07, dash: 'dots', arrow: true, points });
+    picture.paint({ form: 'line', id: `${id}/arc`, tone: 'link', dash: 'dots', arrow: true, points });
   }
-  const look = { body, role: flies ? 'replica' : role, isStale: false, moves: true, width: 2, side: 1 } as const;
-  const lift = flies ? heightAt(share) - 0.4 : 0;
-  const top = heap(picture, {
-    ...spot,
-    ...look,
-    id,
-    node: state.config.nodes[road.link.to]!.id,
-    waiting: group.length,
-    lift,
-  });
-  const words = text(flies ? 'system.retry-together' : 'system.together', { count: group.length });
-  if (!answer) picture.label(labelOf(id, spot, top.y, words));
+  const y = flies ? heightAt(share) - 0.25 : 0;
+  const count = group.length;
+  const top = drawRow(picture, { ...spot, ...row, id, y, body, role: flies ? 'replica' : role, count, moves: true });
+  const words = text(flies ? 'system.retry-together' : 'system.together', { count });
+  if (!answer) picture.label({ ...labelOf(id, top, top.y, words), side: 'above' });
 }

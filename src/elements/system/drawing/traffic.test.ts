@@ -15,7 +15,7 @@ function linksWithRates(flow: string): readonly string[] {
   );
   const builder = new PictureBuilder();
   drawMarks(concept, { ...momentAt(4, { flow, parts }), tall: true, usPerViewingMs: 8000 } as never, builder);
-  return builder.picture().labels.flatMap(({ id }) => /^road\/(.+)\/count$/.exec(id)?.[1] ?? []);
+  return builder.picture().labels.flatMap(({ id }) => /^route\/(.+)\/count$/.exec(id)?.[1] ?? []);
 }
 
 describe('link rates on a phone', () => {

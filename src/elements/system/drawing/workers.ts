@@ -5,14 +5,13 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shownNumber } from '../../../story/text/number-text.ts';
 import type { SystemMoment } from '../system.types.ts';
 import type { Unit } from './bodies.ts';
-import { BODY } from './footprints.ts';
-import { terraceOf } from './ground.ts';
+import { BODY, outlineOf } from './footprints.ts';
 import type { Part } from './inputs.ts';
-import { quiet, usualRate } from './roads.ts';
+import { quiet, usualRate } from './routes.ts';
 
 const COLUMNS = 10;
 const ROWS = 2;
-const DEPTH = 0.9;
+const DEPTH = 0.7;
 
 const isSluggish = ({ slow, frozenSinceUs }: Replica): boolean => slow > 1 || frozenSinceUs !== null;
 
@@ -67,10 +66,17 @@ export function drawWorkers(state: SystemState, part: Part, units: readonly Unit
     const stuck = blocked?.filter((at) => replicas.some((replica) => replica.at === at)).length ?? 0;
     const left = place.x + feet[body]!.x - width / 2;
     const back = place.z + feet[body]!.z + (BODY.depth * size) / 2 + 0.25;
+    picture.room({
+      id: `${config.id}/workers-${body}`,
+      x: left + width / 2,
+      z: back + DEPTH / 2,
+      width,
+      depth: DEPTH - 0.2,
+    });
     const cell = (name: string | number, tone: string, from: number, to: number, row: number, rows: number): void => {
       const near = back + (DEPTH * row) / rows;
       const far = back + (DEPTH * (row + 1)) / rows - 0.06;
-      const points = terraceOf(left + width * from, left + width * to - 0.03, near, far, 0.01);
+      const points = outlineOf(left + width * from, left + width * to - 0.03, near, far, 0.03);
       picture.paint({
         form: 'area',
         id: `${config.id}/worker-${body}-${name}`,
@@ -82,7 +88,7 @@ export function drawWorkers(state: SystemState, part: Part, units: readonly Unit
     };
     if (count > COLUMNS * ROWS) {
       for (const [tone, some] of Object.entries({ lane: count, client: busy, 'warn-body': stuck }))
-        if (some > 0) cell(tone, tone, 0, Math.max(0.05, Math.min(1, some / count)), 0.2, 1.5);
+        if (some > 0) cell(tone, tone, 0, Math.max(0.05, Math.min(1, some / count)), 0, 1.2);
       return;
     }
     const rows = count > 2 * COLUMNS * (width / 4) ? ROWS : 1;
@@ -91,7 +97,7 @@ export function drawWorkers(state: SystemState, part: Part, units: readonly Unit
     for (let n = 0; n < count; n += 1) {
       const column = indent + Math.floor(n / rows);
       const tone = n < stuck ? 'warn-body' : n < busy ? 'client' : 'lane';
-      cell(n, tone, column / columns, (column + 1) / columns, n % rows, rows > 1 ? rows : 1.4);
+      cell(n, tone, column / columns, (column + 1) / columns, n % rows, rows > 1 ? rows : 1.2);
     }
   });
 }

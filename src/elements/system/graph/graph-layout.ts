@@ -9,7 +9,7 @@ import type { Box } from '../../../scene/layout/boxes.ts';
 import { centreOf } from '../../../scene/layout/nearness.ts';
 import type { Spot } from '../../../scene/marks/point.ts';
 import type { AreaPaint, Floor, IslandMark, LabelMark, Role } from '../../../scene/picture.ts';
-import { terraceOf } from '../drawing/ground.ts';
+import { outlineOf } from '../drawing/footprints.ts';
 import type { Layout } from '../drawing/layout.ts';
 import { scaleOf, wrapTitle } from './cards.ts';
 import { choose } from './choose.ts';
@@ -21,8 +21,8 @@ const RIM = { x: 3, y: 18 };
 /** Minimum plate size in px, so that a small system is not enlarged out of proportion. */
 const SMALLEST = { width: 440, height: 125 };
 
-/** The thickness of an island, in px. It is thin, because links run across its front edge. */
-const SLAB = 4;
+/** The thickness of a zone's card, in px. It is thin, because links run across its front edge. */
+const EDGE = 4;
 /** The thickness of a pad, which is thin for the same reason. */
 const STEP = 1.5;
 /** The space around each end of a link that is kept for its arrowhead, in px. */
@@ -61,11 +61,11 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
     return floor({ x: centre.x + x, y: centre.y + y });
   };
   const islands: IslandMark[] = [];
-  const terraces: AreaPaint[] = [];
-  const outlineOf = (box: Box, corner: number): Floor[] => {
+  const areas: AreaPaint[] = [];
+  const rimOf = (box: Box, corner: number): Floor[] => {
     const back = floor({ x: box.left, y: box.top });
     const front = floor({ x: box.right, y: box.bottom });
-    return terraceOf(back.x, front.x, back.z, front.z, corner / scale);
+    return outlineOf(back.x, front.x, back.z, front.z, (1.5 * corner) / scale);
   };
   const label = (id: string, { text, size, weight }: TextBlock, at: Floor, role: Role, ground?: string): LabelMark => ({
     id,
@@ -82,9 +82,9 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   const toneOf = (group: number): string => (ancestry(graph, group).length % 2 ? 'plate' : 'lane');
   const zones = content.zones.map(({ name }, at) => {
     const id = `zone/${name}`;
-    const outline = outlineOf(placed.groups[at]!, 8);
-    if (graph.groups[at] === undefined) islands.push({ id, outline, drop: SLAB / scale, edge: 'plate-edge' });
-    else terraces.push({ form: 'area', id, tone: toneOf(at), edge: 'plate-edge', points: outline });
+    const outline = rimOf(placed.groups[at]!, 8);
+    if (graph.groups[at] === undefined) islands.push({ id, outline, drop: EDGE / scale, edge: 'plate-edge' });
+    else areas.push({ form: 'area', id, tone: toneOf(at), edge: 'plate-edge', points: outline });
     return { id, outline, links: new Array<number>() };
   });
   graph.edges.forEach(({ from, to }, link) => {
@@ -94,9 +94,9 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   content.nodes.forEach(({ id, isEntrance }, at) => {
     if (isEntrance) return;
     const box = placed.nodes[at]!;
-    const top = outlineOf({ ...box, bottom: box.bottom - STEP }, 4);
-    terraces.push(
-      { form: 'area', id: `${id}/card/step`, tone: 'link', edge: 'link', points: outlineOf(box, 4) },
+    const top = rimOf({ ...box, bottom: box.bottom - STEP }, 4);
+    areas.push(
+      { form: 'area', id: `${id}/card/step`, tone: 'link', edge: 'link', points: rimOf(box, 4) },
       { form: 'area', id: `${id}/card`, tone: 'pill', edge: 'link', points: top },
     );
   });
@@ -112,10 +112,10 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
     ...content.zones.map(({ name }, at) => label(`zone/${name}`, titles[at]!, floor(titles[at]!), 'text', toneOf(at))),
     ...content.links.flatMap(({ id }, at) => {
       const box = placed.labels[at];
-      return box ? label(`road/${id}/label`, sizes.labels[at]!, floor(centreOf(box)), 'text', 'pill') : [];
+      return box ? label(`route/${id}/label`, sizes.labels[at]!, floor(centreOf(box)), 'text', 'pill') : [];
     }),
   ];
-  const roads = placed.routes.map((route) => route.map(floor));
+  const routes = placed.routes.map((route) => route.map(floor));
   const kept = [
     ...placed.nodes,
     ...placed.labels.filter((box) => box !== undefined),
@@ -135,16 +135,16 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   const height = Math.max(placed.height, Math.min(room.height, SMALLEST.height)) + 2 * RIM.y;
   return {
     plate: { shape: 'rectangle', width: width / scale, depth: height / deep, radius: 0.4, scale },
-    islands,
     isDown: false,
     isCrowded: !style.isDetailed,
     places: sizes.nodes.map(({ form, body }, at) => {
       const { x, z } = onCard(at, body);
-      return { x, z, form, heap: { x: x - form.width / 2 - 0.2, z: z + 0.3, width: 0.95, side: -1 } };
+      return { x, z, form, queue: { x: x - form.width / 2 - 0.2, z: z + 0.3, width: 0.95, side: -1 } };
     }),
-    roads: content.links.map(({ drawnAs }) => roads[drawnAs]!),
+    routes: content.links.map(({ drawnAs }) => routes[drawnAs]!),
     cards: {
-      terraces,
+      islands,
+      areas,
       entrances: new Set(content.nodes.flatMap(({ id, isEntrance }) => (isEntrance ? id : []))),
       zones,
       roomAt,

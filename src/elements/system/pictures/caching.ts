@@ -4,7 +4,6 @@ import { along, lengthOf } from '../../../scene/kits/road.ts';
 import { captions, compact } from '../drawing/design.ts';
 import type { Design } from '../drawing/design.ts';
 import { formOf } from '../drawing/footprints.ts';
-import { terraceOf } from '../drawing/ground.ts';
 import { drawIdle } from '../drawing/idle.ts';
 import { isSmall } from '../drawing/layout.ts';
 import type { Place } from '../drawing/layout.ts';
@@ -31,33 +30,18 @@ function designFor({ state, tall }: SystemMoment): Design {
   const places = nodes.map((node, at): Place => {
     const [x, z] = spots[at] as [number, number];
     const form = { ...formOf(node, nodes.length, 'one'), depth: 1.2, slots: 0, feet: [{ x: 0, z: 0 }] };
-    return { x, z, form, heap: { x: x - 1.1, z, width: 1, side: -1 } };
+    return { x, z, form, queue: { x: x - 1.1, z, width: 1, side: -1 } };
   });
-  const beds = links.map(({ from, to }) => {
-    const start = places[from]!;
-    const end = places[to]!;
-    return [
-      { x: start.x, z: start.z },
-      { x: end.x, z: end.z },
-    ] as const;
-  });
-  const hasCard = (at: number): boolean => app !== undefined && (at === cache || at === source);
+  const ends = links.map(({ from, to }) => [places[from]!, places[to]!]);
   return {
     ...compact.across,
     ...captions,
-    nameGap: 0.2,
     omitsBadges: true,
     plate: { shape: 'rectangle', width: 2 * half, depth: 10.4, radius: 0.1, headroom: 1.5, elevation: 35, level: true },
-    islands: places.map(({ x, z }, at) => ({
-      id: `${nodes[at]!.id}/pillar`,
-      outline: terraceOf(x - 0.9, x + (hasCard(at) ? 2.1 : 0.9), z - 1, z + 1, 0.35),
-      drop: 0.6,
-    })),
     isDown: false,
     isCrowded: false,
     places,
-    beds,
-    roads: beds.map((bed) => [along(bed, 0.75 / lengthOf(bed)), along(bed, 1 - 0.8 / lengthOf(bed))]),
+    routes: ends.map((line) => [along(line, 0.75 / lengthOf(line)), along(line, 1 - 0.8 / lengthOf(line))]),
   };
 }
 

@@ -1,4 +1,4 @@
-/** Requests that pile up, time out or are shed. */
+/** Requests that queue up, time out or are shed. */
 import type { SystemPicture } from '../drawing/system-picture.ts';
 import { capacity } from './capacity.ts';
 

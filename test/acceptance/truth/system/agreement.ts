@@ -14,11 +14,11 @@ function* quantitiesIn({ labels, nodes, paints }: Picture, moment: SystemMoment)
   const rate = (value?: number | null): string => `${numberOf(value ?? 0, 'per-second', 'en')}/s`;
   const count = (value?: number | null): string => numberOf(value ?? 0, 'count', 'en');
   const share = (value?: number | null): string => numberOf(value ?? 0, 'share', 'en');
-  for (const { id } of config.links) yield ['calls', label(`road/${id}/count`), rate(read.calls[id])];
+  for (const { id } of config.links) yield ['calls', label(`route/${id}/count`), rate(read.calls[id])];
   const [entry, other] = config.links.filter(({ from }) => config.nodes[from]!.kind === 'clients');
   if (entry && !other) {
-    yield ['offered', label(`road/${entry.id}/count`), rate(read.offered)];
-    const failing = label(`road/${entry.id}/errors`);
+    yield ['offered', label(`route/${entry.id}/count`), rate(read.offered)];
+    const failing = label(`route/${entry.id}/errors`);
     if (entry.retries === 0) yield ['success', failing && share(1 - parseFloat(failing) / 100), share(read.success)];
   }
   for (const { id, caption } of nodes) {

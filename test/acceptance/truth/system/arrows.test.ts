@@ -32,7 +32,7 @@ describe('the arrow from the clients', () => {
   for (const [name, [flow, actions, fails]] of Object.entries(cases))
     it(`is ${fails ? 'red' : 'not red'} if ${name}`, () => {
       const moment = momentAt(12, { flow, actions });
-      const arrow = pictureOf(concept, moment as never).paints.find(({ id }) => /^road\/users>\w+$/.test(id))!;
+      const arrow = pictureOf(concept, moment as never).paints.find(({ id }) => /^route\/users>\w+$/.test(id))!;
       const success = Number(concept.readouts(moment)['success']);
       assert.deepEqual({ isRed: arrow.tone === 'fail', fails: success < 1 }, { isRed: fails, fails });
     });

@@ -40,7 +40,6 @@ const envelopeOffset = { x: 18, y: 5 };
 const edgeMargin = 28;
 /** How far an envelope rests before the end of its line, so that it hides neither an arrowhead nor a cross. */
 const restBefore = { levelCross: 24, levelHead: 26, verticalHead: 6 };
-const lineWidth = { kept: 2.4, active: 3.2 };
 
 function roleOf({ head, fate, isDashed }: Message): Role {
   if (head === 'cross' || fate === 'lost') return 'fail';
@@ -120,17 +119,16 @@ function isCoveredBy(arrow: RoutedArrow, later: RoutedArrow): boolean {
 }
 
 function drawLine(sketch: Sketch, arrow: RoutedArrow, tone: string): void {
-  const { message, route, phase } = arrow;
+  const { message, route } = arrow;
   const id = markIdOf(arrow);
-  const width = phase === 'kept' ? lineWidth.kept : lineWidth.active;
   if (!arrow.stopsShort) {
-    drawArrow(sketch, id, withRoundCorners(route.points), message, tone, width);
+    drawArrow(sketch, id, withRoundCorners(route.points), message, tone);
     return;
   }
 
   const points = withRoundCorners(upTo(route.points, route.stop));
   const head = isLost(arrow) ? 'none' : 'open';
-  drawArrow(sketch, id, points, { ...message, head, isTwoWay: false }, tone, width);
+  drawArrow(sketch, id, points, { ...message, head, isTwoWay: false }, tone);
   if (isLost(arrow)) drawLoss(sketch, id, lastSegmentOf(points)[1]);
 }
 

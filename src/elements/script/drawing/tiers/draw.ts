@@ -29,7 +29,7 @@ const networkOf = ({ state: { script, path } }: ScriptMoment, link: Link, steps:
 
 /** A cut that has no room for a crack between its cards is a dashed line, with a small crack behind its label. */
 function drawBrokenLine(sketch: Sketch, id: string, link: Link, { points, label }: Route): void {
-  sketch.line(id, withRoundCorners(points), 'fail', 2.4, { dash: 'dash' });
+  sketch.link(id, withRoundCorners(points), 'fail', { dash: 'dash' });
 
   const { x, y } = centreOf(boxAt(label, label));
   const crack: Crack = [
