@@ -140,7 +140,7 @@ function answers(moment: RaftMoment, layout: ClusterLayout): readonly Answer[] {
   if (!client) return servers;
 
   // On a phone, the whole answer would reach the name of the server beside the client.
-  const isTight = moment.tall && layout.form !== 'pillars' && keepsToSides(moment);
+  const isTight = moment.tall && layout.form !== 'trio' && keepsToSides(moment);
   return [{ ...client, text: (isTight && client.brief) || client.text, node: clientId, side: 'above' }, ...servers];
 }
 

@@ -5,8 +5,8 @@ import { record as recordParts } from '../bodies/cargo.ts';
 import { box } from '../bodies/parts.ts';
 import type { Floor, PictureBuilder, Role } from '../picture.ts';
 
-/** At size 1: the width and height of a record, the gap between two, and the heights of a rail and a tray. */
-const RECORD = { side: 0.56, gap: 0.08, rail: 0.1, tray: 0.18 } as const;
+/** At size 1: the width and height of a record, the gap between two, and the height of a rail. */
+const RECORD = { side: 0.56, gap: 0.08, rail: 0.1 } as const;
 
 export interface LogRecord {
   /** Its number in the log. Clicking it selects the entry `<rail>:<position>`. */
@@ -30,8 +30,6 @@ export interface LogRail extends Floor {
   readonly size?: number;
   /** The width of a record at size 1. */
   readonly width?: number;
-  /** Draws a solid tray instead of a faint rail. */
-  readonly isTray?: boolean;
   readonly records: readonly LogRecord[];
 }
 
@@ -51,12 +49,10 @@ export function recordBody(look: Exclude<LogRecord['look'], 'gap'>, width: numbe
 }
 
 export function logRail(picture: PictureBuilder, rail: LogRail): void {
-  const { id, z, length, size = 1, isTray = false } = rail;
-  const y = isTray ? RECORD.tray : RECORD.rail;
+  const { id, z, length, size = 1 } = rail;
+  const y = RECORD.rail;
   const rounded = length.toFixed(1);
-  const body = defineBody(`${isTray ? 'tray' : 'rail'}-${rounded}`, () =>
-    isTray ? box('tone', +rounded + 0.16, y, 0.86) : box('tone', +rounded + 0.1, y, 0.6),
-  );
+  const body = defineBody(`rail-${rounded}`, () => box('tone', +rounded + 0.1, y, 0.6));
   // Slightly behind its records, so that the 2D view paints it first.
   picture.prop({
     id: `${id}/rail`,
@@ -64,8 +60,8 @@ export function logRail(picture: PictureBuilder, rail: LogRail): void {
     x: rail.x + length / 2,
     z: z - 0.01,
     role: 'link',
-    tone: isTray ? 'plate-side' : 'plate-edge',
-    opacity: isTray ? 1 : 0.55,
+    tone: 'plate-edge',
+    opacity: 0.55,
     // The shadow of so flat a thing would stick out beside the records like a stub.
     shadow: false,
     ...(rail.node && { node: rail.node }),
@@ -86,7 +82,7 @@ export function logRail(picture: PictureBuilder, rail: LogRail): void {
       x,
       y,
       z,
-      size: isTray ? 0.97 * size : size,
+      size,
       ...(tone && { tone }),
       ...(!isMissing && { entry }),
       ...(look === 'wrong' && { roll: 0.2 }),

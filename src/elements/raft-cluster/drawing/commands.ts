@@ -1,4 +1,4 @@
-/** Draws logs whose records show their commands. Only pillars have room for that. */
+/** Draws logs whose records show their commands. Only small clusters have room for that. */
 import type { ModelEvent } from '../../../models/kernel/model.ts';
 import { leaderOf } from '../../../models/raft-cluster/cluster.ts';
 import type { Member } from '../../../models/raft-cluster/cluster.ts';
@@ -134,14 +134,13 @@ export function drawCommands(moment: RaftMoment, layout: ClusterLayout, picture:
   const { width, size } = layout;
   const members = [...moment.state.members.values()];
   const logs = railsOf(moment, members, layout);
-  if (logs.every((records) => records.length === 0)) return;
   const length = longestOf(logs, layout);
   for (const [at, records] of logs.entries()) {
     const { id } = members[at]!.node;
     const { x, z } = layout.logs.get(id)!;
     logRail(picture, { id, node: id, x: x - length / 2, z, length, width, size, records });
     drawDiscarded(moment, id, layout.places.get(id)!, size, picture);
-    if (records.length === 0)
+    if (records.length === 0 && logs.some((other) => other.length > 0))
       picture.label({
         id: `${id}/empty`,
         at: { x, y: 0.15, z },

@@ -261,7 +261,7 @@ describe('The Raft cluster picture', () => {
       }
   });
 
-  it('keeps the links between three servers on pillars off every log, and breaks them only at a chasm', () => {
+  it('keeps the links between three servers off every log, and breaks them only at a crack', () => {
     const ids = ['n1', 'n2', 'n3'];
     const splits = ids.map((alone) => [[alone], ids.filter((id) => id !== alone)]);
     for (const sides of [[ids], ...splits, ids.map((id) => [id])])
@@ -315,8 +315,11 @@ describe('The Raft cluster picture', () => {
         for (const contact of ids) {
           const sides = [[alone], ids.filter((id) => id !== alone)];
           const { places, cracks } = layoutAcross(sides, 'writes', true, contact);
-          const isLeft = (id: string): boolean => places.get(id)!.x < cracks[0]![0]!.x;
-          assert.equal(isLeft('c1'), isLeft(contact), `${contact} of ${sides.join('|')}`);
+          assert.equal(
+            crossing(places.get('c1')!, places.get(contact)!, cracks),
+            null,
+            `${contact} of ${sides.join('|')}`,
+          );
         }
   });
 

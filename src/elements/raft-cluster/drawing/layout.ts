@@ -2,7 +2,7 @@
 import { sidesAmong } from '../../../models/kernel/network-state.ts';
 import type { LogEntry } from '../../../models/raft-cluster/log.ts';
 import type { Layout, Needs } from '../../../scene/kits/server-ring.ts';
-import type { Floor, NodeMark, Point } from '../../../scene/picture.ts';
+import type { Floor, Point } from '../../../scene/picture.ts';
 import { includes } from '../../../story/picture/layers.ts';
 import type { RaftMoment } from '../raft-cluster.types.ts';
 
@@ -12,8 +12,8 @@ export interface Way {
 }
 
 export interface ClusterLayout extends Layout {
-  /** In a ring, messages ride along straight links. Between pillars, they fly in arcs. */
-  readonly form: 'ring' | 'pillars';
+  /** A trio is up to three large servers, which leave room for more detail than a ring. */
+  readonly form: 'ring' | 'trio';
   /** What a record has written on it, in a log or on its way there. */
   readonly records: 'indexes' | 'terms' | 'commands';
   /** Set if commands are written with their place in the sequence. */
@@ -29,14 +29,18 @@ export interface ClusterLayout extends Layout {
   /** A free place for the list of voters. */
   readonly listAt: Point;
   readonly wayOf: (from: string, to: string) => Way;
-  /** @param isPassed - Other servers talk to each other. */
-  readonly nameOf: (id: string, isPassed: boolean) => Pick<NodeMark, 'nameSide' | 'nameOffset'>;
 }
 
 /** The client, and the server that it talks to. Empty in a picture without a client. */
 export type Guest = Pick<Needs, 'client' | 'contact'>;
 
 export const placeOf = ({ places }: Pick<Layout, 'places'>, id: string): Floor => places.get(id) ?? { x: 0, z: 0 };
+
+/** The point on the floor that appears at the middle of a node's body. */
+export function middleOf(layout: Pick<Layout, 'places' | 'scale'>, id: string): Floor {
+  const { x, z } = placeOf(layout, id);
+  return { x, z: z - layout.scale };
+}
 
 /** What a record without a command shows. A term has a letter, since a bare number would read as an index. */
 export const numberOn = (

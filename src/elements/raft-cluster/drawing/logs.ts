@@ -28,7 +28,7 @@ export function recordsOf(moment: RaftMoment, { cells, first }: Lane, records?: 
   });
 }
 
-/** On a pillar, a rail is only as long as the longest log. */
+/** Under its server, a rail is only as long as the longest log. */
 export const longestOf = (logs: readonly (readonly LogRecord[])[], { width, size }: ClusterLayout): number =>
   Math.max(
     pitchOf({ width, size }),
@@ -41,10 +41,9 @@ export function drawLogs(moment: RaftMoment, layout: ClusterLayout, picture: Pic
   const logs = new Map(
     lanesOf(moment.state, slots).map((lane) => [lane.member.node.id, recordsOf(moment, lane, layout.records)]),
   );
-  const isTray = layout.form === 'pillars';
-  const length = isTray ? longestOf([...logs.values()], layout) : slots * pitchOf({ width, size });
+  const length = layout.form === 'trio' ? longestOf([...logs.values()], layout) : slots * pitchOf({ width, size });
   for (const [id, records] of logs) {
     const { x, z } = layout.logs.get(id)!;
-    logRail(picture, { id, x: x - length / 2, z, length, width, size, isTray, ...(isTray && { node: id }), records });
+    logRail(picture, { id, x: x - length / 2, z, length, width, size, records });
   }
 }

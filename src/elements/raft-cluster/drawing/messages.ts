@@ -18,14 +18,18 @@ import { numberOn } from './layout.ts';
 import type { ClusterLayout, Way } from './layout.ts';
 import { toneOfTint } from './logs.ts';
 
+const isDown = ({ state }: RaftMoment, id: string): boolean => state.members.get(id)?.up === false;
+
 export function drawMessages(moment: RaftMoment, picture: PictureBuilder, layout: ClusterLayout): void {
   // The links show a flow instead.
   if (isQuick(moment.state.config.latencyUs, moment)) return;
   drawPackets(moment, picture, {
-    packetOf: ({ message }) => packetOf(moment, layout, message),
+    // Without the heartbeats that go the same way, a message that fades beside a wreck would be a riddle.
+    packetOf: ({ message }, isLost) =>
+      isLost && isDown(moment, message.to) && !shows(moment, 'heartbeats') ? null : packetOf(moment, layout, message),
     wallAt: (from, to) => crossing(from, to, layout.cracks),
     // The cross on a crashed server already says why its messages are lost.
-    ...(moment.state.network.lost.some(({ message }) => moment.state.members.get(message.to)?.up !== false) && {
+    ...(moment.state.network.lost.some(({ message }) => !isDown(moment, message.to)) && {
       lostLabel: moment.text('raft-cluster.dropped'),
     }),
     maxLost: 4,
@@ -100,7 +104,7 @@ function recordIn(moment: RaftMoment, layout: ClusterLayout, message: Message): 
   }
   return {
     ...record,
-    scale: layout.form === 'pillars' ? 1.3 : 1.15,
+    scale: layout.form === 'trio' ? 1.3 : 1.15,
     text: layout.records === 'commands' ? termOn(moment, last) : numberOn(moment, layout.records, last),
     label: layout.entriesLabel ?? '',
   };
@@ -145,21 +149,12 @@ function shortOf({ from, to }: Way, gap: number): Way {
   return { from, to: { x: from.x + share * (to.x - from.x), z: from.z + share * (to.z - from.z) } };
 }
 
-function alongLink(message: Message, way: Way) {
-  return { ...laneOf(way, 0.08), ...(isHeartbeat(message) && { scale: 0.72 }) };
-}
-
-/** Requests follow the dots of their arc. Replies pass beside it, as a tick or a cross. */
-function alongArc(message: Message, way: Way): Way & Partial<Packet> {
-  const lane = { ...laneOf(way, message.kind.endsWith('reply') ? 0.2 : 0), rides: false };
+/** A trio has room to show each reply as a tick or a cross. */
+function detailOf({ form }: ClusterLayout, message: Message): Partial<Packet> {
+  if (form === 'ring') return isHeartbeat(message) ? { scale: 0.72 } : {};
   if (message.kind === 'vote-reply')
-    return {
-      ...lane,
-      scale: 1.5,
-      ...(message.granted ? { body: 'tick', role: 'ok' } : { body: 'cross', role: 'fail' }),
-    };
-  if (message.kind === 'append-reply' && message.success) return { ...lane, body: 'tick', scale: 1.3 };
-  return isHeartbeat(message) ? { ...lane, scale: 1 } : lane;
+    return { scale: 1.3, ...(message.granted ? { body: 'tick', role: 'ok' } : { body: 'cross', role: 'fail' }) };
+  return message.kind === 'append-reply' && message.success ? { body: 'tick', scale: 1.2 } : {};
 }
 
 function packetOf(moment: RaftMoment, layout: ClusterLayout, message: Message): Packet | null {
@@ -167,13 +162,12 @@ function packetOf(moment: RaftMoment, layout: ClusterLayout, message: Message): 
   if ([from, to].includes(clientId) && !(layout.places.has(clientId) && showsClient(moment))) return null;
   if (!shows(moment, 'heartbeats') && (isRoutine(moment, message) || isFutile(moment, message))) return null;
   const way = layout.wayOf(from, to);
-  const isDown = moment.state.members.get(to)?.up === false;
   // A number has to stay readable until it arrives.
-  const gap = layout.numbered && message.kind === 'append-entries' ? 2.8 : isDown ? 1.2 * layout.scale : 0;
-  const along = layout.form === 'pillars' ? alongArc : alongLink;
+  const gap = layout.numbered && message.kind === 'append-entries' ? 2.8 : isDown(moment, to) ? 1.2 * layout.scale : 0;
   return {
     ...looksOf(message),
-    ...along(message, gap > 0 ? shortOf(way, gap) : way),
+    ...laneOf(gap > 0 ? shortOf(way, gap) : way, 0.08),
+    ...detailOf(layout, message),
     ...recordIn(moment, layout, message),
     ...sequenceIn(moment, layout, message),
     ...(layout.isQuiet?.(message) && { label: '' }),

@@ -1,10 +1,10 @@
 /** Any number of servers in a ring, with their logs outside it. */
 import { FORESHORTENING } from '../../../scene/chart-view.ts';
 import { pitchOf } from '../../../scene/kits/log-rail.ts';
-import { layoutOf, nameOf } from '../../../scene/kits/server-ring.ts';
+import { layoutOf } from '../../../scene/kits/server-ring.ts';
 import type { Layout, Needs } from '../../../scene/kits/server-ring.ts';
 import type { RaftMoment } from '../raft-cluster.types.ts';
-import { needsOf, placeOf } from './layout.ts';
+import { middleOf, needsOf, placeOf } from './layout.ts';
 import type { ClusterLayout, Guest } from './layout.ts';
 
 /** The px for each world unit from which a number fits on a record of size 1. */
@@ -33,7 +33,6 @@ export function ringLayout(moment: RaftMoment, { records = 'indexes', ...more }:
     form: 'ring',
     records,
     listAt: { x: ids.reduce((sum, id) => sum + placeOf(ring, id).x, 0) / ids.length, y: 0.5, z: 0 },
-    wayOf: (from, to) => ({ from: placeOf(ring, from), to: placeOf(ring, to) }),
-    nameOf: (id) => nameOf(ring, id),
+    wayOf: (from, to) => ({ from: middleOf(ring, from), to: middleOf(ring, to) }),
   };
 }

@@ -73,7 +73,6 @@ export function drawServers(
   badgeOf = termBadges(moment),
 ): void {
   const { state, nowUs, name, selected } = moment;
-  const talking = leadersAndCandidates(state);
   for (const [id, member] of state.members) {
     const role = roleOf(member);
     const timer = shows(moment, 'timers') && timerOf(member, nowUs);
@@ -85,7 +84,7 @@ export function drawServers(
       scale: layout.scale,
       inlay: name(id),
       ...textOf(moment, member, badgeOf(member)),
-      ...layout.nameOf(id, talking.length > 0 && !talking.includes(member)),
+      ...(layout.hubs?.includes(id) && { nameSide: 'above' }),
       ...(isLearner(member.node) && { body: 'short-rack' }),
       ...(timer && { timer: { ...timer, ...(layout.timerSize && { size: layout.timerSize }) } }),
       ...(showsFaults(moment, member) && (state.network.slow.get(id) ?? 1) > 1 && { strain: 'slow' }),
@@ -99,8 +98,8 @@ export function drawServers(
 export function drawCause(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
   const { state, nowUs, text } = moment;
   const leader = leaderOf(state);
-  // Only pillars leave room for the callout, and then only in the client's corner.
-  if (layout.form !== 'pillars' || layout.places.has(clientId)) return;
+  // Only a trio leaves room for the callout, and then only in the client's corner.
+  if (layout.form !== 'trio' || layout.places.has(clientId)) return;
   if (!leader?.up || leader.frozen || !shows(moment, 'cause') || !shows(moment, 'timers')) return;
   const [id] = [...state.members.values()]
     .filter(

@@ -7,7 +7,7 @@ import { includes, shows } from '../../../story/picture/layers.ts';
 import type { ClusterLayout } from './layout.ts';
 import type { RaftMoment } from '../raft-cluster.types.ts';
 
-const PITCH = 0.98;
+const PITCH = 0.8;
 
 /** Ticks stand where the log would be. */
 export const hasTicks = ({ records, length }: ClusterLayout): boolean => records === 'commands' && length === 0;
@@ -19,39 +19,43 @@ export function votesOf(moment: RaftMoment, { up, node: { volatile, durable } }:
   return [...volatile.votes.values()].filter(Boolean).length || undefined;
 }
 
-/** A tick for each vote, a cross for each refusal, and an outline for each other voter. */
-function drawTicks(moment: RaftMoment, member: Member, foot: Floor, picture: PictureBuilder): void {
-  const votes = votesOf(moment, member);
-  if (votes === undefined) return;
-  const { id, volatile } = member.node;
+/**
+ * A tick for each vote, a cross for each refusal, and an outline for each other voter. A server that asks for no votes
+ * has only outlines, so that its name stays in place when it does.
+ */
+function drawTicks(moment: RaftMoment, { up, node }: Member, foot: Floor, picture: PictureBuilder): void {
+  const { id, volatile } = node;
+  const replies = up && /^(?:leader|candidate)/.test(volatile.role) ? [...volatile.votes.values()] : [];
+  const votes = replies.filter(Boolean).length;
   const { length } = quorumNow(moment.state).voters;
+  const z = foot.z + 2.1;
+  picture.room({ id: `${id}/room`, x: foot.x, z, width: length * PITCH, depth: 0.75, height: 0.75 });
   for (let at = 0; at < length; at++)
     picture.prop({
       node: id,
       x: foot.x + (at - (length - 1) / 2) * PITCH,
-      z: foot.z + 1.65,
+      z,
       ...(at < votes
-        ? { id: `${id}/vote-${at}`, body: 'tick', role: 'ok', size: 1.75 }
-        : at < volatile.votes.size
-          ? { id: `${id}/refusal-${at}`, body: 'cross', role: 'fail', size: 1.75 }
-          : { id: `${id}/no-vote-${at}`, body: 'missing', role: 'text', size: 1.35, shadow: false }),
+        ? { id: `${id}/vote-${at}`, body: 'tick', role: 'ok', size: 1.4 }
+        : at < replies.length
+          ? { id: `${id}/refusal-${at}`, body: 'cross', role: 'fail', size: 1.4 }
+          : { id: `${id}/no-vote-${at}`, body: 'missing', role: 'muted', size: 1.15, shadow: false }),
     });
 }
 
-/** A cross between a candidate and the first server that has refused it. */
+/** A cross on the link between a candidate and the first server that has refused it. */
 function drawRefusal(
   moment: RaftMoment,
   { up, node }: Member,
-  { places }: ClusterLayout,
+  { places, wayOf }: ClusterLayout,
   picture: PictureBuilder,
 ): void {
   const [voter] = [...node.volatile.votes].find(([, granted]) => !granted) ?? [];
-  const from = places.get(voter ?? '');
-  const to = places.get(node.id)!;
-  if (!up || node.volatile.role !== 'candidate' || !voter || !from) return;
-  const at = { x: (from.x + to.x) / 2, z: (from.z + to.z) / 2 - 0.3 };
+  if (!up || node.volatile.role !== 'candidate' || !voter || !places.has(voter)) return;
+  const { from, to } = wayOf(node.id, voter);
+  const at = { x: (from.x + to.x) / 2, z: (from.z + to.z) / 2 + 0.55 };
   const id = `${node.id}/refusal`;
-  picture.prop({ id, ...at, body: 'cross', role: 'fail', size: 1.75, shadow: false });
+  picture.prop({ id, ...at, body: 'cross', role: 'fail', size: 1.4, shadow: false });
   picture.label({
     id,
     at: { ...at, y: 0 },
@@ -77,7 +81,7 @@ export function drawVoters(moment: RaftMoment, { places, form, listAt }: Cluster
   const { voters } = quorumNow(state);
   const isAside = includes(moment, 'logs') || includes(moment, 'votes');
   if (isAside && [...state.members].every(([id, { up }]) => up && voters.includes(id))) return;
-  for (const id of form === 'pillars' && !isAside ? voters : [])
+  for (const id of form === 'trio' && !isAside ? voters : [])
     if (state.members.get(id)?.up === false)
       picture.label({
         id: `${id}/voter`,

@@ -1,4 +1,4 @@
-import { upToThree } from '../drawing/pillar-layout.ts';
+import { upToThree } from '../drawing/trio-layout.ts';
 import type { RaftPicture } from '../raft-cluster.types.ts';
 import { writes } from './writes.ts';
 

@@ -1,28 +1,21 @@
 import { termAt } from '../../../models/raft-cluster/log.ts';
-import { drawGround } from '../../../scene/kits/server-ring.ts';
+import { drawStage } from '../../../scene/kits/server-ring.ts';
 import { drawCommands } from '../drawing/commands.ts';
-import { placeOf } from '../drawing/layout.ts';
 import type { ClusterLayout } from '../drawing/layout.ts';
 import { drawSpokes } from '../drawing/links.ts';
-import { fitsPillars, pillarLayout, roomForSpokes } from '../drawing/pillar-layout.ts';
+import { isTrio, trioLayout } from '../drawing/trio-layout.ts';
 import { ringLayout } from '../drawing/ring-layout.ts';
 import { drawServers, termInWords } from '../drawing/servers.ts';
 import type { RaftMoment, RaftPicture } from '../raft-cluster.types.ts';
-import { railOf } from './writes.ts';
+import { commandRail } from './writes.ts';
 
-/** A rail has room for two short commands that are large enough for a phone, so names move below the rails. */
-function wordyRing(moment: RaftMoment): ClusterLayout {
-  const ring = ringLayout(moment, { slots: 5 });
-  const [first] = ring.places.keys();
-  const nameOf: ClusterLayout['nameOf'] = (id, isPassed) => {
-    const at = placeOf(ring, id);
-    const log = ring.logs.get(id)!;
-    // The links of the server at the back pass below its log.
-    if (ring.cracks.length > 0 || id === first) return ring.nameOf(id, isPassed);
-    return { nameOffset: { x: log.x - at.x, z: log.z - at.z + 0.5 } };
-  };
-  return { ...ring, records: 'commands', size: 1.25, slots: 4, nameOf };
-}
+/** A rail has room for two short commands that are large enough for a phone. */
+const wordyRing = (moment: RaftMoment): ClusterLayout => ({
+  ...ringLayout(moment, { slots: 5 }),
+  records: 'commands',
+  size: 1.25,
+  slots: 4,
+});
 
 /** Whether a server leads, and has committed an entry of its own term. */
 const hasSettledLeader = ({ state }: RaftMoment): boolean =>
@@ -40,10 +33,8 @@ export const orders: RaftPicture = {
   draw(whole, picture) {
     // Countdowns explain an election. At other times, they would distract from the logs.
     const moment = hasSettledLeader(whole) ? { ...whole, omitted: new Set(whole.omitted).add('timers') } : whole;
-    const layout = fitsPillars(moment)
-      ? pillarLayout(moment, { records: 'commands', ...railOf(moment), spacing: roomForSpokes })
-      : wordyRing(moment);
-    drawGround(picture, layout);
+    const layout = isTrio(moment) ? trioLayout(moment, { records: 'commands', ...commandRail }) : wordyRing(moment);
+    drawStage(picture, layout);
     drawSpokes(moment, layout, picture);
     drawCommands(moment, layout, picture);
     drawServers(moment, layout, picture, ({ up, node }) =>

@@ -1,5 +1,5 @@
 import { entryAt } from '../../../models/raft-cluster/log.ts';
-import { fitsPillars } from '../drawing/pillar-layout.ts';
+import { isTrio } from '../drawing/trio-layout.ts';
 import type { RaftMoment, RaftPicture } from '../raft-cluster.types.ts';
 import { drawNumbered } from './logs.ts';
 import { writes } from './writes.ts';
@@ -15,5 +15,5 @@ export const terms: RaftPicture = {
   ...writes,
   omits: ['heartbeats', 'client', 'cause', 'votes', 'voters'],
   draw: (moment, picture) =>
-    fitsPillars(moment) && !isArranged(moment) ? writes.draw(moment, picture) : drawNumbered(moment, picture, 'terms'),
+    isTrio(moment) && !isArranged(moment) ? writes.draw(moment, picture) : drawNumbered(moment, picture, 'terms'),
 };

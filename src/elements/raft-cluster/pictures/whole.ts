@@ -1,7 +1,7 @@
-import { drawGround } from '../../../scene/kits/server-ring.ts';
+import { drawStage } from '../../../scene/kits/server-ring.ts';
 import { drawLinks } from '../drawing/links.ts';
 import { drawLogs } from '../drawing/logs.ts';
-import { fitsPillars, pillarLayout, roomForLinks } from '../drawing/pillar-layout.ts';
+import { isTrio, trioLayout } from '../drawing/trio-layout.ts';
 import { ringLayout } from '../drawing/ring-layout.ts';
 import { drawServers, termBadges, termInWords } from '../drawing/servers.ts';
 import type { RaftPicture } from '../raft-cluster.types.ts';
@@ -10,10 +10,10 @@ import type { RaftPicture } from '../raft-cluster.types.ts';
 export const whole: RaftPicture = {
   omits: ['client', 'cause', 'voters'],
   draw(moment, picture) {
-    const layout = fitsPillars(moment)
-      ? pillarLayout(moment, { records: 'indexes', size: 1.28, count: moment.tall ? 4 : 6, spacing: roomForLinks })
+    const layout = isTrio(moment)
+      ? trioLayout(moment, { records: 'indexes', size: 1.28, count: moment.tall ? 4 : 6 })
       : ringLayout(moment);
-    drawGround(picture, layout);
+    drawStage(picture, layout);
     drawLinks(moment, layout, picture);
     drawLogs(moment, layout, picture);
     // A large ring has room only for the short form of a term.

@@ -198,6 +198,7 @@ describe('The replication picture', () => {
     );
     const [near, middle, far] = runs.map((run) => pictureOf(run, lag)) as [Picture, Picture, Picture];
     assert.ok(xOf(near, 'r1') + 2 < xOf(middle, 'r1') && xOf(middle, 'r1') + 2 < xOf(far, 'r1'));
+    for (const id of ['p1', 'c1']) assert.equal(xOf(near, id), xOf(far, id));
     assert.deepEqual(near.plate, far.plate);
     runs[1]!.act({ action: 'crash', target: 'p1' }, 'user');
     runs[1]!.act({ action: 'promote' }, 'user');
@@ -232,14 +233,7 @@ describe('The replication picture', () => {
           const what = `${id} of ${replicas}`;
           assert.ok(Math.abs(at.z) + scale < plate.depth / 2 && at.x + 0.6 * scale < rail.x, what);
           if (row === 0) return;
-          const [before, behind] = rows[row - 1]!;
-          assert.ok(at.z - behind.z >= 3 * scale, what);
-          // Each link runs from the primary to its replica, and leaves to the left of the one before it.
-          const { from, to } = layout.wayOf('p1', id);
-          const hub = places.get('p1')!;
-          assert.ok(Math.hypot(from.x - hub.x, from.z - hub.z) < scale, what);
-          assert.ok(Math.hypot(to.x - at.x, to.z - at.z) < scale, what);
-          assert.ok(from.x < (row > 1 ? layout.wayOf('p1', before).from.x : at.x), what);
+          assert.ok(at.z - rows[row - 1]![1].z >= 3 * scale, what);
         });
       }
   });

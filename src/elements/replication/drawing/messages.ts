@@ -5,6 +5,7 @@ import type { Floor, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../../story/picture/packets.ts';
 import { crossing } from '../../../scene/cracks.ts';
+import { wayOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from '../message-sentence.ts';
 import { includes, shows, showsNode } from '../../../story/picture/layers.ts';
@@ -63,7 +64,7 @@ function looksOf(message: Message, from: Role): PacketLook {
 
 /** Records ride on the link and acknowledgements along its side, because on one line they would merge into a chain. */
 function onLink(layout: Layout, message: Message): Pick<Packet, 'from' | 'to'> {
-  const { from, to } = layout.wayOf(message.from, message.to);
+  const { from, to } = wayOf(layout, message.from, message.to);
   const aside = layout.packets.isOutward({ from, to }) ? 0 : 0.2 * layout.scale;
   const moved = ({ x, z }: Floor): Floor => ({ x: x - aside, z: z + aside });
   return { from: moved(from), to: moved(to) };

@@ -64,8 +64,8 @@ export function drawRowNotes(moment: ReplicationMoment, layout: Rows, picture: P
     drawNote(moment, layout, server, mergedNote(moment, server, problemOf(moment, server)), lossInRow(moment), picture);
 }
 
-/** One note under each pillar, where a cross says enough about a crash. */
-export function drawPillarNotes(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
+/** One note under each server's name, where a cross says enough about a crash. */
+export function drawStackNotes(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   for (const server of serversOf(moment, layout)) {
     // A fan has no room to repeat what its broken links show.
     const isShown = layout.isFan && /cut|unreached/.test(statusOf(moment.state, server));
@@ -73,7 +73,7 @@ export function drawPillarNotes(moment: ReplicationMoment, layout: Layout, pictu
     // On a phone, the note of one replica can be closer to the next.
     const needsName = moment.tall && layout.places.size > 2 && statusOf(moment.state, server) === 'cut';
     const note = mergedNote(moment, server, problem && needsName ? `${moment.name(server.id)}: ${problem}` : problem);
-    // Between the pillars of three servers, a phone has no room for a callout.
+    // Between three servers, a phone has no room for a callout.
     const isTight = moment.tall && layout.places.size > 2 && !layout.isFan;
     // A line to the log would cross the server.
     const loss = { ...callout, node: server.id, at: { ...layout.places.get(server.id)!, y: 0 }, small: false };

@@ -1,10 +1,10 @@
 /** Draws the client's reads, which only a running system has. */
 import { clientId } from '../../../models/replication/state.ts';
-import { along } from '../../../scene/kits/road.ts';
-import type { Floor, LabelMark, PictureBuilder } from '../../../scene/picture.ts';
+import type { Floor, LabelMark, LinePaint, PictureBuilder } from '../../../scene/picture.ts';
 import type { ReplicationMoment } from '../replication.types.ts';
 import type { readAnswer } from '../values.ts';
-import { askedRead, linkEnd } from './client.ts';
+import { askedRead } from './client.ts';
+import { wayOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 
 /** How long a stale read is shown, in ms of playback. */
@@ -17,36 +17,22 @@ function staleRead({ state, nowUs, usPerViewingMs }: ReplicationMoment) {
 }
 
 function drawArrow(
-  moment: ReplicationMoment,
   layout: Layout,
   node: string,
-  tone: string,
+  look: Pick<LinePaint, 'tone' | 'dash'>,
   picture: PictureBuilder,
 ): void {
-  const from = layout.client.at;
-  const to = layout.places.get(node)!;
-  const shoulder = {
-    x: to.x - 0.62 * layout.scale * Math.sign(to.x - from.x),
-    z: to.z - layout.read.behind * layout.scale,
-  };
-  const end = node === moment.state.primary ? linkEnd(moment, layout) : shoulder;
-  picture.paint({
-    form: 'line',
-    id: 'read',
-    tone,
-    width: 0.08,
-    arrow: true,
-    points: [along([from, end], layout.read.start), end],
-  });
+  const { from, to } = wayOf(layout, clientId, node);
+  picture.paint({ form: 'line', id: 'read', ...look, arrow: true, points: [from, to] });
 }
 
 /** A line to the server, with what it answered. That of a read-back is dotted. */
 export function drawRead(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   const { text, tall } = moment;
-  const from = layout.client.at;
+  const from = layout.client;
   const asked = askedRead(moment);
   if (asked) {
-    drawArrow(moment, layout, asked.node, asked.outcome, picture);
+    drawArrow(layout, asked.node, { tone: asked.outcome }, picture);
     const label = readLabel(clientId, from, asked);
     // Over a client at the front, a callout would cover the links.
     picture.label(
@@ -59,19 +45,7 @@ export function drawRead(moment: ReplicationMoment, layout: Layout, picture: Pic
   const read = staleRead(moment);
   if (!read) return;
   const to = layout.places.get(read.node)!;
-  picture.paint({
-    form: 'line',
-    id: 'read',
-    tone: 'warn',
-    width: 0.05,
-    dash: 'dots',
-    arrow: true,
-    over: true,
-    points: [
-      { x: from.x + 0.6, z: from.z + 0.3 },
-      { x: to.x - 0.75 * layout.scale, z: to.z + 0.3 },
-    ],
-  });
+  drawArrow(layout, read.node, { tone: 'warn', dash: 'dots' }, picture);
   picture.label({
     id: 'read',
     at: tall ? { x: from.x + 1.4, y: 0, z: from.z + 0.4 } : { x: (from.x + to.x) / 2, y: 0, z: (from.z + to.z) / 2 },
@@ -88,9 +62,9 @@ export function drawRead(moment: ReplicationMoment, layout: Layout, picture: Pic
 export function drawReadArrow(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   const asked = askedRead(moment);
   const stale = staleRead(moment);
-  if (asked) drawArrow(moment, layout, asked.node, asked.outcome, picture);
+  if (asked) drawArrow(layout, asked.node, { tone: asked.outcome }, picture);
   else if (stale && moment.state.ledger.confirmed <= stale.expected)
-    drawArrow(moment, layout, stale.node, 'fail', picture);
+    drawArrow(layout, stale.node, { tone: 'fail' }, picture);
 }
 
 export const readLabel = (node: string, at: Floor, { text, outcome }: ReturnType<typeof readAnswer>): LabelMark => ({

@@ -11,7 +11,7 @@ export const logs = {
   draw(moment, picture) {
     const layout = rowsOf(moment.state, moment.tall);
     drawLinks(moment, layout, picture);
-    drawSystem(moment, layout, picture);
+    drawSystem(moment, layout, picture, '');
     drawRowNotes(moment, layout, picture);
     if (!moment.tall) drawTally(moment, layout, picture);
     return { ...layout, labelsReads: true };

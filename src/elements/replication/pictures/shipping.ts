@@ -12,7 +12,7 @@ export const shipping: ReplicationPicture = {
     const rows = rowsOf(moment.state, moment.tall, 0);
     const layout = { ...rows, plate: { ...rows.plate, headroom: 3.6 } };
     drawLinks(moment, layout, picture);
-    drawSystem(moment, layout, picture);
+    drawSystem(moment, layout, picture, '');
     drawRowNotes(moment, layout, picture);
     return layout;
   },

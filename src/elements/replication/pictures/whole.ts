@@ -8,10 +8,10 @@ import type { ReplicationPicture } from '../replication.types.ts';
 
 export const whole: ReplicationPicture = {
   draw(moment, picture) {
-    const { state, tall, text } = moment;
+    const { state, tall } = moment;
     const layout = rowsOf(state, tall);
     drawLinks(moment, layout, picture);
-    drawSystem(moment, layout, picture, tall ? '' : text('role.replica'));
+    drawSystem(moment, layout, picture, '');
     drawStatuses(moment, layout, picture);
     if (!tall) drawTally(moment, layout, picture);
     return { ...layout, labelsReads: true };

@@ -1,0 +1,116 @@
+/**
+ * Up to three servers, each with its log in front. A replica stands as far to the right as its latency is long, and every
+ * server keeps its place after a failover. Pure geometry.
+ */
+import { destroyed } from '../../../models/replication/lag.ts';
+import { endOf } from '../../../models/replication/log.ts';
+import { latencyUs } from '../../../models/replication/state.ts';
+import type { ReplicationState } from '../../../models/replication/state.ts';
+import { crackAt } from '../../../scene/kits/banks.ts';
+import { pitchOf, widthFor } from '../../../scene/kits/log-rail.ts';
+import type { Floor } from '../../../scene/picture.ts';
+import { sideIn } from './layout.ts';
+import type { Layout } from './layout.ts';
+import { firstShown } from '../lanes.ts';
+import { fontFor } from './tiles.ts';
+
+/** How far a log is in front of its server. */
+export const AHEAD = 2.1;
+/** How much further the farthest replica stands than the nearest. */
+const RANGE = { wide: 4.2, tall: 2.6 } as const;
+/** The latency at the near end of that range. The scale is logarithmic, so that a region and an ocean both fit. */
+const NEAR_US = 25_000;
+/** The latency at the far end of that range. */
+const FAR_US = 900_000;
+/** The distance between the rows of values. */
+const STEP = 1.6;
+/** The feet of the client, the primary and the replicas at their farthest, by the number of replicas. */
+// prettier-ignore
+const FEET = {
+  wide: [
+    [[-2.8, 0], [2.8, 0]],
+    [[0, 0], [-4.8, 6.8], [4.8, 6.8]],
+    [[-6.4, 0], [-2.4, 8], [6.4, 0], [6.4, 8]],
+  ],
+  tall: [
+    [[-2.6, 0], [2.6, 0]],
+    [[0, 0], [-3.6, 7.4], [3.6, 7.4]],
+    [[-4.4, 0], [-1.9, 10], [4.4, 0], [4.4, 10]],
+  ],
+} as const;
+
+const farness = (us: number): number => Math.min(1, Math.log(Math.max(1, us / NEAR_US)) / Math.log(FAR_US / NEAR_US));
+
+/** Whether there are up to three servers, and no partition separates the replicas from each other. */
+export function fitsTrio(state: ReplicationState): boolean {
+  const replicas = [...state.servers.keys()].slice(1);
+  return replicas.length < 3 && new Set(replicas.map((id) => sideIn(state, id))).size <= 1;
+}
+
+/** Values replace the log, unless it has writes without a key. */
+const hasLog = ({ keys, servers }: ReplicationState): boolean =>
+  !keys || [...servers.values()].some(({ log }) => log.records.some(({ entry }) => !entry));
+
+/** How much deeper the rows of values make a server. */
+export const valueDepth = (state: ReplicationState): number =>
+  STEP * ((state.keys?.length ?? 0) - (hasLog(state) ? 0 : 1));
+
+/** The part of a layout that follows from where the servers stand. */
+export function stacksAt(state: ReplicationState, tall: boolean, places: Layout['places'], scale: number) {
+  const more = valueDepth(state);
+  const width = widthFor(String(endOf(state.servers.get(state.primary)!.log)).length);
+  const pitch = pitchOf({ width, size: 1.18 });
+  const slots = Math.max(3, Math.floor(3.05 / pitch));
+  // A rail is only as long as the longest log, so that its records are centred under their server.
+  const longest = Math.max(1, ...[...state.servers.values()].map(({ log }) => endOf(log) + destroyed(state)));
+  const length = (state.keys ? slots : Math.min(slots, longest)) * pitch;
+
+  return {
+    cracks: [],
+    places,
+    scale,
+    logOf: (id) => ({ x: places.get(id)!.x - length / 2, z: places.get(id)!.z + AHEAD, node: id }),
+    rail: { length, size: 1.18, width },
+    slots,
+    font: fontFor(tall, places.size > 2 || more > STEP),
+    first: firstShown(state, slots),
+    ...(state.keys && { values: { step: STEP, hasLog: hasLog(state) } }),
+    key: { x: (0.4 - slots / 2) * pitch, z: places.get('p1')!.z - 1.9 - 0.5 * scale, length: slots * pitch },
+    // The server's own cross is right above the record.
+    lostLook: 'solid' as const,
+    note: { along: 0.5, ahead: 2.2 + more },
+    packets: {
+      isOutward: ({ from, to }) => to.x > from.x,
+      scale: 1,
+      recordScale: 1.15,
+      // A tick goes against its link, so it needs a trail.
+      ack: { body: 'tick', scale: 1.5, plain: false, labelSide: tall ? 'right' : 'above' },
+    },
+  } satisfies Partial<Layout>;
+}
+
+/** The plate is never cropped, because the camera would follow a replica that moves. */
+export const fixedPlate = { shape: 'rectangle', radius: 0.9, spreads: true, crop: { x: 0, z: 0 } } as const;
+
+/** @param isToScale - A distance shows the latency itself. Otherwise it only tells a near replica from a far one. */
+export function trioOf(state: ReplicationState, tall: boolean, { headroom = 2.6, isToScale = false } = {}): Layout {
+  const ids = [...state.servers.keys()];
+  const [first = '', ...replicas] = ids;
+  const form = tall ? 'tall' : 'wide';
+  const more = valueDepth(state);
+  const far = replicas.map((id) => farness(latencyUs(state, first, id)));
+  const nearer = [0, 0, ...far.map((own) => RANGE[form] * ((isToScale ? 1 : Math.max(...far)) - own))];
+  const given = FEET[form][replicas.length]!.map(([x, z]) => ({ x, z: z && z + (replicas.length > 1 ? more : 0) }));
+  const depth = given.at(-1)!.z + more + 5.1;
+  const [client, ...feet] = given.map(({ x, z }, at): Floor => ({ x: x - nearer[at]!, z: z + 1.1 - depth / 2 }));
+  const [home, ...others] = feet as [Floor, ...Floor[]];
+  const isCut = replicas.length > 0 && sideIn(state, first) !== sideIn(state, replicas[0]!);
+  const border = (home.x + Math.min(...others.map(({ x }) => x))) / 2;
+  return {
+    ...stacksAt(state, tall, new Map(ids.map((id, at) => [id, feet[at]!])), replicas.length > 1 ? 1.3 : 1.5),
+    plate: { ...fixedPlate, width: 2 * given.at(-1)!.x + (tall ? 3.6 : 4.4), depth, headroom },
+    // The crack starts in front of the client, which reaches both sides.
+    cracks: isCut ? [crackAt(border, replicas.length > 1 ? client!.z + 0.5 : home.z - 1.4, depth / 2 - 0.3)] : [],
+    client: client!,
+  };
+}
