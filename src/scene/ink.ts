@@ -12,6 +12,10 @@ function readableOn(colours: Colours, fill: string, usual: string, other: string
   return own < READABLE && contrast(colour(colours, other), fill) > own ? other : usual;
 }
 
+/** The colour token behind a text. A plain label's background only hides the line under it, so it looks like the floor. */
+export const groundOf = ({ kind, ground }: Pick<LaidText, 'kind' | 'ground'>): LaidText['ground'] =>
+  ground === 'pill' && (kind === 'name' || kind === 'plain') ? 'inlay' : ground;
+
 /** The colour token in which a text is painted. Both inks are the same if a page sets `--ds-ink`. */
 export function toneIn(colours: Colours, { tone, ground, on }: Pick<LaidText, 'tone' | 'ground' | 'on'>): string {
   if (tone === 'pill' && ground) return readableOn(colours, colour(colours, ground), 'pill', 'text');

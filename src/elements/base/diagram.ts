@@ -67,7 +67,7 @@ export type { BranchDetail };
  * @csspart trail - The ordered list of the trail's steps.
  * @csspart handler - In your own protocol, the inspector for a handler, and the table of cells.
  * @csspart status - The latest status message.
- * @csspart hint - The hint that nodes can be selected, in a reading step or after an introduction.
+ * @csspart hint - The hint that nodes can be selected, in a reading step or after an introduction. Except on a touch screen, it shows only while the picture has the pointer or the focus.
  * @csspart outcome - The answer to the reader's request, which stays until their next action.
  * @csspart table - The data table.
  * @csspart error - Error messages.
@@ -77,7 +77,7 @@ export type { BranchDetail };
  * @cssprop [--ds-type=1] - Text scale factor, applied on top of the reader's browser font size.
  * @cssprop [--ds-radius=18px] - Radius of the panel's corners.
  * @cssprop [--ds-surface=#111726] - Background colour of the panel.
- * @cssprop [--ds-plate=#2C3669] - Colour of the ground. Its edges, roads and shadows follow it, unless you [set those too](../appearance.md#colours-and-background).
+ * @cssprop [--ds-plate=#2C3669] - Colour of the floor and of the panels on it. The lattice, edges and shadows follow it, unless you [set those too](../appearance.md#colours-and-background).
  * @cssprop [--ds-text=#EDF1F8] - Text colour.
  * @cssprop [--ds-muted=#ACB7CE] - Secondary text colour.
  * @cssprop [--ds-accent=#86B0FF] - Selection colour.

@@ -93,14 +93,14 @@ describe('flat picture', () => {
     assert.equal(texts.length, 2);
   });
 
-  it('gives the background of a label on a line no border', () => {
+  it('gives the background of a label on a line the colour of the floor, and no border', () => {
     const builder = new PictureBuilder();
     const points = [-4, 4].map((x) => ({ x, z: 0 }));
     builder.paint({ form: 'line', id: 'line', points, tone: 'text', width: 3 });
     const label = { at: { x: 0, y: 0, z: 0 }, role: 'text', priority: 'fact', side: 'below' } as const;
     builder.label({ ...label, id: 'over', text: 'on a line', ground: 'plain' });
     const svg = svgText(shot(builder.picture()), allMarks);
-    assert.ok(svg.includes(`fill="${defaults('dark')['pill']}"`));
+    assert.ok(svg.includes(`fill="${defaults('dark')['inlay']}"`));
     assert.ok(!svg.includes(`stroke="${defaults('dark')['pill-edge']}"`));
   });
 
@@ -244,4 +244,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '2d3e08e9', ring: 'd1a00361' };
+const GOLDEN = { cluster: '2d3e08e9', ring: 'b8443231' };

@@ -8,7 +8,7 @@ export const nodeMarks: FlatMarks = {
   kinds: ['nodes'],
   floor: [
     {
-      // Above roads and other marks on the floor.
+      // Above links and other marks on the floor.
       layer: floorLayer.solids,
       draw(pen, { nodes }) {
         for (const node of nodes) {

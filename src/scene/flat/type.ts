@@ -1,5 +1,5 @@
 /** Converts laid-out labels to SVG paths and text: the callout's box and line, the badge, and the position of each line. */
-import { toneIn } from '../ink.ts';
+import { groundOf, toneIn } from '../ink.ts';
 import type { LaidText } from '../layout/labels.ts';
 import { badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
 import { hasRim, LINE_HEIGHT } from '../layout/text.ts';
@@ -56,10 +56,9 @@ export function textPrimitives(
   const paths: Primitive[] = [];
   const words: Word[] = [];
   const of = (token: string): string => colour(colours, token);
-  const { key, leader, ground, badge, size, badgeSize = size, weight } = item;
+  const { key, leader, badge, size, badgeSize = size, weight } = item;
+  const ground = groundOf(item);
   const isPlaque = item.kind === 'callout' || item.isPadded;
-  // A label's background only hides the line under it. With a border, it would look like a card.
-  const isLabel = item.kind === 'name' || item.kind === 'plain';
   if (leader) {
     const x = rounded(leader.to.x);
     const y = rounded(leader.to.y);
@@ -73,7 +72,7 @@ export function textPrimitives(
       key: `${key}/ground`,
       d: plaque(item.left - pad, item.top, item.right + pad, item.bottom, radius),
       fill: of(ground),
-      ...(ground === 'pill' && !isLabel && { stroke: of('pill-edge'), width: 1 }),
+      ...(ground === 'pill' && { stroke: of('pill-edge'), width: 1 }),
     });
   }
   const lines = linesOf(item);

@@ -41,6 +41,26 @@ describe('a plain drag', () => {
     });
 });
 
+describe('the hint', () => {
+  afterEach(clear);
+
+  it('shows only while the picture has the pointer or the focus', async () => {
+    await sendMouse({ type: 'move', position: [0, 0] });
+    const figure = figureIn(put('<ds-raft-cluster paused view="3d" camera="still"></ds-raft-cluster>', 720));
+    await until(() => isIn3d(figure) && find(figure, '.corner-hint') !== null, '3D and its hint', 900);
+    const isShown = (): boolean => getComputedStyle(find(figure, '.corner-hint > span')!).visibility === 'visible';
+    assert.ok(!isShown());
+
+    find(figure, '.node')!.focus();
+    assert.ok(isShown(), 'with the focus');
+    find(figure, '.node')!.blur();
+
+    const { left, top, height } = find(figure, '.stage')!.getBoundingClientRect();
+    await sendMouse({ type: 'move', position: [Math.round(left + 12), Math.round(top + height / 2)] });
+    await until(isShown, 'the hint under the pointer');
+  });
+});
+
 describe('Show in 3D', () => {
   afterEach(() => {
     clear();

@@ -5,14 +5,14 @@ import { componentsOf, computedColour } from '../page/page-scheme.ts';
 
 export const BLACK = '#000';
 
-/** Where an author sets `--ds-plate`, the rest of the ground follows: this percentage of it, mixed with another token or black. */
+/** Where an author sets `--ds-plate`, the rest of the floor follows: this percentage of it, mixed with another token or black. */
 export const FROM_PLATE: { readonly [token: string]: readonly [percent: number, other: string] } = {
   'plate-edge': [80, 'text'],
   'plate-side': [75, 'shadow'],
   shadow: [18, BLACK],
   grid: [90, 'text'],
   lane: [50, 'surface'],
-  inlay: [25, 'pill'],
+  inlay: [50, 'surface'],
 };
 
 /** A hue's body, text and line colours fall back to the author's `--ds-hue`. */

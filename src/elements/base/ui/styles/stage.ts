@@ -200,7 +200,7 @@ export const stageStyles = css`
   .light .type b {
     background: color-mix(in srgb, var(--cb) 20%, var(--_pill));
   }
-  /* The glow follows the letters, because a patch would show as a box on the sky and on a slab's edge. */
+  /* The glow follows the letters, because a patch would show as a box on a panel's edge. */
   .type .rimmed {
     --ground: color-mix(in srgb, var(--_inlay) 70%, transparent);
     text-shadow:
@@ -225,7 +225,7 @@ export const stageStyles = css`
   /* A label's background only hides the line under it. With a border, it would look like a card. */
   .type .boxed:is(.name, .plain) {
     border-radius: 6px;
-    box-shadow: 0 0 4px 1px var(--_pill);
+    box-shadow: 0 0 4px 1px var(--_inlay);
   }
   .type .digit {
     font-variant-numeric: tabular-nums;
