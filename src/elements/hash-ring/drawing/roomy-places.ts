@@ -58,9 +58,11 @@ function placesOutside(moment: RingMoment, half: number): Places {
 
   // A phone has more height than width to spare, so the ring shrinks between longer columns.
   const depth = tall ? 17 : 10;
-  const pitch = depth / Math.max(3, half);
-  const columns = inLines(state, half, (along, side) => ({ x: side * 4.7, z: along * pitch + 0.3 }));
+  const pitch = depth / Math.max(2.5, half);
   const width = 10.8 / (1 - Math.min(0.5, textPx / (tall ? 185 : 290)));
+  // A short column has its names under the racks, and a long one has them on the outer side.
+  const x = half > 3 ? 4.7 : 1.9 + width / 4;
+  const columns = inLines(state, half, (along, side) => ({ x: side * x, z: along * pitch + 0.3 }));
   return {
     ...columns,
     ...outside,

@@ -30,7 +30,7 @@ export function drawPin(id: string, turn: number, role: Role, picture: PictureBu
     id: `token/${id}`,
     body: pin,
     ...place,
-    size: 1.1,
+    size: 0.9,
     role,
     shadow: false,
     ...(node && { tap: { node } }),
@@ -52,7 +52,7 @@ export function namePin(moment: RingMoment, pins: readonly ArcMark[], picture: P
   const { node, x, z, role } = farthest;
   picture.label({
     id: `${node}/token`,
-    at: { x, y: 1.1, z },
+    at: { x, y: 0.95, z },
     text: moment.text('hash-ring.token-of', { name: moment.name(node) }),
     role,
     ...causeLook,

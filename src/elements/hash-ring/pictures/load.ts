@@ -30,9 +30,12 @@ function drawEarlierPile(moment: RingMoment, node: string, { x, y: top, z }: Poi
 
 export const load: RingPicture = {
   draw(moment, picture) {
-    const layout = { ...binsLayout(moment, 0), depth: 1.6, headroom: 7.2 };
+    const bins = binsLayout(moment, 0);
+    // No keys lie in front of the servers, so they stand in the middle.
+    const places = new Map([...bins.places].map(([number, { x }]) => [number, { x, z: 0 }]));
+    const layout = { ...bins, places, depth: 1.4, headroom: 6.1 };
     drawBins(moment, layout, picture);
-    drawLookups(moment, { ...layout, front: 1 }, picture);
+    drawLookups(moment, { ...layout, front: 1.6 }, picture);
     const lookups = recentLookups(moment).map((each) => ({ ...each, text: shortened(keyName(moment.name, each.key)) }));
     const body = cardFor(lookups.map(({ text }) => text));
     const size = Math.min(1, (0.95 * layout.pitch) / bodyOf(body).width);

@@ -9,6 +9,7 @@ import { includes, includesNode } from '../../../story/picture/layers.ts';
 import type { PictureSpec } from '../../../story/concept.ts';
 import type { ObservingMoment, Id } from '../observability.types.ts';
 import { rowsOf, treeLayout } from './tree-layout.ts';
+import type { Room } from './tree-layout.ts';
 
 export const lanesInOrder = ['logs', 'metrics', 'traces'] as const;
 export type Lane = (typeof lanesInOrder)[number];
@@ -141,6 +142,17 @@ const hasLongLanes = (moment: ObservingMoment, views: readonly LaneView[]): bool
 /** A simulated trace has a span for each service, but a recorded one can have any number. */
 const spansOf = ({ state }: ObservingMoment): number => Math.max(state.services.size, state.recording.length);
 
+/** On a phone, the collector takes this width at the end of the services' row. */
+const besideRow = (moment: ObservingMoment): number => (moment.tall && hasCollector(moment) ? 1.3 : 0);
+
+const placeServices = (moment: ObservingMoment, room: Omit<Room, 'hasClient' | 'hasWires'>) =>
+  treeLayout(moment, {
+    ...room,
+    width: room.width - besideRow(moment),
+    hasClient: hasClient(moment),
+    hasWires: hasCollector(moment),
+  });
+
 /** The sizes that follow from the number of services and lanes. */
 function measure(moment: ObservingMoment, views: readonly LaneView[], collects: boolean, hasInset: boolean) {
   const { state, tall } = moment;
@@ -151,11 +163,11 @@ function measure(moment: ObservingMoment, views: readonly LaneView[], collects: 
   const line = (tall ? 0.44 : 0.36) * crowding;
   const isLong = hasLongLanes(moment, views);
   const withCollector = isLong ? 14 : includes(moment, 'columns') ? 12.8 : 11;
-  const width = (collects && !tall ? withCollector : lanes === 3 ? 9.1 : 8.2) * crowding;
+  const width = (collects && !tall ? withCollector : lanes < 3 ? 8.2 : tall ? 9.1 : 10.6) * crowding;
   const hasDurations = lanes === 0 && !collects && includes(moment, 'durations');
   const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.8 : 1;
   const height = 1.1 + size * (1.4 + Math.min(1.3 * lastRow, 1.6 + 0.3 * lastRow));
-  const tree = treeLayout(moment, { width, height, line, size, hasClient: hasClient(moment), hasWires: collects });
+  const tree = placeServices(moment, { width, height, line, size });
   const hasWaterfall = includes(moment, 'waterfall');
   const spans = hasWaterfall ? Math.min(spansOf(moment), !tall ? 5 : lastRow > 2 ? 3 : 4) : 0;
   const inset = hasInset && hasWaterfall && !collects && !tall ? 1.9 - 0.25 * lanes : 0;
@@ -183,8 +195,7 @@ function measureFitted(moment: ObservingMoment, { views, isFitted }: Plan) {
     isLong: hasLongLanes(moment, views),
   };
   const left = height - stackLanes(views, measures, wireRoom(moment)).bottom;
-  const room = { width, height: left, line: measures.line, size: 0.95, hasClient: false, hasWires: beside > 0 };
-  const tree = treeLayout(moment, room);
+  const tree = placeServices(moment, { width, height: left, line: measures.line, size: 0.95 });
   return { ...measures, width, tree, hasDurations: false };
 }
 
@@ -213,7 +224,7 @@ type Ending = (at: {
   readonly top: number;
   readonly bottom: number;
   readonly zOf: (height: number) => number;
-}) => Pick<Layout, 'collector' | 'histogram'> & { readonly length: number; readonly boardWidth?: number };
+}) => Pick<Layout, 'collector' | 'histogram'> & { readonly length: number };
 
 const collectorBeside: Ending = ({ width, hasInset, feet, top, bottom, zOf }) => {
   const x = width / 2 - 1.3;
@@ -229,10 +240,10 @@ const collectorBeside: Ending = ({ width, hasInset, feet, top, bottom, zOf }) =>
   };
 };
 
-const collectorInFront: Ending = ({ width, top, bottom, zOf }) => {
-  const inlet = { x: width / 2 - 0.45, z: zOf(top - 0.05) };
-  const collector = { x: width / 2 - 0.8, z: zOf(bottom - 0.6), scale: 0.64, inlet };
-  return { length: width - 0.8, boardWidth: width - 1.9, collector, histogram: null };
+const collectorBehind: Ending = ({ width, top, zOf }) => {
+  const x = width / 2 - 0.6;
+  const collector = { x, z: zOf(top - 0.75), scale: 0.6, inlet: { x, z: zOf(top - 0.05) } };
+  return { length: width - 0.95, collector, histogram: null };
 };
 
 const noCollector: Ending = ({ width, inset, feet, zOf }) => {
@@ -269,9 +280,9 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
   const fitted = measureFitted(moment, plan);
   const { width: least, tree, hasDurations, ...measures } = fitted ?? measure(moment, views, collects, hasInset);
   const { line, inset } = measures;
-  const top = (hasServices(moment) ? tree.height : 0) + wireRoom(moment);
+  const top = (hasServices(moment) ? tree.height : 1.4 * besideRow(moment)) + wireRoom(moment);
   const { feet, spread, bottom: end } = stackLanes(views, measures, hasDurations ? top + 0.5 + 3 * line : top);
-  const collectorEnd = collects ? roomForCollector(views, feet) : 0;
+  const collectorEnd = collects && !moment.tall ? roomForCollector(views, feet) : 0;
   const bottom = Math.max(end, collectorEnd);
   // Beside a lone, low lane, the collector is what reaches furthest to the front.
   const alone = views.length === 1 && collectorEnd > end;
@@ -280,8 +291,8 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
   // The camera adds room in front of the plate, which the last rows can use.
   const depth = (bottom - (level && !alone ? 0.5 : 0)) * deep;
   const zOf = (height: number): number => height * deep - depth / 2;
-  const ending = !collects ? noCollector : moment.tall ? collectorInFront : collectorBeside;
-  const { length, boardWidth = length, ...beyond } = ending({ width, inset, hasInset, feet, top, bottom, zOf });
+  const ending = !collects ? noCollector : moment.tall ? collectorBehind : collectorBeside;
+  const { length, ...beyond } = ending({ width, inset, hasInset, feet, top, bottom, zOf });
   const strip = (middle: number, height: number, across: number): Strip => ({
     x: 0.1 - width / 2,
     z: zOf(middle),
@@ -293,6 +304,10 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
     { x: 0.1 - width / 2, z: zOf(spread[lane].back) },
     { x: 0.1 - width / 2 + length, z: zOf(spread[lane].front) },
   ];
+  const placeOf = ({ x, top: height }: { x: number; top: number }): Floor => ({
+    x: ((x - besideRow(moment) / 2) * width) / least,
+    z: zOf(height),
+  });
   const crop = isCropped && { crop: { x: 0, z: 0 } };
   return {
     filled: lanesInOrder,
@@ -316,9 +331,9 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
       ...crop,
       labelsFitAt,
     },
-    places: new Map(tree.places.map(({ id, x, top: height }) => [id, { x, z: zOf(height) }])),
+    places: new Map(tree.places.map((place) => [place.id, placeOf(place)])),
     serviceScale: tree.scale,
-    client: tree.client && { x: tree.client.x, z: zOf(tree.client.top) },
+    client: tree.client && placeOf(tree.client),
     lanes: { logs: shelf('logs'), metrics: shelf('metrics'), traces: shelf('traces') },
     panelOf,
     headingOf: (lane) => ({
@@ -327,7 +342,7 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
     }),
     note: (heights.shelf + 0.05 + line / 2) * deep,
     durations: hasDurations ? strip(top + 0.5 + 1.5 * line, 3 * line, width - 0.2) : null,
-    boardOf: (lane, rows) => strip(feet[lane] + heights.shelf + (rows / 2 + 0.15) * line, rows * line, boardWidth),
+    boardOf: (lane, rows) => strip(feet[lane] + heights.shelf + (rows / 2 + 0.15) * line, rows * line, length),
     word: 0.2 + (measures.isLong ? 11 : 3.6) * line,
     end: length - 0.2,
   };

@@ -17,7 +17,7 @@ export function rowsOf(callers: Callers): ReadonlyMap<number, number> {
   return rows;
 }
 
-interface Room {
+export interface Room {
   readonly width: number;
   /** The height on screen that a tree may take. */
   readonly height: number;
@@ -63,12 +63,12 @@ function inRow(moment: ObservingMoment, { width, line, size, hasClient, hasWires
   if (!order) return undefined;
   const isClientBeside = hasClient && order[0] === 1;
   const count = order.length + Number(isClientBeside);
-  const pitch = Math.min(3.8, (width - 0.6) / count);
-  if (pitch < 1.5 || order.some((number) => widthOf(moment, number) > pitch + 0.2)) return undefined;
+  const pitch = Math.min(3.8, (width + 0.4) / count, (width - (moment.tall ? 1.2 : 2.6)) / (count - 1));
+  if (pitch < 1.4 || order.some((number) => widthOf(moment, number) > pitch + 0.3)) return undefined;
 
-  const scale = Math.min(size, pitch / 2.2);
+  const scale = Math.min(size, pitch / 2.4);
   const behind = hasClient && !isClientBeside ? 1.25 * scale : 0;
-  const top = Math.max(1.3 * line * Number(hasWires) + 1.3 * scale, behind && behind + 1.2 * line + 1.2 * scale);
+  const top = Math.max(1.3 * line * Number(hasWires) + 1.3 * scale, behind && behind + 1.2 * line + 1.35 * scale);
   const xOf = (at: number): number => pitch * (at + Number(isClientBeside) - (count - 1) / 2);
   const client = { x: xOf(order.indexOf(1) - (isClientBeside ? 1 : 0.55)), top: top - behind };
   return {

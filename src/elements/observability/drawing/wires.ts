@@ -37,16 +37,17 @@ export function drawWires(
   const ends = layout.views.map(({ lane }) => endOf(lane));
   if (ends.length === 0) return;
 
-  // A collector in front of the lanes has room for only one wire beside them.
+  // A collector behind the lanes has room for only one wire beside them.
   const isBeside = inlet.x - ends[0]!.x > 1;
   const trunk = isBeside ? ends[0]!.x + 0.6 : inlet.x;
   for (const lane of shown) draw(`${lane}/feed`, [{ ...endOf(lane), x: trunk }, endOf(lane)], isBeside);
 
   // It leaves in line with a lane if the collector's body is in front of that place.
-  const outlet = ends.find((end) => end.z <= z && end.z > z - 1.5)?.z ?? z;
+  const outlet =
+    ends.find((end) => end.z <= z && end.z > z - 1.5)?.z ?? (hasServices(moment) ? Math.max(z, inlet.z) : z);
   const all = [outlet, ...ends.map((end) => end.z)];
   const across = [inlet.x, trunk].map((x) => ({ x, z: outlet }));
   const along = [Math.min(...all), Math.max(...all)].map((each) => ({ x: trunk, z: each }));
   if (isBeside) draw(`${collectorId}/outlet`, across);
-  if ((isBeside || !hasServices(moment)) && along[0]!.z < along[1]!.z) draw(`${collectorId}/trunk`, along);
+  if (along[0]!.z < along[1]!.z) draw(`${collectorId}/trunk`, along);
 }

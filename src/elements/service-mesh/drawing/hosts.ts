@@ -101,11 +101,10 @@ export const statusTag: Tag = ({ state, nowUs, text, readerActions }, host, stat
     host.slow > 1 && 'slow',
     state.identities.get(host.id)!.stuck && 'expired-short',
   ] as const;
-  const words = [
-    caption,
-    ...faults.flatMap((each) => (readerActions && each ? text(`service-mesh.state.${each}`) : [])),
-  ].join(' · ');
-  return { caption: words, badge: text('service-mesh.seconds', { seconds }) };
+  const words = faults.flatMap((each) => (readerActions && each ? text(`service-mesh.state.${each}`) : []));
+  // With those words, the number would make the name too wide, and the stopwatch has the time.
+  const badge = words.length > 0 ? '' : text('service-mesh.seconds', { seconds });
+  return { caption: [caption, ...words].join(' · '), badge };
 };
 
 /** Greys a running host whose version gets no calls. */

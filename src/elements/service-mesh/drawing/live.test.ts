@@ -267,7 +267,7 @@ describe('A mesh of two services', () => {
     play(mesh, 500);
     const { paints, solids, links } = pictureOf(mesh, { settings: { picture: 'configuration' } });
     const seen = ['h1', 'h2', 'h3'].map((host) => [
-      paints.some((paint) => paint.id === `p1/bus/${host}` && paint.form === 'line' && paint.arrow),
+      paints.some((paint) => paint.id === `p1/bus/${host}` && paint.form === 'line' && !paint.dash),
       solids.find(({ id }) => id === `${host}/proxy`)?.text,
     ]);
     assert.deepEqual(seen, [

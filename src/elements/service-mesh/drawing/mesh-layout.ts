@@ -2,43 +2,44 @@
 import { splitService } from '../../../models/service-mesh/state.ts';
 import { adds, includes } from '../../../story/picture/layers.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
+import { BUS } from './control-plane.ts';
 import { alone, BESIDE, layoutOf, paired, placeSplit, Plan, SIZE } from './layout.ts';
 import type { Layout, Look } from './layout.ts';
 import { showsOutcomes } from './results-layout.ts';
 
-/**
- * The entry service calls a hub, which calls all others. `beside` says how many of those fit beside the split service, and
- * between which places. On a phone, the hub stands in front of the entry.
- */
-const chains = {
-  wide: { half: 6.4, entry: { x: -6.2, z: 0.3 }, hub: { x: -1.7, z: 0.3 }, beside: { most: 3, from: -7.2, to: 0.6 } },
-  tall: { half: 4.6, entry: { x: -4.2, z: -3.2 }, hub: { x: -2.8, z: 1 }, beside: { most: 2, from: -5.2, to: 0.4 } },
-} as const;
-
+/** The entry service calls a hub, which calls all others. */
 function placeChain({ state, tall }: MeshMoment, plan: Plan): void {
-  const { half, beside, ...chain } = chains[tall ? 'tall' : 'wide'];
+  const half = tall ? 5.4 : 6.6;
   const split = splitService(state);
   const callers = [...state.services.values()].flatMap((each) => (each === split ? [] : each.hosts[0]!));
   const [entry, hub, ...others] = callers;
   const { length } = split.hosts;
-  const pitch = Math.min(tall ? 5 : 4.2, (tall ? 11 : 9) / (length - 1));
-  placeSplit(state, plan, { x: half - (hub ? 1 : 3), z: 0.6, scale: length > 3 ? 0.8 : 1 }, pitch);
+  // More services than fit beside the split service get a row in front of it.
+  const hasRow = others.length > (tall ? 2 : 3);
+  const z = hasRow ? -1.8 : 0.3;
+  const column = { x: hub ? half - 0.7 : 3.2, z, scale: length > 3 ? 0.8 : SIZE };
+  placeSplit(state, plan, column, Math.min(tall ? 5.4 : 4.6, (tall ? 12 : 9.6) / (length - 1)));
   if (hub) {
     // The link between these two passes in front of the bodies, where their names would be.
-    paired(plan, entry!, { ...chain.entry, scale: 1, nameSide: 'above' }, 0.75, 0.9);
-    paired(plan, hub, { ...chain.hub, scale: 1, nameSide: 'above' }, 0.75, 0.9);
-  } else paired(plan, entry!, { x: -3.4, z: 0.6, scale: 1 });
+    paired(plan, entry!, { x: -half, z: z - 0.8 * SIZE, scale: SIZE, nameSide: 'above' }, BESIDE, 0.9);
+    paired(plan, hub, { x: -1.9, z: z - 0.8 * SIZE, scale: SIZE, nameSide: 'above' }, BESIDE, 0.9);
+  } else paired(plan, entry!, { ...column, x: -3.6 });
 
-  // More services than fit beside the split service get a row in front of it.
-  const { from, to, z } = others.length > beside.most ? { from: -half - 1, to: half, z: 9.4 } : { ...beside, z: 5.4 };
+  const [from, to] = [-half - 1.2, hasRow ? half + 1.2 : -0.4];
+  const front = (hasRow ? 7.6 : 4.9) + Number(tall);
   const step = (to - from) / others.length;
   others.forEach((id, at) => {
     const x = from + (at + 0.5) * step;
-    paired(plan, id, { x, z: z + Number(tall), scale: Math.min(1, step / 2.3) }, x > -1.5 ? -BESIDE : BESIDE);
+    paired(plan, id, { x, z: front, scale: Math.min(SIZE, step / 2.3) }, x > -1.5 ? -BESIDE : BESIDE);
   });
-  const back = { z: tall ? -6 : -4.95, scale: 0.9, nameSide: 'above' } as const;
-  alone(plan, 'p1', { ...back, x: !hub ? -3 : tall ? -1.4 : -3.7 });
-  alone(plan, 'o1', { ...back, x: hub ? half - 5 + 1.4 * Number(tall) : -0.4 });
+  // The bus, which runs in front of these, leads straight into the last proxy at the back.
+  const back = {
+    z: Math.min(z - 4.4, plan.ends.get(split.hosts[0]!)!.z) - BUS,
+    scale: 0.9,
+    nameSide: 'above',
+  } as const;
+  alone(plan, 'p1', { ...back, x: plan.ends.get(hub ?? entry!)!.x });
+  alone(plan, 'o1', { ...back, x: hub ? 0.6 - half : 0.2 });
 }
 
 /** Ambient layout: a panel for each machine with its ztunnel at the back, and the waypoint behind them. */
@@ -65,6 +66,10 @@ function placeAmbient(moment: MeshMoment, plan: Plan): void {
       plan.ends.set(host, tunnel);
     });
     plan.groups.set(id, [id, ...hosts]);
+    plan.extents.set(
+      id,
+      [-1, 1].map((side) => ({ x: tunnel.x + side * (width / 2 - 0.2), z: isDeep ? 9 : 5.4 })),
+    );
   });
   if (showsOutcomes(moment, {})) plan.outcomes = { x: tall ? 3.2 : 4.2, z: -6.4 };
   alone(plan, 'w1', { x: 0, z: -5.6, scale: 1.7, nameSide: 'above' });
@@ -103,6 +108,7 @@ function placeMachineRows({ state, name }: MeshMoment, plan: Plan): void {
       plan.ends.set(host, tunnel);
     });
     plan.groups.set(id, [id, ...hosts]);
+    plan.extents.set(id, [{ x: right, z }]);
   });
 
   const x = -6.9;

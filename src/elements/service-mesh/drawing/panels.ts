@@ -13,7 +13,7 @@ export function drawPanels(moment: MeshMoment, layout: Layout, picture: PictureB
   for (const [id, members] of layout.groups) {
     const service = state.services.get(id);
     const name = service ? keyName(moment.name, service.name) : text('service-mesh.machine', { number: id.slice(1) });
-    picture.panel({ id: `group/${id}`, name, members });
+    picture.panel({ id: `group/${id}`, name, members, around: layout.extents.get(id)! });
   }
 
   if (layout.outcomes) picture.room({ id: 'outcomes/room', ...layout.outcomes, width: 2, depth: 2.4 });

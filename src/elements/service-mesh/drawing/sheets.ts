@@ -43,6 +43,6 @@ export function drawSheets(moment: MeshMoment, { ends }: Layout, picture: Pictur
     const own = { id: `${node}/rules`, node, role: roles[age] };
     picture.prop({ ...own, body: sheet, x, y: 0.85, z, size: 1.1, shadow: false });
     const look = { priority: 'fact', side: 'centre', ground: 'disc', sure: true } as const;
-    picture.label({ ...own, at: { x, y: 2.1, z }, text: moment.text(`service-mesh.${age}`), ...look });
+    picture.label({ ...own, at: { x, y: 2.2, z }, text: moment.text(`service-mesh.${age}`), ...look });
   }
 }

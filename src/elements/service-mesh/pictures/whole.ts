@@ -24,9 +24,10 @@ function nameParts(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder
   // The last host stands in front, where there is room beside it.
   const host = [...state.hosts.keys()].at(-1)!;
   const { x, z } = ends.get(host)!;
-  const beside = tall
-    ? ({ at: { x, y: 0.2, z }, side: 'left' } as const)
-    : ({ at: { x: x + 0.5, y: 0, z: z + 0.4 }, side: 'right' } as const);
+  const beside =
+    tall || state.hosts.get(host)!.version
+      ? ({ at: { x, y: 0.2, z }, side: 'left' } as const)
+      : ({ at: { x: x + 0.5, y: 0, z: z + 0.4 }, side: 'right' } as const);
   if (showsNode(moment, host))
     picture.label({ id: `${host}/proxy-name`, text: text('role.sidecar'), ...beside, ...look });
   const way = waysOf(state)[0]!;
