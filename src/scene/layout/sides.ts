@@ -30,8 +30,6 @@ function rows(first: Row, last: Row): readonly Side[] {
 /** A label to be placed. */
 export interface Seeker extends Subject {
   readonly side: keyof typeof SIDES;
-  /** What it hangs from on the sides below, if that is not `around`. */
-  readonly under?: Box;
   /** It goes at its anchor, or at the side of the text that it replaces, or is dropped. */
   readonly fixed?: boolean;
 }
@@ -67,8 +65,11 @@ const shiftsOf = (aways: readonly number[], alongs: readonly number[]) =>
 
 const SHIFTS = {
   label: shiftsOf([0, -1, 1, -2, 2, 3], [0, -2, 2, -4, 4]),
-  /** A name can step over the lip of the ground that its node stands on. */
-  name: shiftsOf([0, 1, 2, 3, 4, 5, 6, 7], [0, -2, 2, -4, 4]),
+  /** A name leaves its axis and its baseline only for a real fault. */
+  name: shiftsOf([0, 1, 2, 3, 4, 5, 6, 7], [0, -1, 1, -2, 2, -4, 4]).map((shift) => ({
+    ...shift,
+    cost: shift.cost && shift.cost + 12,
+  })),
   centre: shiftsOf([0, -1, 1, -2, 2, -3, 3], [0, -2, 2, -4, 4, -7, 7]),
   /** A callout has a line to its subject, so it can go further. */
   callout: shiftsOf([0, -1, -2, 2, 4, 6, 9, 12, 16, 21], [0, -3, 3, -7, 7]),
