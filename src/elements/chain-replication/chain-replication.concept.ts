@@ -1,7 +1,8 @@
 import { definition } from '../../models/chain-replication/definition.js';
 import { figures } from './stories/figures.ts';
 import type { Definition } from '../../models/protocol/definition.ts';
-import type { ProtocolState } from '../../models/protocol/state.ts';
+import { isRunning } from '../../models/protocol/state.ts';
+import type { Member, ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolOperation } from '../../models/protocol/types.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import { strings } from '../../languages/en/chain-replication.ts';
@@ -61,11 +62,22 @@ function writtenTo({ state, last }: ProtocolMoment, id: string): string | undefi
   );
 }
 
+/** A server reports to the master for as long as it runs and counts itself in the chain. Only the head's arrow is named. */
+function heartbeatOf({ state }: ProtocolMoment, server: Member) {
+  const at = (server.data['chain'] as string[]).indexOf(server.id);
+  const to = [...state.members.keys()].at(-1)!;
+  if (at < 0 || !isRunning(server)) return [];
+  return [{ ...arrow(server.id, to, 'purple', at === 0 ? 'heartbeat' : ''), dashed: true }];
+}
+
 /** A client's arrows say where its latest write went, and which servers have answered its reads. */
 const withRequests = (moment: ProtocolMoment): ProtocolState =>
-  withMembers(moment.state, ({ id, role, data, place, arrows = [] }) => {
+  withMembers(moment.state, (member) => {
+    const { id, role, data, place, arrows = [] } = member;
+    if (role === 'master') return {};
     // A flatter arc leaves these arrows room for their labels on a low stage.
-    if (role !== 'client') return Array.isArray(place) ? { place: [place[0], place[1] ** 0.4] } : {};
+    if (role === 'server' && Array.isArray(place))
+      return { place: [place[0], place[1] ** 0.4], arrows: [...arrows, ...heartbeatOf(moment, member)] };
     const head = (data as Client).writes > 0 && writtenTo(moment, id);
     const reads = arrows.map((each) => ({ ...each, text: 'Read' }));
     return { arrows: head ? [...reads, arrow(id, head, 'green', 'Write')] : reads };

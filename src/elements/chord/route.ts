@@ -6,7 +6,6 @@ import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { shows, showsNode } from '../../story/picture/layers.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
-import { unit } from '../protocol/drawing/layout.ts';
 import type { Layout } from '../protocol/drawing/layout.ts';
 import { withMembers } from '../protocol/redrawn.ts';
 
@@ -49,20 +48,15 @@ export function withKey({ state, name }: ProtocolMoment): ProtocolState {
 }
 
 /** An arc inside the ring. A straight arrow between neighbors would run through their names. */
-function arcBetween({ places, ring, namedAbove, scale }: Layout, from: string, to: string): Floor[] {
+function arcBetween({ places, ring, scale }: Layout, from: string, to: string): Floor[] {
   const centre = { x: ring!(0).x, z: (ring!(0).z + ring!(0.5).z) / 2 };
-  const inwards = ({ x, z }: Floor, across: number, down = across): Floor => {
-    const angle = Math.atan2((centre.z - z) / unit.z, (centre.x - x) / unit.x);
-    return { x: x + across * unit.x * Math.cos(angle), z: z + down * unit.z * Math.sin(angle) };
-  };
-  const [a, b] = [from, to].map((id) =>
-    inwards(places.get(id)!, 20 + 30 * scale, namedAbove.has(id) ? 30 : 18 + 44 * scale),
-  ) as [Floor, Floor];
+  // It aims at the middle of each body, which is above its foot.
+  const [a, b] = [from, to].map((id) => ({ ...places.get(id)!, z: places.get(id)!.z - 0.7 * scale })) as [Floor, Floor];
   const middle = { x: (a.x + b.x) / 2, z: (a.z + b.z) / 2 };
-  return Array.from({ length: 9 }, (_, step) => {
-    const share = 0.05 + (0.9 * step) / 8;
+  return Array.from({ length: 17 }, (_, step) => {
+    const share = step / 16;
     const along = (axis: 'x' | 'z'): number =>
-      a[axis] + (b[axis] - a[axis]) * share + 0.8 * share * (1 - share) * (centre[axis] - middle[axis]);
+      a[axis] + (b[axis] - a[axis]) * share + 1.5 * share * (1 - share) * (centre[axis] - middle[axis]);
     return { x: along('x'), z: along('z') };
   });
 }
@@ -77,7 +71,7 @@ export function drawRoute(moment: ProtocolMoment, layout: Layout, picture: Pictu
     const look = hop ? { tone: ROLES.ok.line } : { tone: ROLES.replica.line };
     picture.paint({ form: 'line', id, points, arrow: true, ...look, ...(!hop && { dash: 'dash' }) });
     if (!hop) return;
-    const at = { ...points[3]!, y: 0 };
+    const at = { ...points[8]!, y: 0 };
     picture.label({ id, at, text: String(hop), role: 'ok', priority: 'detail', side: 'centre', ground: 'disc' });
   };
   // All fingers together would hide the route. At the end, the origin's show what its first hop has skipped.

@@ -2,7 +2,7 @@ import { definition } from '../../models/gossip/definition.js';
 import { figures } from './stories/figures.ts';
 import type { Definition } from '../../models/protocol/definition.ts';
 import { presentIn } from '../../models/protocol/state.ts';
-import type { Packet, ProtocolState } from '../../models/protocol/state.ts';
+import type { Member, Packet, ProtocolState } from '../../models/protocol/state.ts';
 import type { ProtocolNodeView, Untyped } from '../../models/protocol/types.ts';
 import { strings } from '../../languages/en/gossip.ts';
 import type { ProtocolMoment } from '../protocol/appearance.ts';
@@ -17,17 +17,30 @@ const colorOf = ({ deleted }: { deleted: boolean }) => (deleted ? 'yellow' : 'gr
 const heardBy = ({ state: { version, heard }, index }: Pick<ProtocolNodeView<Untyped>, 'state' | 'index'>) =>
   version && version.author !== index ? (heard as { from: string; time: number }) : undefined;
 
-/** Each node says in which round since its start the rumor reached it, so that a still picture shows the order. */
+/** The round since the start of its version in which a node heard of it. */
+function roundOf({ config }: ProtocolState, { data, index }: Member): number {
+  const heard = heardBy({ state: data, index });
+  if (!heard) return -Infinity;
+  const { time } = data['version'] as { time: number };
+  return Math.ceil(Math.round(1000 * (heard.time - time)) / (1000 * Number(config['interval'])));
+}
+
+/** Each node says in which round the rumor reached it. Only the latest round keeps its arrows, or they would tangle. */
 const withRounds = ({ state, last }: ProtocolMoment): ProtocolState =>
-  withMembers(state, ({ data, index, label }) => {
-    const heard = heardBy({ state: data, index });
-    if (!heard || label.color !== 'green') return {};
+  withMembers(state, (member) => {
+    const { data, label, arrows = [] } = member;
+    if (arrows.length === 0) return {};
+    const round = roundOf(state, member);
+    const isLater = (other: Member): boolean => other.label.color === label.color && roundOf(state, other) > round;
     const { time, author } = data['version'] as { time: number; author: number };
     // A timestamp from a skewed clock does not say when the rumor started.
-    if (!last?.('protocol.action', ({ node, timeUs }) => node === `n${author + 1}` && timeUs / 1000 === time))
-      return {};
-    const round = Math.ceil(Math.round(1000 * (heard.time - time)) / (1000 * Number(state.config['interval'])));
-    return { label: { ...label, text: `Round ${round}` } };
+    const hasRound =
+      label.color === 'green' &&
+      last?.('protocol.action', ({ node, timeUs }) => node === `n${author + 1}` && timeUs / 1000 === time);
+    return {
+      arrows: presentIn(state).some(isLater) ? [] : arrows,
+      label: hasRound ? { ...label, text: `Round ${round}` } : label,
+    };
   });
 
 const isRepeat = ({ members }: ProtocolState, { to, body }: Packet): boolean =>
@@ -44,7 +57,6 @@ const plain = builtInProtocol('gossip', {
       definition.onMessage!(node, message, from);
       if (node.state.version !== before) node.state.heard = { from, time: node.now };
     },
-    // The arrows stay, so a still picture shows how the rumor spread.
     links: (node) => [heardBy(node) && { from: heardBy(node)!.from, color: colorOf(node.state.version) }],
     messageLabel: ({ version }) => ({
       text: version.deleted ? 'Deleted' : 'Rumor',

@@ -10,7 +10,7 @@ import type { ProtocolMoment } from '../protocol/appearance.ts';
 import { builtInProtocol } from '../protocol/built-in.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
 import { following } from '../protocol/protocol.following.ts';
-import { redrawn, withMembers } from '../protocol/redrawn.ts';
+import { arrow, redrawn, withMembers } from '../protocol/redrawn.ts';
 
 type Slot = { digest: string | null; prepares: Record<string, string>; commits: object; phase: string };
 type Replica = {
@@ -143,6 +143,7 @@ export const concept: ProtocolConcept = {
   pictures: redrawn(plain, ({ state }) =>
     withMembers(state, ({ id, data, label: own, arrows = [] }) => {
       const replicas = replicasIn(state);
+      if (state.history?.some(({ node }) => node === id)) return { arrows: [arrow(id, replicas[0]!.id, 'blue')] };
       const isInner = replicas.slice(2, -1).some((each) => each.id === id);
       const isLost = own.text.endsWith(' votes') && isOutvoted(data as Replica, replicas.length);
       return {

@@ -161,18 +161,22 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
   const isAbove = ys.map((y, at) => {
     // Messages to the front row would run straight through the names of the back row.
     if (isSmallGrid && y === Math.min(...servers) && !members[at]!.label.table) return true;
-    if (isRing) return isRoomy && !detail.hasCells && !detail.tableLines && y < (back + front) / 2;
+    if (isRing)
+      return (
+        hasArrows(protocol) && members.length <= 12 && !detail.hasCells && !detail.tableLines && y < (back + front) / 2
+      );
     // The links of a back row lead forward, through the place of its names.
     const { cells, items, table } = members[at]!.label;
     const hasData = cells ?? table ?? (members.length > few ? undefined : items);
-    return protocol.roles.size > 1 && y === back && front > back && !hasData;
+    return (protocol.roles.size > 1 || isRoomy) && y === back && front > back && !hasData;
   });
   extents = extents.map((each, at) =>
     isAbove[at] ? { ...each, top: each.top + each.name - each.held, bottom: each.held } : each,
   );
   const area = areaFor(
     (edge, at) =>
-      extents[at]![edge] - (edge === 'bottom' ? front - ys[at]! : edge === 'top' && isRoomy ? ys[at]! - back : 0),
+      extents[at]![edge] -
+      (edge === 'bottom' ? front - ys[at]! : edge === 'top' && (isRoomy || isAbove[at]) ? ys[at]! - back : 0),
   );
   const gap = isRoomy ? arrowPx : 0;
   const { spots, ring } = arrange(protocol, members, area, variant);
@@ -252,7 +256,7 @@ function search(
   const { zoom, heights } = stagesFor(protocol, room, tall, band);
   const scales = protocol.hasReservedHeight ? [...sizing.scales, 0.54] : sizing.scales;
   // Arrows say more than large bodies do.
-  const largest = hasArrows(protocol) && members.length > 3 ? 0.85 : Infinity;
+  const largest = hasArrows(protocol) && members.length > 3 ? (tall || members.length > 6 ? 0.85 : 1) : Infinity;
   const candidates = tiersOf(content, scales).flatMap((tier) =>
     heights
       .flatMap(({ height, heightCost }) => {

@@ -37,11 +37,12 @@ export function drawCopies({ state, nowUs, text }: SystemMoment, { places }: Lay
     [source, stored],
     [cache, isHeld ? cached : 0],
   ] as const) {
-    if (!state.nodes[at]!.replicas[0]!.up) continue;
     const { id: node } = state.config.nodes[at]!;
     const { x, z } = places[at]!;
     const id = `${node}/copy`;
-    const spot = app === undefined ? { x, y: 1.9, z } : { x: x + 1.45, y: 0, z: z + 0.3 };
+    const spot = app === undefined ? { x, y: 0, z: z + 2 } : { x: x + 1.3, y: 0, z: z + 0.3 };
+    picture.room({ ...spot, id: `${id}/room`, width: 1.1, depth: 0.3, height: 0.7 });
+    if (!state.nodes[at]!.replicas[0]!.up) continue;
     if (version > 0)
       picture.prop({
         ...spot,
@@ -50,7 +51,7 @@ export function drawCopies({ state, nowUs, text }: SystemMoment, { places }: Lay
         body: 'card',
         role: version < stored ? 'fail' : 'backend',
         text: cardText({ state, text }, version),
-        size: 1.2,
+        size: 1.05,
       });
     else
       picture.label({
@@ -111,7 +112,8 @@ export function drawSteps(moment: SystemMoment, { routes }: Layout, picture: Pic
       const look = { ...words, at, link: state.config.links[link]!.id, role: step.role };
       const number = String(steps.indexOf(step) + 1);
       picture.label({ ...look, id: `${id}/number`, text: number, ground: 'disc', side: 'centre', sure: true });
-      const isAbove = to === 'cache';
+      // On a phone, the words of neighbouring discs take turns above and below.
+      const isAbove = to === 'cache' && !(moment.tall && row % 2 === 1);
       const beside = { ...at, y: isAbove ? 0.15 : -0.15 };
       picture.label({ ...look, id, at: beside, text: step.text, side: isAbove ? 'above' : 'below', small: true });
     });

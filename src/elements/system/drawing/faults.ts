@@ -173,7 +173,7 @@ export function drawPartFaults(
     const isTopped = (troubled && role !== 'down') || strain || carries;
     const top = {
       x,
-      y: (strain === 'overloaded' ? 2 : isTopped ? clear : 0.85) * scale,
+      y: (strain === 'overloaded' || role === 'frozen' ? 2 : isTopped ? clear : 0.85) * scale,
       z,
     };
     picture.label({ ...tagOf(moment, layout, fault), at: top, id: `${id}/fault`, node: id });

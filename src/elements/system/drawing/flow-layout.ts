@@ -40,6 +40,8 @@ function formFor(node: NodeConfig, hasRoom: boolean): Form {
   return { ...one, width: Math.max(1.8, columns * STAND.width), depth, size: bodies > 1 ? 0.9 : one.size, feet };
 }
 
+const hasZoneRows = ({ feet }: Form): boolean => feet.at(-1)!.z - feet[0]!.z > STAND.depth + 1;
+
 /** Returns undefined if the system is too long or has more than two rows. */
 export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean): Layout | undefined {
   const ranks = ranksOf(nodes.length, links);
@@ -57,18 +59,18 @@ export function flowLayout({ nodes, links }: SystemConfig, isTall: boolean): Lay
     .map((hasRoom) => nodes.map((node) => formFor(node, hasRoom)))
     .find((each) => spare(each) >= (each.some(({ feet }) => feet.length > 1) ? 1 : 0));
   if (!forms || last < 1 || nodes.some((node) => nameWidth(node) > 140)) return undefined;
-  const gap = ROUTE + Math.min(isChain && last > 1 ? 1.2 : 2.4, spare(forms) / last);
+  const gap = ROUTE + Math.min(forms.some(hasZoneRows) ? 4 : isChain ? 1.3 : 2.4, spare(forms) / last);
   const grid = placed(forms, gap);
   if (grid.depth > 2.1 * ROW) return undefined;
   const isOneRow = isChain && forms.every(({ depth }) => depth < STAND.depth);
   const feet = grid.places.map(({ x, z }) => ({ x, z: z / FORESHORTENING - 0.5 }));
-  /** A link aims a little above the feet. It ends further from several rows of bodies, and branches there. */
+  /** A link aims a little above the feet. It ends further from two zones, and branches there. */
   const gateOf = (at: number, side: number): Floor => ({
-    x: feet[at]!.x + side * (forms[at]!.width / 2 + (side < 0 && forms[at]!.depth > STAND.depth + 3 ? BRANCH : -0.05)),
+    x: feet[at]!.x + side * (forms[at]!.width / 2 + (side < 0 && hasZoneRows(forms[at]!) ? BRANCH : -0.05)),
     z: feet[at]!.z - 0.4,
   });
   const routes = links.map(({ from, to }) => [gateOf(from, 1), gateOf(to, -1)]);
-  const width = 0.42 * gap;
+  const width = Math.min(2.1, 0.45 * gap);
   const places = forms.map((form, at): Place => {
     const { x, z } = feet[at]!;
     const [route, other] = routes.filter((_, link) => links[link]!.to === at);

@@ -57,5 +57,5 @@ export function drawRow(picture: PictureBuilder, row: Row): Point {
     const own = isStale && n === 0 ? 'warn' : role;
     picture.prop({ ...look, ...placeOf(n), id: `${id}/${n}`, size, role: own, shadow: false });
   }
-  return { ...placeOf((drawn - 1) / 2), y: y + 0.7 * size };
+  return { ...placeOf((drawn - 1) / 2), y: y + 0.8 * size };
 }

@@ -13,7 +13,7 @@ import type { Route } from './inputs.ts';
 /** Where the arrows leave the route, as a share of its length. */
 const FORK = 0.72;
 /** The height at which an arrow ends, and how far it bulges to clear the primary's crown, in sizes of a body. */
-const HEIGHT = { end: 1.3, bulge: 2.2 } as const;
+const HEIGHT = { end: 1.3, bulge: 1.8 } as const;
 const STEPS = 20;
 
 function arcTo({ points }: Route, { x, z, scale }: Unit): Point[] {
@@ -34,7 +34,8 @@ export function drawReplicaReads(moment: SystemMoment, design: Design, route: Ro
 
   const units = unitsOf(moment, design, part);
   if (!units.some(({ role }) => role === 'primary')) return;
-  const look = { form: 'line', tone: 'client', arrow: true, over: true } as const;
+  // The scene would otherwise end the arrows at the edge of the whole part.
+  const look = { form: 'line', tone: 'client', arrow: true, over: true, moves: true } as const;
   units.forEach((unit, at) => {
     if (unit.role === 'replica') picture.paint({ ...look, id: `${route.id}/reads-${at}`, points: arcTo(route, unit) });
   });

@@ -138,17 +138,17 @@ function drawWindow({ state, text }: SystemMoment, { places }: Layout, { link }:
       id: `${id}/window-${at}`,
       body: 'ticket',
       role: isFull ? 'warn' : at < count ? 'client' : 'idle',
-      x: x - 0.2 + 0.5 * at,
-      y: 2.1,
+      x: x + 0.42 * (at - (limit - 1) / 2),
+      y: 1.75,
       z,
-      size: 0.6,
+      size: 0.52,
       // A transition would lag behind the count in the label.
       moves: true,
       node: id,
     }),
   );
   const words = text(isFull ? 'system.window-full' : 'system.window', { count, limit });
-  picture.label({ ...labelOf(`${id}/window`, { x: x - 0.6, z }, 3, words), side: 'right' });
+  picture.label(labelOf(`${id}/window`, { x, z }, 2.3, words));
 }
 
 /** Without those that wait to retry, the route would be empty between two bursts, as if the clients had left. */
@@ -159,7 +159,7 @@ function drawBackoff(moment: SystemMoment, route: Route, spot: Floor, picture: P
   const id = `${route.id}/backoff`;
   const body = cargoOf(moment, 'request') ?? 'envelope';
   const top = drawRow(picture, { ...spot, ...row, id, body, role: 'idle', count });
-  picture.label({ ...labelOf(id, top, top.y, text('system.backing-off', { count })), side: 'above' });
+  picture.label(labelOf(id, top, top.y, text('system.backing-off', { count })));
 }
 
 /** Once a burst is over, its responses are all that shows how it went. */
@@ -258,5 +258,5 @@ function drawBundle(
   const count = group.length;
   const top = drawRow(picture, { ...spot, ...row, id, y, body, role: flies ? 'replica' : role, count, moves: true });
   const words = text(flies ? 'system.retry-together' : 'system.together', { count });
-  if (!answer) picture.label({ ...labelOf(id, top, top.y, words), side: 'above' });
+  if (!answer) picture.label(labelOf(id, top, top.y, words));
 }

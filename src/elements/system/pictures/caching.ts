@@ -20,7 +20,7 @@ function designFor({ state, tall }: SystemMoment): Design {
   const share = latencyTo(cache) / (latencyTo(cache) + latencyTo(source));
   const spots =
     app === undefined
-      ? { [client]: [0.9 - half, -1], [cache]: [(2 * share - 1) * (half - 2.6), -1], [source]: [half - 0.9, -1] }
+      ? { [client]: [0.9 - half, -2.6], [cache]: [(2 * share - 1) * (half - 3.4), -2.6], [source]: [half - 0.9, -2.6] }
       : {
           [client]: [0.9 - half, -2],
           [app]: [-0.28 * half, -2],

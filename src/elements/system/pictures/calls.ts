@@ -13,7 +13,7 @@ const looks: Looks = {
     ...counts,
     lanes: { size: 0.58, apart: 1, aside: 0.25, edge: 0.4, sign: { size: 1.4, gap: 1.5 } },
     wayBack: 0.5,
-    arc: { from: 1.5, to: 1.7, rise: 0.9 },
+    arc: { from: 1.1, to: 1.2, rise: 0.55 },
     retries: { role: 'client', isNamed: true },
   },
   down: {

@@ -11,7 +11,7 @@ const look: Look = {
   ...compact.across,
   ...captions,
   lanes: { size: 0.66, apart: 1.2, aside: 0.27, edge: 0.4, sign: { size: 1.4, gap: 0.85 }, hasArrow: true },
-  retries: { role: 'replica', isNamed: true, swarm: 5 },
+  retries: { role: 'replica', isNamed: true, swarm: 3 },
 };
 
 export const pairWith =
