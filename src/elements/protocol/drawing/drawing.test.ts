@@ -2,7 +2,6 @@ import { assert } from '../../../../test/assert.ts';
 import { colors } from '../../../models/protocol/types.ts';
 import type { Untyped } from '../../../models/protocol/types.ts';
 import { fitCamera } from '../../../scene/camera.ts';
-import { focusPose } from '../../../scene/focus.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import { contoursOf } from '../../../scene/layout/contours.ts';
 import { crosses } from '../../../scene/layout/nearness.ts';
@@ -164,13 +163,8 @@ describe('the picture of a protocol', () => {
   });
 
   it('keeps the camera from turning while it has a table', () => {
-    const azimuthOf = (settings: Untyped): number => {
-      const { picture } = view({ table: () => [['Votes', 1]] }, settings);
-      const frame = { width: 728, height: 480, inset: { top: HEADER, right: 0, bottom: 0, left: 0 } };
-      return focusPose(picture, frame, ['n1'])!.azimuth;
-    };
-    assert.equal(azimuthOf({}), 0);
-    assert.ok(azimuthOf({ hide: 'tables' }) !== 0);
+    const isLevel = (settings: Untyped) => view({ table: () => [['Votes', 1]] }, settings).picture.plate.level;
+    assert.deepEqual([isLevel({}), isLevel({ hide: 'tables' })], [true, undefined]);
   });
 
   it('draws the table of the protocol under its nodes, with their names and no overlap, unless tables are hidden', () => {

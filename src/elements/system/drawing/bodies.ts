@@ -89,7 +89,7 @@ function amountOf({ config, read }: Part): number | undefined {
 }
 
 /** The body for the replicas of a role, which is the author's if there is one, and its scale. */
-function shapeOf(moment: SystemMoment, part: Part, role: Role, isAlone: boolean, isWreck: boolean) {
+function shapeOf(moment: SystemMoment, part: Part, role: Role, isAlone: boolean) {
   const { config, place } = part;
   const isOfTwo = moment.state.config.nodes.length === 2;
   const chosen = bodyOf(moment, config.id, role) ?? bodyOf(moment, config.id, roleOfKind(config));
@@ -100,11 +100,9 @@ function shapeOf(moment: SystemMoment, part: Part, role: Role, isAlone: boolean,
   const room = chosen && isAlone && place.form.size > 1 ? 1.25 : 1;
   // Those who gave up stand beside a person, at the same size.
   const most = chosen === 'person' && isOfTwo ? 0.95 : 1.12;
-  // A wreck leans out past its footprint, which in a picture of two parts is at the edge of the stage.
-  const lean = isWreck && isOfTwo && isAlone ? 0.82 : 1;
   const { width, depth, height } = measured(chosen ?? standard);
   const fit = Math.min(most, (room * BODY.width) / width, (room * BODY.depth) / depth, BODY.height / height);
-  return { body: chosen ?? standard, fit: lean * fit, amount: chosen ? undefined : amountOf(part) };
+  return { body: chosen ?? standard, fit, amount: chosen ? undefined : amountOf(part) };
 }
 
 export function unitsOf(moment: SystemMoment, { errorRate }: Design, part: Part): readonly Unit[] {
@@ -133,7 +131,7 @@ export function unitsOf(moment: SystemMoment, { errorRate }: Design, part: Part)
     const condition = replicas[0] && config.kind !== 'clients' ? conditionOf(replicas[0]) : 'well';
     const own = !isCopied || groups.length === 1 ? usual : replicas.includes(primary!) ? 'primary' : 'replica';
     const role = condition === 'well' || condition === 'slow' ? own : condition;
-    const { body, fit, amount } = shapeOf(moment, part, own, groups.length === 1, condition === 'crashed');
+    const { body, fit, amount } = shapeOf(moment, part, own, groups.length === 1);
     const isBurning = role === own && isOver && (!hot || replicas.includes(hot));
     const strain = condition === 'slow' ? 'slow' : isBurning ? 'overloaded' : undefined;
     return {

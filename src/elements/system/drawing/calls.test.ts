@@ -57,7 +57,7 @@ describe('the calls picture', () => {
   });
 
   it('shows the duplicate queries of a stampede, or the misses that shared a fetch', () => {
-    assert.equal(drawn(12, { scenario: 'cold-cache' }).label('postgres/waiting'), '77 duplicates');
+    assert.equal(drawn(12, { scenario: 'cold-cache' }).label('at/postgres/waiting'), '77 duplicates');
     const { label, moment } = drawn(8, { scenario: 'cold-cache', parts: { redis: 'coalesce=' } });
     assert.equal(label('redis/fault'), '205 misses shared a fetch');
     assert.equal(readouts(moment).duplicateFetches['postgres'], 0);
@@ -95,7 +95,7 @@ describe('the calls picture', () => {
   it('keeps the queue of a part that drains after a scale to zero', () => {
     const actions = [at(15, 'scale', 'web', { replicas: 0 })];
     const { label, moment } = drawn(15.001, { scenario: 'slow-dependency', actions });
-    assert.equal(label('web/waiting'), `${moment.state.nodes[1]!.waiting} waiting`);
+    assert.equal(label('at/web/waiting'), `${moment.state.nodes[1]!.waiting} waiting`);
   });
 
   it('shows no workers that the author did not count', () => {
@@ -127,10 +127,9 @@ describe('the calls picture', () => {
 });
 
 describe('the caching picture', () => {
-  const steps = (scenario: string, seconds: number): string[] =>
-    drawn(seconds, { scenario }, 'caching')
-      .labels.flatMap(({ id, text }) => (id.startsWith('steps/') ? text : []))
-      .sort();
+  const stepsIn = ({ labels, label }: ReturnType<typeof drawn>): string[] =>
+    labels.flatMap(({ id, text }) => (/^steps\/[^/]+$/.test(id) ? `${label(`${id}/number`)}. ${text}` : [])).sort();
+  const steps = (scenario: string, seconds: number): string[] => stepsIn(drawn(seconds, { scenario }, 'caching'));
 
   it('numbers the steps of a miss, and keeps the delete that caused one', () => {
     assert.deepEqual(steps('cache-aside', 0.09), ['1. Miss', '2. Read', '3. Store', '4. Hit']);
@@ -145,12 +144,12 @@ describe('the caching picture', () => {
   });
 
   it('numbers only the later of two requests that overlap', () => {
-    const { labels } = drawn(
+    const both = drawn(
       0.03,
       { scenario: 'cache-aside', actions: [at(0, 'request', undefined, { count: 2 })] },
       'caching',
     );
-    const texts = labels.flatMap(({ id, text }) => (id.startsWith('steps/') ? text : [])).sort();
+    const texts = stepsIn(both);
     assert.equal(texts[0], '1. Miss');
     assert.equal(texts.filter((text) => text.endsWith('Miss')).length, 1);
   });

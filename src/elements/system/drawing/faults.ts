@@ -20,7 +20,7 @@ import { faultAt } from './links.ts';
 import { isKeptFull } from './retries.ts';
 import { drawLinkTraffic, drawPartTraffic, drawRateLimit, drawStragglers } from './policies.ts';
 import { note } from './note.ts';
-import { shows } from '../../../story/picture/layers.ts';
+import { adds, shows } from '../../../story/picture/layers.ts';
 import type { Key, SystemMoment } from '../system.types.ts';
 import { isWhatIf } from '../stories/intro.ts';
 import { isFounded } from '../metrics.ts';
@@ -171,11 +171,10 @@ export function drawPartFaults(
     // lacks the room to go higher.
     const clear = units.length > 1 && !layout.isDown ? 2 : 1.5;
     const isTopped = (troubled && role !== 'down') || strain || carries;
-    const top = {
-      x,
-      y: (strain === 'overloaded' || role === 'frozen' ? 2 : isTopped ? clear : 0.85) * scale,
-      z,
-    };
+    const height = strain === 'overloaded' || role === 'frozen' ? 2 : isTopped ? clear : 0.85;
+    // The arrows to a database's replicas come from above.
+    const isAimedAt = role === 'replica' && adds(moment, 'replica-reads');
+    const top = { x, y: (isAimedAt ? 2.9 : height) * scale, z };
     picture.label({ ...tagOf(moment, layout, fault), at: top, id: `${id}/fault`, node: id });
   });
 }
@@ -185,6 +184,16 @@ export function drawQuestionMark({ id, link, points }: Route, picture: PictureBu
   if (link.label !== '') return;
   const look = { link: link.id, role: 'warn', side: 'centre', ground: 'pill', strong: true, sure: true } as const;
   picture.label(note(`${id}/uncertain`, { ...along(points, faultAt), y: 0 }, '?', look));
+}
+
+/** The caller's name is under a link that falls, so its tag stands in the fork, or on a phone below that name. */
+function tagPlace({ tall }: SystemMoment, { isShort, routes }: Layout, link: number) {
+  const [from, to] = routes[link]!;
+  const { x, z } = along(routes[link]!, faultAt);
+  if (!isShort || to!.z <= from!.z) return { at: { x, y: 0.1, z } };
+  return tall
+    ? { at: { x: x - 2, y: 0, z: z + 6.5 }, pointsAt: { x, y: 0, z } }
+    : { at: { x: x + 0.9, y: 0.3, z }, pointsAt: { x, y: 0.5, z } };
 }
 
 export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: PictureBuilder): void {
@@ -221,7 +230,7 @@ export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: Pi
         ...(fault !== policy && { priority: 'cause' }),
         id: `${id}/fault`,
         link: id,
-        at: { ...at, y: 0.1 },
+        ...tagPlace(moment, layout, link),
       });
   });
 }

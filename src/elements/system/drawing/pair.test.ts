@@ -10,9 +10,10 @@ function drawn(picture: string, seconds: number, setup: Setup, usPerViewingMs = 
   const moment = momentAt(seconds, { flow: 'users > api', ...setup });
   const builder = new PictureBuilder();
   drawMarks(concept, { ...moment, usPerViewingMs, settings: { ...moment.settings, picture } } as never, builder);
-  const { solids, labels } = builder.picture();
+  const { solids, labels, nodes } = builder.picture();
   return {
     state: moment.state,
+    caption: nodes[1]!.caption,
     solids: (part: string) => solids.filter(({ id }) => id.includes(part)),
     label: (end: string) => labels.find(({ id }) => id.includes(end))?.text,
   };
@@ -35,7 +36,7 @@ describe('the tickets of a system', () => {
   it('show each request once, numbered in the order that they were made, and red only if refused', () => {
     let refused = 0;
     for (let seconds = 0.15; seconds < 3; seconds += 0.07) {
-      const { state, solids, label } = drawn('queueing', seconds, { parts }, 150);
+      const { state, solids, label, caption } = drawn('queueing', seconds, { parts }, 150);
       const tickets = solids('/ticket-');
       const numbers = tickets.map(({ text }) => Number(text));
       assert.equal(new Set(numbers).size, state.open);
@@ -44,7 +45,7 @@ describe('the tickets of a system', () => {
       const { waiting, busy } = state.nodes[1]!;
       assert.equal(new Set(tickets.flatMap(({ moves, x, z }) => (moves ? [] : `${x} ${z}`))).size, waiting + busy);
       assert.equal(label('/line'), waiting > 0 ? `${waiting} waiting` : undefined);
-      assert.equal(label('/slots'), '4 slots');
+      assert.equal(caption, '4 slots');
       const red = tickets.filter(({ role }) => role === 'fail').length;
       assert.equal(red, state.nodes[1]!.meter.refused - state.outcomes.refused);
       assert.equal(label('/refused') !== undefined, red > 0);
@@ -136,7 +137,7 @@ describe('a queue that has gone', () => {
     const calm = { parts: { ...parts, users: 'rate=140 timeout=1s retries=0' }, actions };
     assert.deepEqual(
       [14, 24].map((seconds) => drawn('overload', seconds, calm).label('/cleared')),
-      ['About 300 waited here', undefined],
+      ['About 300\nwaited here', undefined],
     );
   });
 

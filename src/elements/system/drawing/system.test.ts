@@ -79,9 +79,9 @@ describe('the system picture', () => {
     const { picture, state, nowUs } = pictureOf({ scenario: 'lost-zone' }, 10_000);
     assert.ok(partReadouts(state, 1, nowUs).waiting > 20);
     const earlier = pictureOf({ scenario: 'lost-zone' }, 8500);
-    const few = count(earlier.picture, 'api/waiting/');
-    assert.ok(few > 0 && few <= earlier.state.nodes[1]!.waiting && few < count(picture, 'api/waiting/'));
-    assert.ok(picture.solids.some(({ id, role }) => id.startsWith('api/waiting/') && role === 'warn'));
+    const few = count(earlier.picture, 'at/api/waiting/');
+    assert.ok(few > 0 && few <= earlier.state.nodes[1]!.waiting && few < count(picture, 'at/api/waiting/'));
+    assert.ok(picture.solids.some(({ id, role }) => id.startsWith('at/api/waiting/') && role === 'warn'));
     assert.deepEqual(
       picture.labels.flatMap(({ id, text }) => (id.startsWith('api/zone-') ? text : [])),
       ['a', 'b'],
@@ -152,7 +152,7 @@ describe('the system picture', () => {
     assert.deepEqual([sides('retry-storm'), sides('default')], [[], ['shop', 'visits']]);
   });
 
-  it("puts each part only on its own zone's island, in both layouts", () => {
+  it("puts each part only on its own zone's card, in both layouts", () => {
     const flow = `users > web > ${Array.from({ length: 12 }, (_, at) => `part ${at}`).join(', ')}`;
     const zoneOf = (at: number): string => 'abc'[at % 3]!;
     const parts = Array.from({ length: 12 }, (_, at) => ['node', { name: `part ${at}`, zone: zoneOf(at) }]);
@@ -184,7 +184,7 @@ describe('the system picture', () => {
     }
   });
 
-  it('cracks the ground at a cut link, and outlines a zone only once all its links are cut', () => {
+  it('cracks the floor at a cut link, and outlines a zone only once all its links are cut', () => {
     const values = { flow: 'users > web > api > db', parts: JSON.stringify([['node', { name: 'api', zone: 'eu' }]]) };
     const marks = (target: string): readonly string[] => {
       const { walls, paints } = pictureOf(values, 200, false, [{ timeMs: 100, action: 'cut', target }]).picture;

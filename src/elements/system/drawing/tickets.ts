@@ -120,7 +120,7 @@ export function drawTickets(
       picture.prop({ ...ticket(id), x: slot.x, z: slot.z, size: slot.pitch / 0.74, node });
     });
   }
-  drawBackoff(moment, route, along(beside(out, -1.5), 1.1 / lengthOf(out)), picture);
+  drawBackoff(moment, route, along(beside(out, -0.9), 1.1 / lengthOf(out)), picture);
   drawServed(moment, route, along(back, 0.55), picture);
   drawWindow(moment, design, route, picture);
   drawInFlight(moment, design, route, tickets, picture);
@@ -229,7 +229,7 @@ function drawInFlight(
         ? ({ body: cargoOf(moment, 'response') ?? 'ball', role: 'backend', size: 0.75 } as const)
         : ({ ...ticket, role: answer ? 'fail' : 'client' } as const);
     if (group === refused) {
-      const [z, y] = group.length > 1 ? [spot.z, 1] : [spot.z + 0.5, 0];
+      const [z, y] = group.length > 1 ? [spot.z, 0.6] : [spot.z + 0.5, 0];
       picture.label(labelOf(`${route.id}/refused`, { ...spot, z }, y, moment.text('system.turned-away'), 'fail'));
     }
     // A response with a body of its own has no room for a number.

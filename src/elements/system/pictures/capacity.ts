@@ -5,7 +5,8 @@ import { drawIdle } from '../drawing/idle.ts';
 import { isPair, pairLayout } from '../drawing/layout.ts';
 import type { SystemPicture } from '../drawing/system-picture.ts';
 
-const FRONT = 3;
+/** The depth that retries take behind the link, and that responses, a bin and the callers who have left take in front. */
+const REACH = { back: 1.8, front: 3.5 } as const;
 
 const look: Look = {
   ...compact.across,
@@ -18,10 +19,13 @@ export const pairWith =
   (more: Partial<Look>): SystemPicture['draw'] =>
   (moment, picture, live) => {
     const layout = pairLayout(moment);
-    const [from, to] = layout.routes[0]!;
-    // Responses, and the callers who have left, stand in front of the link.
-    picture.room({ id: 'front', x: (from!.x + to!.x) / 2, z: from!.z + FRONT / 2, width: 1, depth: FRONT });
-    const plate = { ...layout.plate, depth: 2 * (from!.z + FRONT + 1), headroom: 2.6, elevation: 32 };
+    const [one, other] = layout.places.map(({ x }) => x) as [number, number];
+    const { z } = layout.routes[0]![0]!;
+    const { back, front } = REACH;
+    const width = Math.abs(other - one) + 2.1;
+    picture.room({ id: 'stage', x: (one + other) / 2, z: z + (front - back) / 2, width, depth: back + front });
+    // The picture is cropped to that room, so the plate only has to reach far enough.
+    const plate = { ...layout.plate, width: 2 * width, depth: 20, headroom: 1.5, elevation: 32 };
     return (live?.drawPair ?? drawIdle)(moment, { ...layout, plate, ...look, ...more }, picture);
   };
 
