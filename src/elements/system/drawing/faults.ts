@@ -7,7 +7,7 @@ import { cutShare, isFrozen, replicasOf } from '../../../models/system/requests/
 import type { Replica } from '../../../models/system/state.ts';
 import { TimeWindow } from '../../../models/system/measures/window.ts';
 import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
-import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { unitsOf, isTroubled } from './bodies.ts';
 import type { Design } from './design.ts';
 import { partAt } from './inputs.ts';
@@ -134,6 +134,23 @@ const tagOf = ({ text }: SystemMoment, { cards }: Layout, { key, role, values }:
     small: cards !== undefined,
   }) as const;
 
+/** Where a part's tag is anchored. */
+function topOf(moment: SystemMoment, layout: Design, at: number): Point {
+  const units = unitsOf(moment, layout, partAt(moment, layout, at));
+  // The middle one leaves the most room for a tag.
+  const all = units.filter(isTroubled);
+  const troubled = all[Math.floor(all.length / 2)];
+  const { x, z, scale, strain, role, carries } = troubled ?? units.at(-1)!;
+  // Clear the smoke, snail or flames on top. Over a row of bodies a tag cannot step aside, but only a top-down layout
+  // lacks the room to go higher.
+  const clear = units.length > 1 && !layout.isDown ? 2 : 1.5;
+  const isTopped = (troubled && role !== 'down') || strain || carries;
+  const height = strain === 'overloaded' ? 2 : isTopped ? clear : 0.85;
+  // The arrows to a database's replicas come from above.
+  const isAimedAt = role === 'replica' && adds(moment, 'replica-reads');
+  return { x, y: (isAimedAt ? 2.9 : height) * scale, z };
+}
+
 interface Additions {
   /** A bin replaces the sign and the tag of a part that sheds load. */
   readonly hasBin?: boolean;
@@ -162,20 +179,7 @@ export function drawPartFaults(
       sharingFault(moment, layout, at);
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !shows(moment, 'faults')) return;
-    const units = unitsOf(moment, layout, partAt(moment, layout, at));
-    // The middle one leaves the most room for a tag.
-    const all = units.filter(isTroubled);
-    const troubled = all[Math.floor(all.length / 2)];
-    const { x, z, scale, strain, role, carries } = troubled ?? units.at(-1)!;
-    // Clear the smoke, snail or flames on top. Over a row of bodies a tag cannot step aside, but only a top-down layout
-    // lacks the room to go higher.
-    const clear = units.length > 1 && !layout.isDown ? 2 : 1.5;
-    const isTopped = (troubled && role !== 'down') || strain || carries;
-    const height = strain === 'overloaded' || role === 'frozen' ? 2 : isTopped ? clear : 0.85;
-    // The arrows to a database's replicas come from above.
-    const isAimedAt = role === 'replica' && adds(moment, 'replica-reads');
-    const top = { x, y: (isAimedAt ? 2.9 : height) * scale, z };
-    picture.label({ ...tagOf(moment, layout, fault), at: top, id: `${id}/fault`, node: id });
+    picture.label({ ...tagOf(moment, layout, fault), at: topOf(moment, layout, at), id: `${id}/fault`, node: id });
   });
 }
 
@@ -186,14 +190,12 @@ export function drawQuestionMark({ id, link, points }: Route, picture: PictureBu
   picture.label(note(`${id}/uncertain`, { ...along(points, faultAt), y: 0 }, '?', look));
 }
 
-/** The caller's name is under a link that falls, so its tag stands in the fork, or on a phone below that name. */
+/** The caller's name is under a link that falls, so its tag hangs below that name. */
 function tagPlace({ tall }: SystemMoment, { isShort, routes }: Layout, link: number) {
   const [from, to] = routes[link]!;
   const { x, z } = along(routes[link]!, faultAt);
   if (!isShort || to!.z <= from!.z) return { at: { x, y: 0.1, z } };
-  return tall
-    ? { at: { x: x - 2, y: 0, z: z + 6.5 }, pointsAt: { x, y: 0, z } }
-    : { at: { x: x + 0.9, y: 0.3, z }, pointsAt: { x, y: 0.5, z } };
+  return { at: { x: tall ? x - 2 : x, y: 0, z: z + (tall ? 6.5 : 4.5) }, pointsAt: { x, y: 0, z: z + 0.1 } };
 }
 
 export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: PictureBuilder): void {
