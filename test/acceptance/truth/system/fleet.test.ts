@@ -49,7 +49,7 @@ describe('the keys of a lost shard', () => {
     assert.match(concept.sentence(moment).rest, /Shard 1 of api owns the keys for 50%/);
     const builder = new PictureBuilder();
     drawMarks(concept, moment as never, builder);
-    const bars = builder.picture().paints.filter(({ id }) => id.startsWith('api/fleet/shard-'));
+    const bars = builder.picture().paints.filter(({ id }) => id.startsWith('at/api/fleet/shard-'));
     assert.deepEqual(
       bars.map(({ tone }) => tone),
       ['warn-body', 'client', 'client'],
@@ -131,9 +131,9 @@ it("draws each replica's status, the hot shard and contention", () => {
   drawMarks(concept, momentAt(4, { parts, actions }) as never, builder);
   const tones = new Map(builder.picture().paints.map(({ id, tone }) => [id, tone]));
   for (const lamp of ['0/starting', '1/impaired', '2/cross1', '3/ready', '4/unnoticed'])
-    assert.ok(tones.has(`api/fleet/replica-${lamp}`), lamp);
+    assert.ok(tones.has(`at/api/fleet/replica-${lamp}`), lamp);
   assert.deepEqual(
-    ['shard-0', 'shard-1', 'contention'].map((mark) => tones.get(`postgres/fleet/${mark}`)),
+    ['shard-0', 'shard-1', 'contention'].map((mark) => tones.get(`at/postgres/fleet/${mark}`)),
     ['warn-body', 'client', 'fail'],
   );
 });
