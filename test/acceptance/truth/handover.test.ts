@@ -32,7 +32,7 @@ describe('the callout after a crash', () => {
   for (const [markup, targets, wanted] of [
     ['ds-message-queue scenario="consumer-failover"', ['g1-2', 'g1-3'], 'now reads'],
     ['ds-message-queue scenario="redelivery"', ['g1-1', 'g1-2'], 'redelivered'],
-    ['ds-overview scenario="fault-tolerance" request-rate="2"', ['n1', 'n4', 'n7'], 'Served'],
+    ['ds-overview scenario="fault-tolerance" request-rate="2"', ['n2', 'n5', 'n8'], 'Served'],
   ] as const)
     it(`is true in <${markup}>`, async () => {
       const { story } = await readDiagram(diagramsIn(parse(`<${markup} id="any">`))[0]!);

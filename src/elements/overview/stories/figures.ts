@@ -24,11 +24,11 @@ export const figures = figureScenarios('overview', {
   },
   'fault-tolerance': {
     settings: { nodes: 9, requestRate: 0.5 },
-    seed: 726,
+    seed: 146,
     picture: 'regions',
     actions: [
       { timeMs: 0.01, action: 'request' },
-      { timeMs: 300, action: 'crash', target: 'n1' },
+      { timeMs: 300, action: 'crash', target: 'n2' },
     ],
     waits: [{ timeMs: 1300, when: 'survived or unserved' }],
     endMs: 1300,

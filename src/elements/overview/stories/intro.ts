@@ -41,5 +41,5 @@ function fit(values: OverviewSettings) {
   };
 }
 
-/** With this seed, the route leads through all three regions, and nothing else fails meanwhile. */
-export const failover = { actions: [], seed: 726, stillMs: 0, picture: 'regions', fit };
+/** With this seed, the route leads through all three regions and passes no other machine, and nothing else fails meanwhile. */
+export const failover = { actions: [], seed: 146, stillMs: 0, picture: 'regions', fit };

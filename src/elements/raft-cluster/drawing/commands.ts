@@ -139,7 +139,7 @@ export function drawCommands(moment: RaftMoment, layout: ClusterLayout, picture:
     const { id } = members[at]!.node;
     const { x, z } = layout.logs.get(id)!;
     logRail(picture, { id, node: id, x: x - length / 2, z, length, width, size, records });
-    drawDiscarded(moment, id, layout.places.get(id)!, size, picture);
+    drawDiscarded(moment, id, layout.places.get(id)!, 0.85 * size, picture);
     if (records.length === 0 && logs.some((other) => other.length > 0))
       picture.label({
         id: `${id}/empty`,

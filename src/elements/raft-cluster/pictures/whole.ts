@@ -1,5 +1,5 @@
 import { drawStage } from '../../../scene/kits/server-ring.ts';
-import { drawLinks } from '../drawing/links.ts';
+import { drawSpokes } from '../drawing/links.ts';
 import { drawLogs } from '../drawing/logs.ts';
 import { isTrio, trioLayout } from '../drawing/trio-layout.ts';
 import { ringLayout } from '../drawing/ring-layout.ts';
@@ -14,10 +14,10 @@ export const whole: RaftPicture = {
       ? trioLayout(moment, { records: 'indexes', size: 1.28, count: moment.tall ? 4 : 6 })
       : ringLayout(moment);
     drawStage(picture, layout);
-    drawLinks(moment, layout, picture);
+    drawSpokes(moment, layout, picture);
     drawLogs(moment, layout, picture);
-    // A large ring has room only for the short form of a term.
-    drawServers(moment, layout, picture, termBadges(moment, moment.state.members.size > 5 ? undefined : termInWords));
+    // A large ring, or any ring on a phone, has room only for the short form of a term.
+    drawServers(moment, layout, picture, termBadges(moment, moment.state.members.size > (moment.tall ? 3 : 5) ? undefined : termInWords));
     return { ...layout, entriesLabel: 'AppendEntries' };
   },
 };

@@ -42,7 +42,8 @@ export function drawStatuses(moment: ReplicationMoment, layout: Rows, picture: P
     for (const note of notes) drawNote(moment, layout, server, note, lossInRow(moment), picture);
     const brief = problem === null ? progressOf(moment, server) : tall && !isCrowded ? '' : problem;
     const text = (isCrowded && !tall && textOf(moment, merged)) || brief;
-    if (text === '') continue;
+    // Beside its lost writes, a server's cross says enough about its crash.
+    if (text === '' || (!server.up && notes.some((note) => note?.kind === 'loss'))) continue;
     const log = layout.logOf(server.id);
     picture.label({
       id: `${server.id}/row`,
