@@ -11,7 +11,7 @@ import { oneExchange } from './steps.ts';
 import type { Step, Trail } from './steps.ts';
 
 /** The share of its arc that a lost message travels. */
-const LOST_AT = 0.6;
+const LOST_AT = 0.5;
 
 /** Faults and missing messages are red. */
 export const isFault = ({ kind }: Step): boolean => kind !== 'arrived' && kind !== 'event';
@@ -66,7 +66,7 @@ export interface TrailMarks {
   readonly labels: readonly LabelMark[];
 }
 
-/** The arcs, words and result of a trail, in a picture that fits it. A bare number would pass for a record's. */
+/** The arcs, numbered discs, words and result of a trail, in a picture that fits it. */
 export function marksOf(trail: Trail, picture: Picture, frame: Frame, isInFigure = false): TrailMarks {
   const isListed = !isInFigure && layoutAt(frame.width) !== 'phone';
   const { result } = trail;
@@ -75,7 +75,12 @@ export function marksOf(trail: Trail, picture: Picture, frame: Frame, isInFigure
   const router = new Router(withTrail(picture, { paints: [], labels: [] }), frame);
   const paints: LinePaint[] = [];
   const labels: LabelMark[] = [];
-  const say = (id: string, { text, spot }: Placed, role: Role, ground: 'plain' | 'disc' = 'plain'): void => {
+  const say = (
+    id: string,
+    { text, spot }: Pick<Placed, 'text' | 'spot'>,
+    role: Role,
+    ground: 'plain' | 'disc' = 'plain',
+  ): void => {
     const at = router.pointAt(spot);
     labels.push({ id, text, role, at, ground, side: 'centre', strong: true, sure: true, priority: 'fact' });
   };
@@ -85,35 +90,35 @@ export function marksOf(trail: Trail, picture: Picture, frame: Frame, isInFigure
     .sort((a, b) => Number(isFault(b.step)) - Number(isFault(a.step)))
     .map(({ step, number }) => {
       const reach = step.kind === 'lost' ? LOST_AT : 1;
-      return { step, number, ways: step.arcs.map(({ from, to }) => router.route(nodeOf(from), nodeOf(to), reach)) };
+      return {
+        step,
+        number,
+        reach,
+        ways: step.arcs.map(({ from, to }) => router.route(nodeOf(from), nodeOf(to), reach)),
+      };
     });
-  const formsOf = (words: string, before = ''): string[] => [words, inTwoLines(words)].map((form) => before + form);
-  const roleOf = (step: Step): Role => (isFault(step) ? 'fail' : 'text');
-  // An arc has fewer good places for its words than a node, so it chooses first.
+  const formsOf = (words: string): string[] => [words, inTwoLines(words)];
   for (const { step, number, ways } of routed)
-    for (const [index, spots] of ways.entries()) {
-      const id = `trail/${number}/${index}`;
-      paints.push(...linesOf(id, step, spots, router));
-      // Where the list is sure to be seen, the number alone is better than words beside another arc.
-      // The same goes for a last message that the result spells out.
-      const isResult = number === steps.length && !isFault(step) && step.arcs[index]!.to === result.node;
-      const alone = index > 0 || isResult || isListed ? [`${number}.`] : [];
-      const forms = [...(index === 0 ? formsOf(step.text, `${number}. `) : []), ...alone];
-      // Colour tells a missing message from the others.
-      const others = routed
-        .flatMap((each) => (isFault(each.step) === isFault(step) ? each.ways : []))
-        .filter((way) => way !== spots);
-      say(id, router.along(spots, others.flat(), forms), roleOf(step));
-    }
-  for (const { step, number } of routed)
-    if (step.node) say(`trail/${number}`, router.beside(step.node, formsOf(step.text, `${number}. `)), roleOf(step));
-  // Without the list, a last message that has only its number gives it to the result.
-  const last = `${steps.length}.`;
-  const bare = labels.findIndex(({ id, text }) => id === `trail/${steps.length}/0` && text === last);
-  const before = bare >= 0 && !isListed ? `${last} ` : '';
-  if (before) labels.splice(bare, 1);
+    for (const [index, spots] of ways.entries())
+      paints.push(...linesOf(`trail/${number}/${index}`, step, spots, router));
+  const roleOf = (step: Step): Role => (isFault(step) ? 'fail' : 'text');
+  // An arc has fewer good places than a node, so it chooses first. Where the list is sure to be seen, it has the words.
+  const discs = routed.flatMap(({ step, number, reach, ways }) =>
+    ways.map((spots, index) => ({ step, index, ...router.on(spots, reach, `${number}`) })),
+  );
+  for (const { step, index, ...disc } of discs) {
+    say(`trail/${disc.text}/${index}/number`, disc, roleOf(step), 'disc');
+    if (index === 0 && !isListed) say(`trail/${disc.text}`, router.near(disc, discs, formsOf(step.text)), roleOf(step));
+  }
+  for (const { step, number } of routed) {
+    if (!step.node) continue;
+    const words = router.beside(step.node, isListed ? [''] : formsOf(step.text), false, router.unit + 5);
+    const spot = { x: words.box.left + router.unit / 2, y: words.spot.y };
+    say(`trail/${number}/number`, { text: `${number}`, spot }, roleOf(step), 'disc');
+    if (!isListed) say(`trail/${number}`, words, roleOf(step));
+  }
   // Not a callout, whose line would pass for one more arc.
-  say('trail/result', router.beside(result.node, formsOf(result.text, before), true), 'warn', 'disc');
+  say('trail/result', router.beside(result.node, formsOf(result.text), true), 'warn', 'disc');
   return { paints, labels };
 }
 

@@ -20,6 +20,7 @@ import type { Frame } from '../../scene/view.ts';
 export interface Placed {
   readonly text: string;
   readonly spot: Spot;
+  readonly box: Box;
 }
 
 /** The height of all arcs in world units, which clears logs and other low things. */
@@ -99,27 +100,48 @@ export class Router {
     return spots;
   }
 
-  /** The clearest place next to a node for one of these forms of a text. Later texts avoid it. */
-  beside(id: string, forms: readonly string[], isFilled = false): Placed {
+  /** The clearest place next to a node for one of these forms of a text, with `lead` px free before it. */
+  beside(id: string, forms: readonly string[], isFilled: boolean, lead = 0): Placed {
     const own = this.#bodies.get(id)!;
     const rivals = [...this.#bodies.values(), ...this.#lines.map(dotAt)].filter((box) => box !== own);
-    return this.#place([own], rivals, forms, isFilled);
+    return this.#place(own, rivals, forms, isFilled, lead);
   }
 
-  /** The same next to a curve, and if possible nearer to it than to the others. */
-  along(spots: readonly Spot[], others: readonly Spot[], forms: readonly string[]): Placed {
-    const anchors = [0.5, 0.3, 0.7, 0.15, 0.85].map((share) => dotAt(spots[Math.round((spots.length - 1) * share)]!));
-    return this.#place(anchors, others.filter((_, at) => at % 3 === 0).map(dotAt), forms, false);
+  /** The clearest place for a numbered disc on the part of a curve that its message travels. */
+  on(spots: readonly Spot[], reach: number, text: string): Placed {
+    const { unit } = this;
+    const others = [...this.#lines.filter((spot) => !spots.includes(spot)), ...this.#crosses];
+    const taken = [...this.#bodies.values(), ...this.#things, ...this.#texts];
+    const places = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map((share, rank) => {
+      const spot = spots[Math.round((spots.length - 1) * share * reach)]!;
+      const box = boxAround(spot.x, spot.y, unit, unit);
+      const covered = taken.filter((other) => overlaps(box, other, 2)).length;
+      return { text, spot, box, cost: 20 * covered + 8 * nearness(spot, others, unit) + rank / 4 };
+    });
+    return this.#take(places);
+  }
+
+  /** The clearest place for the words of a disc, if possible nearer to it than to the other discs. */
+  near({ box }: Placed, discs: readonly Placed[], forms: readonly string[]): Placed {
+    const rivals = discs.map((disc) => disc.box).filter((other) => other !== box);
+    return this.#place(box, rivals, forms, false);
+  }
+
+  /** Chooses the cheapest place, which later texts avoid. */
+  #take(places: readonly (Placed & { readonly cost: number })[]): Placed {
+    const best = places.reduce((least, place) => (place.cost < least.cost ? place : least));
+    this.#texts.push(best.box);
+    return best;
   }
 
   /** @param rivals - What the text would seem to belong to if it were nearer to them. */
-  #place(anchors: readonly Box[], rivals: readonly Box[], forms: readonly string[], isFilled: boolean): Placed {
+  #place(own: Box, rivals: readonly Box[], forms: readonly string[], isFilled: boolean, lead = 0): Placed {
     const { unit } = this;
     const size = isFilled ? unit / DISC : nameSize(this.#camera);
     const bodies = [...this.#bodies.values()];
     const crosses = this.#crosses.map(({ x, y }) => boxAround(x, y, 0.7 * unit, 0.7 * unit));
     const lines = this.#lines.map(dotAt);
-    const costOf = (box: Box, own: Box): number => {
+    const costOf = (box: Box): number => {
       const count = (boxes: readonly Box[], gap: number) => boxes.filter((other) => overlaps(box, other, gap)).length;
       const away = gapBetween(box, own);
       const corners = [
@@ -130,6 +152,11 @@ export class Router {
         30 * corners.filter((corner) => this.#isOffStage(corner, 4)).length +
         20 * count(bodies, 0) +
         count(bodies, 4) +
+        2 *
+          count(
+            this.#texts.filter((text) => text !== own),
+            0.7 * unit,
+          ) +
         10 * (count([...this.#texts, ...crosses], 4) + count(this.#things, 2)) +
         2 * count(lines, 4) +
         8 * Math.min(1, count(this.#cracks, 0)) +
@@ -139,27 +166,23 @@ export class Router {
     };
     const places = forms.flatMap((text, form) => {
       const rows = text.split('\n');
-      const width = Math.max(...rows.map((row) => textWidth(row, size, 650))) + (isFilled ? size : 0);
+      const width = Math.max(...rows.map((row) => textWidth(row, size, 650))) + (isFilled ? size : lead);
       const height = (rows.length * LINE_HEIGHT + (isFilled ? DISC - LINE_HEIGHT : 0)) * size;
-      return anchors.flatMap((own, rank) =>
-        [6, 12, 20, 34, 2 * unit, 2.8 * unit].flatMap((gap) =>
-          Array.from({ length: 32 }, (_, at) => {
-            // Around the box that just clears the anchor.
-            const cosine = Math.cos((at * Math.PI) / 16);
-            const sine = Math.sin((at * Math.PI) / 16);
-            const scale = 1 / Math.max(Math.abs(cosine), Math.abs(sine));
-            const x = (own.left + own.right) / 2 + cosine * scale * ((own.right - own.left + width) / 2 + gap);
-            const y = (own.top + own.bottom) / 2 + sine * scale * ((own.bottom - own.top + height) / 2 + gap);
-            const box = boxAround(x, y, width, height);
-            // A corner of a body's box is empty, and so is further from the body than it seems.
-            return { text, spot: { x, y }, box, cost: costOf(box, own) + 3 * (scale - 1) + 1.5 * form ** 2 + rank / 4 };
-          }),
-        ),
+      return [6, 12, 20, 34, 2 * unit, 2.8 * unit].flatMap((gap) =>
+        Array.from({ length: 32 }, (_, at) => {
+          // Around the box that just clears the anchor.
+          const cosine = Math.cos((at * Math.PI) / 16);
+          const sine = Math.sin((at * Math.PI) / 16);
+          const scale = 1 / Math.max(Math.abs(cosine), Math.abs(sine));
+          const x = (own.left + own.right) / 2 + cosine * scale * ((own.right - own.left + width) / 2 + gap);
+          const y = (own.top + own.bottom) / 2 + sine * scale * ((own.bottom - own.top + height) / 2 + gap);
+          const box = boxAround(x, y, width, height);
+          // A corner of a body's box is empty, and so is further from the body than it seems.
+          return { text, spot: { x: x + lead / 2, y }, box, cost: costOf(box) + 3 * (scale - 1) + 1.5 * form ** 2 };
+        }),
       );
     });
-    const best = places.reduce((least, place) => (place.cost < least.cost ? place : least));
-    this.#texts.push(best.box);
-    return best;
+    return this.#take(places);
   }
 
   /** The part of a quadratic curve that lies between the two bodies. */
@@ -193,7 +216,7 @@ export class Router {
       3 * Number(bodies.some((body) => covers(body, spot, 3)) || this.#isOffStage(spot, 4)) +
       Number(this.#things.some((thing) => covers(thing, spot, 0))) +
       Number(this.#texts.some((text) => covers(text, spot, 0))) +
-      1.5 * nearness(spot, this.#lines, 0.8 * unit) +
+      1.5 * nearness(spot, this.#lines, 1.2 * unit) +
       3 * nearness(spot, this.#crosses, 0.8 * unit);
     const mean = spots.reduce((sum, spot) => sum + costAt(spot), 0) / spots.length;
     // A short arc shows no direction.

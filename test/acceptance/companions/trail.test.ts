@@ -183,7 +183,7 @@ describe('the trail', () => {
       assert.ok(brief.some(({ kind }) => kind === 'lost' || kind === 'unsent'));
       assert.deepEqual(stepsAt(trail, 1200), trail.steps);
       const said = own.map(({ text }) => text.replaceAll('\n', ' '));
-      for (const words of [...brief.map(({ text }, at) => `${at + 1}. ${text}`), trail.result.text])
+      for (const words of [...brief.flatMap(({ text }, at) => [`${at + 1}`, text]), trail.result.text])
         assert.ok(said.includes(words), words);
       const bodies = picture.nodes.map((node) => nodeBox(fitCamera(picture.plate, frame), node));
       assert.ok(own.every((one) => [...texts, ...bodies].every((other) => other === one || !overlaps(one, other))));

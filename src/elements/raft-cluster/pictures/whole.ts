@@ -17,7 +17,12 @@ export const whole: RaftPicture = {
     drawSpokes(moment, layout, picture);
     drawLogs(moment, layout, picture);
     // A large ring, or any ring on a phone, has room only for the short form of a term.
-    drawServers(moment, layout, picture, termBadges(moment, moment.state.members.size > (moment.tall ? 3 : 5) ? undefined : termInWords));
+    drawServers(
+      moment,
+      layout,
+      picture,
+      termBadges(moment, moment.state.members.size > (moment.tall ? 3 : 5) ? undefined : termInWords),
+    );
     return { ...layout, entriesLabel: 'AppendEntries' };
   },
 };
