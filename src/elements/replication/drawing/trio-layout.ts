@@ -15,7 +15,7 @@ import { firstShown } from '../lanes.ts';
 import { fontFor } from './tiles.ts';
 
 /** How far a log is in front of its server. */
-export const AHEAD = 2.1;
+const AHEAD = 2.1;
 /** How much further the farthest replica stands than the nearest. */
 const RANGE = { wide: 4.2, tall: 2.6 } as const;
 /** The latency at the near end of that range. The scale is logarithmic, so that a region and an ocean both fit. */
@@ -54,6 +54,9 @@ const hasLog = ({ keys, servers }: ReplicationState): boolean =>
 /** How much deeper the rows of values make a server. */
 export const valueDepth = (state: ReplicationState): number =>
   STEP * ((state.keys?.length ?? 0) - (hasLog(state) ? 0 : 1));
+
+/** The place of the row in front of a node, and the room that a record takes there. */
+export const rowAt = ({ x, z }: Floor) => ({ x, z: z + AHEAD, width: 0.85, depth: 0.6, height: 0.8 });
 
 /** The part of a layout that follows from where the servers stand. */
 export function stacksAt(state: ReplicationState, tall: boolean, places: Layout['places'], scale: number) {
