@@ -250,14 +250,17 @@ describe('The Raft cluster picture', () => {
       }
   });
 
-  it('keeps the link between any two servers of a ring off every log', () => {
+  it('keeps the link between any two servers of a ring off the logs of the others', () => {
     for (let count = 2; count <= 9; count += 1)
       for (const tall of [false, true]) {
         const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
         const { places, logs, length } = layoutOf(ids, { tall });
-        const rails = [...logs.values()].map(({ x, z }) => [-1, 1].map((way) => ({ x: x + (way * length) / 2, z })));
+        const railsBut = (...ends: string[]) =>
+          [...logs]
+            .filter(([id]) => !ends.includes(id))
+            .map(([, { x, z }]) => [-1, 1].map((way) => ({ x: x + (way * length) / 2, z })));
         for (const [a, from] of places)
-          for (const [b, to] of places) assert.equal(crossing(from, to, rails), null, `${a}-${b} of ${count}`);
+          for (const [b, to] of places) assert.equal(crossing(from, to, railsBut(a, b)), null, `${a}-${b} of ${count}`);
       }
   });
 

@@ -14,8 +14,6 @@ import type { Layout } from './layout.ts';
 import { firstShown } from '../lanes.ts';
 import { fontFor } from './tiles.ts';
 
-/** How far a log is in front of its server. */
-const AHEAD = 2.1;
 /** How much further the farthest replica stands than the nearest. */
 const RANGE = { wide: 4.2, tall: 2.6 } as const;
 /** The latency at the near end of that range. The scale is logarithmic, so that a region and an ocean both fit. */
@@ -56,7 +54,13 @@ export const valueDepth = (state: ReplicationState): number =>
   STEP * ((state.keys?.length ?? 0) - (hasLog(state) ? 0 : 1));
 
 /** The place of the row in front of a node, and the room that a record takes there. */
-export const rowAt = ({ x, z }: Floor) => ({ x, z: z + AHEAD, width: 0.85, depth: 0.6, height: 0.8 });
+export const rowAt = ({ x, z }: Floor, scale: number) => ({
+  x,
+  z: z + 0.7 + 1.3 * scale,
+  width: 0.85,
+  depth: 0.6,
+  height: 0.8,
+});
 
 /** The part of a layout that follows from where the servers stand. */
 export function stacksAt(state: ReplicationState, tall: boolean, places: Layout['places'], scale: number) {
@@ -72,7 +76,7 @@ export function stacksAt(state: ReplicationState, tall: boolean, places: Layout[
     cracks: [],
     places,
     scale,
-    logOf: (id) => ({ x: places.get(id)!.x - length / 2, z: places.get(id)!.z + AHEAD, node: id }),
+    logOf: (id) => ({ x: places.get(id)!.x - length / 2, z: rowAt(places.get(id)!, scale).z, node: id }),
     rail: { length, size: 1.18, width },
     slots,
     font: fontFor(tall, places.size > 2 || more > STEP),
@@ -104,7 +108,7 @@ export function trioOf(state: ReplicationState, tall: boolean, { headroom = 2.6,
   const far = replicas.map((id) => farness(latencyUs(state, first, id)));
   const nearer = [0, 0, ...far.map((own) => RANGE[form] * ((isToScale ? 1 : Math.max(...far)) - own))];
   const given = FEET[form][replicas.length]!.map(([x, z]) => ({ x, z: z && z + (replicas.length > 1 ? more : 0) }));
-  const depth = given.at(-1)!.z + more + 5.1;
+  const depth = given.at(-1)!.z + more + 5.5;
   const [client, ...feet] = given.map(({ x, z }, at): Floor => ({ x: x - nearer[at]!, z: z + 1.1 - depth / 2 }));
   const [home, ...others] = feet as [Floor, ...Floor[]];
   const isCut = replicas.length > 0 && sideIn(state, first) !== sideIn(state, replicas[0]!);
