@@ -143,7 +143,7 @@ const hasLongLanes = (moment: ObservingMoment, views: readonly LaneView[]): bool
 const spansOf = ({ state }: ObservingMoment): number => Math.max(state.services.size, state.recording.length);
 
 /** On a phone, the collector takes this width at the end of the services' row. */
-const besideRow = (moment: ObservingMoment): number => (moment.tall && hasCollector(moment) ? 1.3 : 0);
+const besideRow = (moment: ObservingMoment): number => (moment.tall && hasCollector(moment) ? 1.1 : 0);
 
 const placeServices = (moment: ObservingMoment, room: Omit<Room, 'hasClient' | 'hasWires'>) =>
   treeLayout(moment, {
@@ -242,7 +242,7 @@ const collectorBeside: Ending = ({ width, hasInset, feet, top, bottom, zOf }) =>
 
 const collectorBehind: Ending = ({ width, top, zOf }) => {
   const x = width / 2 - 0.6;
-  const collector = { x, z: zOf(top - 0.75), scale: 0.6, inlet: { x, z: zOf(top - 0.05) } };
+  const collector = { x, z: zOf(top - 0.3), scale: 0.5, inlet: { x, z: zOf(top - 0.05) } };
   return { length: width - 0.95, collector, histogram: null };
 };
 

@@ -63,7 +63,7 @@ function inRow(moment: ObservingMoment, { width, line, size, hasClient, hasWires
   if (!order) return undefined;
   const isClientBeside = hasClient && order[0] === 1;
   const count = order.length + Number(isClientBeside);
-  const pitch = Math.min(3.8, (width + 0.4) / count, (width - (moment.tall ? 1.2 : 2.6)) / (count - 1));
+  const pitch = Math.min(3.8, (width + 0.1) / count, (width - (moment.tall ? 1.5 : 2.6)) / (count - 1));
   if (pitch < 1.4 || order.some((number) => widthOf(moment, number) > pitch + 0.3)) return undefined;
 
   const scale = Math.min(size, pitch / 2.4);

@@ -18,7 +18,7 @@ function placeChain({ state, tall }: MeshMoment, plan: Plan): void {
   const hasRow = others.length > (tall ? 2 : 3);
   const z = hasRow ? -1.8 : 0.3;
   const column = { x: hub ? half - 0.7 : 3.2, z, scale: length > 3 ? 0.8 : SIZE };
-  placeSplit(state, plan, column, Math.min(tall ? 5.4 : 4.6, (tall ? 12 : 9.6) / (length - 1)));
+  placeSplit(state, plan, column, Math.min(tall ? 6.4 : 5, (tall ? 12.8 : 10) / (length - 1)));
   if (hub) {
     // The link between these two passes in front of the bodies, where their names would be.
     paired(plan, entry!, { x: -half, z: z - 0.8 * SIZE, scale: SIZE, nameSide: 'above' }, BESIDE, 0.9);
