@@ -87,7 +87,7 @@ export const pictures = {
   },
   split: {
     description:
-      'One host stands for each version, at the end of an arrow as wide as that version’s share of the calls. With `match`, the header is named at the end of its arrow.',
+      'One host stands for each version, at the end of an arrow as wide as that version’s share of the calls. With `match`, the header is named at its arrow.',
     markup: '<ds-service-mesh picture="split" scenario="canary-release" time="1300ms"></ds-service-mesh>',
   },
   injection: {

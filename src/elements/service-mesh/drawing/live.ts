@@ -11,6 +11,7 @@ import { drawPackets, isQuick } from '../../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../../story/picture/packets.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import { hasMissedConfig, wireTo } from './control-plane.ts';
+import { portOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawOutcomes, drawShares } from './outcomes.ts';
 import { drawOutsider } from './outsider.ts';
@@ -116,11 +117,8 @@ export function looksOf(message: Message): PacketLook {
   }
 }
 
-function packetOf(
-  { name, text }: MeshMoment,
-  { ends, packet: { scale, errorBody } }: Layout,
-  message: Message,
-): Packet {
+function packetOf({ name, text }: MeshMoment, layout: Layout, message: Message): Packet {
+  const { scale, errorBody } = layout.packet;
   const { kind } = message;
   const label =
     message.from === 'o1'
@@ -132,8 +130,8 @@ function packetOf(
           : null;
   return {
     ...looksOf(message),
-    from: ends.get(message.from),
-    to: ends.get(message.to),
+    from: portOf(layout, message.from),
+    to: portOf(layout, message.to),
     ...(errorBody && 'status' in message && isFailure(message) && { body: errorBody }),
     scale,
     plain: true,

@@ -3,7 +3,7 @@ import { splitService } from '../../../models/service-mesh/state.ts';
 import { adds, includes } from '../../../story/picture/layers.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import { BUS } from './control-plane.ts';
-import { alone, BESIDE, layoutOf, paired, placeSplit, Plan, SIZE } from './layout.ts';
+import { alone, BESIDE, layoutOf, paired, passed, placeSplit, Plan, SIZE } from './layout.ts';
 import type { Layout, Look } from './layout.ts';
 import { showsOutcomes } from './results-layout.ts';
 
@@ -20,9 +20,8 @@ function placeChain({ state, tall }: MeshMoment, plan: Plan): void {
   const column = { x: hub ? half - 0.7 : 3.2, z, scale: length > 3 ? 0.8 : SIZE };
   placeSplit(state, plan, column, Math.min(tall ? 6.4 : 5, (tall ? 12.8 : 10) / (length - 1)));
   if (hub) {
-    // The link between these two passes in front of the bodies, where their names would be.
-    paired(plan, entry!, { x: -half, z: z - 0.8 * SIZE, scale: SIZE, nameSide: 'above' }, BESIDE, 0.9);
-    paired(plan, hub, { x: -1.9, z: z - 0.8 * SIZE, scale: SIZE, nameSide: 'above' }, BESIDE, 0.9);
+    passed(plan, entry!, { x: -half, z, scale: SIZE });
+    passed(plan, hub, { x: -1.9, z, scale: SIZE });
   } else paired(plan, entry!, { ...column, x: -3.6 });
 
   const [from, to] = [-half - 1.2, hasRow ? half + 1.2 : -0.4];
@@ -34,7 +33,7 @@ function placeChain({ state, tall }: MeshMoment, plan: Plan): void {
   });
   // The bus, which runs in front of these, leads straight into the last proxy at the back.
   const back = {
-    z: Math.min(z - 4.4, plan.ends.get(split.hosts[0]!)!.z) - BUS,
+    z: Math.min(z - 4.8, plan.ports.get(split.hosts[0]!)!.z) - BUS,
     scale: 0.9,
     nameSide: 'above',
   } as const;

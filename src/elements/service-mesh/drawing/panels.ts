@@ -13,7 +13,9 @@ export function drawPanels(moment: MeshMoment, layout: Layout, picture: PictureB
   for (const [id, members] of layout.groups) {
     const service = state.services.get(id);
     const name = service ? keyName(moment.name, service.name) : text('service-mesh.machine', { number: id.slice(1) });
-    picture.panel({ id: `group/${id}`, name, members, around: layout.extents.get(id)! });
+    // The first host may wear a stopwatch or a sign, which must stay under the panel's name.
+    const holds = service ? 1.7 * layout.places.get(members[0]!)!.scale : 0;
+    picture.panel({ id: `group/${id}`, name, members, around: layout.extents.get(id)!, holds });
   }
 
   if (layout.outcomes) picture.room({ id: 'outcomes/room', ...layout.outcomes, width: 2, depth: 2.4 });

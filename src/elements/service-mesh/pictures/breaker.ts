@@ -6,7 +6,7 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { drawPanels } from '../drawing/panels.ts';
 import { drawHosts } from '../drawing/hosts.ts';
-import { resultsAt } from '../drawing/layout.ts';
+import { portOf, resultsAt } from '../drawing/layout.ts';
 import type { Layout } from '../drawing/layout.ts';
 import { drawLink } from '../drawing/links.ts';
 import { resultsLayout } from '../drawing/results-layout.ts';
@@ -15,15 +15,15 @@ import { shareTag } from '../drawing/share-tag.ts';
 import { twoServices } from './limits.ts';
 import { retries } from './retries.ts';
 
-function drawOpenSwitch({ text }: MeshMoment, { ends }: Layout, { from, to }: Way, picture: PictureBuilder): void {
+function drawOpenSwitch({ text }: MeshMoment, layout: Layout, { from, to }: Way, picture: PictureBuilder): void {
   const id = `${from}-${to}`;
-  const at = (share: number) => along([ends.get(from)!, ends.get(to)!], share);
+  const at = (share: number) => along([portOf(layout, from), portOf(layout, to)], share);
   const hinge = at(0.36);
   const contact = at(0.64);
   const tip = { ...at(0.54), y: 0.9 };
   const wire = { form: 'line', tone: 'leader' } as const;
-  picture.paint({ ...wire, id: `${id}/before`, points: [at(0), hinge] });
-  picture.paint({ ...wire, id: `${id}/after`, points: [contact, at(1)] });
+  picture.paint({ ...wire, id: `${id}/before`, points: [at(0.12), hinge] });
+  picture.paint({ ...wire, id: `${id}/after`, points: [contact, at(0.88)] });
   picture.paint({ ...wire, id: `${id}/lever`, tone: 'fail', points: [hinge, tip] });
   const look = { role: 'fail', priority: 'fact', side: 'left', ground: 'plain', strong: true } as const;
   picture.label({

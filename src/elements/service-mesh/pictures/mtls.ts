@@ -17,7 +17,7 @@ function connectionLayout(moment: MeshMoment) {
     const side = service === 's1' ? 1 : -1;
     paired(plan, id, { x: -half * side, z: -2.4, scale: 1.3 }, 1.05 * side);
   }
-  alone(plan, 'o1', { x: -0.6, z: 3, scale: 1.1 });
+  alone(plan, 'o1', { x: -0.6, z: byStage(moment, 3.4, 4.6, 3), scale: 1.1 });
   return layoutOf(state, plan, {
     ...roomy,
     lockSize: 1.05,

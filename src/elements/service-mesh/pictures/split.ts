@@ -10,7 +10,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import { drawPanels } from '../drawing/panels.ts';
 import { drawHosts, statusOf, statusTag, unroutedTag } from '../drawing/hosts.ts';
 import type { Tag } from '../drawing/hosts.ts';
-import { Plan } from '../drawing/layout.ts';
+import { Plan, portOf } from '../drawing/layout.ts';
 import { drawLink, flowOn, isBlocked } from '../drawing/links.ts';
 import { resultsLayout } from '../drawing/results-layout.ts';
 import type { MeshMoment, MeshPicture } from '../service-mesh.types.ts';
@@ -34,7 +34,7 @@ const areAlike = ({ state, nowUs }: MeshMoment): boolean =>
     return !isBlocked(state, way) && statusOf(state, host, nowUs) === statusOf(state, firstLike(state, host), nowUs);
   });
 
-/** The header rule that the caller's proxy has received, which is named at the end of its flow. */
+/** The header rule that the caller's proxy has received, which is named at its flow. */
 const matchAt = ({ state }: MeshMoment) => state.proxies.get(splitCaller(state.config))!.policy?.match;
 
 const shareTag: Tag = (moment, host, status) => {
@@ -81,11 +81,12 @@ export const split: MeshPicture = {
         ? (3 * shareOf(state, host) + Number(match.version === host.version)) / 4
         : shareOf(state, host);
       if (plan.standIns.has(host.id) || share === 0 || !shows(moment, 'calls')) continue;
-      drawFlow(`${caller}-${host.id}`, layout.ends.get(caller)!, layout.ends.get(host.id)!, share, picture);
+      const [from, to] = [portOf(layout, caller), portOf(layout, host.id)];
+      drawFlow(`${caller}-${host.id}`, from, to, share, picture);
 
       if (match?.version !== host.version) continue;
-      const at = { ...layout.ends.get(host.id)!, y: 0 };
-      const look = { role: 'text', ...causeLook, side: at.z < 0 ? 'above' : 'left' } as const;
+      const at = { ...along([from, to], 0.55), y: 0 };
+      const look = { role: 'text', ...causeLook, side: to.z < from.z ? 'above' : 'below' } as const;
       picture.label({ id: `${host.id}/header`, at, text: `${match.header}=${match.value}`, ...look });
     }
     drawHosts(moment, layout, picture, shareTag);

@@ -11,14 +11,18 @@ import { isBlocked } from '../drawing/links.ts';
 import { drawMesh } from '../drawing/mesh.ts';
 import type { MeshMoment, MeshPicture } from '../service-mesh.types.ts';
 
-/** On phones a caption may find no room, and no body shows an expired certificate. */
-const phoneTag: Tag = (moment, host, status) =>
-  status === 'expired'
-    ? { badge: moment.text('service-mesh.state.expired-short'), caption: '' }
-    : statusTag(moment, host, status);
+const shortTag: Tag = (moment, host, status) => {
+  // On phones a caption may find no room, and no body shows an expired certificate.
+  if (status === 'expired' && moment.tall)
+    return { badge: moment.text('service-mesh.state.expired-short'), caption: '' };
+  // A longer caption would cross the wire between the proxies.
+  if (status === 'ejected' && host.failing && moment.readerActions)
+    return { badge: String(host.failing.status), caption: moment.text('service-mesh.state.ejected') };
+  return statusTag(moment, host, status);
+};
 
 /** Names one proxy and one padlock. Neither is a node with a name, and a phone folds the legend away. */
-function nameParts(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
+function nameParts(moment: MeshMoment, { ends, ports }: Layout, picture: PictureBuilder): void {
   const { state, text, tall } = moment;
   const look = { role: 'text', priority: 'detail', ground: 'plain', small: true } as const;
   // The last host stands in front, where there is room beside it.
@@ -34,7 +38,7 @@ function nameParts(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder
   const hasLock = wireOf(state, way.from, way.to) === 'mtls' && !isBlocked(state, way);
   if (!hasLock || !shows(moment, 'locks') || !shows(moment, 'calls')) return;
   const link = `${way.from}-${way.to}`;
-  const at = { ...along([ends.get(way.from)!, ends.get(way.to)!], 0.5), y: tall ? 0.2 : 0.5 };
+  const at = { ...along([ports.get(way.from)!, ports.get(way.to)!], 0.5), y: tall ? 0.2 : 0.5 };
   picture.label({
     id: `${link}/lock-name`,
     link,
@@ -47,7 +51,7 @@ function nameParts(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder
 
 export const whole: MeshPicture = {
   draw(moment, picture) {
-    const layout = moment.tall ? drawMesh(moment, picture, { retries: 'arcs' }, phoneTag) : drawMesh(moment, picture);
+    const layout = drawMesh(moment, picture, moment.tall ? { retries: 'arcs' } : {}, shortTag);
     if (moment.state.config.mode === 'sidecar' && !layout.isCrowded) nameParts(moment, layout, picture);
     return layout;
   },

@@ -203,7 +203,7 @@ describe('the proxy that injects a delay', () => {
 
       const { concept, moment, run, nowMs } = session;
       const held = run.events(nowMs - 7000, nowMs + 0.001).filter(({ type }) => type === 'mesh.fault').length;
-      const { badge } = pictureOf(concept, moment).labels.find(({ id }) => id === 'proxy')!;
+      const { badge } = pictureOf(concept, moment).labels.find(({ id }) => id === 'h1/proxy')!;
       assert.ok(held > 0, `no call is delayed at ${nowMs} ms`);
       assert.equal(badge, `${held} waiting`);
     }
