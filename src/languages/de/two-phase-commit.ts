@@ -10,8 +10,6 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.database-short': 'DB {number}',
   'two-phase-commit.standby': 'Reserve',
   'two-phase-commit.restarted': 'Neu gestartet',
-  'two-phase-commit.logged-commit': 'Im Log: festschreiben',
-  'two-phase-commit.logged-abort': 'Im Log: abbrechen',
   'two-phase-commit.disk.commit': 'Commit',
   'two-phase-commit.disk.abort': 'Abbruch',
   'two-phase-commit.disk.yes': 'Ja',

@@ -10,8 +10,6 @@ export const firstWords = {
   'two-phase-commit.database-short': 'DB {number}',
   'two-phase-commit.standby': 'Standby',
   'two-phase-commit.restarted': 'Restarted',
-  'two-phase-commit.logged-commit': 'Logged: commit',
-  'two-phase-commit.logged-abort': 'Logged: abort',
   'two-phase-commit.disk.commit': 'Commit',
   'two-phase-commit.disk.abort': 'Abort',
   'two-phase-commit.disk.yes': 'Yes',

@@ -10,8 +10,6 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.database-short': 'BD {number}',
   'two-phase-commit.standby': 'Reserva',
   'two-phase-commit.restarted': 'Reiniciado',
-  'two-phase-commit.logged-commit': 'Registrado: confirmar',
-  'two-phase-commit.logged-abort': 'Registrado: abortar',
   'two-phase-commit.disk.commit': 'Commit',
   'two-phase-commit.disk.abort': 'Abortar',
   'two-phase-commit.disk.yes': 'Sí',

@@ -10,8 +10,6 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.database-short': '库 {number}',
   'two-phase-commit.standby': '备用',
   'two-phase-commit.restarted': '已重启',
-  'two-phase-commit.logged-commit': '已记录：提交',
-  'two-phase-commit.logged-abort': '已记录：中止',
   'two-phase-commit.disk.commit': '提交',
   'two-phase-commit.disk.abort': '中止',
   'two-phase-commit.disk.yes': '可以',

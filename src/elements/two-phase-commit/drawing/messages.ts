@@ -12,7 +12,8 @@ import { lostDecision } from './lost-decision.ts';
 export function drawMessages(moment: CommitMoment, picture: PictureBuilder, layout: Layout): void {
   drawPackets(moment, picture, {
     packetOf: ({ message }, isLost) =>
-      isLost && message.kind === layout.unseenLoss ? null : packetOf(moment, layout, message),
+      // The leader keeps writing to a crashed coordinator, whose disk these losses would cover.
+      isLost && message.kind === 'store' ? null : packetOf(moment, layout, message),
     maxLost: 3,
     lasting: lostDecision(moment)?.envelope,
   });

@@ -1,6 +1,4 @@
-import { roomyLayout } from '../drawing/layouts.ts';
-import { roleWord } from '../drawing/machines.ts';
-import { drawRoomy } from '../drawing/systems.ts';
+import { drawSystem } from '../drawing/systems.ts';
 import type { CommitPicture } from '../two-phase-commit.types.ts';
 
 /** What each machine has on disk, which outlasts a crash. */
@@ -11,5 +9,5 @@ export const durability = {
     text: 'two-phase-commit.limit.three',
     otherwise: 'states',
   },
-  draw: (moment, picture) => drawRoomy(moment, roomyLayout(moment), roleWord, picture),
+  draw: (moment, picture) => drawSystem(moment, picture, { hasVotes: true }),
 } satisfies CommitPicture;

@@ -1,6 +1,4 @@
-import { calloutSky, roomyLayout } from '../drawing/layouts.ts';
-import { newsOf } from '../drawing/machines.ts';
-import { drawRoomy } from '../drawing/systems.ts';
+import { drawSystem } from '../drawing/systems.ts';
 import type { CommitPicture } from '../two-phase-commit.types.ts';
 import { durability } from './durability.ts';
 
@@ -9,5 +7,5 @@ export const locks: CommitPicture = {
   isCropped: true,
   follows: true,
   limit: { ...durability.limit, otherwise: 'outcomes' },
-  draw: (moment, picture) => drawRoomy(moment, roomyLayout(moment, calloutSky(moment)), newsOf, picture),
+  draw: (moment, picture) => drawSystem(moment, picture, { hasVotes: true, follows: true }),
 };

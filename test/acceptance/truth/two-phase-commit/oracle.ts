@@ -180,7 +180,6 @@ const shown: { readonly [key: string]: Checked | typeof part } = {
   'short.in-doubt': (_, seen) => awaiting(seen) > 0,
   'short.commit': endedSomewhere('commit'),
   'short.abort': endedSomewhere('abort'),
-  'logged-commit': onDisk('commit'),
   'disk.commit': onDisk('commit'),
   'disk.yes': (_, { ledger }) => [...ledger.transactions.values()].some(({ yes }) => yes.size > 0),
   'disk.no': hasVeto,
