@@ -1,4 +1,4 @@
-/** The callout on the crack, which says what a partition does. */
+/** The callout that says what a partition does. It points at a replica that is left behind, or else at the crack. */
 import { copiesOf } from '../../../models/cap-theorem/readouts.ts';
 import { keyShown } from '../../../models/cap-theorem/service.ts';
 import { isCut } from '../../../models/kernel/network-state.ts';
@@ -6,10 +6,11 @@ import { causeLook } from '../../../scene/marks/label.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { includes, shows, showsNode } from '../../../story/picture/layers.ts';
 import type { CapMoment } from '../cap-theorem.types.ts';
+import { placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 
 /** Undefined without a partition, and until the messages that were past the cut have arrived. */
-export function causeOf(moment: CapMoment): string | undefined {
+export function causeOf(moment: CapMoment): Layout['cause'] {
   const { state, text, name } = moment;
   const { network } = state;
   if (network.groups === null || !includes(moment, 'cause')) return undefined;
@@ -20,11 +21,15 @@ export function causeOf(moment: CapMoment): string | undefined {
   const isApart = (node: string): boolean =>
     copies.some(({ old }) => !old) && copies.every((other) => other.old || isCut(network, other.node, node));
   const behind = copies.find(({ node, old }) => old && isApart(node) && showsNode(moment, node));
-  return behind ? text('cap-theorem.cause.behind', { name: name(behind.node) }) : text('cap-theorem.cause.cut');
+  if (!behind) return { text: text('cap-theorem.cause.cut') };
+  return { text: text('cap-theorem.cause.behind', { name: name(behind.node) }), node: behind.node };
 }
 
-export function drawCause(moment: CapMoment, { cause, crack }: Layout, picture: PictureBuilder): void {
+export function drawCause(moment: CapMoment, layout: Layout, picture: PictureBuilder): void {
+  const { cause, crack } = layout;
   if (!cause || !shows(moment, 'cause')) return;
-  const look = { role: 'text', ...causeLook } as const;
-  picture.label({ id: 'cut/cause', at: { ...crack[0]!, y: 0 }, text: cause, ...look });
+  // A phone has room for it only above the whole picture.
+  const node = moment.tall ? undefined : cause.node;
+  const anchor = node ? { node, at: { ...placeOf(layout, node), y: 0 } } : { at: { ...crack[0]!, y: 0 } };
+  picture.label({ id: 'cut/cause', ...anchor, text: cause.text, role: 'text', ...causeLook });
 }

@@ -62,9 +62,9 @@ function answerIn(moment: CapMoment, id: string, hand: Pick<Prop, 'x' | 'z'>, wa
     return [{ ...hand, id: `${id}/taken`, role: 'client', ...stockOf(item, false) }];
   if (answer.timeUs < (moment.stepUs ?? 0)) return [];
   if (hasUnknownOutcome(op, reason))
-    return [{ ...hand, id: `${id}/unknown`, body: 'ellipsis', role: 'warn', size: 1.9 }];
+    return [{ ...hand, id: `${id}/unknown`, body: 'ellipsis', role: 'warn', size: 1.45 }];
   if (answer.type === 'cap.refused')
-    return [{ ...hand, id: `${id}/refused`, body: 'no-entry', role: 'fail', size: 1.9 }];
+    return [{ ...hand, id: `${id}/refused`, body: 'no-entry', role: 'fail', size: 1.45 }];
   if (op !== 'read' || (value !== '0' && value !== '1')) return [];
   const { body, role = 'client' } = stockOf(item, value === '0');
   const x = hand.x + 0.2 * way;
@@ -83,7 +83,7 @@ export function drawHeld(moment: CapMoment, layout: Layout, picture: PictureBuil
     const foot = placeOf(layout, id);
     // Towards the middle, unless a crack could be there.
     const way = Math.sign(foot.x) * (Math.abs(foot.x) < 3 && replicas.size > 2 ? 1 : -1);
-    const hand = { node: id, x: foot.x + 0.95 * way, y: 0.5, z: foot.z + 0.2, shadow: false };
+    const hand = { node: id, x: foot.x + 0.85 * way, y: 0.5, z: foot.z + 0.2, shadow: false };
     const answer = answerIn(moment, id, hand, way);
     if (shows(moment, 'answers')) for (const prop of answer) picture.prop(prop);
     if (request && answer.length === 0)

@@ -31,8 +31,8 @@ const missingMug = defineBody('missing-mug', () =>
 /** The item, or its outline if none is left. A mug has its own colour, which the role only outlines. */
 export const stockOf = (item: BodyName, isEmpty: boolean): NonNullable<NodeMark['carries']> =>
   isEmpty
-    ? { body: item === 'mug' ? missingMug : 'missing', role: 'text', size: 1.25 }
-    : { body: item, size: 1.25, ...(item === 'mug' && { role: 'leader' }) };
+    ? { body: item === 'mug' ? missingMug : 'missing', role: 'text', size: 1.1 }
+    : { body: item, size: 1.1, ...(item === 'mug' && { role: 'leader' }) };
 
 /** `x=2`, or `2 left` where the value is drawn as a stock of items. */
 export function entry(moment: CapMoment, id: unknown, value: unknown): string {

@@ -3,7 +3,7 @@ import { copiesOf } from '../../../models/cap-theorem/readouts.ts';
 import { hasCuts } from '../../../models/kernel/network-state.ts';
 import { defineBody } from '../../../scene/bodies/body.ts';
 import { at as moved, box, disc, layers, leaning, plate, polygon, rect } from '../../../scene/bodies/parts.ts';
-import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
 import { trimmedLine } from '../../../scene/shapes.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { choiceWords, hasSmallQuorums } from '../cap-theorem.subtitle.ts';
@@ -95,21 +95,14 @@ export function drawCorners(moment: CapMoment, layout: Cornered, lampScale: numb
 const endsOf = ({ corners }: Cornered, pair: Pair) =>
   trimmedLine(corners[pair[0] as Corner], corners[pair[1] as Corner], 0.7)!;
 
-/** The chosen edge is bold. */
+/** The triangle is a board under the store, and its chosen edge is bold. */
 export function drawEdges(moment: CapMoment, layout: Cornered, picture: PictureBuilder): void {
   if (!shows(moment, 'triangle')) return;
-  const { corner, network } = moment.state;
+  picture.paint({ form: 'area', id: 'triangle/board', tone: 'plate', points: Object.values(layout.corners) });
   for (const pair of ['cp', 'ap', 'ca'] as const) {
     const { from, to } = endsOf(layout, pair);
-    const id = `triangle/${pair.toUpperCase()}`;
-    const look = { form: 'line', tone: 'text', width: pair === corner ? 0.17 : 0.08 } as const;
-    const line = (key: string, ...points: Floor[]): void => picture.paint({ ...look, id: key, points });
-    if (pair === 'ca') {
-      // The crack breaks this edge.
-      const gap = network.groups === null ? 0 : 0.6;
-      line(id, from, { ...from, x: gap });
-      line(`${id}/left`, to, { ...to, x: -gap });
-    } else line(id, from, to);
+    const look = pair === moment.state.corner ? { tone: 'text', width: 0.11 } : { tone: 'plate-edge', width: 0.06 };
+    picture.paint({ form: 'line', id: `triangle/${pair.toUpperCase()}`, points: [from, to], ...look });
   }
 }
 

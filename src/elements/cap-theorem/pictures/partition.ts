@@ -1,7 +1,7 @@
 import { adds } from '../../../story/picture/layers.ts';
 import type { CapPicture } from '../drawing/layout.ts';
 import { causeOf, drawCause } from '../drawing/cause.ts';
-import { banksLayout } from '../drawing/front-layouts.ts';
+import { sidesLayout } from '../drawing/front-layouts.ts';
 import { drawHeld, shortAnswer } from '../drawing/held.ts';
 import { drawStore } from '../drawing/store.ts';
 
@@ -15,7 +15,7 @@ export const partition: CapPicture = {
     // There is room for callouts on the clients or on the crack, but not on both.
     const explainsCut = cause && !adds(moment, 'replies');
     const layout = {
-      ...banksLayout(moment),
+      ...sidesLayout(moment),
       ...(cause && { cause }),
       ...(explainsCut && { captionOf: shortAnswer }),
     };

@@ -1,6 +1,6 @@
 import type { CapPicture } from '../drawing/layout.ts';
 import { causeOf, drawCause } from '../drawing/cause.ts';
-import { banksLayout } from '../drawing/front-layouts.ts';
+import { sidesLayout } from '../drawing/front-layouts.ts';
 import { drawHeld } from '../drawing/held.ts';
 import { drawStore } from '../drawing/store.ts';
 
@@ -9,7 +9,7 @@ export const quorums: CapPicture = {
   omits: ['triangle', 'c2', 'c4'],
   isCropped: true,
   draw(moment, picture) {
-    const layout = { ...banksLayout(moment), cause: causeOf(moment) };
+    const layout = { ...sidesLayout(moment), cause: causeOf(moment) };
     drawCause(moment, layout, picture);
     drawStore(moment, layout, picture);
     drawHeld(moment, layout, picture);
