@@ -54,7 +54,8 @@ function shopLabel(moment: ProtocolMoment): Partial<Label> {
   return {
     // This line explains the tags above it.
     ...(orders[0] && { text: text(`checkout.${orders[1] ? 'orders' : 'order-named'}`, { name: orders[0].name }) }),
-    callout: shopCallout(moment),
+    // An empty callout keeps the room for one, so that no node moves when it comes.
+    callout: shopCallout(moment) ?? '',
     // The sign of a crash stands on the right, where it would seem to strike out a note.
     items: [
       ...Object.values(outbox).map(() => item(stored, text('checkout.outbox-note'), 'purple')),
@@ -86,9 +87,9 @@ function bankLabel({ state, text, name }: ProtocolMoment): Partial<Label> {
   // Both callouts say what the bank does with a request.
   const isUp = state.members.get(BANK)!.up;
   return {
-    text: charges.length > 0 ? '' : text('checkout.no-charge'),
     callout: isUp && (repeat || isDoubled) ? text(`checkout.callout.${repeat ? 'known' : 'doubled'}`) : undefined,
     items: [
+      ...(charges.length === 0 ? [item('missing', text('checkout.no-charge'), 'gray')] : []),
       ...charges.map(({ key, tries }) =>
         item(
           'coin',
@@ -160,7 +161,7 @@ export function withArrows(moment: ProtocolMoment): ProtocolMoment {
   const refusal: Arrow = { ...line, from: BANK, to: SHOP, text: text('checkout.status.refused'), color: 'red' };
   const undo: Arrow = { ...line, from: SHOP, to: STOCK, text: text('checkout.undo-hold'), color: 'purple' };
   return withLooks(moment, {
-    [BANK]: { place: [0, 1], label: { text: bankLabel(moment).text! } },
+    [BANK]: { place: [0, 1], label: { items: bankLabel(moment).items! } },
     [SHOP]: { arrows: status === 'undone' ? [refusal, undo] : status === 'refused' ? [refusal] : [] },
     [STOCK]: { place: [2, 1], label: stockLabel(moment) },
   });
