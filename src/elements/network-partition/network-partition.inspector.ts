@@ -8,7 +8,7 @@ import type { Field } from '../../story/text/format.ts';
 import { keyName, valueName } from '../../story/text/node-names.ts';
 import { clockWords } from './drawing/clock-text.ts';
 import { kindOf } from './message-sentence.ts';
-import { sideName } from './drawing/ground.ts';
+import { sideName } from './drawing/cracks.ts';
 import { roleIdOf, roleOf } from './drawing/nodes.ts';
 import type { NetworkPartitionAction } from '../../models/network-partition/actions.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';

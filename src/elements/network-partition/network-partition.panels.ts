@@ -8,7 +8,7 @@ import type { Card, Table } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { keyName, valueName } from '../../story/text/node-names.ts';
 import { clockWords } from './drawing/clock-text.ts';
-import { sideName } from './drawing/ground.ts';
+import { sideName } from './drawing/cracks.ts';
 import { roleIdOf, roleOf } from './drawing/nodes.ts';
 import { readoutFacts, usualFacts } from './network-partition.words.ts';
 import { keyShown } from './drawing/tiles.ts';

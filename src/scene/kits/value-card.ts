@@ -1,7 +1,8 @@
 /** Cards for stored values. */
-import { defineBody } from '../bodies/body.ts';
+import { bodyOf, defineBody } from '../bodies/body.ts';
 import type { BodyName } from '../bodies/body.ts';
 import { card } from '../bodies/cargo.ts';
+import { at, leaning, posed, rect } from '../bodies/parts.ts';
 import { fitValue } from './fit-value.ts';
 
 const long = defineBody('long-card', () => card(1.6));
@@ -19,4 +20,12 @@ export function cardText(value: string, key?: string): string {
 export function cardFor(texts: readonly string[]): BodyName {
   const most = Math.max(...texts.map(({ length }) => length));
   return most > 8 ? longest : most > 4 ? long : 'card';
+}
+
+/** The same card with a red line across it, for a value that was discarded. */
+export function struckCard(texts: readonly string[]): BodyName {
+  const name = cardFor(texts);
+  const { parts, width } = bodyOf(name);
+  const line = posed({ roll: 22 / width }, rect('red', 0.96 * width, 0.05));
+  return defineBody(`struck-${name}`, () => [parts, leaning(at(0, 0.3, 0.1, line))]);
 }

@@ -30,7 +30,7 @@ describe('free play', () => {
   for (const [slug, name, action, mark] of [
     ['checkout', 'idempotency-key', { action: 'crash', target: 'n2' }, 'Known key'],
     ['checkout', 'double-charge', { action: 'crash', target: 'n2' }, 'Each request counts'],
-    ['network-partition', 'split-brain', { action: 'cut' }, 'discarded/bin'],
+    ['network-partition', 'split-brain', { action: 'cut' }, 'n1/discarded'],
     ['hash-ring', 'key-lookup', { action: 'crash', target: 's2' }, 'Owns cart:17'],
     ['replication', 'replication-lag', { action: 'crash', target: 'r1' }, 'Stale read'],
     ['two-phase-commit', 'one-votes-no', { action: 'crash', target: 'c1' }, '/answer'],

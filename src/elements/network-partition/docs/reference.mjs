@@ -24,7 +24,7 @@ export const optionalLayers = {
   peers:
     'Draws all nodes as equals, as in a store without a primary. Their roles show again once the reader acts, or if `mention` has `policy`.',
   'version-tables':
-    'In the pictures `siblings` and `last-write-wins`, each of two nodes has a table of up to two versions, with their vector clocks or timestamps. The network then stays in view after a conflict.',
+    'In the pictures `siblings` and `last-write-wins`, each of two nodes has a table of up to two versions, with their vector clocks or timestamps.',
 };
 
 export const pictures = {
@@ -48,7 +48,7 @@ export const pictures = {
   },
   'last-write-wins': {
     description:
-      'After a split brain, the write with the later timestamp stays, and the other is lost. One database stands for both nodes.',
+      'A table compares the writes of a split brain. The one with the later timestamp stays, and the other is lost. With more than two nodes, the table appears once the conflict is settled, and only one node of each side is then drawn.',
     markup:
       '<ds-network-partition picture="last-write-wins" nodes="2" resolve="lww" scenario="default" time="7200ms"></ds-network-partition>',
   },

@@ -1,5 +1,5 @@
 /** What a client has heard about its last write. */
-import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import type { Answer } from '../../../story/concept.ts';
 import { keyName, valueName } from '../../../story/text/node-names.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
@@ -48,12 +48,17 @@ function failure({ state, text }: PartitionMoment, node: string, reason: unknown
   return [{ node, text: hasNoPrimary ? why : brief, brief, outcome: 'fail' }];
 }
 
-/** A sign beside each client whose last write was refused. */
+/** The place of the sign that a client holds up if its last write was refused. */
+export function signOf(moment: PartitionMoment, layout: Layout, node: string): Point | undefined {
+  const { x, z } = placeOf(layout, node);
+  const isRefused = clientAnswer(moment, node).some(({ brief }) => brief === moment.text('follow.refused-short'));
+  return isRefused ? { x: x - 0.85 * Math.sign(x), y: 0.45, z: z + 0.2 } : undefined;
+}
+
 export function drawRefusals(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
-  const sign = { body: 'no-entry', role: 'fail', size: 1.35, shadow: false } as const;
+  const look = { body: 'no-entry', role: 'fail', size: 1.2, shadow: false } as const;
   for (const node of moment.state.clients.keys()) {
-    const { x, z } = placeOf(layout, node);
-    if (clientAnswer(moment, node).some(({ brief }) => brief === moment.text('follow.refused-short')))
-      picture.prop({ id: `${node}/refused`, node, ...sign, x: x + 0.42 * Math.sign(x), y: 1.5, z });
+    const at = signOf(moment, layout, node);
+    if (at) picture.prop({ id: `${node}/refused`, node, ...look, ...at });
   }
 }

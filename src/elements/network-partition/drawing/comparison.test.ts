@@ -36,25 +36,31 @@ function conflict(settings: object, times = [4000, 6000], more: readonly object[
       ...momentOf(story as never, run),
       ...(stepUs && { stepUs }),
     });
-    const textOf = (id: string) => solids.find((solid) => solid.id === id)?.text;
+    const textOf = (id: string) => [...solids, ...labels].find((mark) => mark.id === id)?.text;
+    const rowsOf = (client: string) => labels.filter(({ id }) => id.startsWith(`number/${client}/`));
+    const clients = ['c1', 'c2'];
     return {
       callouts: labels.filter(({ strong, ground }) => strong && ground === 'pill').map((label) => label.text),
-      clocks: labels.filter(({ id }) => id.endsWith('/dial/time')).map((label) => label.text),
+      clocks: nodes.flatMap(({ carries, caption }) => (carries ? caption : [])),
       isCompared: labels.some(({ id }) => id === 'cause'),
-      kept: [0, 1].filter((at) => solids.some(({ id, role }) => id === `write-${at}/board` && role === 'client')),
-      values: [0, 1].map((at) => textOf(`write-${at}/board`)),
-      stamps: [0, 1].map((at) => textOf(`write-${at}/stamp`)),
-      counts: solids.filter(({ id }) => id.startsWith('counts/')).map((solid) => solid.text),
+      kept: [0, 1].filter((side) => textOf(`fate/${clients[side]}`) === 'Kept'),
+      struck: [0, 1].filter((side) =>
+        solids.some(({ id, body }) => id === `write/${clients[side]}` && body!.startsWith('struck')),
+      ),
+      values: clients.map((client) => textOf(`write/${client}`)),
+      stamps: clients.map((client) => textOf(`number/${client}/1`)),
+      counts: clients.map((client) =>
+        rowsOf(client)
+          .map((label) => label.text)
+          .join(),
+      ),
+      higher: clients.map((client) => rowsOf(client).map(({ ground }) => ground === 'disc')),
       votes: [0, 1].map((side) =>
         [
           solids.filter(({ id, body }) => id.startsWith(`votes-${side}/`) && body === 'tick').length,
           labels.find(({ id }) => id === `votes-${side}/count`)?.text,
         ].join(': '),
       ),
-      order: nodes
-        .filter(({ role }) => role === 'client')
-        .sort((a, b) => a.x - b.x)
-        .map(({ id }) => id),
     };
   };
 }
@@ -73,20 +79,16 @@ describe('The comparison of two conflicting writes', () => {
         const where = `${times} with ${clockSkew}`;
         assert.equal(seen.isCompared, first !== second, where);
         if (first === second) continue;
+        const winner = sides[first > second ? 0 : 1]!;
+        assert.deepEqual([seen.values, seen.kept, seen.struck], [['a', 'b'], [winner], [1 - winner]], where);
         assert.deepEqual(
-          seen.order,
-          sides.map((side) => `c${side + 1}`),
+          seen.higher,
+          [0, 1].map((side) => [side === sides[1], side === winner]),
           where,
         );
-        assert.deepEqual(
-          seen.values,
-          sides.map((side) => 'ab'[side]),
-          where,
-        );
-        assert.deepEqual(seen.kept, [first > second ? 0 : 1], where);
         const secondsOf = (stamp = ''): number => stamp.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
         assert.deepEqual(
-          seen.stamps.map(secondsOf),
+          sides.map((side) => secondsOf(seen.stamps[side])),
           [first, second].map((each) => 9 * 3600 + each),
           where,
         );
@@ -102,7 +104,7 @@ describe('The comparison of two conflicting writes', () => {
   it('shows the vector clocks of siblings', () => {
     const { kept, counts, callouts } = conflict({ resolve: 'siblings', picture: 'siblings' })();
     assert.deepEqual(kept, [0, 1]);
-    assert.deepEqual(counts, ['1: 1', '2: 0', '1: 0', '2: 1']);
+    assert.deepEqual(counts, ['1,0', '0,1']);
     assert.deepEqual(callouts, ['The writes are concurrent']);
   });
 
@@ -111,7 +113,7 @@ describe('The comparison of two conflicting writes', () => {
     assert.equal(at(11_300).isCompared, false, 'one node still has the first');
     const { kept, counts, callouts } = at();
     assert.deepEqual(kept, [1]);
-    assert.deepEqual(counts, ['1: 1', '2: 0', '1: 1', '2: 1']);
+    assert.deepEqual(counts, ['1,0', '1,1']);
     assert.deepEqual(callouts, ['This write saw the other']);
   });
 
@@ -120,15 +122,29 @@ describe('The comparison of two conflicting writes', () => {
     assert.equal(conflict({ resolve: 'siblings', picture: 'siblings' }, [4000, 11_000], loss)().isCompared, false);
   });
 
+  it('lists each write once it is accepted, and says nothing of its fate until the nodes agree', () => {
+    const at = conflict({ clockSkew: '3s 0s' });
+    const seen = [3000, 5000, 8000].map((ms) => at(ms));
+    assert.deepEqual(
+      seen.map(({ values, stamps }) => [...values, ...stamps].join()),
+      [',,,', 'a,,9:00:07,', 'a,b,9:00:07,9:00:06'],
+    );
+    assert.deepEqual(
+      seen.flatMap(({ kept, struck }) => [...kept, ...struck]),
+      [],
+    );
+  });
+
   it('has each node’s clock before timestamps are compared', () => {
     assert.deepEqual(conflict({ clockSkew: '3s 0s' })(1500).clocks, ['9:00:04', '9:00:01']);
     assert.deepEqual(conflict({ resolve: 'siblings', picture: 'siblings' })(1500).clocks, []);
   });
 
   it('has a count for each of up to four nodes', () => {
-    const countsOf = (nodes: number) => conflict({ resolve: 'siblings', picture: 'siblings', nodes })().counts.join();
-    assert.equal(countsOf(3), '1: 1,2: 0,3: 0,1: 0,2: 1,3: 0');
-    assert.equal(countsOf(4), '1: 1,2: 0,3: 0,4: 0,1: 0,2: 0,3: 1,4: 0');
+    const countsOf = (nodes: number) =>
+      conflict({ resolve: 'siblings', picture: 'siblings', nodes })().counts.join(' ');
+    assert.equal(countsOf(3), '1,0,0 0,1,0');
+    assert.equal(countsOf(4), '1,0,0,0 0,0,1,0');
   });
 
   it('appears once the nodes agree, and gives way to a later write, crash or cut', () => {

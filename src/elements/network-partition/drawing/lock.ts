@@ -8,7 +8,7 @@ import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { includesNode, shows, showsNode } from '../../../story/picture/layers.ts';
 import { keyName, valueName } from '../../../story/text/node-names.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
-import { drawGround } from './ground.ts';
+import { drawCracks } from './cracks.ts';
 import { SERVICE, placeOf, sidesLayout, sidesNow } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { nodeMark } from './nodes.ts';
@@ -32,13 +32,20 @@ export function lockLayout(moment: PartitionMoment): Layout {
   return {
     ...usual,
     cracks: borders.map((x) => crackAt(x, z - 0.95, z + 1.25)),
-    plate: { ...usual.plate, width: 2 * half, depth: 2 * (reach + SERVICE), level: true, crop: { x: 0, z: 0 } },
+    plate: {
+      ...usual.plate,
+      width: 2 * half,
+      depth: 2 * (reach + SERVICE),
+      headroom: 2,
+      level: true,
+      crop: { x: 0, z: 0 },
+    },
     places: new Map([
       ...ids.map((id, order) => [id, { x: xAt(order), z }] as const),
       ['l1', { x: 0, z: -reach }],
       ...(hasStorage ? [['s1', { x: 0, z: reach }] as const] : []),
     ]),
-    nameSides: new Map(raised.map((id) => [id, 'above'])),
+    namedAbove: raised,
     scale: 1.1,
     isLock: true,
   };
@@ -51,10 +58,10 @@ function drawLease(moment: PartitionMoment, layout: Layout, picture: PictureBuil
   const amount = Math.min(1, leftUs / state.config.leaseUs);
   const role = amount < 0.25 ? 'fail' : 'primary';
   const { z } = placeOf(layout, 'l1');
-  picture.prop({ id: 'lease/watch', body: 'stopwatch', x: 1.35, y: 0.4, z, size: 1.7, amount, role, shadow: false });
+  picture.prop({ id: 'lease/watch', body: 'stopwatch', x: 1.35, y: 0.2, z, size: 1.3, amount, role, shadow: false });
   picture.label({
     id: 'lease',
-    at: { x: 1.9, y: 1, z },
+    at: { x: 1.75, y: 0.7, z },
     text: text(`network-partition.lease-${leftUs > 0 ? 'left' : 'expired'}`, {
       name: moment.name(state.lock.holder ?? ''),
       seconds: Math.ceil(leftUs / 1e6),
@@ -69,7 +76,7 @@ function drawLease(moment: PartitionMoment, layout: Layout, picture: PictureBuil
 
 export function drawLock(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
   const { state, nowUs, text, last } = moment;
-  drawGround(moment, layout, picture);
+  drawCracks(moment, layout, picture);
   for (const node of state.nodes.values()) {
     const { id, volatile } = node;
     const holds = state.lock.holder === id && state.lock.leaseEndsUs > nowUs;
@@ -85,7 +92,7 @@ export function drawLock(moment: PartitionMoment, layout: Layout, picture: Pictu
       picture.label({
         id: `${id}/lease`,
         node: id,
-        at: { ...placeOf(layout, id), y: 0.9 },
+        at: { ...placeOf(layout, id), y: 1.2 },
         text: text('network-partition.lease-lost'),
         role: 'fail',
         priority: 'fact',
@@ -119,23 +126,20 @@ export function drawWrites(moment: PartitionMoment, layout: Layout, picture: Pic
     const isStale = Number(token) < Number(highest);
     const role = isStale ? 'fail' : 'ok';
     const link = isSevered(state, id, 's1') ? 'blocked' : check ? 'live' : 'idle';
-    // The link starts in front of the node's name.
-    const [inwards, ahead] = state.nodes.size > 2 ? [0.76, 0.3] : [0.66, 0.38];
-    const start = { x: inwards * from.x, z: from.z + ahead * (to.z - from.z) };
-    picture.link({ id: `${id}-s1`, from: start, to, state: link, role, arrow: 1.1, trim: 0 });
+    picture.link({ id: `${id}-s1`, from, to, state: link, role, arrow: 1.1 });
     if (!isStale) continue;
-    const at = { x: (state.nodes.size > 2 ? 0.42 : 0.5) * from.x, z: 0.6 * to.z };
-    if (!accepted) picture.prop({ id: `${id}/refused`, body: 'no-entry', ...at, role, size: 1.35, shadow: false });
+    const at = { x: 0.42 * from.x, z: to.z + 0.42 * (from.z - to.z) + 0.4 };
+    if (!accepted) picture.prop({ id: `${id}/refused`, body: 'no-entry', ...at, role, size: 1.1, shadow: false });
     picture.label({
       id: `${id}/stale`,
-      at: { x: 0.88 * from.x, y: -0.2, z: 0.72 * to.z },
+      at: { ...at, x: at.x + 0.3 * Math.sign(at.x), y: 0 },
       text: text(`network-partition.${accepted ? 'stale-write' : 'stale-token'}`, {
         token: Number(token),
         highest: Number(highest),
       }),
       role,
       priority: 'fact',
-      side: 'below',
+      side: at.x < 0 ? 'left' : 'right',
       ground: 'rim',
       strong: true,
     });
@@ -158,7 +162,7 @@ function drawStored(moment: PartitionMoment, to: Floor, picture: PictureBuilder)
     node: 's1',
     body,
     x: 0.9 + bodyOf(body).width / 2,
-    z: to.z + 0.6,
+    z: to.z + 0.3,
     role,
     text: held,
     shadow: false,

@@ -9,7 +9,7 @@ import { drawPackets } from '../../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../../story/picture/packets.ts';
 import { messageSentence } from '../message-sentence.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
-import { crossing, placeOf } from './layout.ts';
+import { crossing } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { pairsOf } from './links.ts';
 
@@ -38,7 +38,7 @@ export function drawMessages(moment: PartitionMoment, picture: PictureBuilder, l
     bounces: true,
     // A crack has its own label, which does not cover it.
     ...(!moment.state.wall && { lostLabel: moment.text('network-partition.dropped') }),
-    maxLost: 3,
+    maxLost: 1,
   });
   for (const packet of all.picture().packets)
     if (shows(moment, 'heartbeats') || findEnvelope(moment.state.network, packet.id)!.message.kind !== 'heartbeat')
@@ -83,9 +83,9 @@ function packetOf(moment: PartitionMoment, layout: Layout, message: Message): Pa
     ...(refusal === null ? {} : { label: moment.text(`network-partition.refused.${refusal}`) }),
     // These ways lead to the front, past cards and names, and an arc above them still appears along their lines.
     rides: !/^(?:client|storage)/.test(message.kind),
-    from: placeOf(layout, message.from),
+    from: layout.places.get(message.from),
     // A node's power switch shares the node's position.
-    to: placeOf(layout, message.to.replace(/^w/, 'n')),
+    to: layout.places.get(message.to.replace(/^w/, 'n')),
     spoken: messageSentence(message, moment),
   };
 }

@@ -3,27 +3,28 @@ import type { ModelEvent } from '../../../models/kernel/model.ts';
 import { clockText, descends } from '../../../models/network-partition/clock.ts';
 import { primariesOf } from '../../../models/network-partition/state.ts';
 import { versionsOf } from '../../../models/network-partition/stored.ts';
+import { tilesOf } from '../../../models/network-partition/views.ts';
 import { latest } from '../../../story/picture/answers.ts';
 import { includes } from '../../../story/picture/layers.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
 import { valueName } from '../../../story/text/node-names.ts';
+import { keyShown } from './tiles.ts';
 
 /** A version as the event `partition.conflict` describes it. The timestamp is in ms. */
 type Described = Readonly<{ id: string; value: string; clock: string; timestamp: number; node: string }>;
 
-export interface Rival extends Described {
+export interface Write extends Omit<Described, 'id' | 'node'> {
   readonly client: string;
   /** When its node accepted it, in true time. */
   readonly acceptedMs: number;
-  readonly isKept: boolean;
-  /** Vector clocks decided its fate, and not timestamps. */
-  readonly hasVector: boolean;
+  /** Undefined until a conflict is settled. */
+  readonly isKept?: boolean;
 }
 
 /** In the order in which they were accepted. */
-export type Rivals = readonly [first: Rival, second: Rival];
+export type Rivals = readonly [first: Write, second: Write];
 
-/** The comparison replaces the network, so it waits until the nodes agree and nothing else is going on. */
+/** An outcome holds only while the nodes agree, and nothing else is going on. */
 export function isCalm({ state }: PartitionMoment): boolean {
   const { nodes, clients, wall, flapping, links } = state;
   return (
@@ -100,10 +101,9 @@ function successionOf(moment: PartitionMoment): ReturnType<typeof settledOf> {
 
 export function rivalsOf(moment: PartitionMoment): Rivals | undefined {
   const { key, versions = [] } = settledOf(moment) ?? successionOf(moment) ?? {};
-  const rivals = versions.flatMap((version): Rival[] => {
+  const rivals = versions.flatMap((version): Write[] => {
     const write = moment.last!('partition.write', ({ data }) => data['key'] === key && data['clock'] === version.clock);
-    const hasVector = moment.state.config.resolve === 'siblings';
-    return write?.peer ? [{ ...version, hasVector, client: write.peer, acceptedMs: write.timeUs / 1000 }] : [];
+    return write?.peer ? [{ ...version, client: write.peer, acceptedMs: write.timeUs / 1000 }] : [];
   });
   const [first, second] = rivals.sort((a, b) => a.acceptedMs - b.acceptedMs);
   if (!first || !second) return undefined;
@@ -113,9 +113,27 @@ export function rivalsOf(moment: PartitionMoment): Rivals | undefined {
     : undefined;
 }
 
+/** Each client's latest write, while a node holds it or after it has met another. */
+export function latestWrites({ state, last, name }: PartitionMoment): Write[] {
+  const key = keyShown(state);
+  const held = [...state.nodes.values()]
+    .flatMap((node) => tilesOf(node).filter((tile) => tile.key === key))
+    .map((tile) => ({ clock: tile.clockText, timestamp: tile.timestamp! }));
+  const met = last?.('partition.conflict', ({ data }) => data['key'] === key)?.data['versions'] ?? [];
+  return [...state.clients.keys()].flatMap((client) => {
+    const event = last?.(
+      'partition.write',
+      ({ peer, data }) => peer === client && data['key'] === key && !data['reason'],
+    );
+    const version = [...held, ...(met as readonly Described[])].find(({ clock }) => clock === event?.data['clock']);
+    if (!event || !version) return [];
+    return { ...version, client, value: valueName(name, event.data['value']), acceptedMs: event.timeUs / 1000 };
+  });
+}
+
 /** How far ahead its node's clock was, in ms. */
-export const errorOf = ({ timestamp, acceptedMs }: Rival): number => timestamp - acceptedMs;
+export const errorOf = ({ timestamp, acceptedMs }: Write): number => timestamp - acceptedMs;
 
 /** The write whose stamp explains the outcome: the winner or, if the older write won, the one with the worse clock. */
-export const causeOf = ([first, second]: Rivals): Rival =>
+export const causeOf = ([first, second]: Rivals): Write =>
   first.isKept && Math.abs(errorOf(first)) >= Math.abs(errorOf(second)) ? first : second;

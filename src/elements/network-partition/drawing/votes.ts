@@ -7,16 +7,15 @@ import type { PartitionMoment } from '../network-partition.types.ts';
 
 const PITCH = 0.74;
 
-export function drawVotes(moment: PartitionMoment, { yards, front, isFacing }: Layout, picture: PictureBuilder): void {
+export function drawVotes(moment: PartitionMoment, { yards }: Layout, picture: PictureBuilder): void {
   const { state, text } = moment;
   const total = state.nodes.size;
   // A bridge votes for either side, so the sides do not tell who can win.
   if (!state.wall || state.wall.bridge !== null || !shows(moment, 'majority')) return;
   sidesNow(state).forEach((ids, side) => {
     const count = ids.filter((id) => state.nodes.get(id)!.up && !state.nodes.get(id)!.frozen).length;
-    const { x: yard, z } = yards[side]!;
-    const x = yard + (side === 0 ? -0.25 : 0.35);
-    // Only three nodes leave room for ticks. Otherwise, the count stands on the cliff.
+    const { x, z } = yards[side]!;
+    // Only three nodes leave room for ticks.
     const hasTicks = total === 3;
     for (let at = 0; hasTicks && at < total; at++) {
       const look = at < count ? ({ body: 'tick', role: 'ok' } as const) : ({ body: 'missing', role: 'muted' } as const);
@@ -24,9 +23,7 @@ export function drawVotes(moment: PartitionMoment, { yards, front, isFacing }: L
     }
     picture.label({
       id: `votes-${side}/count`,
-      at: hasTicks
-        ? { x, y: 0, z: z + 0.35 }
-        : { x: yard + (2 * side - 1) * (isFacing ? 1.7 : 0.6), y: -0.5, z: front },
+      at: { x, y: 0, z: z + 0.35 },
       text: text('network-partition.votes', { count, total }),
       role: 'text',
       priority: 'fact',

@@ -8,7 +8,7 @@ import type { Strip } from './tiles.ts';
 export interface Shown {
   readonly node: PartitionNode;
   readonly mark: NodeMark;
-  /** Its cards, if it is running and any key has been written. */
+  /** Its cards, if any key has been written. */
   readonly strip: Strip | null;
 }
 

@@ -1,38 +1,35 @@
 /** The ways in which pictures caption a node. */
-import { timeOfDay } from '../../../scene/kits/dial.ts';
+import type { NodeMark } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
-import { lossAt } from './cards.ts';
 import { clockWords } from './clock-text.ts';
-import { showsDials } from './dials.ts';
+import { clockOf } from './dials.ts';
 import { isUnsure } from './doubts.ts';
 import type { Layout } from './layout.ts';
 import { isFenced } from './nodes.ts';
 import type { Shown, Wording } from './wording.contract.ts';
 
 /** The node's role, unless its body says the same. */
-const unusualRole = ({ text }: PartitionMoment, { mark: { word = '' } }: Shown): string =>
+export const unusualRole = ({ text }: PartitionMoment, { word = '' }: NodeMark): string =>
   word === text('role.replica') || word === text('role.primary') ? '' : word;
 
 /** The node's role, unless its side is too crowded for the usual ones. */
 const anyRole = (moment: PartitionMoment, shown: Shown, { isFacing }: Layout): string =>
-  isFacing || moment.state.nodes.size <= 2 ? shown.mark.word! : unusualRole(moment, shown);
+  isFacing || moment.state.nodes.size <= 2 ? shown.mark.word! : unusualRole(moment, shown.mark);
 
-/** What a node's cards need explained: siblings, the value that a merge kept, or a vector clock. */
+/** What a node's cards need explained: siblings, or a vector clock. */
 function noteOf(moment: PartitionMoment, { node, strip }: Shown): string {
   const { text, name } = moment;
   const last = strip?.versions.at(-1);
   if (strip?.siblings) return text('network-partition.siblings', { count: strip.versions.length });
-  const loss = lossAt(moment, node.id);
-  if (loss && last?.text === `${loss.key}=${loss.kept}`) return text('network-partition.kept', { value: loss.kept });
   // A clock explains nothing while every node has the same version.
   const hasClock = last && last.by !== 'ancestor' && node.volatile.role === 'primary' && shows(moment, 'clocks');
   return hasClock && last.clock ? clockWords(last.clock, name) : '';
 }
 
-function captionOf({ mark }: Shown, role: string, note: string): string {
-  if (!note || mark.role === 'frozen') return role;
+function captionOf({ node, mark }: Shown, role: string, note: string): string {
+  if (!note || !node.up || node.frozen) return role;
   return !role || mark.role === 'replica' ? note : `${role} · ${note}`;
 }
 
@@ -59,24 +56,20 @@ export const inBrief: Wording = {
 /** Only what the bodies do not say. */
 export const inNotes: Wording = {
   ...inFull,
-  beside: (moment, shown) => ({ caption: captionOf(shown, unusualRole(moment, shown), noteOf(moment, shown)) }),
+  beside: (moment, shown) => ({ caption: captionOf(shown, unusualRole(moment, shown.mark), noteOf(moment, shown)) }),
 };
 
-function stampOf(moment: PartitionMoment, { strip }: Shown): string {
-  const timestamp = strip?.versions[0]?.timestamp ?? null;
-  if (timestamp === null || !showsDials(moment) || !shows(moment, 'values')) return '';
-  return moment.text('network-partition.stamp', { time: timeOfDay(timestamp) });
-}
-
-/** As `inNotes`, with the name of a set, for which its cards have no room, a timestamp and a replica's doubt. */
+/** As `inNotes`, with the name of a set, for which its cards have no room, a node's clock and a replica's doubt. */
 export const inStory: Wording = {
   ...inFull,
   beside(moment, shown) {
     const { resolve, crdt } = moment.state.config;
     const isSet = resolve === 'crdt' && crdt === 'or-set';
     const note = isSet && shown.strip ? keyName(moment.name, shown.strip.key) : noteOf(moment, shown);
+    const { carries, time = '' } = clockOf(moment, shown.node) ?? {};
     return {
-      caption: captionOf(shown, unusualRole(moment, shown), note || stampOf(moment, shown)),
+      caption: captionOf(shown, unusualRole(moment, shown.mark), note || time),
+      carries,
       ...(isUnsure(moment, shown.node) && { carries: { body: 'card', text: '?', role: 'warn' } }),
     };
   },

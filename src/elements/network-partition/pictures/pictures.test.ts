@@ -109,16 +109,16 @@ describe('The network partition picture', () => {
     }
   });
 
-  it('puts a value in the bin only after a merge has discarded it', () => {
-    const binned = (made: Run): readonly (string | undefined)[] =>
+  it('strikes out a value only after a merge has discarded it', () => {
+    const struck = (made: Run): readonly (string | undefined)[] =>
       pictureOf(made, { last: (type, matches) => made.last(type, matches) })
-        .solids.filter(({ id }) => id === 'discarded/card')
+        .solids.filter(({ id }) => id.endsWith('/discarded'))
         .map(({ text }) => text);
-    assert.deepEqual(binned(run(5_500, 'lww-lost-update')), []);
-    assert.deepEqual(binned(run(9_000)), []);
+    assert.deepEqual(struck(run(5_500, 'lww-lost-update')), []);
+    assert.deepEqual(struck(run(9_000)), []);
     const healed = run(9_000, 'lww-lost-update');
-    const { key, lost } = healed.last('partition.merge', ({ data }) => String(data['lost']) !== '')!.data;
-    assert.deepEqual(binned(healed), [`${String(key)}=${String(lost)}`]);
+    const { lost } = healed.last('partition.merge', ({ data }) => String(data['lost']) !== '')!.data;
+    assert.deepEqual(struck(healed), [String(lost)]);
   });
 
   it('attributes a version to the side that wrote it, or to the common ancestor', () => {

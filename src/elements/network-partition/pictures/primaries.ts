@@ -1,4 +1,4 @@
-import { drawSideNames } from '../drawing/ground.ts';
+import { drawSideNames } from '../drawing/cracks.ts';
 import { framed, sidesLayout } from '../drawing/layout.ts';
 import { drawNetwork } from '../drawing/network.ts';
 import { inNotes } from '../drawing/wording.ts';

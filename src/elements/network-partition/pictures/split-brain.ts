@@ -1,7 +1,6 @@
 import { drawRefusals } from '../drawing/answers.ts';
-import { drawDials } from '../drawing/dials.ts';
 import { drawDoubts } from '../drawing/doubts.ts';
-import { drawSideNames } from '../drawing/ground.ts';
+import { drawSideNames } from '../drawing/cracks.ts';
 import { storyLayout } from '../drawing/layout.ts';
 import { drawNetwork } from '../drawing/network.ts';
 import { inStory } from '../drawing/wording.ts';
@@ -15,7 +14,6 @@ export const splitBrain: PartitionPicture = {
   draw(moment, picture) {
     const layout = storyLayout(moment);
     drawNetwork(moment, layout, inStory, picture);
-    drawDials(moment, layout, picture);
     drawDoubts(moment, layout, picture);
     drawRefusals(moment, layout, picture);
     drawSideNames(moment, layout, picture);

@@ -1,4 +1,4 @@
-import { drawCrackName, drawSideNames } from '../drawing/ground.ts';
+import { drawCrackName, drawSideNames } from '../drawing/cracks.ts';
 import { sidesLayout } from '../drawing/layout.ts';
 import { drawNetwork } from '../drawing/network.ts';
 import { inBrief, inFull } from '../drawing/wording.ts';

@@ -6,7 +6,6 @@ import type { Message } from '../../../../src/models/network-partition/messages.
 import type { PartitionNode, PartitionState } from '../../../../src/models/network-partition/state.ts';
 import { localClockUs } from '../../../../src/models/network-partition/state.ts';
 import { isCut } from '../../../../src/models/kernel/network-state.ts';
-import { timeOfDay } from '../../../../src/scene/kits/dial.ts';
 import { firstWords, liveWords } from '../../../../src/languages/en/network-partition.ts';
 import { beginLock, lockClaims, noteLock } from './lock.ts';
 import type { Lock } from './lock.ts';
@@ -198,10 +197,6 @@ const keeps =
         seen.ledger.accepted.slice(-2).filter(({ key, value }) => holding(seen, value, key).includes(node)).length ===
         count,
     );
-const acceptedAt =
-  (index: number): Checked =>
-  ({ time }, { ledger }) =>
-    Math.floor(Number(String(time).split(':')[2])) === Math.floor(ledger.accepted.at(index)!.timeUs / 1e6);
 const replying =
   (reason: string): Checked =>
   (_, { state: { network } }) =>
@@ -653,7 +648,8 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     // The words in the pictures.
     ...Object.fromEntries(labels.map((id) => [id, part])),
     'network-partition.message-spoken': part,
-    'network-partition.real-time': part,
+    'network-partition.really': part,
+    'network-partition.stamped': part,
     'network-partition.before-merge': part,
     'network-partition.after-merge': ({ key }, seen) =>
       new Set(nodes(seen).map((node) => valuesOf(node, String(key)))).size === 1,
@@ -678,25 +674,18 @@ export const oracle: Oracle<PartitionState, Ledger> = {
       nodes(seen).length === total && (count === 0 || votes(seen).includes(Number(count))),
     'network-partition.dropped': (_, { state, ledger }) =>
       state.network.lost.length > 0 || !ledger.totals.writes.counts(0),
-    'network-partition.kept': ({ value }, seen) =>
-      nodes(seen).some((node) => [...node.durable.store.keys.keys()].some((key) => valuesOf(node, key) === value)),
     'network-partition.siblings': ({ count }, { ledger }) =>
       [...ledger.before.values()].some(({ length }) => length === count),
-    'network-partition.stamp': ({ time }, { ledger }) =>
-      ledger.accepted.some(({ stampUs }) => timeOfDay(stampUs / 1000) === time),
     'network-partition.unconfirmed': ({ value }, seen) =>
       writeOf(seen, String(value)) === undefined &&
       nodes(seen).some((node) => [...node.durable.store.keys.keys()].some((key) => valuesOf(node, key) === value)),
-    'network-partition.stays': keeps(1),
+    'network-partition.stays': (...sight) => keeps(1)(...sight) || keeps(2)(...sight),
     'network-partition.replaced': keeps(1),
     'network-partition.cause.descends': (_, seen) =>
       !seen.ledger.hadSiblings &&
       sawPrevious(seen) &&
       holding(seen, seen.ledger.accepted.at(-1)!.value, 'price').length === nodes(seen).length,
     'network-partition.goes': keeps(1),
-    'network-partition.both-stay': keeps(2),
-    'network-partition.first': acceptedAt(-2),
-    'network-partition.second': acceptedAt(-1),
     'network-partition.cause.concurrent': (_, { ledger }) => ledger.totals.conflicts.at(-1) === true,
     'network-partition.cause.later-wins': (values, seen) =>
       wins(seen.ledger.accepted.at(-1)!.value, seen.ledger.accepted.at(-2)!.value, seen.ledger.accepted.at(-1)!.key)(

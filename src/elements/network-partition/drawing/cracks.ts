@@ -1,10 +1,9 @@
-/** The ground with its cracks or seams, and the words on it. */
+/** The cracks or seams in the floor, and the words beside them. */
 import { isCut } from '../../../models/kernel/network-state.ts';
 import type { PartitionState } from '../../../models/network-partition/state.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
-import { binOf } from './cards.ts';
 import type { Layout } from './layout.ts';
 
 /** Whether there is a partition, a flapping one or any cut link. */
@@ -34,7 +33,7 @@ function drawDirection({ state, text, name }: PartitionMoment, { cracks }: Layou
   });
 }
 
-export function drawGround(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
+export function drawCracks(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
   const { wall } = moment.state;
   picture.plate(layout.plate);
   if (wall || wasPartitioned(moment))
@@ -42,15 +41,14 @@ export function drawGround(moment: PartitionMoment, layout: Layout, picture: Pic
       picture.wall({ id: `crack-${at}`, points, state: wall ? 'open' : 'healed' });
     });
   if (wall?.kind === 'one-way') drawDirection(moment, layout, picture);
-  // A bin stands on the seam, and the word would seem to name it.
-  if (layout.seam && !isParted(moment.state) && wasPartitioned(moment) && !binOf(moment, layout))
+  if (layout.seam && !isParted(moment.state) && wasPartitioned(moment))
     picture.label({
       id: 'healed',
       at: { ...layout.seam, y: 0 },
       text: moment.text('network-partition.seam'),
-      role: 'text',
+      role: 'muted',
       priority: 'hint',
-      side: 'right',
+      side: 'centre',
       ground: 'plain',
     });
 }
@@ -72,16 +70,11 @@ export function drawCrackName({ state, text }: PartitionMoment, { cracks }: Layo
 export const sideName = (side: number): string => 'ABCDEFGHI'[side] ?? String(side + 1);
 
 export function drawSideNames(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
-  const { yards, front, isFacing, plate } = layout;
   if (!shows(moment, 'sides')) return;
-  yards.forEach(({ x }, at) => {
-    const beside = isFacing && !moment.tall ? Math.sign(x) * (plate.width / 2 - 1.3) : 1.3 * x;
+  layout.yards.forEach((yard, at) => {
     picture.label({
       id: `side-${at}`,
-      at:
-        yards.length > 2
-          ? { x, y: -1, z: front }
-          : { x: beside, y: 0, z: front - (isFacing && moment.tall ? 0.1 : 0.9) },
+      at: { ...yard, y: 0 },
       text: moment.text('network-partition.side', { side: sideName(at) }),
       role: 'muted',
       priority: 'hint',
