@@ -41,14 +41,12 @@ export function moved(picture: Picture, move: <At extends Floor>(at: At) => At):
 }
 
 /** The corners of all stationary marks. Messages and labels are transient, and must not move the plate. */
-function cornersOf({ islands, panels, nodes, solids, paints }: Picture): readonly Floor[] {
+function cornersOf({ panels, nodes, solids, paints }: Picture): readonly Floor[] {
   const around = ({ x, z }: Floor, across: number, deep: number, room: typeof AROUND_NODE | typeof AROUND_MARK) => [
     { x: x - across - room.side, z: z - deep - room.back },
     { x: x + across + room.side, z: z + deep + room.front },
   ];
   return [
-    // An island with an owner, such as a pillar, stays whole. Other ground is cut to the plate.
-    ...islands.flatMap(({ id, outline }) => (id.includes('/') ? outline : [])),
     ...panels.flatMap((panel) => panel.around ?? []),
     ...nodes.flatMap((node) => around(node, nodeRadius(node), 0.5 * (node.scale ?? 1), AROUND_NODE)),
     ...solids.flatMap((solid) =>
@@ -69,7 +67,7 @@ function stretchOf(values: readonly number[], least: number, whole: number): rea
   return [(low + high) / 2, Math.max(Math.min(least, whole), high - low)];
 }
 
-/** Clamps islands, walls and labels to a plate that has shrunk. */
+/** Clamps walls and labels to a plate that has shrunk. */
 function within(picture: Picture, plate: Plate): Picture {
   const inside = <At extends Floor>(at: At, rim = 0): At => ({
     ...at,
@@ -93,7 +91,6 @@ function within(picture: Picture, plate: Plate): Picture {
   return {
     ...picture,
     plate,
-    islands: picture.islands.map((island) => ({ ...island, outline: island.outline.map((at) => inside(at)) })),
     walls: walls.filter(({ points }) => points.length > 1),
     labels: picture.labels.map((label) => ({ ...label, at: inside(label.at, 0.3) })),
   };

@@ -39,8 +39,8 @@ export interface Line {
 }
 
 export function linesOf(link: LinkMark, walls: readonly WallMark[]): Line[] {
-  const { state, flow, arrow, phase = 0, role, weight, isHidden } = link;
-  if (isHidden || weight === 0) return [];
+  const { state, flow, arrow, phase = 0, role, isHidden } = link;
+  if (isHidden) return [];
   if (link.double) return doubled(link).flatMap((each) => linesOf(each, walls));
   return stretchesOf(link, walls).flatMap((points): Line[] => {
     const line = { points, tone: ROLES[role].line, px: LINK.px, hasHead: arrow !== undefined && state === 'live' };

@@ -1,7 +1,7 @@
 /** The things that a node holds in front of it, such as a row of records or a card. */
 import type { Camera } from '../camera.ts';
 import { clamp } from '../clamp.ts';
-import { nodeBox, solidBox, type Box } from '../layout/boxes.ts';
+import { nodeBox, SIGN_DEPTH, solidBox, type Box } from '../layout/boxes.ts';
 import { bodyHeight, formOf } from '../node-body.ts';
 import type { NodeMark, Picture, SolidMark } from '../picture.ts';
 import { ROLES } from '../roles.ts';
@@ -16,12 +16,21 @@ const MOST = 1;
 
 export const isStanding = ({ node }: Pick<Holding, 'node'>): boolean => formOf(node) !== 'none';
 
-/** The box of a body alone. It is the same whatever the node wears, and whether it leads or has crashed. */
+/** The box of a body alone. It is the same whatever the node wears, and has room for the sign of a state. */
 export function plainBox(node: NodeMark, camera: Camera): Box {
   const { id, x, z, role, scale = 1, amount } = node;
   const size = scale * (role === 'leader' ? 1 : ROLES[role].size);
   const look = { role: 'server', body: formOf(node), inlay: '', caption: '', spoken: '' } as const;
-  return nodeBox(camera, { ...look, id, x, z, amount, scale: size, ...(node.holds !== undefined && { holds: 99 }) });
+  const box = nodeBox(camera, {
+    ...look,
+    id,
+    x,
+    z,
+    amount,
+    scale: size,
+    ...(node.holds !== undefined && { holds: 99 }),
+  });
+  return { ...box, bottom: Math.max(box.bottom, camera.project({ x, y: 0, z: z + SIGN_DEPTH * scale }).y) };
 }
 
 export const isAhead = ({ y = 0, z }: Anchor, node: NodeMark): boolean =>

@@ -72,6 +72,9 @@ export function whileSeen<Mark extends object, Value>(compute: (camera: Camera, 
   return (camera, mark) => seenBy(camera)(mark);
 }
 
+/** How far in front of a node's foot the sign of its state reaches on screen, in world units. */
+export const SIGN_DEPTH = 0.45;
+
 /** The bounding box of a node's body and everything on it. It leaves out the corners, which few bodies fill. */
 export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
   const form = formOf(node);
@@ -90,7 +93,7 @@ export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
     { x: node.x, z: node.z, y: nodeHeight(node) + (node.carries ? 0.15 : 0) },
     { x: node.x + nodeRadius(node) + lean, z: node.z, y: 0 },
     // The sign of a state stands further forward than the body.
-    { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.45 * (node.scale ?? 1)) : depth), y: 0 },
+    { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, SIGN_DEPTH * (node.scale ?? 1)) : depth), y: 0 },
   ]);
 });
 

@@ -1,6 +1,7 @@
 /** The rules of composition that can be measured, on one picture and through a story. */
 import { largestScale } from '../../../src/scene/compose/proportion.ts';
 import { SHORTEST_LINE } from '../../../src/scene/compose/clearance.ts';
+import { isFreehand } from '../../../src/scene/compose/compose.ts';
 import { plainBox } from '../../../src/scene/compose/rows.ts';
 import { bounds, boxAround, centreOf, grown, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Box } from '../../../src/scene/layout/boxes.ts';
@@ -14,8 +15,7 @@ import type { Seen } from '../legibility/moments.ts';
 /** The tolerances, in px. */
 const MOST = { offAxis: 6, underName: 22, baseline: 2, offMark: 5, lopsided: 64, movement: 4 };
 
-/** Charts, scripts and scenery are laid out by hand. */
-export const isComposed = ({ picture }: Seen) => !picture.plate.scale && !picture.islands.some(({ cliff }) => cliff);
+export const isComposed = ({ picture }: Seen) => !isFreehand(picture);
 
 const standing = ({ picture }: Seen) => picture.nodes.filter((node) => formOf(node) !== 'none');
 const nameOf = ({ layout }: Seen, { id }: NodeMark) => layout.texts.find(({ key }) => key === `node/${id}`);
@@ -32,7 +32,9 @@ const panelsOf = ({ picture, camera }: Seen) =>
       : [],
   );
 
-const slabs = ({ picture }: Seen) => picture.islands.map(({ id }) => `slab: ${id}`);
+/** Only scenery with cliffs has ground, and only scripts and flowcharts have cards. */
+export const hasSlabs = ({ picture: { plate, islands } }: Seen) =>
+  islands.length > 0 && !plate.scale && !islands.some(({ cliff }) => cliff);
 
 const turns = ({ camera }: Seen) => (camera.pose.azimuth === 0 ? [] : ['turned']);
 
@@ -71,7 +73,8 @@ const offAxis = (seen: Seen) =>
 /** Whatever is nearest above a name is close to it. A name may drop a little further to stay level with its row. */
 function floating(seen: Seen): string[] {
   const { picture, camera, layout } = seen;
-  const marks = [...picture.solids.map((solid) => solidBox(camera, solid)), ...layout.texts];
+  const edges = contoursOf(picture, camera).filter(({ of, kind }) => of !== 'ground' && kind !== 'way');
+  const marks = [...picture.solids.map((solid) => solidBox(camera, solid)), ...edges, ...layout.texts];
   return standing(seen).flatMap((node) => {
     const name = nameOf(seen, node);
     const body = nodeBox(camera, node);
@@ -129,7 +132,7 @@ function pointless({ picture, camera, layout }: Seen): string[] {
 
 /** What a picture that the reader dwells on must not have. */
 export const faultsAtRest = (seen: Seen): string[] =>
-  [slabs, turns, giants, spills, offAxis, floating, uneven, stubs, pointless].flatMap((rule) => rule(seen));
+  [turns, giants, spills, offAxis, floating, uneven, stubs, pointless].flatMap((rule) => rule(seen));
 
 /** Everything that a story shows, taken together, stands in the middle of the stage. */
 function lopsided(story: readonly Seen[]): string[] {

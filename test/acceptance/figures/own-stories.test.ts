@@ -19,7 +19,7 @@ async function seen(slug: string, attributes: string, actions: { [ms: number]: s
 describe('Raft with single links cut', () => {
   const working = async (attributes: string, actions: string) =>
     (await seen('raft-cluster', attributes, { 0: actions }, 110)).links
-      .flatMap(({ id, state, weight }) => (state === 'live' && weight !== 0 ? id : []))
+      .flatMap(({ id, state, isHidden }) => (state === 'live' && !isHidden ? id : []))
       .sort()
       .join(' ');
 
