@@ -77,7 +77,7 @@ function denseTableRow(moment: BalancingMoment): Row {
 /** On a phone, the probe results stand behind the queue, and the load in front of the slots. */
 function tableRow(moment: BalancingMoment): Row {
   const { tall } = moment;
-  const backendScale = rowsOf(moment) === 4 ? 0.78 : 0.92;
+  const backendScale = rowsOf(moment) === 4 ? 0.72 : 0.92;
   const probes = { x: 0.8 * backendScale + (tall ? 0 : 0.2), z: tall ? -1.2 : 0.3, size: 0.8 * backendScale, room: 3 };
   const columns = columnsFrom(moment, probes.x + (!tall && includes(moment, 'probes') ? 1.65 : 0), 2.1);
   const { lineX, line, benchX, bench } = columns;
@@ -103,7 +103,7 @@ function table(moment: BalancingMoment, row: Row, headZ: number): PoolLayout {
     ['slots', benchX + bench / 2],
     ...(busy && !tall ? [['shares', busy.at.x] as const] : []),
   ] as const;
-  const room = { before, after, headroom: 0.4, phoneLead: 2.6, fan: tall ? 1 : 1.6, isTable: true, crowdWidth: 2.4 };
+  const room = { before, after, headroom: 0.4, phoneLead: 2.6, fan: tall ? 2.4 : 3.4, isTable: true, crowdWidth: 2.4 };
   return { ...arrange(moment, row, room), table: { heads, headZ }, ...(!tall && { balancerCaption: 'needed' }) };
 }
 

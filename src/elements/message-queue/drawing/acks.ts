@@ -64,7 +64,7 @@ function drawExchange(scene: Scene, row: Row, crowd: Floor, size: number): void 
   const y = z < crowd.z ? 0.1 : 0.35 - 0.4 * facts.length;
   picture.label({
     id: `${id}/ack`,
-    at: { x: x - 0.52 * acksRoom(scene), y, z },
+    at: { x: x - (scene.tall ? 0.6 : 0.52) * acksRoom(scene), y, z },
     text: facts.map((fact) => text(`message-queue.ack.${fact}`)).join('\n'),
     role: ROLE_OF[latest],
     side: 'centre',

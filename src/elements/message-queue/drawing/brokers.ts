@@ -32,7 +32,7 @@ function drawDuties(scene: Scene, id: string): void {
   const { x, z } = placeOf(layout, id);
   picture.label({
     id: `${id}/duties`,
-    at: { x: (x + 1.15 + layout.tilesX) / 2, y: 0.35, z },
+    at: { x: (x + (scene.tall ? 1.3 : 1.15) + layout.tilesX) / 2, y: 0.35, z },
     text: lines.join('\n'),
     role: up ? 'text' : 'fail',
     side: 'centre',
@@ -58,11 +58,11 @@ function drawOutcome(scene: Scene, row: Row, from: number): void {
   if (lost) return say('fate.lost');
   if (leader === 'b1') return say('handover.crashed');
 
-  // Between many rows there is no room, so the line runs down to the new leader, in front of the records.
+  // Between many rows, or on a phone, there is no room, so the line runs down to the new leader, in front of the records.
   const { z } = placeOf(layout, leader);
   const x = layout.tilesX - 0.3;
   const toLeader =
-    state.brokers.size <= 3
+    state.brokers.size <= 3 && !scene.tall
       ? { at: { ...at, x: tileX(layout, 0), z } }
       : { at: { ...at, x }, pointsAt: { x, y: 0, z } };
   if (isr.length < state.config.minInsyncReplicas && state.config.acks === 'all') say('too-few', toLeader);

@@ -36,7 +36,7 @@ function drawMove(scene: Scene, member: string, heirs: Iterable<string>, message
     }
 
     // From the foot of the one behind to the top of the one in front, or the other way round.
-    const ends = from.z < to.z ? [0.4, -1.6] : [-1.6, 0.4];
+    const ends = from.z < to.z ? [0.3, -1.3] : [-1.3, 0.3];
     const points = [from, to].map(({ z }, at) => ({ x: from.x, z: z + ends[at]! }));
     const id = message ? 'cause/jump' : `cause/jump/${heir}`;
     picture.paint({ form: 'line', id, tone: 'ok', arrow: true, over: true, points });
@@ -88,7 +88,7 @@ export function drawHandover(scene: Scene): boolean {
     const at = { x, y: 0.7 * size, z };
     // Beside a consumer in front, the callout would touch the name of the queue.
     const lower = layout.isColumn &&
-      z > layout.middle + 1 && { at: { x: x - 0.4 * size, y: 0.3 * size, z }, side: 'left' as const };
+      z > layout.middle + 1 && { at: { x: x - 3, y: -2.2, z }, pointsAt: { x: x - 0.3 * size, y: 0.1, z } };
     picture.label({ ...callout('ok'), at, text: text('message-queue.handover.redelivered', values), ...lower });
   } else if (lost.length > 0) {
     const values = { name: name(member.id), count: lost.length };

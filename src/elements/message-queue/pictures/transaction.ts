@@ -33,8 +33,10 @@ export const transaction: QueuePicture = {
     if (state.groups.size !== 1) return drawLog({ ...moment, omitted: allButResults }, picture);
     const layout = lanesLayout(moment, {
       rows: ROWS,
-      pitch: 0.9,
-      length: 5,
+      row: 4.8,
+      apron: 1.2,
+      pitch: 1,
+      length: moment.tall ? 5 : 5.9,
       nameRoom: 0.2,
       gap: moment.tall ? 2.3 : 3,
     });

@@ -226,6 +226,8 @@ export const figures = figureScenarios('message-queue', {
       { timeMs: 2000, action: 'produce' },
       { timeMs: 4600, action: 'crash', target: 'g1-1' },
       { timeMs: 6000, action: 'recover', target: 'g1-1' },
+      { timeMs: 11000, action: 'produce' },
+      { timeMs: 11000, action: 'produce' },
     ],
     waits: [
       { timeMs: 4600, when: 'processed>0 or bookmark-first' },
@@ -260,7 +262,12 @@ export const figures = figureScenarios('message-queue', {
       sessionTimeout: 2000,
     },
     picture: 'transaction',
-    actions: 'at-least-once-delivery',
+    actions: [
+      { timeMs: 2000, action: 'produce' },
+      { timeMs: 2000, action: 'produce' },
+      { timeMs: 4600, action: 'crash', target: 'g1-1' },
+      { timeMs: 6000, action: 'recover', target: 'g1-1' },
+    ],
     waits: [
       { timeMs: 4600, when: 'processed>0 or together' },
       { timeMs: 13000, when: 'saved-once or repeats' },
