@@ -15,7 +15,8 @@ export const optionalLayers = {
 
 export const pictures = {
   whole: {
-    description: 'Every client, balancer and backend, with the backends’ health, queues and slots.',
+    description:
+      'Every client, balancer and backend, with the backends’ health, queues and slots. A phone draws more than four clients as one crowd.',
     markup: '<ds-load-balancer picture="whole" scenario="default" time="3s"></ds-load-balancer>',
   },
   load: {

@@ -105,11 +105,13 @@ function probeCount({ state, nowUs }: BalancingMoment, backend: Backend): string
 
 type Standing = Pick<NodeMark, 'caption' | 'badge' | 'needsCaption'>;
 
-/** Adds the length of a queue that stands on a link. Where the shortest one decides, an empty one is the reason. */
+/** Adds the length of a queue that stands on a link. An empty one is the reason for a choice, or the benefit of a route. */
 function withCount(moment: BalancingMoment, layout: Layout, backend: Backend, standing: Standing): Standing {
   const count = waitingAt(backend);
-  const isReason = moment.state.algorithm === 'least-connections' && backend.up && layout.followsRequests;
-  if (!layout.waitsOnLink || layout.namesPaths || !shows(moment, 'queues') || (count === 0 && !isReason))
+  const matters = layout.namesPaths ? backend.serving.length > 0 : moment.state.algorithm === 'least-connections';
+  const isShown = count > 0 || (matters && backend.up && layout.followsRequests);
+  // On a phone, a path leaves no room for it.
+  if (!isShown || !layout.waitsOnLink || !shows(moment, 'queues') || (layout.namesPaths && moment.tall))
     return standing;
   const caption = [standing.caption, moment.text('load-balancer.queued', { count })].filter(Boolean).join(' · ');
   return { ...standing, caption, needsCaption: true };

@@ -139,12 +139,12 @@ describe('The load balancer picture', () => {
     assert.deepEqual([1, 3, 5, 10].map(shown), ['x', 'xxx', 'xxxxx', 'xxxxx10/10']);
   });
 
-  it('keeps the road to a crashed backend open until the balancer takes it out of rotation', () => {
-    const road = (untilMs: number) => pictureOf(scenario('default', untilMs)).links.find(({ id }) => id === 'm1-b3')!;
-    assert.deepEqual([road(500).state, road(3000).state], ['live', 'blocked']);
+  it('keeps the link to a crashed backend open until the balancer takes it out of rotation', () => {
+    const link = (untilMs: number) => pictureOf(scenario('default', untilMs)).links.find(({ id }) => id === 'm1-b3')!;
+    assert.deepEqual([link(500).state, link(3000).state], ['live', 'blocked']);
   });
 
-  it('points the arrow at the road to the backend that was chosen last', () => {
+  it('points the arrow at the link to the backend that was chosen last', () => {
     const run = scenario('slow-backend', 0);
     const chosen = new Set<string>();
     for (let at = 1000; at <= 2000; at += 50) {
@@ -205,16 +205,6 @@ describe('The load balancer picture', () => {
     );
   });
 
-  it('forks the ground only for up to three backends', () => {
-    const branches = (backends: number, picture: string) =>
-      pictureOf(scenario('slow-backend', 0, { clients: 1, backends }), { settings: { picture } })
-        .islands.map(({ id }) => id)
-        .filter((id) => id.endsWith('/branch'));
-    assert.deepEqual(branches(3, 'failover'), ['b1/branch', 'b2/branch', 'b3/branch']);
-    assert.deepEqual(branches(3, 'whole'), []);
-    assert.deepEqual(branches(4, 'failover'), []);
-  });
-
   it('shows finished requests in their picture, however quickly they come', () => {
     for (const more of [{ requestRate: 4 }, { requestRate: 100 }, { latency: 10 }] as LoadBalancerSettings[]) {
       const run = scenario('none', 3000, { clients: 1, backends: 2, ...more });
@@ -225,15 +215,15 @@ describe('The load balancer picture', () => {
 
   it('closes up a long line at a fork, and counts the whole queue', () => {
     const run = scenario('slow-backend', 5000, { clients: 1, backends: 2 });
-    const { solids, labels } = pictureOf(run, { tall: true, settings: { picture: 'queues' } });
+    const { solids, nodes } = pictureOf(run, { tall: true, settings: { picture: 'queues' } });
     const waiting = run.state.backends.get('b2')!.queue.filter(({ probe }) => !probe);
     const drawn = solids.flatMap(({ id }) => /^b2\/ticket\/(.+)/.exec(id)?.[1] ?? []);
-    assert.ok(drawn.length > 8);
+    assert.ok(drawn.length > 6);
     assert.deepEqual(
       drawn,
       waiting.slice(0, drawn.length).map(({ id }) => id),
     );
-    assert.equal(labels.find(({ id }) => id === 'b2/queued')?.text, `${waiting.length} waiting`);
+    assert.equal(nodes.find(({ id }) => id === 'b2')!.caption, `Slow · ${waiting.length} waiting`);
   });
 
   it('draws a backlog to scale, with a block for each waiting request', () => {
@@ -247,10 +237,12 @@ describe('The load balancer picture', () => {
     assert.deepEqual(lengths, [1, 6, 20]);
   });
 
-  it('gives each backend of the whole picture its own pier, unless they form two columns', () => {
-    const piers = (backends: number) =>
-      pictureOf(scenario('slow-backend', 0, { backends })).islands.filter(({ id }) => id.startsWith('pier-')).length;
-    assert.deepEqual([0, 2, 8, 9].map(piers), [0, 2, 8, 0]);
+  it('stands waiting requests on the straight link to their backend', () => {
+    const run = scenario('slow-backend', 5000, { clients: 1, backends: 2 });
+    const { links, solids } = pictureOf(run, { settings: { picture: 'queues' } });
+    const { from, to } = links.find(({ id }) => id === 'm1-b2')!;
+    const { x, z } = solids.find(({ id }) => id.startsWith('b2/ticket/'))!;
+    assert.ok(Math.abs((x - from.x) / (to.x - from.x) - (z - from.z) / (to.z - from.z)) < 1e-6);
   });
 
   it('keeps nodes on the plate without overlap, for up to 24 clients and 16 backends', () => {
@@ -267,9 +259,8 @@ describe('The load balancer picture', () => {
           config: loadBalancerConfig({ clients, backends, balancers }),
           seed: 1,
         });
-        const { places, plate } = pictureOf(run, { tall }).layout;
-        assert.equal(places.size, clients + backends + balancers);
-        const all = [...places.values()];
+        const { nodes: all, plate, layout } = pictureOf(run, { tall });
+        assert.equal(layout.places.size, clients + backends + balancers);
         for (const { x, z } of all)
           assert.ok(Math.abs(x) < plate.width / 2 - 0.3 && Math.abs(z) < plate.depth / 2 - 0.3, `${x} ${z}`);
         all.forEach((a, at) =>

@@ -55,7 +55,7 @@ export const figures = figureScenarios('load-balancer', {
   },
   'path-based-routing': {
     settings: {
-      hide: 'algorithm',
+      hide: 'algorithm,done',
       backends: 2,
       capacity: '1',
       serviceTime: '20s',

@@ -187,7 +187,7 @@ export const loadBalancerScenarios = scenariosByName({
   'path-routing': figureScenario({
     ...routing,
     id: 'load-balancer.figure.path-routing',
-    settings: { ...routing.settings, serviceTime: '50ms,20s' },
+    settings: { ...routing.settings, hide: 'algorithm', serviceTime: '50ms,20s' },
     captions: [
       ...routing.captions,
       { fromMs: 1300, text: 'load-balancer.note.all-slow', when: 'layer=4; service-time=20s' },

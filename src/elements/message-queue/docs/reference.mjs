@@ -5,7 +5,7 @@ export const layers = {
   cursors: 'The ribbons that mark committed offsets, and their labels.',
   results: 'What a consumer has processed, in front of a lone log or queue.',
   cause:
-    'Why a record of a lone log was skipped or repeated, or is being retried, who took over from a crashed consumer, which message is held twice, and the box around a transaction’s results and offset.',
+    'Why a record of a lone log was skipped or repeated, or is being retried, who took over from a crashed consumer, which message is held twice, and the green area under a transaction’s results and offset.',
 };
 
 export const optionalLayers = {

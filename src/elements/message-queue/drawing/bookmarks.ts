@@ -90,7 +90,7 @@ export function drawBookmarks(
 /** Where a picture wants a bookmark's label, and any other change to it. The default is right of its tail. */
 export type Lettering = (mark: Bookmark) => Partial<LabelMark>;
 
-/** By default, high enough to clear other bookmarks, and the box of a transaction. */
+/** By default, high enough to clear other bookmarks, and the tint of a transaction. */
 export const above =
   (layout: Layout, height = 1.55): Lettering =>
   ({ lane, x }) => {

@@ -8,7 +8,7 @@ import { lagOf } from '../../../models/message-queue/measures.ts';
 import { messageQueue } from '../../../models/message-queue/model.ts';
 import { plottedScenarios } from '../stories/plots.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
-import type { Picture } from '../../../scene/picture.ts';
+import type { Floor, Picture } from '../../../scene/picture.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords, inspectorWords } from '../../../languages/en/message-queue.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
@@ -74,7 +74,7 @@ const solid = (picture: Picture, id: string): Picture['solids'][number] | undefi
   picture.solids.find((each) => each.id === id);
 
 describe('The message queue picture', () => {
-  it('marks the results that have left the ledge of a queue', () => {
+  it('marks the results that have left the tray of a queue', () => {
     const run: Run = new Timeline({
       model: messageQueue(),
       config: queueConfig({ mode: 'queue', groups: 'A:1' }),
@@ -350,7 +350,9 @@ describe('The message queue picture', () => {
     assert.ok(held.length > 0);
     for (const { id, member } of held) {
       const [letter, holder] = [solid(picture, `queue/${id}`)!, picture.nodes.find((node) => node.id === member)!];
-      assert.ok(Math.hypot(letter.x - holder.x, letter.z - holder.z) < 1.2, id);
+      const away = ({ x, z }: Floor): number => Math.hypot(letter.x - x, letter.z - z);
+      const consumers = picture.nodes.filter((node) => run.state.members.has(node.id));
+      assert.ok(holder.x - letter.x < 2 && consumers.every((other) => away(other) >= away(holder)), id);
       assert.equal(solid(picture, `${member}/lease`)?.body, 'stopwatch');
     }
     assert.match(said(run), /^A1 is down\. .*requeues its unacknowledged messages/);

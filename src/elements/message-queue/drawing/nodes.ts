@@ -129,7 +129,7 @@ function drawMember(scene: Scene, member: Member, kind: string): void {
   });
   if ((now !== 'joining' && now !== 'revoking') || !member.up || !isStream) return;
   const tone = ROLES[role].line;
-  picture.paint({ form: 'ring', id: `${id}/joining`, tone, at, radius: 0.74 * scale, width: 0.07, dash: 'dash' });
+  picture.paint({ form: 'ring', id: `${id}/joining`, tone, at, radius: 0.68 * scale, width: 0.07, dash: 'dash' });
 }
 
 /** The record that a member is processing. It gives way to a result, unless the member is stuck on it. */

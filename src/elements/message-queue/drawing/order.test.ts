@@ -49,14 +49,6 @@ describe('the picture of a message-queue tag', () => {
       assert.ok(precede(producers, brokers, 'x') && precede(brokers, records, 'z') && precede(records, consumers, 'x'));
     });
 
-  it('stands the brokers and their records on one ground, and nothing else', async () => {
-    const picture = await drawn('');
-    const xs = picture.islands.find(({ id }) => id === 'brokers/ground')!.outline.map(({ x }) => x);
-    const isOn = ({ x }: Floor): boolean => Math.min(...xs) < x && x < Math.max(...xs);
-    const { producers, brokers, records, consumers } = partsOf(picture);
-    assert.ok([...brokers, ...records].every(isOn) && ![...producers, ...consumers].some(isOn));
-  });
-
   for (const width of [390, 720])
     it(`keeps the callout of the ending clear of the records at ${width} px`, async () => {
       const { picture, camera, layout } = seenAt(await drawn('', 1, width < 400), width, '');
@@ -74,10 +66,10 @@ describe('the picture of a message-queue tag', () => {
       assert.ok(name.left >= from!.x - 2 && name.top > from!.y && gapTo(name, { from: from!, to: to! }) <= 12);
     });
 
-  it('has the name of each broker on the same side', async () => {
+  it('has the name of each broker under it', async () => {
     const { camera, picture, layout } = seenAt(await drawn('scenario="high-watermark"'), 720, '');
     for (const node of picture.nodes.filter(({ role }) => role === 'broker'))
-      assert.ok(layout.texts.find(({ key }) => key === `node/${node.id}`)!.right < camera.project({ ...node, y: 0 }).x);
+      assert.ok(layout.texts.find(({ key }) => key === `node/${node.id}`)!.top > camera.project({ ...node, y: 0 }).y);
   });
 
   it('shows the message that a polled queue hides, and where the results of a backlog will stand', async () => {

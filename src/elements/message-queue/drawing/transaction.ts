@@ -68,7 +68,7 @@ export function nameUncounted(scene: Scene, { tiles, z }: Lane): void {
       ...fact(state === 'aborted' ? 'fail' : 'text', 'below'),
       id: `results/${state}`,
       // Clear of the tint of the next transaction.
-      at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.25, z: z + DECK * layout.size + 0.7 },
+      at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.4, z: z + DECK * layout.size + 0.7 },
       text: text(`message-queue.result.${state}`),
     });
   }
@@ -120,7 +120,8 @@ export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]):
   picture.label({
     ...fact('ok', 'below'),
     id: 'transaction',
-    at: { x: (from + to) / 2, y: -0.25, z: front },
+    at: { x: (from + to) / 2, y: -0.4, z: front },
+    sure: true,
     text: text('message-queue.transaction'),
   });
 }

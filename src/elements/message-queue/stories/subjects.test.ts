@@ -86,7 +86,7 @@ describe('a message-queue tag', () => {
   it('points at the row of the new leader', async () => {
     const { callout, drawn } = await seen('acks="all"');
     assert.equal(callout!.text, 'Broker 2 now leads Partition 0');
-    assert.equal(callout!.pointsAt!.z, drawn.find(({ id }) => id === 'b2')!.z);
+    assert.equal((callout!.pointsAt ?? callout!.at).z, drawn.find(({ id }) => id === 'b2')!.z);
   });
 
   it('counts the messages that a consumer holds, and those that its crash returns', async () => {

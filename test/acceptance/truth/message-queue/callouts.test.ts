@@ -76,10 +76,11 @@ describe('a close-up stream', () => {
         if (!state.members.get('g1-1')!.up) run.act({ action: 'recover', target: 'g1-1' }, 'user');
         else if (random.next() < 0.05) run.act({ action: 'crash', target: 'g1-1' }, 'user');
         const { paints, solids } = picture();
-        const outline = paints.find(({ id }) => id === 'transaction/outline');
-        if (outline?.form !== 'line') continue;
-        const [left, right] = outline.points;
-        const inside = solids.filter(({ id, x }) => /^P1\/\d+$/.test(id) && x > left!.x && x < right!.x);
+        const outline = paints.find(({ id }) => id === 'transaction/tint');
+        if (outline?.form !== 'area') continue;
+        const xs = outline.points.map(({ x }) => x);
+        const [left, right] = [Math.min(...xs), Math.max(...xs)];
+        const inside = solids.filter(({ id, x }) => /^P1\/\d+$/.test(id) && x > left && x < right);
         const { timeUs, data } = moment().last!('mq.processed')!;
         let together = 0;
         moment().last!('mq.processed', (event) => (together += Number(event.timeUs === timeUs)) < 0);
