@@ -4,7 +4,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import { hasJustCrashed, lostWith, partitionOf, redeliveriesAfter, redeliveryAfter } from '../handover.ts';
 import { laneName } from '../lane-names.ts';
 import { placeOf, rowOf } from './layout.ts';
-import type { Scene } from './layout.ts';
+import type { Row, Scene } from './layout.ts';
 import { callout, fact } from './notes.ts';
 import { heldPlace, letterOf } from './queue.ts';
 
@@ -51,6 +51,19 @@ function drawMove(scene: Scene, member: string, heirs: Iterable<string>, message
   return from;
 }
 
+/** The place of a callout about a lane, which points at its newest record. */
+function overLane({ layout, picture }: Scene, row: Row) {
+  // Above a lower lane there is no room, so the line runs down behind the records, to where the reader's line begins.
+  const end = { x: layout.endX, y: 0, z: row.z };
+  const newest = picture
+    .picture()
+    .solids.filter(({ entry }) => entry?.startsWith(`${row.id}:`))
+    .at(-1);
+  const top = row === layout.rows[0] && newest ? { x: newest.x, y: 0.7 * layout.size, z: row.z } : end;
+  const at = { x: top.x, y: 1.25 * layout.size, z: layout.rows[0]!.z };
+  return { at, pointsAt: top };
+}
+
 /** Returns whether there is such a consumer, even if the callout is hidden. */
 export function drawHandover(scene: Scene): boolean {
   const { state, text, name, layout, picture } = scene;
@@ -69,15 +82,7 @@ export function drawHandover(scene: Scene): boolean {
       owned.inherited > 1
         ? text('message-queue.handover.reads-several', { name: values.name, count: owned.inherited })
         : text('message-queue.handover.reads', values);
-    // Above a lower lane there is no room, so the line runs down behind the records, to where the reader's line begins.
-    const end = { x: layout.endX, y: 0, z: row.z };
-    const newest = picture
-      .picture()
-      .solids.filter(({ entry }) => entry?.startsWith(`${row.id}:`))
-      .at(-1);
-    const top = row === layout.rows[0] && newest ? { x: newest.x, y: 0.7 * layout.size, z: row.z } : end;
-    const at = { x: top.x, y: 1.25 * layout.size, z: layout.rows[0]!.z };
-    picture.label({ ...callout('ok'), text: words, at, pointsAt: top });
+    picture.label({ ...callout('ok'), text: words, ...overLane(scene, row) });
   } else if (all && all.size > 1) {
     const at = drawMove(scene, member.id, all.values());
     point({ ...at, y: 1.4 }, 'ok', text('message-queue.handover.several', { count: all.size }));
