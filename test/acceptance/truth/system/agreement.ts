@@ -27,8 +27,8 @@ function* quantitiesIn({ labels, nodes, paints }: Picture, moment: SystemMoment)
     const cells = paints.filter((paint) => paint.id.startsWith(`${id}/worker-`) && /\d$/.test(paint.id));
     const filled = cells.filter(({ tone }) => tone !== 'lane');
     yield ['cells', busy && count(filled.length), count(cells.length * read.utilisation[id]!)];
-    yield ['waiting', label(`${id}/waiting`, /[\d,]+(?= waiting)/), count(read.waiting[id])];
-    yield ['duplicates', label(`${id}/waiting`, /^\d+(?= duplicates)/), count(read.duplicateFetches[id])];
+    yield ['waiting', label(`at/${id}/waiting`, /[\d,]+(?= waiting)/), count(read.waiting[id])];
+    yield ['duplicates', label(`at/${id}/waiting`, /^\d+(?= duplicates)/), count(read.duplicateFetches[id])];
   }
 }
 
