@@ -143,16 +143,11 @@ describe('a chain of calls', () => {
   const parts = { users: 'rate=300 timeout=1s retries=2', db: 'replicas=1 workers=4 time=20ms errors=10%' };
 
   for (const flow of ['users > db', 'users > api > db', 'users > web > api > db'])
-    it(`rises across a nearly square stage, and stays legible: ${flow}`, () => {
+    it(`is level on a nearly square stage, and stays legible: ${flow}`, () => {
       const moment = momentAt(4, { flow, parts });
-      const drawn = (height: number) =>
-        pictureOf(concept, {
-          ...moment,
-          room: { ...stage, height },
-          settings: { ...moment.settings, picture: 'calls' },
-        } as never);
-      const rises = (height: number): boolean => drawn(height).links.every(({ from, to }) => from.z - to.z > 1);
-      assert.deepEqual([rises(500), rises(stage.height), rises(Infinity)], [false, true, false]);
-      assert.deepEqual(defectsOf(seenAt(drawn(stage.height), stage.width, flow, stage)), []);
+      const settings = { ...moment.settings, picture: 'calls' };
+      const picture = pictureOf(concept, { ...moment, room: stage, settings } as never);
+      for (const { from, to } of picture.links) assert.closeTo(from.z, to.z, 0.01);
+      assert.deepEqual(defectsOf(seenAt(picture, stage.width, flow, stage)), []);
     });
 });
