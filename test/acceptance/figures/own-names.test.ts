@@ -13,8 +13,6 @@ import { idsOf, misfits, openNamed, realName, variantsOf, visit } from './own-na
 const excuses: { readonly [slug: string]: RegExp[] } = {
   // A lone ellipsis stands for items.
   checkout: [/cut: “…”/],
-  // Requests and single replicas would count as nearer neighbours.
-  system: [/astray:/],
 };
 
 describe('real names', () => {

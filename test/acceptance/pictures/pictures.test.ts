@@ -17,7 +17,7 @@ import { onlyNodes } from '../../../src/story/text/names.ts';
 /** Every painter draws the ground, so it needs no renderer. */
 function kindsOf(marks: readonly FlatMarks[]): ReadonlySet<string> {
   assert.equal(new Set(marks).size, marks.length, 'a kind of mark is drawn twice');
-  return new Set(['islands', 'walls', ...marks.flatMap(({ kinds }) => kinds)]);
+  return new Set(['islands', 'panels', 'walls', ...marks.flatMap(({ kinds }) => kinds)]);
 }
 
 function drawn(concept: FirstPicture<object, unknown>, moment: Moment<unknown>): Picture {

@@ -57,6 +57,7 @@ export function drawCopies({ state, nowUs, text }: SystemMoment, { places }: Lay
       picture.label({
         ...words,
         id,
+        node,
         at: { ...spot, y: spot.y + 0.3 },
         side: 'centre',
         sure: true,
