@@ -295,8 +295,7 @@ describe('the guide', () => {
   it('keeps the name of the cut-off leader on its own side of the partition (ds-raft-cluster)', async () => {
     const seen = await restingPictures(scenes.find(([name]) => name === 'raft-three')![1]);
     for (const { picture, camera, layout, where } of seen.filter(({ id }) => id === 'raft-5')) {
-      const [kept, alone] = ['n1', 'n2'].map((id) => picture.nodes.find((node) => node.id === id)!);
-      const border = camera.project({ x: (kept!.x + alone!.x) / 2, y: 0, z: alone!.z }).x;
+      const border = camera.project({ ...picture.walls[0]!.points.at(-1)!, y: 0 }).x;
       assert.ok(layout.texts.find(({ text }) => /Server\s2/.test(text))!.left > border, where);
     }
   });

@@ -134,13 +134,16 @@ export function drawCommands(moment: RaftMoment, layout: ClusterLayout, picture:
   const { width, size } = layout;
   const members = [...moment.state.members.values()];
   const logs = railsOf(moment, members, layout);
+  const hasWrites = logs.some((records) => records.length > 0);
   const length = longestOf(logs, layout);
   for (const [at, records] of logs.entries()) {
     const { id } = members[at]!.node;
     const { x, z } = layout.logs.get(id)!;
+    // An empty rail under its server keeps the name in place, but one at the side would be litter.
+    if (!hasWrites && x !== layout.places.get(id)!.x) continue;
     logRail(picture, { id, node: id, x: x - length / 2, z, length, width, size, records });
     drawDiscarded(moment, id, layout.places.get(id)!, 0.85 * size, picture);
-    if (records.length === 0 && logs.some((other) => other.length > 0))
+    if (records.length === 0 && hasWrites)
       picture.label({
         id: `${id}/empty`,
         at: { x, y: 0.15, z },

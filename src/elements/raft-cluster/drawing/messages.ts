@@ -20,13 +20,15 @@ import { toneOfTint } from './logs.ts';
 
 const isDown = ({ state }: RaftMoment, id: string): boolean => state.members.get(id)?.up === false;
 
+/** At a wreck, lost replies would pile up on its name, and a lost request needs the heartbeats to explain it. */
+const isDebris = (moment: RaftMoment, { to, kind }: Message): boolean =>
+  isDown(moment, to) && (kind.endsWith('reply') || !shows(moment, 'heartbeats'));
+
 export function drawMessages(moment: RaftMoment, picture: PictureBuilder, layout: ClusterLayout): void {
   // The links show a flow instead.
   if (isQuick(moment.state.config.latencyUs, moment)) return;
   drawPackets(moment, picture, {
-    // Without the heartbeats that go the same way, a message that fades beside a wreck would be a riddle.
-    packetOf: ({ message }, isLost) =>
-      isLost && isDown(moment, message.to) && !shows(moment, 'heartbeats') ? null : packetOf(moment, layout, message),
+    packetOf: ({ message }, isLost) => (isLost && isDebris(moment, message) ? null : packetOf(moment, layout, message)),
     wallAt: (from, to) => crossing(from, to, layout.cracks),
     // The cross on a crashed server already says why its messages are lost.
     ...(moment.state.network.lost.some(({ message }) => !isDown(moment, message.to)) && {

@@ -54,7 +54,7 @@ export function trioLayout(moment: RaftMoment, design: Design): ClusterLayout {
   const room = design.count * pitchOf({});
   const length = hasLogs ? room * size : 0;
   const half = hasLogs ? length / 2 + 0.3 : 1.7;
-  const { front = { x: moment.tall ? 4 : 5.4, z: ROW } } = design;
+  const { front = { x: moment.tall ? 4 : hasLogs ? 5.4 : 4.8, z: ROW } } = design;
   const isRow = ids.length < 3 || sides.length > 2;
   const { places, cracks } = isRow ? rowOf(ids, sides, 2 * half + BETWEEN) : triangleOf(ids, sides, front);
   const last = isRow ? 0 : front.z;

@@ -197,7 +197,7 @@ describe('The replication picture', () => {
         new Timeline({ model: replication(), config: replicationConfig({ replicas: 1, latency }), seed: 1 }),
     );
     const [near, middle, far] = runs.map((run) => pictureOf(run, lag)) as [Picture, Picture, Picture];
-    assert.ok(xOf(near, 'r1') + 2 < xOf(middle, 'r1') && xOf(middle, 'r1') + 2 < xOf(far, 'r1'));
+    assert.ok(xOf(near, 'r1') + 1.5 < xOf(middle, 'r1') && xOf(middle, 'r1') + 1.5 < xOf(far, 'r1'));
     for (const id of ['p1', 'c1']) assert.equal(xOf(near, id), xOf(far, id));
     assert.deepEqual(near.plate, far.plate);
     runs[1]!.act({ action: 'crash', target: 'p1' }, 'user');

@@ -15,25 +15,27 @@ import { firstShown } from '../lanes.ts';
 import { fontFor } from './tiles.ts';
 
 /** How much further the farthest replica stands than the nearest. */
-const RANGE = { wide: 4.2, tall: 2.6 } as const;
+const RANGE = { wide: 3.4, tall: 1.8 } as const;
 /** The latency at the near end of that range. The scale is logarithmic, so that a region and an ocean both fit. */
 const NEAR_US = 25_000;
 /** The latency at the far end of that range. */
 const FAR_US = 900_000;
+/** The share of that range at which the picture is symmetric: about 200 ms. */
+const USUAL = 0.58;
 /** The distance between the rows of values. */
 const STEP = 1.6;
-/** The feet of the client, the primary and the replicas at their farthest, by the number of replicas. */
+/** The feet of the client, the primary and the replicas at a usual latency, by the number of replicas. */
 // prettier-ignore
 const FEET = {
   wide: [
-    [[-2.8, 0], [2.8, 0]],
-    [[0, 0], [-4.8, 6.8], [4.8, 6.8]],
-    [[-6.4, 0], [-2.4, 8], [6.4, 0], [6.4, 8]],
+    [[-2.6, 0], [2.6, 0]],
+    [[0, 0], [-4.9, 6.8], [4.9, 6.8]],
+    [[-5.8, 0], [-2.2, 8.4], [5, 0], [5, 8.4]],
   ],
   tall: [
     [[-2.6, 0], [2.6, 0]],
-    [[0, 0], [-3.6, 7.4], [3.6, 7.4]],
-    [[-4.4, 0], [-1.9, 10], [4.4, 0], [4.4, 10]],
+    [[0, 0], [-3.5, 7.4], [3.5, 7.4]],
+    [[-4.4, 0], [-1.9, 10], [3.7, 0], [3.7, 10]],
   ],
 } as const;
 
@@ -99,23 +101,22 @@ export function stacksAt(state: ReplicationState, tall: boolean, places: Layout[
 /** The plate is never cropped, because the camera would follow a replica that moves. */
 export const fixedPlate = { shape: 'rectangle', radius: 0.9, spreads: true, crop: { x: 0, z: 0 } } as const;
 
-/** @param isToScale - A distance shows the latency itself. Otherwise it only tells a near replica from a far one. */
-export function trioOf(state: ReplicationState, tall: boolean, { headroom = 2.6, isToScale = false } = {}): Layout {
+export function trioOf(state: ReplicationState, tall: boolean, headroom = 2.6): Layout {
   const ids = [...state.servers.keys()];
   const [first = '', ...replicas] = ids;
   const form = tall ? 'tall' : 'wide';
   const more = valueDepth(state);
-  const far = replicas.map((id) => farness(latencyUs(state, first, id)));
-  const nearer = [0, 0, ...far.map((own) => RANGE[form] * ((isToScale ? 1 : Math.max(...far)) - own))];
+  const shifts = [0, 0, ...replicas.map((id) => RANGE[form] * (farness(latencyUs(state, first, id)) - USUAL))];
+  const spare = replicas.length > 0 ? RANGE[form] * (1 - USUAL) : 0.4;
   const given = FEET[form][replicas.length]!.map(([x, z]) => ({ x, z: z && z + (replicas.length > 1 ? more : 0) }));
   const depth = given.at(-1)!.z + more + 5.5;
-  const [client, ...feet] = given.map(({ x, z }, at): Floor => ({ x: x - nearer[at]!, z: z + 1.1 - depth / 2 }));
+  const [client, ...feet] = given.map(({ x, z }, at): Floor => ({ x: x + shifts[at]!, z: z + 1.1 - depth / 2 }));
   const [home, ...others] = feet as [Floor, ...Floor[]];
   const isCut = replicas.length > 0 && sideIn(state, first) !== sideIn(state, replicas[0]!);
   const border = (home.x + Math.min(...others.map(({ x }) => x))) / 2;
   return {
     ...stacksAt(state, tall, new Map(ids.map((id, at) => [id, feet[at]!])), replicas.length > 1 ? 1.3 : 1.5),
-    plate: { ...fixedPlate, width: 2 * given.at(-1)!.x + (tall ? 3.6 : 4.4), depth, headroom },
+    plate: { ...fixedPlate, width: 2 * (given.at(-1)!.x + spare + 1.6), depth, headroom },
     // The crack starts in front of the client, which reaches both sides.
     cracks: isCut ? [crackAt(border, replicas.length > 1 ? client!.z + 0.5 : home.z - 1.4, depth / 2 - 0.3)] : [],
     client: client!,

@@ -20,7 +20,7 @@ export function confirmationPicture(mostInTrio: number, headroom = 2.6): Replica
   return {
     draw(moment, picture) {
       const { state, tall } = moment;
-      const layout = needsFan(state) ? fanOf(state, tall) : trioOf(state, tall, { headroom });
+      const layout = needsFan(state) ? fanOf(state, tall) : trioOf(state, tall, headroom);
       const hasReceipts = shows(moment, 'receipts');
 
       if (hasReceipts) keepReceiptsRoom(moment, layout, picture);

@@ -9,7 +9,7 @@ import type { ReplicationPicture } from '../replication.types.ts';
 
 export const lag = {
   draw(moment, picture) {
-    const layout = trioOf(moment.state, moment.tall, { isToScale: true });
+    const layout = trioOf(moment.state, moment.tall);
     drawLinks(moment, layout, picture);
     drawLatencies(moment, layout, picture);
     drawSystem(moment, layout, picture);

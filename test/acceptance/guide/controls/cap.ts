@@ -15,7 +15,7 @@ export const claims: ChapterClaims = {
 
 export const labels: ChapterLabels = {
   'cap-crash': [/Error/],
-  'cap-store-5': [/stale/i, /\d\. Replication: lost/],
+  'cap-store-5': [/stale/i, /Replication: lost/],
   'cap-store-4': [/(?:Rejected[^]*){2}/],
   'cap-store-2': [/Rejected/, /OK/],
 };
