@@ -66,7 +66,7 @@ function inRow(moment: ObservingMoment, { width, line, size, hasClient, hasWires
   const pitch = Math.min(3.8, (width + 0.1) / count, (width - (moment.tall ? 1.5 : 2.6)) / (count - 1));
   if (pitch < 1.4 || order.some((number) => widthOf(moment, number) > pitch + 0.3)) return undefined;
 
-  const scale = Math.min(size, pitch / 2.4);
+  const scale = Math.min(size, (pitch - 0.8) / 1.6);
   const behind = hasClient && !isClientBeside ? 1.25 * scale : 0;
   const top = Math.max(1.3 * line * Number(hasWires) + 1.3 * scale, behind && behind + 1.2 * line + 1.35 * scale);
   const xOf = (at: number): number => pitch * (at + Number(isClientBeside) - (count - 1) / 2);

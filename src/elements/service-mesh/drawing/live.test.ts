@@ -159,7 +159,7 @@ describe('The service mesh picture', () => {
 
   it('runs a wire from the control plane to a proxy', () => {
     const layout = meshLayout(momentOf(at('default', 0)), {});
-    const [{ x, z }, proxy] = [layout.places.get('p1')!, layout.ends.get('h3')!];
+    const [{ x, z }, proxy] = [layout.places.get('p1')!, layout.ports.get('h3')!];
     const wire = wireTo(layout, 'h3');
     assert.deepEqual([wire[0], wire.at(-1)], [{ x, z }, proxy]);
   });
