@@ -4,12 +4,13 @@ import type { Message } from '../../models/two-phase-commit/state.ts';
 import { along } from '../../scene/kits/road.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
+import { shows } from '../../story/picture/layers.ts';
 import { decisionOf } from './drawing/layouts.ts';
 import type { Layout } from './drawing/layouts.ts';
 import { lostDecision } from './drawing/lost-decision.ts';
 import { decisionAt, howItKnows } from './drawing/status.ts';
 import { kindOf } from './drawing/messages.ts';
-import { lockOf } from './drawing/things.ts';
+import { lockOf, voteOf } from './drawing/things.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 function label(message: Message, moment: CommitMoment): string {
@@ -28,10 +29,8 @@ function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
     return [{ node: manual.node!, text: text('two-phase-commit.follow.manual-abort'), outcome: 'fail' }];
   const onDiskOf = (id: string) => {
     const { x, z, size } = decisionOf(moment, layout, id);
-    // The name takes the room above the disk. In a row of coordinators, the callout points at that instead.
-    if (state.coordinators.size > 1)
-      return { at: { ...layout.places.get(id)!, y: moment.tall ? 2.7 : 2.45 }, side: 'above' } as const;
-    return { at: { x: x - 0.45 * size, y: 0.55 * size, z }, side: 'left' } as const;
+    // A line to the middle of the disk would strike out the name above.
+    return { x: x - 0.35 * size, y: 0.8 * size, z };
   };
   const leader = leaderOf(state);
   const how = leader && howItKnows(moment, leader);
@@ -40,7 +39,7 @@ function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
     const isCrowded = how === 'took-over' && state.participants.size > 4;
     const brief = isCrowded ? text('two-phase-commit.follow.took-over-short') : '';
     return [
-      { node: leader.id, text: text(`two-phase-commit.follow.${how}`), brief, outcome: 'ok', ...onDiskOf(leader.id) },
+      { node: leader.id, text: text(`two-phase-commit.follow.${how}`), brief, outcome: 'ok', at: onDiskOf(leader.id) },
     ];
   }
   const event = latest(moment, ['tpc.begin', 'tpc.decide']);
@@ -52,7 +51,9 @@ function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
       ({ message }) => message.kind === 'vote' && message.from === node && message.transaction === transaction,
     );
     const key = isLost && reason === 'timeout' ? 'no-lost' : 'voted-no';
-    return saidNo ? [{ node, text: text(`two-phase-commit.follow.${key}`), outcome: 'fail', side: 'left' }] : [];
+    const { x, z, size } = voteOf(moment, layout, node);
+    const at = layout.hasVotes && shows(moment, 'disks') ? { x, y: 0.55 * size, z } : undefined;
+    return saidNo ? [{ node, text: text(`two-phase-commit.follow.${key}`), outcome: 'fail', at }] : [];
   });
   const decider = state.coordinators.get(event?.node ?? '');
   if (refusals.length > 0 || !decider || (decision !== 'commit' && decision !== 'abort')) return refusals;
@@ -64,9 +65,9 @@ function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
       { node: to, text: text(`two-phase-commit.follow.${lost.isResent ? 'resent' : 'lost'}`), outcome: 'warn', at },
     ];
   }
-  const spot = decisionAt(state, decider)?.transaction === transaction ? onDiskOf(decider.id) : undefined;
+  const at = decisionAt(state, decider)?.transaction === transaction ? onDiskOf(decider.id) : undefined;
   const outcome = decision === 'commit' ? 'ok' : 'fail';
-  return [{ node: decider.id, text: text(`two-phase-commit.follow.decided-${decision}`), outcome, ...spot }];
+  return [{ node: decider.id, text: text(`two-phase-commit.follow.decided-${decision}`), outcome, at }];
 }
 
 /** Without a decision to point at, the cause of a wait is the missing coordinator. */

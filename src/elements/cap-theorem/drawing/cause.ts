@@ -28,8 +28,8 @@ export function causeOf(moment: CapMoment): Layout['cause'] {
 export function drawCause(moment: CapMoment, layout: Layout, picture: PictureBuilder): void {
   const { cause, crack } = layout;
   if (!cause || !shows(moment, 'cause')) return;
-  // A phone has room for it only above the whole picture.
-  const node = moment.tall ? undefined : cause.node;
+  // Beside a second row of replicas, a phone has room for it only above the whole picture.
+  const node = moment.tall && layout.namedAbove?.length ? undefined : cause.node;
   const anchor = node ? { node, at: { ...placeOf(layout, node), y: 0 } } : { at: { ...crack[0]!, y: 0 } };
   picture.label({ id: 'cut/cause', ...anchor, text: cause.text, role: 'text', ...causeLook });
 }

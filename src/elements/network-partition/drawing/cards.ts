@@ -13,6 +13,9 @@ import type { Version } from './tiles.ts';
 /** The size of a card that has enough room. */
 const SIZE = 0.92;
 
+/** How far in front of its node a card covers nothing of it. */
+const AHEAD = 1.6;
+
 type Card = Pick<Version, 'text'> & Partial<Version> & { readonly isLost?: boolean };
 
 /** Siblings stand side by side, or in a pile if their values would otherwise be too small to read. */
@@ -24,14 +27,15 @@ export function drawCards(
   scale: number,
 ): void {
   const texts = versions.map(({ text }) => text);
-  const body = cardFor(texts);
+  // A card that stands alone has room for a margin.
+  const body = cardFor(texts.length > 1 ? texts : [`${texts[0]} `]);
   const { width } = bodyOf(body);
   const beside = Math.min(SIZE, (CELL.width * scale) / 1.25 / (versions.length * width));
   const isPiled = beside * width < 0.26 * Math.max(...texts.map(({ length }) => length));
   const size = isPiled ? Math.min(SIZE, CELL.width / width) : beside;
   const abreast = isPiled ? Math.max(1, Math.floor(CELL.width / (width * size))) : versions.length;
   // Several cards are smaller, and the name under them must not follow.
-  picture.room({ id: `${node}/room`, x, z: z + 1.35 * scale, width: 1, depth: 0.3, height: 0.65 * SIZE });
+  picture.room({ id: `${node}/room`, x, z: z + AHEAD * scale, width: 1, depth: 0.3, height: 0.65 * SIZE });
   for (const [i, { id, text, by, isLost }] of versions.entries()) {
     const row = Math.floor(i / abreast);
     const inRow = Math.min(abreast, versions.length - row * abreast);
@@ -43,7 +47,7 @@ export function drawCards(
       size,
       x: x + ((i % abreast) - (inRow - 1) / 2) * width * size,
       y: row * 0.7 * size,
-      z: z + 1.35 * scale,
+      z: z + AHEAD * scale,
       text,
       node,
     });

@@ -27,7 +27,7 @@ export interface TableLayout extends Layout {
 export const onTable = { role: 'text', priority: 'fact', side: 'centre', ground: 'plain', sure: true } as const;
 
 const isSquat = ({ room }: PartitionMoment): boolean =>
-  !room || room.height === Infinity || room.width > 1.5 * room.height;
+  !room || room.height === Infinity || room.width > 1.6 * room.height;
 
 export const isPair = ({ state }: PartitionMoment): boolean => state.nodes.size === 2 && state.clients.size === 2;
 
@@ -54,14 +54,15 @@ export function tableLayout(
     [state.clients.get(id)!.home, { x: (2 * side - 1) * node, z }] as const,
   ]);
   const usual = sidesLayout(moment);
-  const size = { width: 2 * client + 1.7, depth, headroom: 2.1, elevation: 32, labelsFitAt: tall ? 27 : 36 };
+  const size = { width: 2 * client + 1.7, depth, headroom: 2.1, elevation: 32, labelsFitAt: tall ? 29 : 36 };
   return {
     ...usual,
     plate: { ...usual.plate, ...size, spreads: false, level: true, crop: { x: 0, z: 0 } },
     places: new Map(places),
     namedAbove: [],
     cracks: [crackAt(0, z - 2.2, z + 2)],
-    scale: 1.2,
+    scale: tall ? 1.2 : 1.1,
+    isLevel: true,
     labelSide: 'above',
     clients,
     zOf: (row) => back + (row === 0 ? 1 : 2 + (row - 0.5) * pitch),

@@ -43,7 +43,7 @@ export function drawItems(
   const slots = items.map((item) => {
     const caption = fitted(withNames(item.caption, name), font, 600, width - gap);
     const ownPx = (bodyOf(item.body).width * size) / unit.x;
-    return { ...item, caption, px: Math.max(ownPx, textWidth(caption, font, 600)) + gap };
+    return { ...item, caption, px: Math.max(ownPx, textWidth(caption, font, 600) + 4) + gap };
   });
   const widthFrom = (first: number): number => slots.slice(first).reduce((sum, { px }) => sum + px, 0);
   let first = 0;
@@ -57,9 +57,10 @@ export function drawItems(
     const x = xOf(row - widthFrom(at) + px / 2);
     // What a crashed node still has is on its disk, so a colour that the author chose stays.
     const role = up || color ? colorRoles[color ?? 'blue'] : 'idle';
-    // Unlike the other items, a box is so deep that its front would cover its caption.
-    const foot = { x, z: body === 'outbox' ? z - (size * bodyOf(body).depth) / 2 : z };
-    picture.prop({ id: `${id}/item-${at}`, node: id, body, size, ...foot, role, text: withNames(text, name) });
+    // A box is so tall that it would cover its node, and a deep item would cover its caption.
+    const own = body === 'outbox' ? 0.62 * size : size;
+    const foot = { x, z: z - (body === 'outbox' || body === 'mug' ? 0.4 * own * bodyOf(body).depth : 0) };
+    picture.prop({ id: `${id}/item-${at}`, node: id, body, size: own, ...foot, role, text: withNames(text, name) });
     const ink = color && color !== 'gray' ? role : up && !color ? 'text' : 'muted';
     const under = { x, z: front.z - (pxOf.caption / 2 - 2) * unit.z };
     writeOn(picture, forCaptions(layout), `${id}/item-${at}/caption`, under, caption, ink, 600);

@@ -1,7 +1,6 @@
 /** Draws every machine with the things beside it. */
 import type { Coordinator } from '../../../models/two-phase-commit/state.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
-import { shows } from '../../../story/picture/layers.ts';
 import type { CommitMoment } from '../two-phase-commit.types.ts';
 import { commitLayout } from './layouts.ts';
 import type { Layout } from './layouts.ts';
@@ -23,7 +22,7 @@ export function drawSystem(
   { follows, hasVotes, progressOf = briefProgress }: Detail = {},
 ): Layout {
   const { coordinators, participants } = moment.state;
-  const layout = { ...commitLayout(moment, follows), hasRows: hasVotes === true && shows(moment, 'rows') };
+  const layout = { ...commitLayout(moment, follows), hasVotes };
   // In a row of coordinators, the crown says it. A phone has no room for a caption there.
   const isPlain = ({ up, frozen }: Coordinator): boolean => coordinators.size > 1 && (moment.tall || (up && !frozen));
   picture.plate(layout.plate);

@@ -35,7 +35,7 @@ const sideOf = ({ state }: CommitMoment, { places }: Layout, id: string): number
 /** The lock hangs in front of the row that it locks. */
 export function lockOf(moment: CommitMoment, layout: Layout, id: string) {
   const spot = beside(layout, id, sideOf(moment, layout, id), 0.65);
-  return layout.hasRows
+  return layout.hasVotes && shows(moment, 'rows')
     ? { ...spot, x: spot.x + 0.15 * Math.sign(spot.x - layout.places.get(id)!.x), z: spot.z + 0.8 }
     : spot;
 }
@@ -46,6 +46,9 @@ export function drawLock(moment: CommitMoment, layout: Layout, progress: Progres
   if (locks.size > 0) picture.prop({ id: `${id}/lock`, node: id, ...lockOf(moment, layout, id), body: padlock, role });
 }
 
+export const voteOf = (moment: CommitMoment, layout: Layout, id: string) =>
+  beside(layout, id, -sideOf(moment, layout, id), 0.85);
+
 const hasVoted = ({ status }: Progress): boolean => status !== 'ready' && status !== 'waiting';
 
 /** The vote then no longer matters, and in its place the open shackle is clear of the machine and the row. */
@@ -53,7 +56,7 @@ const isReleased = ({ participant, status }: Progress): boolean => status !== 'a
 
 /** What a participant changes: locked, committed or undone. */
 export function drawRow(moment: CommitMoment, layout: Layout, progress: Progress, picture: PictureBuilder) {
-  if (!hasVoted(progress) || !layout.hasRows) return;
+  if (!hasVoted(progress) || !shows(moment, 'rows')) return;
   const { participant, status } = progress;
   const { id } = participant;
   const row = { id: `${id}/row`, node: id, ...beside(layout, id, sideOf(moment, layout, id), 0.9) };
@@ -71,7 +74,7 @@ export function drawVote(moment: CommitMoment, layout: Layout, progress: Progres
   if (!hasVoted(progress) || !shows(moment, 'disks') || (includes(moment, 'rows') && isReleased(progress))) return;
   const { participant, transaction } = progress;
   const { id } = participant;
-  const spot = { id: `${id}/vote`, node: id, ...beside(layout, id, -sideOf(moment, layout, id), 0.85) };
+  const spot = { id: `${id}/vote`, node: id, ...voteOf(moment, layout, id) };
   if (participant.disk.has(transaction))
     return picture.prop({ ...spot, body: disk, role: 'ok', text: moment.text('two-phase-commit.disk.yes') });
   const vote = moment.last?.('tpc.vote', ({ node, data }) => node === id && data['transaction'] === transaction);

@@ -651,6 +651,10 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.really': part,
     'network-partition.stamped': part,
     'network-partition.before-merge': part,
+    'network-partition.no-value': (_, seen) => {
+      const keys = nodes(seen).flatMap(({ durable }) => [...durable.store.keys.keys()]);
+      return keys.length === 0 || nodes(seen).some((node) => keys.some((key) => valuesOf(node, key) === ''));
+    },
     'network-partition.after-merge': ({ key }, seen) =>
       new Set(nodes(seen).map((node) => valuesOf(node, String(key)))).size === 1,
     'network-partition.spoken': ({ keys, suspects }, seen) =>

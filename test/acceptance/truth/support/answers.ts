@@ -153,7 +153,9 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^Not confirmed$/, ({ got }) => got('client-reply', ({ reason }) => reason === 'unconfirmed')],
     [/^Rejected(: no primary)?$/, (evidence, why) =>
       evidence.got('client-reply', ({ accepted, reason }) => !accepted && reason !== 'unconfirmed' && (!why || /no-/.test(reason))) && !(why && hasSoundPrimary(evidence))],
-    [/^(.*?)=(.*) is lost$/, (evidence, key, values) => told(evidence, 'partition.merge', (data) => data.key === key && data.lost.join(', ') === values)],
+    [/^(.*?)=(.*) is lost$/, (evidence, key, values) => evidence.events.some(({ type, node, data }: Loose) =>
+      type === 'partition.merge' && data.key === key && data.lost.join(', ') === values &&
+      (node === evidence.node || told(evidence, 'partition.write', (write) => write.key === key && data.lost.includes(write.value))))],
     [/^No answer$/, ({ state, node, events }) =>
       state.network.lost.some(({ message }: Loose) => message.kind === 'client-reply' && message.to === node) ||
       events.some(({ type, peer }) => type === 'partition.vanished' && peer === node)],
