@@ -50,7 +50,8 @@ export function tableLayout(
   const z = 0.6 - depth / 2;
   const back = z + forNames;
   const places = clients.flatMap((id, side) => [
-    [id, { x: (2 * side - 1) * client, z }] as const,
+    // A client is less deep than a node, so it stands a little forward to line up with its front.
+    [id, { x: (2 * side - 1) * client, z: z + 0.3 }] as const,
     [state.clients.get(id)!.home, { x: (2 * side - 1) * node, z }] as const,
   ]);
   const usual = sidesLayout(moment);
