@@ -7,7 +7,7 @@ import { scaleAs } from '../../../scene/roles.ts';
 import { latest } from '../../../story/picture/answers.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
-import { bendOf, placeOf } from './layout.ts';
+import { bendOf, inletOf, placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { PoolLayout } from './pool-layouts.ts';
 
@@ -34,7 +34,7 @@ function headingOf(moment: BalancingMoment, layout: Layout, id: string): number 
   const backend = latest(moment, ['lb.pick', 'lb.retry'], ({ node }) => node === id)?.peer;
   if (!backend || !layout.places.has(backend)) return 0.25;
   const from = placeOf(layout, id);
-  const to = bendOf(layout, backend) ?? placeOf(layout, backend);
+  const to = bendOf(layout, backend) ?? inletOf(layout, backend);
   return Math.atan2(to.x - from.x, from.z - to.z) / (2 * Math.PI);
 }
 

@@ -3,7 +3,7 @@ import { inFlightBetween, isCut } from '../../../models/kernel/network-state.ts'
 import { isInRotation } from '../../../models/load-balancer/views.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
-import { bendOf, placeOf } from './layout.ts';
+import { bendOf, inletOf, placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
 import { isFlow } from './pace.ts';
@@ -35,7 +35,7 @@ export function drawLinks(
     picture.link({
       id: `${from}-${to}`,
       from: placeOf(layout, from),
-      to: bend ?? placeOf(layout, to),
+      to: bend ?? (role === 'backend' ? inletOf : placeOf)(layout, to),
       state: cut || !isOpen ? 'blocked' : stateAt(from, to),
       role: cut ? 'fail' : role,
       ...(bend ? { trim: 0 } : role === 'backend' && { arrow: 0.85 * layout.backendScale }),

@@ -108,8 +108,6 @@ export function drawBroker(scene: Scene, broker: Broker, kind: string): void {
 function drawMember(scene: Scene, member: Member, kind: string): void {
   const { state, name, text, layout, picture } = scene;
   const { id, group, claims } = member;
-  const at = placeOf(layout, id);
-  const scale = layout.memberScale;
   const role = groupRole(state.groups.get(group)?.index ?? 0);
   const now = memberState(state, member);
   const isStream = state.config.mode === 'stream';
@@ -120,16 +118,13 @@ function drawMember(scene: Scene, member: Member, kind: string): void {
     role: standing(member, role),
     body: ROLES[role].form,
     caption: scene.memberCaption?.(scene, member) ?? usual,
-    scale,
+    scale: layout.memberScale,
     spoken: text('message-queue.spoken-member', {
       group,
       state: text(`message-queue.state.${now}`),
       partitions: [...claims.keys()].map((partition) => laneName(name, partition)).join(text.comma) || '–',
     }),
   });
-  if ((now !== 'joining' && now !== 'revoking') || !member.up || !isStream) return;
-  const tone = ROLES[role].line;
-  picture.paint({ form: 'ring', id: `${id}/joining`, tone, at, radius: 0.68 * scale, width: 0.07, dash: 'dash' });
 }
 
 /** The record that a member is processing. It gives way to a result, unless the member is stuck on it. */
