@@ -53,7 +53,6 @@ const sparse: Record<string, string[]> = {
   'causal-broadcast': ['fifo-order'],
   'chandy-lamport': ['default', 'distributed-snapshot'],
   'logical-clocks': ['round-trip'],
-  'message-queue': ['dead-letter-queue'],
 };
 
 describe('3D pictures', () => {

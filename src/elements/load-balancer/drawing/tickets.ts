@@ -107,10 +107,10 @@ export const pathsIn = ({ name }: BalancingMoment, tickets: readonly Ticket[]): 
 export function namePaths(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   const text = pathsIn(moment, backend.queue);
   if (!layout.namesPaths || !text || !shows(moment, 'queues')) return;
-  const middle = inLine(layout, backend.id, Math.min(layout.line, waitingAt(backend) * 0.7 * layout.ticket) / 2);
-  const at = { ...middle, y: 1.05 * layout.ticket };
+  const first = inLine(layout, backend.id, 0.4 * layout.ticket);
+  const at = { ...first, x: first.x - 0.3, y: 1.25 * layout.ticket };
   const look = { role: 'text', priority: 'note', side: 'above', ground: 'plain', strong: true } as const;
-  picture.label({ id: `${backend.id}/paths`, at, text, ...look });
+  picture.label({ id: `${backend.id}/paths`, at, pointsAt: { ...first, y: 0.7 * layout.ticket }, text, ...look });
 }
 
 function drawCount(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {

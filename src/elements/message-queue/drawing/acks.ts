@@ -61,10 +61,10 @@ function drawExchange(scene: Scene, row: Row, crowd: Floor, size: number): void 
   if (!latest) return;
 
   // The words stand on the side of the line that faces away from the other lines.
-  const y = z < crowd.z ? 0.1 : 0.35 - 0.4 * facts.length;
+  const y = z < crowd.z ? 0.1 : (scene.tall ? -0.3 : 0.35) - 0.4 * facts.length;
   picture.label({
     id: `${id}/ack`,
-    at: { x: x - (scene.tall ? 0.6 : 0.52) * acksRoom(scene), y, z },
+    at: { x: x - 0.52 * acksRoom(scene), y, z },
     text: facts.map((fact) => text(`message-queue.ack.${fact}`)).join('\n'),
     role: ROLE_OF[latest],
     side: 'centre',

@@ -60,11 +60,11 @@ function drawOutcome(scene: Scene, row: Row, from: number): void {
 
   // Between many rows, or on a phone, there is no room, so the line runs down to the new leader, in front of the records.
   const { z } = placeOf(layout, leader);
-  const x = layout.tilesX - 0.1;
+  const x = layout.tilesX - 0.3;
   const toLeader =
     state.brokers.size <= 3 && !scene.tall
       ? { at: { ...at, x: tileX(layout, 0), z } }
-      : { at: { ...at, x }, pointsAt: { x: layout.tilesX + 0.05, y: 0.3, z } };
+      : { at: { ...at, x }, pointsAt: { x, y: 0, z } };
   if (isr.length < state.config.minInsyncReplicas && state.config.acks === 'all') say('too-few', toLeader);
   else say('handover.leads', { ...toLeader, role: 'ok' });
 }

@@ -125,6 +125,9 @@ function drawMember(scene: Scene, member: Member, kind: string): void {
       partitions: [...claims.keys()].map((partition) => laneName(name, partition)).join(text.comma) || '–',
     }),
   });
+  if ((now !== 'joining' && now !== 'revoking') || !member.up || !isStream) return;
+  const ring = { at: placeOf(layout, id), radius: 0.68 * layout.memberScale, width: 0.07 };
+  picture.paint({ ...ring, form: 'ring', id: `${id}/joining`, tone: ROLES[role].line, dash: 'dash' });
 }
 
 /** The record that a member is processing. It gives way to a result, unless the member is stuck on it. */

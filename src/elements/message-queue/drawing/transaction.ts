@@ -120,7 +120,7 @@ export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]):
   picture.label({
     ...fact('ok', 'below'),
     id: 'transaction',
-    at: { x: (from + to) / 2, y: -0.4, z: front },
+    at: { x: (from + to) / 2, y: -0.25, z: front },
     sure: true,
     text: text('message-queue.transaction'),
   });

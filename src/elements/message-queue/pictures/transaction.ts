@@ -37,10 +37,12 @@ export const transaction: QueuePicture = {
       apron: 1.2,
       pitch: 1,
       length: moment.tall ? 5 : 5.9,
-      nameRoom: 0.2,
+      nameRoom: moment.tall ? 0.4 : 0,
       gap: moment.tall ? 2.3 : 3,
     });
     const scene = sceneOf(moment, layout, picture);
+    // The callout stands above the tint.
+    picture.plate({ ...layout.plate, headroom: 2.3 });
     drawClaims(scene);
     drawWrites(scene);
     const input = logOf(moment, layout);
