@@ -6,7 +6,7 @@ import { isPair, pairLayout } from '../drawing/layout.ts';
 import type { SystemPicture } from '../drawing/system-picture.ts';
 
 /** The depth that retries take behind the link, and that responses, a bin and the callers who have left take in front. */
-const REACH = { back: 1.8, front: 3.5 } as const;
+const REACH = { back: 1.6, front: 4.1 } as const;
 
 const look: Look = {
   ...compact.across,
@@ -22,7 +22,7 @@ export const pairWith =
     const [one, other] = layout.places.map(({ x }) => x) as [number, number];
     const { z } = layout.routes[0]![0]!;
     const { back, front } = REACH;
-    const width = Math.abs(other - one) + 2.1;
+    const width = Math.abs(other - one) + 2.3;
     picture.room({ id: 'stage', x: (one + other) / 2, z: z + (front - back) / 2, width, depth: back + front });
     // The picture is cropped to that room, so the plate only has to reach far enough.
     const plate = { ...layout.plate, width: 2 * width, depth: 20, headroom: 1.5, elevation: 32 };
