@@ -50,7 +50,6 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
 
 /** The scenarios whose own picture has only one or two plain nodes. */
 const sparse: Record<string, string[]> = {
-  'causal-broadcast': ['fifo-order'],
   'chandy-lamport': ['default', 'distributed-snapshot'],
   'logical-clocks': ['round-trip'],
 };

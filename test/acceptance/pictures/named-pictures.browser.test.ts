@@ -57,7 +57,7 @@ describe('a named picture', () => {
     await until(() => place() > 0, 'the nodes');
     // The code for motion loads after the first paint.
     await until(() => {
-      figure.picture = figure.picture === 'logs' ? 'election' : 'logs';
+      figure.picture = figure.picture === 'whole' ? 'election' : 'whole';
       return new Set(Array.from({ length: 60 }, place)).size > 10;
     }, 'many places on the way');
   });

@@ -213,9 +213,9 @@ export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: Pi
     const at = along(route, faultAt);
     if (fault.key === 'cut') {
       // Cards are drawn at a small scale, at which the sign would cover the whole crack.
-      const size = layout.cards ? 1.8 : 1;
-      const points = [-2, -1, 0, 1, 2].map((step) =>
-        roadside(route, faultAt + (size * (step % 2 ? 0.06 : -0.06)) / lengthOf(route), 0.3 * size * step),
+      const size = layout.cards ? 1.3 : 1;
+      const points = [-3, -2, -1, 0, 1, 2, 3].map((step) =>
+        roadside(route, faultAt + (size * (step % 2 ? 0.05 : -0.05)) / lengthOf(route), 0.22 * size * step),
       );
       points.sort((a, b) => a.z - b.z);
       picture.wall({ id: `${id}/fault`, state: 'open', points });
