@@ -2,7 +2,7 @@ import { toHtml } from '../../fences/render.ts';
 import { descendantsOf } from '../../fences/tree.ts';
 import type { FenceElement } from '../../fences/tree.ts';
 import { isSizedByText, sizedByText } from '../../loader/space-rules.ts';
-import { cached } from '../../scene/graph/cached.ts';
+import { cached } from '../../scene/cached.ts';
 import { parseTree } from '../source/elements.ts';
 import { heightsOf } from './measure.ts';
 

@@ -1,10 +1,9 @@
 /** The things that a node holds in front of it, such as a row of records or a card. */
 import type { Camera } from '../camera.ts';
 import { clamp } from '../clamp.ts';
-import { nodeBox, SIGN_DEPTH, solidBox, type Box } from '../layout/boxes.ts';
-import { bodyHeight, formOf } from '../node-body.ts';
+import { bounds, seenDepth, SIGN_DEPTH, solidBox, type Box } from '../layout/boxes.ts';
+import { bodyHeight, formOf, nodeRadius } from '../node-body.ts';
 import type { NodeMark, Picture, SolidMark } from '../picture.ts';
-import { ROLES } from '../roles.ts';
 import { holdingsOf, withHoldings, withOwnMoved, type Anchor, type Holding } from './own.ts';
 
 /** A thing that stands this far in front of its node's foot is held by it. */
@@ -18,19 +17,16 @@ export const isStanding = ({ node }: Pick<Holding, 'node'>): boolean => formOf(n
 
 /** The box of a body alone. It is the same whatever the node wears, and has room for the sign of a state. */
 export function plainBox(node: NodeMark, camera: Camera): Box {
-  const { id, x, z, role, scale = 1, amount } = node;
-  const size = scale * (role === 'leader' ? 1 : ROLES[role].size);
-  const look = { role: 'server', body: formOf(node), inlay: '', caption: '', spoken: '' } as const;
-  const box = nodeBox(camera, {
-    ...look,
-    id,
-    x,
-    z,
-    amount,
-    scale: size,
-    ...(node.holds !== undefined && { holds: 99 }),
-  });
-  return { ...box, bottom: Math.max(box.bottom, camera.project({ x, y: 0, z: z + SIGN_DEPTH * scale }).y) };
+  const { x, z, role, scale = 1, holds } = node;
+  const plain: NodeMark = { ...node, role: role === 'leader' ? 'server' : role, body: formOf(node) };
+  // A stack of entries has the room of its greatest height.
+  const height = bodyHeight(holds === undefined ? plain : { ...plain, holds: 99 });
+  const radius = nodeRadius(plain);
+  const depth = seenDepth(plain);
+  return bounds(camera, [
+    { x: x - radius, y: height, z: z - depth },
+    { x: x + radius, y: 0, z: z + Math.max(depth, SIGN_DEPTH * scale) },
+  ]);
 }
 
 export const isAhead = ({ y = 0, z }: Anchor, node: NodeMark): boolean =>

@@ -1,6 +1,6 @@
 /** Dagre's step that orders each rank. Its heuristic reshuffles a graph after small edits, even for no gain. */
 import type { LayoutOptions } from '@dagrejs/dagre';
-import { cached } from './cached.ts';
+import { cached } from '../cached.ts';
 import type { Graph } from './graph.ts';
 import { crossingsIn, untangle } from './untangle.ts';
 import type { Slot } from './untangle.ts';

@@ -75,11 +75,16 @@ export function whileSeen<Mark extends object, Value>(compute: (camera: Camera, 
 /** How far in front of a node's foot the sign of its state reaches on screen, in world units. */
 export const SIGN_DEPTH = 0.45;
 
-/** The bounding box of a node's body and everything on it. It leaves out the corners, which few bodies fill. */
-export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
+/** How far a body seems to reach to the front and the back. That leaves out the corners, which few bodies fill. */
+export function seenDepth(node: NodeMark): number {
   const form = formOf(node);
   // A ball has no back edge or front corner that reaches further, and a drum has no corner to leave out.
-  const depth = (['orb', 'ball'].includes(form) ? 0.3 : form.endsWith('drums') ? 1 : 0.8) * nodeHalfDepth(node);
+  return (form === 'orb' || form === 'ball' ? 0.3 : form.endsWith('drums') ? 1 : 0.8) * nodeHalfDepth(node);
+}
+
+/** The bounding box of a node's body and everything on it. */
+export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
+  const depth = seenDepth(node);
   // A crashed body leans to the right.
   const lean = ROLES[node.role].crossed ? 0.2 * bodyHeight(node) : 0;
   return bounds(camera, [

@@ -2,7 +2,7 @@
 import type { SystemConfig } from '../../../models/system/config.ts';
 import { chartSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
-import { cached } from '../../../scene/graph/cached.ts';
+import { cached } from '../../../scene/cached.ts';
 import { systemOf } from '../description.ts';
 import { useGraphLayout } from '../drawing/layout.ts';
 import type { Layout } from '../drawing/layout.ts';
