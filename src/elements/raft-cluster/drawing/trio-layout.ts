@@ -4,7 +4,7 @@ import { pitchOf, widthFor } from '../../../scene/kits/log-rail.ts';
 import type { Floor } from '../../../scene/picture.ts';
 import { includes } from '../../../story/picture/layers.ts';
 import type { RaftMoment } from '../raft-cluster.types.ts';
-import { middleOf, needsOf } from './layout.ts';
+import { middleOf, needsOf, placeOf } from './layout.ts';
 import type { ClusterLayout, Guest } from './layout.ts';
 
 const SCALE = 1.45;
@@ -47,6 +47,12 @@ function triangleOf([first = '', second = '', left = '']: readonly string[], sid
   return { places, cracks: alone === undefined ? [] : [crack] };
 }
 
+/** The end of the picture at which the client stands, so that no crack separates it from its server. */
+function sideOf({ x, z }: Floor, cracks: readonly (readonly Floor[])[]): number {
+  const border = cracks.at(-1)?.find((point) => point.z >= z);
+  return border && x > border.x ? 1 : -1;
+}
+
 export function trioLayout(moment: RaftMoment, design: Design): ClusterLayout {
   const { records, size, client, contact = '' } = design;
   const { ids, sides, digits, hasLogs } = needsOf(moment, records);
@@ -59,9 +65,8 @@ export function trioLayout(moment: RaftMoment, design: Design): ClusterLayout {
   const { places, cracks } = isRow ? rowOf(ids, sides, 2 * half + BETWEEN) : triangleOf(ids, sides, front);
   const last = isRow ? 0 : front.z;
   const edge = Math.max(...[...places.values()].map(({ x }) => x)) + half;
-  // The client stands on its server's side of a crack: in the corner at the back, or at the end of a row.
-  const border = cracks.at(-1)?.find(({ z }) => z >= (places.get(contact)?.z ?? 0));
-  const way = border && (places.get(contact)?.x ?? 0) > border.x ? 1 : -1;
+  // The client takes a corner at the back, or the end of a row.
+  const way = sideOf(placeOf({ places }, contact), cracks);
   const more = client && isRow ? 2.4 : 0;
   const depth = last + 5.5;
   const centred = ({ x, z }: Floor): Floor => ({ x: x - (way * more) / 2, z: z - last / 2 - 1.15 });

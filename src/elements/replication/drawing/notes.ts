@@ -25,7 +25,8 @@ interface Note {
 const callout = { priority: 'cause', ground: 'pill' } as const;
 
 /** Among a phone's close rows, a callout's line would strike out numbers. */
-const lossInRow = ({ tall }: ReplicationMoment): Partial<LabelMark> => (tall ? {} : callout);
+const lookInRow = ({ tall }: ReplicationMoment, note?: Note): Partial<LabelMark> =>
+  !tall && note?.kind === 'loss' ? callout : {};
 
 const serversOf = ({ state }: ReplicationMoment, { places }: Layout): Server[] =>
   [...places.keys()].map((id) => state.servers.get(id)!);
@@ -39,7 +40,7 @@ export function drawStatuses(moment: ReplicationMoment, layout: Rows, picture: P
     const merged = mergedNote(moment, server, problem);
     // On a phone only a number fits at the end of the log, and only one note under it. Crowded rows have room for none.
     const notes = isCrowded ? [] : tall ? [merged] : notesOf(moment, server);
-    for (const note of notes) drawNote(moment, layout, server, note, lossInRow(moment), picture);
+    for (const note of notes) drawNote(moment, layout, server, note, lookInRow(moment, note), picture);
     const brief = problem === null ? progressOf(moment, server) : tall && !isCrowded ? '' : problem;
     const text = (isCrowded && !tall && textOf(moment, merged)) || brief;
     // Beside its lost writes, a server's cross says enough about its crash.
@@ -61,31 +62,24 @@ export function drawStatuses(moment: ReplicationMoment, layout: Rows, picture: P
 
 /** One note under each log, which includes the status, because a cropped plate ends with the log. */
 export function drawRowNotes(moment: ReplicationMoment, layout: Rows, picture: PictureBuilder): void {
-  for (const server of serversOf(moment, layout))
-    drawNote(moment, layout, server, mergedNote(moment, server, problemOf(moment, server)), lossInRow(moment), picture);
+  for (const server of serversOf(moment, layout)) {
+    const note = mergedNote(moment, server, problemOf(moment, server));
+    drawNote(moment, layout, server, note, lookInRow(moment, note), picture);
+  }
 }
 
-/** One note under each server's name, where a cross says enough about a crash. */
+/** One note over each server, where a cross says enough about a crash. */
 export function drawStackNotes(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   for (const server of serversOf(moment, layout)) {
     // A fan has no room to repeat what its broken links show.
     const isShown = layout.isFan && /cut|unreached/.test(statusOf(moment.state, server));
     const problem = server.up && !isShown ? problemOf(moment, server) : null;
-    // On a phone, the note of one replica can be closer to the next.
-    const needsName = moment.tall && layout.places.size > 2 && statusOf(moment.state, server) === 'cut';
-    const note = mergedNote(moment, server, problem && needsName ? `${moment.name(server.id)}: ${problem}` : problem);
+    const note = mergedNote(moment, server, problem) ?? progressNote(moment, server);
     // Between three servers, a phone has no room for a callout.
     const isTight = moment.tall && layout.places.size > 2 && !layout.isFan;
-    // A line to the log would cross the server.
-    const loss = { ...callout, node: server.id, at: { ...layout.places.get(server.id)!, y: 0 }, small: false };
-    drawNote(
-      moment,
-      layout,
-      server,
-      note ?? progressNote(moment, server),
-      isTight ? { node: server.id } : loss,
-      picture,
-    );
+    const place = { node: server.id, at: { ...layout.places.get(server.id)!, y: 0 }, side: 'above' } as const;
+    const isCallout = note?.kind === 'loss' && !isTight;
+    drawNote(moment, layout, server, note, { ...place, ...(isCallout && { ...callout, small: false }) }, picture);
   }
 }
 
@@ -169,13 +163,13 @@ function mergedNote(moment: ReplicationMoment, server: Server, problem: string |
 const textOf = (moment: ReplicationMoment, note: Note | undefined): string | undefined =>
   note?.layer && !shows(moment, note.layer) ? note.brief : note?.text;
 
-/** @param loss - How the label differs if the note is about lost writes. */
+/** @param look - How the label differs from a small one under the log. */
 function drawNote(
   moment: ReplicationMoment,
   layout: Layout,
   server: Server,
   note: Note | undefined,
-  loss: Partial<LabelMark>,
+  look: Partial<LabelMark>,
   picture: PictureBuilder,
 ): void {
   const text = textOf(moment, note);
@@ -187,10 +181,10 @@ function drawNote(
   const x =
     kind === 'loss' && lost >= 0 && lost < layout.slots
       ? slotX(layout, server.id, lost)
-      : log.x + layout.note.along * layout.rail.length;
+      : log.x + 0.6 * layout.rail.length;
   picture.label({
     id: `${server.id}/${kind}`,
-    at: { x, y: 0, z: log.z + layout.note.ahead },
+    at: { x, y: 0, z: log.z + 0.6 * layout.scale },
     text,
     role,
     ...(brief && { brief }),
@@ -199,6 +193,7 @@ function drawNote(
     side: 'below',
     ground: role === 'fail' ? 'rim' : 'pill',
     small: true,
-    ...(kind === 'loss' && { strong: true, ...loss }),
+    ...(kind === 'loss' && { strong: true }),
+    ...look,
   });
 }

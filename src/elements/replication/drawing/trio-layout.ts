@@ -87,7 +87,6 @@ export function stacksAt(state: ReplicationState, tall: boolean, places: Layout[
     key: { x: (0.4 - slots / 2) * pitch, z: places.get('p1')!.z - 1.9 - 0.5 * scale, length: slots * pitch },
     // The server's own cross is right above the record.
     lostLook: 'solid' as const,
-    note: { along: 0.5, ahead: 2.2 + more },
     packets: {
       isOutward: ({ from, to }) => to.x > from.x,
       scale: 1,
