@@ -153,6 +153,11 @@ const placeServices = (moment: ObservingMoment, room: Omit<Room, 'hasClient' | '
     hasWires: hasCollector(moment),
   });
 
+function widthFor(moment: ObservingMoment, lanes: number, isLong: boolean): number {
+  if (hasCollector(moment) && !moment.tall) return isLong ? 14 : includes(moment, 'columns') ? 12.8 : 11;
+  return lanes < 3 ? 8.2 : moment.tall ? 9.1 : 10.6;
+}
+
 /** The sizes that follow from the number of services and lanes. */
 function measure(moment: ObservingMoment, views: readonly LaneView[], collects: boolean, hasInset: boolean) {
   const { state, tall } = moment;
@@ -162,8 +167,7 @@ function measure(moment: ObservingMoment, views: readonly LaneView[], collects: 
   const crowding = 1 + 0.06 * Math.max(0, lastRow - 1);
   const line = (tall ? 0.44 : 0.36) * crowding;
   const isLong = hasLongLanes(moment, views);
-  const withCollector = isLong ? 14 : includes(moment, 'columns') ? 12.8 : 11;
-  const width = (collects && !tall ? withCollector : lanes < 3 ? 8.2 : tall ? 9.1 : 10.6) * crowding;
+  const width = widthFor(moment, lanes, isLong) * crowding;
   const hasDurations = lanes === 0 && !collects && includes(moment, 'durations');
   const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.8 : 1;
   const height = 1.1 + size * (1.4 + Math.min(1.3 * lastRow, 1.6 + 0.3 * lastRow));

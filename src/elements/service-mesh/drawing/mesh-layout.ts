@@ -24,7 +24,8 @@ function placeChain({ state, tall }: MeshMoment, plan: Plan): void {
     passed(plan, hub, { x: -1.9, z, scale: SIZE });
   } else paired(plan, entry!, { ...column, x: -3.6 });
 
-  const [from, to] = [-half - 1.2, hasRow ? half + 1.2 : -0.4];
+  const from = -half - 1.2;
+  const to = hasRow ? -from : -0.4;
   const front = (hasRow ? 7.6 : 4.9) + Number(tall);
   const step = (to - from) / others.length;
   others.forEach((id, at) => {

@@ -81,7 +81,8 @@ export const split: MeshPicture = {
         ? (3 * shareOf(state, host) + Number(match.version === host.version)) / 4
         : shareOf(state, host);
       if (plan.standIns.has(host.id) || share === 0 || !shows(moment, 'calls')) continue;
-      const [from, to] = [portOf(layout, caller), portOf(layout, host.id)];
+      const from = portOf(layout, caller);
+      const to = portOf(layout, host.id);
       drawFlow(`${caller}-${host.id}`, from, to, share, picture);
 
       if (match?.version !== host.version) continue;
