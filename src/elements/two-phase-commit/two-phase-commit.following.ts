@@ -4,13 +4,12 @@ import type { Message } from '../../models/two-phase-commit/state.ts';
 import { along } from '../../scene/kits/road.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { shows } from '../../story/picture/layers.ts';
 import { decisionOf } from './drawing/layouts.ts';
 import type { Layout } from './drawing/layouts.ts';
 import { lostDecision } from './drawing/lost-decision.ts';
 import { decisionAt, howItKnows } from './drawing/status.ts';
 import { kindOf } from './drawing/messages.ts';
-import { lockOf, voteOf } from './drawing/things.ts';
+import { lockOf } from './drawing/things.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 function label(message: Message, moment: CommitMoment): string {
@@ -51,9 +50,7 @@ function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
       ({ message }) => message.kind === 'vote' && message.from === node && message.transaction === transaction,
     );
     const key = isLost && reason === 'timeout' ? 'no-lost' : 'voted-no';
-    const { x, z, size } = voteOf(moment, layout, node);
-    const at = layout.hasVotes && shows(moment, 'disks') ? { x, y: 0.55 * size, z } : undefined;
-    return saidNo ? [{ node, text: text(`two-phase-commit.follow.${key}`), outcome: 'fail', at }] : [];
+    return saidNo ? [{ node, text: text(`two-phase-commit.follow.${key}`), outcome: 'fail' }] : [];
   });
   const decider = state.coordinators.get(event?.node ?? '');
   if (refusals.length > 0 || !decider || (decision !== 'commit' && decision !== 'abort')) return refusals;

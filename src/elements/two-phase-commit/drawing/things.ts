@@ -46,7 +46,7 @@ export function drawLock(moment: CommitMoment, layout: Layout, progress: Progres
   if (locks.size > 0) picture.prop({ id: `${id}/lock`, node: id, ...lockOf(moment, layout, id), body: padlock, role });
 }
 
-export const voteOf = (moment: CommitMoment, layout: Layout, id: string) =>
+const voteOf = (moment: CommitMoment, layout: Layout, id: string) =>
   beside(layout, id, -sideOf(moment, layout, id), 0.85);
 
 const hasVoted = ({ status }: Progress): boolean => status !== 'ready' && status !== 'waiting';

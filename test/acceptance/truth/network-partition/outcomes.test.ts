@@ -46,13 +46,16 @@ describe('the picture of timestamps', () => {
       const where = `${first} s and ${second} s`;
       const xs = ['c1', 'c2'].flatMap((client) =>
         paints
-          .flatMap((paint) => (paint.id === `${client}/stamp` && 'points' in paint ? paint.points : []))
+          .flatMap((paint) => (paint.id === `stamp/${client}` && 'points' in paint ? paint.points : []))
           .map(({ x }) => x),
       );
       const [a, aStamp, b, bStamp] = xs as [number, number, number, number];
       const seconds = xs.map((x) => Math.round(4 + (2 * (x - a)) / (b - a)));
       assert.deepEqual(seconds, [4, 4 + first, 6, 6 + second], where);
-      const cards = ['kept', 'discarded'].map((fate) => solids.find(({ id }) => id === `${fate}/card`)!.text);
+      const cards = ['Kept', 'Discarded'].map((fate) => {
+        const card = labels.find(({ text }) => text === fate)!.id.replace('fate', 'write');
+        return solids.find(({ id }) => id === card)!.text;
+      });
       assert.deepEqual(cards, aStamp > bStamp ? ['a', 'b'] : ['b', 'a'], where);
       assert.deepEqual(held.flat(), [cards[0], cards[0]], where);
       assert.deepEqual(
@@ -90,11 +93,13 @@ describe('the picture of a merge', () => {
         [13, 1, '5'],
       ]);
       const during = at(8.9);
-      assert.deepEqual(rowsOf(during).flat(), []);
+      const before = during.held.map((values) => (values.length > 0 ? values : ['empty']));
+      assert.deepEqual(rowsOf(during), [...before, []]);
       const after = at(12);
-      assert.deepEqual(rowsOf(after), [...during.held, after.held[0]]);
+      assert.deepEqual(rowsOf(after), [...before, after.held[0]]);
       assert.deepEqual(after.held[0], after.held[1]);
-      assert.deepEqual(rowsOf(at(15)).flat(), [], 'a later write has changed the value');
+      const later = at(15);
+      assert.deepEqual(rowsOf(later), [...later.held, []], 'a later write has changed the value');
     });
 });
 
