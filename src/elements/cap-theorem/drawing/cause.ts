@@ -4,7 +4,7 @@ import { keyShown } from '../../../models/cap-theorem/service.ts';
 import { isCut } from '../../../models/kernel/network-state.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
-import { includes, shows, showsNode } from '../../../story/picture/layers.ts';
+import { includes, includesNode, shows, showsNode } from '../../../story/picture/layers.ts';
 import type { CapMoment } from '../cap-theorem.types.ts';
 import { placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
@@ -20,14 +20,14 @@ export function causeOf(moment: CapMoment): Layout['cause'] {
   const copies = copiesOf(state).filter((copy) => copy.key === key);
   const isApart = (node: string): boolean =>
     copies.some(({ old }) => !old) && copies.every((other) => other.old || isCut(network, other.node, node));
-  const behind = copies.find(({ node, old }) => old && isApart(node) && showsNode(moment, node));
+  const behind = copies.find(({ node, old }) => old && isApart(node) && includesNode(moment, node));
   if (!behind) return { text: text('cap-theorem.cause.cut') };
   return { text: text('cap-theorem.cause.behind', { name: name(behind.node) }), node: behind.node };
 }
 
 export function drawCause(moment: CapMoment, layout: Layout, picture: PictureBuilder): void {
   const { cause, crack } = layout;
-  if (!cause || !shows(moment, 'cause')) return;
+  if (!cause || !shows(moment, 'cause') || (cause.node && !showsNode(moment, cause.node))) return;
   // Beside a second row of replicas, a phone has room for it only above the whole picture.
   const node = moment.tall && layout.namedAbove?.length ? undefined : cause.node;
   const anchor = node ? { node, at: { ...placeOf(layout, node), y: 0 } } : { at: { ...crack[0]!, y: 0 } };

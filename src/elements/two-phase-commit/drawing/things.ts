@@ -35,7 +35,7 @@ const sideOf = ({ state }: CommitMoment, { places }: Layout, id: string): number
 /** The lock hangs in front of the row that it locks. */
 export function lockOf(moment: CommitMoment, layout: Layout, id: string) {
   const spot = beside(layout, id, sideOf(moment, layout, id), 0.65);
-  return layout.hasVotes && shows(moment, 'rows')
+  return layout.hasVotes && includes(moment, 'rows')
     ? { ...spot, x: spot.x + 0.15 * Math.sign(spot.x - layout.places.get(id)!.x), z: spot.z + 0.8 }
     : spot;
 }

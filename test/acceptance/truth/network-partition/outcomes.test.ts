@@ -99,7 +99,8 @@ describe('the picture of a merge', () => {
       assert.deepEqual(rowsOf(after), [...before, after.held[0]]);
       assert.deepEqual(after.held[0], after.held[1]);
       const later = at(15);
-      assert.deepEqual(rowsOf(later), [...later.held, []], 'a later write has changed the value');
+      const fitting = later.held.map((held) => (held.length > 3 ? ['…', ...held.slice(-2)] : held));
+      assert.deepEqual(rowsOf(later), [...fitting, []], 'a later write has changed the value');
     });
 });
 
