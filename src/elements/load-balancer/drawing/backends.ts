@@ -110,7 +110,9 @@ function withCount(moment: BalancingMoment, layout: Layout, backend: Backend, st
   const count = waitingAt(backend);
   const matters = layout.namesPaths ? backend.serving.length > 0 : moment.state.algorithm === 'least-connections';
   const isShown = count > 0 || (matters && backend.up && layout.followsRequests);
-  if (!isShown || !layout.waitsOnLink || !shows(moment, 'queues')) return standing;
+  // On a phone, a path leaves no room for it.
+  if (!isShown || !layout.waitsOnLink || !shows(moment, 'queues') || (layout.namesPaths && moment.tall))
+    return standing;
   const caption = [standing.caption, moment.text('load-balancer.queued', { count })].filter(Boolean).join(' · ');
   return { ...standing, caption, needsCaption: true };
 }

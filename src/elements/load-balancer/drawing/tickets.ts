@@ -103,14 +103,22 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
 export const pathsIn = ({ name }: BalancingMoment, tickets: readonly Ticket[]): string =>
   [...new Set(tickets.flatMap(({ path, probe }) => (probe ? [] : keyName(name, path))))].join(' ');
 
-/** Says above a line what its requests ask for. */
+/** Says above a line what its requests ask for. A phone's caption has no room to say that it is empty. */
 export function namePaths(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
-  const text = pathsIn(moment, backend.queue);
+  const paths = pathsIn(moment, backend.queue);
+  const text =
+    paths || (moment.tall && backend.serving.length > 0 && moment.text('load-balancer.queued', { count: 0 }));
   if (!layout.namesPaths || !text || !shows(moment, 'queues')) return;
   const first = inLine(layout, backend.id, 0.4 * layout.ticket);
   const at = { ...first, x: first.x - 0.3, y: 1.25 * layout.ticket };
   const look = { role: 'text', priority: 'note', side: 'above', ground: 'plain', strong: true } as const;
-  picture.label({ id: `${backend.id}/paths`, at, pointsAt: { ...first, y: 0.7 * layout.ticket }, text, ...look });
+  picture.label({
+    id: `${backend.id}/paths`,
+    at,
+    pointsAt: { ...first, y: paths ? 0.7 * layout.ticket : 0 },
+    text,
+    ...look,
+  });
 }
 
 function drawCount(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {

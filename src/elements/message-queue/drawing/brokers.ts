@@ -58,9 +58,9 @@ function drawOutcome(scene: Scene, row: Row, from: number): void {
   if (lost) return say('fate.lost');
   if (leader === 'b1') return say('handover.crashed');
 
-  // Between many rows, or on a phone, there is no room, so the line runs down to the new leader, in front of the records.
+  // Between many rows, or on a phone, there is no room, so the line runs down to the new leader, behind the records.
   const { z } = placeOf(layout, leader);
-  const x = layout.tilesX - 0.3;
+  const x = layout.endX - 0.2;
   const toLeader =
     state.brokers.size <= 3 && !scene.tall
       ? { at: { ...at, x: tileX(layout, 0), z } }

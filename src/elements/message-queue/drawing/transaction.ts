@@ -68,7 +68,7 @@ export function nameUncounted(scene: Scene, { tiles, z }: Lane): void {
       ...fact(state === 'aborted' ? 'fail' : 'text', 'below'),
       id: `results/${state}`,
       // Clear of the tint of the next transaction.
-      at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.4, z: z + DECK * layout.size + 0.7 },
+      at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.4, z: z + DECK * layout.size + 0.45 },
       text: text(`message-queue.result.${state}`),
     });
   }
@@ -113,14 +113,14 @@ export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]):
   const to = Math.max(tileX(layout, last + 0.5), x) + room;
   // It reaches behind the top of the bookmark, and in front of the results.
   const back = input.z - 1.9 * size;
-  const front = output.z + DECK * size + 0.7;
+  const front = output.z + DECK * size + 0.45;
   const outline = roundedRectangle(to - from, front - back, 0.3, 7);
   const points = outline.map((at) => ({ x: at.x + (from + to) / 2, z: at.z + (back + front) / 2 }));
   picture.paint({ form: 'area', id: 'transaction/tint', tone: 'ok', opacity: 0.2, points });
   picture.label({
     ...fact('ok', 'below'),
     id: 'transaction',
-    at: { x: (from + to) / 2, y: -0.25, z: front },
+    at: { x: (from + to) / 2, y: -0.27, z: front },
     sure: true,
     text: text('message-queue.transaction'),
   });
