@@ -50,8 +50,7 @@ export function tableLayout(
   const z = 0.6 - depth / 2;
   const back = z + forNames;
   const places = clients.flatMap((id, side) => [
-    // A client is less deep than a node, so it stands a little forward to line up with its front.
-    [id, { x: (2 * side - 1) * client, z: z + 0.3 }] as const,
+    [id, { x: (2 * side - 1) * client, z }] as const,
     [state.clients.get(id)!.home, { x: (2 * side - 1) * node, z }] as const,
   ]);
   const usual = sidesLayout(moment);
@@ -83,7 +82,9 @@ export function drawPair(moment: PartitionMoment, layout: TableLayout, picture: 
     const caption = unusualRole(moment, mark) || (!layout.isOutcome && time) || '';
     picture.node({ ...mark, carries, caption, needsCaption: true });
   }
-  for (const mark of clientMarks(moment, layout)) if (layout.places.has(mark.id)) picture.node(mark);
+  // A client is less deep than a node, so it stands a little forward to line up with its front.
+  for (const mark of clientMarks(moment, layout))
+    if (layout.places.has(mark.id)) picture.node({ ...mark, z: mark.z + 0.3 });
 }
 
 export const drawPanel = ({ edges }: TableLayout, picture: PictureBuilder): void =>
