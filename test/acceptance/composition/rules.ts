@@ -3,7 +3,7 @@ import { largestScale } from '../../../src/scene/compose/proportion.ts';
 import { SHORTEST_LINE } from '../../../src/scene/compose/clearance.ts';
 import { isFreehand } from '../../../src/scene/compose/compose.ts';
 import { plainBox } from '../../../src/scene/compose/rows.ts';
-import { bounds, boxAround, centreOf, grown, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { boxAround, centreOf, grown, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Box } from '../../../src/scene/layout/boxes.ts';
 import { contoursOf } from '../../../src/scene/layout/contours.ts';
 import { messageBoxes } from '../../../src/scene/layout/label-requests.ts';
@@ -11,6 +11,7 @@ import { crosses, gapTo } from '../../../src/scene/layout/nearness.ts';
 import { formOf } from '../../../src/scene/node-body.ts';
 import type { Floor, NodeMark, Spot } from '../../../src/scene/picture.ts';
 import type { Seen } from '../legibility/moments.ts';
+import { panelsOf } from '../legibility/panels.ts';
 
 /** The tolerances, in px. */
 const MOST = { offAxis: 6, underName: 22, baseline: 2, offMark: 5, lopsided: 64, movement: 4 };
@@ -19,19 +20,6 @@ export const isComposed = ({ picture }: Seen) => !isFreehand(picture);
 
 const standing = ({ picture }: Seen) => picture.nodes.filter((node) => formOf(node) !== 'none');
 const nameOf = ({ layout }: Seen, { id }: NodeMark) => layout.texts.find(({ key }) => key === `node/${id}`);
-const panelsOf = ({ picture, camera }: Seen) =>
-  picture.paints.flatMap((paint) =>
-    paint.form === 'area' && picture.paints.some(({ id }) => id === `${paint.id}/side`)
-      ? {
-          id: paint.id,
-          ...bounds(
-            camera,
-            paint.points.map((at) => ({ y: 0, ...at })),
-          ),
-        }
-      : [],
-  );
-
 /** Only scenery with cliffs has ground, and only scripts and flowcharts have cards. */
 export const hasSlabs = ({ picture: { plate, islands } }: Seen) =>
   islands.length > 0 && !plate.scale && !islands.some(({ cliff }) => cliff);

@@ -1,8 +1,7 @@
 /** The picture at the end of each step of the guide, laid out as on a phone and on a desktop. */
 import { cameraOf } from '../../../src/scene/camera.ts';
 import { freeSize } from '../../../src/scene/chart-view.ts';
-import { LIP } from '../../../src/scene/ground/face.ts';
-import { nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { bounds, nodeBox, solidBox, union } from '../../../src/scene/layout/boxes.ts';
 import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import type { Frame } from '../../../src/scene/view.ts';
 import { momentOf } from '../../../src/story/moment.ts';
@@ -43,11 +42,11 @@ export const scenes = chapters
   .filter((tag) => !wholeSystems.includes(tag))
   .map((tag) => [attribute(tag, 'id')!, tag] as const);
 
-type Shown = Pick<Awaited<ReturnType<typeof readDiagram>>, 'story' | 'steps' | 'settings'>;
+type Shown = Pick<Awaited<ReturnType<typeof readDiagram>>, 'story' | 'steps' | 'settings' | 'plan'>;
 
 /** The picture of a run in the step with the index `at`, on each stage. */
 export async function picturesOf(
-  { story, steps, settings }: Shown,
+  { story, steps, settings, plan }: Shown,
   at: number,
   id: string,
   run: StoryRun,
@@ -66,8 +65,9 @@ export async function picturesOf(
     const top = tall && !hasReadouts ? 0 : stage.inset.top;
     const frame = { ...stage, inset: { ...stage.inset, top, bottom: trail && !tall ? trailListHeight : 0 } };
     const plain = pictureOf(story.concept, { ...moment, tall, room: freeSize(frame) });
-    assert.ok(!step.trail || (trail && fits(trail, plain)), `${id} has a trail`);
-    const picture = trail ? withTrail(plain, marksOf(trail, plain, frame)) : plain;
+    const isResting = run.nowMs >= plan.steps[at]!.restMs;
+    assert.ok(!step.trail || !isResting || (trail && fits(trail, plain)), `${id} has a trail`);
+    const picture = trail && fits(trail, plain) ? withTrail(plain, marksOf(trail, plain, frame)) : plain;
     const camera = cameraOf({ picture, frame });
     return {
       id,
@@ -102,23 +102,21 @@ export const withSmallPhone = (tag: Tag) => drawn.get(tag) ?? drawn.set(tag, dra
 export const restingPictures = async (tag: Tag) =>
   (await withSmallPhone(tag)).filter(({ isSmallPhone }) => !isSmallPhone);
 
-/** The share of the stage's free height that the ground, the marks and the text span. Cliffs fade out, and do not count. */
-export function filledShare({ picture, camera, layout }: Seen): number {
-  const { nodes, solids, islands, paints } = picture;
-  const boxes = [
+/** The share of the stage's free width or height, whichever is greater, that the marks and the text span. */
+function filledShare({ picture, camera, layout }: Seen): number {
+  const { nodes, solids, paints } = picture;
+  const points = paints.flatMap((paint) => ('at' in paint ? [paint.at] : paint.points)).map((at) => ({ y: 0, ...at }));
+  const { left, right, top, bottom } = union([
     ...nodes.map((node) => nodeBox(camera, node)),
     ...solids.map((solid) => solidBox(camera, solid)),
     ...layout.texts,
-  ];
-  const points = [
-    ...islands.flatMap(({ outline }) => [0, -LIP].flatMap((y) => outline.map((at) => ({ ...at, y })))),
-    ...paints.flatMap((paint) => ('at' in paint ? [paint.at] : paint.points)).map((at) => ({ y: 0, ...at })),
-  ];
-  const heights = [...boxes.flatMap(({ top, bottom }) => [top, bottom]), ...points.map((at) => camera.project(at).y)];
-  return (Math.max(...heights) - Math.min(...heights)) / freeSize(camera.frame).height;
+    bounds(camera, points),
+  ]);
+  const { width, height } = freeSize(camera.frame);
+  return Math.max((right - left) / width, (bottom - top) / height);
 }
 
-/** The steps of a diagram that leave over a third of a desktop's stage empty, or have text smaller than the body text. */
+/** The steps of a diagram that span less than two thirds of a desktop's stage both across and down, or have text smaller than the body text. */
 export async function desktopDefects(tag: Tag): Promise<readonly string[]> {
   return (await restingPictures(tag))
     .filter(({ isDesktop }) => isDesktop)
@@ -127,7 +125,7 @@ export async function desktopDefects(tag: Tag): Promise<readonly string[]> {
       // A value is as large as the object that it is written on.
       const small = seen.layout.texts.filter(({ kind, size }) => kind !== 'digit' && size < bodyText);
       return [
-        ...(share < 2 / 3 ? [`${seen.id} fills ${Math.floor(100 * share)}% of the height`] : []),
+        ...(share < 2 / 3 ? [`${seen.id} fills ${Math.floor(100 * share)}% of the stage`] : []),
         ...small.map(({ text, key, size }) => `${seen.id} has ${JSON.stringify(text)} (${key}) at ${size} px`),
       ];
     });

@@ -13,6 +13,7 @@ import { cropped } from './cropped.ts';
 import { collisionsOf } from './label-defects.ts';
 import { seenAt, stageAt } from './moments.ts';
 import type { Seen } from './moments.ts';
+import { panelsOf } from './panels.ts';
 
 /** The width of the element in windows of 390 and 1440 px. */
 const widths = [390, 1216];
@@ -20,14 +21,13 @@ const momentCount = 8;
 /** An id or an abbreviated name, such as `n1`, `S2` or `LB`. Consumers are named after their group, as in “Consumer B1”. */
 const code = /(?<!Consumer\s)\b(?:[bcnr]\d|[BCPRST]\d|LB)\b/;
 
-/** The plates that reach past the edge of the stage, or under its cards. */
-function cutPlates({ picture, camera }: Seen): string[] {
-  const { width, height, inset } = camera.frame;
-  return picture.islands
-    .filter(({ outline }) =>
-      outline
-        .map((corner) => camera.project({ ...corner, y: 0 }))
-        .some(({ x, y }) => x < inset.left - 1 || x > width - inset.right + 1 || y < 0 || y > height),
+/** The panels that reach past the edge of the stage, or under its cards. */
+function cutPanels(seen: Seen): string[] {
+  const { width, height, inset } = seen.camera.frame;
+  return panelsOf(seen)
+    .filter(
+      ({ left, right, top, bottom }) =>
+        left < inset.left - 1 || right > width - inset.right + 1 || top < 0 || bottom > height,
     )
     .map(({ id }) => id);
 }
@@ -36,7 +36,7 @@ const defectsOf = (seen: Seen): string[] =>
   [
     ...collisionsOf(seen).map(({ kind, what }) => `${kind}: ${what}`),
     ...cropped(seen.picture, seen.camera).map((id) => `the part ${id} is cut off`),
-    ...cutPlates(seen).map((id) => `the plate ${id} is cut off`),
+    ...cutPanels(seen).map((id) => `the panel ${id} is cut off`),
     ...seen.layout.texts.filter(({ text }) => code.test(text)).map(({ text }) => `“${text}” is not a whole name`),
   ].map((defect) => `${seen.where}: ${defect}`);
 
