@@ -168,7 +168,7 @@ export class Router {
       const rows = text.split('\n');
       const width = Math.max(...rows.map((row) => textWidth(row, size, 650))) + (isFilled ? size : lead);
       const height = (rows.length * LINE_HEIGHT + (isFilled ? DISC - LINE_HEIGHT : 0)) * size;
-      return [7, 12, 20, 34, 2 * unit, 2.8 * unit].flatMap((gap) =>
+      return [9, 14, 20, 34, 2 * unit, 2.8 * unit].flatMap((gap) =>
         Array.from({ length: 32 }, (_, at) => {
           // Around the box that just clears the anchor.
           const cosine = Math.cos((at * Math.PI) / 16);

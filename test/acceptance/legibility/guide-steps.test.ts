@@ -296,7 +296,7 @@ describe('the guide', () => {
     const seen = await restingPictures(scenes.find(([name]) => name === 'raft-three')![1]);
     for (const { picture, camera, layout, where } of seen.filter(({ id }) => id === 'raft-5')) {
       const border = camera.project({ ...picture.walls[0]!.points.at(-1)!, y: 0 }).x;
-      assert.ok(layout.texts.find(({ text }) => /Server\s2/.test(text))!.left > border, where);
+      assert.ok(layout.texts.find(({ text }) => /Server\s2/.test(text))!.x > border, where);
     }
   });
 

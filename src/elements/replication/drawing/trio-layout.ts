@@ -29,7 +29,7 @@ const STEP = 1.6;
 const FEET = {
   wide: [
     [[-2.6, 0], [2.6, 0]],
-    [[0, 0], [-4.9, 6.8], [4.9, 6.8]],
+    [[0, 0], [-4.6, 7.7], [4.6, 7.7]],
     [[-5.8, 0], [-2.2, 8.4], [5, 0], [5, 8.4]],
   ],
   tall: [
@@ -108,7 +108,7 @@ export function trioOf(state: ReplicationState, tall: boolean, headroom = 2.6): 
   const shifts = [0, 0, ...replicas.map((id) => RANGE[form] * (farness(latencyUs(state, first, id)) - USUAL))];
   const spare = replicas.length > 0 ? RANGE[form] * (1 - USUAL) : 0.4;
   const given = FEET[form][replicas.length]!.map(([x, z]) => ({ x, z: z && z + (replicas.length > 1 ? more : 0) }));
-  const depth = given.at(-1)!.z + more + 5.5;
+  const depth = given.at(-1)!.z + more + (replicas.length > 0 ? 5.5 : 4.4);
   const [client, ...feet] = given.map(({ x, z }, at): Floor => ({ x: x + shifts[at]!, z: z + 1.1 - depth / 2 }));
   const [home, ...others] = feet as [Floor, ...Floor[]];
   const isCut = replicas.length > 0 && sideIn(state, first) !== sideIn(state, replicas[0]!);
