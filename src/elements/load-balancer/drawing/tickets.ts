@@ -112,13 +112,10 @@ export function namePaths(moment: BalancingMoment, layout: Layout, backend: Back
   const first = inLine(layout, backend.id, 0.4 * layout.ticket);
   const at = { ...first, x: first.x - 0.3, y: 1.25 * layout.ticket };
   const look = { role: 'text', priority: 'note', side: 'above', ground: 'plain', strong: true } as const;
-  picture.label({
-    id: `${backend.id}/paths`,
-    at,
-    pointsAt: { ...first, y: paths ? 0.7 * layout.ticket : 0 },
-    text,
-    ...look,
-  });
+  const place = paths
+    ? { at, pointsAt: { ...first, y: 0.7 * layout.ticket } }
+    : ({ at: { ...first, x: first.x + 0.4, y: 0.7 }, side: 'left' } as const);
+  picture.label({ id: `${backend.id}/paths`, text, ...look, ...place });
 }
 
 function drawCount(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
