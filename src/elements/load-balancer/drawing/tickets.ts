@@ -115,7 +115,7 @@ export function namePaths(moment: BalancingMoment, layout: Layout, backend: Back
   const place = paths
     ? { at, pointsAt: { ...first, y: 0.7 * layout.ticket } }
     : ({ at: { ...first, x: first.x + 0.4, y: 0.7 }, side: 'left' } as const);
-  picture.label({ id: `${backend.id}/paths`, text, ...look, ...place });
+  picture.label({ id: `${backend.id}/${paths ? 'paths' : 'queued'}`, text, ...look, ...place });
 }
 
 function drawCount(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
