@@ -102,13 +102,14 @@ export function marksOf(trail: Trail, picture: Picture, frame: Frame, isInFigure
     for (const [index, spots] of ways.entries())
       paints.push(...linesOf(`trail/${number}/${index}`, step, spots, router));
   const roleOf = (step: Step): Role => (isFault(step) ? 'fail' : 'text');
-  // An arc has fewer good places than a node, so it chooses first. Where the list is sure to be seen, it has the words.
+  // An arc has fewer good places than a node, so it chooses first. Beside the list, only a missing message has words.
   const discs = routed.flatMap(({ step, number, reach, ways }) =>
     ways.map((spots, index) => ({ step, index, ...router.on(spots, reach, `${number}`) })),
   );
   for (const { step, index, ...disc } of discs) {
     say(`trail/${disc.text}/${index}/number`, disc, roleOf(step), 'disc');
-    if (index === 0 && !isListed) say(`trail/${disc.text}`, router.near(disc, discs, formsOf(step.text)), roleOf(step));
+    if (index === 0 && (!isListed || isFault(step)))
+      say(`trail/${disc.text}`, router.near(disc, discs, formsOf(step.text)), roleOf(step));
   }
   for (const { step, number } of routed) {
     if (!step.node) continue;
