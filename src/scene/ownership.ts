@@ -1,6 +1,6 @@
 /**
  * Decides whether a mark belongs to a subject. The id identifies the owner: `b1/slot-0` and `claim/b1/2` belong to b1,
- * and `b1-b2/lock` and `road/b1>b2/bed` to both ends of a link.
+ * and `b1-b2/lock` and `route/b1>b2/count` to both ends of a link.
  */
 import type { Floor, Picture } from './picture.ts';
 

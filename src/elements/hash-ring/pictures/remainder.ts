@@ -4,7 +4,7 @@ import { binsLayout, drawBins } from '../drawing/bins.ts';
 import { drawRemainder } from '../drawing/remainder.ts';
 import type { RingPicture } from '../hash-ring.types.ts';
 
-/** The distance from the servers' names to the bench on which the sum is worked out. */
+/** The distance from the servers' names to where the sum is worked out. */
 const bench = 3.9;
 
 export const remainder: RingPicture = {

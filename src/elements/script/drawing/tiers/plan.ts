@@ -43,7 +43,7 @@ export interface Frame {
   readonly title: Lines & Spot;
 }
 
-/** A gap in the ground that shows a cut network, given by its two ends. */
+/** A crack that shows a cut network, given by its two ends. */
 export type Crack = readonly [Spot, Spot];
 
 /** Its height leaves out the front edge of the lowest plates, which reaches into the stage's margin. */
