@@ -42,10 +42,7 @@ export const knownFaults: Record<string, readonly Exception[]> = {
     'guide.whole-9 at 390 px: name astray: b3',
     'guide.whole-9 at 390 px: name astray: g3-1',
   ],
-  'network-partition': [
-    'network-partition.majority-vote at 390 px: name jumps: n2',
-    'guide.split-votes at 390 px: name jumps: n1',
-  ],
+  'network-partition': ['guide.split-votes at 390 px: name jumps: n1'],
   observability: ['guide.signals-5 at 390 px: name astray: s2', 'guide.whole-5 at 390 px: name astray: o1'],
   'raft-cluster': [
     'ds-raft-cluster at 390 px: name astray: n2',

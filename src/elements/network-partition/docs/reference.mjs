@@ -48,23 +48,24 @@ export const pictures = {
   },
   'last-write-wins': {
     description:
-      'A table compares the writes of a split brain. The one with the later timestamp stays, and the other is lost. With more than two nodes, the table appears once the conflict is settled, and only one node of each side is then drawn.',
+      'A table compares the writes of a split brain. The one with the later timestamp stays, and the other is lost. With more than two nodes, the table appears once the conflict is settled, and only the nodes that accepted the two writes are then drawn.',
     markup:
       '<ds-network-partition picture="last-write-wins" nodes="2" resolve="lww" scenario="default" time="7200ms"></ds-network-partition>',
   },
   timestamps: {
     description:
-      'After a split brain, lines join the true time of each write to its timestamp. They cross if a wrong clock lets the older write win. An error too large for the axes is drawn as in `last-write-wins`.',
+      'Two nodes stand behind the table of `last-write-wins` from the start. Once both have taken a write, lines join the true time of each write to its timestamp. They cross if a wrong clock lets the older write win. An error too large for the axes stays in the table.',
     markup: '<ds-network-partition picture="timestamps" scenario="clock-skew" time="7200ms"></ds-network-partition>',
   },
   siblings: {
     description:
-      'After a split brain, vector clocks show that neither write saw the other, so both stay, or that a later one saw and replaced the first. For equal nodes that all take writes and reads, use the picture `versions` of `ds-cap-theorem`.',
+      'A table compares the vector clocks of two writes. Both stay if neither saw the other, and a later one that saw the first replaces it. With two nodes, the table stands from the start. With more, it appears once the outcome is settled, and only the nodes that accepted the two writes are then drawn. For equal nodes that all take writes and reads, use the picture `versions` of `ds-cap-theorem`.',
     markup:
       '<ds-network-partition picture="siblings" nodes="2" scenario="default" time="7200ms"></ds-network-partition>',
   },
   merge: {
-    description: 'After a split brain, what each node held before the merge, above what both hold now.',
+    description:
+      'From the start, each of two nodes has a column with what it holds. After a merge, the columns show what each held before, above what both hold now.',
     markup: '<ds-network-partition picture="merge" scenario="crdt" time="7200ms"></ds-network-partition>',
   },
   fencing: {

@@ -32,7 +32,7 @@ function conflict(settings: object, times = [4000, 6000], more: readonly object[
   const run = startRun(story as unknown as Story);
   return (timeMs = 12_000, stepUs?: number) => {
     run.seek(timeMs);
-    const { labels, solids, nodes } = pictureOf((story as unknown as Story).concept, {
+    const { labels, solids, nodes, links, paints } = pictureOf((story as unknown as Story).concept, {
       ...momentOf(story as never, run),
       ...(stepUs && { stepUs }),
     });
@@ -40,6 +40,12 @@ function conflict(settings: object, times = [4000, 6000], more: readonly object[
     const rowsOf = (client: string) => labels.filter(({ id }) => id.startsWith(`number/${client}/`));
     const clients = ['c1', 'c2'];
     return {
+      row: [...nodes].sort((a, b) => a.x - b.x).map(({ id }) => id),
+      links: links.map(({ id }) => id),
+      cut: [
+        ...links.filter(({ role }) => role === 'fail').map(({ id }) => id),
+        ...paints.flatMap((paint) => (paint.form === 'line' && paint.tone === 'fail' && paint.link) || []),
+      ],
       callouts: labels.filter(({ strong, ground }) => strong && ground === 'pill').map((label) => label.text),
       clocks: nodes.flatMap(({ carries, caption }) => (carries ? caption : [])),
       isCompared: labels.some(({ id }) => id === 'cause'),
@@ -147,6 +153,20 @@ describe('The comparison of two conflicting writes', () => {
     assert.equal(countsOf(4), '1,0,0,0 0,0,1,0');
   });
 
+  it('has each column under the node that accepted its write', () => {
+    const crash = ['crash', 'recover'].map((action, nth) => ({ timeMs: 1000 + 7000 * nth, action, target: 'n3' }));
+    const write = { timeMs: 6000, action: 'write', target: 'n4', args: { key: 'x', value: 'b' } };
+    const { row, links } = conflict({ nodes: 4 }, [4000], [...crash, write])();
+    assert.deepEqual(row, ['c1', 'n1', 'n4', 'c2']);
+    assert.deepEqual(links, ['n1-n4', 'c1-n1', 'c2-n4']);
+  });
+
+  it('has a node that accepted both writes between the columns', () => {
+    const { row, links } = conflict({ nodes: 4, resolve: 'siblings', picture: 'siblings' }, [11_000, 6000])(14_000);
+    assert.deepEqual(row, ['c1', 'n3', 'c2']);
+    assert.deepEqual(links, ['c1-n3', 'c2-n3']);
+  });
+
   it('appears once the nodes agree, and gives way to a later write, crash or cut', () => {
     assert.equal(conflict({})(9100).isCompared, false);
     for (const later of [{ action: 'write', target: 'side-1' }, { action: 'crash', target: 'n1' }, { action: 'cut' }]) {
@@ -178,6 +198,33 @@ describe('The comparison of two conflicting writes', () => {
   it('stays when its stamps are hidden from a named picture', () => {
     const { values, stamps } = conflict({ hide: 'stamps' })();
     assert.deepEqual([...values, ...stamps], ['a', 'b', undefined, undefined]);
+  });
+});
+
+describe('The links of a partition’s picture', () => {
+  it('show a cut of any one link between nodes', () => {
+    for (const nodes of [3, 4])
+      for (let a = 1; a < nodes; a++)
+        for (let b = a + 1; b <= nodes; b++) {
+          const target = `n${a}-n${b}`;
+          const { cut } = conflict(
+            { nodes, picture: 'split-brain' },
+            [],
+            [{ timeMs: 500, action: 'cut', target }],
+          )(600);
+          assert.deepEqual(
+            cut.map((id) => id.split('-').sort().join('-')),
+            [target],
+          );
+        }
+  });
+
+  it('join a client only to the node that it uses', () => {
+    for (const picture of ['split-brain', 'last-write-wins']) {
+      const at = conflict({ picture });
+      assert.deepEqual(at(1000).links, ['n1-n2', 'c1-n1']);
+      assert.deepEqual(at(8000).links, ['n1-n2', 'c1-n1', 'c2-n2']);
+    }
   });
 });
 

@@ -13,7 +13,7 @@ import { keyShown } from './tiles.ts';
 /** A version as the event `partition.conflict` describes it. The timestamp is in ms. */
 type Described = Readonly<{ id: string; value: string; clock: string; timestamp: number; node: string }>;
 
-export interface Write extends Omit<Described, 'id' | 'node'> {
+export interface Write extends Omit<Described, 'id'> {
   readonly client: string;
   /** When its node accepted it, in true time. */
   readonly acceptedMs: number;
@@ -103,7 +103,7 @@ export function rivalsOf(moment: PartitionMoment): Rivals | undefined {
   const { key, versions = [] } = settledOf(moment) ?? successionOf(moment) ?? {};
   const rivals = versions.flatMap((version): Write[] => {
     const write = moment.last!('partition.write', ({ data }) => data['key'] === key && data['clock'] === version.clock);
-    return write?.peer ? [{ ...version, client: write.peer, acceptedMs: write.timeUs / 1000 }] : [];
+    return write?.peer ? [{ ...version, client: write.peer, node: write.node!, acceptedMs: write.timeUs / 1000 }] : [];
   });
   const [first, second] = rivals.sort((a, b) => a.acceptedMs - b.acceptedMs);
   if (!first || !second) return undefined;
@@ -127,7 +127,8 @@ export function latestWrites({ state, last, name }: PartitionMoment): Write[] {
     );
     const version = [...held, ...(met as readonly Described[])].find(({ clock }) => clock === event?.data['clock']);
     if (!event || !version) return [];
-    return { ...version, client, value: valueName(name, event.data['value']), acceptedMs: event.timeUs / 1000 };
+    const value = valueName(name, event.data['value']);
+    return { ...version, client, node: event.node!, value, acceptedMs: event.timeUs / 1000 };
   });
 }
 

@@ -31,13 +31,16 @@ const isSquat = ({ room }: PartitionMoment): boolean =>
 
 export const isPair = ({ state }: PartitionMoment): boolean => state.nodes.size === 2 && state.clients.size === 2;
 
+/** A client, and the node that stands over its column. */
+type Column = Readonly<{ client: string; node: string }>;
+
 /** @param rows - The rows of text under the cards. */
 export function tableLayout(
   moment: PartitionMoment,
   rows: number,
-  clients = [...moment.state.clients.keys()],
+  columns: readonly Column[] = [...moment.state.clients.values()].map(({ id, home }) => ({ client: id, node: home })),
 ): TableLayout {
-  const { state, tall } = moment;
+  const { tall } = moment;
   // Text shrinks less than the picture, so it takes more units on a phone.
   const [node, client, forNames, pitch] = tall
     ? [2, 4.8, 3.3, 1.3]
@@ -49,9 +52,11 @@ export function tableLayout(
   const depth = 0.6 + forNames + tableDepth + 1.2 * pitch;
   const z = 0.6 - depth / 2;
   const back = z + forNames;
-  const places = clients.flatMap((id, side) => [
-    [id, { x: (2 * side - 1) * client, z }] as const,
-    [state.clients.get(id)!.home, { x: (2 * side - 1) * node, z }] as const,
+  // A node that accepted both writes stands between the columns.
+  const isShared = columns[0]!.node === columns[1]!.node;
+  const places = columns.flatMap((column, side) => [
+    [column.client, { x: (2 * side - 1) * client, z }] as const,
+    [column.node, { x: isShared ? 0 : (2 * side - 1) * node, z }] as const,
   ]);
   const usual = sidesLayout(moment);
   const size = { width: 2 * client + 1.7, depth, headroom: 2.1, elevation: 32, labelsFitAt: tall ? 29 : 36 };
@@ -60,11 +65,11 @@ export function tableLayout(
     plate: { ...usual.plate, ...size, spreads: false, level: true, crop: { x: 0, z: 0 } },
     places: new Map(places),
     namedAbove: [],
-    cracks: [crackAt(0, z - 2.2, z + 2)],
+    cracks: isShared ? [] : [crackAt(0, z - 2.2, z + 2)],
     scale: tall ? 1.2 : 1.1,
     isLevel: true,
     labelSide: 'above',
-    clients,
+    clients: columns.map((column) => column.client),
     zOf: (row) => back + (row === 0 ? 1 : 2 + (row - 0.5) * pitch),
     edges: [back, back + tableDepth],
   };
@@ -101,10 +106,10 @@ export function criteriaOf(moment: PartitionMoment): readonly string[] {
 export const comparesWrites = (moment: PartitionMoment): boolean => isPair(moment) && includes(moment, 'stamps');
 
 /** The last row is for what becomes of the writes. Axes and tables of versions need one more. */
-export function comparisonLayout(moment: PartitionMoment, hasAxes: boolean, clients?: string[]): TableLayout {
+export function comparisonLayout(moment: PartitionMoment, hasAxes: boolean, columns?: readonly Column[]): TableLayout {
   const { config, nodes } = moment.state;
   const rows = hasAxes || adds(moment, 'version-tables') ? 4 : config.resolve === 'lww' ? 3 : nodes.size + 1;
-  return tableLayout(moment, rows, clients);
+  return tableLayout(moment, rows, columns);
 }
 
 /** The headings stand between the columns. */

@@ -7,14 +7,16 @@ import type { PartitionMoment } from '../network-partition.types.ts';
 
 const PITCH = 0.74;
 
-export function drawVotes(moment: PartitionMoment, { yards }: Layout, picture: PictureBuilder): void {
+export function drawVotes(moment: PartitionMoment, { yards, isFacing }: Layout, picture: PictureBuilder): void {
   const { state, text } = moment;
   const total = state.nodes.size;
   // A bridge votes for either side, so the sides do not tell who can win.
   if (!state.wall || state.wall.bridge !== null || !shows(moment, 'majority')) return;
   sidesNow(state).forEach((ids, side) => {
     const count = ids.filter((id) => state.nodes.get(id)!.up && !state.nodes.get(id)!.frozen).length;
-    const { x, z } = yards[side]!;
+    const { x: yard, z } = yards[side]!;
+    // On a phone, the cards of the front row leave no room beside the crack.
+    const x = isFacing && moment.tall ? 3.2 * yard : yard;
     // Only three nodes leave room for ticks.
     const hasTicks = total === 3;
     for (let at = 0; hasTicks && at < total; at++) {

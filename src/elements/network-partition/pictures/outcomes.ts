@@ -28,8 +28,9 @@ const drawRivals =
     // A larger network leaves no room for a table, so its other nodes go once there is an outcome.
     if (!rivals && !comparesWrites(moment)) return splitBrain.draw(moment, picture);
     const hasTables = isPair(moment) && adds(moment, 'version-tables');
-    const clients = rivals?.map(({ client }) => client).sort();
-    const layout = { ...comparisonLayout(moment, hasAxes, clients), isOutcome: hasTables || rivals !== undefined };
+    // The two that stay are those that accepted the writes.
+    const columns = isPair(moment) ? undefined : rivals?.slice().sort((a, b) => a.client.localeCompare(b.client));
+    const layout = { ...comparisonLayout(moment, hasAxes, columns), isOutcome: hasTables || rivals !== undefined };
     const writes = rivals ?? latestWrites(moment);
     drawPair(moment, layout, picture);
     drawPanel(layout, picture);
