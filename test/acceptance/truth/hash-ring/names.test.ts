@@ -38,6 +38,27 @@ async function changed(attributes: string, keys: readonly string[], change = joi
   return { concept: story.concept, moment, moves, expected, at };
 }
 
+describe('the names of servers in bins', () => {
+  const names = Array.from({ length: 12 }, (_, n) => `cache-${n + 1}`);
+
+  it('stay whole with `full-names`, in two rows', async () => {
+    const markup = `<ds-hash-ring id="r" picture="placement" show="full-names" servers="12" names="${names.join()}"></ds-hash-ring>`;
+    const { story } = await readDiagram(diagramsIn(parse(markup))[0]!);
+    const moment = momentOf(story, startRun(story));
+    const seen = seenAt(pictureOf(story.concept, { ...moment, room: freeSize(stageAt(760)) }), 760, 'twelve bins');
+    const written = seen.layout.texts.filter(({ kind }) => kind === 'name');
+    assert.deepEqual(written.map(({ text }) => text).sort(), [...names].sort());
+    assert.equal(new Set(written.map(({ top }) => Math.round(top))).size, 2);
+    assert.deepEqual(collisionsOf(seen), []);
+  });
+
+  it('are not abbreviated without that layer', async () => {
+    const long = ['cache-frankfurt-primary-1', 'cache-frankfurt-primary-2', 'cache-frankfurt-primary-3'];
+    const { at } = await changed(`picture="placement" names="${long.join()}"`, []);
+    assert.equal(at(760).seen.picture.nodes[0]!.inlay, long[0]);
+  });
+});
+
 describe('named keys on a hash-ring', () => {
   const long = people.slice(0, 3).map((name) => `session:${name}:4711`);
   for (const picture of ['whole', 'ownership', 'lookup', 'rebalancing', 'savings', 'placement', 'comparison'])
