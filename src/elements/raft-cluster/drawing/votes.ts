@@ -20,12 +20,12 @@ export function votesOf(moment: RaftMoment, { up, node: { volatile, durable } }:
 }
 
 /**
- * A tick for each vote, a cross for each refusal, and an outline for each other voter. A server that asks for no votes
- * has only outlines, so that its name stays in place when it does.
+ * A tick for each vote, a cross for each refusal, and an outline for each other voter. A server with no votes to show
+ * has only outlines, so that its name stays in place when they come.
  */
-function drawTicks(moment: RaftMoment, { up, node }: Member, foot: Floor, picture: PictureBuilder): void {
-  const { id, volatile } = node;
-  const replies = up && /^(?:leader|candidate)/.test(volatile.role) ? [...volatile.votes.values()] : [];
+function drawTicks(moment: RaftMoment, member: Member, foot: Floor, picture: PictureBuilder): void {
+  const { id, volatile } = member.node;
+  const replies = votesOf(moment, member) === undefined ? [] : [...volatile.votes.values()];
   const votes = replies.filter(Boolean).length;
   const { length } = quorumNow(moment.state).voters;
   const z = foot.z + 2.1;

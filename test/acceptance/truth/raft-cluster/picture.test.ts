@@ -182,6 +182,17 @@ describe('a picture of a Raft cluster', () => {
     assert.ok(crosses > 10);
   });
 
+  it('takes the ticks of its election from a leader that has accepted a command', () => {
+    let leaders = 0;
+    for (const { state, solids, where } of framesOf(1, trouble(1), { picture: 'election' }, 50))
+      for (const [id, member] of state.members) {
+        if (member.node.volatile.role !== 'leader' || !logOf(member).at(-1)?.command) continue;
+        assert.ok(!solids.some((each) => each.id.startsWith(`${id}/vote-`)), where);
+        leaders += 1;
+      }
+    assert.ok(leaders > 0);
+  });
+
   it('writes only commands on the logs of `orders`, and a term only beside a server that leads in it', () => {
     let rivals = 0;
     for (const { state, nodes, solids, where } of troubledFrames('orders')) {
