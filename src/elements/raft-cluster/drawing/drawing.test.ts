@@ -12,7 +12,9 @@ import { layoutLabels } from '../../../scene/layout/labels.ts';
 import { pitchOf } from '../../../scene/kits/log-rail.ts';
 import { translator } from '../../../story/text/strings.ts';
 import { firstShown, lanesOf } from './lanes.ts';
-import { layoutOf } from '../../../scene/kits/server-ring.ts';
+import { drawStage, layoutOf } from '../../../scene/kits/server-ring.ts';
+import { holdingsOf } from '../../../scene/compose/own.ts';
+import { without } from '../../../scene/hide-nodes.ts';
 import { crossing } from '../../../scene/cracks.ts';
 import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { concept } from '../raft-cluster.concept.ts';
@@ -96,6 +98,14 @@ describe('The Raft cluster picture', () => {
       }
       for (const packet of picture.packets) assert.ok(packet.share >= 0 && packet.share <= 1, packet.id);
     }
+  });
+
+  it('keeps room for a log outside the stack of its server, and none for a hidden server', () => {
+    const builder = new PictureBuilder();
+    drawStage(builder, layoutOf(['n1', 'n2', 'n3'], { tall: false }));
+    const picture = { ...builder.picture(), nodes: pictureOf(cluster({ nodes: 3 }, 0)).nodes };
+    assert.ok(holdingsOf(picture).every(({ solids }) => solids.length === 0));
+    assert.deepEqual([picture.solids.length, without(picture, new Set(['n2'])).solids.length], [3, 2]);
   });
 
   it('draws entries as records and vote requests as ballots', () => {
