@@ -1,7 +1,7 @@
 /** Draws the messages in flight, which only a live diagram has. */
 import { isCut } from '../../../models/kernel/network-state.ts';
 import type { Message } from '../../../models/raft-cluster/cluster.ts';
-import { clientId } from '../../../models/raft-cluster/cluster.ts';
+import { clientId, quorumNow } from '../../../models/raft-cluster/cluster.ts';
 import { entryAt } from '../../../models/raft-cluster/log.ts';
 import { crossing } from '../../../scene/cracks.ts';
 import { recordBody, widthFor } from '../../../scene/kits/log-rail.ts';
@@ -20,9 +20,17 @@ import { toneOfTint } from './logs.ts';
 
 const isDown = ({ state }: RaftMoment, id: string): boolean => state.members.get(id)?.up === false;
 
-/** At a wreck, lost replies would pile up on its name, and a lost request needs the heartbeats to explain it. */
+function hasMajority(moment: RaftMoment): boolean {
+  const { voters, quorum } = quorumNow(moment.state);
+  return voters.filter((id) => !isDown(moment, id)).length >= quorum;
+}
+
+/**
+ * At a wreck, lost replies would pile up on its name. A lost request needs the heartbeats to explain it, unless it shows
+ * why there is no majority.
+ */
 const isDebris = (moment: RaftMoment, { to, kind }: Message): boolean =>
-  isDown(moment, to) && (kind.endsWith('reply') || !shows(moment, 'heartbeats'));
+  isDown(moment, to) && (kind.endsWith('reply') || (!shows(moment, 'heartbeats') && hasMajority(moment)));
 
 export function drawMessages(moment: RaftMoment, picture: PictureBuilder, layout: ClusterLayout): void {
   // The links show a flow instead.
