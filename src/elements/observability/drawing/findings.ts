@@ -11,7 +11,7 @@ import type { Lane, LaneView, Layout } from './layout.ts';
 import { causeIn, drawRows, fitted, logSearch, roleOfLog } from './logs.ts';
 import { p95Words } from './metrics.ts';
 import { rowName } from './row-name.ts';
-import { traceBars } from './traces.ts';
+import { traceBars, unansweredUs } from './traces.ts';
 
 /** Nothing stands on these shelves. */
 const above = 0.3;
@@ -95,5 +95,19 @@ export const taggedTrace: LaneView = {
   room: (measures) => ({ ...bars.room(measures), above }),
   drawFinding(moment, layout, followed, picture) {
     if (followed && shows(moment, 'waterfall')) drawTag('traces', afterName(layout, 'traces'), followed, picture);
+  },
+};
+
+/** The same, with the time of a request that already outlasts it and has no trace yet. */
+export const timedTrace: LaneView = {
+  ...taggedTrace,
+  drawFinding(moment, layout, followed, picture) {
+    taggedTrace.drawFinding!(moment, layout, followed, picture);
+    const openUs = unansweredUs(moment);
+    if (!followed || openUs <= followed.durationUs || !shows(moment, 'waterfall')) return;
+    const { x, z } = layout.lanes.traces;
+    const text = moment.text('observability.unanswered', { ms: Math.floor(openUs / 1000) });
+    const look = { ...inColumn, side: 'left', role: 'warn', strong: true, small: true } as const;
+    picture.label({ ...look, id: 'traces/key', at: { x: x + layout.end - 0.15, y: 0, z }, text });
   },
 };

@@ -169,7 +169,7 @@ function measure(moment: ObservingMoment, views: readonly LaneView[], collects: 
   const isLong = hasLongLanes(moment, views);
   const width = widthFor(moment, lanes, isLong) * crowding;
   const hasDurations = lanes === 0 && !collects && includes(moment, 'durations');
-  const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.8 : 1;
+  const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.8 : !tall && lanes === 1 ? 0.9 : 1;
   const height = 1.1 + size * (1.4 + Math.min(1.3 * lastRow, 1.6 + 0.3 * lastRow));
   const tree = placeServices(moment, { width, height, line, size });
   const hasWaterfall = includes(moment, 'waterfall');

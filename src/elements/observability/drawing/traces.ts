@@ -29,14 +29,19 @@ const drawBars: Part = ({ state }, layout, followed, picture) => {
   }
 };
 
+/** How long the oldest open request has waited, or 0 if none is open. */
+export function unansweredUs({ state, nowUs }: ObservingMoment): number {
+  const [open] = state.services.get('s1')!.handling.values();
+  return open ? nowUs - open.startUs : 0;
+}
+
 /** The free part of the shelf explains the bars. A request that outlasts them all has no bar yet, so it is timed there. */
 export function nameBars(moment: ObservingMoment, layout: Layout, picture: PictureBuilder): Layout {
-  const { state, nowUs, text } = moment;
+  const { state, text } = moment;
   const placed = placedIn(state, layout);
   const free = placed.at(-1)?.at ?? 0;
   if (free < layout.word + 3.6 || !shows(moment, 'traces') || !shows(moment, 'columns')) return layout;
-  const [open] = state.services.get('s1')!.handling.values();
-  const openUs = open ? nowUs - open.startUs : 0;
+  const openUs = unansweredUs(moment);
   const isLate = placed.every(({ column }) => column.durationUs < openUs);
   const words = text(`observability.${isLate ? 'unanswered' : 'per-request'}`, { ms: Math.floor(openUs / 1000) });
   const look = { ...written, ...(isLate && ({ role: 'warn', strong: true } as const)) } as const;
