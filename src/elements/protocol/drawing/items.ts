@@ -40,11 +40,14 @@ export function drawItems(
   const largest = items.length === 1 && items[0]!.body === 'card' ? 1.25 : 0.85;
   // They stay under the sign of a crash.
   const size = Math.max(0.8, Math.min((up ? largest : 0.6) * scale, fitting - 0.01));
-  const slots = items.map((item) => {
-    const caption = fitted(withNames(item.caption, name), font, 600, width - gap);
-    const ownPx = (bodyOf(item.body).width * size) / unit.x;
-    return { ...item, caption, px: Math.max(ownPx, textWidth(caption, font, 600) + 4) + gap };
-  });
+  const slotsWith = (margin: number) =>
+    items.map((item) => {
+      const caption = fitted(withNames(item.caption, name), font, 600, width - gap);
+      const ownPx = (bodyOf(item.body).width * size) / unit.x;
+      return { ...item, caption, px: Math.max(ownPx, textWidth(caption, font, 600) + margin) + gap };
+    });
+  // Captions move closer together before any item is left out.
+  const slots = slotsWith(slotsWith(4).reduce((sum, { px }) => sum + px, 0) > width ? 0 : 4);
   const widthFrom = (first: number): number => slots.slice(first).reduce((sum, { px }) => sum + px, 0);
   let first = 0;
   while (first < slots.length - 1 && widthFrom(first) > width) first++;
