@@ -227,7 +227,7 @@ export function drawDone(
   const pitch = layout.shelf / 3;
   const done = (up ? doneBy : failedAt)(moment, id, 3);
   const role = up ? 'ok' : 'fail';
-  picture.room({ id: `${id}/done/room`, x: left + layout.shelf / 2, z, width: layout.shelf, depth: 0.1, height: 1 });
+  picture.room({ id: `${id}/done-room`, x: left + layout.shelf / 2, z, width: layout.shelf, depth: 0.1, height: 1 });
   done.forEach((request, at) =>
     picture.prop({
       id: `${id}/done/${request}`,
