@@ -26,7 +26,7 @@ export function drawBands({ state, text, layout, picture }: Scene): void {
   const pending = state.groups.keys().next().value ?? '';
   for (const id of state.brokers.keys()) {
     const { z } = placeOf(layout, id);
-    drawLane(layout, { id: `band/${id}`, z }, id, picture, (depth * lines + 0.3) / 2);
+    drawLane(layout, { id: `band/${id}`, z }, id, picture, { half: (depth * lines + 0.3) / 2 });
     ledBy(id).forEach(({ partition }, at) => {
       const lag = lagOf(state, pending, partition);
       picture.solid({

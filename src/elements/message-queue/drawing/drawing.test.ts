@@ -15,7 +15,8 @@ import { drawMarks } from '../../../story/picture/picture-of.ts';
 import { concept } from '../message-queue.concept.ts';
 import { bandsLayout } from './bands.ts';
 import { MOST_LANES } from './layout.ts';
-import { shownMessages } from './packets.ts';
+import { looksOf } from './packets.ts';
+import { isQuick } from '../../../story/picture/packets.ts';
 import { firstPicture } from '../message-queue.first-picture.ts';
 import { inspect } from '../message-queue.inspector.ts';
 import { cards, table } from '../message-queue.panels.ts';
@@ -129,8 +130,11 @@ describe('The message queue picture', () => {
           );
         }
         for (const { share, id } of picture.packets) assert.ok(share >= 0 && share <= 1, `${name} at ${at} ms: ${id}`);
-        const known = shownMessages(moment(run)).filter(
-          ({ message }) =>
+        const known = [...run.state.network.inFlight.values()].filter(
+          ({ message, sentUs, dueUs }) =>
+            sentUs < run.nowUs &&
+            !isQuick(dueUs - sentUs, moment(run)) &&
+            looksOf(run.state, message) !== null &&
             firstPicture.nodes(run.state).includes(message.from) &&
             firstPicture.nodes(run.state).includes(message.to) &&
             message.from !== message.to,
@@ -144,6 +148,18 @@ describe('The message queue picture', () => {
         assert.ok(!said(run).includes('message-queue.'), said(run));
       }
     }
+  });
+
+  it('draws the lines to the lanes of followers in grey', () => {
+    const run = scenario('high-watermark', 1000, { brokers: 4 });
+    const lines = pictureOf(run, { settings: { picture: 'replicas' } }).paints.filter(({ id }) =>
+      id.startsWith('lead/'),
+    );
+    assert.ok(lines.some(({ tone }) => tone === 'link'));
+    assert.deepEqual(
+      lines.flatMap(({ id, tone }) => (tone === 'link' ? [] : id)),
+      [`lead/P0/${run.state.controller.parts[0]!.leader}`],
+    );
   });
 
   it("fills a record if and only if it is below the leader's high watermark", () => {

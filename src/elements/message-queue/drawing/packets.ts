@@ -77,12 +77,6 @@ export function looksOf(state: QueueState, message: Message): PacketLook | null 
 const isVisible = (moment: QueueMoment, { sentUs, dueUs }: Envelope<Message>): boolean =>
   sentUs < moment.nowUs && !isQuick(dueUs - sentUs, moment);
 
-/** The messages in flight that are drawn. */
-export const shownMessages = (moment: QueueMoment): readonly Envelope<Message>[] =>
-  [...moment.state.network.inFlight.values()].filter(
-    (envelope) => isVisible(moment, envelope) && looksOf(moment.state, envelope.message) !== null,
-  );
-
 /** Records for consumers start at their lane, and what a queue's consumers send ends there. Everything else travels from node to node. */
 function endsOf({ state }: QueueMoment, layout: Layout, message: Message): readonly [Floor, Floor] | null {
   const from = layout.places.get(message.from);
