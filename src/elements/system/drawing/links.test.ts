@@ -7,6 +7,7 @@ import { concept } from '../system.concept.ts';
 import '../system.late.ts';
 import { at, momentAt } from '../testing.ts';
 import type { Setup } from '../testing.ts';
+import { pictureOf } from '../../../story/picture/picture-of.ts';
 import { onlyNodes } from '../../../story/text/names.ts';
 
 const chart = (text: string, seconds = 0, more: Setup = {}) =>
@@ -29,6 +30,12 @@ describe('the flowchart picture', () => {
       concept.legend(moment).flatMap(({ line, label }) => (line ? `${label} ${line}` : [])),
       ['Simulated as a call dots', 'Simulated without waiting solid'],
     );
+  });
+
+  it('draws a thick arrow with more strokes than a plain one', () => {
+    const { paints } = pictureOf(concept, chart('users ==> api --> db') as never);
+    const strokes = (id: string) => paints.filter((paint) => paint.form === 'line' && paint.link === id).length;
+    assert.deepEqual([strokes('users>api'), strokes('api>db')], [3, 1]);
   });
 
   it('shows the link to a standby only once it has taken over', () => {

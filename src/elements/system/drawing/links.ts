@@ -14,6 +14,7 @@ import type { SystemMoment } from '../system.types.ts';
 interface LinkLook {
   readonly role: Role;
   readonly line?: 'dash' | 'dots' | 'double';
+  readonly isThick?: boolean;
 }
 
 const linkLooks: Readonly<Record<LinkKind, LinkLook>> = {
@@ -36,7 +37,8 @@ function lookOf(kind: LinkKind, stroke: Line['stroke']): LinkLook {
   const { role, line } = linkLooks[kind];
   const isBroken = line === 'dash' || line === 'dots';
   if (stroke === 'dotted') return isBroken ? linkLooks[kind] : { role, line: 'dots' };
-  return isBroken || stroke === 'thick' ? { role } : linkLooks[kind];
+  if (stroke === 'thick') return { role, isThick: true };
+  return isBroken ? { role } : linkLooks[kind];
 }
 
 /** The lines that a link is drawn with. */
@@ -88,7 +90,7 @@ export function drawLink(moment: SystemMoment, layout: Layout, route: Route, pic
   const points = layout.routes[at]!;
   drawTarget(layout, route, picture);
   const lines = linesOf(moment, link).map((look) => (isUncertain ? { ...look, ...uncertainLook } : look));
-  lines.forEach(({ role, line, heads }, n, { length }) => {
+  lines.forEach(({ role, line, isThick, heads }, n, { length }) => {
     const own = n === 0 ? id : `${id}/${n}`;
     const whole = length === 1 ? points : beside(points, (n - (length - 1) / 2) * apart);
     const [hasStart, hasEnd] = ['start', 'end'].map((end) => heads === end || heads === 'both') as [boolean, boolean];
@@ -105,6 +107,11 @@ export function drawLink(moment: SystemMoment, layout: Layout, route: Route, pic
         picture.paint({ ...stroke, id: `${part}/twin`, points: beside(stretch, -0.05) });
       } else
         picture.paint({ ...stroke, id: part, points: stretch, arrow: isPlain && hasEnd, ...(line && { dash: line }) });
+      // All strokes are equally wide, so a thick one has another on each side, which ends inside its arrowheads.
+      for (const side of isThick && !line ? [-1, 1] : []) {
+        const inner = short(reversed(short(reversed(stretch), hasStart)), hasEnd);
+        picture.paint({ ...stroke, id: `${part}/side${side}`, points: beside(inner, 0.025 * side) });
+      }
     });
     const head = (name: string, way: readonly Floor[]): void =>
       picture.paint({ ...stroke, id: `${own}/${name}`, points: [along(way, 0.99), way.at(-1)!], arrow: true });
