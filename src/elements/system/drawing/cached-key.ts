@@ -40,7 +40,7 @@ export function drawCopies({ state, nowUs, text }: SystemMoment, { places }: Lay
     const { id: node } = state.config.nodes[at]!;
     const { x, z } = places[at]!;
     const id = `${node}/copy`;
-    const spot = app === undefined ? { x, y: 0, z: z + 2 } : { x: x + 1.3, y: 0, z: z + 0.3 };
+    const spot = app === undefined ? { x, y: 0, z: z + 1.8 } : { x: x + 1.3, y: 0, z: z + 0.3 };
     picture.room({ ...spot, id: `${id}/room`, width: 1.1, depth: 0.3, height: 0.7 });
     if (!state.nodes[at]!.replicas[0]!.up) continue;
     if (version > 0)
@@ -58,7 +58,7 @@ export function drawCopies({ state, nowUs, text }: SystemMoment, { places }: Lay
         ...words,
         id,
         node,
-        at: { ...spot, y: spot.y + 0.3 },
+        at: { ...spot, y: spot.y + 0.42 },
         side: 'centre',
         sure: true,
         role: 'muted',
@@ -109,7 +109,9 @@ export function drawSteps(moment: SystemMoment, { routes }: Layout, picture: Pic
     const link = state.config.links.findIndex((each) => each.to === parts[to]);
     own.forEach((step, row) => {
       const id = `steps/${to}-${row}`;
-      const at = { ...along(routes[link]!, (row + 0.7) / (Math.max(2, own.length) + 0.6)), y: 0 };
+      // Three discs need the whole of a link to keep apart on a phone.
+      const share = own.length > 2 ? (row + 0.38) / (own.length - 0.15) : (row + 0.7) / 2.6;
+      const at = { ...along(routes[link]!, share), y: 0 };
       const look = { ...words, at, link: state.config.links[link]!.id, role: step.role };
       const number = String(steps.indexOf(step) + 1);
       picture.label({ ...look, id: `${id}/number`, text: number, ground: 'disc', side: 'centre', sure: true });
