@@ -12,6 +12,8 @@ export interface PanelMark {
   readonly around?: readonly Floor[];
   /** The height of the things that stand within `around`, which it reaches behind. */
   readonly holds?: number;
+  /** What it stands for has failed, so its edge is red. */
+  readonly isFailed?: boolean;
   /** Its shape means something, as that of a dial or a time axis does, so `around` is its outline. */
   readonly isShaped?: boolean;
 }

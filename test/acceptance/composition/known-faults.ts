@@ -68,7 +68,6 @@ export const knownFaults: Record<string, readonly Exception[]> = {
     'ds-system at 720 px: name astray: shop',
     'ds-system at 720 px: name astray: redis',
     'ds-system at 720 px: name jumps: redis',
-    'system.cold-cache at 390 px: name astray: api',
     'system.cold-cache at 390 px: name jumps: api',
   ],
   'two-phase-commit': [

@@ -40,6 +40,29 @@ describe('the calls picture', () => {
     assert.closeTo(many!.bad / (many!.good + many!.bad), 1 - 30 / calls['checkout>stripe']!, 0.1);
   });
 
+  it('keeps a stripe for a small share of failures, or of successes', () => {
+    for (const errors of ['10%', '90%']) {
+      const { breadth } = drawn(8, { flow: 'users > api', parts: { users: 'rate=200', api: `errors=${errors}` } });
+      const [good, bad] = ['good', 'bad'].map((side) => breadth(`route/users>api/${side}`)) as [number, number];
+      assert.ok(Math.min(good, bad) > 0.02, errors);
+      assert.equal(good > bad, errors === '10%');
+    }
+  });
+
+  it('keeps the rate beside the errors of an overloaded link on a phone', () => {
+    const { labels } = drawn(20, { scenario: 'retry-storm' });
+    const link = labels.find(({ id }) => id.endsWith('/errors'))!.link;
+    assert.ok(labels.some(({ id }) => id === `route/${link}/count`));
+  });
+
+  it('outlines a crashed zone in red', () => {
+    const { paints } = drawn(10, { scenario: 'lost-zone' });
+    assert.deepEqual(
+      paints('api/zone-').flatMap((paint) => (paint.form === 'area' && paint.edge) || []),
+      ['fail', 'grid'],
+    );
+  });
+
   it('keeps only the labels that matter on a phone', () => {
     const { nodes, labels } = drawn(4, { scenario: 'breaker' });
     assert.deepEqual(
