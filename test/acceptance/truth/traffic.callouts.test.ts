@@ -29,7 +29,7 @@ describe('the callout of a bare tag', () => {
   });
 
   it('says that the proxy retries until it ejects the host, and avoids it until it returns', async () => {
-    for await (const { said, last } of calloutsOf('service-mesh', 'proxy', 7000)) {
+    for await (const { said, last } of calloutsOf('service-mesh', 'h1/proxy', 7000)) {
       const doing = last('mesh.eject') ? ' avoids one host' : last('mesh.retry') ? ' retries' : '';
       assert.equal(said, last('mesh.return') ? 'Proxy' : `Proxy${doing}`);
     }
