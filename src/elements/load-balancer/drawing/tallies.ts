@@ -1,6 +1,7 @@
 /** Draws what each backend has received, and the reason: its weight, its open requests, its paths or its clients. */
 import { decayed } from '../../../models/load-balancer/algorithms.ts';
 import { itemFor } from '../../../models/load-balancer/state.ts';
+import { inTwoLines } from '../../../scene/layout/names.ts';
 import type { Backend } from '../../../models/load-balancer/state.ts';
 import { viewOf } from '../../../models/load-balancer/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
@@ -111,12 +112,14 @@ function drawShares(moment: BalancingMoment, layout: Layout, picture: PictureBui
   for (const [id, share] of Object.entries(presentShares(moment))) {
     if (share === null) continue;
     const percent = Math.round(share * 100);
+    const words = text('load-balancer.share-of-requests', { percent });
     const brief = text('load-balancer.percent', { percent });
     picture.label({
       id: `${id}/share`,
       node: id,
       ...besideOf(layout, id, layout.busy),
-      text: text('load-balancer.share-of-requests', { percent }),
+      // On a phone, it would fit on one line with some numbers and not with others.
+      text: moment.tall ? inTwoLines(words) : words,
       brief,
       role: 'backend',
     });

@@ -38,9 +38,7 @@ const exceptions: Record<string, Partial<Record<Screen, RegExp[]>>> = {
   'votes-outbox': { desktop: [/^The outbox kept the message hops/] },
   // These stand on a bar, a pile or a marker, and move with it.
   'signals-3': { desktop: [/^\d+ bounces/] },
-  'balance-sale': { desktop: [/^\d+ waiting bounces/] },
-  'stream-5': { desktop: [/^Offset bounces/, /^Consumer lag bounces/], phone: [/^Offset bounces/] },
-  'storm-4': { desktop: [/^\d+ waiting bounces/] },
+  'stream-5': { desktop: [/^Offset bounces/, /^Consumer lag bounces/] },
 };
 
 function assertSteady(name: string, frames: readonly Frame[], screen: Screen): void {
