@@ -180,7 +180,7 @@ describe('the damage to a mesh', () => {
     const reader = await readerOf('service-mesh');
     reader.set('retries', 0);
     assert.match(reader.sentence(), /do not retry a failed call. stock A is ejected, so the effect shows only/);
-    assert.equal(reader.label('proxy'), 'Proxy: 0 retries');
+    assert.equal(reader.label('h1/proxy'), 'Proxy: 0 retries');
   });
 
   it('shows the caller without a certificate getting in, in the picture of mutual TLS', async () => {
