@@ -28,8 +28,7 @@ function* quantitiesIn({ labels, nodes, paints }: Picture, moment: SystemMoment)
     const filled = cells.filter(({ tone }) => tone !== 'lane');
     yield ['cells', busy && count(filled.length), count(cells.length * read.utilisation[id]!)];
     yield ['waiting', label(`at/${id}/waiting`, /[\d,]+(?= waiting)/), count(read.waiting[id])];
-    for (const name of ['waiting', 'cause'])
-      yield ['duplicates', label(`at/${id}/${name}`, /^\d+(?= duplicates)/), count(read.duplicateFetches[id])];
+    yield ['duplicates', label(`at/${id}/waiting`, /^\d+(?= duplicates)/), count(read.duplicateFetches[id])];
   }
 }
 
