@@ -235,7 +235,7 @@ export function drawDone(
       role,
       x: left + (at + 0.5) * pitch,
       z,
-      size: pitch / 0.7,
+      size: pitch / 0.65,
       ...numberOn(moment, { id: request }),
       node: id,
     }),
