@@ -42,4 +42,4 @@ function fit(values: OverviewSettings) {
 }
 
 /** With this seed, the route leads through all three regions and passes no other machine, and nothing else fails meanwhile. */
-export const failover = { actions: [], seed: 146, stillMs: 0, picture: 'regions', fit };
+export const failover = { actions: [], seed: 448, stillMs: 0, picture: 'regions', fit };
