@@ -153,7 +153,7 @@ describe('an ending', () => {
     const endings = await endingsOf('chain-replication', 'head-to-tail', 'read-anywhere="true"');
     assert.deepEqual(
       endings.map(({ words }) => words('link/').sort().join()),
-      ['Read,Write', 'Read,Read,Write'],
+      ['Read,Write,heartbeat', 'Read,Read,Write,heartbeat'],
     );
   });
 });

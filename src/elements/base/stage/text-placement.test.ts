@@ -37,7 +37,7 @@ describe('labels over a picture', () => {
       return texts.place({ ...picture, nodes }, camera, { ...look, moving: true }, nowMs);
     };
     assert.equal(place(false, 0), place(false, 16));
-    assert.equal(place(false, 32, { caption: 'Leader' })[0]?.caption, ' Leader');
+    assert.equal(place(false, 32, { caption: 'Leader' })[0]?.caption, '\nLeader');
     assert.equal(hintIn(place(true, 48)), undefined);
     assert.ok(hintIn(place(true, 1200)));
   });
