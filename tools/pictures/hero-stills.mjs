@@ -20,8 +20,9 @@ const sizes = { wide: { width: 800, height: 750 }, tall: { width: 390, height: 6
 const inset = { top: 0, right: 0, bottom: 0, left: 0 };
 const folder = join(root, 'demo/stills/hero');
 
-/** The sand that the guide's style sheet sets in the light theme. */
-const settings = readFileSync(join(root, 'demo/guide.css'), 'utf8').matchAll(/--ds-(\S+): var\(--by-day\) (#\w+)/g);
+/** The sand that the guide's style sheet sets in the light theme, outside the chapters. */
+const [rule] = /^\.guide \{\s+--ds-plate:[^}]+/m.exec(readFileSync(join(root, 'demo/guide.css'), 'utf8'));
+const settings = rule.matchAll(/--ds-(\S+): var\(--by-day\) (#\w+)/g);
 const sand = Object.fromEntries([...settings].map(([, token, colour]) => [token, colour]));
 
 const page = await readPage(join(root, 'demo/index.html'), { read: async (path) => readFileSync(path) });
