@@ -30,7 +30,7 @@ describe('trail', () => {
     assert.ok(!performance.getEntriesByType('resource').some(({ name }) => /live-trail\.ts|story\/trail\//.test(name)));
   });
 
-  it('lists the steps as the description of the picture, and writes them in it', async () => {
+  it('lists the steps as the description of the picture, and numbers them in it', async () => {
     await show('trail', '', 760);
     await listed();
     assert.deepEqual(items(), [
@@ -42,15 +42,10 @@ describe('trail', () => {
     ]);
     assert.equal(all('[part=nodes]')[0]!.getAttribute('aria-describedby'), `${all('[part=trail]')[0]!.id} help`);
     const written = all('.type')[0]!.textContent.replace(/\s+/g, ' ');
-    for (const words of [
-      '1. Server 1 crashes',
-      '2. Heartbeat:',
-      '3. Server 3 times',
-      '4. Vote',
-      '5. Yes',
-      'New leader',
-    ])
-      assert.ok(written.includes(words), words);
+    // Beside the list, only what is missing and the result have words.
+    for (const words of ['Heartbeat: never sent', 'New leader']) assert.ok(written.includes(words), words);
+    const discs = all('.disc').map((disc) => disc.textContent.trim());
+    for (const number of ['1', '2', '3', '4', '5']) assert.ok(discs.includes(number), number);
   });
 
   it('is shown only while paused, and does not change the height of the diagram', async () => {
@@ -91,7 +86,7 @@ describe('trail', () => {
     diagram.seek(800);
     await listed();
     assert.ok(all('[part=trail]')[0]!.matches('.vh'));
-    assert.match(all('.type')[0]!.textContent, /4\. Vote/);
+    assert.match(all('.type')[0]!.textContent, /Vote\srequest/);
   });
 
   it('is translated', async () => {
@@ -106,7 +101,8 @@ describe('trail', () => {
     diagram.play();
     await until(() => items().length === 0, 'playback');
     dispatchEvent(new Event('beforeprint'));
-    const printed = [items().length, all('.canvas text').some((text) => text.textContent === 'New leader')];
+    const lines = all('.canvas text').map((text) => text.textContent);
+    const printed = [items().length, lines.join(' ').includes('New leader')];
     dispatchEvent(new Event('afterprint'));
     // Paper has room for all the steps.
     assert.deepEqual(printed, [5, true]);
