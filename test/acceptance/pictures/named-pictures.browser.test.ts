@@ -48,11 +48,10 @@ describe('a named picture', () => {
     const figure = put(markup).firstElementChild as DsStepped;
     const place = (): number => {
       frames.pass(1);
-      return Math.round(
-        inside(figure as Figure)
-          ?.querySelectorAll('.node')[1]
-          ?.getBoundingClientRect().left ?? NaN,
-      );
+      const box = inside(figure as Figure)
+        ?.querySelectorAll('.node')[1]
+        ?.getBoundingClientRect();
+      return box ? box.left + box.top : NaN;
     };
     await until(() => place() > 0, 'the nodes');
     // The code for motion loads after the first paint.
