@@ -3,6 +3,7 @@ import { systemScenarios } from './stories/scenarios.ts';
 import { start } from '../../models/system/start.ts';
 import type { SystemConfig } from '../../models/system/config.ts';
 import type { SystemState } from '../../models/system/state.ts';
+import { islandMarks } from '../../scene/flat/islands.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
@@ -66,7 +67,7 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
   impliedPicture,
   layers: ['workers', 'rates', 'traced', 'tickets', 'numbers', 'bounces', 'patience', 'relief', 'cause'],
   optionalLayers: ['replica-reads'],
-  marks: [nodeMarks, linkMarks, solidMarks, paintMarks],
+  marks: [islandMarks, nodeMarks, linkMarks, solidMarks, paintMarks],
   subtitle,
   nodes: ({ config }) => config.nodes.map(({ id }) => id),
   defaultName: (id, _text, state) => state?.config.nodes.find((node) => node.id === id)?.label ?? id,

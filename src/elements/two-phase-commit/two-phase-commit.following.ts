@@ -1,7 +1,7 @@
 /** Labels for `follow`: protocol messages, no votes and the last decision. */
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Message } from '../../models/two-phase-commit/state.ts';
-import { along } from '../../scene/kits/road.ts';
+import { along } from '../../scene/kits/polyline.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { decisionOf } from './drawing/layouts.ts';

@@ -4,6 +4,7 @@ import type { Pen } from './pen.ts';
 
 /** Floor marks are painted by layer, lowest first. */
 export const floorLayer = {
+  islands: -2,
   areas: -1,
   walls: 0,
   paints: 1.5,
@@ -24,7 +25,7 @@ export interface Standing {
 /** Draw functions for one or more kinds of marks. */
 export interface FlatMarks {
   /** The keys of `Picture` that these functions draw. */
-  readonly kinds: readonly Exclude<keyof Picture, 'plate' | 'islands' | 'walls' | 'labels'>[];
+  readonly kinds: readonly Exclude<keyof Picture, 'plate' | 'walls' | 'labels'>[];
   readonly floor?: readonly { readonly layer: number; readonly draw: (pen: Pen, picture: Picture) => void }[];
   readonly standing?: (pen: Pen, picture: Picture) => readonly Standing[];
 }

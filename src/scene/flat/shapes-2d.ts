@@ -4,7 +4,7 @@ import { footingOf } from '../ground/shadow.ts';
 import type { Picture } from '../picture.ts';
 import { byDepth } from '../depth.ts';
 import type { Shot } from '../view.ts';
-import { drawGround, drawWalls } from './ground.ts';
+import { drawFloor, drawWalls } from './ground.ts';
 import { floorLayer, type FlatMarks } from './marks.ts';
 import { Pen, type Drawn, type Primitive } from './pen.ts';
 
@@ -46,7 +46,7 @@ export class FlatScene {
     const drawn: Drawn[] = [];
     for (const part of parts) part.pen.begin(camera, shot, drawn);
     pen.hasTime = hasTime;
-    drawGround(pen, shot);
+    drawFloor(pen, shot);
     drawParts(parts, this.#marks);
     return drawn;
   }

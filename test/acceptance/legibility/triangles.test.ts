@@ -4,7 +4,8 @@
 import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { assert } from '../../assert.ts';
 import { assertCasesExist, assertNoneBut } from '../../exceptions.ts';
-import { layersOf } from '../../../src/scene/ground/layers.ts';
+import { landLayers } from '../../../src/scene/ground/land.ts';
+import { floorLayers } from '../../../src/scene/ground/layers.ts';
 import { drawFace } from '../../../src/scene/webgl/land.ts';
 import { defaults } from '../../../src/scene/palette.ts';
 import { addAreas, addFloors, addStanding, addWalls, partOf } from '../../../src/scene/webgl/marks.ts';
@@ -31,7 +32,7 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
     for (const mark of marks) pieces.add(`${kind} ${mark.id}`, mark, (targets) => draw(targets, mark));
   };
   const shot = { picture, frame: camera.frame, ...context };
-  add('ground', layersOf(shot, camera), ({ floor }, { faces }) =>
+  add('ground', [...floorLayers(shot, camera), ...landLayers(shot.picture, shot.colours, camera)], ({ floor }, { faces }) =>
     faces().forEach((face) => drawFace(floor, face, camera)),
   );
   for (const addMarks of [addAreas, addWalls, addFloors, addStanding])

@@ -4,7 +4,7 @@ import { itemFor } from '../../../models/load-balancer/state.ts';
 import { inTwoLines } from '../../../scene/layout/names.ts';
 import type { Backend } from '../../../models/load-balancer/state.ts';
 import { viewOf } from '../../../models/load-balancer/views.ts';
-import { block } from '../../../scene/ground/outlines.ts';
+import { block } from '../../../scene/shapes.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { shows } from '../../../story/picture/layers.ts';

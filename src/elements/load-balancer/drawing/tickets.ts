@@ -6,7 +6,7 @@ import { routeFor, waitingAt } from '../../../models/load-balancer/views.ts';
 import { bodyOf, defineBody } from '../../../scene/bodies/body.ts';
 import { tick } from '../../../scene/bodies/cargo.ts';
 import * as parts from '../../../scene/bodies/parts.ts';
-import { block } from '../../../scene/ground/outlines.ts';
+import { block } from '../../../scene/shapes.ts';
 import type { Floor, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';

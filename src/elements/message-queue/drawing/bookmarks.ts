@@ -7,7 +7,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
 import { groupRole } from './groups.ts';
 import type { Cursor, Lane } from './lane.ts';
-import { DECK, tileX } from './layout.ts';
+import { TRAY_FRONT, tileX } from './layout.ts';
 import type { Layout, Row, Scene } from './layout.ts';
 import { SLANT } from './slant.ts';
 
@@ -30,8 +30,8 @@ function ribbon(name: string, half: number, top: number, tail: number, turn = 0)
         plate('tone', rounded, 0.05),
         at(0, top - 1.2 * half, 0.025, layers(plate('dark', polygon(0.55 * half, [12, 4, 3][2 * amount]!, 90)))),
       ]),
-      at(0, 0, (BACK + DECK) / 2, lying(0.03, rect('tone', 2 * half, DECK - BACK, 0.04))),
-      at(0, 0, DECK + 0.02, plate('tone', notched, 0.04)),
+      at(0, 0, (BACK + TRAY_FRONT) / 2, lying(0.03, rect('tone', 2 * half, TRAY_FRONT - BACK, 0.04))),
+      at(0, 0, TRAY_FRONT + 0.02, plate('tone', notched, 0.04)),
     ]),
   );
   return { body, half, top, tail };
@@ -83,7 +83,7 @@ export function drawBookmarks(
     const role = groupRole(index);
     picture.prop({ id, body, amount: (index % 3) / 2, x, z: lane.z, size, role, node: members[0]!, shadow: false });
     const lag = Math.max(0, lane.highWatermark - offset);
-    return { ...cursor, id, lane, role, place, x, lag, tail: { x, y: tail * size, z: lane.z + DECK * size } };
+    return { ...cursor, id, lane, role, place, x, lag, tail: { x, y: tail * size, z: lane.z + TRAY_FRONT * size } };
   });
 }
 

@@ -2,7 +2,7 @@
 import type { LabelMark, Point } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import type { Bookmark } from './bookmarks.ts';
-import { DECK, tileX } from './layout.ts';
+import { TRAY_FRONT, tileX } from './layout.ts';
 import type { Scene } from './layout.ts';
 
 /** Dashes under those records, `gap` in front of the lane. Returns where they end, if there is room for them. */
@@ -10,10 +10,10 @@ function underline({ state, layout, picture }: Scene, mark: Bookmark, gap: numbe
   const { id, lane, x, index, lag, role } = mark;
   const end = {
     x: tileX(layout, lane.placeOf(lane.highWatermark) - 0.5),
-    z: lane.z + (DECK + gap + 0.24 * index) * layout.size,
+    z: lane.z + (TRAY_FRONT + gap + 0.24 * index) * layout.size,
   };
   if (lag === 0 || end.x <= x || layout.rows.length > 4 || state.groups.size > 3) return undefined;
-  const points = [{ x, z: lane.z + DECK * layout.size }, { x, z: end.z }, end];
+  const points = [{ x, z: lane.z + TRAY_FRONT * layout.size }, { x, z: end.z }, end];
   picture.paint({ form: 'line', id: `${id}/lag`, tone: ROLES[role].line, points, dash: 'dash' });
   return end;
 }
@@ -55,7 +55,7 @@ export function drawLagBracket({ text, layout, picture }: Scene, [mark, other]: 
   if (lane.later === 0 || lane.highWatermark !== lane.endOffset) return;
   const from = x + 0.3;
   const to = tileX(layout, layout.slots - 0.6);
-  const z = lane.z + DECK * layout.size + 0.05;
+  const z = lane.z + TRAY_FRONT * layout.size + 0.05;
   const points = [
     { x: from, y: 0, z },
     { x: from, y: -0.3, z },

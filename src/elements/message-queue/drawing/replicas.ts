@@ -3,7 +3,7 @@ import type { Point } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { Key, QueueMoment } from '../message-queue.types.ts';
 import type { Lane } from './lane.ts';
-import { DECK, tileX } from './layout.ts';
+import { TRAY_FRONT, tileX } from './layout.ts';
 import type { Scene } from './layout.ts';
 
 /** A bar across every copy of a lane, after the last record that consumers may read. Returns its top. */
@@ -18,7 +18,7 @@ export function drawWatermark(
   const copies = layout.rows.filter(({ partition }) => partition === lane.partition);
   // A tall bar stands off the middle of the gap, where it would hide a bookmark.
   const top = { x: tileX(layout, at - 0.5) + aside, y: height * layout.size, z: copies[0]!.z - 0.2 };
-  const points = [top, { x: top.x, z: copies.at(-1)!.z + DECK * layout.size }];
+  const points = [top, { x: top.x, z: copies.at(-1)!.z + TRAY_FRONT * layout.size }];
   picture.paint({ form: 'line', id: `${lane.id}/watermark`, tone: 'text', over: true, points });
   return top;
 }
@@ -67,7 +67,7 @@ export function drawStanding(scene: Scene, lane: Lane, { x, y, behind }: Standin
   const badge = count > 0 ? text('message-queue.to-cut', { count }) : lacks > 0 && behind(lacks, status);
   picture.label({
     id: `${lane.id}/standing`,
-    at: { x, y, z: lane.z + DECK * layout.size },
+    at: { x, y, z: lane.z + TRAY_FRONT * layout.size },
     role: count > 0 || status === 'out-of-sync' ? 'fail' : status === 'down' ? 'idle' : 'broker',
     priority: 'note',
     side: 'below',

@@ -9,7 +9,7 @@ import { cargoOf } from '../../../story/picture/bodies.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
 import { groupRole, membersOf } from './groups.ts';
-import { DECK, placeOf, tileX, wordOn } from './layout.ts';
+import { TRAY_FRONT, placeOf, tileX, wordOn } from './layout.ts';
 import type { Layout, Row, Scene } from './layout.ts';
 import type { Tile } from './tiles.ts';
 
@@ -118,7 +118,7 @@ export function drawResults(scene: Scene, lane: Read): Prop[] {
     const done = results.filter(({ from }) => index === 0 && from !== undefined);
     for (const { prop, from } of done) {
       const points = [
-        { x: from!, z: lane.z + DECK * layout.size + 0.4 },
+        { x: from!, z: lane.z + TRAY_FRONT * layout.size + 0.4 },
         { x: prop.x, z: prop.z - 2.25 },
       ];
       picture.paint({

@@ -5,7 +5,7 @@ import { adds, hiddenAt, shows } from '../../../story/picture/layers.ts';
 import { drawFrame } from './lane-frame.ts';
 import { laneOf } from './lane.ts';
 import type { Lane } from './lane.ts';
-import { DECK, placeOf, tileX } from './layout.ts';
+import { TRAY_FRONT, placeOf, tileX } from './layout.ts';
 import type { Scene } from './layout.ts';
 import { fact } from './notes.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
@@ -68,7 +68,7 @@ export function nameUncounted(scene: Scene, { tiles, z }: Lane): void {
       ...fact(state === 'aborted' ? 'fail' : 'text', 'below'),
       id: `results/${state}`,
       // Clear of the tint of the next transaction.
-      at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.4, z: z + DECK * layout.size + 0.45 },
+      at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.4, z: z + TRAY_FRONT * layout.size + 0.45 },
       text: text(`message-queue.result.${state}`),
     });
   }
@@ -89,7 +89,7 @@ export function drawPlainResults(scene: Scene, input: Lane): void {
   picture.label({
     ...fact('fail', 'below'),
     id: 'results/again',
-    at: { x: again.x - 0.3, y: -0.3, z: row.z + DECK * layout.size },
+    at: { x: again.x - 0.3, y: -0.3, z: row.z + TRAY_FRONT * layout.size },
     text: scene.text('message-queue.duplicates', { count: state.ledger.duplicates }),
   });
 }
@@ -113,7 +113,7 @@ export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]):
   const to = Math.max(tileX(layout, last + 0.5), x) + room;
   // It reaches behind the top of the bookmark, and in front of the results.
   const back = input.z - 1.9 * size;
-  const front = output.z + DECK * size + 0.45;
+  const front = output.z + TRAY_FRONT * size + 0.45;
   const outline = roundedRectangle(to - from, front - back, 0.3, 7);
   const points = outline.map((at) => ({ x: at.x + (from + to) / 2, z: at.z + (back + front) / 2 }));
   picture.paint({ form: 'area', id: 'transaction/tint', tone: 'ok', opacity: 0.2, points });

@@ -1,6 +1,6 @@
 /** Each broker's copy of one partition, and the high watermark across them. */
 import { canName, countHiddenLag, drawBookmarks, explainBookmark, nameBookmarks } from '../drawing/bookmarks.ts';
-import { drawDeck, drawOffline } from '../drawing/lane-frame.ts';
+import { drawLaneTray, drawOffline } from '../drawing/lane-frame.ts';
 import { drawRecords, lanesOf } from '../drawing/lane.ts';
 import type { Lane } from '../drawing/lane.ts';
 import { spacedLayout } from '../drawing/lanes-layout.ts';
@@ -33,7 +33,7 @@ export const replicas: QueuePicture = {
       status === 'in-sync' ? undefined : moment.text('message-queue.lag-count', { count });
     drawClaims(scene);
     for (const lane of lanes) {
-      drawDeck(scene, lane);
+      drawLaneTray(scene, lane);
       drawOffline(scene, lane);
       drawRecords(scene, committedUpTo(committed, lane));
       const bookmarks = drawBookmarks(scene, lane);

@@ -2,7 +2,7 @@
 import { isSevered } from '../../../models/kernel/network-state.ts';
 import { storedValues } from '../../../models/network-partition/stored.ts';
 import { bodyOf } from '../../../scene/bodies/body.ts';
-import { crackAt } from '../../../scene/kits/banks.ts';
+import { crackAt } from '../../../scene/kits/crack.ts';
 import { cardFor, cardText } from '../../../scene/kits/value-card.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { includesNode, shows, showsNode } from '../../../story/picture/layers.ts';

@@ -1,5 +1,5 @@
 /** Two nodes and their clients in one row, behind a table with a column for each side. */
-import { crackAt } from '../../../scene/kits/banks.ts';
+import { crackAt } from '../../../scene/kits/crack.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { adds, includes, shows } from '../../../story/picture/layers.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';

@@ -1,7 +1,7 @@
 /** Each lane says in words what it knows. The trace id is a tag, which looks the same on a trace and on its log line. */
 import { recentMetrics } from '../../../models/observability/alerts.ts';
 import type { Column } from '../../../models/observability/views.ts';
-import { block } from '../../../scene/ground/outlines.ts';
+import { block } from '../../../scene/shapes.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import { shortId } from '../short-id.ts';

@@ -2,7 +2,7 @@
 import type { Column } from '../../../models/observability/views.ts';
 import { defineBody } from '../../../scene/bodies/body.ts';
 import { at, fine, layers, leaning, rect, times } from '../../../scene/bodies/parts.ts';
-import { block } from '../../../scene/ground/outlines.ts';
+import { block } from '../../../scene/shapes.ts';
 import type { PictureBuilder, Role } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';

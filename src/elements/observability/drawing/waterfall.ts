@@ -2,7 +2,7 @@
 import { slowTraceUs } from '../../../models/observability/durations.ts';
 import type { Span, StoredTrace } from '../../../models/observability/state.ts';
 import { nestedSpans, rootCauseOf } from '../../../models/observability/views.ts';
-import { block } from '../../../scene/ground/outlines.ts';
+import { block } from '../../../scene/shapes.ts';
 import { adds, includes, shows } from '../../../story/picture/layers.ts';
 import { inColumn, requestName } from './columns.ts';
 import { INDENT } from './layout.ts';

@@ -2,7 +2,7 @@
 import { idOf, numberOf, regionOf } from '../../../models/overview/topology.ts';
 import { isRunning } from '../../../models/overview/state.ts';
 import type { OverviewState } from '../../../models/overview/state.ts';
-import { causeway } from '../../../scene/ground/outlines.ts';
+import { causeway } from './causeway.ts';
 import type { Floor, NodeMark, PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { Layout } from './islands.ts';

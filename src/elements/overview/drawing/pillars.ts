@@ -1,7 +1,7 @@
 /** What stands on each island: the landmark of its chapter, and smaller machines along the front edges. */
 import { defineBody } from '../../../scene/bodies/body.ts';
 import { arc, at, ball, leaning, polygon, tube } from '../../../scene/bodies/parts.ts';
-import { block } from '../../../scene/ground/outlines.ts';
+import { block } from '../../../scene/shapes.ts';
 import type { NodeMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { on, TURN } from './islands.ts';

@@ -2,7 +2,7 @@
 import { isOpen, ORDER_US } from '../../../models/overview/shop.ts';
 import type { Customer, Shop } from '../../../models/overview/shop.ts';
 import { sin } from '../../../scene/bodies/parts.ts';
-import { block } from '../../../scene/ground/outlines.ts';
+import { block } from '../../../scene/shapes.ts';
 import { smooth } from '../../../scene/palette.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { otherGoods } from '../../../story/picture/bodies.ts';

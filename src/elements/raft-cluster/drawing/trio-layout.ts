@@ -1,5 +1,5 @@
 /** Up to three servers, each with its log in front. Links run between their bodies, clear of the logs. */
-import { crackAt } from '../../../scene/kits/banks.ts';
+import { crackAt } from '../../../scene/kits/crack.ts';
 import { pitchOf, widthFor } from '../../../scene/kits/log-rail.ts';
 import type { Floor } from '../../../scene/picture.ts';
 import { includes } from '../../../story/picture/layers.ts';

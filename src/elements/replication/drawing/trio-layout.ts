@@ -6,7 +6,7 @@ import { destroyed } from '../../../models/replication/lag.ts';
 import { endOf } from '../../../models/replication/log.ts';
 import { latencyUs } from '../../../models/replication/state.ts';
 import type { ReplicationState } from '../../../models/replication/state.ts';
-import { crackAt } from '../../../scene/kits/banks.ts';
+import { crackAt } from '../../../scene/kits/crack.ts';
 import { pitchOf, widthFor } from '../../../scene/kits/log-rail.ts';
 import type { Floor } from '../../../scene/picture.ts';
 import { sideIn } from './layout.ts';

@@ -1,5 +1,6 @@
 /** The participants, with one step of the script at a time. */
 import { holdingsOf } from '../../../models/script/model.ts';
+import { islandMarks } from '../../../scene/flat/islands.ts';
 import { nodeMarks } from '../../../scene/flat/nodes.ts';
 import { packetMarks } from '../../../scene/flat/packets.ts';
 import { paintMarks } from '../../../scene/flat/paint.ts';
@@ -13,7 +14,7 @@ import { drawTiers } from '../drawing/tiers/draw.ts';
 import { captionToneOf } from '../drawing/tones.ts';
 import type { ScriptMoment } from '../script.types.ts';
 
-export const marks = [nodeMarks, solidMarks, paintMarks, packetMarks];
+export const marks = [islandMarks, nodeMarks, solidMarks, paintMarks, packetMarks];
 
 export const whole: PictureSpec<ScriptMoment, never> = {
   draw(moment, picture) {

@@ -4,7 +4,7 @@ import { progressOf } from '../../../models/kernel/progress.ts';
 import type { Message } from '../../../models/service-mesh/messages.ts';
 import { retrying } from '../../../models/service-mesh/retrying.ts';
 import { retryArc } from '../../../scene/kits/mesh-link.ts';
-import { along } from '../../../scene/kits/road.ts';
+import { along } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { adds, shows } from '../../../story/picture/layers.ts';
 import { drawPackets, isQuick } from '../../../story/picture/packets.ts';

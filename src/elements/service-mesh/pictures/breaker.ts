@@ -1,7 +1,7 @@
 /** An ejected host is cut out of the circuit: the switch on the line to it stands open. */
 import { ejectionOf, waysOf } from '../../../models/service-mesh/views.ts';
 import type { Way } from '../../../models/service-mesh/views.ts';
-import { along } from '../../../scene/kits/road.ts';
+import { along } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { drawPanels } from '../drawing/panels.ts';

@@ -3,7 +3,7 @@ import { splitService } from '../../../models/service-mesh/state.ts';
 import type { Host, ServiceMeshState } from '../../../models/service-mesh/state.ts';
 import { shareOfCalls, waysOf } from '../../../models/service-mesh/views.ts';
 import { splitCaller } from '../../../models/service-mesh/topology.ts';
-import { along, apart, beside } from '../../../scene/kits/road.ts';
+import { along, apart, beside } from '../../../scene/kits/polyline.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';

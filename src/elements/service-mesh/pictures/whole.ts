@@ -1,7 +1,7 @@
 /** Every service with its proxy, the links between them, and the control plane behind. */
 
 import { waysOf, wireOf } from '../../../models/service-mesh/views.ts';
-import { along } from '../../../scene/kits/road.ts';
+import { along } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows, showsNode } from '../../../story/picture/layers.ts';
 import { statusTag } from '../drawing/hosts.ts';

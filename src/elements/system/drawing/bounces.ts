@@ -3,7 +3,7 @@ import type { LinkReadouts } from '../../../models/system/measures/rates.ts';
 import { cutShare, replicasOf } from '../../../models/system/requests/reach.ts';
 import type { SystemState } from '../../../models/system/state.ts';
 import { times } from '../../../scene/bodies/parts.ts';
-import { along, lengthOf } from '../../../scene/kits/road.ts';
+import { along, lengthOf } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import type { Layout } from './layout.ts';

@@ -2,7 +2,7 @@
 import { slotOf } from '../../../models/system/caches/cache.ts';
 import type { Access } from '../../../models/system/measures/key-history.ts';
 import type { Message } from '../../../models/system/state.ts';
-import { along } from '../../../scene/kits/road.ts';
+import { along } from '../../../scene/kits/polyline.ts';
 import type { PacketMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { isFounded } from '../metrics.ts';
 import { oneKeyParts } from '../one-key.ts';

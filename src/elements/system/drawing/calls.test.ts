@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import { apart } from '../../../scene/kits/road.ts';
+import { apart } from '../../../scene/kits/polyline.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import '../graph/index.ts';
 import { concept } from '../system.concept.ts';

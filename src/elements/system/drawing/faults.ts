@@ -6,7 +6,7 @@ import { laggingConsumer, oldestOf } from '../../../models/system/measures/backl
 import { cutShare, isFrozen, replicasOf } from '../../../models/system/requests/reach.ts';
 import type { Replica } from '../../../models/system/state.ts';
 import { TimeWindow } from '../../../models/system/measures/window.ts';
-import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
+import { along, lengthOf, besideAt } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { unitsOf, isTroubled } from './bodies.ts';
 import type { Design } from './design.ts';
@@ -215,7 +215,7 @@ export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: Pi
       // Cards are drawn at a small scale, at which the sign would cover the whole crack.
       const size = layout.cards ? 1.3 : 1;
       const points = [-3, -2, -1, 0, 1, 2, 3].map((step) =>
-        roadside(route, faultAt + (size * (step % 2 ? 0.05 : -0.05)) / lengthOf(route), 0.22 * size * step),
+        besideAt(route, faultAt + (size * (step % 2 ? 0.05 : -0.05)) / lengthOf(route), 0.22 * size * step),
       );
       points.sort((a, b) => a.z - b.z);
       picture.wall({ id: `${id}/fault`, state: 'open', points });

@@ -1,7 +1,7 @@
 /** Draws what can be counted on a link: the tokens in its bucket, and the calls that one request fans out into. */
 import { bucketSize, tokensLeft } from '../../../models/system/traffic/admission.ts';
 import { times } from '../../../scene/bodies/parts.ts';
-import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
+import { along, lengthOf, besideAt } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import type { SystemMoment } from '../system.types.ts';
 import type { Route } from './inputs.ts';
@@ -20,7 +20,7 @@ export function drawBucket(moment: SystemMoment, layout: Layout, { at, link }: R
   const left = tokensLeft(moment.state, at, moment.nowUs);
   const size = bucketSize(link);
   const isRoomy = !cards && !isDown;
-  const spot = roadside(routes[at]!, 0.5, isRoomy ? 1.35 : 0.4);
+  const spot = besideAt(routes[at]!, 0.5, isRoomy ? 1.35 : 0.4);
   const count = isRoomy && size <= TOKENS ? Math.floor(size) : 1;
   const pitch = Math.min(0.6, lengthOf(routes[at]!) / count);
   const radius = 0.42 * pitch;
@@ -57,11 +57,11 @@ export function drawFanOut({ text }: SystemMoment, { cards }: Layout, route: Rou
       id: `${id}/fan-${n}`,
       tone: 'client',
       width: 0.025,
-      points: [from, roadside(points, 0.97, (n - (count - 1) / 2) * (cards ? 0.11 : 0.18))],
+      points: [from, besideAt(points, 0.97, (n - (count - 1) / 2) * (cards ? 0.11 : 0.18))],
     }),
   );
   // Between the cards of a chart, it would hide the whole fan.
-  const at = { ...(cards ? roadside(points, 0.5, -0.6) : along(points, 0.4)), y: 0 };
+  const at = { ...(cards ? besideAt(points, 0.5, -0.6) : along(points, 0.4)), y: 0 };
   const look = { role: 'client', ground: 'disc', side: 'centre', strong: true, sure: true, small: true } as const;
   picture.label(note(`${id}/fan`, at, text('system.times', { count: link.fanOut }), look));
 }

@@ -2,7 +2,7 @@
 import type { LinkConfig, LinkKind } from '../../../models/system/config.ts';
 import type { Heads, Line } from '../../../models/system/configuration/description.ts';
 import type { LinkReadouts } from '../../../models/system/measures/readouts.ts';
-import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
+import { along, beside, lengthOf, upTo } from '../../../scene/kits/polyline.ts';
 import type { Floor, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { systemOf } from '../description.ts';

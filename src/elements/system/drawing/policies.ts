@@ -3,7 +3,7 @@ import { stragglers } from '../../../models/system/diagnosis/causes.ts';
 import { linkFindings, outboxSize, partFindings } from '../../../models/system/traffic/findings.ts';
 import type { TimeWindow } from '../../../models/system/measures/window.ts';
 import { sumOf } from '../../../models/system/measures/window.ts';
-import { along, beside, roadside } from '../../../scene/kits/road.ts';
+import { along, beside, besideAt } from '../../../scene/kits/polyline.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import type { Prop } from '../../../scene/bodies/prop.ts';
 import type { FaultLabel } from './fault-marks.ts';
@@ -106,7 +106,7 @@ export function drawLinkTraffic(
   const { id, limit, priority } = config;
   const route = layout.routes[link]!;
   const offset = layout.cards ? 0.25 : 0.4;
-  const aside = (share: number): Floor => roadside(route, share, offset);
+  const aside = (share: number): Floor => besideAt(route, share, offset);
   const isThrottling = recent.link(link, 'throttled') > 0;
   if (priority === 'high' || priority === 'low') {
     const { x, z } = aside(0.1);

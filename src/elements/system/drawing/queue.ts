@@ -1,6 +1,6 @@
 /** Draws many requests as a short row, which a label counts. */
 import type { Prop } from '../../../scene/bodies/prop.ts';
-import { along, lengthOf } from '../../../scene/kits/road.ts';
+import { along, lengthOf } from '../../../scene/kits/polyline.ts';
 import type { Floor, PictureBuilder, Point } from '../../../scene/picture.ts';
 import { roundedRectangle } from '../../../scene/shapes.ts';
 

@@ -1,6 +1,6 @@
 /** Draws the reads that leave a route for a database's replicas. The route itself ends at the primary. */
 import { times } from '../../../scene/bodies/parts.ts';
-import { along } from '../../../scene/kits/road.ts';
+import { along } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder, Point } from '../../../scene/picture.ts';
 import { adds } from '../../../story/picture/layers.ts';
 import type { SystemMoment } from '../system.types.ts';

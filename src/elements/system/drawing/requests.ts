@@ -5,7 +5,7 @@ import { linkReadouts, tracesOf } from '../../../models/system/measures/rates.ts
 import { cutShare } from '../../../models/system/requests/reach.ts';
 import { sumOf, TimeWindow } from '../../../models/system/measures/window.ts';
 import type { Message } from '../../../models/system/state.ts';
-import { along, beside } from '../../../scene/kits/road.ts';
+import { along, beside } from '../../../scene/kits/polyline.ts';
 import type { Floor, PacketMark, PictureBuilder } from '../../../scene/picture.ts';
 import { hopOf, positionOf } from './request-positions.ts';
 import type { Hop, Whereabouts } from './request-positions.ts';

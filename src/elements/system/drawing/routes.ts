@@ -2,7 +2,7 @@
 import { linkReadouts, partLoad } from '../../../models/system/measures/rates.ts';
 import type { LinkReadouts } from '../../../models/system/measures/rates.ts';
 import { cutShare } from '../../../models/system/requests/reach.ts';
-import { lengthOf, upTo } from '../../../scene/kits/road.ts';
+import { lengthOf, upTo } from '../../../scene/kits/polyline.ts';
 import type { SystemMoment } from '../system.types.ts';
 import { isQueued } from './footprints.ts';
 import type { Route, Tickets } from './inputs.ts';

@@ -1,5 +1,5 @@
 /** Draws streams of messages, with calls on one side of a route and responses on the other. */
-import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
+import { along, beside, lengthOf, upTo } from '../../../scene/kits/polyline.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import type { SystemMoment } from '../system.types.ts';

@@ -6,7 +6,7 @@ import { cutShare } from '../../../models/system/requests/reach.ts';
 import type { Message } from '../../../models/system/state.ts';
 import type { BodyName } from '../../../scene/bodies/body.ts';
 import { times } from '../../../scene/bodies/parts.ts';
-import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
+import { along, beside, lengthOf, upTo } from '../../../scene/kits/polyline.ts';
 import type { Floor, LabelMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';

@@ -1,6 +1,6 @@
 /** Draws what travels on a route, and its rate. */
 import type { LinkReadouts } from '../../../models/system/measures/rates.ts';
-import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
+import { along, lengthOf, besideAt } from '../../../scene/kits/polyline.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import { shownNumber } from '../../../story/text/number-text.ts';
@@ -89,7 +89,7 @@ function drawCount(
   const isInRow = places.some(({ z }, other) => other !== from && Math.abs(z - places[from]!.z) < 1);
   const isLeft = isDown && isSteep ? route[0]!.x > 0 !== isInRow : across < 0;
   const aside = isBelow || isSteep ? 0.6 : 0.45;
-  const spot = { ...roadside(route, share, isLeft || isBelow ? aside : -aside), y: 0 };
+  const spot = { ...besideAt(route, share, isLeft || isBelow ? aside : -aside), y: 0 };
   const side = isBelow ? 'below' : !isDown ? 'above' : isLeft ? 'left' : 'right';
   const words = text('system.per-second', { rate: shownNumber(calls) });
   picture.label(note(`route/${id}/count`, spot, words, { link: id, role: 'muted', priority: 'hint', side }));

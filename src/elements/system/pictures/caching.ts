@@ -1,6 +1,6 @@
 /** One cached key: where it is stored, the way that each request takes, and how long that took. */
 import { isFrozen } from '../../../models/system/requests/reach.ts';
-import { along, lengthOf } from '../../../scene/kits/road.ts';
+import { along, lengthOf } from '../../../scene/kits/polyline.ts';
 import { captions, compact } from '../drawing/design.ts';
 import type { Design } from '../drawing/design.ts';
 import { formOf } from '../drawing/footprints.ts';

@@ -1,6 +1,6 @@
 /** Draws the messages in flight, which only a live diagram has. */
 import type { Message } from '../../../models/two-phase-commit/state.ts';
-import { along } from '../../../scene/kits/road.ts';
+import { along } from '../../../scene/kits/polyline.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { trimmedLine } from '../../../scene/shapes.ts';
 import { drawPackets } from '../../../story/picture/packets.ts';

@@ -1,12 +1,4 @@
-/** Outlines on the floor. Each kind has a fixed number of points, so that it can move and grow smoothly. */
-import type { Floor } from '../picture.ts';
-import { onCircle, rectangle } from '../shapes.ts';
-
-/** A rectangle around a point, turned clockwise by `turn` degrees. Machines are turned by 26. */
-export function block({ x, z }: Floor, width: number, depth = width, turn = 0): Floor[] {
-  const { x: sine, z: back } = onCircle(1, turn / 360);
-  return rectangle(width, depth).map((at) => ({ x: x - at.x * back - at.z * sine, z: z + at.x * sine - at.z * back }));
-}
+import type { Floor } from '../../../scene/picture.ts';
 
 /** A band along a path, with mitred corners. The width may vary with the position on the path, 0–1. */
 export function causeway(path: readonly Floor[], width: number | ((share: number) => number)): Floor[] {

@@ -40,5 +40,5 @@ export function upTo(points: readonly Floor[], share: number): Floor[] {
 export const along = (points: readonly Floor[], share: number): Floor => upTo(points, share).at(-1)!;
 
 /** The point at a distance to the right of that one. */
-export const roadside = (points: readonly Floor[], share: number, distance: number): Floor =>
+export const besideAt = (points: readonly Floor[], share: number, distance: number): Floor =>
   beside([along(points, share - 0.01), along(points, share), along(points, share + 0.01)], distance)[1]!;

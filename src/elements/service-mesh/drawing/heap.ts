@@ -1,6 +1,6 @@
 /** A pile of waiting requests. It grows up and to the right. */
-import type { Prop } from '../bodies/prop.ts';
-import type { PictureBuilder } from '../picture.ts';
+import type { Prop } from '../../../scene/bodies/prop.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
 
 export interface HeapSpec extends Pick<Prop, 'id' | 'x' | 'z' | 'body' | 'role' | 'node' | 'moves'> {
   /** The width of the largest pile, which is centred on `x`. */
