@@ -1,17 +1,17 @@
 /** The things that a node holds in front of it, such as a row of records or a card. */
 import type { Camera } from '../camera.ts';
 import { clamp } from '../clamp.ts';
-import { bounds, seenDepth, SIGN_DEPTH, solidBox, type Box } from '../layout/boxes.ts';
+import { bounds, seenDepth, seenFront, SIGN_DEPTH, solidBox, type Box } from '../layout/boxes.ts';
 import { bodyHeight, formOf, nodeRadius } from '../node-body.ts';
 import type { NodeMark, Picture, SolidMark } from '../picture.ts';
 import { holdingsOf, withHoldings, withOwnMoved, type Anchor, type Holding } from './own.ts';
 
 /** A thing that stands this far in front of its node's foot is held by it. */
 export const AHEAD = 0.35;
-/** The height of a rail with its records. */
-const RAIL = 0.7;
+/** The px between a body and its row. */
+const GAP = 4;
 /** The furthest that things move forward to uncover their body, in world units. */
-const MOST = 1;
+const MOST = 1.6;
 
 export const isStanding = ({ node }: Pick<Holding, 'node'>): boolean => formOf(node) !== 'none';
 
@@ -22,10 +22,9 @@ export function plainBox(node: NodeMark, camera: Camera): Box {
   // A stack of entries has the room of its greatest height.
   const height = bodyHeight(holds === undefined ? plain : { ...plain, holds: 99 });
   const radius = nodeRadius(plain);
-  const depth = seenDepth(plain);
   return bounds(camera, [
-    { x: x - radius, y: height, z: z - depth },
-    { x: x + radius, y: 0, z: z + Math.max(depth, SIGN_DEPTH * scale) },
+    { x: x - radius, y: height, z: z - seenDepth(plain) },
+    { x: x + radius, y: 0, z: z + Math.max(seenFront(plain), SIGN_DEPTH * scale) },
   ]);
 }
 
@@ -41,8 +40,7 @@ interface Held {
 export function heldBy({ node, solids }: Holding, body: Box, camera: Camera): Held[] {
   const own = solids
     .filter((solid) => !solid.moves && isAhead(solid, node))
-    // An empty rail keeps the room of its records.
-    .map((solid) => ({ solid, box: solidBox(camera, solid.id.endsWith('/rail') ? { ...solid, height: RAIL } : solid) }))
+    .map((solid) => ({ solid, box: solidBox(camera, solid) }))
     .sort((a, b) => a.box.top - b.box.top);
   let { bottom } = body;
   const under = own.filter(({ box }) => {
@@ -70,7 +68,7 @@ function overlapOf(holding: Holding, camera: Camera): number {
   const row = rowOf(holding, body, camera);
   if (row.length === 0) return 0;
   const top = Math.min(...row.map(({ box }) => box.top));
-  return clamp(Math.round((5 * (body.bottom - top + 3)) / camera.scale / -camera.axes.up.z) / 5, 0.01, MOST);
+  return clamp((body.bottom - top + GAP) / camera.scale / -camera.axes.up.z, 0.01, MOST);
 }
 
 /** Moves each row clear of its body. Rows that were level stay level. */

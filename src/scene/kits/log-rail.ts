@@ -3,6 +3,7 @@ import { defineBody } from '../bodies/body.ts';
 import type { BodyName } from '../bodies/body.ts';
 import { record as recordParts } from '../bodies/cargo.ts';
 import { box } from '../bodies/parts.ts';
+import { solidOf } from '../bodies/prop.ts';
 import type { Floor, PictureBuilder, Role } from '../picture.ts';
 
 /** At size 1: the width and height of a record, the gap between two, and the height of a rail. */
@@ -66,6 +67,9 @@ export function logRail(picture: PictureBuilder, rail: LogRail): void {
     shadow: false,
     ...(rail.node && { node: rail.node }),
   });
+  const { height, depth } = solidOf({ id, body: recordBody('solid'), role: 'link', x: 0, z, size });
+  const room = { x: rail.x + length / 2, z, width: length, depth, height: y + 1.15 * height };
+  picture.room({ id: `${id}/rail/room`, ...room, ...(rail.node && { node: rail.node }) });
   let left = rail.x;
   for (const { position, look, text, role, tone, width = rail.width ?? RECORD.side } of rail.records) {
     const pitch = pitchOf({ width, size });

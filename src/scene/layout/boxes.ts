@@ -75,21 +75,26 @@ export function whileSeen<Mark extends object, Value>(compute: (camera: Camera, 
 /** How far in front of a node's foot the sign of its state reaches on screen, in world units. */
 export const SIGN_DEPTH = 0.45;
 
-/** How far a body seems to reach to the front and the back. That leaves out the corners, which few bodies fill. */
-export function seenDepth(node: NodeMark): number {
+/** How far a body seems to reach to the back and to the front. A ball has no edge or corner that reaches further. */
+function seenReach(node: NodeMark, cornered: number): number {
   const form = formOf(node);
-  // A ball has no back edge or front corner that reaches further, and a drum has no corner to leave out.
-  return (form === 'orb' || form === 'ball' ? 0.3 : form.endsWith('drums') ? 1 : 0.8) * nodeHalfDepth(node);
+  return (form === 'orb' || form === 'ball' ? 0.3 : form.endsWith('drums') ? 1 : cornered) * nodeHalfDepth(node);
 }
+
+/** This leaves out the back corner of a turned body, which fills little of its box. */
+export const seenDepth = (node: NodeMark): number => seenReach(node, 0.8);
+
+/** This includes the front corner, because a name or a row would touch it. */
+export const seenFront = (node: NodeMark): number => seenReach(node, 1);
 
 /** The bounding box of a node's body and everything on it. */
 export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
-  const depth = seenDepth(node);
+  const front = seenFront(node);
   // A crashed body leans to the right.
   const lean = ROLES[node.role].crossed ? 0.2 * bodyHeight(node) : 0;
   return bounds(camera, [
     ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
-    { x: node.x, z: node.z - depth, y: bodyHeight(node) },
+    { x: node.x, z: node.z - seenDepth(node), y: bodyHeight(node) },
     // A stopwatch on top leans back, so its rim appears higher than its height alone would.
     ...nodeSolids(node).flatMap((solid) =>
       solid.id.endsWith('/timer') ? { x: node.x, z: node.z - solidDepth(solid) / 2, y: solidTop(solid) } : [],
@@ -98,7 +103,7 @@ export const nodeBox = whileSeen((camera: Camera, node: NodeMark): Box => {
     { x: node.x, z: node.z, y: nodeHeight(node) + (node.carries ? 0.15 : 0) },
     { x: node.x + nodeRadius(node) + lean, z: node.z, y: 0 },
     // The sign of a state stands further forward than the body.
-    { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, SIGN_DEPTH * (node.scale ?? 1)) : depth), y: 0 },
+    { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(front, SIGN_DEPTH * (node.scale ?? 1)) : front), y: 0 },
   ]);
 });
 

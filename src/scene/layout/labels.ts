@@ -218,7 +218,7 @@ const backed = ({ look }: LabelRequest, size: Measured, box: Box, ground: Ground
 /** The line to a label's subject, where its place alone does not tell what it describes. */
 function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['leader'] {
   const { target, around, node, needed, sure, hasLine } = request;
-  const pointer = target && leaderOf(grown(box, 5), boxAround(target.x, target.y, 0, 0));
+  const pointer = target && leaderOf(grown(box, 9, 5), boxAround(target.x, target.y, 0, 0));
   if (pointer && !ground.texts.some((text) => crosses(pointer, text))) return pointer;
   const isAstray = needed && !sure && !overlaps(box, around) && !isOwn(box, request, ground);
   if (!hasLine) {
@@ -230,7 +230,10 @@ function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['lead
     return isFar ? lineTo(grown(box, 3, 0), mark) : isAstray ? leaderOf(box, around) : undefined;
   }
   const own = ground.bodies.filter((body) => overlaps(body, around) || (node !== undefined && body.node === node));
-  if (node !== undefined && own.length > 0) return calloutLine(box, around, own, own);
+  if (node !== undefined && own.length > 0) {
+    const aimed = own.map((body) => ({ ...body, top: body.top + (request.roof ?? 0) }));
+    return calloutLine(box, around, aimed, aimed);
+  }
   // A line to another node would make the callout describe that.
   const things = ground.bodies.filter((body) => body.node === undefined || body.node === request.owner);
   return calloutLine(box, around, own, [...things, ...ground.contours.filter(({ of }) => of !== 'ground')]);

@@ -24,6 +24,8 @@ export interface LabelRequest extends Seeker {
   readonly priority: number;
   readonly group?: string | undefined;
   readonly target?: Spot | undefined;
+  /** The px from the top of its node's box down to the roof, on which a callout's line ends. */
+  readonly roof?: number;
   readonly sure?: boolean | undefined;
   /** If it has no place beside its subject, it stands further away with a line, rather than be dropped. */
   readonly needed?: boolean | undefined;

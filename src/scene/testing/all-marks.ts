@@ -8,4 +8,12 @@ import { paintMarks } from '../flat/paint.ts';
 import { ringMarks } from '../flat/ring.ts';
 import { solidMarks } from '../flat/solids.ts';
 
-export const allMarks: readonly FlatMarks[] = [islandMarks, nodeMarks, linkMarks, ringMarks, solidMarks, paintMarks, packetMarks];
+export const allMarks: readonly FlatMarks[] = [
+  islandMarks,
+  nodeMarks,
+  linkMarks,
+  ringMarks,
+  solidMarks,
+  paintMarks,
+  packetMarks,
+];

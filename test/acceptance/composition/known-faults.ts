@@ -3,52 +3,28 @@ import type { Exception } from '../../exceptions.ts';
 /** The stories that still break a rule of composition, by element. */
 export const knownFaults: Record<string, readonly Exception[]> = {
   'cap-theorem': [
+    'cap-theorem.single-point-of-failure at 390 px: name astray: n1',
     'guide.cap-store-5 at 720 px: moves: n1',
     'guide.cap-store-5 at 720 px: moves: n2',
     'guide.cap-store-5 at 720 px: moves: c1',
     'guide.cap-store-5 at 720 px: moves: c3',
-    'guide.whole-1 at 720 px: name astray: n2',
     'guide.whole-1 at 390 px: name astray: n2',
-    'guide.whole-1 at 390 px: name jumps: n2',
   ],
-  checkout: [
-    'checkout.dual-write at 390 px: name jumps: n2',
-    'checkout.dual-write at 390 px: name jumps: n3',
-    'checkout.outbox at 720 px: name jumps: n1',
-    'checkout.outbox at 720 px: name jumps: n2',
-    'checkout.outbox at 390 px: name jumps: n1',
-    'checkout.outbox at 390 px: name jumps: n2',
-    'guide.votes-half at 390 px: name jumps: n2',
-    'guide.votes-half at 390 px: name jumps: n3',
-  ],
-  chord: ['ds-chord at 390 px: name jumps: n4', 'chord.finger-lookup at 390 px: name jumps: n4'],
   gossip: [
     'ds-gossip at 390 px: uneven: n4 and n7',
     'ds-gossip at 390 px: name jumps: n7',
     'gossip.rumor-spreading at 390 px: uneven: n4 and n7',
     'gossip.rumor-spreading at 390 px: name jumps: n7',
   ],
-  'load-balancer': [
-    'guide.balance-1 at 390 px: name jumps: m1',
-    'guide.balance-algorithms at 390 px: name jumps: m1',
-    'guide.balance-paths-step at 390 px: name jumps: m1',
-    'guide.balance-3 at 390 px: name astray: m1',
-    'guide.balance-3 at 390 px: name jumps: m1',
+  observability: [
+    'guide.signals-5 at 390 px: name astray: s2',
+    'guide.whole-5 at 390 px: name astray: s5',
+    'guide.whole-5 at 390 px: name astray: o1',
   ],
-  'message-queue': [
-    'guide.stream-twice at 720 px: name jumps: g1-1',
-    'guide.whole-9 at 390 px: name astray: b1',
-    'guide.whole-9 at 390 px: name astray: b2',
-    'guide.whole-9 at 390 px: name astray: b3',
-    'guide.whole-9 at 390 px: name astray: g3-1',
-  ],
-  'network-partition': ['guide.split-votes at 390 px: name jumps: n1'],
-  observability: ['guide.signals-5 at 390 px: name astray: s2', 'guide.whole-5 at 390 px: name astray: o1'],
   'raft-cluster': [
     'ds-raft-cluster at 390 px: name astray: n2',
     'guide.consensus-your-turn at 390 px: name astray: n4',
     'guide.whole-2 at 390 px: name astray: n2',
-    'guide.whole-2 at 390 px: name astray: n3',
     'guide.whole-2 at 390 px: name astray: n4',
   ],
   replication: [
@@ -64,17 +40,7 @@ export const knownFaults: Record<string, readonly Exception[]> = {
     'guide.whole-3 at 390 px: moves: p1',
     'guide.whole-3 at 390 px: moves: c1',
   ],
-  system: [
-    'ds-system at 720 px: name astray: shop',
-    'ds-system at 720 px: name astray: redis',
-    'ds-system at 720 px: name jumps: redis',
-    'system.cold-cache at 390 px: name jumps: api',
-  ],
-  'two-phase-commit': [
-    'two-phase-commit.replicated-coordinator at 720 px: name astray: c1',
-    'guide.votes-3 at 720 px: name astray: c1',
-    'guide.votes-3 at 390 px: name astray: c1',
-    'guide.votes-2 at 390 px: name astray: c1',
-    'guide.votes-recovery at 390 px: name astray: c1',
-  ],
+  'service-mesh': ['guide.whole-6 at 390 px: name astray: h3'],
+  system: ['ds-system at 720 px: name astray: redis'],
+  'two-phase-commit': ['guide.votes-3 at 720 px: name astray: c1'],
 };

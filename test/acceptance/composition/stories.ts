@@ -30,16 +30,24 @@ export interface Story {
   sights(shares: readonly number[]): Promise<{ sights: Sight[]; concept: Run['concept'] }>;
 }
 
-/** The stages of a diagram in a post, without the caption below them. */
+/** The stages of a diagram in a post whose caption takes an extra line, as measured in Chromium. */
 const postStages: Record<Width, Frame> = {
-  720: { width: 718, height: 420, inset: insetsAt(718) },
-  390: { width: 356, height: 356, inset: insetsAt(356) },
+  720: { width: 720, height: 431, inset: insetsAt(720) },
+  390: { width: 358, height: 339, inset: insetsAt(358) },
 };
 const guideInset = { top: 30, right: 0, bottom: 0, left: 0 };
 const guideStages: Record<Width, Frame> = {
   720: { width: 720, height: 560, inset: { ...guideInset, top: 48 } },
   390: { width: 390, height: 304, inset: guideInset },
 };
+
+/** As in a browser, a label keeps its place while that stays free, and makes way for a message only once the story rests. */
+function asPlayed(seen: Omit<Seen, 'layout'>, before: Seen | undefined, share: number): Seen {
+  const { picture, camera } = seen;
+  const options = { badgesOnly: layoutAt(camera.frame.width) === 'phone', waits: share < 1, nowMs: 20_000 * share };
+  const layout = layoutLabels(picture, camera, { ...options, ...(before && { previous: before.layout.memory }) });
+  return { ...seen, layout };
+}
 
 function inPost(name: string, slug: string, read: () => ReturnType<typeof open>): Story {
   const sights = async (shares: readonly number[]) => {
@@ -61,10 +69,8 @@ function inPost(name: string, slug: string, read: () => ReturnType<typeof open>)
         const frame = { ...stage, height: Math.max(stage.height, wanted) };
         const picture = pictureOf(concept, { ...moment, room: freeSize(frame) });
         const camera = cameraOf({ picture, frame });
-        // As in a browser, a label keeps its place while that stays free.
-        const previous = all.at(-1)?.[width]?.layout.memory;
-        const layout = layoutLabels(picture, camera, { badgesOnly: tall, waits: false, ...(previous && { previous }) });
-        sight[width] = { where: `${Math.round(run.nowMs)} ms, ${width} px`, picture, camera, layout };
+        const where = `${Math.round(run.nowMs)} ms, ${width} px`;
+        sight[width] = asPlayed({ where, picture, camera }, all.at(-1)?.[width], share);
       }
       all.push(sight);
     }
@@ -87,7 +93,9 @@ function stepsOf(id: string, tag: Tag): Story[] {
       for (const share of shares) {
         run.seek(atMs + (restMs - atMs) * share);
         const seen = await picturesOf(shown, at, name, run, [guideStages[720], guideStages[390]]);
-        all.push(Object.fromEntries(seen.map((each, nth) => [widths[nth], each])));
+        all.push(
+          Object.fromEntries(seen.map((each, nth) => [widths[nth], asPlayed(each, all.at(-1)?.[widths[nth]!], share)])),
+        );
       }
       return { sights: all, concept: shown.story.concept };
     };

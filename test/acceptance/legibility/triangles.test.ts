@@ -32,8 +32,10 @@ function costOf({ picture, camera }: Seen): { triangles: number; calls: number }
     for (const mark of marks) pieces.add(`${kind} ${mark.id}`, mark, (targets) => draw(targets, mark));
   };
   const shot = { picture, frame: camera.frame, ...context };
-  add('ground', [...floorLayers(shot, camera), ...landLayers(shot.picture, shot.colours, camera)], ({ floor }, { faces }) =>
-    faces().forEach((face) => drawFace(floor, face, camera)),
+  add(
+    'ground',
+    [...floorLayers(shot, camera), ...landLayers(shot.picture, shot.colours, camera)],
+    ({ floor }, { faces }) => faces().forEach((face) => drawFace(floor, face, camera)),
   );
   for (const addMarks of [addAreas, addWalls, addFloors, addStanding])
     addMarks(partOf(picture, context), add, picture.islands);

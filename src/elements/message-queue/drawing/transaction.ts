@@ -68,7 +68,11 @@ export function nameUncounted(scene: Scene, { tiles, z }: Lane): void {
       ...fact(state === 'aborted' ? 'fail' : 'text', 'below'),
       id: `results/${state}`,
       // Clear of the tint of the next transaction.
-      at: { x: tileX(layout, state === 'aborted' ? place - 0.3 : place), y: -0.4, z: z + TRAY_FRONT * layout.size + 0.45 },
+      at: {
+        x: tileX(layout, state === 'aborted' ? place - 0.3 : place),
+        y: -0.4,
+        z: z + TRAY_FRONT * layout.size + 0.45,
+      },
       text: text(`message-queue.result.${state}`),
     });
   }

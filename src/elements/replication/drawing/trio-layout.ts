@@ -117,7 +117,7 @@ export function trioOf(state: ReplicationState, tall: boolean, headroom = 2.6): 
     ...stacksAt(state, tall, new Map(ids.map((id, at) => [id, feet[at]!])), replicas.length > 1 ? 1.3 : 1.5),
     plate: { ...fixedPlate, width: 2 * (given.at(-1)!.x + spare + 1.6), depth, headroom },
     // The crack starts in front of the client, which reaches both sides.
-    cracks: isCut ? [crackAt(border, replicas.length > 1 ? client!.z + 0.5 : home.z - 1.4, depth / 2 - 0.3)] : [],
+    cracks: isCut ? [crackAt(border, replicas.length > 1 ? client!.z + 0.5 : home.z - 2.2, depth / 2 - 0.3)] : [],
     client: client!,
   };
 }

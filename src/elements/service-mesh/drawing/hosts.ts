@@ -10,6 +10,7 @@ import {
   isUnrouted,
 } from '../../../models/service-mesh/views.ts';
 import type { PictureBuilder, Role } from '../../../scene/picture.ts';
+import { bodyOf } from '../../../story/picture/bodies.ts';
 import { adds, hiddenAt, includes, includesNode, shows } from '../../../story/picture/layers.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import { certificateBody } from './certificate-body.ts';
@@ -160,13 +161,16 @@ function drawHost(
   const busy = host.serving.size + host.queue.length;
   const ejection = status === 'ejected' && ejectionOf(state, id);
   const share = ejection && Math.max(0, ejection.untilUs - nowUs) / (ejection.untilUs - ejection.sinceUs);
+  const place = layout.places.get(id)!;
   // A large sign would cover the host behind.
   const size = state.services.get(host.service)!.hosts.length > 2 ? 0.8 : 1.3;
   picture.node({
     id,
     role,
     body: 'orb',
-    ...layout.places.get(id)!,
+    ...place,
+    // A shop is wider than a service, and would hide its proxy.
+    ...(bodyOf(moment, id, 'service') === 'shop' && { scale: 0.7 * place.scale }),
     inlay: nameOf(moment, layout, host),
     caption,
     spoken: text('service-mesh.spoken', { state: text(`service-mesh.state.${status}`), version, busy }),
