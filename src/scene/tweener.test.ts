@@ -51,7 +51,7 @@ describe('tweener', () => {
     const heightAt = (look: 'missing' | 'pale' | 'solid', ms: number): number => {
       const picture = new PictureBuilder();
       logRail(picture, { id: 'n1', x: 0, z: 0, length: 1, records: [{ position: 1, look, text: '', role: 'leader' }] });
-      return tweener.next(picture.picture(), ms).solids[1]!.y!;
+      return tweener.next(picture.picture(), ms).solids[2]!.y!;
     };
     const resting = heightAt('missing', 0);
     assert.ok(heightAt('pale', 10) > resting + 0.5);

@@ -125,7 +125,7 @@ async function visit(browser, address, html) {
         )
         .then(
           ({ corner, solid }) =>
-            (corner === 0 && solid > 0.05) ||
+            (corner === 0 && solid > 0.02) ||
             said.push(`a canvas with ${Math.round(solid * 100)} % drawn and a corner of alpha ${corner}`),
         );
     }

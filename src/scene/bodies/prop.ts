@@ -15,7 +15,9 @@ export function solidOf(prop: Prop): SolidMark {
   // Otherwise a countdown would count as changed, and be repainted, in every frame.
   const amount = prop.amount && stepOf(prop.amount);
   const { height } = bodyOf(body, { amount });
-  return { ...prop, shape: 'body', amount, width: width * size, depth: depth * size, height: height * size };
+  // The outline of a missing thing casts no shadow.
+  const shadow = body === 'missing' && { shadow: false };
+  return { ...prop, ...shadow, shape: 'body', amount, width: width * size, depth: depth * size, height: height * size };
 }
 
 /** The body of a solid whose shape is `body`, and the size at which it is drawn. */

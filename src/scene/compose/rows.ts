@@ -2,6 +2,8 @@
 import type { Camera } from '../camera.ts';
 import { clamp } from '../clamp.ts';
 import { bounds, seenDepth, seenFront, SIGN_DEPTH, solidBox, type Box } from '../layout/boxes.ts';
+import { nameSize } from '../layout/names.ts';
+import { LINE_HEIGHT } from '../layout/text.ts';
 import { bodyHeight, formOf, nodeRadius } from '../node-body.ts';
 import type { NodeMark, Picture, SolidMark } from '../picture.ts';
 import { holdingsOf, withHoldings, withOwnMoved, type Anchor, type Holding } from './own.ts';
@@ -11,7 +13,7 @@ export const AHEAD = 0.35;
 /** The px between a body and its row. */
 const GAP = 4;
 /** The furthest that things move forward to uncover their body, in world units. */
-const MOST = 1.6;
+const MOST = 2.2;
 
 export const isStanding = ({ node }: Pick<Holding, 'node'>): boolean => formOf(node) !== 'none';
 
@@ -31,6 +33,10 @@ export function plainBox(node: NodeMark, camera: Camera): Box {
 export const isAhead = ({ y = 0, z }: Anchor, node: NodeMark): boolean =>
   z > node.z + AHEAD && y < Math.max(0.9, 0.8 * bodyHeight(node));
 
+/** The px between a body and its row that are kept for a name with its caption. */
+const nameRoom = ({ isNamedFirst }: NodeMark, camera: Camera): number =>
+  isNamedFirst ? 2 * LINE_HEIGHT * nameSize(camera) + 1.5 * GAP : 0;
+
 interface Held {
   readonly solid: SolidMark;
   readonly box: Box;
@@ -42,7 +48,7 @@ export function heldBy({ node, solids }: Holding, body: Box, camera: Camera): He
     .filter((solid) => !solid.moves && isAhead(solid, node))
     .map((solid) => ({ solid, box: solidBox(camera, solid) }))
     .sort((a, b) => a.box.top - b.box.top);
-  let { bottom } = body;
+  let bottom = body.bottom + nameRoom(node, camera);
   const under = own.filter(({ box }) => {
     const isUnder = box.top < bottom + 0.55 * camera.scale && box.left < body.right && box.right > body.left;
     if (isUnder) bottom = Math.max(bottom, box.bottom);
@@ -68,7 +74,8 @@ function overlapOf(holding: Holding, camera: Camera): number {
   const row = rowOf(holding, body, camera);
   if (row.length === 0) return 0;
   const top = Math.min(...row.map(({ box }) => box.top));
-  return clamp((body.bottom - top + GAP) / camera.scale / -camera.axes.up.z, 0.01, MOST);
+  const pxPerUnit = camera.scale * -camera.axes.up.z;
+  return clamp((body.bottom - top + GAP) / pxPerUnit, 0.01, MOST) + nameRoom(holding.node, camera) / pxPerUnit;
 }
 
 /** Moves each row clear of its body. Rows that were level stay level. */

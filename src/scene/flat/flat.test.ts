@@ -244,4 +244,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '2d3e08e9', ring: 'b8443231' };
+const GOLDEN = { cluster: '96b3b066', ring: '29330c81' };

@@ -2,7 +2,7 @@
 import { groundOf, toneIn } from '../ink.ts';
 import type { LaidText } from '../layout/labels.ts';
 import { badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
-import { hasRim, LINE_HEIGHT } from '../layout/text.ts';
+import { anchorOf, hasRim, LINE_HEIGHT } from '../layout/text.ts';
 import { colour, mix, type Scheme } from '../palette.ts';
 import { ROLES } from '../roles.ts';
 import type { Colours } from '../view.ts';
@@ -90,11 +90,7 @@ export function textPrimitives(
     // Widths are estimates, so parts that share a line are anchored where they meet.
     const joint = item.x - line.width / 2 + line.own;
     const isAlone = line.own === line.width;
-    const [x, anchor] = !isAlone
-      ? ([joint, 'end'] as const)
-      : item.starts
-        ? ([item.left, 'start'] as const)
-        : ([item.x, 'middle'] as const);
+    const [x, anchor] = isAlone ? anchorOf(item) : ([joint, 'end'] as const);
     if (line.words) words.push({ ...look, text: line.words, weight, x: rounded(x), anchor });
     if (line.soft)
       words.push({

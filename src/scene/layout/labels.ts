@@ -215,6 +215,14 @@ function placeWithMargin(request: LabelRequest, ground: Ground, past: Past): [Me
 const backed = ({ look }: LabelRequest, size: Measured, box: Box, ground: Ground): LaidText =>
   laid(!look.ground && isStruck(box, ground) ? { ...look, ground: 'pill' } : look, size, box);
 
+/** A plain text beside its subject is fixed at the edge that faces it, so that a wider font cannot reach it. */
+function anchored(text: LaidText, side: Side): LaidText {
+  const isPlain = !text.ground && !text.caption && !text.badge;
+  return isPlain && (side === 'left' || side === 'right')
+    ? { ...text, starts: side === 'right', ends: side === 'left' }
+    : text;
+}
+
 /** The line to a label's subject, where its place alone does not tell what it describes. */
 function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['leader'] {
   const { target, around, node, needed, sure, hasLine } = request;
@@ -231,8 +239,8 @@ function lineOf(request: LabelRequest, box: Box, ground: Ground): LaidText['lead
   }
   const own = ground.bodies.filter((body) => overlaps(body, around) || (node !== undefined && body.node === node));
   if (node !== undefined && own.length > 0) {
-    const aimed = own.map((body) => ({ ...body, top: body.top + (request.roof ?? 0) }));
-    return calloutLine(box, around, aimed, aimed);
+    const fromRoof = (body: Box): Box => ({ ...body, top: body.top + (request.roof ?? 0) });
+    return calloutLine(box, fromRoof(around), own.map(fromRoof), own.map(fromRoof));
   }
   // A line to another node would make the callout describe that.
   const things = ground.bodies.filter((body) => body.node === undefined || body.node === request.owner);
@@ -269,7 +277,7 @@ function place(requests: readonly LabelRequest[], open: Ground, { previous, nowM
     }
     const [size, { side, across, down, faults, box }] = found;
     const leader = lineOf(request, box, ground);
-    const text = backed(request, size, box, open);
+    const text = anchored(backed(request, size, box, open), side);
     if (request.group) replaced.set(request, placed.get(key));
     placed.set(key, leader ? { ...text, leader } : text);
     subjects.set(key, request.hasLine ? undefined : subject);

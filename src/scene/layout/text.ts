@@ -35,8 +35,15 @@ export interface LaidText extends Box {
   readonly isPadded?: boolean;
   /** It starts at the left of its box instead of being centred, because the box's width is only an estimate. */
   readonly starts?: boolean | undefined;
+  /** Likewise, it ends at the right of its box. */
+  readonly ends?: boolean | undefined;
   /** The line from a callout to the dot on its cause. */
   readonly leader?: { readonly [end in 'from' | 'to']: { readonly x: number; readonly y: number } } | undefined;
+}
+
+/** The x at which a text is fixed, and the part of it that stands there. */
+export function anchorOf({ left, x, starts, ends }: Pick<LaidText, 'left' | 'x' | 'starts' | 'ends'>) {
+  return starts ? ([left, 'start'] as const) : ends ? ([2 * x - left, 'end'] as const) : ([x, 'middle'] as const);
 }
 
 /** Whether a text needs a rim in the ground's colour, because anything may lie under it. Ink is on its own object. */
@@ -61,7 +68,8 @@ export function laid(
     on,
     ground,
     starts,
-  }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'on' | 'ground' | 'starts'>,
+    ends,
+  }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'on' | 'ground' | 'starts' | 'ends'>,
   words: Pick<LaidText, 'text' | 'caption' | 'badge' | 'badgeSize' | 'size'>,
   { left, top, right, bottom }: Box,
 ): LaidText {
@@ -69,7 +77,7 @@ export function laid(
   const y = (top + bottom) / 2;
   const { text, caption, badge, badgeSize, size } = words;
   // prettier-ignore
-  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, on, ground, starts, text, caption, badge, badgeSize, size };
+  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, on, ground, starts, ends, text, caption, badge, badgeSize, size };
 }
 
 export function write(camera: Camera, at: Point, words: Words): LaidText {

@@ -51,17 +51,10 @@ function drawMove(scene: Scene, member: string, heirs: Iterable<string>, message
   return from;
 }
 
-/** The place of a callout about a lane, which points at its newest record. */
-function overLane({ layout, picture }: Scene, row: Row) {
-  // Above a lower lane there is no room, so the line runs down behind the records, to where the reader's line begins.
-  const end = { x: layout.endX, y: 0, z: row.z };
-  const newest = picture
-    .picture()
-    .solids.filter(({ entry }) => entry?.startsWith(`${row.id}:`))
-    .at(-1);
-  const top = row === layout.rows[0] && newest ? { x: newest.x, y: 0.7 * layout.size, z: row.z } : end;
-  const at = { x: top.x, y: 1.25 * layout.size, z: layout.rows[0]!.z };
-  return { at, pointsAt: top };
+/** The place of a callout about who reads a lane. It points at the start of the reader's line. */
+function overLane({ layout }: Scene, { z }: Row) {
+  const x = layout.endX;
+  return { at: { x, y: 1.25 * layout.size, z: layout.rows[0]!.z }, pointsAt: { x, y: 0, z } };
 }
 
 /** Returns whether there is such a consumer, even if the callout is hidden. */

@@ -69,8 +69,8 @@ export function nameUncounted(scene: Scene, { tiles, z }: Lane): void {
       id: `results/${state}`,
       // Clear of the tint of the next transaction.
       at: {
-        x: tileX(layout, state === 'aborted' ? place - 0.3 : place),
-        y: -0.4,
+        x: tileX(layout, state === 'aborted' ? place - 0.8 : place),
+        y: -0.27,
         z: z + TRAY_FRONT * layout.size + 0.45,
       },
       text: text(`message-queue.result.${state}`),

@@ -110,7 +110,7 @@ export type ObservingPicture = PictureSpec<ObservingMoment, Id, Layout>;
 export const deep = 1 / Math.sin((ELEVATION * Math.PI) / 180);
 
 /** Heights on screen: of the things on each lane, of half a shelf, between two panels, and of the room for the wire. */
-export const heights = { logs: 0.62, metrics: 0.62, traces: 0.34, shelf: 0.2, gap: 0.15, wire: 0.25 } as const;
+export const heights = { logs: 0.62, metrics: 0.62, traces: 0.34, shelf: 0.2, gap: 0.22, wire: 0.25 } as const;
 
 /** The distance from a panel's left edge to its text. */
 export const INDENT = 0.25;

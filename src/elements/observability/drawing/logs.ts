@@ -60,7 +60,7 @@ const drawPages: Part = ({ state }, layout, followed, picture) => {
         x: layout.lanes.logs.x + offset,
         role: roleOfLog[logs[index]!.severity]!,
         body: page,
-        size: isTraced ? 0.84 : 0.66,
+        size: isTraced ? 0.76 : 0.62,
       });
     });
   }

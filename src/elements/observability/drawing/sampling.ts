@@ -42,7 +42,7 @@ export const drawSample: Part = (moment, layout, _, picture) => {
 
   // The store forgets old traces, which must not look as if sampling had dropped them.
   const isKept = (traceId: string): boolean => stores.traces.has(traceId) || collector.decided.get(traceId) === 'kept';
-  const pitch = (end - word) / columns;
+  const pitch = (end - word - 0.2) / columns;
   const longestUs = Math.max(...finished.map(({ durationUs }) => durationUs));
   const heightOf = (us: number): number => Math.max(0.1, (TALLEST * us) / Math.max(longestUs, 1.5 * slowTraceUs));
   const { z } = traces;
@@ -88,7 +88,7 @@ export const drawSample: Part = (moment, layout, _, picture) => {
     picture.solid({ ...barOf(isKept(traceId)), id, x, z, width: 0.72 * pitch, height, ...entry });
     if (durationUs <= slowTraceUs) return;
 
-    const size = Math.max(0.55, pitch);
+    const size = Math.max(0.4, 0.9 * pitch);
     picture.prop({ id: `${id}/slow`, body: 'snail', role: 'ok', x, y: height, z, size, shadow: false });
     if (durationUs < longestUs || (sampled && !isKept(traceId))) return;
     // A service that gets no context samples for itself, and may have recorded a fragment.

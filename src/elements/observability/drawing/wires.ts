@@ -26,7 +26,8 @@ export function drawWires(
   const draw = (id: string, points: readonly Floor[], arrow = false): void =>
     picture.paint({ form: 'line', id, tone: 'link', opacity: 0.7, arrow, points });
 
-  for (const id of places.keys()) if (showsNode(moment, id)) draw(`${id}/wire`, wireFrom(layout, id).slice(0, 2));
+  for (const id of places.keys())
+    if (showsNode(moment, id)) draw(`${id}/wire`, [places.get(id)!, wireFrom(layout, id)[1]!]);
   const first = Math.min(...[...places.values()].map(({ x }) => x));
   if (hasServices(moment)) draw(`${collectorId}/wire`, [{ x: first, z: inlet.z }, inlet, { x: inlet.x, z }]);
 

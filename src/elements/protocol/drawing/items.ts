@@ -61,7 +61,7 @@ export function drawItems(
     // What a crashed node still has is on its disk, so a colour that the author chose stays.
     const role = up || color ? colorRoles[color ?? 'blue'] : 'idle';
     // A box is so tall that it would cover its node, and a deep item would cover its caption.
-    const own = body === 'outbox' ? 0.62 * size : size;
+    const own = body === 'outbox' ? 0.52 * size : size;
     const foot = { x, z: z - (body === 'outbox' || body === 'mug' ? 0.4 * own * bodyOf(body).depth : 0) };
     picture.prop({ id: `${id}/item-${at}`, node: id, body, size: own, ...foot, role, text: withNames(text, name) });
     const ink = color && color !== 'gray' ? role : up && !color ? 'text' : 'muted';

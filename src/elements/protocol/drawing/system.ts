@@ -14,7 +14,7 @@ import { frameShows, includesNode, shows } from '../../../story/picture/layers.t
 import { keyName, withNames } from '../../../story/text/node-names.ts';
 import { drawData, drawRing } from './data.ts';
 import { clockOf } from './items.ts';
-import { unit } from './layout.ts';
+import { extentOf, unit } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawLinks } from './links.ts';
 import { drawProtocolTable } from './table.ts';
@@ -64,6 +64,8 @@ function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, me
   const role = sceneRoleOf(protocol, member);
   const isCrowded = layout.width === 0 && state.members.size > 12;
   const hasText = selected === id || (!isCrowded && (shows(moment, 'labels') || !isRunning(member)));
+  // A table stands under the name, where the items would go.
+  const { items, name: nameEnd, bottom } = extentOf(layout, member);
   picture.node({
     id,
     role,
@@ -72,7 +74,7 @@ function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, me
     body: bodies[shape],
     kinds: [member.role ?? shape, shape],
     inlay: name(id),
-    ...(layout.namedAbove.has(id) && { nameSide: 'above' }),
+    ...(layout.namedAbove.has(id) ? { nameSide: 'above' } : { isNamedFirst: items > 0 && bottom === nameEnd }),
     ...wordsOf(moment, member, hasText),
     needsCaption: true,
     carries: label.clock && up ? clockOf(moment, layout, member) : undefined,

@@ -126,7 +126,7 @@ function drawDiscarded(moment: RaftMoment, id: string, foot: Floor, size: number
     y: 0.15,
     roll: 0.2,
   });
-  picture.prop({ ...at, id: `${id}/discarded/cross`, body: 'cross', role: 'fail', y: 0.85 * size, z: at.z + 0.1 });
+  picture.prop({ ...at, id: `${id}/discarded/cross`, body: 'cross', role: 'fail', y: 0.95 * size, z: at.z + 0.1 });
 }
 
 export function drawCommands(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {

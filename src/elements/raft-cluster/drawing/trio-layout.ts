@@ -10,6 +10,8 @@ import type { ClusterLayout, Guest } from './layout.ts';
 const SCALE = 1.45;
 /** The distance between the rows. */
 const ROW = 7.4;
+/** How far a client stands behind the server at the back, so that its link passes above the links to the front row. */
+const BEHIND = 1.1;
 /** The room between the logs of a row, for a link or a crack. */
 const BETWEEN = 1.6;
 
@@ -71,13 +73,14 @@ export function trioLayout(moment: RaftMoment, design: Design): ClusterLayout {
   const depth = last + 5.5;
   const centred = ({ x, z }: Floor): Floor => ({ x: x - (way * more) / 2, z: z - last / 2 - 1.15 });
   const feet = [...places].map(([id, at]) => [id, centred(at)] as const);
-  const guest = centred({ x: way * (edge + more - 1.1), z: 0 });
+  const guest = centred({ x: way * (edge + more - 1.1), z: isRow ? 0 : -BEHIND });
   const all = { scale: SCALE, places: new Map(client ? [...feet, [client, guest]] : feet) };
   /** A link between the rows leaves from the shoulder, so that it passes the log at the back. */
   const endOf = (id: string, other: string): Floor => {
     const { x, z } = middleOf(all, id);
     const far = middleOf(all, other);
     if (far.z === z) return { x, z: z + 0.4 };
+    if (Math.abs(far.z - z) < 2 * BEHIND) return { x, z: Math.min(z, far.z) + 0.4 };
     return { x: x + (far.z > z ? 0.5 * Math.sign(far.x - x) : 0), z: z - 0.8 };
   };
   // The list of voters takes the corner opposite the client. A single row has none, so there the list goes over it.

@@ -9,8 +9,8 @@ export interface QueueSpot extends Floor {
   readonly width: number;
   /** 1 if the row grows to the right, −1 if to the left. */
   readonly side: number;
-  /** The depth that it gains for each unit of width. */
-  readonly slope?: number;
+  /** The link on which it stands. Without one, it is beside its part. */
+  readonly onLink?: 'level' | 'slanted';
 }
 
 interface Row extends QueueSpot, Pick<Prop, 'id' | 'body' | 'role' | 'node' | 'y' | 'moves'> {
@@ -22,7 +22,7 @@ interface Row extends QueueSpot, Pick<Prop, 'id' | 'body' | 'role' | 'node' | 'y
 /** The number of requests that make the longest row. */
 const FULL = 250;
 /** The room that a queue leaves to the arrowhead of its link. */
-export const TIP = 0.42;
+export const TIP = 0.6;
 
 const sizeIn = (width: number): number => Math.min(0.85, 0.3 + 0.22 * width);
 
@@ -31,19 +31,21 @@ export function queueOn(route: readonly Floor[], width: number): QueueSpot {
   const [from, to] = route as [Floor, Floor];
   const length = lengthOf(route);
   const middle = along(route, 1 - (TIP + width / 2) / length);
-  return { ...middle, width: (width * (to.x - from.x)) / length, side: -1, slope: (to.z - from.z) / (to.x - from.x) };
+  const onLink = from.z === to.z ? 'level' : 'slanted';
+  // It stays level, so on a slanted link it is shorter.
+  return { ...middle, width: width * ((to.x - from.x) / length) ** 2, side: -1, onLink };
 }
 
 /** The outline of the tray under a queue. */
-export const trayOf = ({ x, z, width, slope = 0 }: QueueSpot): Floor[] =>
+export const trayOf = ({ x, z, width }: QueueSpot): Floor[] =>
   roundedRectangle(width + 0.1, 1.2 + 0.3 * sizeIn(width), 0.16).map((at) => ({
     x: x + at.x,
-    z: z + at.z + slope * at.x,
+    z: z + at.z,
   }));
 
 /** Returns the top of the row's middle. */
 export function drawRow(picture: PictureBuilder, row: Row): Point {
-  const { id, x, y = 0, z, width, side, slope = 0, count, isStale, role, ...look } = row;
+  const { id, x, y = 0, z, width, side, onLink: _onLink, count, isStale, role, ...look } = row;
   const size = sizeIn(width);
   const room = Math.floor((width - size) / (0.36 * size)) + 1;
   const pitch = (width - size) / Math.max(1, room - 1);
@@ -51,11 +53,11 @@ export function drawRow(picture: PictureBuilder, row: Row): Point {
   const placeOf = (n: number): Point => {
     const aside = side * ((size - width) / 2 + n * pitch);
     // Each stands a little behind the one before it, which covers a part of it.
-    return { x: x + aside, y, z: z + 0.4 * size + slope * aside - 0.012 * n };
+    return { x: x + aside, y, z: z + 0.4 * size - 0.012 * n };
   };
   for (let n = 0; n < drawn; n += 1) {
     const own = isStale && n === 0 ? 'warn' : role;
     picture.prop({ ...look, ...placeOf(n), id: `${id}/${n}`, size, role: own, shadow: false });
   }
-  return { ...placeOf((drawn - 1) / 2), y: y + 0.8 * size };
+  return { ...placeOf((drawn - 1) / 2), y: y + 0.9 * size };
 }

@@ -41,10 +41,7 @@ export function routesIn(moment: SystemMoment, layout: Layout, tickets?: Tickets
     if (isHiddenStandbyLink(moment, link, read)) return [];
     const isCut = cutShare(state, at, 'calls') === 1;
     const isFull =
-      !isCut &&
-      !tickets?.isLine &&
-      places[link.to]!.queue.slope !== undefined &&
-      isQueued(state.nodes[link.to]!.waiting);
+      !isCut && !tickets?.isLine && places[link.to]!.queue.onLink && isQueued(state.nodes[link.to]!.waiting);
     return {
       at,
       id: `route/${link.id}`,
