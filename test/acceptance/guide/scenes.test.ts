@@ -62,6 +62,13 @@ describe('the whole system of a chapter', () => {
     assert.ok(nodes.every(({ badge }) => badge !== 'stale'));
   });
 
+  it('ends with one record processed twice and none lost, as the chapter on queues says', async () => {
+    const { session, paragraph } = await endingOf('queues-whole');
+    const { duplicates, losses } = session.moment.state.ledger;
+    assert.match(paragraph, /none is lost, but one is processed twice/);
+    assert.deepEqual({ duplicates, losses }, { duplicates: 1, losses: 0 });
+  });
+
   it('ends with nearly even shares of the ring, because several servers take over', async () => {
     const { session } = await endingOf('hashing-whole');
     const { nodes, solids, labels } = pictureOf(session.concept, session.moment);

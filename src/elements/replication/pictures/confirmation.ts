@@ -20,8 +20,8 @@ export function confirmationPicture(mostInTrio: number, headroom = 2.6): Replica
   return {
     draw(moment, picture) {
       const { state, tall } = moment;
-      const layout = needsFan(state) ? fanOf(state, tall) : trioOf(state, tall, headroom);
       const hasReceipts = shows(moment, 'receipts');
+      const layout = { ...(needsFan(state) ? fanOf(state, tall) : trioOf(state, tall, headroom)), hasReceipts };
 
       if (hasReceipts) keepReceiptsRoom(moment, layout, picture);
       drawLinks(moment, layout, picture, isAnswering);
@@ -29,7 +29,7 @@ export function confirmationPicture(mostInTrio: number, headroom = 2.6): Replica
       drawSystem(moment, layout, picture, layout.isFan && (tall || layout.places.size > 4) ? '' : undefined);
       // The receipts and the callout leave room for a lagging replica's dot, but not for its note.
       drawStackNotes({ ...moment, omitted: new Set(moment.omitted).add('lag') }, layout, picture);
-      return { ...layout, hasReceipts };
+      return layout;
     },
     omits: ['pins', 'risk', 'mode', 'timeline', 'heartbeats'],
     isCropped: true,

@@ -18,7 +18,7 @@ function placeChain({ state, tall }: MeshMoment, plan: Plan): void {
   const hasRow = others.length > (tall ? 2 : 3);
   const z = hasRow ? -1.8 : 0.3;
   const column = { x: hub ? half - 0.7 : 3.2, z, scale: length > 3 ? 0.8 : SIZE };
-  placeSplit(state, plan, column, Math.min(tall ? 6.4 : 5, (tall ? 12.8 : 10) / (length - 1)));
+  placeSplit(state, plan, column, (tall ? 13.6 : 11) / Math.max(2, length - 1));
   if (hub) {
     passed(plan, entry!, { x: -half, z, scale: SIZE });
     passed(plan, hub, { x: -1.9, z, scale: SIZE });

@@ -38,10 +38,7 @@ export function queueOn(route: readonly Floor[], width: number): QueueSpot {
 
 /** The outline of the tray under a queue. */
 export const trayOf = ({ x, z, width }: QueueSpot): Floor[] =>
-  roundedRectangle(width + 0.1, 1.2 + 0.3 * sizeIn(width), 0.16).map((at) => ({
-    x: x + at.x,
-    z: z + at.z,
-  }));
+  roundedRectangle(width + 0.1, 1.2 + 0.3 * sizeIn(width), 0.16).map((at) => ({ x: x + at.x, z: z + at.z }));
 
 /** Returns the top of the row's middle. */
 export function drawRow(picture: PictureBuilder, row: Row): Point {
