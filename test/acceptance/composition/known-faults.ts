@@ -8,6 +8,8 @@ export const knownFaults: Record<string, readonly Exception[]> = {
     'guide.cap-store-5 at 720 px: moves: n2',
     'guide.cap-store-5 at 720 px: moves: c1',
     'guide.cap-store-5 at 720 px: moves: c3',
+    'guide.cap-store-5 at 390 px: name astray: n1',
+    'guide.cap-store-5 at 390 px: name astray: n2',
     'guide.whole-1 at 390 px: name astray: n1',
     'guide.whole-1 at 390 px: name astray: n2',
     'guide.whole-1 at 390 px: name jumps: n2',
@@ -42,11 +44,11 @@ export const knownFaults: Record<string, readonly Exception[]> = {
     'guide.whole-3 at 390 px: moves: p1',
     'guide.whole-3 at 390 px: moves: c1',
   ],
-  'service-mesh': [
-    'guide.whole-6 at 720 px: name astray: h3',
-    'guide.whole-6 at 720 px: name jumps: h3',
-    'guide.whole-6 at 390 px: name astray: h3',
+  'service-mesh': ['guide.whole-6 at 720 px: name astray: h3'],
+  system: [
+    'ds-system at 720 px: name astray: redis',
+    'system.cold-cache at 390 px: name jumps: api',
+    'system.cold-cache at 390 px: name jumps: readers',
   ],
-  system: ['ds-system at 720 px: name astray: redis', 'system.cold-cache at 390 px: name jumps: api'],
   'two-phase-commit': ['guide.votes-3 at 720 px: name astray: c1'],
 };

@@ -1,5 +1,6 @@
 /** Each chapter's whole system plays one story, and rests where its paragraph can go on. */
 import { serialize } from 'parse5';
+import type { QueueState } from '../../../src/models/message-queue/cluster.ts';
 import { offeredActions, subjectOf } from '../../../src/story/action-spec.ts';
 import { controlWords } from '../../../src/languages/en/base.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
@@ -64,7 +65,7 @@ describe('the whole system of a chapter', () => {
 
   it('ends with one record processed twice and none lost, as the chapter on queues says', async () => {
     const { session, paragraph } = await endingOf('queues-whole');
-    const { duplicates, losses } = session.moment.state.ledger;
+    const { duplicates, losses } = (session.moment.state as QueueState).ledger;
     assert.match(paragraph, /none is lost, but one is processed twice/);
     assert.deepEqual({ duplicates, losses }, { duplicates: 1, losses: 0 });
   });

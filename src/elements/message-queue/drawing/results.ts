@@ -85,7 +85,7 @@ export function resultsOf(moment: QueueMoment, layout: Layout, { partition, tile
     const times = counts[at]!;
     const id = `${member.id}/result/${tile.offset}`;
     if (losses.some((loss) => loss.group === group && loss.offset === tile.offset))
-      return [{ prop: { id, body: missingResult, x, z, size: 1.35, text: '', role: 'fail' } }];
+      return [{ prop: { id, body: missingResult, x, z, size: 1.35, text: '', role: 'fail', shadow: false } }];
     // A pair shrinks to make room for the results next to it.
     const size = times > 1 && (counts[at - 1] || counts[at + 1]) ? 1.1 : 1.35;
     const look = { body, z, size, text: wordOn(layout, tile, size) };
