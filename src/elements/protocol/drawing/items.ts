@@ -47,7 +47,8 @@ export function drawItems(
       return { ...item, caption, px: Math.max(ownPx, textWidth(caption, font, 600) + margin) + gap };
     });
   // Captions move closer together before any item is left out.
-  const slots = slotsWith(slotsWith(4).reduce((sum, { px }) => sum + px, 0) > width ? 0 : 4);
+  const fits = (margin: number): boolean => slotsWith(margin).reduce((sum, { px }) => sum + px, 0) <= width;
+  const slots = slotsWith([10, 4].find(fits) ?? 0);
   const widthFrom = (first: number): number => slots.slice(first).reduce((sum, { px }) => sum + px, 0);
   let first = 0;
   while (first < slots.length - 1 && widthFrom(first) > width) first++;
