@@ -84,7 +84,7 @@ export function trioLayout(moment: RaftMoment, design: Design): ClusterLayout {
     return { x: x + (far.z > z ? 0.5 * Math.sign(far.x - x) : 0), z: z - 0.8 };
   };
   // The list of voters takes the corner opposite the client. A single row has none, so there the list goes over it.
-  const listAt = isRow ? { x: 0, y: 3.2, z: -2 } : { x: 0.68 * edge, y: 1.6, z: 1.3 - depth / 2 };
+  const listAt = isRow ? { x: 0, y: 3.2, z: -2 } : { x: 0.68 * edge, y: moment.tall ? 1.6 : 2.7, z: 1.3 - depth / 2 };
   const sky = client && isRow && includes(moment, 'voters') ? 1.2 : 0;
   return {
     ...all,

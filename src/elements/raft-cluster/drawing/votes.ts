@@ -81,19 +81,23 @@ export function drawVoters(moment: RaftMoment, { places, form, listAt }: Cluster
   const { voters } = quorumNow(state);
   const isAside = includes(moment, 'logs') || includes(moment, 'votes');
   if (isAside && [...state.members].every(([id, { up }]) => up && voters.includes(id))) return;
-  for (const id of form === 'trio' && !isAside ? voters : [])
-    if (state.members.get(id)?.up === false)
+  for (const id of form === 'trio' && !isAside ? voters : []) {
+    const place = places.get(id);
+    // The server at the right has room only towards the middle.
+    const way = place && place.x > 0 ? -1 : 1;
+    if (place && state.members.get(id)?.up === false)
       picture.label({
         id: `${id}/voter`,
-        at: { x: places.get(id)!.x + 1.1, y: 1, z: places.get(id)!.z },
+        at: { x: place.x + 1.1 * way, y: 1, z: place.z },
         text: text('raft-cluster.follow.still-voter'),
         role: 'fail',
         priority: 'fact',
-        side: 'right',
+        side: way > 0 ? 'right' : 'left',
         ground: 'rim',
         strong: true,
         small: true,
       });
+  }
   picture.label({
     id: 'voters',
     at: listAt,
