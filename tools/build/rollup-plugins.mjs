@@ -116,7 +116,7 @@ export const hashOfModules = builtFacts("''", () => hashIn(scripts()));
 
 /** Only a few first pictures use each of these, and none has state that they must share. */
 const ofFewDiagrams =
-  /\/src\/(?:scene\/(?:kits\/(?:server-ring|log-rail|dial|polyline)|layout\/columns)|story\/picture\/name-timer|models\/kernel\/(?:call-tree|vector-clock|sides))\.ts$/;
+  /\/src\/(?:scene\/(?:kits\/(?:server-ring|log-rail|dial|polyline)|layout\/columns|ground\/land|flat\/islands)|story\/picture\/name-timer|models\/kernel\/(?:call-tree|vector-clock|sides))\.ts$/;
 
 /** Gives each diagram its own copy of those. Shared, they would cost it a request, or bytes in every other first picture. */
 export const diagramCopies = {
