@@ -48,15 +48,13 @@ describe('a named picture', () => {
     const figure = put(markup).firstElementChild as DsStepped;
     const place = (): number => {
       frames.pass(1);
-      const box = inside(figure as Figure)
-        ?.querySelectorAll('.node')[1]
-        ?.getBoundingClientRect();
-      return box ? box.left + box.top : NaN;
+      const box = [...(inside(figure as Figure)?.querySelectorAll('.node') ?? [])].at(-1)?.getBoundingClientRect();
+      return box ? Math.abs(box.left - box.top) : NaN;
     };
     await until(() => place() > 0, 'the nodes');
     // The code for motion loads after the first paint.
     await until(() => {
-      figure.picture = figure.picture === 'whole' ? 'election' : 'whole';
+      figure.picture = figure.picture === 'whole' ? 'membership' : 'whole';
       return new Set(Array.from({ length: 60 }, place)).size > 10;
     }, 'many places on the way');
   });

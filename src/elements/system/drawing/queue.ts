@@ -22,7 +22,7 @@ interface Row extends QueueSpot, Pick<Prop, 'id' | 'body' | 'role' | 'node' | 'y
 /** The number of requests that make the longest row. */
 const FULL = 250;
 /** The room that a queue leaves to the arrowhead of its link. */
-export const TIP = 0.6;
+export const TIP = 0.5;
 
 const sizeIn = (width: number): number => Math.min(0.85, 0.3 + 0.22 * width);
 
