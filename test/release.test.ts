@@ -1,5 +1,7 @@
 /** What the package and the WordPress plugin say about files that only the repository has. */
 import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { globSync } from 'tinyglobby';
 import { assert } from './assert.ts';
 
 const root = new URL('../', import.meta.url);
@@ -24,6 +26,29 @@ describe('links in published files', () => {
 
   it('are plain text if the repository is unknown', () => {
     assert.equal(withAbsoluteLinks(text, clone), 'See cuts, [below](#below) and [Lit](https://lit.dev).');
+  });
+});
+
+describe('the README in the package', () => {
+  const readme = read('README.md');
+  const packed = globSync(JSON.parse(read('package.json')).files, { cwd: fileURLToPath(root) });
+
+  it('has all its pictures, and the package has no other picture of the manual', () => {
+    const pictures = [...readme.matchAll(/(?:<img src="|!\[.*?\]\()([^")]+)/g)].map(([, path]) => path);
+    assert.ok(pictures.length > 0);
+    assert.deepEqual(packed.filter((path) => path.startsWith('docs/')).sort(), pictures.sort());
+  });
+
+  it('links to a file that the package lacks only where it says so, and names that file', () => {
+    const linksOut = (text: string): RegExpExecArray[] =>
+      [...text.matchAll(/\[([^\]]*)\]\((?!https:|#)([^)]+)\)/g)].filter(([, , path]) => !packed.includes(path!));
+    const manual = /^## Documentation\n.*?(?=^## )/ms.exec(readme)![0];
+    assert.match(manual, /The package does not include it/);
+    assert.deepEqual(
+      linksOut(readme.replace(manual, '')).map(([link]) => link),
+      [],
+    );
+    for (const [, words, path] of linksOut(manual)) assert.equal(words, path);
   });
 });
 

@@ -27,6 +27,8 @@ const limits = {
   'whole diagram': 255,
   'all in one': 1450,
 };
+/** The README promises these limits, which are the highest of their kinds. */
+const quotedInReadme = ['loader', 'first picture, system', 'first live 3D diagram, system'];
 /** PHP's default `upload_max_filesize` is 2 MiB. The margin warns before an upload would fail. */
 const mostArchiveBytes = Math.floor(0.995 * 2 * 1024 * 1024);
 /** `<ds-system>` shares one more small chunk with code fences, which must not load the painter just to look for diagrams. */
@@ -164,8 +166,11 @@ const strays = [...firstPictureSlugs(), ...companionSlugs()].flatMap((slug) =>
   strayFiles(slug).map((name) => `✗ <ds-${slug}> downloads ${name}, which holds another diagram's code`),
 );
 console.log(strays.join('\n') || "✓ no element downloads another diagram's code");
+const readme = readFileSync(join(root, 'README.md'), 'utf8');
+const unquoted = quotedInReadme.filter((name) => !readme.includes(` ${limits[name]} kB`));
+for (const name of unquoted) console.log(`✗ README.md does not give ${limits[name]} kB as the limit of "${name}"`);
 console.log('\nfiles');
 for (const [name, { gzip, brotli }] of [...files].sort((a, b) => b[1].gzip - a[1].gzip))
   console.log(`  ${name.padEnd(40)}${show(gzip)}${show(brotli)}`);
 if (over > 0) console.log(`\n${over} over the limit`);
-process.exitCode = over + unmeasured.length + strays.length === 0 ? 0 : 1;
+process.exitCode = over + unmeasured.length + unquoted.length + strays.length === 0 ? 0 : 1;

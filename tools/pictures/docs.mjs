@@ -2,7 +2,7 @@
  * `npm run images -- docs`: screenshots the pictures of the docs to `docs/images/`, for readers on sites that run no
  * scripts. Each shows the example that follows it in the Markdown, or a view of the site. Arguments filter them, as in
  * `docs ds-chart`. A tag also selects the images of that element's pictures, such as `ds-hash-ring-whole`.
- * `docs readme` selects the pictures of the README, each of which shows the example before it.
+ * `docs readme` selects the pictures of the README.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ const times = {
   'ds-timeline': 5000,
   'ds-two-phase-commit': 100,
   'figure-changed': 5000,
-  'readme-ring': 500,
+  'install-ring': 500,
   'script-tiers': 5999,
   'scripts-with-state': 6999,
   'story-attributes': 1000,
@@ -42,8 +42,7 @@ const times = {
 
 /** Unless they have a time above, protocols, the examples of brands, figures and scripts, and the stories of tags show their ending. */
 const showsEnding = (name) =>
-  /^(brand-|faults|figure-|first-post-|script-|readme-(a?sync|fault))/.test(name) ||
-  protocolSlugs().includes(name.slice(3));
+  /^(brand-|faults|figure-|first-post-|script-|readme-)/.test(name) || protocolSlugs().includes(name.slice(3));
 
 /** The width in px of a picture that shows the layout of a phone, or that stands beside another. */
 const widths = { 'readme-async': 640, 'readme-sync': 640, 'script-tiers': 390 };
@@ -74,14 +73,14 @@ async function mount(markup, time, view) {
   return Math.min(window.innerHeight, document.body.offsetHeight);
 }
 
-/** The name of each of the README's pictures, and the markup of the code block before it. */
-function readmeExamples() {
-  const tokens = tokensOf(readFileSync(join(root, 'README.md'), 'utf8'));
+/** The name of each picture that shows the code block before it, and the markup of that block. */
+function examplesBeforePictures(file) {
+  const tokens = tokensOf(readFileSync(join(root, file), 'utf8'));
   return tokens.flatMap(({ content }, at) => {
-    const name = /images\/(readme-[\w-]+)\.webp/.exec(content)?.[1];
-    if (!name) return [];
+    const name = /images\/([\w-]+)\.webp/.exec(content)?.[1];
+    if (!name || name in siteViews) return [];
     const { text } = codeOf(tokens.slice(0, at).findLast(codeOf));
-    // A whole page's own tags come before its diagram.
+    // The loader's tag comes before the diagram.
     return [[name, text.slice(text.indexOf('<ds-'))]];
   });
 }
@@ -89,7 +88,7 @@ function readmeExamples() {
 const examples = [...documents().values()].flatMap((text) =>
   picturesOfExamples(tokensOf(text)).map(({ name, markup }) => [name, markup]),
 );
-examples.push(...readmeExamples(), [
+examples.push(...['README.md', 'docs/install.md'].flatMap(examplesBeforePictures), [
   'protocols',
   '<chord-ring seed="2" time="300ms"><ds-at time="100ms" do="lookup N4 key=9"></ds-at></chord-ring>',
 ]);
@@ -110,8 +109,8 @@ try {
       mount,
       markup,
       times[name] ?? (showsEnding(name) ? null : 3000),
-      // The README shows what a reader with a GPU sees.
-      name.startsWith('readme-') ? '3d' : '2d',
+      // The first pictures that an author meets show what a reader with a GPU sees.
+      /^(readme|install)-/.test(name) ? '3d' : '2d',
     );
     const image = await page.screenshot({
       type: 'webp',

@@ -1,4 +1,5 @@
-/** The views of the site that the docs show. */
+/** The views of the site that the docs and the README show. */
+import { openHero } from './hero.mjs';
 
 /** @typedef {import('puppeteer-core').Page} Page */
 
@@ -25,5 +26,11 @@ async function editor(page, address) {
   await preview.evaluate(`document.querySelector('ds-network-partition').seek(5500)`);
 }
 
+/** @param {Page} page @param {string} address */
+async function hero(page, address) {
+  await openHero(page, address, { view: '3d' });
+  await page.waitForSelector('ds-overview >>> canvas');
+}
+
 /** By the name of its image, a function that opens each view. */
-export const siteViews = { guide, editor };
+export const siteViews = { guide, editor, 'readme-guide': hero };

@@ -1,8 +1,8 @@
 /**
  * Prepares the package in the publishing workflow: `node tools/release/publishing.mjs https://github.com/OWNER/NAME`.
- * Only the workflow knows the repository URL. Provenance needs it, as do the README's links and image, which the
- * registry shows on its own page. Run this before the build, which links the manifest and the WordPress plugin to the
- * repository. Everywhere else, `private` prevents a clone from being published.
+ * Only the workflow knows the repository URL. Provenance needs it, as do the links of the README and the changelog to
+ * the manual, which the package lacks. Run this before the build, which links the manifest and the WordPress plugin to
+ * the repository. Everywhere else, `private` prevents a clone from being published.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,4 +25,5 @@ if (isMain(import.meta)) {
   const { described, readme } = published(JSON.parse(read('package.json')), read('README.md'), address);
   writeFileSync(join(root, 'package.json'), `${JSON.stringify(described, null, 2)}\n`);
   writeFileSync(join(root, 'README.md'), readme);
+  writeFileSync(join(root, 'CHANGELOG.md'), withAbsoluteLinks(read('CHANGELOG.md'), described));
 }

@@ -1,6 +1,7 @@
 /** Checks the docs in Node. documents.browser.test.ts runs the examples that need a browser. */
 import { runCommand } from '../../../src/cli/main.ts';
 import { FakeMachine } from '../../../src/cli/testing.ts';
+import { entries } from '../../../src/story/catalogue/entries.ts';
 import { assert } from '../../assert.ts';
 import { conceptOf, slugs } from '../../golden.ts';
 import { examplesIn, needsBrowser, runnableExamplesIn, tagsIn } from './docs-examples.ts';
@@ -59,6 +60,35 @@ describe('the examples in the docs', () => {
         assert.equal(exitCode, 0);
         if (!markup.startsWith('<style>')) assert.match(desk.said.join('\n'), /\b\d+ diagrams?\b/);
       });
+});
+
+describe('the README', () => {
+  const readme = read('README.md');
+
+  it('has fewer than 900 words, with its code and the descriptions of its pictures', () => {
+    const { length } = readme.split(/\s+/).filter((word) => /\w/.test(word));
+    assert.ok(length < 900, `It has ${length} words.`);
+  });
+
+  it('lists every chapter of the guide, with a tag that the chapter uses', () => {
+    const topics = [...readme.matchAll(/^\| (.+?) +\| `(<ds-[\w-]+)>` +\|$/gm)];
+    const chapters = fs
+      .readdirSync(new URL('demo/chapters/', root), { recursive: true })
+      .filter((name) => /^\d+-/.test(name))
+      .sort()
+      .map((name) => read(`demo/chapters/${name}`));
+    const titles = chapters.map((chapter) => /<h2.*?>(.+?)</.exec(chapter)![1]!.replace('&amp;', 'and'));
+    assert.deepEqual(
+      topics.map(([, topic]) => topic!.toLowerCase()),
+      titles.map((title) => title.toLowerCase()),
+    );
+    for (const [at, [, topic, tag]] of topics.entries()) assert.ok(chapters[at]!.includes(tag!), topic);
+  });
+
+  it('does not overstate the number of figures in the gallery', () => {
+    const stated = Number(/over (\d+) figures/.exec(readme)![1]);
+    assert.ok(entries.filter(({ kind }) => kind === 'figure' || kind === 'script').length > stated);
+  });
 });
 
 describe('the docs', () => {
