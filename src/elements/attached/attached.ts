@@ -7,6 +7,7 @@ import { isReadersRun } from '../base/playback/authored.ts';
 import { Companion } from '../base/companion.ts';
 import { LinkedDiagrams } from '../base/linked-diagrams.ts';
 import { loadPart } from '../base/page/load-part.ts';
+import { retryLater } from '../base/page/retry-chance.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Phrase, Wording } from '../../story/text/strings.ts';
@@ -138,7 +139,7 @@ export abstract class Attached extends Companion {
       },
       (error: unknown) => {
         reportMissingControls(this.problems, 'controls', error);
-        addEventListener('online', () => this.#fetch(load), { once: true });
+        retryLater(() => this.#fetch(load));
       },
     );
   }

@@ -2,6 +2,7 @@ import type { SettingValues } from '../../story/concept.ts';
 import type { Wording } from '../../story/text/strings.ts';
 import { loadWording, wordingOf } from '../../story/wording/load.ts';
 import { loadPart } from './page/load-part.ts';
+import { retryLater } from './page/retry-chance.ts';
 
 /** Returns a function that gives a diagram's current wording. The usual words stay until its code has loaded. */
 export function liveWording(
@@ -21,7 +22,7 @@ export function liveWording(
     if (values === current()) return coming ? wordingOf(concept, values) : wording;
     values = current();
     coming = loadWording(values, loadPart);
-    coming?.then(again, () => addEventListener('online', again, { once: true }));
+    coming?.then(again, () => retryLater(again));
     return (wording = wordingOf(concept, values));
   };
 }

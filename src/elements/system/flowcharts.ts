@@ -1,12 +1,13 @@
 /** Few pages have a flowchart, so the parser is lazy-loaded for the first one. Later ones are parsed synchronously. */
 import type { SettingValues } from '../../story/concept.ts';
+import { retryLater } from '../base/page/retry-chance.ts';
 import { isUnread } from './description.ts';
 import { loadGraphLayout } from './growth.ts';
 import { lazyImport } from './lazy-import.ts';
 
 let coming: Promise<unknown> | null = null;
 
-/** A failed load is retried after the network comes back. Until then, callers get the same rejection. */
+/** A failed load is retried when the network or the reader comes back. Until then, callers get the same rejection. */
 function loadParser(): Promise<unknown> {
   if (coming) return coming;
   coming = lazyImport(() => import('./system.late.ts'));
@@ -15,7 +16,7 @@ function loadParser(): Promise<unknown> {
   const again = (): void => {
     coming = null;
   };
-  coming.catch(() => addEventListener('online', again, { once: true }));
+  coming.catch(() => retryLater(again));
   return coming;
 }
 

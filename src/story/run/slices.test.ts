@@ -1,4 +1,5 @@
 import { assert } from '../../../test/assert.ts';
+import { withoutDelays } from '../../../test/timers.ts';
 import { inSlices, nextTask, runInSlices } from './slices.ts';
 
 /** Work that always uses up its slice. */
@@ -16,6 +17,22 @@ describe('work in slices', () => {
     void nextTask().then(() => order.push('other'));
     await runInSlices(run, 2);
     assert.deepEqual(order, ['run', 'other', 'run']);
+  });
+
+  it('goes on if the browser drops the message that starts the next task', async () => {
+    const { prototype } = MessagePort;
+    const original = Object.getOwnPropertyDescriptor(prototype, 'postMessage')!;
+    let dropped = 0;
+    prototype.postMessage = function (this: MessagePort) {
+      dropped += 1;
+      this.close();
+    };
+    const done = withoutDelays(() => {
+      const work = inSlices(() => true);
+      Object.defineProperty(prototype, 'postMessage', original);
+      return work;
+    });
+    assert.deepEqual([await done, dropped], [true, 1]);
   });
 
   it('stops when its predicate returns false or its signal aborts', async () => {

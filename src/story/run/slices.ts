@@ -3,7 +3,7 @@ import type { Run } from './run.ts';
 
 /** The length of a slice in ms. On a phone that is four times slower, it is still not a long task. */
 export const sliceMs = 8;
-/** The longest that background work waits on a page that is never idle, in ms. */
+/** The longest that work waits for its task, in ms. */
 const starvedMs = 100;
 
 /** As in the Prioritized Task Scheduling API. */
@@ -20,14 +20,16 @@ const hasTime = (): boolean => performance.now() < deadline;
 export function nextTask(priority: Priority = 'user-visible'): Promise<void> {
   const { scheduler } = globalThis as { readonly scheduler?: Partial<Scheduler> };
   return new Promise((resolve) => {
-    if (priority !== 'user-visible' && scheduler?.postTask) {
-      const timer = setTimeout(resolve, starvedMs);
-      void scheduler.postTask(() => resolve(clearTimeout(timer)), { priority });
-      return;
-    }
-    // Not a timer, which browsers delay by 4 ms, or by a second in a background tab.
+    // A busy page starves a background task, and WebKit drops a message that is on its way when the reader leaves.
+    const timer = setTimeout(resolve, starvedMs);
+    const done = (): void => resolve(clearTimeout(timer));
+    if (priority !== 'user-visible' && scheduler?.postTask) return void scheduler.postTask(done, { priority });
+    // A timer alone would be slow, because browsers delay it by 4 ms, or by a second in a background tab.
     const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => resolve(port1.close());
+    port1.onmessage = () => {
+      port1.close();
+      done();
+    };
     port2.postMessage(null);
   });
 }

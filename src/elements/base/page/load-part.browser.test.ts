@@ -4,6 +4,7 @@ import { shortenDelays } from '../../../../test/timers.ts';
 import { until } from '../../../../test/until.ts';
 import type { DsDiagram } from '../diagram.ts';
 import { PartUnavailable, loadPart } from './load-part.ts';
+import { retryLater } from './retry-chance.ts';
 
 const load = (address: string): Promise<unknown> => import(address);
 
@@ -39,6 +40,22 @@ describe('a lazy-loaded module', () => {
   });
 });
 
+describe('a failed download', () => {
+  it('is retried once, when the network or the reader returns, but not when the page first appears', () => {
+    const chances = [new Event('online'), new PageTransitionEvent('pageshow', { persisted: true })];
+    for (const chance of chances) {
+      let retries = 0;
+      retryLater(() => (retries += 1));
+      dispatchEvent(new PageTransitionEvent('pageshow'));
+      assert.equal(retries, 0);
+      dispatchEvent(chance);
+      assert.equal(retries, 1, chance.type);
+      for (const later of chances) dispatchEvent(later);
+      assert.equal(retries, 1);
+    }
+  });
+});
+
 describe('a diagram whose lazy modules failed to load', () => {
   for (const [name, file, isThere] of [
     ['the 3D renderer', 'webgl.js', (root: ShadowRoot) => root.querySelector('canvas') !== null],
@@ -50,7 +67,8 @@ describe('a diagram whose lazy modules failed to load', () => {
       (root: ShadowRoot) => root.querySelector('summary')?.textContent === 'Datentabelle',
     ],
   ] as const) {
-    it(`reports the failure, and loads ${name} once the network is back`, async function () {
+    const isLeft = file === 'controls.js' || file === 'sheets.js';
+    it(`reports the failure, and loads ${name} once the ${isLeft ? 'reader' : 'network'} is back`, async function () {
       const { at, find } = lost(file);
       const frame = document.createElement('iframe');
       frame.width = '900';
@@ -79,7 +97,9 @@ describe('a diagram whose lazy modules failed to load', () => {
       if (isOpened) await openMore();
       await until(() => root.querySelector('.error li') !== null, 'a message', 3000);
       await find();
-      frame.contentWindow.dispatchEvent(new Event('online'));
+      frame.contentWindow.dispatchEvent(
+        isLeft ? new PageTransitionEvent('pageshow', { persisted: true }) : new Event('online'),
+      );
       await until(() => isThere(root) && !root.querySelector('.error li'), name, 3000);
       if (isOpened) {
         assert.equal(root.querySelector('.sheet'), null, 'nothing opens long after it was asked for');

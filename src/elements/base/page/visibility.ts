@@ -4,6 +4,7 @@
  */
 import type { ReactiveController } from 'lit';
 import { watchWithin } from './nearness.ts';
+import { onRetryChance } from './retry-chance.ts';
 import { isHiddenScene } from './scene.ts';
 
 export interface VisibilityState {
@@ -64,22 +65,19 @@ export class Visibility implements ReactiveController {
       this.update();
       this.#resolveKnown();
     });
-    const shown = () => this.update();
-    // The callback retries failed loads, so call it on reconnection.
-    const online = () => this.#changed(this.#last);
     const skip = (event: Event) => {
       this.#skipped = (event as Event & { readonly skipped?: boolean }).skipped ?? false;
       this.update();
     };
-    page.addEventListener('visibilitychange', shown);
-    page.defaultView?.addEventListener('online', online);
-    element.addEventListener('contentvisibilityautostatechange', skip);
+    const over = new AbortController();
+    page.addEventListener('visibilitychange', () => this.update(), over);
+    // The callback retries failed loads.
+    onRetryChance(() => this.#changed(this.#last), over, page.defaultView);
+    element.addEventListener('contentvisibilityautostatechange', skip, over);
     this.#stop = () => {
       stopScreen();
       stopAround();
-      page.removeEventListener('visibilitychange', shown);
-      page.defaultView?.removeEventListener('online', online);
-      element.removeEventListener('contentvisibilityautostatechange', skip);
+      over.abort();
     };
   }
 

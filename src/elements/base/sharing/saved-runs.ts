@@ -1,6 +1,7 @@
 /** Loads saved runs from the page URL, the `src` file or a script. */
 import type { ReactiveController } from 'lit';
 import { loadPart, PartUnavailable } from '../page/load-part.ts';
+import { retryLater } from '../page/retry-chance.ts';
 import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { linkedRun } from './permalink.ts';
@@ -91,7 +92,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     } catch (error) {
       if (error instanceof PartUnavailable) {
         this.#linked = null;
-        addEventListener('online', () => void this.#readAddress(), { once: true });
+        retryLater(() => this.#readAddress());
       }
       problems.report('address', {
         code: 'bad-source',

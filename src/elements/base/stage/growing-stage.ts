@@ -3,6 +3,7 @@ import { HEADER } from '../../../story/picture/breakpoints.ts';
 import { freeSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Growth, Moment } from '../../../story/concept.ts';
+import { retryLater } from '../page/retry-chance.ts';
 import type { DiagramContext } from '../context.ts';
 import { viewOf } from '../place/view.ts';
 import { errorMessage, message } from '../../../story/text/message.ts';
@@ -77,7 +78,7 @@ export class GrowingStage {
       this.#loading = 'failed';
       const phrase = message('error.load-layout', { why: errorMessage(error) });
       problems.report('layout', { code: 'load', topic: 'layout', recoverable: true, phrase });
-      addEventListener('online', resume, { once: true });
+      retryLater(resume);
       this.#repaint();
     });
   }

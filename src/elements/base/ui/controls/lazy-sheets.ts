@@ -1,6 +1,7 @@
 /** Lazy-loads the sheets at the first sign that a reader will need them. */
 import type { ViewModel } from '../../view-model.ts';
 import { loadPart } from '../../page/load-part.ts';
+import { retryLater } from '../../page/retry-chance.ts';
 import type { SheetRequests, Sheets } from './sheets.ts';
 
 const intentEvents = ['pointerover', 'focusin', 'click'] as const;
@@ -42,7 +43,7 @@ export class LateSheets {
     this.#selection = selection;
   }
 
-  /** Loads the sheets once. Reports a failure, and retries on the next interaction or when back online. */
+  /** Loads the sheets once. Reports a failure, and retries on the next interaction or at the next chance. */
   readonly load = (): Promise<void> =>
     (this.#loading ??= Promise.all([loadPart(() => import('./sheets.ts')), this.#view.loadInspector()]).then(
       ([{ Sheets }]) => {
@@ -58,7 +59,7 @@ export class LateSheets {
         // Cancel the request, since a sheet that opened much later would get in the way.
         this.#requests.show(null);
         this.#view.missing(error);
-        addEventListener('online', this.load, { once: true });
+        retryLater(() => this.#disposed || this.load());
       },
     ));
 
@@ -70,7 +71,6 @@ export class LateSheets {
 
   #ignore(): void {
     for (const sign of intentEvents) this.#root().removeEventListener(sign, this.#onSign);
-    removeEventListener('online', this.load);
   }
 
   readonly #onSign = ({ target }: Event): void => {
