@@ -2,6 +2,7 @@
 import type { ReplicationWords } from '../words.ts';
 
 export const strings: ReplicationWords = {
+  'role.client': 'Client',
   'replication.title': 'Replikation',
   'replication.server': 'Server {number}',
   'replication.subtitle': '1 Primary · {replicas} Replikate · {mode}',

@@ -2,6 +2,7 @@
 import { captions, titles } from './figures/replication.ts';
 
 export const firstWords = {
+  'role.client': 'Client',
   'replication.title': 'Replication',
   'replication.server': 'Server {number}',
   'replication.subtitle': '1 primary · {replicas} replicas · {mode}',

@@ -2,6 +2,7 @@
 import type { ReplicationWords } from '../words.ts';
 
 export const strings: ReplicationWords = {
+  'role.client': 'Cliente',
   'replication.title': 'Replicación',
   'replication.server': 'Servidor {number}',
   'replication.subtitle': '1 primario · {replicas} réplicas · {mode}',

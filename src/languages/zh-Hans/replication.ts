@@ -2,6 +2,7 @@
 import type { ReplicationWords } from '../words.ts';
 
 export const strings: ReplicationWords = {
+  'role.client': '客户端',
   'replication.title': '复制',
   'replication.server': '服务器 {number}',
   'replication.subtitle': '1 主 · {replicas} 副本 · {mode}',

@@ -102,7 +102,11 @@ describe('the pictures', () => {
                 drawn(firstPicture, {
                   ...moment,
                   text: first,
-                  name: onlyNodes((id) => firstPicture.defaultName(id, first)),
+                  name: onlyNodes(
+                    (id) =>
+                      firstPicture.plainName?.(id, first, moment.state, run.settings) ??
+                      firstPicture.defaultName(id, first),
+                  ),
                 }),
                 kindsOf(firstPicture.marks),
                 `the first picture of ${scenario}`,
