@@ -2,6 +2,7 @@ import { assert } from '../../../../test/assert.ts';
 import { recentMetrics } from '../../../models/observability/alerts.ts';
 import { play, scenarioSystem, systemOf } from '../../../../test/models/observability.ts';
 import type { Observed } from '../../../../test/models/observability.ts';
+import { collectorId } from '../../../models/observability/state.ts';
 import { rootCauseOf } from '../../../models/observability/views.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
@@ -207,6 +208,19 @@ describe('The observability picture', () => {
     for (const ms of [50, 300, 1000]) assert.equal(xOf('p95') > xOf(`tick-${ms}/text`), p95 > ms, `${ms} ms`);
     assert.ok(xOf('too-slow') > xOf('tick-300/text'));
     assert.ok(!labels.some(({ id }) => /^(?:logs|traces)\//.test(id)));
+  });
+
+  it('leads no wire to a hidden lane', () => {
+    const run = scenarioSystem('default');
+    play(run, 1200);
+    for (const hide of ['logs', 'traces', 'logs metrics']) {
+      const { paints } = pictureOf(run, { settings: { hide } });
+      const depthsOf = (ids: RegExp): number[] =>
+        paints.flatMap((paint) => (ids.test(paint.id) && 'points' in paint ? paint.points.map(({ z }) => z) : []));
+      const joints = [...depthsOf(/\/feed$/), depthsOf(new RegExp(`^${collectorId}/(?:outlet|wire)$`)).at(-1)];
+      assert.equal(depthsOf(/\/feed$/).length, 2 * (3 - hide.split(' ').length));
+      for (const end of depthsOf(/\/trunk$/)) assert.ok(joints.includes(end), `hide="${hide}" leaves a loose end`);
+    }
   });
 
   it('hides the log lines and the histogram without their lanes', () => {

@@ -35,7 +35,7 @@ export function drawWires(
     const [back, front] = panelOf(lane);
     return { x: front.x + 0.03, z: (back.z + front.z) / 2 };
   };
-  const ends = layout.views.map(({ lane }) => endOf(lane));
+  const ends = shown.map(endOf);
   if (ends.length === 0) return;
 
   // A collector behind the lanes has room for only one wire beside them.
