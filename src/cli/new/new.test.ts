@@ -17,6 +17,24 @@ describe('ds-elements new', () => {
       assert.equal(await run('check', `${space.root}/${file}`), 0, space.output.join('\n'));
     });
 
+  it('writes the diagram that the tutorial’s image command finds, although the reader has pasted another', async () => {
+    const tutorial = fs.readFileSync(new URL('../../../docs/first-post.md', import.meta.url).pathname, 'utf8');
+    const [, options = ''] = /ds-elements image outage\.md (.*) --out/.exec(tutorial) ?? [];
+    const [post, image] = [`${space.root}/outage.md`, `${space.root}/outage.svg`];
+    await run('new', 'outage', space.root);
+    fs.writeFileSync(
+      post,
+      fs.readFileSync(post, 'utf8').replace('```ds', '<ds-hash-ring>A ring.</ds-hash-ring>\n\n$&'),
+    );
+
+    assert.equal(
+      await run('image', post, ...options.split(' '), '--time', '1s', '--out', image),
+      0,
+      space.output.join(),
+    );
+    assert.match(fs.readFileSync(image, 'utf8'), /postgres/);
+  });
+
   it('writes the source of a figure or an introduction, as HTML or in a fence', async () => {
     assert.equal(await run('new', 'Split brain', space.root), 0);
     assert.equal(await run('new', 'ds-network-partition/split-brain', `${space.root}/post.md`), 0);
