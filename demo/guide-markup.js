@@ -6,10 +6,10 @@ import { whenChapterIsNear } from './near-chapters.js';
 /** @param {Element} box */
 function decorate(box) {
   const code = one('pre code', HTMLElement, box);
-  // The page's source cannot know the address of its site.
-  const shown = code.textContent.replace(/(?<=src=")[^"]+/, libraryUrl);
+  const shown = code.textContent;
   const tag = shown.slice(shown.indexOf('<ds-'));
-  const copied = shown.startsWith('<script') ? shown : `${scriptTag}\n${tag}`;
+  // A copy must work on any host, so it has the full address of the library, which is too long to show.
+  const copied = shown.startsWith('<script') ? shown.replace(/(?<=src=")[^"]+/, libraryUrl) : `${scriptTag}\n${tag}`;
   showMarkup(code, shown);
 
   const name = /ds-[\w-]+/.exec(tag)?.[0];

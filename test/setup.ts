@@ -8,7 +8,7 @@ import { isSelected } from './selection.ts';
 // The runner reuses a page for several files, so one would see what another has stored.
 if (typeof document !== 'undefined') {
   localStorage.clear();
-  sessionStorage.removeItem('ds-elements:view');
+  for (const key of ['ds-elements:view', 'ds-elements:default-view']) sessionStorage.removeItem(key);
 }
 
 /**

@@ -300,6 +300,7 @@ ${body.includes('<template class="playground"') ? playgroundFiles : ''}</head>
       <li><a href="index.html" aria-current="${name === 'README' ? 'page' : 'true'}">Docs</a></li>
     </ul>
   </nav>
+  <button class="view-switch" type="button" data-view="3D">Show in 3D</button>
   <button class="theme" type="button">Theme</button>
 </header>
 <nav class="documents" aria-label="Documentation">

@@ -61,7 +61,8 @@ session.preview.on('rename', (id) => {
 });
 
 const root = document.documentElement;
-const showTheme = (): void => void session.preview.setTheme(root.dataset['theme'] === 'dark' ? 'dark' : 'light');
+const showTheme = (): void =>
+  void session.preview.setTheme((['light', 'dark'] as const).find((each) => each === root.dataset['theme']) ?? null);
 new MutationObserver(showTheme).observe(root, { attributeFilter: ['data-theme'] });
 if (root.dataset['theme']) showTheme();
 

@@ -42,6 +42,7 @@ async function open(): Promise<void> {
   Object.assign(byId('edit'), { hash: location.hash, textContent: 'Edit this figure' });
   const post = readPost(text);
   const [first] = post.figures;
+  if (new URLSearchParams(location.search).get('view') === '3d') document.documentElement.dataset['dsView'] = '3d';
   const preview = new Preview(host, { allowsFullScreen: true });
   if (parent !== window) reportHeight(preview, first?.tag);
 

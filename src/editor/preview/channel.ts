@@ -1,5 +1,4 @@
 /** Loads the preview page in a sandboxed frame, and calls its commands. */
-import { chosenView } from '../../elements/base/page/view-choice.ts';
 import type { Commands } from './frame/commands.ts';
 import { greeting } from './messages.ts';
 import type { Call, PreviewEvents, Reply } from './messages.ts';
@@ -56,9 +55,6 @@ export class Channel {
     const { src = 'preview.html', isInspected = frameElement?.hasAttribute('data-inspect') } = options;
     const { frame } = this;
     const url = new URL(src, location.href);
-    // A sandboxed frame cannot read the reader's choice of view from storage.
-    const view = new URLSearchParams(location.search).get('view') ?? chosenView(document);
-    if (view === '3d') url.searchParams.set('view', view);
     frame.sandbox.add('allow-scripts');
     if (isInspected || (await needsOwnOrigin(url))) frame.sandbox.add('allow-same-origin');
     // A same-origin frame would be allowed it by default.

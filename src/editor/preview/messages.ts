@@ -1,4 +1,5 @@
 /** What a page and its preview frame send over their channel. Every value must survive structured cloning. */
+import type { ReadyDetail, View } from '../../elements/base/events.ts';
 
 /** The frame's events, by name. A file that emits another one adds it with `declare module`. */
 export interface PreviewEvents {
@@ -8,6 +9,10 @@ export interface PreviewEvents {
   rename: string;
   /** The height that the content needs, in CSS px. */
   height: number;
+  /** The reader has chosen this view with a figure's own button. */
+  view: View;
+  /** A figure that may be shown in 3D has been drawn, or has changed its view. */
+  ready: ReadyDetail;
 }
 
 export interface Call {

@@ -1,4 +1,5 @@
 /** Shows a post in an isolated frame, with a line below it that says where the picture differs from the text. */
+import { chooseView, chosenView } from '../../elements/base/page/view-choice.ts';
 import type { Post } from '../post/post.ts';
 import { Channel } from './channel.ts';
 import type { FrameOptions } from './channel.ts';
@@ -44,6 +45,7 @@ export class Preview extends Channel {
       this.frame.focus();
       void this.#update();
     });
+    this.#shareView();
   }
 
   /** Resolves to the post in the picture once that is drawn. While the text is half-typed, it is an earlier one. */
@@ -94,8 +96,22 @@ export class Preview extends Channel {
     return this.call('state', figure);
   }
 
-  setTheme(theme: 'light' | 'dark'): Promise<void> {
+  /** With null, the preview follows the system. */
+  setTheme(theme: 'light' | 'dark' | null): Promise<void> {
     return super.call('setTheme', theme);
+  }
+
+  /** A sandboxed frame has no storage, so the page holds the reader's choice of view, and hears what the figures draw. */
+  #shareView(): void {
+    const passOn = (): void => {
+      const view = chosenView(document);
+      // The notice already tells the reader if the frame does not answer.
+      if (view) super.call('setView', view).catch(() => undefined);
+    };
+    passOn();
+    addEventListener('ds-view', passOn);
+    this.on('view', (view) => chooseView(document, view));
+    this.on('ready', (detail) => document.dispatchEvent(new CustomEvent('ds-ready', { detail })));
   }
 
   /** One update runs at a time. Of the posts that arrive meanwhile, only the last is shown. */

@@ -4,7 +4,7 @@ import { islands, nodesOf } from '../../../src/elements/overview/drawing/islands
 import { idOf } from '../../../src/models/overview/topology.ts';
 import { assert } from '../../assert.ts';
 import { until } from '../../until.ts';
-import { leave } from '../visit.ts';
+import { leave, resize } from '../visit.ts';
 import type { Visit } from '../visit.ts';
 import { visitExcerpt } from './excerpt.ts';
 
@@ -77,6 +77,15 @@ describe("the guide's first screen, with its <ds-overview>,", () => {
       [...tops].sort((a, b) => a - b),
     );
     assert.match(one('.markup').textContent, /Every diagram is one HTML tag/);
+  });
+
+  it('shows all of its markup at every width', async () => {
+    const visit = await open(phone);
+    for (const width of [360, 390, 1024, 1366, 1440, 1920]) {
+      await resize(visit, { width, height: 900 });
+      const { scrollWidth, clientWidth } = visit.one('.markup pre');
+      assert.equal(scrollWidth, clientWidth, `at ${width} px`);
+    }
   });
 
   it('serves no customer while the plug is pulled, even if it is paused', async () => {

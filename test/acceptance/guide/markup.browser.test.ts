@@ -42,7 +42,10 @@ describe("the guide's markup", () => {
       assert.equal(await copyFrom(box, visited), snippetOf(box.querySelector('code')!.textContent));
     const copied = await copyFrom(visited.one('.hero .markup'), visited);
     assert.equal(copied, snippetOf(hashRing, script));
-    assert.equal(visited.one('.hero code').textContent.replace(/\s+/g, ' '), `${script} ${hashRing}`);
+    assert.equal(
+      visited.one('.hero code').textContent.replace(/\s+/g, ' '),
+      `${script.replace(location.origin, '')} ${hashRing}`,
+    );
 
     leave();
     const frame = frameOf(390, 844);

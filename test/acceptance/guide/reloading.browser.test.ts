@@ -14,7 +14,7 @@ describe('the reader’s choices on the site', () => {
     for (const button of ['.top .theme', '.top .view-switch']) tab.one(button).click();
     const { theme } = tab.root.dataset;
     await tab.reload();
-    assert.equal(tab.one('.bar .view-switch').textContent, 'Show in 3D');
+    assert.equal(tab.one('.chapters .view-switch').textContent, 'Show in 3D');
 
     await tab.navigate(() => tab.view.location.assign('/demo/source.html'));
     assert.ok(theme && tab.root.dataset['theme'] === theme);

@@ -66,7 +66,7 @@ describe('Show in 3D', () => {
     clear();
     leave();
     document.documentElement.removeAttribute('data-ds-view');
-    sessionStorage.removeItem('ds-elements:view');
+    for (const storage of [localStorage, sessionStorage]) storage.clear();
   });
 
   const offerIn = async (figure: Figure): Promise<HTMLElement> => {
@@ -85,6 +85,7 @@ describe('Show in 3D', () => {
     button.click();
     await until(() => isIn3d(first) && isIn3d(second), 'both in 3D', 900);
     assert.deepEqual([find(first, '.show-3d'), sessionStorage.getItem('ds-elements:view')], [null, '3d']);
+    assert.equal(localStorage.length, 0, 'an author’s page stores nothing that outlasts the tab');
     flat.scrollIntoView();
     await frames(3);
     assert.ok(!isIn3d(flat));
@@ -99,16 +100,17 @@ describe('Show in 3D', () => {
     await until(() => isIn3d(first), '3D again', 900);
   });
 
-  it('is in the header of the guide, and the choice lasts for the next page', async () => {
+  it('is in the header of the guide, and the choice lasts for the next visit', async () => {
     const guide = await visitExcerpt(['overview'], { edit: (page) => page.replace('<ds-overview', '$& paused') });
     const button = guide.one<HTMLElement>('.view-switch');
-    await until(() => !button.hidden, 'the button', 900);
+    await until(() => sessionStorage.getItem('ds-elements:default-view') === '2d', 'the fallback', 900);
     assert.equal(button.textContent, 'Show in 3D');
 
     button.click();
     await until(() => isIn3d(guide.one('ds-overview')), '3D', 900);
     assert.equal(button.textContent, 'Show in 2D');
     leave();
+    sessionStorage.clear();
 
     const next = await visitExcerpt(['overview'], { edit: (page) => page.replace('<ds-overview', '$& paused') });
     await until(() => isIn3d(next.one('ds-overview')), '3D on the next page', 900);

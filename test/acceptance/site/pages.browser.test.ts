@@ -7,7 +7,7 @@ import { violations } from '../../axe.ts';
 import { docsPages } from '../docs/docs-site.ts';
 import { isDeep } from '../../options.ts';
 import { observersReported, until } from '../../until.ts';
-import { leave, resize, visitAfter } from '../visit.ts';
+import { leave, resize, visit, visitAfter } from '../visit.ts';
 import type { Visit } from '../visit.ts';
 
 declare global {
@@ -108,6 +108,22 @@ for (const [at, name] of pages.entries()) {
     }
   });
 }
+
+describe('a search that stays in view', () => {
+  afterEach(leave);
+
+  for (const [address, selector] of [
+    ['elements.html', '.search input'],
+    ['docs/architecture.html', '.open-search'],
+  ] as const)
+    it(`takes the focus without scrolling ${address}`, async () => {
+      const { page, view, one } = await visit(`/demo/${address}`, { height: 600 });
+      page.documentElement.style.scrollBehavior = 'auto';
+      view.scrollTo(0, 700);
+      one(selector).focus();
+      assert.deepEqual([page.activeElement === one(selector), view.scrollY], [true, 700]);
+    });
+});
 
 describe('a page with a preview', () => {
   for (const name of ['editor', 'view'])

@@ -13,7 +13,7 @@ import { showTrial } from '../../panels/review/frame.ts';
 import { setPlaying, shown } from '../../share/frame.ts';
 import { show } from './page.ts';
 import { isAtRow, reveal, seek, showRow, showStep, state } from './playback.ts';
-import { embed, setTheme } from './surroundings.ts';
+import { embed, setTheme, setView } from './surroundings.ts';
 
 export const commands = {
   show,
@@ -22,6 +22,7 @@ export const commands = {
   showRow,
   isAtRow,
   setTheme,
+  setView,
   seek,
   reveal,
   setPlaying,

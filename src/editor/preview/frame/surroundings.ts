@@ -1,9 +1,11 @@
-/** What the frame has in place of the author's page: a theme and a height. */
+/** What the frame has in place of the author's page: a theme, the reader's choice of view, and a height. */
+import type { ReadyDetail, View } from '../../../elements/base/events.ts';
+import { chooseView, chosenView } from '../../../elements/base/page/view-choice.ts';
 import { emit } from './port.ts';
 
 const root = document.documentElement;
 const prefersDark = matchMedia('(prefers-color-scheme: dark)');
-let chosen: 'light' | 'dark' | undefined;
+let chosen: 'light' | 'dark' | null = null;
 
 /** `<ds-steps>` is always several windows tall, so it scrolls in a frame of this height, in px. */
 const stepsHeight = 640;
@@ -14,6 +16,7 @@ const stepsHeight = 640;
  */
 const maxReplies = 3;
 
+/** With null, the frame follows the system. */
 export function setTheme(theme = chosen): void {
   chosen = theme;
   root.dataset['dsPreviewTheme'] = chosen ?? (prefersDark.matches ? 'dark' : 'light');
@@ -22,6 +25,24 @@ export function setTheme(theme = chosen): void {
 export function followSystemTheme(): void {
   prefersDark.addEventListener('change', () => setTheme());
   setTheme();
+}
+
+/** The page only passes a choice on, so the frame does not report it back. */
+let isPassedOn = false;
+
+export function setView(view: View): void {
+  if (view === chosenView(document)) return;
+  isPassedOn = true;
+  chooseView(document, view);
+  isPassedOn = false;
+}
+
+/** Starts to emit `view` and `ready`. */
+export function reportView(): void {
+  addEventListener('ds-view', () => isPassedOn || emit('view', chosenView(document)!));
+  addEventListener('ds-ready', (event) => {
+    if (Reflect.get(event.target!, 'view') !== '2d') emit('ready', (event as CustomEvent<ReadyDetail>).detail);
+  });
 }
 
 /** The height at which no figure has to shrink. */

@@ -1,7 +1,8 @@
 /**
  * The reader's choice between 3D and 2D. It applies to all diagrams on the page, and lasts until the tab is closed.
  *
- * The root element holds it, so that the site's own switch (`demo/theme.js`) can set it before this code has loaded.
+ * The root element holds it, so that the site's own switch (`demo/theme.js`), which also remembers it for later visits,
+ * can set it before this code has loaded.
  */
 import type { View } from '../events.ts';
 
