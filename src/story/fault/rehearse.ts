@@ -68,8 +68,8 @@ function* firstMilestones({ concept }: Story, run: StoryRun, untilMs: number): G
   return found;
 }
 
-function horizonMs({ specs, recipe: { settings, waits } }: Story, pace: number): number {
-  const timers = waits!.fault!.written.flatMap((name) => {
+function horizonMs({ specs, recipe: { settings, waits, fixed = [] } }: Story, pace: number): number {
+  const timers = (waits?.fault?.written ?? fixed).flatMap((name) => {
     const { kind, change } = specs.get(name)!;
     return kind === 'duration' && change !== 'view' && Number.isFinite(settings[name]) ? Number(settings[name]) : [];
   });
@@ -97,8 +97,8 @@ const addRequests = (story: Story, run: StoryRun): TimedAction[] =>
 
 /** Goes on from the news until the system has reacted, and then until the picture shows the result. */
 function* findResult(story: Story, run: StoryRun, { atMs, newsMs, pace }: Found, nextMs: number) {
-  const { isReacting, proof, showsResult } = story.concept.faults!;
-  const hasEvidence = () => showsResult(momentOf(story, run), toUs(atMs));
+  const { isReacting, proof, showsResult } = story.concept.faults ?? {};
+  const hasEvidence = () => showsResult?.(momentOf(story, run), toUs(atMs)) ?? true;
   function* evidenceFrom(ms: number, seconds: number): Generator<void, number> {
     run.seek(ms);
     return (yield* playUntil(run, hasEvidence, seconds * pace)) ? run.nowMs : ms;
@@ -178,6 +178,25 @@ function* rehearseStep(story: Story, known: Actions, commands: Actions, start: S
     hasProof: proof.length > 0 || (hasProof && isRepair),
     step: step.endMs <= nextMs ? step : { ...step, resultMs: Math.min(step.resultMs, nextMs - 1), endMs: nextMs },
   };
+}
+
+/**
+ * When the result of a reader's action has been on screen as long as that of a step. Infinity if the system is still
+ * reacting at the end of the search.
+ *
+ * @param story - With all the actions of the run, of which the reader's latest are at `atMs`.
+ */
+export function* findRest(story: Story, atMs: number, pace: number): Generator<void, number> {
+  const { actions } = story.recipe;
+  const earlier = actions.filter(({ timeMs }) => timeMs < atMs);
+  const run = runWith(story, actions);
+  yield* playTo(run, atMs);
+  if (run.nowMs < atMs) return Infinity;
+
+  const newsMs = yield* lastNewsMs(story, runWith(story, earlier), run, pace);
+  // The run on screen gets no requests that only prove a result, so this one must not either.
+  const { step } = yield* findResult(story, run, { atMs, newsMs, pace }, 0);
+  return step.gaveUpMs === undefined ? step.endMs : Infinity;
 }
 
 const openingBefore = (atMs: number, { pace, openMs }: Omit<FaultTimes, 'steps'>): number =>

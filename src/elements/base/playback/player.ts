@@ -1,6 +1,6 @@
 /**
  * The clock of a diagram that follows no other. It plays up to the end of the story or of the current reading step,
- * or to the violation of a found run.
+ * to the violation of a found run, or to the result of a reader's action.
  */
 import type { DiagramContext } from '../context.ts';
 import { fire } from '../events.ts';
@@ -9,6 +9,8 @@ import type { Clock } from './clock.ts';
 import { Pacer } from './pacer.ts';
 import type { Playable } from './pacer.ts';
 import type { Playhead } from './playhead.ts';
+import { ResultRest } from './result-rest.ts';
+import type { RestingSession } from './result-rest.ts';
 import type { AnySessionState } from './session.contract.ts';
 import type { StepDriver } from './step-driver.ts';
 import { askedTime } from '../../../story/settings/time.ts';
@@ -24,6 +26,7 @@ export class Player implements Clock, Playable {
   readonly #session: AnySessionState;
   readonly #playhead: Playhead;
   readonly #steps: StepDriver;
+  readonly #result: ResultRest;
   /** Where the pending seek started. */
   #leftMs = 0;
   /** The violation of a found run, once the reader has chosen to play on from it. */
@@ -35,14 +38,16 @@ export class Player implements Clock, Playable {
   #loopTimer: ReturnType<typeof setTimeout> | undefined;
   #stillSteps = 0;
 
-  constructor(context: DiagramContext, session: AnySessionState, playhead: Playhead, steps: StepDriver) {
+  constructor(context: DiagramContext, session: RestingSession, playhead: Playhead, steps: StepDriver) {
     this.#context = context;
     this.#session = session;
     this.#playhead = playhead;
     this.#steps = steps;
+    this.#result = new ResultRest(session);
     this.pacer = new Pacer(context.ticker, this, () => context.changes.emit('words'));
     context.changes.listen((change) => {
       if (change === 'act') session.rest.leave();
+      if (change === 'restart') this.#result.leave();
       if (this.#hasEnded && (change === 'restart' || change === 'act'))
         queueMicrotask(() => this.#hasEnded && !this.isAtEnding && this.play('author'));
     });
@@ -95,6 +100,7 @@ export class Player implements Clock, Playable {
     if (playhead.destinationMs >= playhead.durationMs) void this.seek(this.#startMs);
     this.#passesEnding = this.isAtEnding;
     if (playhead.destinationMs >= this.#steps.holdMs) this.#steps.leave();
+    if (playhead.destinationMs >= this.#result.ms) this.#result.leave();
     const { violation } = this.#session;
     this.#passed = violation && playhead.destinationMs >= violation.timeMs ? violation : undefined;
     if (by === 'user') this.#steps.isPausedByReader = false;
@@ -116,7 +122,15 @@ export class Player implements Clock, Playable {
     fire(host, 'ds-pause', { time: this.nowMs, by });
   }
 
+  /** Whether a story that stands alone was going to rest, or does. It then rests after the reader's action too. */
+  get #restsOnResult(): boolean {
+    const { figure, concept, isSynced, settings } = this.#session;
+    if (!figure.span || concept.scripted || isSynced || settings.get('loop') === true) return false;
+    return this.#endingMs < Infinity || this.#result.isAhead;
+  }
+
   goOn(now: boolean): void {
+    if (this.#restsOnResult) this.#result.find();
     this.#session.rest.leave();
     this.#steps.leave();
     this.#playhead.isExtended = true;
@@ -157,6 +171,7 @@ export class Player implements Clock, Playable {
     if (branch !== undefined && branch !== run.branch) {
       session.guard(() => run.enter(ms, branch));
       playhead.isExtended = session.touched;
+      this.#result.leave();
     }
     const arrival = playhead.go(ms, branch, patient);
     this.#leftMs = from;
@@ -216,7 +231,8 @@ export class Player implements Clock, Playable {
   get stopMs(): number {
     const { violation } = this.#session;
     const stops = violation && violation !== this.#passed && !this.goesOn;
-    return Math.min(this.#playhead.durationMs, this.#steps.holdMs, this.#endingMs, stops ? violation.timeMs : Infinity);
+    const restMs = Math.min(this.#endingMs, this.#result.ms);
+    return Math.min(this.#playhead.durationMs, this.#steps.holdMs, restMs, stops ? violation.timeMs : Infinity);
   }
 
   get pace(): number {
