@@ -192,11 +192,15 @@ export class WrittenSettings implements Settings {
   /** The values, with other defaults, such as a scenario's. Those are parsed like properties. */
   valuesOver(defaults: { readonly [name: string]: Plain }): { [name: string]: SettingValue } {
     const values: { [name: string]: SettingValue } = {};
-    for (const [name, spec] of this.specs)
+    for (const [name, spec] of this.specs) {
+      const fallback = fallbackOf(spec);
+      // A fallback that means “automatic” lies outside the range, and must not be moved into it.
+      const isOther = Object.hasOwn(defaults, name) && defaults[name] !== fallback;
       values[name] =
         this.#written.get(name)?.value ??
-        (Object.hasOwn(defaults, name) ? coerceSetting(defaults[name], spec)?.value : undefined) ??
-        fallbackOf(spec);
+        (isOther ? coerceSetting(defaults[name], spec)?.value : undefined) ??
+        fallback;
+    }
     return values;
   }
 

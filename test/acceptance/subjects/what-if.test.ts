@@ -129,45 +129,45 @@ for (const { slug, subjects, questions } of concepts)
       tags.get(attributes) ?? tags.set(attributes, opened(slug, attributes)).get(attributes)!;
     after(() => tags.clear());
 
-    // CAP has its own control, and its settings show their effect at once.
-    if (slug !== 'cap-theorem') {
-      it('has a question for each subject', () => {
+    it('has a question for each subject', () => {
+      assert.deepEqual(
+        subjects!.filter(({ scenario }) => !questions![scenario]),
+        [],
+      );
+    });
+
+    it('replays the same subject with the switch, truthfully, and keeps that in a link and a copy', async () => {
+      for (const attributes of await tagsOf(slug)) {
+        const [tag, session] = [await sharedTag(attributes), await opened(slug, attributes)];
+        const before = session.whatIf.switch;
+        if ((!before && attributes === '') || changesSubject(tag)) continue;
+
+        const own = await endingOf(session);
+        const { name } = before!.subject!;
+        flip(session);
+        const ending = await endingOf(session);
+        const written = await opened(slug, rewritten(tag, attributes, name, session.settings.get(name)));
+        assert.deepEqual(ending, await endingWithSubject(tag, written, name), attributes);
+        assert.notEqual(session.settings.get(name), tag.settings.get(name), attributes);
+        assert.ok(hasEnding(session), `${attributes} has no ending`);
+        await checkCaptions(slug, session.run.recipe, session.figure.span!);
+
+        assert.deepEqual(shownBy(await linkTo(session, attributes)), shownBy(session), attributes);
+        const copy = await copyOf(session);
         assert.deepEqual(
-          subjects!.filter(({ scenario }) => !questions![scenario]),
-          [],
+          [copy.run.timeline.hash(), copy.settings.get(name)],
+          [ending.hash, session.settings.get(name)],
+          attributes,
         );
-      });
 
-      it('replays the same subject with the switch, truthfully, and keeps that in a link and a copy', async () => {
-        for (const attributes of await tagsOf(slug)) {
-          const [tag, session] = [await sharedTag(attributes), await opened(slug, attributes)];
-          const before = session.whatIf.switch;
-          if ((!before && attributes === '') || changesSubject(tag)) continue;
+        assert.deepEqual(session.whatIf.switch!.labels, before!.labels, attributes);
+        flip(session);
+        assert.deepEqual([await endingOf(session), session.varied], [own, false], attributes);
+      }
+    });
 
-          const own = await endingOf(session);
-          const { name } = before!.subject!;
-          flip(session);
-          const ending = await endingOf(session);
-          const written = await opened(slug, rewritten(tag, attributes, name, session.settings.get(name)));
-          assert.deepEqual(ending, await endingWithSubject(tag, written, name), attributes);
-          assert.notEqual(session.settings.get(name), tag.settings.get(name), attributes);
-          assert.ok(hasEnding(session), `${attributes} has no ending`);
-          await checkCaptions(slug, session.run.recipe, session.figure.span!);
-
-          assert.deepEqual(shownBy(await linkTo(session, attributes)), shownBy(session), attributes);
-          const copy = await copyOf(session);
-          assert.deepEqual(
-            [copy.run.timeline.hash(), copy.settings.get(name)],
-            [ending.hash, session.settings.get(name)],
-            attributes,
-          );
-
-          assert.deepEqual(session.whatIf.switch!.labels, before!.labels, attributes);
-          flip(session);
-          assert.deepEqual([await endingOf(session), session.varied], [own, false], attributes);
-        }
-      });
-
+    // CAP's settings show their effect at once.
+    if (slug !== 'cap-theorem') {
       it('replays the same subject with a choice in the menu, or else the subject of that choice', async () => {
         const tried = new Set<string>();
         const offers = new Map<string, [attributes: string, name: string, value: SettingValue][]>();

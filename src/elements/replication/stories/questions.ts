@@ -2,6 +2,7 @@
 import type { settings } from '../../../models/replication/settings.ts';
 import { isPeerMode, peerConfig } from '../../../models/replication/peers/config.ts';
 import type { ValuesOf } from '../../../story/concept.ts';
+import { quorumQuestion } from '../../../story/figure/quorum-question.ts';
 import { against, asNumber } from '../../../story/figure/subject-question.ts';
 import type { SubjectQuestion, SubjectQuestions } from '../../../story/figure/subject-question.ts';
 import type { Id, Key } from '../replication.types.ts';
@@ -23,21 +24,10 @@ function waiting({ mode, acks, replicas }: Values): Question | undefined {
   };
 }
 
-/** The other value is the nearest one at which reads start or stop meeting every write. */
 function overlap(values: Values): Question | undefined {
   const { servers, readQuorum: read, writeQuorum: write } = peerConfig(values);
-  const [name, own, rest] =
-    write < servers ? (['readQuorum', read, write] as const) : (['writeQuorum', write, read] as const);
-  if (rest >= servers) return undefined;
-
-  const other = own + rest > servers ? servers - rest : servers - rest + 1;
-  return {
-    name,
-    label: `replication.main.${name}`,
-    values: other < own ? [other, values[name]] : [values[name], other],
-    // A quorum of 0 stands for the majority.
-    say: (value, text) => asNumber(value || own, text),
-  };
+  const question = quorumQuestion(values, { servers, read, write });
+  return question && { ...question, label: `replication.main.${question.name}` };
 }
 
 export const questions: SubjectQuestions<Values, Id> = {

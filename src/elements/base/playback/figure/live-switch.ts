@@ -46,6 +46,8 @@ export async function prepareSwitch(context: DiagramContext, session: FigureSess
     const loaded = control ?? (await prepare());
     if (!loaded) return;
     const [name, value] = loaded.parameter.write(session.recipe.settings, loaded.values[position]!);
+    // A picture takes such a setting from the markup, and not from the run.
+    if (session.settings.specs.get(name)?.change === 'view') session.markup.writeForReader(name, value);
     session.reader.choice = { name, vary: (story) => loaded.vary(story, position) };
     session.restartFor((saved) => loaded.positionIn(saved) === position);
     session.clock.replay('outcome');
