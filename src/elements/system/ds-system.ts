@@ -9,6 +9,7 @@ import { DsDiagram } from '../base/diagram.ts';
 import { prepareForLink } from '../base/sharing/saved-runs.ts';
 import { define } from '../base/page/define.ts';
 import { loadPart } from '../base/page/load-part.ts';
+import { retryLater } from '../base/page/retry-chance.ts';
 import { ownSheets } from '../base/ui/controls/custom-sheet.ts';
 import { fetchWords } from '../../story/text/languages.ts';
 import type { Story } from '../../story/story.ts';
@@ -130,7 +131,7 @@ declare global {
   }
 }
 
-useImporter(loadPart);
+useImporter(loadPart, retryLater);
 const coming = typeof document === 'undefined' ? null : loadDependenciesIn(document, 'ds-system');
 const defineTag = (): void => define('ds-system', DsSystem);
 // Defer the definition until the parser loads. The diagram's space stays reserved until then.

@@ -1,9 +1,8 @@
 /** Few pages have a flowchart, so the parser is lazy-loaded for the first one. Later ones are parsed synchronously. */
 import type { SettingValues } from '../../story/concept.ts';
-import { retryLater } from '../base/page/retry-chance.ts';
 import { isUnread } from './description.ts';
 import { loadGraphLayout } from './growth.ts';
-import { lazyImport } from './lazy-import.ts';
+import { lazyImport, whenRetryIsDue } from './lazy-import.ts';
 
 let coming: Promise<unknown> | null = null;
 
@@ -16,7 +15,7 @@ function loadParser(): Promise<unknown> {
   const again = (): void => {
     coming = null;
   };
-  coming.catch(() => retryLater(again));
+  coming.catch(() => whenRetryIsDue(again));
   return coming;
 }
 
