@@ -214,7 +214,7 @@ describe('The observability picture', () => {
     const run = scenarioSystem('default');
     play(run, 1200);
     for (const hide of ['logs', 'traces', 'logs metrics']) {
-      const { paints } = pictureOf(run, { settings: { hide } });
+      const { paints } = pictureOf(run, { settings: { picture: 'whole', hide } });
       const depthsOf = (ids: RegExp): number[] =>
         paints.flatMap((paint) => (ids.test(paint.id) && 'points' in paint ? paint.points.map(({ z }) => z) : []));
       const joints = [...depthsOf(/\/feed$/), depthsOf(new RegExp(`^${collectorId}/(?:outlet|wire)$`)).at(-1)];
