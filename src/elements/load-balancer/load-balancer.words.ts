@@ -57,7 +57,7 @@ const counted =
   };
 
 const requests = ({ state }: BalancingMoment): number => state.stats.issued;
-const failed = ({ state: { stats } }: BalancingMoment): number => stats.errors + stats.dropped + stats.noBackend;
+export const failed = ({ state: { stats } }: BalancingMoment): number => stats.errors + stats.dropped + stats.noBackend;
 const clientsMoved = (moment: BalancingMoment): number | null =>
   hasAffinity(moment) ? movedClients(moment).size : null;
 
@@ -249,9 +249,10 @@ export const readouts = (moment: BalancingMoment) => ({
 });
 
 /** The violations that an author can name in `expect`. */
-export function verdicts({ state, text }: BalancingMoment): readonly Breach[] {
+export function verdicts(moment: BalancingMoment): readonly Breach[] {
+  const { state, text } = moment;
   const { errors, dropped, noBackend } = state.stats;
-  const count = errors + dropped + noBackend;
+  const count = failed(moment);
   if (count === 0) return [];
   const message = text('load-balancer.verdict.failed', { count });
   return [{ verdict: 'available', message, witness: { errors, dropped, noBackend } }];

@@ -31,7 +31,8 @@ export function subtitle(moment: ObservingMoment): string {
   const { state, text, settings } = moment;
   const { signals = 'all', requestName } = settings;
   // Those pictures say what became of the request, and a part that came and went would move the others.
-  const trace = isOfSignals(moment) ? null : followedIn(state, null)?.trace;
+  // After a fault, more than one request may be slow, and the status sentence says why.
+  const trace = isOfSignals(moment) || moment.readerActions ? null : followedIn(state, null)?.trace;
   const diagnosis = trace && diagnose(trace.spans);
   const outcome = !diagnosis?.culprit ? '' : diagnosis.failed ? '-failed' : '-slow';
   const count = text(`observability.subtitle${outcome}`, { services: state.services.size });

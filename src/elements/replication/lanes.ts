@@ -20,7 +20,10 @@ export interface Cell {
 export function firstShown(state: ReplicationState, slots: number, start = 1): number {
   const last = endOf(state.servers.get(state.primary)!.log);
   const step = Math.max(1, Math.floor(slots / 3));
-  return start + step * Math.max(0, Math.ceil((last + 1 - start - slots) / step));
+  const first = start + step * Math.max(0, Math.ceil((last + 1 - start - slots) / step));
+  // All logs move on far enough for the lost writes too, so that each number stays in one column.
+  const lastLost = Math.max(...[...state.servers.values()].flatMap((server) => lostOn(state, server)));
+  return Math.max(first, Math.min(lastLost - slots + 1, last));
 }
 
 /** The last position that a server's log shares with the current primary's. Later records came from another primary. */

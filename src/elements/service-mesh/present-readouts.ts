@@ -29,7 +29,7 @@ export function latestRequests(moment: MeshMoment) {
 }
 
 /** The period that began with the change. One that changed nothing in the model has begun none. */
-const presentPeriod = ({ state: { periods }, changedUs = 0 }: MeshMoment): Period =>
+export const presentPeriod = ({ state: { periods }, changedUs = 0 }: MeshMoment): Period =>
   periods.filter(({ fromUs }) => fromUs <= changedUs).at(-1) ?? periods[0]!;
 
 /** What the caller of the split service has got since the change. */

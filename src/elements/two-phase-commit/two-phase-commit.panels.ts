@@ -105,7 +105,7 @@ export function inspect(moment: CommitMoment, kind: string, id: string): Inspect
       ? 'role.frozen'
       : `two-phase-commit.${role === 'leader' ? 'coordinator' : 'standby'}`;
   return {
-    title: `${name(id)} · ${text(word)}`,
+    title: name(id) === text(word) ? name(id) : `${name(id)} · ${text(word)}`,
     fields: [field('field.voting', list(voting.keys())), field('field.unacknowledged', list(log.decisions.keys()))],
     actions: [...(coordinator === leaderOf(state) && !frozen ? (['begin'] as const) : []), ...faults(up, frozen)],
   };

@@ -372,6 +372,8 @@ export const strings: CapTheoremWords = {
   'cap-theorem.follow.fresh': '{entry} (aktuell)',
   'cap-theorem.follow.concurrent': '{entry} (nebenläufig)',
   'cap-theorem.follow.stale': '{entry} (veraltet)',
+  'cap-theorem.harm.rejected': 'Anfrage abgelehnt',
+  'cap-theorem.harm.stale': 'Veraltet: {entry}',
   'cap-theorem.figure.single-point-of-failure': 'Single Point of Failure',
   'cap-theorem.figure.stale-read': 'Veralteter Lesezugriff',
   'cap-theorem.figure.consistency-or-availability': 'Konsistenz oder Verfügbarkeit',

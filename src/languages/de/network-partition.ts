@@ -478,6 +478,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.follow.silent': 'Kein Heartbeat von {names}',
   'network-partition.follow.silence': 'Stille',
   'network-partition.follow.fenced': 'Von {name} abgeschaltet',
+  'network-partition.two-primaries': 'Split Brain: {count} Primaries',
   'network-partition.figure.split-brain': 'Split Brain',
   'network-partition.figure.failure-detection': 'Ausfallerkennung',
   'network-partition.figure.last-write-wins': 'Last Write Wins',

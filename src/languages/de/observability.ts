@@ -110,6 +110,8 @@ export const strings: ObservabilityWords = {
   'observability.now.queued': 'Die Telemetrie erreicht die Signale später.',
   'observability.now.queued-rest': 'Wenn die Queue voll ist, lehnt der Collector Batches ab.',
   'observability.now.slowest': 'In einem neuen Trace braucht {name} am längsten.',
+  'observability.harm.found': '{name} brauchte {own} von {total} ms',
+  'observability.harm.unknown': 'Zu langsam, aber in welchem Dienst?',
   'observability.now.timed-out': 'Einige Aufrufe liefen in einen Timeout, woran ihre Anfragen scheitern.',
   'observability.now.error-alert': 'Alarm: Fehlerrate',
   'observability.now.lags': 'Die Signale zeigen die Reparatur erst nach einem Moment.',

@@ -213,6 +213,8 @@ export const strings: ServiceMeshWords = {
   'service-mesh.ejection-timer': 'Ausschlusszeit',
   'service-mesh.proxy-avoids': 'Proxy meidet einen Host',
   'service-mesh.proxy-retries': 'Proxy wiederholt',
+  'service-mesh.harm.failed': '{count} {count|Aufruf ist|Aufrufe sind} gescheitert',
+  'service-mesh.harm.retried': 'Keine Fehler, {count} {count|Retry|Retries}',
   'service-mesh.fail': 'Antworten scheitern lassen',
   'service-mesh.fail-host': 'Host stören',
   'service-mesh.intrude': 'Einbruch versuchen',

@@ -185,6 +185,8 @@ export const liveWords = {
   'cap-theorem.follow.fresh': '{entry} (latest)',
   'cap-theorem.follow.concurrent': '{entry} (concurrent)',
   'cap-theorem.follow.stale': '{entry} (stale)',
+  'cap-theorem.harm.rejected': 'Request rejected',
+  'cap-theorem.harm.stale': 'Stale read: {entry}',
 };
 
 export const panelWords = {

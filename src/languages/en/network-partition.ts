@@ -192,6 +192,7 @@ export const liveWords = {
   'network-partition.follow.silent': 'No heartbeat from {names}',
   'network-partition.follow.silence': 'Silence',
   'network-partition.follow.fenced': 'Fenced by {name}',
+  'network-partition.two-primaries': 'Split brain: {count} primaries',
 };
 
 export const panelWords = {

@@ -35,6 +35,7 @@ export const firstWords = {
 export const liveWords = {
   'raft-cluster.legend.vote': 'Vote',
   'raft-cluster.legend.append': 'AppendEntries',
+  'raft-cluster.legend.entry': 'Entry, white until committed',
   'raft-cluster.leader': 'Leader',
   'raft-cluster.nobody': 'none',
   'raft-cluster.verdict.leaders': '{count} servers act as leader',
@@ -141,6 +142,8 @@ export const liveWords = {
   'raft-cluster.needs-first': 'Needs {entry} first',
   'raft-cluster.follow.still-voter': 'Still a member',
   'raft-cluster.follow.discarded': '{count} {count|entry|entries} discarded',
+  'raft-cluster.majority': 'A majority: {reach} of {servers}',
+  'raft-cluster.minority': 'No majority: {reach} of {servers}',
 };
 
 export const panelWords = {

@@ -206,6 +206,8 @@ export const liveWords = {
   'service-mesh.ejection-timer': 'Ejection timer',
   'service-mesh.proxy-avoids': 'Proxy avoids one host',
   'service-mesh.proxy-retries': 'Proxy retries',
+  'service-mesh.harm.failed': '{count} {count|call|calls} failed',
+  'service-mesh.harm.retried': 'No failures, {count} {count|retry|retries}',
 };
 
 export const panelWords = {

@@ -360,6 +360,8 @@ export const strings: CapTheoremWords = {
   'cap-theorem.follow.fresh': '{entry} (al día)',
   'cap-theorem.follow.concurrent': '{entry} (concurrentes)',
   'cap-theorem.follow.stale': '{entry} (obsoleto)',
+  'cap-theorem.harm.rejected': 'Petición rechazada',
+  'cap-theorem.harm.stale': 'Obsoleto: {entry}',
   'cap-theorem.figure.single-point-of-failure': 'Punto único de fallo',
   'cap-theorem.figure.stale-read': 'Lectura obsoleta',
   'cap-theorem.figure.consistency-or-availability': 'Consistencia o disponibilidad',

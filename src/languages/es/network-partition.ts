@@ -466,6 +466,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.follow.silent': 'Sin latidos de {names}',
   'network-partition.follow.silence': 'Silencio',
   'network-partition.follow.fenced': 'Apagado por {name}',
+  'network-partition.two-primaries': 'Split brain: {count} primarios',
   'network-partition.figure.split-brain': 'Cerebro dividido',
   'network-partition.figure.failure-detection': 'Detección de fallos',
   'network-partition.figure.last-write-wins': 'Gana la última escritura',

@@ -109,6 +109,8 @@ export const strings: ObservabilityWords = {
   'observability.now.queued': 'La telemetría llega más tarde a las señales.',
   'observability.now.queued-rest': 'Si la cola se llena, el colector rechaza lotes.',
   'observability.now.slowest': 'En una traza reciente, {name} es lo que más tarda.',
+  'observability.harm.found': '{name} tardó {own} de {total} ms',
+  'observability.harm.unknown': 'Muy lento, pero ¿en qué servicio?',
   'observability.now.timed-out': 'Algunas llamadas han agotado su tiempo, lo que hace fallar sus peticiones.',
   'observability.now.error-alert': 'alerta de errores',
   'observability.now.lags': 'Las señales tardan un momento en mostrar la reparación.',

@@ -213,6 +213,8 @@ export const strings: ServiceMeshWords = {
   'service-mesh.ejection-timer': 'Tiempo de expulsión',
   'service-mesh.proxy-avoids': 'El proxy evita un host',
   'service-mesh.proxy-retries': 'El proxy reintenta',
+  'service-mesh.harm.failed': '{count} {count|llamada falló|llamadas fallaron}',
+  'service-mesh.harm.retried': 'Sin fallos, {count} {count|reintento|reintentos}',
   'service-mesh.fail': 'Hacer fallar respuestas',
   'service-mesh.fail-host': 'Averiar un host',
   'service-mesh.intrude': 'Intentar colarse',

@@ -336,6 +336,8 @@ export const strings: CapTheoremWords = {
   'cap-theorem.follow.fresh': '{entry}（最新）',
   'cap-theorem.follow.concurrent': '{entry}（并发）',
   'cap-theorem.follow.stale': '{entry}（过期）',
+  'cap-theorem.harm.rejected': '请求被拒绝',
+  'cap-theorem.harm.stale': '过期的回答：{entry}',
   'cap-theorem.figure.single-point-of-failure': '单点故障',
   'cap-theorem.figure.stale-read': '过期读取',
   'cap-theorem.figure.consistency-or-availability': '一致性还是可用性',

@@ -412,6 +412,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.follow.silent': '收不到 {names} 的心跳',
   'network-partition.follow.silence': '无音讯',
   'network-partition.follow.fenced': '被{name}隔离',
+  'network-partition.two-primaries': '脑裂：{count} 个主节点',
   'network-partition.figure.split-brain': '脑裂',
   'network-partition.figure.failure-detection': '故障检测',
   'network-partition.figure.last-write-wins': '最后写入者获胜',

@@ -201,6 +201,8 @@ export const strings: ServiceMeshWords = {
   'service-mesh.ejection-timer': '剔除计时',
   'service-mesh.proxy-avoids': '代理避开一台主机',
   'service-mesh.proxy-retries': '代理重试',
+  'service-mesh.harm.failed': '{count} 次调用失败',
+  'service-mesh.harm.retried': '重试了 {count} 次，没有调用失败',
   'service-mesh.fail': '使应答失败',
   'service-mesh.fail-host': '使主机出错',
   'service-mesh.intrude': '尝试闯入',

@@ -26,7 +26,7 @@ const isCall = ({ isBackground }: Span): boolean => !isBackground;
 const childrenIn = memoized((spans: readonly Span[]) =>
   groupBy(spans.filter(isCall), ({ parentSpanId }) => parentSpanId),
 );
-const ownIntervals = (span: Span, spans: readonly Span[]): readonly Interval[] =>
+export const ownIntervals = (span: Span, spans: readonly Span[]): readonly Interval[] =>
   gapsIn(span, childrenIn(spans).get(span.spanId) ?? []);
 
 /** A span's self time, excluding its calls, in µs. */

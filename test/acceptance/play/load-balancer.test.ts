@@ -1,6 +1,7 @@
+import { isRepair } from '../../../src/story/own-write.ts';
 import { assert } from '../../assert.ts';
 import { useIdleObservers } from '../../base/bare-diagram.ts';
-import { offersOf } from './experiments.ts';
+import { offersOf, press } from './experiments.ts';
 import { readerOf } from './reader.ts';
 
 /** The story ends while a backend is down. */
@@ -120,6 +121,15 @@ describe('a reader of the load balancer', () => {
     assert.deepEqual(offersOf(reader.session)[0], { action: 'recover', target: 'm1', args: {} });
     assert.equal(reader.field('b2', 'Health (balancer’s view)'), '–');
   });
+
+  for (const fault of ['crash b2', 'slow b2 factor=10', 'slow m1', 'drain b2', 'fail-probe b2', 'cut b2'])
+    it(`is first offered the repair of fault="${fault}", and then a crash again`, async () => {
+      const { session } = await readerOf('load-balancer', `fault="${fault}"`);
+      const repair = offersOf(session)[0]!;
+      assert.ok(isRepair(repair), repair.action);
+      assert.ok(press(session, repair).ok);
+      assert.equal(offersOf(session)[0]!.action, 'crash');
+    });
 
   for (const attributes of ['algorithm="ewma"', 'weights="3 1"', 'sticky', 'layer="7"', 'drain="30s"'])
     it(`can go on from the story of ${attributes}`, async () => {

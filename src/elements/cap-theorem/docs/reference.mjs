@@ -1,7 +1,7 @@
 export const layers = {
   triangle: 'The corners C, A and P, their edges and the chosen pair.',
   reach: 'The arcs and caption that show how many replicas each one reaches.',
-  cause: 'The callout on a partition.',
+  cause: 'The callout on a partition or, in `whole`, on a client whose request it has failed.',
   answers:
     'What a `person` holds after an answer about the `item` in `cargo`: the item after a write of 0, a bubble after a read of 0 or 1, or a sign after a rejection.',
 };

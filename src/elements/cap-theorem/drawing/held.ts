@@ -16,7 +16,7 @@ import type { CapMoment } from '../cap-theorem.types.ts';
 const bubble = defineBody('bubble', () => leaning(at(0, 0.4, 0, layers(disc('tone', 0.68), disc('paper', 0.6)))));
 
 /** Whether the cause of a failure is gone. Lost or slow messages leave no trace in the state, so it takes a repair. */
-function isOutdated(moment: CapMoment, { node, data }: ModelEvent): boolean {
+export function isOutdated(moment: CapMoment, { node, data }: ModelEvent): boolean {
   const { state, last } = moment;
   const replica = state.replicas.get(node!)!;
   if (data['reason'] === 'down') return replica.up;

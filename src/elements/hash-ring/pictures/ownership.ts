@@ -1,6 +1,6 @@
 /** Which server owns each arc and each key, and which arcs last changed hands. */
 import type { PictureBuilder } from '../../../scene/picture.ts';
-import { adds } from '../../../story/picture/layers.ts';
+import { adds, shows } from '../../../story/picture/layers.ts';
 import { drawTaken, letteredArcs } from '../drawing/causes.ts';
 import { drawLargeKeys } from '../drawing/large-keys.ts';
 import { drawWalk } from '../drawing/lookups.ts';
@@ -11,6 +11,7 @@ import type { OwnersLayout } from '../drawing/owners-layout.ts';
 import { drawCompared, drawFull, drawHandOvers, drawReplicas, drawScores, nameCrash } from '../drawing/rack-marks.ts';
 import { drawRing, drawSpecks } from '../drawing/ring.ts';
 import { drawPins, namePin } from '../drawing/tokens.ts';
+import { readersWalk } from '../hash-ring.free-play.ts';
 import type { RingMoment, RingPicture } from '../hash-ring.types.ts';
 import { withGains } from '../drawing/shares.ts';
 import { nameSlots } from '../drawing/slot-ranges.ts';
@@ -45,9 +46,12 @@ export function drawOwners(
 
 export const ownership: RingPicture = {
   draw(moment, picture) {
-    const layout = ownersLayout(moment);
+    const owners = ownersLayout(moment);
+    // After a fault, the callout on the crashed server takes the place of the count.
+    const isStruck = !!moment.readerActions && shows(moment, 'cause') && !owners.second && !readersWalk(moment);
+    const hasCallout = (owners.hasLargeKeys || isStruck) && nameCrash(moment, owners.first, picture);
+    const layout = hasCallout ? { ...owners, countZ: undefined } : owners;
     namePin(moment, layout.pins, picture);
-    if (layout.hasLargeKeys) nameCrash(moment, layout.first, picture);
     drawOwners(moment, layout, picture, () => {
       for (const walk of walksAt(moment)) drawWalk(moment, walk, layout, picture);
     });

@@ -89,6 +89,7 @@ export function drawHeads(moment: BalancingMoment, layout: PoolLayout, picture: 
       ...besideOf(layout, first, { at: { x, y: 0, z }, side: 'centre', priority: 'detail', small: moment.tall }),
       text: moment.text(`load-balancer.head.${layer}`),
       role: 'muted',
+      sure: !moment.tall,
     });
 }
 
@@ -204,7 +205,8 @@ export function drawBusy(moment: BalancingMoment, layout: PoolLayout, backend: B
   const brief = text('load-balancer.percent', { percent });
   picture.label({
     id: `${id}/share`,
-    ...(!table && { node: id }),
+    // A cell stays under its heading, and is not drawn towards its backend.
+    ...(table ? { sure: !tall } : { node: id }),
     ...besideOf(layout, id, busy),
     text: table && !tall ? brief : text('load-balancer.busy', { percent }),
     brief,

@@ -8,7 +8,7 @@ import { drawPool } from './load.ts';
 export const whole: BalancingPicture = {
   draw: (all, picture) =>
     withCrowd(all, all.tall ? 4 : Infinity, picture, (moment) => {
-      const layout = isSmall(all) ? smallPool(moment) : largePool(moment);
+      const layout = { ...(isSmall(all) ? smallPool(moment) : largePool(moment)), namesHarm: true };
       return drawPool(
         moment,
         moment.tall ? { ...layout, balancerCaption: 'none', onlyFailures: true } : layout,

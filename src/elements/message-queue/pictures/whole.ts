@@ -1,6 +1,7 @@
 /** Every part of the system, as a queue, a lone log, lanes, or bands of many partitions. */
+import { adds } from '../../../story/picture/layers.ts';
 import { bandsLayout, drawBands } from '../drawing/bands.ts';
-import { above, countHiddenLag, drawBookmarks } from '../drawing/bookmarks.ts';
+import { above, countHiddenLag, drawBookmarks, explainBookmark } from '../drawing/bookmarks.ts';
 import { drawLagLines } from '../drawing/lag.ts';
 import { drawDirection, drawFrame } from '../drawing/lane-frame.ts';
 import { drawRecords, lanesOf } from '../drawing/lane.ts';
@@ -13,6 +14,7 @@ import { drawFreshOutcomes } from '../drawing/outcomes.ts';
 import { drawTraffic } from '../drawing/packets.ts';
 import { drawQueue, queueLayout } from '../drawing/queue.ts';
 import { drawLaneWatermark, drawStanding } from '../drawing/replicas.ts';
+import { withSubject } from '../drawing/subject-records.ts';
 import { topicLayout } from '../drawing/topic-layout.ts';
 import { drawTransaction, fitsTransaction } from '../drawing/transaction.ts';
 import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
@@ -27,8 +29,9 @@ function drawLanes(scene: Scene): void {
   const lanes = lanesOf(scene, layout);
   for (const lane of lanes) {
     drawFrame(scene, lane, lane.tiles.length);
-    drawRecords(scene, lane);
+    drawRecords(scene, layout.isTopic ? withSubject(scene, lane) : lane);
     const bookmarks = drawBookmarks(scene, lane);
+    if (adds(scene, 'interrupted') && lane === lanes.at(-1) && !tall) explainBookmark(scene, bookmarks);
     // On a phone, a small topic has the lanes' names where these lines would be. Those of several groups would be a thicket.
     if (!layout.isTopic || (!tall && scene.state.groups.size === 1)) drawLagLines(scene, bookmarks);
     if (!layout.isTopic) countHiddenLag(scene, bookmarks, hasTransaction ? above(layout) : undefined);

@@ -17,6 +17,6 @@ export const splitBrain: PartitionPicture = {
     drawDoubts(moment, layout, picture);
     drawRefusals(moment, layout, picture);
     drawSideNames(moment, layout, picture);
-    return layout;
+    return { ...layout, namesSplitBrain: moment.state.nodes.size > 3 };
   },
 };

@@ -11,11 +11,12 @@ export const layers = {
   metrics: 'The lane of measurements, the p95, its histogram and alerts.',
   histogram: 'The histogram of latencies.',
   traces: 'The lane of traces and the waterfall.',
-  waterfall: 'The spans of the followed trace, under the lane of traces.',
+  waterfall: 'The spans of the followed trace, under the lane of traces. A span is pale while it waits for its calls.',
   columns: 'The pages, pins and blocks that stand for the latest requests in each lane.',
   durations: 'A bar for each of the last two requests.',
   collector: 'The collector and the telemetry on its way there.',
-  culprit: 'What gives the root cause away: its ring, its time, its outlined span and its log line.',
+  culprit:
+    'What gives the root cause away: its ring, its time, its outlined span, its log line and, in `whole`, the callout after a fault.',
 };
 
 export const optionalLayers = {

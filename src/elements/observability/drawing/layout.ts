@@ -53,6 +53,8 @@ export interface Plan {
   readonly isFitted?: boolean;
   /** Whether the root cause of the followed trace is marked among the services. Defaults to true. */
   readonly blames?: boolean;
+  /** Whether a callout says what the signals make of a slow request. Defaults to false. */
+  readonly namesHarm?: boolean;
 }
 
 interface Measures {
@@ -319,6 +321,7 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
     isCropped,
     hasInset,
     blames: true,
+    namesHarm: false,
     ...plan,
     isFitted: fitted !== null,
     namedAbove: new Set(tree.places.flatMap(({ id, isAbove }) => (isAbove ? id : []))),

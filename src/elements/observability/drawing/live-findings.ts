@@ -59,7 +59,9 @@ const drawThread: Part = (moment, layout, followed, picture) => {
   const { lanes, views, collector } = layout;
   const traced = placedIn(moment.state, layout).find(({ column }) => column.request === followed?.request);
   const refers = { logs: causeIn(followed), metrics: moment.state.config.exemplars, traces: true };
-  const joined = views.flatMap(({ lane, drawColumns }) => (drawColumns && refers[lane] ? [lane] : []));
+  const joined = views.flatMap(({ lane, drawColumns }) =>
+    drawColumns && refers[lane] && layout.filled.includes(lane) ? [lane] : [],
+  );
   if (!traced || joined.length < 2 || !joined.includes('traces') || joined.some((lane) => !shows(moment, lane))) return;
   const { x, z } = itemOf(layout, 'traces', traced, true);
   const points = joined.map((lane) => ({

@@ -1,7 +1,9 @@
 /** A trace, opened into its spans. The first picture has no trace, so it does not load this. */
+import { ownIntervals, ownTimeOf } from '../../../models/observability/diagnosis.ts';
 import { slowTraceUs } from '../../../models/observability/durations.ts';
 import type { Span, StoredTrace } from '../../../models/observability/state.ts';
 import { nestedSpans, rootCauseOf } from '../../../models/observability/views.ts';
+import type { PictureBuilder, SolidMark } from '../../../scene/picture.ts';
 import { block } from '../../../scene/shapes.ts';
 import { adds, includes, shows } from '../../../story/picture/layers.ts';
 import { inColumn, requestName } from './columns.ts';
@@ -39,6 +41,18 @@ export function waterfallOf(trace: StoredTrace, most: number, leastUs = 1): read
       share: Math.max(0.02, (span.endUs - span.startUs) / wholeUs),
       ms: Math.round((span.endUs - span.startUs) / 1000),
     }));
+}
+
+/** The opacity of a span while it waits for its calls. A caller's bar is the longest even if it did little itself. */
+const WAITING = 0.3;
+
+/** Solid pieces on a pale bar, which starts at its `x`. */
+function drawOwnWork(bar: SolidMark, span: Span, picture: PictureBuilder, spans: readonly Span[]): void {
+  const perUs = bar.width / (span.endUs - span.startUs);
+  ownIntervals(span, spans).forEach(({ startUs, endUs }, at) => {
+    const x = bar.x + ((startUs + endUs) / 2 - span.startUs) * perUs;
+    picture.solid({ ...bar, id: `${bar.id}-${at}`, x, y: 0.01, width: (endUs - startUs) * perUs });
+  });
 }
 
 /** The followed trace, one named row for each span, with the root cause outlined. */
@@ -81,19 +95,27 @@ export const waterfallPart =
       // A stripe leads from the name to its bar.
       const points = block({ x: board.x + board.width / 2, z }, board.width - INDENT, (0.88 * board.depth) / spans);
       picture.paint({ form: 'area', id: `traces/row-${row}`, tone: 'lane', points });
-      picture.solid({
-        id: `traces/span-${row}`,
+      const waits = ownTimeOf(span, followed.trace!.spans) < span.endUs - span.startUs;
+      const bar = {
         shape: 'block',
-        x: board.x + names + (from + share / 2) * length,
-        width: Math.max(0.1, share * length),
         // An outline goes around the top face only, so that bar is flat.
         ...(span === culprit ? { z, depth: 0.42, height: 0.01 } : { z: z + 0.08, depth: 0.24, height: 0.1 }),
-        ...(isMarked && { edge: 'text', contour: 1.5 }),
         ...(grows && span.endUs === moment.nowUs && { moves: true }),
         role: span.error ? 'fail' : 'span',
         shadow: false,
         entry: `trace:${followed.traceId}`,
+      } as const;
+      const left = board.x + names + from * length;
+      const width = share * length;
+      picture.solid({
+        ...bar,
+        id: `traces/span-${row}`,
+        x: left + width / 2,
+        width: Math.max(0.1, width),
+        ...(isMarked && { edge: 'text', contour: 1.5 }),
+        ...(waits && { opacity: WAITING }),
       });
+      if (waits) drawOwnWork({ ...bar, id: `traces/own-${row}`, x: left, width }, span, picture, followed.trace!.spans);
       picture.label({
         ...look,
         id: `traces/span-${row}/text`,

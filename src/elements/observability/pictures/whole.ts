@@ -9,7 +9,18 @@ import type { ObservingPicture } from '../drawing/layout.ts';
 const views = [logPages, metricPins, traceBars()];
 
 export const whole: ObservingPicture = {
-  draw: (moment, picture) =>
-    drawStack(moment, picture, { views, filled: lanesInFocus(moment), namesTrace: !moment.tall, isCropped: false }),
+  draw(moment, picture) {
+    const filled = lanesInFocus(moment);
+    // Only a trace can say which service took the time.
+    const blames = filled.includes('traces');
+    return drawStack(moment, picture, {
+      views,
+      filled,
+      blames,
+      namesTrace: !moment.tall,
+      isCropped: false,
+      namesHarm: true,
+    });
+  },
   omits: ['lines', 'durations'],
 };

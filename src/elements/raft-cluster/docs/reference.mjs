@@ -9,7 +9,7 @@ export const layers = {
   timers: 'Election timers.',
   heartbeats: 'AppendEntries without a command, and their replies.',
   client: 'The client (`c1`), with its requests and the last answer.',
-  cause: 'The callout on a follower’s timer.',
+  cause: 'The callout on a follower’s timer or, in `whole`, on the majority that a fault has left.',
   votes: 'The votes and rejections that a candidate or a new leader has received.',
   voters: 'The list of the servers that may vote.',
 };

@@ -26,6 +26,8 @@ export interface ClusterLayout extends Layout {
   readonly entriesLabel?: string;
   /** Whether a message goes without a label, because another says the same. */
   readonly isQuiet?: (message: { readonly from: string; readonly to: string }) => boolean;
+  /** After a fault, a callout says whether a majority is left. */
+  readonly namesMajority?: boolean;
   /** A free place for the list of voters. */
   readonly listAt: Point;
   readonly wayOf: (from: string, to: string) => Way;

@@ -8,7 +8,7 @@ import type { RaftPicture } from '../raft-cluster.types.ts';
 
 /** Every server with its timer, term and log, and all messages between servers. */
 export const whole: RaftPicture = {
-  omits: ['client', 'cause', 'voters'],
+  omits: ['client', 'voters'],
   draw(moment, picture) {
     const layout = isTrio(moment)
       ? trioLayout(moment, { records: 'indexes', size: 1.28, count: moment.tall ? 4 : 6 })
@@ -23,6 +23,6 @@ export const whole: RaftPicture = {
       picture,
       termBadges(moment, moment.state.members.size > (moment.tall ? 3 : 5) ? undefined : termInWords),
     );
-    return { ...layout, entriesLabel: 'AppendEntries' };
+    return { ...layout, entriesLabel: 'AppendEntries', namesMajority: true };
   },
 };

@@ -16,7 +16,7 @@ export const layers = {
   weights: 'Each host’s share of the calls.',
   locks: 'The padlocks, double lines and certificates of mutual TLS, and the handshakes that open a connection.',
   results:
-    'What became of the calls to a host: ticks and crosses, the calls that it keeps waiting, and those that bounce off it. The marks are the last ten calls to the service. With `weights`, each row has its own last ten while a host fails only a `share` of its calls.',
+    'What became of the calls to a host: ticks and crosses, the calls that it keeps waiting, and those that bounce off it. The marks are the last ten calls to the service. With `weights`, each row has its own last ten while a host fails only a `share` of its calls. In `whole`, a callout counts the failures or retries since the latest fault.',
   calls: 'The calls between services and, with sidecars, their links.',
 };
 

@@ -136,7 +136,8 @@ function drawSidecar(
   const hasVersion = isUp && shows(moment, 'control-plane') && !layout.hasSheets;
   const role = !isUp ? 'idle' : hasVersion && hasMissedConfig(state, id) ? 'fail' : 'sidecar';
   const size = layout.proxySize ?? 0.95 * scale;
-  const text = hasVersion ? versionAt(state, host) : '';
+  // The numbers tell the proxies apart only once there is a second configuration.
+  const text = hasVersion && state.plane.version > 1 ? versionAt(state, host) : '';
   picture.prop({ id: `${id}/proxy`, body: 'ball', ...at, size, role, node: id, text });
   const { mtls = 'off' } = state.proxies.get(id)!.policy ?? {};
   const isCertified = isUp && status !== 'expired' && mtls !== 'off' && certificateOf(state, id, nowUs);

@@ -13,7 +13,7 @@ import type { MeshMoment } from '../service-mesh.types.ts';
 import { hasMissedConfig, wireTo } from './control-plane.ts';
 import { portOf } from './layout.ts';
 import type { Layout } from './layout.ts';
-import { drawOutcomes, drawShares } from './outcomes.ts';
+import { drawOutcomes, drawShares, nameHarm } from './outcomes.ts';
 import { drawOutsider } from './outsider.ts';
 import { drawBounces, drawResults, nameProxy } from './results.ts';
 import { sheet } from './sheets.ts';
@@ -26,7 +26,9 @@ export function drawLive(moment: MeshMoment, picture: PictureBuilder, layout: La
   if (hasResults) drawCounts(moment, layout, picture);
   if (hasCalls && hasProxyCallout(moment, layout)) nameProxy(moment, layout, picture);
   if (hasCalls && hasResults) drawBounces(moment, layout, picture);
-  if (shows(moment, 'control-plane') && layout.wiring === 'bus') drawStraggler(moment, layout, picture);
+  const hasStraggler =
+    shows(moment, 'control-plane') && layout.wiring === 'bus' && drawStraggler(moment, layout, picture);
+  if (hasResults && layout.namesHarm && !hasStraggler) nameHarm(moment, layout, picture);
   if (!isQuick(moment.state.config.latencyUs, moment)) drawMessages(moment, layout, picture);
 }
 
@@ -60,10 +62,10 @@ function drawMessages(moment: MeshMoment, layout: Layout, picture: PictureBuilde
 
 const isControl = ({ from, to }: Message): boolean => from === 'p1' || to === 'p1';
 
-/** Points at a proxy that has missed a configuration, because it is cut off from the control plane. */
-function drawStraggler({ state, text }: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
+/** Points at a proxy that has missed a configuration, because it is cut off from the control plane. Returns whether there is one. */
+function drawStraggler({ state, text }: MeshMoment, { ends }: Layout, picture: PictureBuilder): boolean {
   const behind = [...state.proxies.values()].find(({ id }) => hasMissedConfig(state, id));
-  if (!behind) return;
+  if (!behind) return false;
   const at = ends.get(behind.id)!;
   picture.label({
     id: 'straggler',
@@ -75,6 +77,7 @@ function drawStraggler({ state, text }: MeshMoment, { ends }: Layout, picture: P
     ground: 'pill',
     strong: true,
   });
+  return true;
 }
 
 /** Draws one arc per pair, from the host that failed back to the retrying proxy. */

@@ -1,7 +1,9 @@
 /** The totals of a story, or since a reader's change: what the caller got, and how many calls went to each version. */
 import { splitService } from '../../../models/service-mesh/state.ts';
+import { splitCaller } from '../../../models/service-mesh/topology.ts';
+import { causeLook } from '../../../scene/marks/label.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
-import { presentOutcomes } from '../present-readouts.ts';
+import { presentOutcomes, presentPeriod } from '../present-readouts.ts';
 import { timeText } from '../service-mesh.subtitle.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
 import { resultsAt } from './layout.ts';
@@ -28,6 +30,24 @@ export function drawOutcomes(moment: MeshMoment, place: Floor, picture: PictureB
   rows.forEach(([, key, count, role], line) => {
     const said = text(`service-mesh.got.${key}`, { count, time });
     picture.label({ id: `outcomes/${key}`, at: { ...place, y: 0 }, line, text: said, role, ...words });
+  });
+}
+
+/** Points at the caller's proxy, and says what has become of its calls since the latest fault or change. */
+export function nameHarm(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
+  const { state, text, changedUs } = moment;
+  const { outcomes, attempts, attempted } = presentPeriod(moment);
+  const count = outcomes.failed || attempts - attempted;
+  const at = ends.get(splitCaller(state.config));
+  if (changedUs === undefined || count <= 0 || !at) return;
+
+  const words = text(`service-mesh.harm.${outcomes.failed ? 'failed' : 'retried'}`, { count });
+  picture.label({
+    id: 'harm',
+    at: { ...at, y: 0.4 },
+    text: words,
+    role: outcomes.failed ? 'fail' : 'ok',
+    ...causeLook,
   });
 }
 

@@ -53,6 +53,6 @@ export const whole: MeshPicture = {
   draw(moment, picture) {
     const layout = drawMesh(moment, picture, moment.tall ? { retries: 'arcs' } : {}, shortTag);
     if (moment.state.config.mode === 'sidecar' && !layout.isCrowded) nameParts(moment, layout, picture);
-    return layout;
+    return { ...layout, namesHarm: true };
   },
 };
