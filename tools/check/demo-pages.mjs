@@ -150,7 +150,7 @@ export async function printGuide(browser, address, file) {
     await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
     await tab.goto(`${address}/demo/${file}`);
     await print('after loading');
-    for (const place of await tab.$$('.chapter:nth-of-type(3n + 1) :is(.steps > .challenge, .short [scenario])')) {
+    for (const place of await tab.$$('.chapter:nth-of-type(3n + 1) :is(.steps > .challenge, .short .whole > p + *)')) {
       await place.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
       await tab.waitForFunction(
         (element) =>

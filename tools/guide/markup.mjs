@@ -11,13 +11,13 @@ export const childrenOf = (node) => node.childNodes.filter((child) => 'tagName' 
 
 /**
  * @param {Element} element
- * @param {string} selector - A list of tags, classes and attributes, such as `h2, .ref, [hidden]`.
+ * @param {string} selector - A list of tags, classes and attributes, such as `h2, ds-*, .ref, [hidden]`.
  */
 export const matches = (element, selector) =>
   selector.split(', ').some((name) => {
     if (name.startsWith('.')) return attribute(element, 'class')?.split(' ').includes(name.slice(1));
     if (name.startsWith('[')) return attribute(element, name.slice(1, -1)) !== undefined;
-    return element.tagName === name;
+    return name.endsWith('*') ? element.tagName.startsWith(name.slice(0, -1)) : element.tagName === name;
   });
 
 /**

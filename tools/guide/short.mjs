@@ -16,14 +16,14 @@ function shortChapter({ element, outer }) {
   const id = attribute(element, 'id');
   const [head, whole, compare, folds] = ['.head', '.whole', '.compare', '.folds'].map((part) => first(outer, part));
   const steps = stepLinks(outer);
-  const paragraphs = all(without(whole.inner, '.markup, [scenario]'), 'p');
+  const paragraphs = all(without(whole.inner, '.markup, ds-*'), 'p');
 
   return [
     `<section class="chapter short" id="${id}" aria-labelledby="${attribute(element, 'aria-labelledby')}">`,
     withoutSourceLink(head.outer),
     `<div class="whole" id="${attribute(whole.element, 'id')}">`,
     ...paragraphs.map((paragraph) => paragraph.outer),
-    first(whole.inner, '[scenario]').outer,
+    first(whole.inner, 'ds-*').outer,
     '</div>',
     // A chapter whose cards are only in the full guide has none.
     all(folds.inner, '.cards')[0]?.outer ?? '',

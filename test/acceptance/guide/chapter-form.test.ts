@@ -36,9 +36,11 @@ for (const chapter of withClass(guide, 'chapter'))
       const [running] = diagramsIn(part('whole'));
       const [shown] = diagramsIn(parseFragment(textOf(named(part('markup'), 'code')[0]!)));
       assert.deepEqual([shown!.tagName, shown!.attrs], [running!.tagName, running!.attrs]);
-      // The default system is healthy, and so would not show the last chapter's topic.
-      const scenario = running!.tagName === 'ds-system' ? 'retry-storm' : 'default';
-      assert.equal(attribute(running!, 'scenario'), scenario);
+      const childrenIn = (diagram: Tag) =>
+        childrenOf(diagram)
+          .filter(({ tagName }) => tagName !== 'img')
+          .map((child) => [child.tagName, child.attrs, textOf(child).replace(/\s+/g, ' ').trim()]);
+      assert.deepEqual(childrenIn(shown!), childrenIn(running!));
       assert.deepEqual(linksIn(part('markup')), [
         `editor.html#example=guide/${attribute(part('whole'), 'id')}`,
         `docs/${running!.tagName}.html#attributes`,

@@ -61,13 +61,11 @@ describe("the guide's markup", () => {
   it('is selected with its script tag if the browser blocks the clipboard', async () => {
     const blocked = withClipboard('() => Promise.reject(new Error("Blocked"))');
     const { view, one } = await withButtons(await visitExcerpt(['hashing'], { ...phone, script: blocked }));
+    const tag = one('#hashing .markup code').textContent;
     one('#hashing .copy button').click();
     await until(() => one('#hashing .copy [role=status]').textContent.includes('blocked'), 'the message');
     const selected = view.getSelection()!.getRangeAt(0).toString();
-    assert.equal(
-      selected,
-      snippetOf('<ds-hash-ring scenario="default" hide="readouts" fault="crash B"></ds-hash-ring>'),
-    );
+    assert.equal(selected, snippetOf(tag));
   });
 });
 

@@ -1,81 +1,136 @@
-/** Each chapter's whole system plays one story, and rests where its paragraph can go on. */
+/** Each chapter's whole system rests on the harm, and its switch replays the story with the other design. */
 import { serialize } from 'parse5';
 import type { QueueState } from '../../../src/models/message-queue/cluster.ts';
-import { offeredActions, subjectOf } from '../../../src/story/action-spec.ts';
-import { controlWords } from '../../../src/languages/en/base.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
-import { addDefaults } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
-import { useIdleObservers } from '../../base/bare-diagram.ts';
-import { opened, play, press } from '../play/experiments.ts';
+import { BareDiagram, useIdleObservers } from '../../base/bare-diagram.ts';
+import { conceptOf } from '../../golden.ts';
+import { seenAt } from '../legibility/moments.ts';
+import { opened } from '../play/experiments.ts';
 import { attribute, diagramsIn, guide, tagsIn, textOf, withClass } from './page.ts';
 
-async function endingOf(id: string) {
+/** The scene at its ending, and a function that flips its switch and plays to the other one. */
+async function sceneOf(id: string) {
   const whole = withClass(guide, 'whole').find((each) => attribute(each, 'id') === id)!;
-  const scene = diagramsIn(whole)[0]!;
-  const attributes = scene.attrs.map(({ name, value }) => `${name}="${value}"`).join(' ');
-  const session = await opened(scene.tagName.slice(3), attributes, serialize(scene));
-  addDefaults('en', controlWords);
-  session.playhead.advance(session.figure.span!.endMs);
-  return { session, paragraph: textOf(tagsIn(whole).find(({ tagName }) => tagName === 'p')!).replace(/\s+/g, ' ') };
+  const { tagName, attrs } = diagramsIn(whole)[0]!;
+  const attributes = attrs.map(({ name, value }) => `${name}="${value}"`).join(' ');
+  const html = `<${tagName} ${attributes}>${serialize(diagramsIn(whole)[0]!)}</${tagName}>`;
+  const diagram = new BareDiagram(await conceptOf(tagName.slice(3)), html);
+  const { session } = diagram;
+  const control = () => (session.figure.switch ?? session.whatIf.switch)!;
+
+  async function playToEnding() {
+    await diagram.settled();
+    await session.concept.growth?.load(session.moment);
+    session.playhead.advance(session.figure.span!.endMs);
+    assert.ok(session.clock.isAtEnding);
+  }
+  async function flip() {
+    await control().choose(1 - control().position);
+    await playToEnding();
+  }
+  await playToEnding();
+
+  const picture = () => pictureOf(session.concept, session.moment);
+  const paragraph = textOf(tagsIn(whole).find((tag) => tag.tagName === 'p')!).replace(/\s+/g, ' ');
+  return { session, control, flip, picture, paragraph };
 }
 
-/** The words of the picture at rest that prove each paragraph. */
-const proofs = {
-  'cap-whole': /Not available/,
-  'consensus-whole': /Crashed.*Leader/,
-  'replication-whole': /confirmed writes lost/,
-  'partitions-whole': /Primary.*Primary/,
-  'observability-whole': /database · slow/,
-  'mesh-whole': /Ejected/,
-  'hashing-whole': /keys moved/,
-  'balancing-whole': /Down/,
-  'queues-whole': /Partition 0/,
-  'commit-whole': /in doubt/,
-  'yours-whole': /Retries keep the queue from draining/,
+/** The strongest words in the picture at rest, before and after the switch. */
+const endings = {
+  'cap-whole': ['Request rejected', 'Stale read: x=1'],
+  'consensus-whole': ['No majority: 1 of 3', 'A majority: 3 of 5'],
+  'replication-whole': ['1 confirmed write lost', 'Write 2 was not confirmed'],
+  'partitions-whole': ['Split brain: 2 primaries', 'Rejected: no primary'],
+  'observability-whole': ['database took 425 of 590 ms', 'Too slow, but in which service?'],
+  'mesh-whole': ['5 calls failed', 'No failures, 5 retries'],
+  'hashing-whole': ['B crashed: 9 keys move', 'B crashed: 32 keys move'],
+  'balancing-whole': ['6 requests failed', '2 requests failed'],
+  'queues-whole': ['Record 2 was processed twice', 'Record 2 was never processed'],
+  'commit-whole': ['Locked, waiting for a decision', 'Decided: abort'],
+  'yours-whole': ['Retries keep the queue from draining', undefined],
 };
 
 describe('the whole system of a chapter', () => {
   useIdleObservers();
 
-  for (const [id, proof] of Object.entries(proofs))
-    it(`rests on the point of #${id}, with the button that its paragraph names`, async () => {
-      const { session, paragraph } = await endingOf(id);
-      const { concept, moment } = session;
-      const { nodes, labels } = pictureOf(concept, moment);
-      assert.match([...nodes.map(({ caption }) => caption), ...labels.map(({ text }) => text)].join(), proof);
-      assert.match(paragraph, /Watch /);
+  for (const [id, expected] of Object.entries(endings))
+    it(`rests on the harm in #${id}, and on another result after the switch that its paragraph names`, async () => {
+      const { control, flip, picture, paragraph } = await sceneOf(id);
+      const callout = () =>
+        picture().labels.find(
+          ({ priority, strong, ground }) => strong && ground === 'pill' && /cause|answer/.test(priority),
+        )?.text;
 
-      const buttons = offeredActions(concept.actions, moment).flatMap(({ verb }) =>
-        verb ? moment.text(verb.label, { node: subjectOf(verb, moment) }) : [],
-      );
-      const [, named] = /Press ([^:,]+)/.exec(paragraph) ?? [];
-      if (named) assert.ok(buttons.includes(named), `${named} is not among ${buttons.join()}`);
+      const { label, labels } = control();
+      assert.match(paragraph, /Watch /);
+      assert.ok(paragraph.includes(labels ? `Switch to ${labels[1]}` : `Turn on ${label}`), paragraph);
+
+      const before = callout();
+      await flip();
+      assert.deepEqual([before, callout()], expected);
     });
 
-  it('lights CAP’s lamp for availability again once the partition has healed', async () => {
-    const { session } = await endingOf('cap-whole');
-    press(session, { action: 'heal' });
-    play(session, 8);
-
-    const { nodes } = pictureOf(session.concept, session.moment);
-    assert.equal(nodes.find(({ id }) => id === 'corner-a')!.role, 'lamp-lit');
-    assert.ok(nodes.every(({ badge }) => badge !== 'stale'));
+  it('repeats one record, or else loses one, among three groups of consumers', async () => {
+    const { session, flip } = await sceneOf('queues-whole');
+    const harm = () => {
+      const { ledger, groups } = session.state as QueueState;
+      return [ledger.duplicates, ledger.losses, groups.size];
+    };
+    assert.deepEqual(harm(), [1, 0, 3]);
+    await flip();
+    assert.deepEqual(harm(), [0, 1, 3]);
   });
 
-  it('ends with one record processed twice and none lost, as the chapter on queues says', async () => {
-    const { session, paragraph } = await endingOf('queues-whole');
-    const { duplicates, losses } = (session.moment.state as QueueState).ledger;
-    assert.match(paragraph, /none is lost, but one is processed twice/);
-    assert.deepEqual({ duplicates, losses }, { duplicates: 1, losses: 0 });
+  it('shows a p95 that lies below the slow request, a cause in the log, and the waiting of the callers', async () => {
+    const { session, picture } = await sceneOf('observability-whole');
+    const { latencyP95, traceDuration, alerts } = session.readouts;
+    assert.ok(Number(latencyP95) < Number(traceDuration), `${latencyP95} ms`);
+    assert.deepEqual(alerts, ['HighLatency']);
+
+    const { labels, solids, paints } = picture();
+    assert.match(labels.find(({ id }) => id === 'logs/line')!.text, /table scan/);
+    assert.ok(paints.some(({ id }) => id === 'metrics/limit'));
+    const spans = solids.filter(({ id }) => id.startsWith('traces/span-'));
+    const longestSolid = spans.filter(({ opacity }) => !opacity).sort((a, b) => b.width - a.width)[0]!;
+    assert.match(labels.find(({ id }) => id === `${longestSolid.id}/text`)!.text, /^database/);
   });
 
-  it('ends with nearly even shares of the ring, because several servers take over', async () => {
-    const { session } = await endingOf('hashing-whole');
-    const { nodes, solids, labels } = pictureOf(session.concept, session.moment);
-    const texts = [...nodes.map(({ carries }) => carries), ...solids, ...labels].map((mark) => mark?.text);
-    const shares = texts.flatMap((text) => (/^[1-9]\d*%$/.test(text ?? '') ? parseInt(text!) : []));
-    assert.equal(shares.length, 3);
-    assert.ok(Math.max(...shares) - Math.min(...shares) <= 8, shares.join());
+  it('keeps each backend’s load under the heading of its column, however wide the stage is', async () => {
+    const { session } = await sceneOf('balancing-whole');
+    for (const width of [720, 1216, 1600]) {
+      const { texts } = seenAt(pictureOf(session.concept, session.moment), width, '').layout;
+      const cells = texts.filter(({ id }) => /^head\/shares$|\/share$/.test(id));
+      assert.equal(cells.length, 4);
+      assert.equal(new Set(cells.map(({ x }) => x)).size, 1);
+    }
+  });
+
+  it('blames no service while it collects only metrics', async () => {
+    const { flip, picture } = await sceneOf('observability-whole');
+    await flip();
+    const { paints, solids } = picture();
+    assert.deepEqual(
+      [...paints, ...solids].filter(({ id }) => /culprit|thread|^traces\/span/.test(id)),
+      [],
+    );
+  });
+});
+
+describe('the logs of replication’s whole picture', () => {
+  useIdleObservers();
+
+  it('keep each write in one column, also those that a failover has lost', async () => {
+    const fault = 'cut primary then crash primary; promote';
+    const session = await opened('replication', `scenario="default" picture="whole" fault="${fault}"`);
+    session.playhead.advance(session.figure.span!.endMs);
+
+    for (const tall of [false, true]) {
+      const { solids } = pictureOf(session.concept, { ...session.moment, tall });
+      const records = solids.filter(({ text }) => /^\d+$/.test(text ?? ''));
+      assert.equal(records.filter(({ role }) => role === 'fail').length, session.readouts['lostInAll']);
+      for (const { text, x } of records)
+        for (const other of records.filter((each) => each.text === text)) assert.closeTo(other.x, x, 0.2, text);
+    }
   });
 });

@@ -1,10 +1,13 @@
 /** The short version is made of the full guide's own parts, and the two lead to each other. */
-import { parse } from 'parse5';
+import { parse, serializeOuter } from 'parse5';
 import { assert } from '../../assert.ts';
 import { attribute, diagramsIn, guide, sourceOf, tagsIn, textOf, withClass } from './page.ts';
 import type { Tag } from './page.ts';
 
 type Part = Parameters<typeof tagsIn>[0];
+
+// The tool has no types. A computed URL stops the compiler from looking for them.
+const { exactMinutesFor } = await import(new URL('../../../tools/guide/reading-time.mjs', import.meta.url).href);
 
 const short = parse(await sourceOf('short.html'));
 const named = (part: Part, name: string): Tag[] => tagsIn(part).filter(({ tagName }) => tagName === name);
@@ -33,8 +36,8 @@ describe('the short version', () => {
       const whole = withClass(chapter, 'whole')[0]!;
       const [scene] = diagramsIn(withClass(full, 'whole')[0]!);
 
-      // The last two chapters have one paragraph in place of their cards.
-      const cards = at < 9 ? ['cards'] : [];
+      // The last chapter has one paragraph in place of its cards.
+      const cards = at < 10 ? ['cards'] : [];
       assert.deepEqual(formOf(chapter), ['head', 'whole', ...cards, 'compare', 'markup', 'onward']);
       assert.deepEqual(formOf(whole), ['p', scene!.tagName]);
       assert.deepEqual(diagramsIn(whole)[0]!.attrs, scene!.attrs);
@@ -48,8 +51,16 @@ describe('the short version', () => {
     });
   }
 
-  it('takes fifteen minutes, and starts by saying what a distributed system is', () => {
-    assert.match(wordsOf(withClass(short, 'versions')[0]!), /^Short version 15 minutes/);
+  it('takes at most fifteen minutes for its nine main chapters, and no longer in all than it says', async () => {
+    const main = withClass(short, 'chapter')
+      .slice(0, 9)
+      .map((chapter) => serializeOuter(chapter));
+    assert.ok(exactMinutesFor(main.join('')) <= 15);
+    const [, stated] = /^Short version (\d+) minutes/.exec(wordsOf(withClass(short, 'versions')[0]!))!;
+    assert.ok(exactMinutesFor(await sourceOf('short.html')) <= Number(stated));
+  });
+
+  it('starts by saying what a distributed system is', () => {
     assert.match(wordsOf(withClass(short, 'opening')[0]!), /form a distributed system: .* running simulations/);
   });
 

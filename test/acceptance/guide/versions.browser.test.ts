@@ -13,7 +13,7 @@ const wordsPerMinute = 240;
 /** Skipped chapters have no rendered text, so all of them are laid out first. */
 async function wordsOf({ page, one, all }: Visit): Promise<number> {
   // Until its chapter is near, a diagram shows its fallback text, and a control shows all of its answers.
-  for (const part of all('.chapter :is(.stage, [scenario], [data-ds-answer])')) part.remove();
+  for (const part of all('.chapter :is(.stage, [scenario], .whole > p + *, [data-ds-answer])')) part.remove();
   layOutChapters(page);
   await frames();
   return one('body').innerText.match(/\S+/g)!.length;
