@@ -7,6 +7,8 @@ import { BareDiagram, useIdleObservers } from '../../base/bare-diagram.ts';
 import { conceptOf } from '../../golden.ts';
 import { seenAt } from '../legibility/moments.ts';
 import { opened } from '../play/experiments.ts';
+import { loadOracle } from '../truth/support/oracles.ts';
+import { verifyFigure } from '../truth/support/verify.ts';
 import { attribute, diagramsIn, guide, tagsIn, textOf, withClass } from './page.ts';
 
 /** The scene at its ending, and a function that flips its switch and plays to the other one. */
@@ -69,6 +71,18 @@ describe('the whole system of a chapter', () => {
       const before = callout();
       await flip();
       assert.deepEqual([before, callout()], expected);
+    });
+
+  for (const id of Object.keys(endings).slice(0, 9))
+    it(`says only what is true in #${id}, in both positions of its switch, and after a reader’s actions`, async () => {
+      const { session, flip } = await sceneOf(id);
+      const { concept, oracle } = await loadOracle(session.concept.slug);
+      for (const button of [0, 1]) {
+        const { recipe, paces } = session.run;
+        const play = { recipe: { ...recipe, paces }, span: session.figure.span!, presses: [0.9999], button };
+        assert.equal(verifyFigure(concept, oracle, play)?.message, undefined);
+        if (button === 0) await flip();
+      }
     });
 
   it('repeats one record, or else loses one, among three groups of consumers', async () => {

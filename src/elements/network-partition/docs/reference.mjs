@@ -8,7 +8,8 @@ export const subjects = {
 
 export const layers = {
   heartbeats: 'Heartbeats, and the labels that say whom a node no longer hears.',
-  crowns: 'The crown and colour of each primary, and the callout on a split brain. Without them, it looks like any replica.',
+  crowns:
+    'The crown and colour of each primary, and the callout on a split brain. Without them, it looks like any replica.',
   epochs: 'The epoch or fencing token of each primary.',
   clocks: 'Vector clocks.',
   stamps:

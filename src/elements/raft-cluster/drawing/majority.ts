@@ -1,5 +1,5 @@
 /** The callout that says whether a fault has left a majority, which an election and a commit both need. */
-import { leaderOf, quorumNow } from '../../../models/raft-cluster/cluster.ts';
+import { leaderOf, membershipNow, quorumNow } from '../../../models/raft-cluster/cluster.ts';
 import type { Member } from '../../../models/raft-cluster/cluster.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
@@ -15,8 +15,13 @@ export function drawMajority(moment: RaftMoment, picture: PictureBuilder, layout
   const { state, text, readerActions } = moment;
   if (!layout.namesMajority || !readerActions || !shows(moment, 'cause')) return;
 
+  // While the members change, a decision needs two majorities.
+  if (membershipNow(state).outgoing.length > 0) return;
+
   const { voters, quorum } = quorumNow(state);
-  const reachOf = (member: Member): number => reachedBy(state, member).length;
+  // A server that has lost its disk may not vote.
+  const reachOf = (member: Member): number =>
+    reachedBy(state, member).filter((id) => state.members.get(id)!.node.durable.voter).length;
   const running = [...state.members.values()].filter(({ up, frozen }) => up && !frozen);
   const leader = running.find((member) => member === leaderOf(state));
   const server = leader ?? running.sort((a, b) => reachOf(b) - reachOf(a))[0];

@@ -438,6 +438,10 @@ export const oracle: Oracle<CapState, Ledger> = {
     'cap-theorem.cause.cut': cut,
     'cap-theorem.cause.behind': ({ name }, seen) =>
       differs(seen, String(name), (other) => isCut(seen.state.network, other, String(name))),
+    'cap-theorem.harm.rejected': both(cut, (_, seen) => ended(seen).some(({ outcome }) => outcome === 'never')),
+    'cap-theorem.harm.stale': both(cut, ({ entry }, seen) =>
+      answeredReads(seen).some(({ id, value }) => isStale(seen, id) && (!value || String(entry).includes(value))),
+    ),
     'cap-theorem.refused.down': replying('down'),
     'cap-theorem.refused.no-read-quorum': replying('no-read-quorum'),
     'cap-theorem.refused.no-write-quorum': replying('no-write-quorum'),

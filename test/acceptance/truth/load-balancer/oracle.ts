@@ -519,6 +519,7 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
   'request-done': ({ number }, { ledger }) => ledger.doneNumbers.has(String(number)),
   done: (_, { ledger }) => ledger.answers.of('done') > 0,
   failed: (_, { ledger }) => ledger.answers.of('failed') + ledger.failures > 0,
+  'verdict.failed': ({ count }, { ledger }) => count === ledger.failures,
   busy: ofSome((each, seen, { percent }) => Math.round(100 * utilisation(seen, each)) === percent),
   // It is either a backend's load, or the progress of its slow start.
   percent: ofSome(

@@ -357,6 +357,7 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.none-runs': (_, seen) => running(seen).length === 0,
     'network-partition.all-down-rest': (_, seen) => takers(seen).length === 0,
     'network-partition.split': ({ count }, seen) => takers(seen).length === count,
+    'network-partition.two-primaries': ({ count }, seen) => takers(seen).length === count,
     'network-partition.split-rest': ({ old, young }, seen) =>
       idsIn(`${old} ${young}`).every((id) => takers(seen).includes(id)) &&
       apart(seen, String(old), String(young)) &&

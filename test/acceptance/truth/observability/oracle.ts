@@ -281,6 +281,14 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
   logs: part,
   metrics: part,
   traces: part,
+  'harm.found': ({ name, own, total }, seen) =>
+    traces(seen).some(
+      (trace) =>
+        tookLongest(name, trace, seen) &&
+        Math.round(spentBy(String(name), trace) / 1000) === own &&
+        Math.abs(lasts(trace) / 1000 - Number(total)) <= 1,
+    ),
+  'harm.unknown': (_, seen) => fires(seen, 'HighLatency'),
   // The name of a stretch of the axis.
   'too-slow': part,
   axis: part,

@@ -543,6 +543,17 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.times-out-first': (_, seen) =>
       all(seen).some((each) => runs(each) && each.electionDeadlineUs >= seen.nowUs),
     'raft-cluster.cause': (_, seen) => leaders(seen).length > 0,
+    'raft-cluster.majority': ({ reach }, seen) =>
+      decides(chief(seen)!, voting(seen)) && voting(seen).length >= Number(reach),
+    'raft-cluster.minority': (_, seen) =>
+      all(seen).some(
+        (each) =>
+          runs(each) &&
+          !decides(
+            each,
+            partners(seen, each).filter((id) => of(seen, id).node.durable.voter),
+          ),
+      ),
     'raft-cluster.timer': (_, seen) => all(seen).some((each) => each.electionDeadlineUs < Infinity),
     'raft-cluster.dropped': (_, { state }) => state.network.lost.length > 0,
     'raft-cluster.term-badge': ({ term }, seen) => all(seen).some((each) => termOf(each) === term),

@@ -212,6 +212,9 @@ const drawn: { readonly [key: string]: Says | typeof part } = {
   'ejection-timer': isAnyOut,
   'last-calls': (_, { state }) => [...state.results.values()].some(({ length }) => length > 0),
   'proxy-retries': hasRetried,
+  'harm.failed': ({ count }, { ledger: { outcomes } }) =>
+    Number(count) <= outcomes.of('failed') + outcomes.of('unsure'),
+  'harm.retried': ({ count }, { ledger }) => Number(count) <= ledger.events.of('mesh.retry'),
   retry: hasRetried,
   'first-try': hasRetried,
   'follow.retry': hasRetried,
