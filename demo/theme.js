@@ -74,7 +74,8 @@ document.addEventListener('ds-ready', (event) => {
   const { reason } = /** @type {CustomEvent<{ reason?: string }>} */ (event).detail;
   const view = (defaultView = reason ? '2d' : '3d');
   withStorage(() => sessionStorage.setItem(defaultViewKey, view));
-  canDraw3d = !reason || reason === 'slow' || reason === 'context-lost';
+  // Any other reason, such as a failed download, may pass.
+  canDraw3d = reason !== 'no WebGL 2';
   offerOtherView();
 });
 // A diagram's own buttons send this event too.

@@ -5,8 +5,8 @@ import { onRetryChance } from '../elements/base/page/retry-chance.ts';
 const timed = 4;
 
 /**
- * Resolves when the network or the reader returns, page visibility changes, the callback passed to `offer` is called, or the backoff
- * expires.
+ * Resolves when the network or the reader returns, page visibility changes, the callback passed to `offer` is called, or
+ * the backoff expires.
  */
 export async function waitForRetry(tries: number, offer: (now: () => void) => void): Promise<void> {
   const over = new AbortController();

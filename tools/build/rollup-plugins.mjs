@@ -89,7 +89,7 @@ export const ownCopies = {
     if (asked.endsWith('/breakpoints.ts') && toPosix(importer).includes('src/loader/'))
       return `${join(dirname(importer), asked)}?loader`;
     if (
-      !/\/(?:nearness|distant|link-target|built-url|answer-styles|place\/view|reading-line|kinds)\.ts$|^\.\/view\.ts$/.test(
+      !/\/(?:nearness|distant|link-target|built-url|answer-styles|place\/view|reading-line|retry-chance|kinds)\.ts$|^\.\/view\.ts$/.test(
         asked,
       )
     )

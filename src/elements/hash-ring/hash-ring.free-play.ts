@@ -69,6 +69,10 @@ export function readersWalk(moment: RingMoment): Walk | undefined {
 /** The walks to show. The last is the one to explain. */
 export function walksAt(moment: RingMoment): readonly Walk[] {
   const own = readersWalk(moment);
-  const others = moment.state.walks.filter(({ key, forgetUs }) => moment.nowUs < forgetUs && key !== own?.key);
+  const { state, nowUs } = moment;
+  // A key that has arrived stays for a while, but not beside a server that no longer owns it.
+  const isCurrent = ({ key, owner, arrived }: Walk): boolean =>
+    !arrived || (findKey(state, key).owners[0] ?? 0) === owner;
+  const others = state.walks.filter((walk) => nowUs < walk.forgetUs && walk.key !== own?.key && isCurrent(walk));
   return own ? [...others, own] : others;
 }

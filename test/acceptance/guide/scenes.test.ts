@@ -6,7 +6,7 @@ import { assert } from '../../assert.ts';
 import { BareDiagram, useIdleObservers } from '../../base/bare-diagram.ts';
 import { conceptOf } from '../../golden.ts';
 import { seenAt } from '../legibility/moments.ts';
-import { opened } from '../play/experiments.ts';
+import { opened, play, press } from '../play/experiments.ts';
 import { loadOracle } from '../truth/support/oracles.ts';
 import { verifyFigure } from '../truth/support/verify.ts';
 import { attribute, diagramsIn, guide, tagsIn, textOf, withClass } from './page.ts';
@@ -79,8 +79,8 @@ describe('the whole system of a chapter', () => {
       const { concept, oracle } = await loadOracle(session.concept.slug);
       for (const button of [0, 1]) {
         const { recipe, paces } = session.run;
-        const play = { recipe: { ...recipe, paces }, span: session.figure.span!, presses: [0.9999], button };
-        assert.equal(verifyFigure(concept, oracle, play)?.message, undefined);
+        const played = { recipe: { ...recipe, paces }, span: session.figure.span!, presses: [0.9999], button };
+        assert.equal(verifyFigure(concept, oracle, played)?.message, undefined);
         if (button === 0) await flip();
       }
     });
@@ -118,6 +118,23 @@ describe('the whole system of a chapter', () => {
       assert.equal(cells.length, 4);
       assert.equal(new Set(cells.map(({ x }) => x)).size, 1);
     }
+  });
+
+  it('does not praise the mesh’s retries while the calls to another service fail', async () => {
+    const { session, flip, picture } = await sceneOf('mesh-whole');
+    await flip();
+    assert.ok(press(session, { action: 'fail', target: 'stock' }).ok);
+    play(session, 8);
+    assert.ok(!picture().labels.some(({ text }) => text.includes('No failures')));
+  });
+
+  it('does not blame a harmless fault of a backend for the failures of an earlier one', async () => {
+    const { session, picture } = await sceneOf('balancing-whole');
+    press(session, { action: 'recover', target: 'b3' });
+    play(session, 8);
+    assert.ok(press(session, { action: 'slow', target: 'b1', args: { factor: 2 } }).ok);
+    play(session, 4);
+    assert.ok(!picture().labels.some(({ id }) => id === 'harm'));
   });
 
   it('blames no service while it collects only metrics', async () => {

@@ -71,6 +71,7 @@ describe('the reader’s choices', () => {
       return disabled ? 'nothing' : textContent;
     };
     assert.equal(offerAfter({ reason: 'no WebGL 2' }), 'nothing');
+    assert.equal(offerAfter({ reason: 'Failed to fetch' }), 'Show in 3D');
     assert.equal(offerAfter({ reason: 'slow' }), 'Show in 3D');
     assert.equal(offerAfter({}, '2d'), 'Show in 3D');
     assert.equal(offerAfter({}), 'Show in 2D');

@@ -5,7 +5,7 @@ export const layers = {
     'The names of keys from `add-key`, with the old and new server of each that moved, in every picture but `tokens` and `remainder`. Up to ten are written, moved keys first. A mark such as “+2 names” counts the rest, and any without room. A name too long for two lines loses its middle. The table lists all in full.',
   direction: 'The position 0, and the arrows that point clockwise.',
   cause:
-    'Why a key belongs where it does: the remainders of `modulo`, the arrow along a lookup, and the ranges that changed owner.',
+    'Why a key belongs where it does: the remainders of `modulo`, the arrow along a lookup, the ranges that changed owner, and the callout on a crashed server.',
   changes: 'The ranges that changed owner when a server last joined or left. Up to three long ones are named.',
   heirs:
     'Where several ranges changed owner: the new owner of each, and the way from a departed token to the next one.',

@@ -4,8 +4,16 @@ import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows, showsNode } from '../../../story/picture/layers.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
 import { failed } from '../load-balancer.words.ts';
+import { endings } from '../present-readouts.ts';
 import { placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
+
+/** Otherwise a harmless fault would seem to have caused the failures of an earlier one. */
+const hasFailedSinceChange = ({ last, changedUs = 0 }: BalancingMoment): boolean =>
+  endings.some((type) => {
+    const found = last?.(type, ({ timeUs, data: { status = 500 } }) => timeUs < changedUs || Number(status) >= 500);
+    return found && found.timeUs >= changedUs;
+  });
 
 /** It points at the first balancer. The answer to a reader's own request takes its place. */
 export function drawHarm(moment: BalancingMoment, picture: PictureBuilder, layout: Layout): void {
@@ -17,7 +25,7 @@ export function drawHarm(moment: BalancingMoment, picture: PictureBuilder, layou
   const hasFault = [...state.backends.values()].some(
     ({ up, frozenSinceUs, slow }) => !up || frozenSinceUs !== null || slow > 1,
   );
-  if (count === 0 || !hasFault) return;
+  if (count === 0 || !hasFault || !hasFailedSinceChange(moment)) return;
   const words = text('load-balancer.verdict.failed', { count });
   picture.label({
     id: 'harm',

@@ -14,7 +14,7 @@ export const optionalLayers = {
   ordering:
     'In `takeover`, the order of the records, with `headings`. With `partitioner="key"`, it points out those with the first of the keys A, B, C and so on that goes to partition 0. Otherwise it numbers the records as they were sent.',
   interrupted:
-    'In `takeover`, whether the record that a crash interrupted was processed once, twice or never, with `headings`.',
+    'In `takeover` and `whole`, whether the record that a crash interrupted was processed once, twice or never, with `headings`.',
   'dead-letters': 'In `redelivery`, the dead letters of the queue.',
   aborted:
     'In `transaction`, labels on the latest result that was aborted, which stays in view, and on one that is not committed yet. Each result shows the offset of its input record.',

@@ -3,6 +3,7 @@ import { splitService } from '../../../models/service-mesh/state.ts';
 import { splitCaller } from '../../../models/service-mesh/topology.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { showsNode } from '../../../story/picture/layers.ts';
 import { presentOutcomes, presentPeriod } from '../present-readouts.ts';
 import { timeText } from '../service-mesh.subtitle.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
@@ -35,11 +36,15 @@ export function drawOutcomes(moment: MeshMoment, place: Floor, picture: PictureB
 
 /** Points at the caller's proxy, and says what has become of its calls since the latest fault or change. */
 export function nameHarm(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
-  const { state, text, changedUs } = moment;
+  const { state, text, changedUs, last } = moment;
   const { outcomes, attempts, attempted } = presentPeriod(moment);
   const count = outcomes.failed || attempts - attempted;
-  const at = ends.get(splitCaller(state.config));
-  if (changedUs === undefined || count <= 0 || !at) return;
+  const caller = splitCaller(state.config);
+  const at = ends.get(caller);
+  if (changedUs === undefined || count <= 0 || !at || !showsNode(moment, caller)) return;
+  // The outcomes leave out the calls to other services, which may have failed.
+  const ended = last?.('mesh.request', ({ timeUs, data }) => timeUs < changedUs || Number(data['status']) >= 500);
+  if (!outcomes.failed && ended && ended.timeUs >= changedUs) return;
 
   const words = text(`service-mesh.harm.${outcomes.failed ? 'failed' : 'retried'}`, { count });
   picture.label({

@@ -33,7 +33,7 @@ export const figures = figureScenarios('system', {
       { fromMs: 18000, key: 'budget' },
       { fromMs: 22000, key: 'recovered', marked: true },
     ],
-    strip: { slug: 'chart', attributes: { name: 'offered goodput' }, height: 148 },
+    strip: { slug: 'chart', attributes: { name: 'offered goodput capacity' }, height: 148 },
     question: { name: 'budget', values: '100% 10%', target: 'clients > api' },
   },
   'load-shedding': {

@@ -451,7 +451,10 @@ const pictureWords: { readonly [key: string]: Says } = {
   'hash-of': ({ key }, { state }) => lookedUp(state).some(([each]) => each === key),
   'follow.owns': ({ key }, { state }) => key === state.lastLookup?.key,
   'key-spoken': leadsTo,
-  to: leadsTo,
+  // A key leads to its owner, and the range of a server that has gone leads to its heir.
+  to: (values, seen, event) =>
+    leadsTo(values, seen, event) ||
+    (server(seen, values['key']) !== undefined && server(seen, values['owner'])?.up === true),
 };
 
 const changed: Says = ({ moved }, { ledger }) => ledger.several || moved === ledger.moved.length;
