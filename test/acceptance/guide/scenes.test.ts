@@ -1,12 +1,14 @@
 /** Each chapter's whole system rests on the harm, and its switch replays the story with the other design. */
 import { serialize } from 'parse5';
+import type { Player } from '../../../src/elements/base/playback/player.ts';
 import type { QueueState } from '../../../src/models/message-queue/cluster.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { nextTask } from '../../../src/story/run/slices.ts';
 import { assert } from '../../assert.ts';
 import { BareDiagram, useIdleObservers } from '../../base/bare-diagram.ts';
 import { conceptOf } from '../../golden.ts';
 import { seenAt } from '../legibility/moments.ts';
-import { opened, play, press } from '../play/experiments.ts';
+import { offersOf, opened, play, press } from '../play/experiments.ts';
 import { loadOracle } from '../truth/support/oracles.ts';
 import { verifyFigure } from '../truth/support/verify.ts';
 import { attribute, diagramsIn, guide, tagsIn, textOf, withClass } from './page.ts';
@@ -23,6 +25,7 @@ async function sceneOf(id: string) {
 
   async function playToEnding() {
     await diagram.settled();
+    await session.descriptions.loadInspector();
     await session.concept.growth?.load(session.moment);
     session.playhead.advance(session.figure.span!.endMs);
     assert.ok(session.clock.isAtEnding);
@@ -83,6 +86,19 @@ describe('the whole system of a chapter', () => {
         assert.equal(verifyFigure(concept, oracle, played)?.message, undefined);
         if (button === 0) await flip();
       }
+    });
+
+  for (const id of Object.keys(endings))
+    it(`comes to rest within half a minute of a reader’s action in #${id}`, async () => {
+      const { session } = await sceneOf(id);
+      const clock = session.clock as Player;
+      const { nowMs } = session;
+      assert.ok(press(session, offersOf(session)[0]!).ok);
+
+      await import('../../../src/story/fault/rehearse.ts');
+      for (let tasks = 0; tasks < 5000 && clock.stopMs === Infinity; tasks += 1) await nextTask();
+      const seconds = (clock.stopMs - nowMs) / session.run.paceAt(Infinity);
+      assert.ok(seconds > 0 && seconds <= 30, `${seconds} s`);
     });
 
   it('repeats one record, or else loses one, among three groups of consumers', async () => {

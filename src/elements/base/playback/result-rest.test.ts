@@ -64,6 +64,14 @@ describe('a story after its reader’s action', () => {
     assert.ok(clock.playing);
   });
 
+  it('rests at once if playback has overtaken the search', async () => {
+    const { session, clock, act } = await opened('hash-ring');
+    const search = act('add');
+    session.playhead.advance(session.nowMs + 60 * session.pace);
+    await search;
+    assert.equal(clock.stopMs, session.nowMs);
+  });
+
   it('forgets the result when the story is played again', async () => {
     const { session, clock, act } = await opened('hash-ring');
     await act('add');

@@ -35,7 +35,9 @@ export class ResultRest {
       .then(async ({ findRest }) => {
         const { story, run } = session;
         const played = { ...story, recipe: { ...story.recipe, actions: run.actions } } as Story;
-        rest.ms = (await workInSlices(findRest(played, atMs, run.paceAt(Infinity)), { isWanted })) ?? Infinity;
+        const ms = await workInSlices(findRest(played, atMs, run.paceAt(Infinity)), { isWanted });
+        // On a slow device or at a high speed, playback may have overtaken the search.
+        rest.ms = Math.max(ms ?? Infinity, session.nowMs);
       })
       .catch(() => undefined);
   }

@@ -36,7 +36,9 @@ export function drawOwners(
   drawCompared(moment, layout, picture);
   // With many tokens, the ranges that changed hands are too thin to mark.
   const isUnmarked = !layout.hasCauses || (adds(moment, 'gains') && layout.taken.length === 0);
-  if (!second && (isUnmarked || moment.state.lastChange?.kind === 'rebuild')) circleMoved(moment, picture);
+  // After a fault, small keys are circled too, so that the count can be checked.
+  const isCounted = moment.state.lastChange?.kind === 'rebuild' || (!!moment.readerActions && !layout.hasLargeKeys);
+  if (!second && (isUnmarked || isCounted)) circleMoved(moment, picture);
   if (!second && countZ !== undefined) drawCount(moment, countZ, picture);
   drawLookups();
   drawScores(moment, first, picture);
