@@ -282,6 +282,8 @@ export const strings: MessageQueueWords = {
   'message-queue.fate.once': 'Record {offset}: zweimal gelesen, einmal gespeichert',
   'message-queue.fate.twice': 'Record {offset} wurde zweimal verarbeitet',
   'message-queue.fate.lost': 'Record {offset} ist verloren',
+  'message-queue.fate.never-short': 'Nie verarbeitet',
+  'message-queue.fate.twice-short': 'Zweimal verarbeitet',
   'message-queue.duty.leads': 'führt {lanes}',
   'message-queue.duty.follows': 'folgt {lanes}',
   'message-queue.duty.none': 'hat kein Replikat',

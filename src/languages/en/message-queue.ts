@@ -263,6 +263,8 @@ export const liveWords = {
   'message-queue.fate.once': 'Record {offset} was read twice, but saved once',
   'message-queue.fate.twice': 'Record {offset} was processed twice',
   'message-queue.fate.lost': 'Record {offset} is lost',
+  'message-queue.fate.never-short': 'Never processed',
+  'message-queue.fate.twice-short': 'Processed twice',
   'message-queue.duty.leads': 'leads {lanes}',
   'message-queue.duty.follows': 'follows {lanes}',
   'message-queue.duty.none': 'holds no replica',

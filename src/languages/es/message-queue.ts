@@ -280,6 +280,8 @@ export const strings: MessageQueueWords = {
   'message-queue.fate.once': 'Registro {offset}: leído dos veces, guardado una',
   'message-queue.fate.twice': 'El registro {offset} se procesó dos veces',
   'message-queue.fate.lost': 'El registro {offset} se perdió',
+  'message-queue.fate.never-short': 'Nunca procesado',
+  'message-queue.fate.twice-short': 'Procesado dos veces',
   'message-queue.duty.leads': 'lidera {lanes}',
   'message-queue.duty.follows': 'sigue {lanes}',
   'message-queue.duty.none': 'sin réplicas',

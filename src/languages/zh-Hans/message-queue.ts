@@ -255,6 +255,8 @@ export const strings: MessageQueueWords = {
   'message-queue.fate.once': '记录 {offset} 读了两次，只保存一次',
   'message-queue.fate.twice': '记录 {offset} 被处理了两次',
   'message-queue.fate.lost': '记录 {offset} 已丢失',
+  'message-queue.fate.never-short': '从未处理',
+  'message-queue.fate.twice-short': '处理了两次',
   'message-queue.duty.leads': '领导 {lanes}',
   'message-queue.duty.follows': '跟随 {lanes}',
   'message-queue.duty.none': '没有副本',

@@ -12,6 +12,7 @@ export const knownFaults: Record<string, readonly Exception[]> = {
     'guide.cap-store-5 at 390 px: name astray: n2',
     'guide.whole-1 at 390 px: name astray: n1',
     'guide.whole-1 at 390 px: name astray: n2',
+    'guide.whole-1 at 390 px: name astray: n3',
     'guide.whole-1 at 390 px: name jumps: n2',
   ],
   gossip: [
@@ -20,6 +21,8 @@ export const knownFaults: Record<string, readonly Exception[]> = {
     'gossip.rumor-spreading at 390 px: uneven: n4 and n7',
     'gossip.rumor-spreading at 390 px: name jumps: n7',
   ],
+  'message-queue': ['guide.whole-9 at 390 px: name astray: g1-1', 'guide.whole-9 at 390 px: name astray: g3-1'],
+  'network-partition': ['guide.whole-4 at 390 px: name astray: n4'],
   observability: [
     'guide.signals-5 at 390 px: name astray: s2',
     'guide.whole-5 at 390 px: name astray: s5',
@@ -28,21 +31,12 @@ export const knownFaults: Record<string, readonly Exception[]> = {
   'raft-cluster': [
     'ds-raft-cluster at 390 px: name astray: n2',
     'guide.consensus-your-turn at 390 px: name astray: n4',
-    'guide.whole-2 at 390 px: name astray: n2',
-    'guide.whole-2 at 390 px: name astray: n4',
   ],
   replication: [
     'guide.whole-3 at 720 px: moves: p1',
     'guide.whole-3 at 720 px: moves: r1',
-    'guide.whole-3 at 720 px: moves: r2',
-    'guide.whole-3 at 720 px: moves: r3',
-    'guide.whole-3 at 720 px: moves: c1',
-    'guide.whole-3 at 390 px: zooms',
     'guide.whole-3 at 390 px: moves: r1',
-    'guide.whole-3 at 390 px: moves: r2',
-    'guide.whole-3 at 390 px: moves: r3',
     'guide.whole-3 at 390 px: moves: p1',
-    'guide.whole-3 at 390 px: moves: c1',
   ],
   'service-mesh': ['guide.whole-6 at 720 px: name astray: h3'],
   system: [

@@ -69,7 +69,9 @@ function markInterrupted(scene: Scene, lane: Lane): Lane {
   if (record?.partition !== lane.partition) return lane;
 
   const { offset, fate } = record;
-  const words = scene.text(`message-queue.fate.${fate}`, { offset });
+  // On a phone, the producers of a whole topic leave only a corner of the sky.
+  const isBrief = scene.tall && scene.layout.isTopic && fate !== 'once';
+  const words = scene.text(isBrief ? `message-queue.fate.${fate}-short` : `message-queue.fate.${fate}`, { offset });
   return pointAt(scene, lane, (tile) => tile.offset === offset, ROLE_OF[fate], words);
 }
 

@@ -126,6 +126,8 @@ export const subjectClaims: { readonly [key: string]: Says } = {
   'ordinal.third': hasWithOneKey(3),
   'fate.twice': ({ offset }, seen) => twice(seen, offset),
   'fate.never': ({ offset }, seen) => never(seen, offset),
+  'fate.twice-short': (_, seen) => twice(seen),
+  'fate.never-short': (_, seen) => never(seen),
   'fate.once': ({ offset }, seen) => once(seen, offset),
   'fate.lost': ({ offset }, seen) => fates(seen, offset).some(({ isLost }) => isLost),
   'duty.leads': hasDuty(true),
