@@ -84,7 +84,10 @@ describe('ds-steps', () => {
     assert.equal(root.scrollWidth, root.clientWidth);
     assert.deepEqual(['.title', '.cards'].filter(isShown), []);
     const legend = () => [...figure.shadowRoot!.querySelectorAll('.legend li')].map((li) => li.textContent.trim());
-    await until(() => legend().join() === 'Election timeout', 'a legend of only the timers');
+    await until(
+      () => legend().join(' / ') === 'Entry, white until committed / Election timeout',
+      'a legend of the unlabelled marks',
+    );
 
     const { style: frame } = [...open][0]!;
     page.querySelector('nav')!.style.cssText = 'position:fixed;inset:0 auto 0 0;width:200px';

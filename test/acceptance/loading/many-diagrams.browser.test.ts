@@ -159,6 +159,9 @@ describe('many diagrams', () => {
       target.addEventListener = function (this: EventTarget, type: string, listener: unknown, ...rest: unknown[]) {
         const types = held.get(listener) ?? new Set();
         held.set(listener, types.add(type));
+        (rest[0] as AddEventListenerOptions | undefined)?.signal?.addEventListener('abort', () =>
+          target.removeEventListener(type, listener as EventListener),
+        );
         change();
         (addEventListener as (...all: unknown[]) => void).call(target, type, listener, ...rest);
       } as typeof target.addEventListener;

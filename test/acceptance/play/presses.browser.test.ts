@@ -48,12 +48,13 @@ describe('a reader who presses', () => {
     assert.deepEqual(raft.snapshot().actions, planned);
   });
 
-  it("keeps CAP's partition after a switch to AP, also in the saved run", async () => {
+  it("keeps CAP's partition after AP is chosen in the menu, also in the saved run", async () => {
     const tag = '<ds-cap-theorem paused view="2d"></ds-cap-theorem>';
     const cap = await show(tag, 720);
     await cap.seek(1200);
 
-    await press(cap, '.verb', /AP/);
+    await press(cap, '.more-button');
+    await press(cap, '.setting .button', /AP/);
     await until(() => hasActed(cap), 'the switch');
     assert.deepEqual(await faultsOf(cap, 1200, 4000), []);
 

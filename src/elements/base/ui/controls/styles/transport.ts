@@ -274,6 +274,10 @@ export const transportStyles = css`
     line-height: 1.1;
     white-space: normal;
   }
+  /* Two short values, such as CP and AP, would otherwise make a switch that is easy to overlook. */
+  .pair:not(.labelled) .button {
+    min-inline-size: 48px;
+  }
   @container (max-width: 460px) {
     /* The label stands above the values, and even three lines of a value fit the height of the bar. */
     .switch.pair {
