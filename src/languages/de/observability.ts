@@ -112,6 +112,7 @@ export const strings: ObservabilityWords = {
   'observability.now.slowest': 'In einem neuen Trace braucht {name} am längsten.',
   'observability.harm.found': '{name} brauchte {own} von {total} ms',
   'observability.harm.unknown': 'Zu langsam, aber in welchem Dienst?',
+  'observability.harm.limit': 'Grenze {ms} ms',
   'observability.now.timed-out': 'Einige Aufrufe liefen in einen Timeout, woran ihre Anfragen scheitern.',
   'observability.now.error-alert': 'Alarm: Fehlerrate',
   'observability.now.lags': 'Die Signale zeigen die Reparatur erst nach einem Moment.',

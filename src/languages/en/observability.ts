@@ -107,6 +107,7 @@ export const liveWords = {
   'observability.now.slowest': 'In a recent trace, {name} takes the most time.',
   'observability.harm.found': '{name} took {own} of {total} ms',
   'observability.harm.unknown': 'Too slow, but in which service?',
+  'observability.harm.limit': 'limit {ms} ms',
   'observability.now.timed-out': 'Some calls have timed out, which fails their requests.',
   'observability.now.error-alert': 'error rate alert',
   'observability.now.lags': 'The signals take a moment to show the repair.',

@@ -111,6 +111,7 @@ export const strings: ObservabilityWords = {
   'observability.now.slowest': 'En una traza reciente, {name} es lo que más tarda.',
   'observability.harm.found': '{name} tardó {own} de {total} ms',
   'observability.harm.unknown': 'Muy lento, pero ¿en qué servicio?',
+  'observability.harm.limit': 'límite {ms} ms',
   'observability.now.timed-out': 'Algunas llamadas han agotado su tiempo, lo que hace fallar sus peticiones.',
   'observability.now.error-alert': 'alerta de errores',
   'observability.now.lags': 'Las señales tardan un momento en mostrar la reparación.',

@@ -108,6 +108,7 @@ export const strings: ObservabilityWords = {
   'observability.now.slowest': '在最近的一条追踪中，{name} 耗时最多。',
   'observability.harm.found': '{name} 用了 {total} 毫秒中的 {own} 毫秒',
   'observability.harm.unknown': '太慢了，但慢在哪个服务？',
+  'observability.harm.limit': '阈值 {ms} 毫秒',
   'observability.now.timed-out': '有些调用已经超时，这会使它们的请求失败。',
   'observability.now.error-alert': '错误率告警',
   'observability.now.lags': '信号要过一会儿才会反映修复。',

@@ -224,7 +224,7 @@ describe('the guide', () => {
         assert.equal(picture.paints.filter(({ id }) => id.includes('/reads-')).length, count, where);
   });
 
-  it('shows both vector clocks of a conflict once the reader reconnects the whole system of the chapter on partitions', async () => {
+  it('shows both values of a conflict once the reader reconnects the whole system of the chapter on partitions', async () => {
     const whole = withClass(guide, 'whole')
       .flatMap(tagsIn)
       .find(({ tagName }) => tagName === 'ds-network-partition')!;
@@ -238,7 +238,7 @@ describe('the guide', () => {
 
     for (const width of [358, 824]) {
       const picture = pictureOf(story.concept, { ...momentOf(story, run), tall: width < 480 });
-      assert.match(textsOf(seenAt(picture, width, 'whole').layout), /(?:x=\d+ \[.+\][^]*){2}/);
+      assert.match(textsOf(seenAt(picture, width, 'whole').layout), /^2 \n3 \n[^]*Server 1 2 siblings/);
     }
   });
 

@@ -5,7 +5,7 @@ import { causeLook } from '../../../scene/marks/label.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows, showsNode } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
-import { placedIn, written } from './columns.ts';
+import { inColumn, placedIn } from './columns.ts';
 import type { Layout } from './layout.ts';
 import { pinScale } from './metrics.ts';
 import { blamedIn, shownIn } from './open-trace.ts';
@@ -23,19 +23,12 @@ function drawLimit(moment: ObservingMoment, layout: Layout, picture: PictureBuil
   const points = [layout.word, layout.end].map((along) => ({ x: x + along, y, z }));
   picture.paint({ form: 'line', id: 'metrics/limit', tone: 'warn', width: 0.03, dash: 'dash', points });
   if (!layout.isLong) return;
-  const words = {
-    at: { x: x + layout.word - 0.75, y: y + 0.08, z },
-    text: moment.text('observability.ms', { ms: limits.latencyMs }),
-  };
-  picture.label({
-    ...written,
-    id: 'metrics/limit',
-    ...words,
-    role: 'warn',
-    priority: 'detail',
-    small: true,
-    sure: true,
-  });
+
+  // It follows the lane's name, because the p95 has the row below.
+  const heading = layout.headingOf('metrics');
+  const at = { x: heading.x + 4.4 * layout.line, y: 0, z: heading.z };
+  const text = moment.text('observability.harm.limit', { ms: limits.latencyMs });
+  picture.label({ ...inColumn, id: 'metrics/limit', at, text, role: 'warn', small: true });
 }
 
 function nameFinding(moment: ObservingMoment, layout: Layout, picture: PictureBuilder): void {

@@ -219,7 +219,9 @@ describe('The observability picture', () => {
         paints.flatMap((paint) => (ids.test(paint.id) && 'points' in paint ? paint.points.map(({ z }) => z) : []));
       const joints = [...depthsOf(/\/feed$/), depthsOf(new RegExp(`^${collectorId}/(?:outlet|wire)$`)).at(-1)];
       assert.equal(depthsOf(/\/feed$/).length, 2 * (3 - hide.split(' ').length));
-      for (const end of depthsOf(/\/trunk$/)) assert.ok(joints.includes(end), `hide="${hide}" leaves a loose end`);
+      const trunk = depthsOf(/\/trunk-\d$/);
+      for (const end of trunk.length > 0 ? [Math.min(...trunk), Math.max(...trunk)] : [])
+        assert.ok(joints.includes(end), `hide="${hide}" leaves a loose end`);
     }
   });
 

@@ -35,8 +35,8 @@ export function drawWires(
     const [back, front] = panelOf(lane);
     return { x: front.x + 0.03, z: (back.z + front.z) / 2 };
   };
-  const ends = shown.map(endOf);
-  if (ends.length === 0) return;
+  const ends = layout.views.map(({ lane }) => endOf(lane));
+  if (shown.length === 0) return;
 
   // A collector behind the lanes has room for only one wire beside them.
   const isBeside = inlet.x - ends[0]!.x > 1;
@@ -46,9 +46,14 @@ export function drawWires(
   // It leaves in line with a lane if the collector's body is in front of that place.
   const outlet =
     ends.find((end) => end.z <= z && end.z > z - 1.5)?.z ?? (hasServices(moment) ? Math.max(z, inlet.z) : z);
-  const all = [outlet, ...ends.map((end) => end.z)];
   const across = [inlet.x, trunk].map((x) => ({ x, z: outlet }));
-  const along = [Math.min(...all), Math.max(...all)].map((each) => ({ x: trunk, z: each }));
   if (isBeside) draw(`${collectorId}/outlet`, across);
-  if (along[0]!.z < along[1]!.z) draw(`${collectorId}/trunk`, along);
+
+  // The trunk has a piece between each two joints, so that it can end at the last lane that is shown without moving.
+  const joints = [...new Set([outlet, ...ends.map((end) => end.z)])].sort((a, b) => a - b);
+  const used = [outlet, ...shown.map((lane) => endOf(lane).z)];
+  joints.slice(1).forEach((to, at) => {
+    const piece = [joints[at]!, to].map((each) => ({ x: trunk, z: each }));
+    if (joints[at]! >= Math.min(...used) && to <= Math.max(...used)) draw(`${collectorId}/trunk-${at}`, piece);
+  });
 }

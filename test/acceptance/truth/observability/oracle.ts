@@ -288,6 +288,7 @@ const pictureWords: { readonly [key: string]: Says | typeof part } = {
         Math.round(spentBy(String(name), trace) / 1000) === own &&
         Math.abs(lasts(trace) / 1000 - Number(total)) <= 1,
     ),
+  'harm.limit': ({ ms }) => ms === 300,
   'harm.unknown': (_, seen) => fires(seen, 'HighLatency'),
   // The name of a stretch of the axis.
   'too-slow': part,
