@@ -153,6 +153,14 @@ describe('the whole system of a chapter', () => {
     assert.ok(!picture().labels.some(({ id }) => id === 'harm'));
   });
 
+  it('stays on the abort once the reader has restarted the coordinator', async () => {
+    const { session } = await sceneOf('commit-whole');
+    assert.ok(press(session, { action: 'recover', target: 'c1' }).ok);
+    play(session, 20);
+    const { committed, aborted, inDoubt } = session.readouts;
+    assert.deepEqual([committed, aborted, inDoubt], [0, 1, 0]);
+  });
+
   it('blames no service while it collects only metrics', async () => {
     const { flip, picture } = await sceneOf('observability-whole');
     await flip();
