@@ -51,7 +51,9 @@ function drawOwnWork(bar: SolidMark, span: Span, picture: PictureBuilder, spans:
   const perUs = bar.width / (span.endUs - span.startUs);
   ownIntervals(span, spans).forEach(({ startUs, endUs }, at) => {
     const x = bar.x + ((startUs + endUs) / 2 - span.startUs) * perUs;
-    picture.solid({ ...bar, id: `${bar.id}-${at}`, x, y: 0.01, width: (endUs - startUs) * perUs });
+    // Faces in the same plane as the bar's would flicker in 3D.
+    const size = { y: 0.01, width: (endUs - startUs) * perUs + 0.01, depth: bar.depth! + 0.02 };
+    picture.solid({ ...bar, id: `${bar.id}-${at}`, x, ...size });
   });
 }
 
