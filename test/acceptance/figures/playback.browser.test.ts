@@ -149,6 +149,8 @@ describe('a network-partition figure', () => {
     const figure = await show(tag(fast));
     const { actions } = figure.snapshot();
     figure.engine.view.act('crash', 'n2');
+    await playUntil(() => !figure.playing, 'the result');
+    figure.play();
     await playUntil(() => figure.currentTime > spanOf(figure).endMs, 'a later time');
     assert.ok(figure.snapshot().actions.every(({ by }) => by !== 'scenario'));
     assert.equal(captionOf(figure), undefined);
