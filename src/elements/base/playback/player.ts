@@ -262,9 +262,12 @@ export class Player implements Clock, Playable {
     return this.#playhead.advance(toMs, deadline);
   }
 
-  /** Plays without motion: jumps to the end of the current reading step, to the next caption, or else to the next event. */
+  /**
+   * Plays without motion: jumps to the next caption, to the end of the current reading step, to the result of a reader's
+   * action, or else to the next event.
+   */
   stepOn(): void {
-    const { holdMs } = this.#steps;
+    const holdMs = Math.min(this.#steps.holdMs, this.#result.ms);
     if (this.underway) return;
     const captionMs = this.#session.figure.stops.find((ms) => ms > this.nowMs);
     if (captionMs !== undefined) {

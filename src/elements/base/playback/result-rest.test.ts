@@ -5,8 +5,8 @@ import { nextTask } from '../../../story/run/slices.ts';
 import type { Player } from './player.ts';
 
 /** Opens a diagram at its ending, or a second after its opening if it has none. */
-async function opened(slug: string, attributes = '') {
-  const diagram = new BareDiagram(await conceptOf(slug), `<ds-${slug} ${attributes}></ds-${slug}>`);
+async function opened(slug: string, attributes = '', preferences = { reduced: false }) {
+  const diagram = new BareDiagram(await conceptOf(slug), `<ds-${slug} ${attributes}></ds-${slug}>`, preferences);
   await diagram.settled();
   const { session, frames } = diagram;
   const clock = session.clock as Player;
@@ -70,6 +70,20 @@ describe('a story after its reader’s action', () => {
     session.playhead.advance(session.nowMs + 60 * session.pace);
     await search;
     assert.equal(clock.stopMs, session.nowMs);
+  });
+
+  it('jumps to the result when it is played with reduced motion, and pauses there', async () => {
+    const attributes = 'fault="none" detect-timeout="40s" until="3s"';
+    const { session, clock, act } = await opened('network-partition', attributes, { reduced: true });
+    await act('cut');
+    const restMs = clock.stopMs;
+    clock.play('user');
+    clock.stepOn();
+    clock.finishSeek();
+    const { playing } = clock;
+    // Otherwise a failure would leave its timer running.
+    clock.pause('author');
+    assert.deepEqual([session.nowMs, playing, session.readouts['primaryCount']], [restMs, false, 2]);
   });
 
   it('forgets the result when the story is played again', async () => {
