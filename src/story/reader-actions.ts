@@ -23,6 +23,16 @@ export function eventsSinceChange(moment: Changed, type: string, most = Infinity
   return found;
 }
 
+/** Whether an event of this type has matched since the reader's last change. The search goes back no further. */
+export function hasOccurredSinceChange(
+  moment: Changed,
+  type: string,
+  matches: (event: ModelEvent) => boolean,
+): boolean {
+  const found = moment.last?.(type, (event) => isEarlier(moment, event) || matches(event));
+  return Boolean(found) && !isEarlier(moment, found);
+}
+
 /** Whether an answer is to a request that was sent before the reader's last change. */
 export const wasAskedEarlier = (moment: Changed, answer: ModelEvent | null | undefined): boolean =>
   isEarlier(moment, answer && { timeUs: answer.timeUs - Math.round(1000 * Number(answer.data['latency'])) });

@@ -12,7 +12,7 @@ import { workUs } from '../../models/observability/topology.ts';
 import { activeSeries, callsOf, culpritOf, isOverloaded } from '../../models/observability/views.ts';
 import type { Sentence } from '../../story/concept.ts';
 import { endsFault } from '../../story/own-write.ts';
-import { latestChange, topicOf } from '../../story/reader-actions.ts';
+import { hasOccurredSinceChange, latestChange, topicOf } from '../../story/reader-actions.ts';
 import { idsOf, namesOf } from '../../story/text/faults-in-force.ts';
 import { leadWith, naming } from '../../story/text/status.ts';
 import type { Effect } from '../../story/text/status.ts';
@@ -73,7 +73,7 @@ function isBlamed(moment: ObservingMoment, { id }: Service, hasFailed: boolean):
 const isCommon = ({ state }: ObservingMoment, share: number): boolean => share * (1 - state.config.errorRate) >= 0.4;
 
 function slowdown(moment: ObservingMoment, slowed: readonly Service[]): Sentence {
-  const { state, name, last, changedUs = 0 } = moment;
+  const { state, name } = moment;
   const delayUs = ({ number, slow }: Service): number => slow.factor * workUs(number, state.callers);
   const weightOf = (service: Service): number => service.slow.share * delayUs(service);
   const worst = slowed.reduce((most, each) => (weightOf(each) > weightOf(most) ? each : most));
@@ -84,8 +84,8 @@ function slowdown(moment: ObservingMoment, slowed: readonly Service[]): Sentence
     const isFound = isClear && isBlamed(moment, worst, false);
     return isFound ? only(moment, 'now.slowest', { name: name(worst.id) }) : only(moment, 'now.slow');
   }
-  const line = last?.('obs.log', ({ timeUs, data }) => timeUs < changedUs || `${data['body']}`.endsWith('timed out'));
-  return only(moment, line && line.timeUs >= changedUs ? 'now.timed-out' : 'now.slow');
+  const hasTimedOut = hasOccurredSinceChange(moment, 'obs.log', ({ data }) => `${data['body']}`.endsWith('timed out'));
+  return only(moment, hasTimedOut ? 'now.timed-out' : 'now.slow');
 }
 
 /** The services that their callers or the collector cannot reach. */

@@ -1,6 +1,7 @@
 /** How the latest attempts on each host ended, as their callers saw it. Only the diagram reads this. */
 import { periodFrom } from './state.ts';
 import type { Call, Outcomes, Result, ServiceMeshState } from './state.ts';
+import { splitCaller } from './topology.ts';
 import { ejectionOf, isUnrouted } from './views.ts';
 
 export const keptResults = 10;
@@ -25,6 +26,7 @@ function countOutcome(outcomes: Outcomes, { version }: Call, status: number, isS
 
 export function noteOutcome(state: ServiceMeshState, call: Call, status: number, nowUs: number): void {
   const isSlow = nowUs - call.startUs >= (state.plane.policy.faultDelay?.us ?? Infinity);
+  const isTroubled = status >= 400 || call.attempt > 1;
   countOutcome(state.outcomes, call, status, isSlow);
 
   for (const period of state.periods) {
@@ -32,6 +34,9 @@ export function noteOutcome(state: ServiceMeshState, call: Call, status: number,
     countOutcome(period.outcomes, call, status, isSlow);
     period.attempted += Math.sign(call.attempt);
     period.attempts += call.attempt;
+    if (!isTroubled || call.from !== splitCaller(state.config)) continue;
+    period.callerFailures += Number(status >= 400);
+    period.callerRetries += Math.max(0, call.attempt - 1);
   }
 }
 

@@ -159,9 +159,19 @@ export interface Period {
   /** The calls to any service that made an attempt. A proxy rejects or aborts some without one. */
   attempted: number;
   attempts: number;
+  /** How many calls of the split service's caller have failed, to whichever service, and how often they were retried. */
+  callerFailures: number;
+  callerRetries: number;
 }
 
-export const periodFrom = (fromUs: number): Period => ({ fromUs, outcomes: noOutcomes(), attempted: 0, attempts: 0 });
+export const periodFrom = (fromUs: number): Period => ({
+  fromUs,
+  outcomes: noOutcomes(),
+  attempted: 0,
+  attempts: 0,
+  callerFailures: 0,
+  callerRetries: 0,
+});
 
 export interface Plane {
   up: boolean;

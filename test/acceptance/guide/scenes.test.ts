@@ -2,6 +2,7 @@
 import { serialize } from 'parse5';
 import type { Player } from '../../../src/elements/base/playback/player.ts';
 import type { QueueState } from '../../../src/models/message-queue/cluster.ts';
+import type { ServiceMeshState } from '../../../src/models/service-mesh/state.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { nextTask } from '../../../src/story/run/slices.ts';
 import { assert } from '../../assert.ts';
@@ -143,6 +144,25 @@ describe('the whole system of a chapter', () => {
     play(session, 8);
     assert.ok(!picture().labels.some(({ text }) => text.includes('No failures')));
   });
+
+  for (const [target, proxy] of [
+    ['stock', 'h2'],
+    ['h2', 'h1'],
+  ] as const)
+    it(`counts only the retries of the proxy that its callout points at, while ${target} fails now and then`, async () => {
+      const { session, flip, picture } = await sceneOf('mesh-whole');
+      await flip();
+      const { nowMs } = session;
+      assert.ok(press(session, { action: 'fail', target, args: { share: 0.2 } }).ok);
+      play(session, 8);
+      // A call counts once it has ended.
+      const isRetrying = () => [...(session.state as ServiceMeshState).calls.values()].some(({ retrying }) => retrying);
+      while (isRetrying()) play(session, 0.25);
+      const retries = session.run.events(nowMs, session.nowMs).filter(({ type }) => type === 'mesh.retry');
+      assert.deepEqual([...new Set(retries.map(({ node }) => node))], [proxy]);
+      const said = picture().labels.find(({ id }) => id === 'harm')?.text;
+      assert.equal(said, proxy === 'h2' ? `No failures, ${retries.length} retries` : undefined);
+    });
 
   it('does not blame a harmless fault of a backend for the failures of an earlier one', async () => {
     const { session, picture } = await sceneOf('balancing-whole');

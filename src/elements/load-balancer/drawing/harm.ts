@@ -2,6 +2,7 @@
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows, showsNode } from '../../../story/picture/layers.ts';
+import { hasOccurredSinceChange } from '../../../story/reader-actions.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
 import { failed } from '../load-balancer.words.ts';
 import { endings } from '../present-readouts.ts';
@@ -9,11 +10,8 @@ import { placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 
 /** Otherwise a harmless fault would seem to have caused the failures of an earlier one. */
-const hasFailedSinceChange = ({ last, changedUs = 0 }: BalancingMoment): boolean =>
-  endings.some((type) => {
-    const found = last?.(type, ({ timeUs, data: { status = 500 } }) => timeUs < changedUs || Number(status) >= 500);
-    return found && found.timeUs >= changedUs;
-  });
+const hasFailedSinceChange = (moment: BalancingMoment): boolean =>
+  endings.some((type) => hasOccurredSinceChange(moment, type, ({ data: { status = 500 } }) => Number(status) >= 500));
 
 /** It points at the first balancer. The answer to a reader's own request takes its place. */
 export function drawHarm(moment: BalancingMoment, picture: PictureBuilder, layout: Layout): void {

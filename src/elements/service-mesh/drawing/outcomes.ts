@@ -4,6 +4,7 @@ import { splitCaller } from '../../../models/service-mesh/topology.ts';
 import { causeLook } from '../../../scene/marks/label.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import { showsNode } from '../../../story/picture/layers.ts';
+import { hasOccurredSinceChange } from '../../../story/reader-actions.ts';
 import { presentOutcomes, presentPeriod } from '../present-readouts.ts';
 import { timeText } from '../service-mesh.subtitle.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
@@ -36,22 +37,21 @@ export function drawOutcomes(moment: MeshMoment, place: Floor, picture: PictureB
 
 /** Points at the caller's proxy, and says what has become of its calls since the latest fault or change. */
 export function nameHarm(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
-  const { state, text, changedUs, last } = moment;
-  const { outcomes, attempts, attempted } = presentPeriod(moment);
-  const count = outcomes.failed || attempts - attempted;
+  const { state, text, changedUs } = moment;
+  const { callerFailures: failed, callerRetries: retries } = presentPeriod(moment);
+  const count = failed || retries;
   const caller = splitCaller(state.config);
   const at = ends.get(caller);
-  if (changedUs === undefined || count <= 0 || !at || !showsNode(moment, caller)) return;
-  // The outcomes leave out the calls to other services, which may have failed.
-  const ended = last?.('mesh.request', ({ timeUs, data }) => timeUs < changedUs || Number(data['status']) >= 500);
-  if (!outcomes.failed && ended && ended.timeUs >= changedUs) return;
+  if (changedUs === undefined || count === 0 || !at || !showsNode(moment, caller)) return;
+  // A request may have failed before it reached this proxy.
+  if (!failed && hasOccurredSinceChange(moment, 'mesh.request', ({ data }) => Number(data['status']) >= 500)) return;
 
-  const words = text(`service-mesh.harm.${outcomes.failed ? 'failed' : 'retried'}`, { count });
+  const words = text(`service-mesh.harm.${failed ? 'failed' : 'retried'}`, { count });
   picture.label({
     id: 'harm',
     at: { ...at, y: 0.4 },
     text: words,
-    role: outcomes.failed ? 'fail' : 'ok',
+    role: failed ? 'fail' : 'ok',
     ...causeLook,
   });
 }
