@@ -77,7 +77,7 @@ function ownerNow(state: HashRingState, key: string): number | undefined {
 type Ring = HashRingState['placement']['ring'];
 
 /** Each unbroken stretch of the ring that went from one server to another. */
-function gainsOf(before: Ring, after: Ring): readonly { heir: number; share: number }[] {
+function gainsOf(before: Ring, after: Ring): readonly { was: number; heir: number; share: number }[] {
   const ends = [...new Set([...before.positions, ...after.positions])].sort((a, b) => a - b);
   const ownerIn = ({ positions, owners }: Ring, end: number): number =>
     owners[
@@ -451,10 +451,12 @@ const pictureWords: { readonly [key: string]: Says } = {
   'hash-of': ({ key }, { state }) => lookedUp(state).some(([each]) => each === key),
   'follow.owns': ({ key }, { state }) => key === state.lastLookup?.key,
   'key-spoken': leadsTo,
-  // A key leads to its owner, and the range of a server that has gone leads to its heir.
+  // A key leads to its owner, and the earlier owner of a range leads to its heir.
   to: (values, seen, event) =>
     leadsTo(values, seen, event) ||
-    (server(seen, values['key']) !== undefined && server(seen, values['owner'])?.up === true),
+    gainsOf(seen.ledger.ringBefore, seen.state.placement.ring).some(
+      ({ was, heir }) => `s${was}` === values['key'] && `s${heir}` === values['owner'],
+    ),
 };
 
 const changed: Says = ({ moved }, { ledger }) => ledger.several || moved === ledger.moved.length;

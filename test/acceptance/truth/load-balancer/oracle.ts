@@ -46,7 +46,7 @@ interface Ledger {
   /** How requests ended. `errors` are among the `responses`. */
   readonly outcomes: Tally<'responses' | 'errors' | 'dropped' | 'noBackend'>;
   /** The backend that each request was last sent to, and whether it refused the connection. */
-  readonly attempts: Map<string, { readonly backend: string; isRefused: boolean }>;
+  readonly attempts: Map<string, { readonly backend: string; readonly sentUs: number; isRefused: boolean }>;
   /** Requests that were sent to the same backend again after it refused them, and how often. */
   readonly repeats: Map<string, number>;
   /** The client and the path of each request that has reached a backend, oldest first. */
@@ -129,14 +129,17 @@ function noteHealth(ledger: Ledger, { state, nowUs, events, action }: Step<LoadB
   ledger.backends = [...state.backends.keys()];
 }
 
-function noteAttempts({ attempts, repeats, forwarded }: Ledger, { state, nowUs, sent }: Step<LoadBalancerState>): void {
+function noteAttempts(
+  { attempts, repeats, forwarded, requests }: Ledger,
+  { state, nowUs, sent }: Step<LoadBalancerState>,
+): void {
   for (const { kind, id, from, to } of sent as readonly Message[]) {
     const last = attempts.get(id);
     if (kind === 'answer' && last?.backend === from) last.isRefused = state.backends.get(from)?.up === false;
     if (kind !== 'forward') continue;
     if (last?.backend === to && last.isRefused) repeats.set(id, (repeats.get(id) ?? 0) + 1);
     else forwarded.push({ backend: to, second: Math.floor(nowUs / 1e6) });
-    attempts.set(id, { backend: to, isRefused: false });
+    attempts.set(id, { backend: to, isRefused: false, sentUs: last?.sentUs ?? requests.startedUs.get(id)! });
   }
 }
 
@@ -568,6 +571,13 @@ function share({ ledger, nowUs }: Sight, id: unknown): number {
   return ratio(recent.filter((each) => each.backend === id).length, recent.length) ?? 0;
 }
 
+/** Of the requests that were sent since the latest change and the probes' verdict, each where it went last. */
+function shareSinceChange({ ledger, changedUs = Infinity }: Sight, id: unknown): number {
+  const fromUs = Math.max(changedUs, ledger.judgedUs);
+  const recent = [...ledger.attempts.values()].filter(({ sentUs }) => sentUs >= fromUs).slice(-200);
+  return ratio(recent.filter(({ backend }) => backend === id).length, recent.length) ?? NaN;
+}
+
 const openCount = ({ state }: Sight, id: unknown): number =>
   sum(state.balancers.values(), ({ open }) => sum(open.values(), (each) => Number(each.backend === id)));
 const weightsOf = (seen: Sight): number[] => pool(seen).map(({ number }) => weight(seen.state, number));
@@ -672,7 +682,9 @@ const subjectWords: { readonly [key: string]: Says } = {
   crowd: ({ count }, seen) =>
     Math.abs(Number(count) - seen.state.clients.size / seen.state.balancers.size) < 1 ||
     pool(seen).some(({ id }) => count === sum(homes(seen).values(), (home) => Number(home === id))),
-  'tally.share': ofSome(({ id }, seen, { percent }) => percent === Math.round(100 * share(seen, id))),
+  'tally.share': ofSome(({ id }, seen, { percent }) =>
+    [share, shareSinceChange].some((of) => percent === Math.round(100 * of(seen, id))),
+  ),
   'tally.open': ofSome(({ id }, seen, { count }) => count === openCount(seen, id)),
   'tally.weight': (values, seen) => weightsOf(seen).includes(Number(values['weight'])),
   'tally.peak': ({ ms }, { state, nowUs }) =>

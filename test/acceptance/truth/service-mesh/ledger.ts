@@ -43,6 +43,13 @@ export interface Ledger {
    * whose end the log may not show.
    */
   readonly outcomes: Tally;
+  /** The finished calls to any service. `isFailed` is undefined, and `from` may be, if the log may not show the end. */
+  readonly finished: {
+    readonly from?: string;
+    readonly startUs: number;
+    readonly retries: number;
+    readonly isFailed?: boolean;
+  }[];
   /** The calls that a host has answered with a success, which may still be on its way. */
   readonly served: Set<string>;
   configVersion: number;
@@ -77,6 +84,7 @@ export function begin({ config, proxies, identities }: ServiceMeshState): Ledger
     calls: new Map(),
     routed: new Tally(),
     outcomes: new Tally(),
+    finished: [],
     served: new Set(),
     configVersion: 1,
     proxies: new Map([...proxies.keys()].map((id) => [id, configured(1)])),
@@ -107,21 +115,27 @@ function noteRequests(ledger: Ledger, { state, nowUs, events, sent }: Step<Servi
 }
 
 function noteOutcomes(ledger: Ledger, { state, nowUs, events, arrived, sent, action }: Step<ServiceMeshState>): void {
-  const { outcomes, served } = ledger;
+  const { outcomes, finished, served } = ledger;
   const successesIn = (messages: readonly unknown[]) =>
     (messages as readonly Message[]).flatMap((each) => (each.kind === 'answer' && each.status === 200 ? each : []));
   for (const { call } of successesIn(sent)) served.add(call);
 
   // The proxy ends these calls itself, perhaps in the step that began them.
   const cutShort = events.filter(({ type, data }) => type === 'mesh.overflow' || data['kind'] === 'abort');
-  for (const _ of cutShort) outcomes.add('unsure');
+  for (const _ of cutShort) {
+    outcomes.add('unsure');
+    finished.push({ startUs: nowUs, retries: 1 });
+  }
 
-  for (const { id, version, attempt, startUs } of ledger.calls.values()) {
-    if (version === '' || state.calls.has(id)) continue;
+  for (const { id, from, version, attempt, startUs } of ledger.calls.values()) {
+    if (state.calls.has(id)) continue;
 
     const isOk = successesIn(arrived).some((each) => each.call === id && each.attempt === attempt);
     // A crashed proxy forgets its calls, and a thawed one reads responses that arrived earlier.
-    if (action !== null || cutShort.length > 0 || (served.has(id) && !isOk)) {
+    const isUnsure = action !== null || cutShort.length > 0 || (served.has(id) && !isOk);
+    finished.push({ from, startUs, retries: Math.max(0, attempt - 1), ...(!isUnsure && { isFailed: !isOk }) });
+    if (version === '') continue;
+    if (isUnsure) {
       outcomes.add('unsure');
       continue;
     }

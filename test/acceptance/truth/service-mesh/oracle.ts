@@ -2,6 +2,7 @@
 import type { Host, Proxy, ServiceMeshState } from '../../../../src/models/service-mesh/state.ts';
 import type { HostView } from '../../../../src/models/service-mesh/cluster.ts';
 import type { Policy } from '../../../../src/models/service-mesh/config.ts';
+import { splitCaller } from '../../../../src/models/service-mesh/topology.ts';
 import type { Claim, Oracle } from '../support/oracle.ts';
 import { part } from '../support/oracle.ts';
 import { at, setAt } from '../support/scripts.ts';
@@ -186,6 +187,18 @@ const isAnyBehind: Says = (_, { ledger }) =>
 const kinds = ['hello', 'welcome', 'attempt', 'answer', 'push', 'ack', 'csr', 'cert'].map((kind) => `kind.${kind}`);
 
 /** The words in the figures' pictures. */
+/** Adds up the calls of the split service's caller since the change. Those whose end the log does not show may be left out. */
+function isSumSinceChange(
+  said: unknown,
+  { state, ledger, changedUs = 0 }: Sight,
+  worth: (call: Ledger['finished'][number]) => number,
+): boolean {
+  const caller = splitCaller(state.config);
+  const calls = ledger.finished.filter(({ from = caller, startUs }) => from === caller && startUs >= changedUs);
+  const sum = (some: typeof calls): number => some.reduce((total, call) => total + worth(call), 0);
+  return sum(calls.filter(({ isFailed }) => isFailed !== undefined)) <= Number(said) && Number(said) <= sum(calls);
+}
+
 const drawn: { readonly [key: string]: Says | typeof part } = {
   ...Object.fromEntries([...kinds, 'message', 'proxy', 'rules', 'seconds'].map((key) => [key, part])),
   spoken: ({ version }, { ledger }) => [...ledger.proxies.values()].some((each) => String(each.version) === version),
@@ -212,9 +225,10 @@ const drawn: { readonly [key: string]: Says | typeof part } = {
   'ejection-timer': isAnyOut,
   'last-calls': (_, { state }) => [...state.results.values()].some(({ length }) => length > 0),
   'proxy-retries': hasRetried,
-  'harm.failed': ({ count }, { ledger: { outcomes } }) =>
-    Number(count) <= outcomes.of('failed') + outcomes.of('unsure'),
-  'harm.retried': ({ count }, { ledger }) => Number(count) <= ledger.events.of('mesh.retry'),
+  'harm.failed': ({ count }, seen) => isSumSinceChange(count, seen, ({ isFailed }) => Number(isFailed !== false)),
+  'harm.retried': ({ count }, seen) =>
+    isSumSinceChange(count, seen, ({ retries }) => retries) &&
+    isSumSinceChange(0, seen, ({ isFailed }) => Number(isFailed !== false)),
   retry: hasRetried,
   'first-try': hasRetried,
   'follow.retry': hasRetried,

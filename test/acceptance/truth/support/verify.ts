@@ -119,6 +119,8 @@ class Verifier {
   readonly #written: string;
   readonly #done: string[] = [];
   readonly #commands: Command[] = [];
+  /** The presses of a button and the steps of `fault`, which a diagram tells from its story's own actions. */
+  readonly #readerActions: Command[] = [];
   readonly #ledger: unknown;
   readonly #untrueReadout: ReturnType<typeof readoutChecker>;
   /** The settings that each config was built from. */
@@ -232,7 +234,7 @@ class Verifier {
     return events;
   }
 
-  #act(action: Action): readonly ModelEvent[] {
+  #act(action: Action, isPress = false): readonly ModelEvent[] {
     const { nowUs } = this.#simulation;
     const result = this.#simulation.act(action);
     if (result.ok)
@@ -240,6 +242,7 @@ class Verifier {
         `${nowUs / 1000} ms ${action.action} ${action.target ?? ''} ${action.args ? JSON.stringify(action.args) : ''}`,
       );
     if (result.ok) this.#commands.push({ ...action, timeUs: nowUs, by: 'user' });
+    if (result.ok && (isPress || 'isFault' in action)) this.#readerActions.push(this.#commands.at(-1)!);
     return this.#note(result.ok ? action : null);
   }
 
@@ -341,26 +344,35 @@ class Verifier {
     if (buttons.length === 0) return;
     this.#plan.length = 0;
     this.#captionsOf = [];
-    for (const event of this.#act(buttons[button % buttons.length]!.action)) this.#checkEvent(event);
+    for (const event of this.#act(buttons[button % buttons.length]!.action, true)) this.#checkEvent(event);
     for (const action of this.#concept.freePlay?.(this.#moment(this.#english)) ?? [])
       for (const event of this.#act(action)) this.#checkEvent(event);
   }
 
-  /** Layouts also ask for words only to measure them, so this checks those that end up in the picture. */
-  #checkPicture(): void {
+  /** Layouts also ask for words only to measure them, so this finds those that end up in the picture. */
+  #wordsDrawn(moment: Moment<unknown>) {
     const asked: [key: string, values: PhraseValues, text: string][] = [];
     const say = (key: string, values: PhraseValues = {}): string => {
       asked.push([key, values, this.#english(key, values)]);
       return asked.at(-1)![2];
     };
     const text = Object.assign(say, { tag: 'en', words: 'en', comma: ', ' });
-    const drawn = JSON.stringify(
-      pictureOf(this.#concept, { ...this.#moment(text), name: this.#ids(text), tall: true }),
-    ).replaceAll('\\n', ' ');
-    const shown = asked.filter(
+    const picture = pictureOf(this.#concept, { ...moment, text, name: this.#ids(text), tall: true });
+    const drawn = JSON.stringify(picture).replaceAll('\\n', ' ');
+    return asked.filter(
       ([key, , words]) =>
         this.#prefixes.some((prefix) => key.startsWith(prefix)) && drawn.includes(words.replaceAll('\n', ' ')),
     );
+  }
+
+  #checkPicture(): void {
+    const moment = this.#moment(this.#english);
+    const usual = this.#wordsDrawn(moment);
+    // Some callouts appear only after a fault or a reader's action.
+    const isPlayed = this.#oracle.hasReactions && this.#readerActions.length > 0;
+    const played = isPlayed ? this.#wordsDrawn(this.#played(moment, this.#readerActions)) : [];
+    const shown = [...usual, ...played.filter(([key]) => !usual.some(([each]) => each === key))];
+
     const unchecked = new Set(shown.flatMap(([key]) => (key in this.#oracle.claims ? [] : key)));
     if (unchecked.size > 0) this.#fail([...unchecked].join(' '), 'the picture', 'no oracle checks these words');
     for (const [key, values, words] of shown) this.#checkSentence(key, values, words, null);
@@ -476,10 +488,10 @@ class Verifier {
       this.#checkFacts(this.#played(this.#moment(this.#english)), this.#oracle.factsAfterChange, seen);
   }
 
-  /** The moment as if a reader had taken every action. */
-  #played(moment: Moment<unknown>): Moment<unknown> {
-    const changedUs = changedUsOf(this.#commands);
-    return { ...moment, readerActions: this.#commands, ...(changedUs !== undefined && { changedUs }) };
+  /** The moment as if a reader had taken these actions. */
+  #played(moment: Moment<unknown>, readerActions = this.#commands): Moment<unknown> {
+    const changedUs = changedUsOf(readerActions);
+    return { ...moment, readerActions, ...(changedUs !== undefined && { changedUs }) };
   }
 
   #checkFacts(moment: Moment<unknown>, checks: AnyOracle['facts'], seen: Seen<unknown, unknown>): void {
