@@ -164,6 +164,14 @@ describe('the whole system of a chapter', () => {
       assert.equal(said, proxy === 'h2' ? `No failures, ${retries.length} retries` : undefined);
     });
 
+  it('credits no ztunnel with the retries of the waypoint in an ambient mesh', async () => {
+    const attributes = 'scenario="default" picture="whole" mode="ambient" retries="2" fault="fail h3"';
+    const session = await opened('service-mesh', attributes);
+    session.playhead.advance(session.figure.span!.endMs);
+    assert.equal(session.moment.last!('mesh.retry')?.node, 'w1');
+    assert.ok(!pictureOf(session.concept, session.moment).labels.some(({ id }) => id === 'harm'));
+  });
+
   it('does not blame a harmless fault of a backend for the failures of an earlier one', async () => {
     const { session, picture } = await sceneOf('balancing-whole');
     press(session, { action: 'recover', target: 'b3' });

@@ -52,7 +52,9 @@ function nameParts(moment: MeshMoment, { ends, ports }: Layout, picture: Picture
 export const whole: MeshPicture = {
   draw(moment, picture) {
     const layout = drawMesh(moment, picture, moment.tall ? { retries: 'arcs' } : {}, shortTag);
-    if (moment.state.config.mode === 'sidecar' && !layout.isCrowded) nameParts(moment, layout, picture);
-    return { ...layout, namesHarm: true };
+    const hasSidecars = moment.state.config.mode === 'sidecar';
+    if (hasSidecars && !layout.isCrowded) nameParts(moment, layout, picture);
+    // In an ambient mesh, the caller has no proxy of its own to point at: the shared waypoint does the retrying.
+    return { ...layout, namesHarm: hasSidecars };
   },
 };
